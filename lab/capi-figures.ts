@@ -3,66 +3,84 @@
 import {existsSync, writeFileSync} from "node:fs";
 import {cpus} from "node:os";
 import {sum} from "d3";
-import type {Laboratory} from "./cluster-api.js";
-import type {EtcdPair} from "./etcd.js";
+import type {LabManagementCluster} from "./cluster-api.js";
+import type {EtcdKeyValue} from "./etcd.js";
 import type {ServerProcess} from "./processes.js";
-import {metricsAt, parseMetrics, processMemory, processTime, type Sample, sumOf} from "./readings.js";
-import type {CapiFigure} from "./schemas.js";
+import {
+  fetchMetrics,
+  parseMetrics,
+  readProcessMemory,
+  readProcessCpuSeconds,
+  type ScrapedMetricSample,
+  sumMetric
+} from "./readings.js";
+import type {CapiMeasurementRow} from "./schemas.js";
 
 /** A measurement is one quantity of one component, such as the CPU time of etcd. */
-export type Figure = Pick<CapiFigure, "of" | "quantity" | "value" | "unit">;
+export type LabMeasurement = Pick<CapiMeasurementRow, "of" | "quantity" | "value" | "unit">;
 
 /** These Cluster API managers are measured. The infrastructure provider is not, because it only simulates clusters. */
-export const managers = ["core", "kcp", "cabpk"] as const;
-type Component = "etcd" | "api-server" | "controller-manager" | (typeof managers)[number];
+export const measuredManagerNames = ["core", "kcp", "cabpk"] as const;
+type Component = "etcd" | "api-server" | "controller-manager" | (typeof measuredManagerNames)[number];
 
 /** Lists the measured processes. The infrastructure provider is excluded, because it hosts the workload clusters. */
-function listComponents({kubernetes: {etcd, apiServer, controllerManager}, clusterApi}: Laboratory) {
+function listComponents({kubernetes: {etcd, apiServer, controllerManager}, clusterApi}: LabManagementCluster) {
   const {core, kcp, cabpk} = clusterApi;
   const components = {etcd, "api-server": apiServer, "controller-manager": controllerManager, core, kcp, cabpk};
   return Object.entries(components) as [Component, ServerProcess][];
 }
 
 /** Creates a measurement, rounded to two decimals for seconds and three for other units. */
-export function figure(
-  component: Figure["of"],
-  quantity: Figure["quantity"],
+export function createMeasurement(
+  component: LabMeasurement["of"],
+  quantity: LabMeasurement["quantity"],
   value: number,
-  unit: Figure["unit"]
-): Figure {
+  unit: LabMeasurement["unit"]
+): LabMeasurement {
   return {of: component, quantity, value: Number(value.toFixed(unit === "s" ? 2 : 3)), unit};
 }
 
 /** Reads the cumulative counters: CPU time, etcd writes, and API server requests in total and by manager. */
-export async function readCounters(laboratory: Laboratory): Promise<Figure[]> {
+export async function readCounters(laboratory: LabManagementCluster): Promise<LabMeasurement[]> {
   const {etcd, apiServer} = laboratory.kubernetes;
-  const requestsServed = sumOf(parseMetrics((await apiServer.api.call("/metrics")).body), "apiserver_request_total");
+  const requestsServed = sumMetric(
+    parseMetrics((await apiServer.api.call("/metrics")).body),
+    "apiserver_request_total"
+  );
   const counters = [
-    ...listComponents(laboratory).map(([component, {pid}]) => figure(component, "cpu", processTime(pid).own, "s")),
-    figure("etcd", "writes", sumOf(await metricsAt(etcd.address), "etcd_mvcc_put_total"), "writes"),
-    figure("api-server", "requests", requestsServed, "requests")
+    ...listComponents(laboratory).map(([component, {pid}]) =>
+      createMeasurement(component, "cpu", readProcessCpuSeconds(pid).own, "s")
+    ),
+    createMeasurement("etcd", "writes", sumMetric(await fetchMetrics(etcd.address), "etcd_mvcc_put_total"), "writes"),
+    createMeasurement("api-server", "requests", requestsServed, "requests")
   ];
-  for (const manager of managers) {
-    const requests = requestsTo(await managerMetrics(laboratory, manager), apiServer.port);
-    counters.push(figure(manager, "requests", requests, "requests"));
+  for (const manager of measuredManagerNames) {
+    const requests = countApiServerRequests(await managerMetrics(laboratory, manager), apiServer.port);
+    counters.push(createMeasurement(manager, "requests", requests, "requests"));
   }
   return counters;
 }
 
 /** Returns how much each counter increased. A counter that is missing from `before` is assumed to have started at 0. */
-export function spentBetween(before: readonly Figure[], after: readonly Figure[]): Figure[] {
+export function subtractCounters(
+  before: readonly LabMeasurement[],
+  after: readonly LabMeasurement[]
+): LabMeasurement[] {
   return after.map(({of, quantity, value, unit}) => {
     const earlier = before.find((counter) => counter.of === of && counter.quantity === quantity);
-    return figure(of, quantity, value - (earlier?.value ?? 0), unit);
+    return createMeasurement(of, quantity, value - (earlier?.value ?? 0), unit);
   });
 }
 
-function managerMetrics({clusterApi}: Laboratory, manager: keyof Laboratory["clusterApi"]): Promise<Sample[]> {
-  return metricsAt(`http://127.0.0.1:${clusterApi[manager].ports.metrics}`);
+function managerMetrics(
+  {clusterApi}: LabManagementCluster,
+  manager: keyof LabManagementCluster["clusterApi"]
+): Promise<ScrapedMetricSample[]> {
+  return fetchMetrics(`http://127.0.0.1:${clusterApi[manager].ports.metrics}`);
 }
 
 /** Counts a manager's requests to the API server on the given port, which excludes requests to workload clusters. */
-export function requestsTo(samples: readonly Sample[], port: number): number {
+export function countApiServerRequests(samples: readonly ScrapedMetricSample[], port: number): number {
   const requests = samples.filter(
     ({name, labels}) => name === "rest_client_requests_total" && labels.host?.endsWith(`:${port}`)
   );
@@ -70,24 +88,24 @@ export function requestsTo(samples: readonly Sample[], port: number): number {
 }
 
 /** Returns whether all the named managers are idle. */
-export async function areQuiet(
-  laboratory: Laboratory,
-  names: readonly (keyof Laboratory["clusterApi"])[]
+export async function areManagersIdle(
+  laboratory: LabManagementCluster,
+  names: readonly (keyof LabManagementCluster["clusterApi"])[]
 ): Promise<boolean> {
-  return (await Promise.all(names.map((name) => managerMetrics(laboratory, name)))).every(isQuiet);
+  return (await Promise.all(names.map((name) => managerMetrics(laboratory, name)))).every(isManagerIdle);
 }
 
 /** Returns whether each of the three measured managers is connected to exactly this many workload clusters. */
-export async function areConnected(laboratory: Laboratory, clusters: number): Promise<boolean> {
-  const samplesByManager = await Promise.all(managers.map((name) => managerMetrics(laboratory, name)));
-  return samplesByManager.every((samples) => sumOf(samples, "capi_cluster_cache_connection_up") === clusters);
+export async function areManagersConnected(laboratory: LabManagementCluster, clusters: number): Promise<boolean> {
+  const samplesByManager = await Promise.all(measuredManagerNames.map((name) => managerMetrics(laboratory, name)));
+  return samplesByManager.every((samples) => sumMetric(samples, "capi_cluster_cache_connection_up") === clusters);
 }
 
 /** Up to this many workers stay active in a manager that has nothing to reconcile. */
 const IDLE_WORKERS = 2;
 
 /** Returns whether a manager has finished reconciling. Workload cluster probes never stop, so they are ignored. */
-export function isQuiet(samples: readonly Sample[]): boolean {
+export function isManagerIdle(samples: readonly ScrapedMetricSample[]): boolean {
   const controllerSamples = samples.filter(
     ({labels}) => !/cluster_?cache/i.test(labels.controller ?? labels.name ?? "")
   );
@@ -104,29 +122,37 @@ const MB_PER_MIB = 2 ** 20 / 1e6;
 /**
  * Reads the resident memory of each measured process in MB: either the current value or the peak since the last reset.
  */
-export function memoryFigures(laboratory: Laboratory, quantity: "memory" | "peak-memory"): Figure[] {
+export function measureComponentMemory(
+  laboratory: LabManagementCluster,
+  quantity: "memory" | "peak-memory"
+): LabMeasurement[] {
   return listComponents(laboratory).map(([component, {pid}]) => {
-    const {rssMiB, peakMiB} = processMemory(pid);
-    return figure(component, quantity, Math.round((quantity === "memory" ? rssMiB : peakMiB) * MB_PER_MIB), "MB");
+    const {rssMiB, peakMiB} = readProcessMemory(pid);
+    return createMeasurement(
+      component,
+      quantity,
+      Math.round((quantity === "memory" ? rssMiB : peakMiB) * MB_PER_MIB),
+      "MB"
+    );
   });
 }
 
 /** Resets the peak memory that Linux records for each measured process. */
-export function resetPeaks(laboratory: Laboratory): void {
+export function resetPeakMemory(laboratory: LabManagementCluster): void {
   for (const [, {pid}] of listComponents(laboratory)) writeFileSync(`/proc/${pid}/clear_refs`, "5");
 }
 
 const HEAP_METRIC = "go_memstats_heap_alloc_bytes";
 
 /** Forces a garbage collection in the API server and each manager, and returns their remaining heap sizes in MB. */
-export async function liveHeaps(laboratory: Laboratory): Promise<Figure[]> {
+export async function measureLiveHeaps(laboratory: LabManagementCluster): Promise<LabMeasurement[]> {
   const {api} = laboratory.kubernetes.apiServer;
-  const heapMeasurement = (component: Component, samples: readonly Sample[]) =>
-    figure(component, "live-heap", Math.round(sumOf(samples, HEAP_METRIC) / 1e6), "MB");
+  const heapMeasurement = (component: Component, samples: readonly ScrapedMetricSample[]) =>
+    createMeasurement(component, "live-heap", Math.round(sumMetric(samples, HEAP_METRIC) / 1e6), "MB");
 
   await api.call("/debug/pprof/heap?gc=1");
   const figures = [heapMeasurement("api-server", parseMetrics((await api.call("/metrics")).body))];
-  for (const name of managers) {
+  for (const name of measuredManagerNames) {
     const {profiles} = laboratory.clusterApi[name].ports;
     await (await fetch(`http://127.0.0.1:${profiles}/debug/pprof/heap?gc=1`)).arrayBuffer();
     figures.push(heapMeasurement(name, await managerMetrics(laboratory, name)));
@@ -135,7 +161,7 @@ export async function liveHeaps(laboratory: Laboratory): Promise<Figure[]> {
 }
 
 /** These statistics describe the objects of one Kubernetes kind in etcd. */
-export interface StoredKind {
+export interface StoredKindStats {
   readonly type: string;
   readonly count: number;
   /** This is the total size of the values, excluding their keys. */
@@ -148,8 +174,8 @@ export interface StoredKind {
 }
 
 /** Groups the contents of etcd by Kubernetes kind, and sorts the kinds by descending total size. */
-export async function storedKinds(pairs: AsyncIterable<EtcdPair>): Promise<StoredKind[]> {
-  const kinds = new Map<string, StoredKind>();
+export async function summarizeStoredKinds(pairs: AsyncIterable<EtcdKeyValue>): Promise<StoredKindStats[]> {
+  const kinds = new Map<string, StoredKindStats>();
   for await (const {key, value, version} of pairs) {
     const type = parseKind(key);
     const kind = kinds.get(type);
@@ -182,28 +208,36 @@ function managedFieldsBytes(value: Buffer): number {
 /**
  * Measures the total size and number of stored objects, the number of Cluster API objects, and etcd's database size.
  */
-export async function storeFigures(laboratory: Laboratory, kinds: readonly StoredKind[]): Promise<Figure[]> {
+export async function measureEtcdStorage(
+  laboratory: LabManagementCluster,
+  kinds: readonly StoredKindStats[]
+): Promise<LabMeasurement[]> {
   const {total, inUse} = await laboratory.kubernetes.etcd.client.size();
   const custom = kinds.filter(({type}) => type.endsWith(".cluster.x-k8s.io"));
-  const count = (kind: StoredKind) => kind.count;
+  const count = (kind: StoredKindStats) => kind.count;
   return [
-    figure("store", "stored", sum(kinds, ({bytes}) => bytes) / 1e6, "MB"),
-    figure("store", "objects", sum(kinds, count), "objects"),
-    figure("store", "custom-resources", sum(custom, count), "objects"),
-    figure("etcd", "database", total / 1e6, "MB"),
-    figure("etcd", "database-in-use", inUse / 1e6, "MB")
+    createMeasurement("store", "stored", sum(kinds, ({bytes}) => bytes) / 1e6, "MB"),
+    createMeasurement("store", "objects", sum(kinds, count), "objects"),
+    createMeasurement("store", "custom-resources", sum(custom, count), "objects"),
+    createMeasurement("etcd", "database", total / 1e6, "MB"),
+    createMeasurement("etcd", "database-in-use", inUse / 1e6, "MB")
   ];
 }
 
 /** Returns the CPU seconds used since boot by all processes other than the lab and this script. */
-export function secondsOfOthers(laboratory: Laboratory): number {
+export function readBackgroundCpuSeconds(laboratory: LabManagementCluster): number {
   const machineSeconds = sum(cpus(), ({times}) => times.user + times.nice + times.sys + times.irq) / 1_000;
-  const {own: selfSeconds, endedChildren} = processTime(process.pid);
-  return machineSeconds - selfSeconds - endedChildren - sum(runningIn(laboratory), (pid) => processTime(pid).own);
+  const {own: selfSeconds, endedChildren} = readProcessCpuSeconds(process.pid);
+  return (
+    machineSeconds -
+    selfSeconds -
+    endedChildren -
+    sum(listRunningPids(laboratory), (pid) => readProcessCpuSeconds(pid).own)
+  );
 }
 
 /** Returns the IDs of the lab's processes that are currently running. */
-export function runningIn(laboratory: Laboratory): number[] {
+export function listRunningPids(laboratory: LabManagementCluster): number[] {
   const servers = [...listComponents(laboratory).map(([, server]) => server), laboratory.clusterApi.infrastructure];
   return servers.map(({pid}) => pid).filter((pid) => existsSync(`/proc/${pid}`));
 }

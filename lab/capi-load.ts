@@ -4,29 +4,40 @@ import {cpus, freemem, tmpdir} from "node:os";
 import {setTimeout as sleep} from "node:timers/promises";
 import {greatest, sum} from "d3";
 import {formatCount, formatDuration} from "../src/lib/text/format.js";
-import {runningIn, secondsOfOthers} from "./capi-figures.js";
-import {memoryFor, noFlags, plannedFlags, secondsFor} from "./capi-forecast.js";
+import {listRunningPids, readBackgroundCpuSeconds} from "./capi-figures.js";
 import {
-  measureCreation,
-  measureReplacement,
-  measureRest,
-  measureRestart,
-  measureTakeover,
-  type Progress,
-  type RunResult,
-  untilQuiet
+  estimateLabMemoryGiB,
+  noExtraComponentFlags,
+  getTunedComponentFlags,
+  estimateLabDurations
+} from "./capi-forecast.js";
+import {
+  measureClusterCreation,
+  measureWorkerReplacement,
+  measureIdleFleet,
+  measureManagerRestart,
+  measureFleetTakeover,
+  type CreationProgressCallback,
+  type LabRunResult,
+  waitUntilManagersIdle
 } from "./capi-runs.js";
-import {addRun, type Fleet, fitText, type Measured, readRows} from "./capi-tables.js";
-import {type Laboratory, startLaboratory} from "./cluster-api.js";
-import {addCopies, type Original, readOriginal} from "./copies.js";
-import {goModule} from "./go-programs.js";
-import {managerNames} from "./kubernetes.js";
-import {boundMemory, inWorkspace} from "./processes.js";
+import {
+  appendCapiRun,
+  type LabFleet,
+  formatResourceFits,
+  type MeasuredCapiRun,
+  readCapiMeasurementTables
+} from "./capi-tables.js";
+import {type LabManagementCluster, startLabManagementCluster} from "./cluster-api.js";
+import {addClusterCopies, type TemplateCluster, readTemplateCluster} from "./copies.js";
+import {prepareGoModule} from "./go-programs.js";
+import {labManagerNames} from "./kubernetes.js";
+import {enforceMemoryLimit, runInWorkspace} from "./processes.js";
 import {describeMachine} from "./readings.js";
 import {installClusterClass} from "./workload-clusters.js";
 
 /** These options come from the flags of `npm run measure -- capi`. */
-export interface CapiOptions {
+export interface CapiMeasurementOptions {
   /** The managers grow the fleet to each of these cluster counts, in ascending order. */
   readonly clusters: readonly number[];
   /** The fleet then grows to each of these cluster counts by copying its first cluster in etcd. */
@@ -62,12 +73,12 @@ const CONTROL_PLANE_MACHINES = 3;
 const TIMEOUT_MINUTES = 24 * 60;
 const RESERVE_GIB = 1.5;
 
-function listSteps({clusters, copies}: CapiOptions, workers: number): Step[] {
+function listSteps({clusters, copies}: CapiMeasurementOptions, workers: number): Step[] {
   const sizes = [...clusters, ...copies];
   return sizes.map((to, index) => ({from: sizes[index - 1] ?? 0, to, workers, areCopies: index >= clusters.length}));
 }
 
-function describeFleet(clusters: number, workers: number, {servedVersions}: CapiOptions): Fleet {
+function describeFleet(clusters: number, workers: number, {servedVersions}: CapiMeasurementOptions): LabFleet {
   const controlPlaneMachines = clusters * CONTROL_PLANE_MACHINES;
   const machines = controlPlaneMachines + clusters * workers;
   return {clusters, machines, controlPlaneMachines, machineDeployments: clusters, servedVersions};
@@ -75,18 +86,18 @@ function describeFleet(clusters: number, workers: number, {servedVersions}: Capi
 
 interface MeasurementEstimate {
   /** This sentence states the expected duration and memory use. */
-  readonly said: string;
+  readonly summary: string;
   /** The run is stopped if its processes use more memory than this. */
-  readonly boundGiB: number;
+  readonly memoryLimitGiB: number;
 }
 
 /** Estimates the duration and memory use of a measurement, and throws if it would exceed the memory limit. */
-export function forecastOf(options: CapiOptions): MeasurementEstimate {
+export function estimateCapiMeasurement(options: CapiMeasurementOptions): MeasurementEstimate {
   const steps = options.workers.flatMap((workers) => listSteps(options, workers));
   const {memoryGiB: boundGiB = freemem() / 2 ** 30 - RESERVE_GIB} = options;
   const needs = steps.map((step) => {
     const fleet = describeFleet(step.to, step.workers, options);
-    return {...step, ...fleet, gib: memoryFor(fleet, step.areCopies)};
+    return {...step, ...fleet, gib: estimateLabMemoryGiB(fleet, step.areCopies)};
   });
 
   const {to = 0, machines = 0, areCopies = false, gib = 0} = greatest(needs, (need) => need.gib) ?? {};
@@ -100,24 +111,27 @@ export function forecastOf(options: CapiOptions): MeasurementEstimate {
   const emptyFleetSeconds = options.workers.length * (OVERHEAD_SECONDS + 60 * options.minutes);
   const time = formatDuration((emptyFleetSeconds + estimateSeconds(steps, options)) / 60);
   const summary = `${formatCount(steps.length, "fleets")}: about ${time} if nothing else runs on this machine, and ${memory}. It stops above ${bound}.`;
-  return {said: summary, boundGiB};
+  return {summary, memoryLimitGiB: boundGiB};
 }
 
 /** Measures Cluster API once for each worker count, and appends the results to the output directory as it goes. */
-export async function measureCapi(options: CapiOptions, report: Report): Promise<void> {
+export async function measureCapi(options: CapiMeasurementOptions, report: Report): Promise<void> {
   const {workers, servedVersions, out} = options;
-  const {said: summary, boundGiB} = forecastOf(options);
+  const {summary, memoryLimitGiB: boundGiB} = estimateCapiMeasurement(options);
   report(summary);
   for (const [index, workerCount] of workers.entries()) {
     const steps = listSteps(options, workerCount);
     const laterSteps = workers.slice(index + 1).flatMap((others) => listSteps(options, others));
-    await inWorkspace(TIMEOUT_MINUTES, async (workspace) => {
-      const laboratory = await startLaboratory(workspace, report, {servedVersions, clusters: steps.at(-1)?.to ?? 0});
-      boundMemory(workspace, () => runningIn(laboratory), boundGiB);
+    await runInWorkspace(TIMEOUT_MINUTES, async (workspace) => {
+      const laboratory = await startLabManagementCluster(workspace, report, {
+        servedVersions,
+        clusters: steps.at(-1)?.to ?? 0
+      });
+      enforceMemoryLimit(workspace, () => listRunningPids(laboratory), boundGiB);
       await measureSteps(laboratory, steps, laterSteps, options, report);
     });
   }
-  report(`The rows are in ${out}.\n${fitText(readRows(out))}`);
+  report(`The rows are in ${out}.\n${formatResourceFits(readCapiMeasurementTables(out))}`);
 }
 
 /** Creating one machine uses this much CPU time across all processes, as measured with 10 clusters of 13 machines. */
@@ -134,14 +148,14 @@ const OVERHEAD_SECONDS = 150;
 const newMachines = ({from, to, workers}: Step) => (to - from) * (CONTROL_PLANE_MACHINES + workers);
 const creationSeconds = (machines: number) =>
   machines && Math.max(MIN_CREATION_SECONDS, (machines * CREATION_CPU_SECONDS) / cpus().length);
-const countReplacedMachines = ({machines}: Fleet, {replacedPercent}: CapiOptions) =>
+const countReplacedMachines = ({machines}: LabFleet, {replacedPercent}: CapiMeasurementOptions) =>
   Math.ceil((machines * replacedPercent) / 100);
 
 /** Estimates how many seconds the steps take. `slowdown` is the creation time relative to that on idle cores. */
-function estimateSeconds(steps: readonly Step[], options: CapiOptions, slowdown = 1): number {
+function estimateSeconds(steps: readonly Step[], options: CapiMeasurementOptions, slowdown = 1): number {
   return sum(steps, (step) => {
     const fleet = describeFleet(step.to, step.workers, options);
-    const {takeover, restarts} = secondsFor(fleet);
+    const {takeover, restarts} = estimateLabDurations(fleet);
     const work = step.areCopies
       ? COPY_SECONDS * newMachines(step) + takeover + creationSeconds(countReplacedMachines(fleet, options))
       : slowdown * creationSeconds(newMachines(step));
@@ -149,7 +163,7 @@ function estimateSeconds(steps: readonly Step[], options: CapiOptions, slowdown 
   });
 }
 
-type Run = () => Promise<RunResult>;
+type Run = () => Promise<LabRunResult>;
 
 /**
  * Observation starts after this delay, or its own duration if shorter, so that the managers finish a last reconcile.
@@ -160,29 +174,29 @@ const SETTLE_SECONDS = 45;
  * Measures an empty management cluster, and then each step: growing the fleet, the fleet at rest, and manager restarts.
  */
 async function measureSteps(
-  laboratory: Laboratory,
+  laboratory: LabManagementCluster,
   steps: readonly Step[],
   laterSteps: readonly Step[],
-  options: CapiOptions,
+  options: CapiMeasurementOptions,
   report: Report
 ): Promise<void> {
   const {minutes, out} = options;
   const {signal} = laboratory.workspace;
   await installClusterClass(laboratory.kubernetes.apiServer.api, signal);
-  let flags = noFlags;
-  let original: Original | undefined;
+  let flags = noExtraComponentFlags;
+  let original: TemplateCluster | undefined;
 
   // Save each run immediately, so that a later failure does not lose it.
-  const record = async (id: string, state: Measured["state"], fleet: Fleet, run: Run, note = "") =>
-    addRun(
+  const record = async (id: string, state: MeasuredCapiRun["state"], fleet: LabFleet, run: Run, note = "") =>
+    appendCapiRun(
       out,
       {id, state, ...fleet, ...(await runWithBackgroundLoadCheck(laboratory, run, note))},
       describeEnvironment(flags)
     );
-  const recordAtRest = async (id: string, state: Measured["state"], fleet: Fleet, note?: string) => {
+  const recordAtRest = async (id: string, state: MeasuredCapiRun["state"], fleet: LabFleet, note?: string) => {
     await sleep(Math.min(SETTLE_SECONDS, 60 * minutes) * 1_000, undefined, {signal});
     report(`Watching ${formatCount(fleet.clusters, "clusters")} at rest for ${formatDuration(minutes)}.`);
-    await record(id, state, fleet, () => measureRest(laboratory, minutes * 60), note);
+    await record(id, state, fleet, () => measureIdleFleet(laboratory, minutes * 60), note);
   };
 
   await recordAtRest("rest-empty", "rest", describeFleet(0, 0, options), "Cluster API installed, no clusters. ");
@@ -197,11 +211,11 @@ async function measureSteps(
     if (areCopies) {
       const left = formatDuration(estimateSeconds([step, ...remaining.slice(1)], options) / 60);
       report(`Copying the first cluster until there are ${to}; about ${left} left.`);
-      original ??= await readOriginal(laboratory);
-      if (options.withPlannedFlags) flags = plannedFlags(fleet);
-      await addCopies(laboratory, original, {from, to, machinesEach}, flags["api-server"]);
+      original ??= await readTemplateCluster(laboratory);
+      if (options.withPlannedFlags) flags = getTunedComponentFlags(fleet);
+      await addClusterCopies(laboratory, original, {from, to, machinesEach}, flags["api-server"]);
       report("The provider has brought their machines back. Starting the managers, which take them over.");
-      await record(`takeover-${name}`, "takeover", fleet, () => measureTakeover(laboratory, to, flags));
+      await record(`takeover-${name}`, "takeover", fleet, () => measureFleetTakeover(laboratory, to, flags));
       const realClusters = options.clusters.at(-1);
       const copied = realClusters === 1 ? "one real cluster" : `one of ${realClusters} real clusters`;
       await recordAtRest(`rest-${name}-copies`, "copied", fleet, `Copies of ${copied}. `);
@@ -211,7 +225,7 @@ async function measureSteps(
       const idSuffix = from ? `-beside-${from}` : "";
       const note = from ? `Added to ${from} existing clusters. ` : "";
       const shape = {controlPlaneMachines: CONTROL_PLANE_MACHINES, workers};
-      const creation = () => measureCreation(laboratory, step, shape, progress);
+      const creation = () => measureClusterCreation(laboratory, step, shape, progress);
       await record(
         `create${idSuffix}-${to - from}x${machinesEach}`,
         "create",
@@ -220,30 +234,32 @@ async function measureSteps(
         note
       );
       report("Waiting until the managers have nothing left to do.");
-      await untilQuiet(laboratory, managerNames);
+      await waitUntilManagersIdle(laboratory, labManagerNames);
       await recordAtRest(`rest-${name}`, "rest", fleet);
     }
 
     const replaced = areCopies ? countReplacedMachines(fleet, options) : 0;
     if (replaced) {
       report(`Replacing ${formatCount(replaced, "machines")}.`);
-      await record(`replace-${name}`, "replace", fleet, () => measureReplacement(laboratory, to, replaced));
+      await record(`replace-${name}`, "replace", fleet, () => measureWorkerReplacement(laboratory, to, replaced));
     }
 
     for (const manager of ["core", "kcp"] as const) {
       report(`Restarting ${manager}, which looks at every object again.`);
-      await record(`restart-${manager}-${name}`, "restart", fleet, () => measureRestart(laboratory, manager, flags));
+      await record(`restart-${manager}-${name}`, "restart", fleet, () =>
+        measureManagerRestart(laboratory, manager, flags)
+      );
     }
   }
 }
 
-function describeEnvironment(flags: typeof noFlags) {
+function describeEnvironment(flags: typeof noExtraComponentFlags) {
   const changed = Object.entries(flags).flatMap(([component, extraFlags]) =>
     extraFlags.length ? `; ${component} ${extraFlags.join(" ")}` : []
   );
   return {
     date: new Date().toISOString().slice(0, 10),
-    versions: `Kubernetes ${goModule("kubernetes").version}, etcd ${goModule("etcd").version}, Cluster API ${goModule("cluster-api").version} with its in-memory provider`,
+    versions: `Kubernetes ${prepareGoModule("kubernetes").version}, etcd ${prepareGoModule("etcd").version}, Cluster API ${prepareGoModule("cluster-api").version} with its in-memory provider`,
     flags: `defaults; 100 client requests/s, burst 200${changed.join("")}`,
     machine: describeMachine(tmpdir())
   };
@@ -253,13 +269,13 @@ function describeEnvironment(flags: typeof noFlags) {
 const MAX_BACKGROUND_CPU_SHARE = 0.25;
 
 /** Runs a measurement and notes how much CPU other processes used. Drops the durations if that share was too high. */
-async function runWithBackgroundLoadCheck(laboratory: Laboratory, run: Run, note: string) {
-  const before = secondsOfOthers(laboratory);
+async function runWithBackgroundLoadCheck(laboratory: LabManagementCluster, run: Run, note: string) {
+  const before = readBackgroundCpuSeconds(laboratory);
   const start = performance.now();
   const {seconds, figures, objects = []} = await run();
 
   const coreSeconds = ((performance.now() - start) / 1_000) * cpus().length;
-  const share = Math.max(0, secondsOfOthers(laboratory) - before) / coreSeconds;
+  const share = Math.max(0, readBackgroundCpuSeconds(laboratory) - before) / coreSeconds;
   const reliable = figures.filter(({quantity}) => quantity !== "duration" || share <= MAX_BACKGROUND_CPU_SHARE);
   return {
     seconds,
@@ -273,7 +289,11 @@ async function runWithBackgroundLoadCheck(laboratory: Laboratory, run: Run, note
 const PROGRESS_INTERVAL_SECONDS = 30;
 
 /** Returns a callback that reports how many machines are available, and the remaining time at the current rate. */
-function creationProgress(step: Step, secondsAfter: (slowdown: number) => number, report: Report): Progress {
+function creationProgress(
+  step: Step,
+  secondsAfter: (slowdown: number) => number,
+  report: Report
+): CreationProgressCallback {
   const machines = newMachines(step);
   let lastReportSeconds = 0;
   return (totalAvailable, seconds) => {

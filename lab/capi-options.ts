@@ -1,8 +1,8 @@
 // Parses and validates the flags of `npm run measure -- capi`.
 
 import {parseArgs} from "node:util";
-import type {CapiOptions} from "./capi-load.js";
-import {MOST_CLUSTERS} from "./cluster-api.js";
+import type {CapiMeasurementOptions} from "./capi-load.js";
+import {MAX_LAB_CLUSTERS} from "./cluster-api.js";
 
 const text = {type: "string"} as const;
 const options = {
@@ -19,7 +19,7 @@ const options = {
 const DECIMAL = /^\d+(\.\d+)?$/;
 
 /** Parses the flags of `npm run measure -- capi`, or throws an Error that names the invalid flag. */
-export function capiOptions(args: string[]): CapiOptions {
+export function parseCapiMeasurementOptions(args: string[]): CapiMeasurementOptions {
   const {values} = parseArgs({args, options});
   const {copies, minutes = "3", replace = "0", flags = "default", memory, out = "data/measurements"} = values;
   const {clusters = copies === undefined ? "10,25,50" : "1", workers = copies === undefined ? "2,10" : "5"} = values;
@@ -47,7 +47,7 @@ export function capiOptions(args: string[]): CapiOptions {
 }
 
 function parseFleetSizes(flag: string, list: string, min: number): number[] {
-  return parseNumberList(flag, list, min, MOST_CLUSTERS).sort((a, b) => a - b);
+  return parseNumberList(flag, list, min, MAX_LAB_CLUSTERS).sort((a, b) => a - b);
 }
 
 function parseNumber(flag: string, given: string, min: number, max: number, pattern?: RegExp): number {

@@ -2,27 +2,32 @@
 
 import {setTimeout as sleep} from "node:timers/promises";
 import {
-  areConnected,
-  areQuiet,
-  type Figure,
-  figure,
-  liveHeaps,
-  managers,
-  memoryFigures,
+  areManagersConnected,
+  areManagersIdle,
+  type LabMeasurement,
+  createMeasurement,
+  measureLiveHeaps,
+  measuredManagerNames,
+  measureComponentMemory,
   readCounters,
-  resetPeaks,
-  type StoredKind,
-  spentBetween,
-  storedKinds,
-  storeFigures
+  resetPeakMemory,
+  type StoredKindStats,
+  subtractCounters,
+  summarizeStoredKinds,
+  measureEtcdStorage
 } from "./capi-figures.js";
-import type {Flags} from "./capi-forecast.js";
-import type {Laboratory} from "./cluster-api.js";
-import type {ManagerName} from "./kubernetes.js";
-import {isTooBusy} from "./kubernetes.js";
+import type {LabComponentFlags} from "./capi-forecast.js";
+import type {LabManagementCluster} from "./cluster-api.js";
+import type {LabManagerName} from "./kubernetes.js";
+import {isApiServerOverloadError} from "./kubernetes.js";
 import {waitUntil} from "./processes.js";
-import {processTime} from "./readings.js";
-import {availabilityOf, type ClusterShape, createClusters, deleteWorkers} from "./workload-clusters.js";
+import {readProcessCpuSeconds} from "./readings.js";
+import {
+  readFleetAvailability,
+  type LabClusterSize,
+  createWorkloadClusters,
+  deleteWorkers
+} from "./workload-clusters.js";
 
 const POLL_MS = 5_000;
 /** Each poll lists all clusters, so larger fleets are polled less often to keep that load small. */
@@ -31,26 +36,26 @@ const POLL_MS_PER_CLUSTER = 20;
 const STUCK_MS = 15 * 60_000;
 
 /** Receives the number of available machines and the elapsed seconds after each poll. */
-export type Progress = (machines: number, seconds: number) => void;
+export type CreationProgressCallback = (machines: number, seconds: number) => void;
 
 /** A run returns its duration and measurements. A run at rest also returns statistics on the stored objects. */
-export interface RunResult {
+export interface LabRunResult {
   readonly seconds: number;
-  readonly figures: readonly Figure[];
-  readonly objects?: readonly StoredKind[];
+  readonly figures: readonly LabMeasurement[];
+  readonly objects?: readonly StoredKindStats[];
 }
 
 /** Waits until the given number of clusters is available, and throws if progress stalls. */
 async function waitUntilAvailable(
-  {kubernetes, workspace}: Laboratory,
+  {kubernetes, workspace}: LabManagementCluster,
   clusterCount: number,
   onPoll = (_machines: number) => {}
 ) {
   let maxAvailable = 0;
   let lastProgressAt = performance.now();
   const areAvailable = async () => {
-    const {clusters, machines} = await availabilityOf(kubernetes.apiServer.api).catch((error) => {
-      if (!isTooBusy(error)) throw error;
+    const {clusters, machines} = await readFleetAvailability(kubernetes.apiServer.api).catch((error) => {
+      if (!isApiServerOverloadError(error)) throw error;
       return {clusters: 0, machines: maxAvailable};
     });
     if (machines > maxAvailable) {
@@ -65,55 +70,65 @@ async function waitUntilAvailable(
   await waitUntil(areAvailable, workspace.signal, Math.max(POLL_MS, POLL_MS_PER_CLUSTER * clusterCount));
 }
 
-const isManagerMetric = ({of: component}: Figure) => managers.some((name) => name === component);
-const isRolloutMetric = ({of: component, quantity}: Figure) => quantity !== "requests" || component === "api-server";
+const isManagerMetric = ({of: component}: LabMeasurement) => measuredManagerNames.some((name) => name === component);
+const isRolloutMetric = ({of: component, quantity}: LabMeasurement) =>
+  quantity !== "requests" || component === "api-server";
 
 /** Adds clusters to a fleet, and measures the time and resources used until all of them are available. */
-export async function measureCreation(
-  laboratory: Laboratory,
+export async function measureClusterCreation(
+  laboratory: LabManagementCluster,
   {from, to}: {readonly from: number; readonly to: number},
-  shape: ClusterShape,
-  progress: Progress
-): Promise<RunResult> {
-  resetPeaks(laboratory);
+  shape: LabClusterSize,
+  progress: CreationProgressCallback
+): Promise<LabRunResult> {
+  resetPeakMemory(laboratory);
   const before = await readCounters(laboratory);
   const start = performance.now();
 
-  await createClusters(laboratory.kubernetes.apiServer.api, {from, to}, shape);
+  await createWorkloadClusters(laboratory.kubernetes.apiServer.api, {from, to}, shape);
   await waitUntilAvailable(laboratory, to, (machines) => progress(machines, secondsSince(start)));
   const seconds = secondsSince(start);
 
-  const deltas = spentBetween(before, await readCounters(laboratory));
+  const deltas = subtractCounters(before, await readCounters(laboratory));
   // Peak memory cannot be attributed to the new clusters if others already exist.
-  const peaks = from ? [] : memoryFigures(laboratory, "peak-memory");
-  return {seconds, figures: [figure("fleet", "duration", seconds, "s"), ...deltas.filter(isRolloutMetric), ...peaks]};
+  const peaks = from ? [] : measureComponentMemory(laboratory, "peak-memory");
+  return {
+    seconds,
+    figures: [createMeasurement("fleet", "duration", seconds, "s"), ...deltas.filter(isRolloutMetric), ...peaks]
+  };
 }
 
 /** Starts the three managers on a copied fleet, and measures until they are connected to every cluster and idle. */
-export async function measureTakeover(laboratory: Laboratory, clusters: number, flags: Flags): Promise<RunResult> {
+export async function measureFleetTakeover(
+  laboratory: LabManagementCluster,
+  clusters: number,
+  flags: LabComponentFlags
+): Promise<LabRunResult> {
   const {etcd, apiServer} = laboratory.kubernetes;
   const controlPlane = [["etcd", etcd] as const, ["api-server", apiServer] as const];
-  const before = controlPlane.map(([component, {pid}]) => figure(component, "cpu", processTime(pid).own, "s"));
+  const before = controlPlane.map(([component, {pid}]) =>
+    createMeasurement(component, "cpu", readProcessCpuSeconds(pid).own, "s")
+  );
   const start = performance.now();
 
-  await Promise.all(managers.map((name) => laboratory.clusterApi[name].start(flags[name])));
-  await waitUntil(() => areConnected(laboratory, clusters), laboratory.workspace.signal, POLL_MS);
+  await Promise.all(measuredManagerNames.map((name) => laboratory.clusterApi[name].start(flags[name])));
+  await waitUntil(() => areManagersConnected(laboratory, clusters), laboratory.workspace.signal, POLL_MS);
   await waitUntilAvailable(laboratory, clusters);
-  const seconds = secondsSince(start, await untilQuiet(laboratory, managers));
+  const seconds = secondsSince(start, await waitUntilManagersIdle(laboratory, measuredManagerNames));
 
-  const deltas = spentBetween(before, await readCounters(laboratory));
+  const deltas = subtractCounters(before, await readCounters(laboratory));
   const cpu = deltas.filter(({of: component, quantity}) => quantity === "cpu" && component !== "controller-manager");
-  return {seconds, figures: [figure("fleet", "duration", seconds, "s"), ...cpu]};
+  return {seconds, figures: [createMeasurement("fleet", "duration", seconds, "s"), ...cpu]};
 }
 
 /** Deletes worker machines, and measures the time and resources used until their replacements are available. */
-export async function measureReplacement(
-  laboratory: Laboratory,
+export async function measureWorkerReplacement(
+  laboratory: LabManagementCluster,
   clusters: number,
   machines: number
-): Promise<RunResult> {
+): Promise<LabRunResult> {
   const {kubernetes, workspace} = laboratory;
-  resetPeaks(laboratory);
+  resetPeakMemory(laboratory);
   const before = await readCounters(laboratory);
   const start = performance.now();
 
@@ -121,57 +136,60 @@ export async function measureReplacement(
     await waitUntil(async () => (await kubernetes.apiServer.api.call(path)).status === 404, workspace.signal);
   }
   // Until the managers are idle, a cluster's status can still count a deleted machine.
-  await untilQuiet(laboratory, managers);
+  await waitUntilManagersIdle(laboratory, measuredManagerNames);
   await waitUntilAvailable(laboratory, clusters);
   const seconds = secondsSince(start);
 
-  const deltas = spentBetween(before, await readCounters(laboratory)).filter(isRolloutMetric);
-  const fleetMetrics = [figure("fleet", "objects", machines, "objects"), figure("fleet", "duration", seconds, "s")];
-  return {seconds, figures: [...fleetMetrics, ...deltas, ...memoryFigures(laboratory, "peak-memory")]};
+  const deltas = subtractCounters(before, await readCounters(laboratory)).filter(isRolloutMetric);
+  const fleetMetrics = [
+    createMeasurement("fleet", "objects", machines, "objects"),
+    createMeasurement("fleet", "duration", seconds, "s")
+  ];
+  return {seconds, figures: [...fleetMetrics, ...deltas, ...measureComponentMemory(laboratory, "peak-memory")]};
 }
 
 /** Measures an idle fleet for the given number of seconds, and then counts the objects in etcd. */
-export async function measureRest(laboratory: Laboratory, seconds: number): Promise<RunResult> {
+export async function measureIdleFleet(laboratory: LabManagementCluster, seconds: number): Promise<LabRunResult> {
   const before = await readCounters(laboratory);
   await sleep(seconds * 1_000, undefined, {signal: laboratory.workspace.signal});
 
-  const deltas = spentBetween(before, await readCounters(laboratory));
-  const memory = memoryFigures(laboratory, "memory");
-  const peaks = memoryFigures(laboratory, "peak-memory").filter(isManagerMetric);
-  const objects = await storedKinds(laboratory.kubernetes.etcd.client.pairs("/registry/"));
+  const deltas = subtractCounters(before, await readCounters(laboratory));
+  const memory = measureComponentMemory(laboratory, "memory");
+  const peaks = measureComponentMemory(laboratory, "peak-memory").filter(isManagerMetric);
+  const objects = await summarizeStoredKinds(laboratory.kubernetes.etcd.client.pairs("/registry/"));
   const figures = [
-    ...(await storeFigures(laboratory, objects)),
+    ...(await measureEtcdStorage(laboratory, objects)),
     ...deltas.filter(({quantity}) => quantity !== "requests"),
     ...memory,
     ...peaks,
-    ...(await liveHeaps(laboratory))
+    ...(await measureLiveHeaps(laboratory))
   ];
   return {seconds, figures, objects};
 }
 
 /** Restarts a manager, which reconciles everything once, and measures until its queues are empty again. */
-export async function measureRestart(
-  laboratory: Laboratory,
+export async function measureManagerRestart(
+  laboratory: LabManagementCluster,
   manager: "core" | "kcp",
-  flags: Flags
-): Promise<RunResult> {
-  const isRestartedManager = ({of: component}: Figure) => component === manager;
+  flags: LabComponentFlags
+): Promise<LabRunResult> {
+  const isRestartedManager = ({of: component}: LabMeasurement) => component === manager;
   const before = (await readCounters(laboratory)).filter((counter) => !isRestartedManager(counter));
 
   await laboratory.clusterApi[manager].stop();
   const start = performance.now();
   await laboratory.clusterApi[manager].start(flags[manager]);
-  const seconds = secondsSince(start, await untilQuiet(laboratory, [manager]));
+  const seconds = secondsSince(start, await waitUntilManagersIdle(laboratory, [manager]));
 
-  const deltas = spentBetween(before, await readCounters(laboratory));
+  const deltas = subtractCounters(before, await readCounters(laboratory));
   const figures = [
-    figure(manager, "duration", seconds, "s"),
+    createMeasurement(manager, "duration", seconds, "s"),
     ...deltas.filter(
       ({of: component, quantity}) =>
         component === manager || (quantity === "cpu" && (component === "api-server" || component === "etcd"))
     ),
-    ...memoryFigures(laboratory, "memory").filter(isRestartedManager),
-    ...memoryFigures(laboratory, "peak-memory").filter(isRestartedManager)
+    ...measureComponentMemory(laboratory, "memory").filter(isRestartedManager),
+    ...measureComponentMemory(laboratory, "peak-memory").filter(isRestartedManager)
   ];
   return {seconds, figures};
 }
@@ -184,10 +202,13 @@ function secondsSince(start: number, end = performance.now()): number {
 const MIN_IDLE_MS = 10_000;
 
 /** Waits until the named managers stay idle, and returns the `performance.now()` time at which they became idle. */
-export async function untilQuiet(laboratory: Laboratory, names: readonly ManagerName[]): Promise<number> {
+export async function waitUntilManagersIdle(
+  laboratory: LabManagementCluster,
+  names: readonly LabManagerName[]
+): Promise<number> {
   let since = Number.POSITIVE_INFINITY;
   await waitUntil(async () => {
-    since = (await areQuiet(laboratory, names)) ? Math.min(since, performance.now()) : Number.POSITIVE_INFINITY;
+    since = (await areManagersIdle(laboratory, names)) ? Math.min(since, performance.now()) : Number.POSITIVE_INFINITY;
     return performance.now() - since >= MIN_IDLE_MS;
   }, laboratory.workspace.signal);
   return since;

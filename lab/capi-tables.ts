@@ -4,26 +4,33 @@ import {existsSync, mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {csvFormat, csvParse, sum} from "d3";
 import type {z} from "zod";
-import {readTable} from "../src/lib/catalog/read-table.js";
+import {parseDataTable} from "../src/lib/catalog/read-table.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {formatPercent, textTable} from "../src/lib/text/format.js";
-import type {Figure, StoredKind} from "./capi-figures.js";
-import {type CapiFigure, type CapiObjects, type CapiRun, capiFigureRow, capiObjectsRow, capiRunRow} from "./schemas.js";
+import {formatPercent, formatAlignedTable} from "../src/lib/text/format.js";
+import type {LabMeasurement, StoredKindStats} from "./capi-figures.js";
+import {
+  type CapiMeasurementRow,
+  type CapiObjectsRow,
+  type CapiRunRow,
+  capiMeasurementRowSchema,
+  capiObjectsRowSchema,
+  capiRunRowSchema
+} from "./schemas.js";
 
 /** A lab fleet is described by its object counts and by the number of API versions that its CRDs serve. */
-export type Fleet = Pick<
-  CapiRun,
+export type LabFleet = Pick<
+  CapiRunRow,
   "clusters" | "machines" | "controlPlaneMachines" | "machineDeployments" | "servedVersions"
 >;
 
 /** Converts a lab fleet to a scenario. A fleet that serves one API version is modeled as Cluster API v1.10. */
-export function fleetOf({
+export function labFleetToScenario({
   clusters,
   machines,
   controlPlaneMachines,
   machineDeployments,
   servedVersions
-}: Fleet): ScenarioInput & {readonly clusters: number; readonly machines: number} {
+}: LabFleet): ScenarioInput & {readonly clusters: number; readonly machines: number} {
   return {
     clusters,
     machines,
@@ -37,43 +44,43 @@ export function fleetOf({
 }
 
 /** A measured run holds the results of one run before they are written to the tables. */
-export interface Measured extends Fleet {
+export interface MeasuredCapiRun extends LabFleet {
   /** The run is named after its state and fleet size, such as rest-10x13. */
   readonly id: string;
-  readonly state: CapiRun["state"];
+  readonly state: CapiRunRow["state"];
   readonly seconds: number;
   readonly note: string;
-  readonly figures: readonly Figure[];
-  readonly objects: readonly StoredKind[];
+  readonly figures: readonly LabMeasurement[];
+  readonly objects: readonly StoredKindStats[];
 }
 
 /** A results directory has one table each for the runs, their measurements and their stored objects. */
 interface CapiRows {
-  readonly runs: readonly CapiRun[];
-  readonly figures: readonly CapiFigure[];
-  readonly objects: readonly CapiObjects[];
+  readonly runs: readonly CapiRunRow[];
+  readonly figures: readonly CapiMeasurementRow[];
+  readonly objects: readonly CapiObjectsRow[];
 }
 
 const tablePath = (folder: string, table: keyof CapiRows) => join(folder, `capi-${table}.csv`);
 
 /** Reads the Cluster API measurement tables in a directory. A missing table has no rows. */
-export function readRows(folder: string): CapiRows {
+export function readCapiMeasurementTables(folder: string): CapiRows {
   const read = <T extends z.ZodType<{id: string}>>(table: keyof CapiRows, row: T): z.infer<T>[] => {
     const file = tablePath(folder, table);
-    return existsSync(file) ? readTable(file, readFileSync(file, "utf8"), row) : [];
+    return existsSync(file) ? parseDataTable(file, readFileSync(file, "utf8"), row) : [];
   };
   return {
-    runs: read("runs", capiRunRow),
-    figures: read("figures", capiFigureRow),
-    objects: read("objects", capiObjectsRow)
+    runs: read("runs", capiRunRowSchema),
+    figures: read("figures", capiMeasurementRowSchema),
+    objects: read("objects", capiObjectsRowSchema)
   };
 }
 
 /** Appends a run to the tables in a directory, creating them if necessary. A repeated run ID gets a numeric suffix. */
-export function addRun(
+export function appendCapiRun(
   folder: string,
-  {id: name, figures, objects, ...run}: Measured,
-  environment: Pick<CapiRun, "date" | "versions" | "flags" | "machine">
+  {id: name, figures, objects, ...run}: MeasuredCapiRun,
+  environment: Pick<CapiRunRow, "date" | "versions" | "flags" | "machine">
 ): void {
   mkdirSync(folder, {recursive: true});
   const usedIds = new Set(readRawRows(tablePath(folder, "runs")).map((row) => row.id));
@@ -126,22 +133,22 @@ interface Fit {
 }
 
 /** Formats the fitted resource use per cluster and per machine as a table, or says which runs are still required. */
-export function fitText(rows: CapiRows): string {
-  const fits = fitRows(rows);
+export function formatResourceFits(rows: CapiRows): string {
+  const fits = fitResourceUse(rows);
   if (!fits) return "Two sizes and two numbers of workers would tell apart what a cluster and a machine take.";
   const cells = fits.map(({figure, base, perCluster, perMachine, largestMiss}) => [
     figure,
     ...[base, perCluster, perMachine].map((value) => value.toPrecision(3)),
     formatPercent(largestMiss)
   ]);
-  return textTable([["at rest", "without clusters", "a cluster", "a machine", "largest miss"], ...cells]);
+  return formatAlignedTable([["at rest", "without clusters", "a cluster", "a machine", "largest miss"], ...cells]);
 }
 
 /**
  * Fits stored size and heap sizes to fleet size.
  * Returns null without two fleet sizes and two machine-to-cluster ratios.
  */
-export function fitRows({runs, figures, objects}: CapiRows): Fit[] | null {
+export function fitResourceUse({runs, figures, objects}: CapiRows): Fit[] | null {
   const rest = runs.filter(({state}) => state === "rest");
   const stored = fitFigure("stored without events, MB", rest, ({id}) => storedMB(objects, id));
   if (!stored) return null;
@@ -156,17 +163,21 @@ export function fitRows({runs, figures, objects}: CapiRows): Fit[] | null {
 }
 
 /** Returns a run's stored size in MB. It excludes events, which expire after an hour and mostly reflect creation. */
-function storedMB(objects: readonly CapiObjects[], id: string): number | undefined {
+function storedMB(objects: readonly CapiObjectsRow[], id: string): number | undefined {
   const kinds = objects.filter(({run, type}) => run === id && type !== "events");
   return kinds.length ? sum(kinds, ({count, meanBytes}) => count * meanBytes) / 1e6 : undefined;
 }
 
-function fitFigure(figure: string, runs: readonly CapiRun[], value: (run: CapiRun) => number | undefined): Fit | null {
+function fitFigure(
+  figure: string,
+  runs: readonly CapiRunRow[],
+  value: (run: CapiRunRow) => number | undefined
+): Fit | null {
   const points = runs.flatMap((run) => {
     const measured = value(run);
     return measured === undefined ? [] : [{columns: [1, run.clusters, run.machines], measured}];
   });
-  const weights = leastSquares(
+  const weights = solveLeastSquares(
     points.map(({columns}) => columns),
     points.map(({measured}) => measured)
   );
@@ -183,7 +194,7 @@ const SINGULAR = 1e-9;
  * Solves a linear least-squares problem, and returns one coefficient per column. Returns null if the rows do not
  * determine the coefficients, for example if every cluster has the same number of machines.
  */
-export function leastSquares(rows: readonly (readonly number[])[], values: readonly number[]): number[] | null {
+export function solveLeastSquares(rows: readonly (readonly number[])[], values: readonly number[]): number[] | null {
   const columns = rows[0]?.map((_, column) => rows.map((row) => row[column] ?? 0)) ?? [];
   const scales = columns.map((column) => Math.hypot(...column) || 1);
   const scaled = columns.map((column, index) => column.map((cell) => cell / (scales[index] ?? 1)));

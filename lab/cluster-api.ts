@@ -5,25 +5,33 @@ import {join} from "node:path";
 import {range} from "d3-array";
 import {parse, parseAllDocuments} from "yaml";
 import {z} from "zod";
-import {buildProgram, go, goModule} from "./go-programs.js";
+import {buildGoProgram, runGoCommand, prepareGoModule} from "./go-programs.js";
 import {
-  type ApiClient,
-  type ApiServer,
-  CERTIFICATE,
-  CERTIFICATE_KEY,
-  type Kubernetes,
-  type ManagerName,
-  type Manifest,
-  managerNames,
-  startKubernetes
+  type KubernetesApiClient,
+  type ApiServerProcess,
+  API_SERVER_CERT_FILE,
+  API_SERVER_KEY_FILE,
+  type LabControlPlane,
+  type LabManagerName,
+  type KubernetesManifest,
+  labManagerNames,
+  startLabControlPlane
 } from "./kubernetes.js";
-import {claim, freePort, listens, type ServerProcess, startServer, type Workspace, waitUntil} from "./processes.js";
+import {
+  holdPort,
+  reserveFreePort,
+  isPortInUse,
+  type ServerProcess,
+  startServer,
+  type LabWorkspace,
+  waitUntil
+} from "./processes.js";
 
 /** The lab's management cluster consists of local processes: a control plane, Cluster API and an in-memory provider. */
-export interface Laboratory {
-  readonly workspace: Workspace;
-  readonly kubernetes: Kubernetes;
-  readonly clusterApi: Readonly<Record<ManagerName, Manager>>;
+export interface LabManagementCluster {
+  readonly workspace: LabWorkspace;
+  readonly kubernetes: LabControlPlane;
+  readonly clusterApi: Readonly<Record<LabManagerName, CapiManagerProcess>>;
   /** The first workload cluster's API server listens on this port, and the others use consecutive ports. */
   readonly firstWorkloadPort: number;
 }
@@ -36,35 +44,39 @@ interface Setup {
 }
 
 /** A Cluster API manager runs as a local process and listens on these ports of 127.0.0.1. */
-export interface Manager extends ServerProcess {
+export interface CapiManagerProcess extends ServerProcess {
   readonly ports: ManagerPorts;
 }
 
 type ManagerPorts = Readonly<Record<"webhooks" | "metrics" | "health" | "profiles", number>>;
 
 /** Builds any missing programs and starts a management cluster on 127.0.0.1. Closing the workspace stops it. */
-export async function startLaboratory(
-  workspace: Workspace,
+export async function startLabManagementCluster(
+  workspace: LabWorkspace,
   report?: (line: string) => void,
   setup: Setup = {servedVersions: 2, clusters: PORT_BLOCK_SIZE - 1}
-): Promise<Laboratory> {
-  const kubernetes = await startKubernetes(workspace, report);
-  for (const name of managerNames) await buildProgram(name, {signal: workspace.signal, ...(report && {report})});
+): Promise<LabManagementCluster> {
+  const kubernetes = await startLabControlPlane(workspace, report);
+  for (const name of labManagerNames) await buildGoProgram(name, {signal: workspace.signal, ...(report && {report})});
   return {workspace, kubernetes, ...(await startClusterApi(workspace, kubernetes.apiServer, setup))};
 }
 
 /** Installs Cluster API with its kubeadm and in-memory providers: CRDs, managers, then webhooks. */
-async function startClusterApi(workspace: Workspace, apiServer: ApiServer, {servedVersions, clusters}: Setup) {
+async function startClusterApi(
+  workspace: LabWorkspace,
+  apiServer: ApiServerProcess,
+  {servedVersions, clusters}: Setup
+) {
   const {api} = apiServer;
-  const manifests = await manifestsFolder(workspace.signal);
-  const caBundle = readFileSync(join(workspace.folder, CERTIFICATE)).toString("base64");
+  const manifests = await prepareUpstreamManifests(workspace.signal);
+  const caBundle = readFileSync(join(workspace.folder, API_SERVER_CERT_FILE)).toString("base64");
   const ports = await forEachManager(async () => ({
-    webhooks: await freePort(),
-    metrics: await freePort(),
-    health: await freePort(),
-    profiles: await freePort()
+    webhooks: await reserveFreePort(),
+    metrics: await reserveFreePort(),
+    health: await reserveFreePort(),
+    profiles: await reserveFreePort()
   }));
-  const webhook = (name: ManagerName, path: string) => ({
+  const webhook = (name: LabManagerName, path: string) => ({
     url: `https://127.0.0.1:${ports[name].webhooks}${path}`,
     caBundle
   });
@@ -73,10 +85,10 @@ async function startClusterApi(workspace: Workspace, apiServer: ApiServer, {serv
   await forEachManager((name) =>
     installCrds(api, join(manifests, name, "crd"), webhook(name, "/convert"), servedVersions)
   );
-  await crdsServed(api, workspace.signal);
+  await waitUntilCrdsEstablished(api, workspace.signal);
 
   const first = await reserveWorkloadPorts(workspace, clusters);
-  const extraArgs = (name: ManagerName) =>
+  const extraArgs = (name: LabManagerName) =>
     name === "infrastructure" ? [`--first-port=${first}`, `--ports=${clusters + 1}`] : upstreamArgs;
   const clusterApi = await forEachManager((name) =>
     startManager(workspace, name, apiServer, ports[name], extraArgs(name))
@@ -87,15 +99,15 @@ async function startClusterApi(workspace: Workspace, apiServer: ApiServer, {serv
 
 /** Calls an async function for each manager in sequence, and returns the results by manager name. */
 async function forEachManager<T>(
-  callback: (name: ManagerName) => Promise<T>
-): Promise<Readonly<Record<ManagerName, T>>> {
-  const results: [ManagerName, T][] = [];
-  for (const name of managerNames) results.push([name, await callback(name)]);
-  return Object.fromEntries(results) as Record<ManagerName, T>;
+  callback: (name: LabManagerName) => Promise<T>
+): Promise<Readonly<Record<LabManagerName, T>>> {
+  const results: [LabManagerName, T][] = [];
+  for (const name of labManagerNames) results.push([name, await callback(name)]);
+  return Object.fromEntries(results) as Record<LabManagerName, T>;
 }
 
 /** The lab grants the managers cluster-admin instead of installing their narrower upstream roles. */
-const managerAdminBinding: Manifest = {
+const managerAdminBinding: KubernetesManifest = {
   apiVersion: "rbac.authorization.k8s.io/v1",
   kind: "ClusterRoleBinding",
   metadata: {name: "laboratory-managers"},
@@ -104,7 +116,7 @@ const managerAdminBinding: Manifest = {
 };
 
 /** Each manager's upstream manifests are in this Go module and directory, and use this namespace. */
-const upstreamManifests: Readonly<Record<ManagerName, {module: string; config: string; namespace: string}>> = {
+const upstreamManifests: Readonly<Record<LabManagerName, {module: string; config: string; namespace: string}>> = {
   core: {module: "sigs.k8s.io/cluster-api", config: "core/config", namespace: "capi-system"},
   cabpk: {
     module: "sigs.k8s.io/cluster-api",
@@ -124,16 +136,16 @@ const upstreamManifests: Readonly<Record<ManagerName, {module: string; config: s
 };
 
 /** Returns a directory with each manager's upstream manifests, copying them from the Go modules on first use. */
-export async function manifestsFolder(signal?: AbortSignal): Promise<string> {
-  const {folder} = goModule("cluster-api");
+export async function prepareUpstreamManifests(signal?: AbortSignal): Promise<string> {
+  const {folder} = prepareGoModule("cluster-api");
   const copied = join(folder, "manifests");
   if (existsSync(copied)) return copied;
 
   const staging = `${copied}.${process.pid}`;
   mkdirSync(staging, {recursive: true});
-  for (const name of managerNames) {
+  for (const name of labManagerNames) {
     const {module, config} = upstreamManifests[name];
-    const source = join((await go(folder, ["list", "-m", "-f", "{{.Dir}}", module], signal)).trim(), config);
+    const source = join((await runGoCommand(folder, ["list", "-m", "-f", "{{.Dir}}", module], signal)).trim(), config);
     cpSync(source, join(staging, name), {recursive: true});
     if (name === "infrastructure") cpSync(join(source, "../templates"), join(staging, "templates"), {recursive: true});
   }
@@ -142,7 +154,7 @@ export async function manifestsFolder(signal?: AbortSignal): Promise<string> {
 }
 
 /** Parses a multi-document YAML file into Kubernetes objects. */
-export function readManifests(file: string): Manifest[] {
+export function readManifests(file: string): KubernetesManifest[] {
   return parseAllDocuments(readFileSync(file, "utf8"))
     .map((document) => document.toJS())
     .filter(Boolean);
@@ -150,7 +162,7 @@ export function readManifests(file: string): Manifest[] {
 
 /** Installs a manager's CRDs with their conversion webhook and the labels that declare their Cluster API contract. */
 async function installCrds(
-  api: ApiClient,
+  api: KubernetesApiClient,
   folder: string,
   clientConfig: object,
   servedVersions: number
@@ -177,7 +189,7 @@ const crdListSchema = z.object({
 });
 
 /** Waits until every CRD is established. A manager that starts earlier exits. */
-export async function crdsServed(api: ApiClient, signal: AbortSignal): Promise<void> {
+export async function waitUntilCrdsEstablished(api: KubernetesApiClient, signal: AbortSignal): Promise<void> {
   await waitUntil(async () => {
     const {items} = crdListSchema.parse(await api.get("/apis/apiextensions.k8s.io/v1/customresourcedefinitions"));
     return items.every(({status}) =>
@@ -192,9 +204,9 @@ interface Webhook {
 
 /** Registers a manager's admission webhooks. The manager must be running, or every write would fail. */
 async function installWebhooks(
-  api: ApiClient,
+  api: KubernetesApiClient,
   manifests: string,
-  manager: ManagerName,
+  manager: LabManagerName,
   clientConfig: (path: string) => object
 ): Promise<void> {
   for (const configuration of readManifests(join(manifests, manager, "webhook", "manifests.yaml"))) {
@@ -211,20 +223,20 @@ const upstreamArgs = ["--leader-elect=false", "--insecure-diagnostics", "--featu
 
 /** Starts a manager with otherwise default upstream settings, and waits until it is ready. */
 async function startManager(
-  workspace: Workspace,
-  name: ManagerName,
-  {api, kubeconfig}: ApiServer,
+  workspace: LabWorkspace,
+  name: LabManagerName,
+  {api, kubeconfig}: ApiServerProcess,
   ports: ManagerPorts,
   extraArgs: readonly string[]
-): Promise<Manager> {
+): Promise<CapiManagerProcess> {
   const {namespace} = upstreamManifests[name];
   await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: namespace}});
   const args = [
     `--kubeconfig=${kubeconfig(name)}`,
     `--webhook-port=${ports.webhooks}`,
     `--webhook-cert-dir=${workspace.folder}`,
-    `--webhook-cert-name=${CERTIFICATE}`,
-    `--webhook-key-name=${CERTIFICATE_KEY}`,
+    `--webhook-cert-name=${API_SERVER_CERT_FILE}`,
+    `--webhook-key-name=${API_SERVER_KEY_FILE}`,
     `--diagnostics-address=127.0.0.1:${ports.metrics}`,
     `--health-addr=127.0.0.1:${ports.health}`,
     `--profiler-address=127.0.0.1:${ports.profiles}`,
@@ -232,11 +244,11 @@ async function startManager(
   ];
   const env = {POD_NAMESPACE: namespace, POD_NAME: `${name}-0`, POD_UID: name};
   const ready = `http://127.0.0.1:${ports.health}/readyz`;
-  return Object.assign(await startServer(workspace, await buildProgram(name), args, ready, {name, env}), {ports});
+  return Object.assign(await startServer(workspace, await buildGoProgram(name), args, ready, {name, env}), {ports});
 }
 
 /** Cluster names have four digits, which limits the lab to this many clusters. */
-export const MOST_CLUSTERS = 9_999;
+export const MAX_LAB_CLUSTERS = 9_999;
 const PORT_BLOCK_SIZE = 1_000;
 
 // This port range is below the ephemeral ports that the operating system assigns.
@@ -244,14 +256,16 @@ const FIRST_WORKLOAD_PORT = 20_000;
 const END_WORKLOAD_PORT = 32_000;
 
 /** Reserves one port per cluster, preceded by one that lists them all, and returns the first port of the range. */
-async function reserveWorkloadPorts(workspace: Workspace, clusters: number): Promise<number> {
+async function reserveWorkloadPorts(workspace: LabWorkspace, clusters: number): Promise<number> {
   for (let first = FIRST_WORKLOAD_PORT; first + clusters < END_WORKLOAD_PORT; first += PORT_BLOCK_SIZE) {
-    const inUse = await Promise.all(range(first, first + clusters + 1, PORT_BLOCK_SIZE).map((port) => listens(port)));
+    const inUse = await Promise.all(
+      range(first, first + clusters + 1, PORT_BLOCK_SIZE).map((port) => isPortInUse(port))
+    );
     // Two labs that start together could both find the block free, so also claim a lock port for it.
     const claimed =
-      !inUse.includes(true) && (await claim(END_WORKLOAD_PORT + (first - FIRST_WORKLOAD_PORT) / PORT_BLOCK_SIZE));
+      !inUse.includes(true) && (await holdPort(END_WORKLOAD_PORT + (first - FIRST_WORKLOAD_PORT) / PORT_BLOCK_SIZE));
     if (!claimed) continue;
-    workspace.atEnd(async () => void claimed.close());
+    workspace.onClose(async () => void claimed.close());
     return first;
   }
   throw new Error(`ports ${FIRST_WORKLOAD_PORT} to ${END_WORKLOAD_PORT - 1} are taken: end other laboratories first`);

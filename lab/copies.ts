@@ -5,21 +5,21 @@ import {get} from "node:https";
 import {json} from "node:stream/consumers";
 import {parse} from "yaml";
 import {z} from "zod";
-import type {Laboratory} from "./cluster-api.js";
-import type {EtcdPair} from "./etcd.js";
-import {inParallel, waitUntil} from "./processes.js";
-import {clusterName} from "./workload-clusters.js";
+import type {LabManagementCluster} from "./cluster-api.js";
+import type {EtcdKeyValue} from "./etcd.js";
+import {forEachConcurrently, waitUntil} from "./processes.js";
+import {formatLabClusterName} from "./workload-clusters.js";
 
-type EtcdEntry = Pick<EtcdPair, "key" | "value">;
+type EtcdEntry = Pick<EtcdKeyValue, "key" | "value">;
 
 /** The template cluster is the one that gets copied. This holds its etcd entries and access to its API server. */
-export interface Original {
+export interface TemplateCluster {
   readonly pairs: readonly EtcdEntry[];
   readonly port: number;
   readonly certificates: Readonly<Record<"ca" | "cert" | "key", Buffer>>;
 }
 
-const TEMPLATE_NAME = clusterName(0);
+const TEMPLATE_NAME = formatLabClusterName(0);
 const base64Schema = z.string().transform((text) => Buffer.from(text, "base64"));
 const kubeconfigSchema = z.object({
   clusters: z.tuple([z.object({cluster: z.object({server: z.string(), "certificate-authority-data": base64Schema})})]),
@@ -29,7 +29,9 @@ const kubeconfigSchema = z.object({
 });
 
 /** Reads the first workload cluster's etcd entries, except events, and the credentials for its API server. */
-export async function readOriginal({kubernetes: {etcd, apiServer}}: Laboratory): Promise<Original> {
+export async function readTemplateCluster({
+  kubernetes: {etcd, apiServer}
+}: LabManagementCluster): Promise<TemplateCluster> {
   const pairs: EtcdEntry[] = [];
   for await (const pair of etcd.client.pairs("/registry/")) {
     if (pair.key.split("/").includes(TEMPLATE_NAME) && !pair.key.startsWith("/registry/events/")) pairs.push(pair);
@@ -48,17 +50,17 @@ export async function readOriginal({kubernetes: {etcd, apiServer}}: Laboratory):
 const UID = /[0-9a-f]{8}(?=(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})/g;
 
 /** Rewrites an etcd entry for another cluster. The name, UIDs and port keep their lengths, which protobuf encodes. */
-export function copyOf(
+export function copyEntryForCluster(
   {key, value}: EtcdEntry,
   number: number,
   port: {readonly from: number; readonly to: number}
 ): EtcdEntry {
   const text = value
     .toString("latin1")
-    .replaceAll(TEMPLATE_NAME, clusterName(number))
+    .replaceAll(TEMPLATE_NAME, formatLabClusterName(number))
     .replace(UID, number.toString(16).padStart(8, "0"))
     .replace(new RegExp(`(?<=127\\.0\\.0\\.1:|"port":)${port.from}(?!\\d)`, "g"), String(port.to));
-  return {key: key.replaceAll(TEMPLATE_NAME, clusterName(number)), value: Buffer.from(text, "latin1")};
+  return {key: key.replaceAll(TEMPLATE_NAME, formatLabClusterName(number)), value: Buffer.from(text, "latin1")};
 }
 
 const CONCURRENCY = 4;
@@ -70,9 +72,9 @@ const POLL_MS = 2_000;
  *
  * @param apiFlags Extra flags for the restarted API server.
  */
-export async function addCopies(
-  laboratory: Laboratory,
-  original: Original,
+export async function addClusterCopies(
+  laboratory: LabManagementCluster,
+  original: TemplateCluster,
   {from, to, machinesEach}: {readonly from: number; readonly to: number; readonly machinesEach: number},
   apiFlags: readonly string[]
 ): Promise<void> {
@@ -81,9 +83,9 @@ export async function addCopies(
   await Promise.all([clusterApi.core.stop(), clusterApi.kcp.stop(), clusterApi.cabpk.stop()]);
   await kubernetes.apiServer.stop();
 
-  await inParallel(numbers, CONCURRENCY, async (number) => {
+  await forEachConcurrently(numbers, CONCURRENCY, async (number) => {
     for (const pair of original.pairs) {
-      const {key, value} = copyOf(pair, number, {from: original.port, to: firstWorkloadPort + number});
+      const {key, value} = copyEntryForCluster(pair, number, {from: original.port, to: firstWorkloadPort + number});
       await kubernetes.etcd.client.put(key, value);
     }
   });
@@ -97,7 +99,7 @@ export async function addCopies(
 }
 
 /** Counts the nodes of the workload cluster on a port. Returns 0 if its API server does not respond yet. */
-async function countNodes(port: number, {certificates}: Original, signal: AbortSignal): Promise<number> {
+async function countNodes(port: number, {certificates}: TemplateCluster, signal: AbortSignal): Promise<number> {
   try {
     const request = get({host: "127.0.0.1", port, path: "/api/v1/nodes", agent: false, signal, ...certificates});
     const [response] = await once(request, "response");

@@ -3,13 +3,19 @@
 import {setTimeout as sleep} from "node:timers/promises";
 import {quantile, sum} from "d3";
 import type {z} from "zod";
-import {library} from "../src/data/tables.js";
-import {kindsOf} from "../src/lib/sizing/base/context.js";
+import {loadBuiltInTables} from "../src/data/tables.js";
+import {listProviderObjectKinds} from "../src/lib/sizing/base/context.js";
 import {type EtcdClient, startEtcd} from "./etcd.js";
-import {inParallel, type Workspace} from "./processes.js";
-import {histogramQuantile, metricsAt, processMemory} from "./readings.js";
-import type {etcdLoadRow} from "./schemas.js";
-import {type CustomResource, clustersFor, customResources, randomText, resourceJson} from "./synthetic-fleet.js";
+import {forEachConcurrently, type LabWorkspace} from "./processes.js";
+import {histogramQuantile, fetchMetrics, readProcessMemory} from "./readings.js";
+import type {etcdLoadRowSchema} from "./schemas.js";
+import {
+  type SyntheticCustomResource,
+  countClustersForTarget,
+  generateCustomResources,
+  createRandomTextGenerator,
+  generateResourceJson
+} from "./synthetic-fleet.js";
 
 const RESOURCE_COUNTS = [10_000, 20_000, 40_000, 80_000];
 /** Every Machine is rewritten this many times before compaction. */
@@ -20,35 +26,35 @@ const COMMIT_MS = 200;
 const SETTLING_COMMITS = 10;
 
 type EtcdLoadColumns = Omit<
-  z.infer<typeof etcdLoadRow>,
+  z.infer<typeof etcdLoadRowSchema>,
   "date" | "version" | "machine" | "source" | "section" | "kind"
 >;
 
 /** One load step produces these database sizes, memory readings and latencies. */
-export type EtcdFigures = {[Column in keyof EtcdLoadColumns]: NonNullable<EtcdLoadColumns[Column]>};
+export type EtcdLoadResult = {[Column in keyof EtcdLoadColumns]: NonNullable<EtcdLoadColumns[Column]>};
 
 /** Loads a new etcd for each fleet size, and measures it after the load, after updates, and after defragmentation. */
-export async function measureEtcd(workspace: Workspace, report: (line: string) => void): Promise<EtcdFigures[]> {
-  const kinds = kindsOf((await library()).catalog, "nutanix");
-  const resourcesPerCluster = customResources(kinds, 1).length;
-  const rows: EtcdFigures[] = [];
+export async function measureEtcd(workspace: LabWorkspace, report: (line: string) => void): Promise<EtcdLoadResult[]> {
+  const kinds = listProviderObjectKinds((await loadBuiltInTables()).catalog, "nutanix");
+  const resourcesPerCluster = generateCustomResources(kinds, 1).length;
+  const rows: EtcdLoadResult[] = [];
   for (const target of RESOURCE_COUNTS) {
-    const clusters = clustersFor(target, resourcesPerCluster);
+    const clusters = countClustersForTarget(target, resourcesPerCluster);
     report(`etcd: ${target} custom resources of ${clusters} clusters`);
-    rows.push(await measureStep(workspace, `etcd-${target}`, customResources(kinds, clusters)));
+    rows.push(await measureStep(workspace, `etcd-${target}`, generateCustomResources(kinds, clusters)));
   }
   return rows;
 }
 
 async function measureStep(
-  workspace: Workspace,
+  workspace: LabWorkspace,
   id: string,
-  resources: readonly CustomResource[]
-): Promise<EtcdFigures> {
+  resources: readonly SyntheticCustomResource[]
+): Promise<EtcdLoadResult> {
   const {client, pid, address, stop} = await startEtcd(workspace, id, CONNECTIONS);
   const writer = createWriter(client);
   const sizes = await writeAndCompact(client, writer, resources);
-  const {rssMiB, anonymousMiB, peakMiB} = processMemory(pid);
+  const {rssMiB, anonymousMiB, peakMiB} = readProcessMemory(pid);
   const latencies = {...writer.figures(), ...(await readDiskLatencies(address))};
 
   await client.defragment();
@@ -70,7 +76,7 @@ async function measureStep(
   };
 }
 
-async function writeAndCompact(client: EtcdClient, writer: EtcdWriter, resources: readonly CustomResource[]) {
+async function writeAndCompact(client: EtcdClient, writer: EtcdWriter, resources: readonly SyntheticCustomResource[]) {
   await writer.write(resources, 0);
   const loaded = await readSettledSize(client);
   const machines = resources.filter(({type}) => type === "Machine");
@@ -90,7 +96,7 @@ async function writeAndCompact(client: EtcdClient, writer: EtcdWriter, resources
 /** A writer stores objects over many concurrent connections, and records the latency of each write. */
 interface EtcdWriter {
   /** Writes every object once. A different seed produces different values. */
-  readonly write: (resources: readonly CustomResource[], seed: number) => Promise<void>;
+  readonly write: (resources: readonly SyntheticCustomResource[], seed: number) => Promise<void>;
   /** Returns the latest revision that was written. */
   readonly revision: () => string;
   readonly figures: () => {puts: number; putsPerSecond: number; putP50Ms: number; putP99Ms: number};
@@ -103,10 +109,10 @@ function createWriter(client: EtcdClient): EtcdWriter {
   const percentile = (share: number) => Number((quantile(latenciesMs, share) ?? Number.NaN).toFixed(2));
   return {
     write: async (resources, seed) => {
-      const text = randomText(seed);
+      const text = createRandomTextGenerator(seed);
       const began = performance.now();
-      await inParallel(resources, CONNECTIONS, async (resource) => {
-        const value = resourceJson(resource, text);
+      await forEachConcurrently(resources, CONNECTIONS, async (resource) => {
+        const value = generateResourceJson(resource, text);
         const start = performance.now();
         const revision = await client.put(resource.key, value);
         latenciesMs.push(performance.now() - start);
@@ -138,7 +144,7 @@ async function readSettledSize(client: EtcdClient): Promise<{total: number; inUs
 
 /** Reads etcd's own p99 disk latencies since it started. */
 async function readDiskLatencies(address: string) {
-  const samples = await metricsAt(address);
+  const samples = await fetchMetrics(address);
   const p99Ms = (name: string) => Number((1_000 * histogramQuantile(samples, name, 0.99)).toFixed(2));
   return {
     walFsyncP99Ms: p99Ms("etcd_disk_wal_fsync_duration_seconds"),

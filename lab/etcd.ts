@@ -5,10 +5,10 @@ import {Agent, request} from "node:http";
 import {join} from "node:path";
 import {text} from "node:stream/consumers";
 import {z} from "zod";
-import {freePort, type ServerProcess, startServer, type Workspace} from "./processes.js";
+import {reserveFreePort, type ServerProcess, startServer, type LabWorkspace} from "./processes.js";
 
 /** The lab runs etcd as a single member on 127.0.0.1. */
-export interface Etcd extends ServerProcess {
+export interface EtcdProcess extends ServerProcess {
   readonly address: string;
   readonly client: EtcdClient;
 }
@@ -22,14 +22,14 @@ const SNAPSHOT_COUNT = 10_000;
  * `program` defaults to the etcd on the PATH.
  */
 export async function startEtcd(
-  workspace: Workspace,
+  workspace: LabWorkspace,
   name: string,
   connections: number,
   program = "etcd"
-): Promise<Etcd> {
-  const port = await freePort();
+): Promise<EtcdProcess> {
+  const port = await reserveFreePort();
   const clientUrl = `http://127.0.0.1:${port}`;
-  const peerUrl = `http://127.0.0.1:${await freePort()}`;
+  const peerUrl = `http://127.0.0.1:${await reserveFreePort()}`;
   const options = {
     name,
     "data-dir": join(workspace.folder, name),
@@ -50,7 +50,7 @@ export async function startEtcd(
 }
 
 /** An etcd entry has a key, a value, and a version that counts the writes since the key was created. */
-export interface EtcdPair {
+export interface EtcdKeyValue {
   readonly key: string;
   readonly value: Buffer;
   readonly version: number;
@@ -63,7 +63,7 @@ export interface EtcdClient {
   readonly compact: (revision: string) => Promise<void>;
   readonly defragment: () => Promise<void>;
   /** Yields every entry whose key has the prefix, reading one page at a time. */
-  readonly pairs: (prefix: string) => AsyncGenerator<EtcdPair>;
+  readonly pairs: (prefix: string) => AsyncGenerator<EtcdKeyValue>;
   /** Returns the size of the database file and of the part that is in use, in bytes. */
   readonly size: () => Promise<{total: number; inUse: number}>;
 }
@@ -107,7 +107,7 @@ function createClient(port: number, connections: number, signal: AbortSignal): E
 /** A page of this many entries stays below the gRPC response size limit, even for the largest objects. */
 const PAGE_SIZE = 200;
 
-async function* readRange(call: Call, prefix: string): AsyncGenerator<EtcdPair> {
+async function* readRange(call: Call, prefix: string): AsyncGenerator<EtcdKeyValue> {
   const end = base64(`${prefix.slice(0, -1)}${String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)}`);
   for (let from = base64(prefix), more = true; more; ) {
     const page = rangeResponseSchema.parse(await call("kv/range", {key: from, range_end: end, limit: PAGE_SIZE}));

@@ -67,7 +67,7 @@ const projects = {
 type ProjectName = keyof typeof projects;
 
 /** This maps each program that the lab can build to its project and its Go main package. */
-export const programs = {
+export const goPrograms = {
   etcd: ["etcd", "go.etcd.io/etcd/server/v3"],
   etcdctl: ["etcd", "go.etcd.io/etcd/etcdctl/v3"],
   etcdutl: ["etcd", "go.etcd.io/etcd/etcdutl/v3"],
@@ -85,7 +85,7 @@ export const programs = {
   thanos: ["thanos", "github.com/thanos-io/thanos/cmd/thanos"]
 } as const satisfies Readonly<Record<string, readonly [ProjectName, string]>>;
 
-export type ProgramName = keyof typeof programs;
+export type GoProgramName = keyof typeof goPrograms;
 
 interface BuildOptions {
   /** Reports each build as it starts, because the first build takes minutes. */
@@ -94,19 +94,22 @@ interface BuildOptions {
 }
 
 /** Returns the path of a program, building it with Go first unless it is in the user's cache. */
-export async function buildProgram(name: ProgramName, {report = () => {}, signal}: BuildOptions = {}): Promise<string> {
-  const [project, main] = programs[name];
-  const {folder, version} = goModule(project);
+export async function buildGoProgram(
+  name: GoProgramName,
+  {report = () => {}, signal}: BuildOptions = {}
+): Promise<string> {
+  const [project, main] = goPrograms[name];
+  const {folder, version} = prepareGoModule(project);
   const built = join(folder, name);
   if (existsSync(built)) return built;
 
-  const problem = await goProblem();
+  const problem = await checkGoToolchain();
   if (problem) throw new Error(problem);
   report(`Building ${name} ${version}. The first time this takes minutes.`);
   const temporaryPath = `${built}.${process.pid}`; // Another run can build the same program concurrently.
   const {tags = ""}: Project = projects[project];
   const flags = ["-buildvcs=false", "-tags", tags, "-ldflags", `-s -w ${versionStamps(projects[project])}`];
-  await go(folder, ["build", ...flags, "-o", temporaryPath, main], signal);
+  await runGoCommand(folder, ["build", ...flags, "-o", temporaryPath, main], signal);
   renameSync(temporaryPath, built);
   return built;
 }
@@ -120,7 +123,7 @@ function versionStamps({version, versionPackage}: Project): string {
 }
 
 /** Creates the cached Go module in which a project is built. Each change to its definition gets a new directory. */
-export function goModule(name: ProjectName): {folder: string; version: string} {
+export function prepareGoModule(name: ProjectName): {folder: string; version: string} {
   const {version, modules, ownModules, replaced = {}, ownProgram}: Project = projects[name];
   const required = modules.map((path) => `require ${path} ${version}`);
   const pinned = ownModules?.paths.map((path) => `replace ${path} => ${path} ${ownModules.version}`) ?? [];
@@ -141,7 +144,7 @@ export function goModule(name: ProjectName): {folder: string; version: string} {
 }
 
 /** Runs a Go command in a module directory and returns its output. Go can update go.mod with required packages. */
-export async function go(
+export async function runGoCommand(
   folder: string,
   [command = "", ...args]: readonly string[],
   signal?: AbortSignal
@@ -157,8 +160,8 @@ export async function go(
 }
 
 /** Returns an error message if Go is missing or too old to build the programs, or null if it is usable. */
-export async function goProblem(): Promise<string | null> {
-  return go(goModule("etcd").folder, ["list", "-m"]).then(
+export async function checkGoToolchain(): Promise<string | null> {
+  return runGoCommand(prepareGoModule("etcd").folder, ["list", "-m"]).then(
     () => null,
     ({message}: Error) => `${message}: install Go 1.26 or newer from https://go.dev/dl`
   );

@@ -6,14 +6,14 @@ import {readFileSync, writeFileSync} from "node:fs";
 import {Agent, request} from "node:https";
 import {join} from "node:path";
 import {text} from "node:stream/consumers";
-import {type Etcd, startEtcd} from "./etcd.js";
-import {buildProgram} from "./go-programs.js";
-import {freePort, listens, type ServerProcess, startServer, type Workspace} from "./processes.js";
+import {type EtcdProcess, startEtcd} from "./etcd.js";
+import {buildGoProgram} from "./go-programs.js";
+import {reserveFreePort, isPortInUse, type ServerProcess, startServer, type LabWorkspace} from "./processes.js";
 
 /** The lab's control plane consists of one etcd, API server and controller manager on 127.0.0.1, and has no nodes. */
-export interface Kubernetes {
-  readonly etcd: Etcd;
-  readonly apiServer: ApiServer;
+export interface LabControlPlane {
+  readonly etcd: EtcdProcess;
+  readonly apiServer: ApiServerProcess;
   readonly controllerManager: ServerProcess;
 }
 
@@ -21,21 +21,24 @@ export interface Kubernetes {
 const CONNECTIONS = 4;
 
 /** Starts a local control plane. It builds any missing programs first, and announces each build through `report`. */
-export async function startKubernetes(workspace: Workspace, report?: (line: string) => void): Promise<Kubernetes> {
+export async function startLabControlPlane(
+  workspace: LabWorkspace,
+  report?: (line: string) => void
+): Promise<LabControlPlane> {
   const options = {signal: workspace.signal, ...(report && {report})};
-  const etcd = await startEtcd(workspace, "etcd", CONNECTIONS, await buildProgram("etcd", options));
-  const program = await buildProgram("kube-apiserver", options);
+  const etcd = await startEtcd(workspace, "etcd", CONNECTIONS, await buildGoProgram("etcd", options));
+  const program = await buildGoProgram("kube-apiserver", options);
   const apiServer = await startApiServer(workspace, {program, etcd: etcd.address, args: []});
-  const manager = await buildProgram("kube-controller-manager", options);
+  const manager = await buildGoProgram("kube-controller-manager", options);
   return {etcd, apiServer, controllerManager: await startControllerManager(workspace, manager, apiServer)};
 }
 
 async function startControllerManager(
-  workspace: Workspace,
+  workspace: LabWorkspace,
   program: string,
-  server: ApiServer
+  server: ApiServerProcess
 ): Promise<ServerProcess> {
-  const port = await freePort();
+  const port = await reserveFreePort();
   const args = [
     `--kubeconfig=${server.kubeconfig("controller-manager")}`,
     `--secure-port=${port}`,
@@ -43,24 +46,24 @@ async function startControllerManager(
     `--cert-dir=${join(workspace.folder, "controller-manager")}`,
     "--leader-elect=false",
     `--service-account-private-key-file=${join(workspace.folder, ACCOUNTS_KEY)}`,
-    `--root-ca-file=${join(workspace.folder, CERTIFICATE)}`,
+    `--root-ca-file=${join(workspace.folder, API_SERVER_CERT_FILE)}`,
     "--authentication-skip-lookup",
     "--use-service-account-credentials" // This matches kubeadm. The manager's own identity cannot create pods.
   ];
-  return startServer(workspace, program, args, () => listens(port));
+  return startServer(workspace, program, args, () => isPortInUse(port));
 }
 
-export interface ApiServer extends ServerProcess {
+export interface ApiServerProcess extends ServerProcess {
   readonly port: number;
   /** This client authenticates as the administrator. */
-  readonly api: ApiClient;
+  readonly api: KubernetesApiClient;
   /** Writes a kubeconfig for the given user, and returns its path. */
   readonly kubeconfig: (user: UserName) => string;
 }
 
 // These files in the workspace hold the API server's self-signed certificate and the service account signing key.
-export const CERTIFICATE = "apiserver.crt";
-export const CERTIFICATE_KEY = "apiserver.key";
+export const API_SERVER_CERT_FILE = "apiserver.crt";
+export const API_SERVER_KEY_FILE = "apiserver.key";
 const ACCOUNTS_KEY = "service-accounts.key";
 
 interface ApiServerOptions {
@@ -73,13 +76,13 @@ interface ApiServerOptions {
 
 /** Starts an API server on a free port of 127.0.0.1, with a static token for each lab user. */
 export async function startApiServer(
-  workspace: Workspace,
+  workspace: LabWorkspace,
   {program, etcd, args}: ApiServerOptions
-): Promise<ApiServer> {
+): Promise<ApiServerProcess> {
   const {folder, signal} = workspace;
-  const port = await freePort();
+  const port = await reserveFreePort();
   const address = `https://127.0.0.1:${port}`;
-  const certificate = join(folder, CERTIFICATE);
+  const certificate = join(folder, API_SERVER_CERT_FILE);
   const accounts = join(folder, ACCOUNTS_KEY);
 
   const {privateKey} = generateKeyPairSync("rsa", {modulusLength: 2048});
@@ -122,10 +125,10 @@ export async function startApiServer(
 }
 
 /** The lab runs these Cluster API managers, which are identified by their program names. */
-export const managerNames = ["core", "cabpk", "kcp", "infrastructure"] as const;
+export const labManagerNames = ["core", "cabpk", "kcp", "infrastructure"] as const;
 
-export type ManagerName = (typeof managerNames)[number];
-type UserName = "admin" | "reader" | "controller-manager" | ManagerName;
+export type LabManagerName = (typeof labManagerNames)[number];
+type UserName = "admin" | "reader" | "controller-manager" | LabManagerName;
 
 /** Creates a temporary token for each user, and the contents of the API server's static token file. */
 function createUsers(): {tokens: Readonly<Record<UserName, string>>; file: string} {
@@ -133,7 +136,9 @@ function createUsers(): {tokens: Readonly<Record<UserName, string>>; file: strin
     ["admin", "admin", "system:masters"],
     ["reader", "reader", ""],
     ["controller-manager", "system:kube-controller-manager", ""],
-    ...managerNames.map((name) => [name, `system:serviceaccount:laboratory:${name}`, "system:serviceaccounts"] as const)
+    ...labManagerNames.map(
+      (name) => [name, `system:serviceaccount:laboratory:${name}`, "system:serviceaccounts"] as const
+    )
   ];
   const tokens = Object.fromEntries(users.map(([id]) => [id, randomUUID()])) as Record<UserName, string>;
   return {tokens, file: users.map(([id, name, group]) => `${tokens[id]},${name},${id},"${group}"\n`).join("")};
@@ -151,7 +156,7 @@ function formatKubeconfig(address: string, certificate: string, token: string): 
 }
 
 /** A manifest is a Kubernetes object as it is written in a YAML file. */
-export interface Manifest {
+export interface KubernetesManifest {
   readonly apiVersion: string;
   readonly kind: string;
   readonly metadata: {readonly name: string; readonly namespace?: string; readonly labels?: Record<string, string>};
@@ -159,13 +164,13 @@ export interface Manifest {
 }
 
 /** This client calls a Kubernetes API server with the token of one user. */
-export interface ApiClient {
+export interface KubernetesApiClient {
   /** Sends a request and returns the response, regardless of its status. */
   readonly call: (path: string, options?: RequestOptions) => Promise<ApiResponse>;
   /** Returns the JSON at a path, or throws the API server's error message if the status is not 2xx. */
   readonly get: (path: string) => Promise<unknown>;
   /** Applies an object by server-side apply with strict validation. */
-  readonly apply: (manifest: Manifest) => Promise<ApiResponse>;
+  readonly apply: (manifest: KubernetesManifest) => Promise<ApiResponse>;
 }
 
 interface RequestOptions {
@@ -187,7 +192,7 @@ interface ApiResponse {
 /** This matches an RFC 7234 Warning header, which consists of a code, an agent and a quoted text. */
 const WARNING = /299 \S+ "((?:[^"\\]|\\.)*)"/g;
 
-function createApiClient(address: string, ca: Buffer, token: string, signal: AbortSignal): ApiClient {
+function createApiClient(address: string, ca: Buffer, token: string, signal: AbortSignal): KubernetesApiClient {
   // The timeout closes idle connections before the server does.
   const agent = new Agent({keepAlive: true, ca, timeout: 30_000});
 
@@ -214,7 +219,7 @@ function createApiClient(address: string, ca: Buffer, token: string, signal: Abo
   const get = async (path: string) => JSON.parse(requireSuccess(path, await call(path)).body);
 
   const collections = new Map<string, Promise<string>>();
-  const apply = async (manifest: Manifest) => {
+  const apply = async (manifest: KubernetesManifest) => {
     const {apiVersion, kind, metadata} = manifest;
     const id = `${apiVersion} ${kind}`;
     const known = collections.get(id) ?? discoverCollectionPath(manifest, get);
@@ -235,7 +240,10 @@ interface Resources {
  * Returns the API path for objects of a manifest's kind.
  * It uses discovery, because only the server knows the plural.
  */
-async function discoverCollectionPath({apiVersion, kind}: Manifest, get: ApiClient["get"]): Promise<string> {
+async function discoverCollectionPath(
+  {apiVersion, kind}: KubernetesManifest,
+  get: KubernetesApiClient["get"]
+): Promise<string> {
   const group = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
   const {resources} = (await get(group)) as Resources;
   const resource = resources.find(({name, kind: other}) => other === kind && !name.includes("/"));
@@ -250,7 +258,7 @@ function requireSuccess(subject: string, response: ApiResponse): ApiResponse {
 }
 
 /** Returns whether a request failed because the API server was overloaded: throttled, timed out or cut off. */
-export const isTooBusy = ({cause, code}: NodeJS.ErrnoException): boolean =>
+export const isApiServerOverloadError = ({cause, code}: NodeJS.ErrnoException): boolean =>
   cause === 429 || cause === 504 || code === "ECONNRESET";
 
 function parseErrorMessage(body: string): string {

@@ -4,13 +4,13 @@ import {spawnSync} from "node:child_process";
 import {writeFileSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {csvFormat} from "d3";
-import {textTable} from "../src/lib/text/format.js";
+import {formatAlignedTable} from "../src/lib/text/format.js";
 import {measureCapi} from "./capi-load.js";
-import {capiOptions} from "./capi-options.js";
-import {type EtcdFigures, measureEtcd} from "./etcd-load.js";
-import {inWorkspace, type Workspace} from "./processes.js";
-import {measurePrometheus, type PrometheusFigures} from "./prometheus-load.js";
-import {describeMachine, versionOf} from "./readings.js";
+import {parseCapiMeasurementOptions} from "./capi-options.js";
+import {type EtcdLoadResult, measureEtcd} from "./etcd-load.js";
+import {runInWorkspace, type LabWorkspace} from "./processes.js";
+import {measurePrometheus, type PrometheusLoadResult} from "./prometheus-load.js";
+import {describeMachine, readProgramVersion} from "./readings.js";
 
 const usage = `npm run measure -- etcd | prometheus
 npm run measure -- capi [--clusters 10,25,50] [--workers 2,10] [--minutes 3] [--served-versions 2] [--memory GiB] [--out folder]
@@ -19,7 +19,7 @@ const TIMEOUT_MINUTES = 20;
 
 const [subject, ...flags] = process.argv.slice(2);
 try {
-  if (subject === "capi") await measureCapi(capiOptions(flags), reportWithTime);
+  if (subject === "capi") await measureCapi(parseCapiMeasurementOptions(flags), reportWithTime);
   else if (subject === "etcd") await measure("etcd", "etcd-server", measureEtcd, etcdRatios);
   else if (subject === "prometheus") await measure("prometheus", "prometheus", measurePrometheus, prometheusRatios);
   else throw new Error(usage);
@@ -41,16 +41,16 @@ type Row = Readonly<Record<string, string | number>> & {readonly id: string};
 async function measure<T extends Row>(
   program: string,
   debianPackage: string,
-  load: (workspace: Workspace, report: (line: string) => void) => Promise<T[]>,
+  load: (workspace: LabWorkspace, report: (line: string) => void) => Promise<T[]>,
   ratios: (row: T) => Record<string, number>
 ): Promise<void> {
   const isMissing = spawnSync(program, ["--version"]).error !== undefined;
   if (isMissing) throw new Error(`${program} is missing: apt-get install ${debianPackage} (as root, on Debian)`);
 
-  const rows = await inWorkspace(TIMEOUT_MINUTES, (workspace) => load(workspace, console.log));
+  const rows = await runInWorkspace(TIMEOUT_MINUTES, (workspace) => load(workspace, console.log));
   const provenance = {
     date: new Date().toISOString().slice(0, 10),
-    version: versionOf(program),
+    version: readProgramVersion(program),
     machine: describeMachine(tmpdir()),
     source: "headroom-measured",
     section: `npm run measure -- ${program}`,
@@ -65,11 +65,11 @@ async function measure<T extends Row>(
     ...Object.entries(row).map(([column, value]) => [id, column, String(value)]),
     ...Object.entries(ratios({id, ...row} as T)).map(([ratio, value]) => [id, ratio, value.toFixed(3)])
   ]);
-  console.log(textTable([["step", "figure", "value"], ...lines]));
+  console.log(formatAlignedTable([["step", "figure", "value"], ...lines]));
 }
 
 /** Calculates the ratios that the model's parameters are compared with. They are derived, so the table omits them. */
-function etcdRatios(row: EtcdFigures): Record<string, number> {
+function etcdRatios(row: EtcdLoadResult): Record<string, number> {
   return {
     "in use / values": row.loadedInUseMB / row.valueMB,
     "database / in use, after waves": row.compactedMB / row.compactedInUseMB,
@@ -78,7 +78,7 @@ function etcdRatios(row: EtcdFigures): Record<string, number> {
   };
 }
 
-function prometheusRatios(row: PrometheusFigures): Record<string, number> {
+function prometheusRatios(row: PrometheusLoadResult): Record<string, number> {
   return {
     "bytes RAM / series": ((row.rssMiB - row.idleMiB) * 2 ** 20) / row.series,
     "bytes chunks / sample": (row.blockChunksMB * 1e6) / row.blockSamples,

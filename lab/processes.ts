@@ -8,14 +8,14 @@ import {tmpdir} from "node:os";
 import {basename, join} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {range, sum} from "d3-array";
-import {processMemory} from "./readings.js";
+import {readProcessMemory} from "./readings.js";
 
 /** A workspace holds the temporary directory, abort signal and cleanup actions of one measurement or test. */
-export interface Workspace {
+export interface LabWorkspace {
   readonly folder: string;
   readonly signal: AbortSignal;
   /** Registers a cleanup action that always runs when the workspace closes. Actions run in reverse order. */
-  readonly atEnd: (cleanup: () => Promise<void>) => void;
+  readonly onClose: (cleanup: () => Promise<void>) => void;
   readonly guard: Guard;
 }
 
@@ -23,7 +23,7 @@ export interface Workspace {
  * Runs a function in a new workspace with a timeout in minutes. On completion, error, timeout or Ctrl-C, every process
  * that it started is stopped and the directory is removed.
  */
-export async function inWorkspace<T>(minutes: number, run: (workspace: OpenWorkspace) => Promise<T>): Promise<T> {
+export async function runInWorkspace<T>(minutes: number, run: (workspace: OpenWorkspace) => Promise<T>): Promise<T> {
   const workspace = openWorkspace(minutes);
   try {
     return await run(workspace);
@@ -34,7 +34,7 @@ export async function inWorkspace<T>(minutes: number, run: (workspace: OpenWorks
   }
 }
 
-interface OpenWorkspace extends Workspace {
+interface OpenWorkspace extends LabWorkspace {
   /** Aborts the work in the workspace with the given reason. */
   readonly abort: (reason: Error) => void;
   readonly close: () => Promise<void>;
@@ -59,15 +59,19 @@ export function openWorkspace(minutes: number): OpenWorkspace {
     rmSync(folder, {recursive: true, force: true});
   };
   const abort = (reason: Error) => stop.abort(reason);
-  return {folder, signal: stop.signal, atEnd: (cleanup) => cleanups.unshift(cleanup), guard, abort, close};
+  return {folder, signal: stop.signal, onClose: (cleanup) => cleanups.unshift(cleanup), guard, abort, close};
 }
 
 const MEMORY_POLL_MS = 1_000;
 
 /** Aborts a workspace if the combined resident memory of the given processes exceeds a limit. Requires Linux. */
-export function boundMemory({abort, atEnd}: OpenWorkspace, pids: () => readonly number[], maxGiB: number): void {
+export function enforceMemoryLimit(
+  {abort, onClose: atEnd}: OpenWorkspace,
+  pids: () => readonly number[],
+  maxGiB: number
+): void {
   const checkMemory = () => {
-    const usedGiB = sum(pids(), (pid) => processMemory(pid).rssMiB) / 1_024;
+    const usedGiB = sum(pids(), (pid) => readProcessMemory(pid).rssMiB) / 1_024;
     if (usedGiB <= maxGiB) return;
     abort(new Error(`stopped: the programs took ${usedGiB.toFixed(1)} GiB, more than ${maxGiB.toFixed(1)} (--memory)`));
   };
@@ -130,7 +134,7 @@ const GRACE_MS = 20_000;
  * must return true. The server is stopped when the workspace closes.
  */
 export async function startServer(
-  {folder, signal, atEnd, guard}: Workspace,
+  {folder, signal, onClose: atEnd, guard}: LabWorkspace,
   command: string,
   args: readonly string[],
   ready: string | (() => Promise<boolean>),
@@ -216,16 +220,18 @@ const reservedPorts: number[] = [];
  * Returns a free port on 127.0.0.1 that no other lab process will hand out, even if the server starts minutes later.
  * A process reserves a block of ports by listening on the first port of the block.
  */
-export async function freePort(): Promise<number> {
+export async function reserveFreePort(): Promise<number> {
   for (let first = FIRST_PORT; first < FIRST_PORT + PORT_COUNT; first += PORT_BLOCK_SIZE) {
-    if (!reservedPorts.length && (await claim(first))) reservedPorts.push(...range(first + 1, first + PORT_BLOCK_SIZE));
-    for (let port = reservedPorts.shift(); port; port = reservedPorts.shift()) if (!(await listens(port))) return port;
+    if (!reservedPorts.length && (await holdPort(first)))
+      reservedPorts.push(...range(first + 1, first + PORT_BLOCK_SIZE));
+    for (let port = reservedPorts.shift(); port; port = reservedPorts.shift())
+      if (!(await isPortInUse(port))) return port;
   }
   throw new Error(`ports ${FIRST_PORT} to ${FIRST_PORT + PORT_COUNT - 1} are taken: end other laboratories first`);
 }
 
 /** Holds a port by listening on it until the listener is closed. Returns undefined if the port is already in use. */
-export async function claim(port: number): Promise<Listener | undefined> {
+export async function holdPort(port: number): Promise<Listener | undefined> {
   const server = createServer((socket) => socket.destroy());
   return once(server.listen(port, "127.0.0.1").unref(), "listening").then(
     () => server,
@@ -234,7 +240,7 @@ export async function claim(port: number): Promise<Listener | undefined> {
 }
 
 /** Returns whether any process is listening on a port of 127.0.0.1. */
-export async function listens(port: number): Promise<boolean> {
+export async function isPortInUse(port: number): Promise<boolean> {
   const socket = connect(port, "127.0.0.1");
   return once(socket, "connect").then(
     () => Boolean(socket.destroy()),
@@ -252,7 +258,7 @@ export async function waitUntil(
 }
 
 /** Runs an async function for every item with limited concurrency, and stops at the first failure. */
-export async function inParallel<T>(
+export async function forEachConcurrently<T>(
   items: Iterable<T>,
   concurrency: number,
   work: (item: T) => Promise<void>

@@ -8,13 +8,19 @@ import {join} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {max, mean, median, pairs, sum} from "d3";
 import {z} from "zod";
-import {readData} from "../src/data/read-data.js";
-import {seriesRow} from "../src/lib/catalog/demand-schemas.js";
-import {readTable} from "../src/lib/catalog/read-table.js";
-import {freePort, startServer, type Workspace} from "./processes.js";
-import {folderBytes, metricsAt, processMemory, sumOf} from "./readings.js";
-import type {prometheusLoadRow} from "./schemas.js";
-import {changeValues, clustersFor, rowsOfCluster, type SeriesPage, seriesPage} from "./synthetic-fleet.js";
+import {readDataFile} from "../src/data/read-data.js";
+import {seriesPerObjectSchema} from "../src/lib/catalog/demand-schemas.js";
+import {parseDataTable} from "../src/lib/catalog/read-table.js";
+import {reserveFreePort, startServer, type LabWorkspace} from "./processes.js";
+import {measureDirectoryBytes, fetchMetrics, readProcessMemory, sumMetric} from "./readings.js";
+import type {prometheusLoadRowSchema} from "./schemas.js";
+import {
+  flipConditionValues,
+  countClustersForTarget,
+  expandRowsForCluster,
+  type SyntheticMetricsPage,
+  generateMetricsPage
+} from "./synthetic-fleet.js";
 
 /** 240 samples fill two chunks per series, like two hours at a 30 s interval. Larger fleets get fewer scrapes. */
 const STEPS = [
@@ -32,8 +38,8 @@ const SAMPLE_MS = 1_000;
 const LAST_SAMPLES = 60;
 
 /** One load step produces these series counts, memory readings and storage sizes. */
-export type PrometheusFigures = Omit<
-  z.infer<typeof prometheusLoadRow>,
+export type PrometheusLoadResult = Omit<
+  z.infer<typeof prometheusLoadRowSchema>,
   "date" | "version" | "machine" | "source" | "section" | "kind"
 >;
 
@@ -41,39 +47,43 @@ export type PrometheusFigures = Omit<
  * Starts a new Prometheus for each fleet size, and measures it as it scrapes synthetic series without queries or rules.
  */
 export async function measurePrometheus(
-  workspace: Workspace,
+  workspace: LabWorkspace,
   report: (line: string) => void
-): Promise<PrometheusFigures[]> {
-  const table = readTable("demand/series-per-object.csv", readData("demand/series-per-object.csv"), seriesRow);
-  const seriesPerCluster = sum(rowsOfCluster(table, 0), ({row}) => row.series);
-  const rows: PrometheusFigures[] = [];
+): Promise<PrometheusLoadResult[]> {
+  const table = parseDataTable(
+    "demand/series-per-object.csv",
+    readDataFile("demand/series-per-object.csv"),
+    seriesPerObjectSchema
+  );
+  const seriesPerCluster = sum(expandRowsForCluster(table, 0), ({row}) => row.series);
+  const rows: PrometheusLoadResult[] = [];
   for (const step of STEPS) {
-    const clusters = clustersFor(step.target, seriesPerCluster);
+    const clusters = countClustersForTarget(step.target, seriesPerCluster);
     report(`prometheus: ${step.target} series of ${clusters} clusters, ${step.scrapes} scrapes`);
-    rows.push(await measureStep(workspace, step, clusters, seriesPage(table, clusters)));
+    rows.push(await measureStep(workspace, step, clusters, generateMetricsPage(table, clusters)));
   }
   return rows;
 }
 
 async function measureStep(
-  workspace: Workspace,
+  workspace: LabWorkspace,
   step: Step,
   clusters: number,
-  page: SeriesPage
-): Promise<PrometheusFigures> {
+  page: SyntheticMetricsPage
+): Promise<PrometheusLoadResult> {
   const {target, intervalSeconds} = step;
   const id = `prometheus-${target}`;
   const server = await servePage(workspace);
   const {pid, address, data, stop} = await startPrometheus(workspace, id, intervalSeconds, server.port);
   await sleep(IDLE_MS, undefined, {signal: workspace.signal});
-  const idleMiB = Math.round(processMemory(pid).rssMiB);
+  const idleMiB = Math.round(readProcessMemory(pid).rssMiB);
 
   server.show(page);
   const readings = await waitForScrapes(workspace, step, server, pid);
   const selfMetrics = await readSelfMetrics(address, intervalSeconds * 1_000);
   const memory = {idleMiB, rssMiB: Math.round(median(readings.slice(-LAST_SAMPLES)) ?? Number.NaN)};
-  const peakMiB = Math.round(processMemory(pid).peakMiB);
-  const walMB = toFourDigits(folderBytes(join(data, "wal")) / 1e6);
+  const peakMiB = Math.round(readProcessMemory(pid).peakMiB);
+  const walMB = toFourDigits(measureDirectoryBytes(join(data, "wal")) / 1e6);
   const block = await writeHeadBlock(address, data);
 
   await stop();
@@ -97,12 +107,12 @@ interface PageServer {
   /** Returns how many times the full page has been scraped. */
   readonly scrapes: () => number;
   /** Starts serving a page, and changes some of its values after every scrape. */
-  readonly show: (page: SeriesPage) => void;
+  readonly show: (page: SyntheticMetricsPage) => void;
   readonly stop: () => Promise<void>;
 }
 
-async function servePage({atEnd}: Workspace): Promise<PageServer> {
-  let currentPage: SeriesPage | undefined;
+async function servePage({onClose: atEnd}: LabWorkspace): Promise<PageServer> {
+  let currentPage: SyntheticMetricsPage | undefined;
   let scrapes = 0;
   const server = createServer((_, response) => {
     response.setHeader("content-type", "text/plain; version=0.0.4");
@@ -110,7 +120,7 @@ async function servePage({atEnd}: Workspace): Promise<PageServer> {
     response.end(page?.body ?? "");
     if (!page) return;
     // Wait until the response is sent, because the page's buffer is not copied.
-    response.on("finish", () => changeValues(page, CHANGING_SERIES_SHARE));
+    response.on("finish", () => flipConditionValues(page, CHANGING_SERIES_SHARE));
     scrapes++;
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
@@ -119,7 +129,7 @@ async function servePage({atEnd}: Workspace): Promise<PageServer> {
     server.close();
   };
   atEnd(stop);
-  const show = (page: SeriesPage) => {
+  const show = (page: SyntheticMetricsPage) => {
     currentPage = page;
   };
   return {port: (server.address() as AddressInfo).port, scrapes: () => scrapes, show, stop};
@@ -132,7 +142,7 @@ async function servePage({atEnd}: Workspace): Promise<PageServer> {
 const TOLERANCE = "9ms";
 
 /** Starts an empty Prometheus that scrapes only the given port. `data` in the result is its storage directory. */
-async function startPrometheus(workspace: Workspace, name: string, intervalSeconds: number, page: number) {
+async function startPrometheus(workspace: LabWorkspace, name: string, intervalSeconds: number, page: number) {
   const folder = join(workspace.folder, name);
   const config = join(folder, "prometheus.yml");
   const data = join(folder, "data");
@@ -142,7 +152,7 @@ async function startPrometheus(workspace: Workspace, name: string, intervalSecon
   mkdirSync(folder);
   writeFileSync(config, JSON.stringify(settings)); // JSON is YAML
 
-  const listen = `127.0.0.1:${await freePort()}`;
+  const listen = `127.0.0.1:${await reserveFreePort()}`;
   const args = [
     `--config.file=${config}`,
     `--storage.tsdb.path=${data}`,
@@ -156,12 +166,12 @@ async function startPrometheus(workspace: Workspace, name: string, intervalSecon
 }
 
 /** Waits for the step's scrapes, allowing 25% extra time, and returns the memory readings in MiB taken meanwhile. */
-async function waitForScrapes({signal}: Workspace, step: Step, server: PageServer, pid: number): Promise<number[]> {
+async function waitForScrapes({signal}: LabWorkspace, step: Step, server: PageServer, pid: number): Promise<number[]> {
   const readings: number[] = [];
   const end = Date.now() + 1.25 * step.scrapes * step.intervalSeconds * 1_000;
   while (server.scrapes() < step.scrapes && Date.now() < end) {
     await sleep(SAMPLE_MS, undefined, {signal});
-    readings.push(processMemory(pid).rssMiB);
+    readings.push(readProcessMemory(pid).rssMiB);
   }
   await sleep(step.intervalSeconds * 500, undefined, {signal}); // Let Prometheus store the last scrape.
   return readings;
@@ -169,13 +179,13 @@ async function waitForScrapes({signal}: Workspace, step: Step, server: PageServe
 
 /** Reads the metrics that Prometheus reports about itself. */
 async function readSelfMetrics(address: string, intervalMs: number) {
-  const metrics = await metricsAt(address);
-  const mebibytes = (name: string) => Math.round(sumOf(metrics, name) / 2 ** 20);
+  const metrics = await fetchMetrics(address);
+  const mebibytes = (name: string) => Math.round(sumMetric(metrics, name) / 2 ** 20);
   const scrapes = await queryScrapes(address);
   const seconds = scrapes.map((scrape) => scrape.seconds);
   return {
-    series: sumOf(metrics, "prometheus_tsdb_head_series"),
-    samples: sumOf(metrics, "prometheus_tsdb_head_samples_appended_total"),
+    series: sumMetric(metrics, "prometheus_tsdb_head_series"),
+    samples: sumMetric(metrics, "prometheus_tsdb_head_samples_appended_total"),
     scrapes: scrapes.length,
     evenShare: toFourDigits(
       mean(pairs(scrapes), ([before, after]) => Number(after.at - before.at === intervalMs)) ?? 0
@@ -184,7 +194,7 @@ async function readSelfMetrics(address: string, intervalMs: number) {
     scrapeMaxSeconds: toFourDigits(max(seconds) ?? Number.NaN),
     heapInUseMiB: mebibytes("go_memstats_heap_inuse_bytes"),
     nextGcMiB: mebibytes("go_memstats_next_gc_bytes"),
-    cpuSeconds: Math.round(sumOf(metrics, "process_cpu_seconds_total"))
+    cpuSeconds: Math.round(sumMetric(metrics, "process_cpu_seconds_total"))
   };
 }
 
@@ -216,7 +226,7 @@ async function writeHeadBlock(address: string, data: string) {
     (block) => blockMetaSchema.parse(JSON.parse(readFileSync(join(block, "meta.json"), "utf8"))).stats
   );
   const megabytes = (subdirectory: string) =>
-    toFourDigits(sum(blocks, (block) => folderBytes(join(block, subdirectory))) / 1e6);
+    toFourDigits(sum(blocks, (block) => measureDirectoryBytes(join(block, subdirectory))) / 1e6);
   return {
     blockSamples: sum(stats, ({numSamples}) => numSamples),
     blockChunks: sum(stats, ({numChunks}) => numChunks),

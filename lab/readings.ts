@@ -6,7 +6,7 @@ import {cpus, release, totalmem} from "node:os";
 import {join} from "node:path";
 
 /** Reads a process's resident, anonymous and peak memory in MiB. Requires Linux. */
-export function processMemory(pid: number): {rssMiB: number; anonymousMiB: number; peakMiB: number} {
+export function readProcessMemory(pid: number): {rssMiB: number; anonymousMiB: number; peakMiB: number} {
   const status = readFileSync(`/proc/${pid}/status`, "utf8");
   const mebibytes = (line: string) => Number(new RegExp(`^${line}:\\s*(\\d+) kB`, "m").exec(status)?.[1]) / 1024;
   return {rssMiB: mebibytes("VmRSS"), anonymousMiB: mebibytes("RssAnon"), peakMiB: mebibytes("VmHWM")};
@@ -16,7 +16,7 @@ export function processMemory(pid: number): {rssMiB: number; anonymousMiB: numbe
 const TICKS_PER_SECOND = 100;
 
 /** Reads the CPU seconds used by a process, and separately by its children that have exited. Requires Linux. */
-export function processTime(pid: number): {own: number; endedChildren: number} {
+export function readProcessCpuSeconds(pid: number): {own: number; endedChildren: number} {
   const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
   const [user = 0, system = 0, childUser = 0, childSystem = 0] = stat
     .slice(stat.lastIndexOf(")") + 2) // Skip the program's name, which can contain spaces and parentheses.
@@ -27,14 +27,14 @@ export function processTime(pid: number): {own: number; endedChildren: number} {
 }
 
 /** Returns the size in bytes of a file, or of all files below a directory. */
-export function folderBytes(path: string): number {
+export function measureDirectoryBytes(path: string): number {
   const found = statSync(path);
   if (!found.isDirectory()) return found.size;
-  return readdirSync(path).reduce((sum, name) => sum + folderBytes(join(path, name)), 0);
+  return readdirSync(path).reduce((sum, name) => sum + measureDirectoryBytes(join(path, name)), 0);
 }
 
 /** A sample is one line of a metrics page in the Prometheus text format. */
-export interface Sample {
+export interface ScrapedMetricSample {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly value: number;
@@ -44,12 +44,12 @@ const LINE = /^([a-zA-Z_:][\w:]*)(?:\{(.*)\})? ([-+]?(?:[\d.]+(?:e[-+]?\d+)?|Inf
 const LABEL = /(\w+)="((?:[^"\\]|\\.)*)"/g;
 
 /** Fetches and parses the /metrics page of the server at a base URL. */
-export async function metricsAt(address: string): Promise<Sample[]> {
+export async function fetchMetrics(address: string): Promise<ScrapedMetricSample[]> {
   return parseMetrics(await (await fetch(`${address}/metrics`)).text());
 }
 
 /** Parses the Prometheus text format, skipping comments, blank lines and unrecognized lines. */
-export function parseMetrics(text: string): Sample[] {
+export function parseMetrics(text: string): ScrapedMetricSample[] {
   return text.split("\n").flatMap((line) => {
     const [, name, labels = "", value = ""] = LINE.exec(line) ?? [];
     if (!name) return [];
@@ -59,7 +59,7 @@ export function parseMetrics(text: string): Sample[] {
 }
 
 /** Sums a metric over all its label values. Returns NaN if the metric is missing. */
-export function sumOf(samples: readonly Sample[], name: string): number {
+export function sumMetric(samples: readonly ScrapedMetricSample[], name: string): number {
   const found = samples.filter((sample) => sample.name === name);
   return found.length ? found.reduce((sum, {value}) => sum + value, 0) : Number.NaN;
 }
@@ -68,7 +68,7 @@ export function sumOf(samples: readonly Sample[], name: string): number {
  * Estimates a quantile like `histogram_quantile()` in PromQL, by linear interpolation within a bucket. Returns the
  * highest finite bound if the quantile is in the last bucket, and NaN if there are no observations.
  */
-export function histogramQuantile(samples: readonly Sample[], name: string, quantile: number): number {
+export function histogramQuantile(samples: readonly ScrapedMetricSample[], name: string, quantile: number): number {
   const buckets = samples
     .filter((sample) => sample.name === `${name}_bucket`)
     .map(({labels, value}) => ({bound: readValue(labels.le ?? ""), count: value}))
@@ -104,7 +104,7 @@ function describeDisk(folder: string): string {
 }
 
 /** Returns the version that a program prints, with its Go version if it has one, such as "3.4.23 (go1.19.8)". */
-export function versionOf(command: string): string {
+export function readProgramVersion(command: string): string {
   const printed = execFileSync(command, ["--version"], {encoding: "utf8", stdio: ["ignore", "pipe", "ignore"]});
   const version = /version:? (\d+(?:\.\d+)+)/i.exec(printed)?.[1] ?? "unknown";
   const go = /go\d+(?:\.\d+)+/i.exec(printed)?.[0];

@@ -1,13 +1,13 @@
 // Generates the etcd objects and Prometheus series of a synthetic fleet, for load tests without real controllers.
 
 import {randomInt, randomLcg, range} from "d3";
-import type {ObjectKind, SeriesRow} from "../src/lib/catalog/demand-schemas.js";
-import type {perUnits} from "../src/lib/catalog/vocabulary.js";
+import type {ObjectKind, SeriesPerObjectRow} from "../src/lib/catalog/demand-schemas.js";
+import type {objectCountUnits} from "../src/lib/catalog/vocabulary.js";
 
-type Unit = (typeof perUnits)[number];
+type Unit = (typeof objectCountUnits)[number];
 
 /** Each synthetic cluster has 20 machines: 3 control plane machines and 17 workers in one MachineDeployment. */
-export const perCluster: Readonly<Record<Unit, number>> = {
+export const syntheticClusterCounts: Readonly<Record<Unit, number>> = {
   cluster: 1,
   machineDeployment: 1,
   controlPlaneMachine: 3,
@@ -24,12 +24,15 @@ interface Member {
 }
 
 /** Repeats each table row once for every unit that it applies to in one cluster, such as once per worker. */
-export function rowsOfCluster<T extends {per: Unit}>(rows: readonly T[], cluster: number): (Member & {row: T})[] {
-  return rows.flatMap((row) => range(perCluster[row.per]).map((index) => ({cluster, index, row})));
+export function expandRowsForCluster<T extends {per: Unit}>(
+  rows: readonly T[],
+  cluster: number
+): (Member & {row: T})[] {
+  return rows.flatMap((row) => range(syntheticClusterCounts[row.per]).map((index) => ({cluster, index, row})));
 }
 
 /** Returns the number of clusters whose objects or series come closest to a target count. The minimum is 1. */
-export function clustersFor(target: number, countPerCluster: number): number {
+export function countClustersForTarget(target: number, countPerCluster: number): number {
   return Math.max(1, Math.round(target / countPerCluster));
 }
 
@@ -39,7 +42,7 @@ function clusterName(cluster: number): string {
 }
 
 /** Generates an object name in the style of Cluster API, such as "fleet-00007-md-0-x7k2p-abcde" for a worker. */
-export function memberName({cluster, index}: Member, per: Unit): string {
+export function generateObjectName({cluster, index}: Member, per: Unit): string {
   const name = clusterName(cluster);
   if (per === "cluster") return name;
   const suffix = ((cluster * 64 + index + 1) * 2_654_435_761).toString(36).slice(-5);
@@ -48,7 +51,7 @@ export function memberName({cluster, index}: Member, per: Unit): string {
 }
 
 /** A synthetic custom resource has an etcd key, and the size in `bytes` that its value must have. */
-export interface CustomResource {
+export interface SyntheticCustomResource {
   readonly cluster: number;
   readonly type: string;
   readonly name: string;
@@ -57,12 +60,12 @@ export interface CustomResource {
 }
 
 /** Lists the custom resources of a synthetic fleet by cluster. Secrets and other built-in kinds are excluded. */
-export function customResources(kinds: readonly ObjectKind[], clusters: number): CustomResource[] {
+export function generateCustomResources(kinds: readonly ObjectKind[], clusters: number): SyntheticCustomResource[] {
   const stored = kinds.filter(({customResource}) => customResource);
   return range(clusters).flatMap((cluster) =>
-    rowsOfCluster(stored, cluster).flatMap(({index, row: {type, per, count, bytes}}) =>
+    expandRowsForCluster(stored, cluster).flatMap(({index, row: {type, per, count, bytes}}) =>
       range(count).map((copy) => {
-        const name = `${memberName({cluster, index}, per)}${copy ? `-${copy}` : ""}`;
+        const name = `${generateObjectName({cluster, index}, per)}${copy ? `-${copy}` : ""}`;
         const key = `/registry/cluster.x-k8s.io/${type.toLowerCase()}s/${clusterName(cluster)}/${name}`;
         return {cluster, type, name, key, bytes};
       })
@@ -71,13 +74,13 @@ export function customResources(kinds: readonly ObjectKind[], clusters: number):
 }
 
 /** Returns a different random string of the given length on each call. */
-export type RandomText = (length: number) => string;
+export type RandomTextGenerator = (length: number) => string;
 
 const POOL_SIZE = 1 << 20;
 const letters = "abcdefghijklmnopqrstuvwxyz0123456789-.:/ ABCDEFGHIJKLMNOPQRSTUV";
 
 /** Creates a generator of strings that are cut from a random 1 MiB pool. The same seed gives the same strings. */
-export function randomText(seed: number): RandomText {
+export function createRandomTextGenerator(seed: number): RandomTextGenerator {
   const random = randomLcg(seed);
   const letter = randomInt.source(random)(letters.length);
   const pool = Array.from({length: POOL_SIZE}, () => letters[letter()]).join("");
@@ -88,27 +91,30 @@ export function randomText(seed: number): RandomText {
 }
 
 /** Returns the JSON value of a custom resource, padded with random text to exactly its size. */
-export function resourceJson({type, name, cluster, bytes}: CustomResource, text: RandomText): string {
+export function generateResourceJson(
+  {type, name, cluster, bytes}: SyntheticCustomResource,
+  text: RandomTextGenerator
+): string {
   const json = (message: string) =>
     `{"kind":"${type}","metadata":{"name":"${name}","namespace":"${clusterName(cluster)}"},"status":{"message":"${message}"}}`;
   return json(text(bytes - json("").length));
 }
 
 /** A metrics page is in the Prometheus text format. `flips` holds the byte offset of each condition's 0 or 1 value. */
-export interface SeriesPage {
+export interface SyntheticMetricsPage {
   readonly body: Buffer;
   readonly series: number;
   readonly flips: Uint32Array;
 }
 
 /** Generates the kube-state-metrics page for the Cluster API objects of the given number of clusters. */
-export function seriesPage(rows: readonly SeriesRow[], clusters: number): SeriesPage {
+export function generateMetricsPage(rows: readonly SeriesPerObjectRow[], clusters: number): SyntheticMetricsPage {
   const chunks: Buffer[] = [];
   const flips: number[] = [];
   let series = 0;
   let length = 0;
   for (let cluster = 0; cluster < clusters; cluster++) {
-    const lines = rowsOfCluster(rows, cluster).flatMap(({index, row}) => seriesLines(row, {cluster, index}));
+    const lines = expandRowsForCluster(rows, cluster).flatMap(({index, row}) => seriesLines(row, {cluster, index}));
     series += lines.length;
     chunks.push(Buffer.from(`${lines.join("\n")}\n`, "latin1"));
     for (const line of lines) {
@@ -123,8 +129,8 @@ export function seriesPage(rows: readonly SeriesRow[], clusters: number): Series
  * Generates the series of one object: three statuses and a transition time per condition, one info series, and plain
  * gauges for the remainder. The metric names do not affect the measurements.
  */
-function seriesLines({id, type, per, series, conditions}: SeriesRow, member: Member): string[] {
-  const name = memberName(member, per);
+function seriesLines({id, type, per, series, conditions}: SeriesPerObjectRow, member: Member): string[] {
+  const name = generateObjectName(member, per);
   const namespace = clusterName(member.cluster);
   const kind = `customresource_group="cluster.x-k8s.io",customresource_kind="${type}",customresource_version="v1beta2"`;
   const common = `${kind},cluster_name="${namespace}",name="${name}",namespace="${namespace}",uid="${deriveUid(`${id}/${name}`)}"`;
@@ -153,7 +159,11 @@ function deriveUid(name: string): string {
 }
 
 /** Flips randomly chosen condition values between 0 and 1 in place. `share` is a fraction of all series on the page. */
-export function changeValues({body, series, flips}: SeriesPage, share: number, random = randomLcg()): void {
+export function flipConditionValues(
+  {body, series, flips}: SyntheticMetricsPage,
+  share: number,
+  random = randomLcg()
+): void {
   const pick = randomInt.source(random)(flips.length);
   for (let changed = 0; changed < series * share; changed++) {
     const offset = flips[pick()] ?? 0;

@@ -2,13 +2,13 @@
 
 import {join} from "node:path";
 import {z} from "zod";
-import {manifestsFolder, readManifests} from "./cluster-api.js";
-import {goModule} from "./go-programs.js";
-import type {ApiClient} from "./kubernetes.js";
-import {inParallel} from "./processes.js";
+import {prepareUpstreamManifests, readManifests} from "./cluster-api.js";
+import {prepareGoModule} from "./go-programs.js";
+import type {KubernetesApiClient} from "./kubernetes.js";
+import {forEachConcurrently} from "./processes.js";
 
 /** A lab cluster is created from a ClusterClass with these machine counts. Its workers form one MachineDeployment. */
-export interface ClusterShape {
+export interface LabClusterSize {
   readonly controlPlaneMachines: number;
   readonly workers: number;
 }
@@ -17,11 +17,11 @@ const CLASS_NAMESPACE = "classes";
 const CONCURRENCY = 4;
 
 /** Returns the name of a workload cluster and its namespace. All names have the same length. */
-export const clusterName = (number: number): string => `fleet-${String(number).padStart(4, "0")}`;
+export const formatLabClusterName = (number: number): string => `fleet-${String(number).padStart(4, "0")}`;
 
 /** Installs the upstream ClusterClass for the in-memory provider in a dedicated namespace. */
-export async function installClusterClass(api: ApiClient, signal?: AbortSignal): Promise<void> {
-  const file = join(await manifestsFolder(signal), "templates", "clusterclass-in-memory.yaml");
+export async function installClusterClass(api: KubernetesApiClient, signal?: AbortSignal): Promise<void> {
+  const file = join(await prepareUpstreamManifests(signal), "templates", "clusterclass-in-memory.yaml");
   await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: CLASS_NAMESPACE}});
   for (const manifest of readManifests(file)) {
     await api.apply({...manifest, metadata: {...manifest.metadata, namespace: CLASS_NAMESPACE}});
@@ -29,14 +29,14 @@ export async function installClusterClass(api: ApiClient, signal?: AbortSignal):
 }
 
 /** Creates the clusters numbered from `from` up to but excluding `to`, each in its own namespace. */
-export async function createClusters(
-  api: ApiClient,
+export async function createWorkloadClusters(
+  api: KubernetesApiClient,
   {from, to}: {readonly from: number; readonly to: number},
-  shape: ClusterShape
+  shape: LabClusterSize
 ): Promise<void> {
   const numbers = Array.from({length: to - from}, (_, index) => from + index);
-  await inParallel(numbers, CONCURRENCY, async (number) => {
-    const name = clusterName(number);
+  await forEachConcurrently(numbers, CONCURRENCY, async (number) => {
+    const name = formatLabClusterName(number);
     await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name}});
     await api.apply({
       apiVersion: "cluster.x-k8s.io/v1beta2",
@@ -50,16 +50,16 @@ export async function createClusters(
 const nameListSchema = z.object({items: z.array(z.object({metadata: z.object({name: z.string()})}))});
 
 /** Deletes the given number of workers, spread evenly over the clusters, and returns their API paths. */
-export async function deleteWorkers(api: ApiClient, clusters: number, workers: number): Promise<string[]> {
+export async function deleteWorkers(api: KubernetesApiClient, clusters: number, workers: number): Promise<string[]> {
   const paths: string[] = [];
   for (let number = 0; number < Math.min(clusters, workers); number++) {
-    const machines = `/apis/cluster.x-k8s.io/v1beta2/namespaces/${clusterName(number)}/machines`;
+    const machines = `/apis/cluster.x-k8s.io/v1beta2/namespaces/${formatLabClusterName(number)}/machines`;
     const {items} = nameListSchema.parse(await api.get(`${machines}?labelSelector=cluster.x-k8s.io/deployment-name`));
     const selected = items.slice(0, Math.ceil((workers - number) / clusters));
     paths.push(...selected.map(({metadata}) => `${machines}/${metadata.name}`));
   }
 
-  await inParallel(paths, CONCURRENCY, async (path) => {
+  await forEachConcurrently(paths, CONCURRENCY, async (path) => {
     const {status, body} = await api.call(path, {method: "DELETE"});
     if (status >= 300) throw new Error(`${path} is not deleted: ${body}`);
   });
@@ -73,10 +73,10 @@ const clusterNetwork = {
 };
 
 /** Builds a cluster's topology, with the same Kubernetes version as the management cluster. */
-function topology({controlPlaneMachines, workers}: ClusterShape) {
+function topology({controlPlaneMachines, workers}: LabClusterSize) {
   return {
     classRef: {name: "in-memory", namespace: CLASS_NAMESPACE},
-    version: goModule("kubernetes").version,
+    version: prepareGoModule("kubernetes").version,
     controlPlane: {replicas: controlPlaneMachines},
     workers: {machineDeployments: [{class: "default-worker", name: "md-0", replicas: workers}]}
   };
@@ -105,7 +105,7 @@ interface Availability {
 }
 
 /** Counts the available workload clusters and machines. */
-export async function availabilityOf(api: ApiClient): Promise<Availability> {
+export async function readFleetAvailability(api: KubernetesApiClient): Promise<Availability> {
   const {items} = clusterListSchema.parse(await api.get("/apis/cluster.x-k8s.io/v1beta2/clusters"));
   const available = items.filter(
     ({status}) =>

@@ -4,8 +4,14 @@ import {createHash} from "node:crypto";
 import {appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync} from "node:fs";
 import {basename, dirname, join, relative, resolve} from "node:path";
 import {build, type Metafile, type Plugin, transform} from "esbuild";
-import {configTables, helpTemplate, library, priceBook, verifyTables} from "../src/data/tables.js";
-import {priceBooks} from "../src/lib/catalog/price-books.js";
+import {
+  loadBuiltInConfigTables,
+  readHelpTemplate,
+  loadBuiltInTables,
+  loadBuiltInPriceBook,
+  loadBuiltInHealthCheckTables
+} from "../src/data/tables.js";
+import {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {memoize} from "../src/lib/engine/memoize.js";
 import {type RewriteStep, replaceRequired, requireMatch} from "./rewrite.js";
 
@@ -214,11 +220,16 @@ export async function compileCommand(folder: string, {minify = false} = {}): Pro
   for (const {path, text} of outputFiles) write(basename(path), await asCommonJs(text, minify));
   write("start.js", await asCommonJs(readFileSync("src/start.ts", "utf8"), minify));
   write("package.json", JSON.stringify({type: "commonjs"}));
-  const {catalog, ...others} = await library();
-  const tables = {catalog, others, verify: verifyTables(catalog), config: configTables({catalog, ...others})};
+  const {catalog, ...others} = await loadBuiltInTables();
+  const tables = {
+    catalog,
+    others,
+    verify: loadBuiltInHealthCheckTables(catalog),
+    config: loadBuiltInConfigTables({catalog, ...others})
+  };
   for (const [name, table] of Object.entries(tables)) write(`${name}.json`, JSON.stringify(table));
-  write("help.json", JSON.stringify(helpTemplate()));
-  for (const id of priceBooks) write(`${id}.json`, JSON.stringify(await priceBook(id)));
+  write("help.json", JSON.stringify(readHelpTemplate()));
+  for (const id of priceBookIds) write(`${id}.json`, JSON.stringify(await loadBuiltInPriceBook(id)));
   return packagesIn(metafile);
 }
 

@@ -3,7 +3,7 @@
 import {type FSWatcher, mkdirSync, readdirSync, rmSync, utimesSync, watch, writeFileSync} from "node:fs";
 import {dirname, join, resolve} from "node:path";
 import {pathToFileURL} from "node:url";
-import {priceBooks} from "../src/lib/catalog/price-books.js";
+import {priceBookIds} from "../src/lib/catalog/price-books.js";
 
 const cache = "src/.observablehq/cache";
 
@@ -36,7 +36,7 @@ const TIME = new Date("2000-01-01T00:00:00Z");
  */
 export async function runLoaders(): Promise<void> {
   for (const loader of [...loadersBelow("src/data"), ...loadersBelow("src/schema")])
-    for (const book of loader.includes("[book]") ? priceBooks : [""]) {
+    for (const book of loader.includes("[book]") ? priceBookIds : [""]) {
       const output = loader.replace("src", cache).replace("[book]", book).slice(0, -".ts".length);
       mkdirSync(dirname(output), {recursive: true});
       writeFileSync(output, await written(loader, book ? [`--book=${book}`] : []));

@@ -6,9 +6,9 @@ import {sort} from "d3-array";
 import {csvParse} from "d3-dsv";
 import {parse} from "yaml";
 import {z} from "zod";
-import {readData} from "../src/data/read-data.js";
-import {providerFile} from "../src/lib/catalog/provider-schema.js";
-import {type ReadFile, readOfProvider} from "../src/lib/catalog/read-table.js";
+import {readDataFile} from "../src/data/read-data.js";
+import {providerFileSchema} from "../src/lib/catalog/provider-schema.js";
+import {type DataFileReader, readProviderFile} from "../src/lib/catalog/read-table.js";
 
 export const NAMES = "src/lib/catalog/names.ts";
 
@@ -18,7 +18,7 @@ export function providerFolders(): string[] {
 }
 
 /** @throws Error that names the file of a provider that is missing or wrong */
-export function namesModule(read: ReadFile, folders: readonly string[]): string {
+export function namesModule(read: DataFileReader, folders: readonly string[]): string {
   const column = (file: string, name: string) => [...new Set(csvParse(read(file)).map((row) => row[name]))];
   const providers = sort(
     folders.map((id) => [id, factsOf(id, read)] as const),
@@ -41,9 +41,9 @@ export function namesModule(read: ReadFile, folders: readonly string[]): string 
   ].join("\n");
 }
 
-function factsOf(id: string, read: ReadFile) {
-  const open = (name: string) => readOfProvider(id, name, read, true) ?? "";
-  const {data, error} = providerFile.safeParse(parse(open("provider.yaml")));
+function factsOf(id: string, read: DataFileReader) {
+  const open = (name: string) => readProviderFile(id, name, read, true) ?? "";
+  const {data, error} = providerFileSchema.safeParse(parse(open("provider.yaml")));
   if (!data) throw new Error(`providers/${id}/provider.yaml: ${z.prettifyError(error)}`);
   const rows = (name: string) => (data.manager ? csvParse(open(name)) : []);
   return {
@@ -54,4 +54,5 @@ function factsOf(id: string, read: ReadFile) {
   };
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) writeFileSync(NAMES, namesModule(readData, providerFolders()));
+if (process.argv[1] === fileURLToPath(import.meta.url))
+  writeFileSync(NAMES, namesModule(readDataFile, providerFolders()));

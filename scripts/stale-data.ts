@@ -1,9 +1,9 @@
 // Finds the prices and data rows that are due for review. The build prints a summary, and `npm run stale` the details.
 
 import {rollups, sort, sum} from "d3-array";
-import {library, priceBook} from "../src/data/tables.js";
-import {staleRows} from "../src/lib/catalog/load.js";
-import {type PriceBookId, priceBooks, stalePrices} from "../src/lib/catalog/price-books.js";
+import {loadBuiltInTables, loadBuiltInPriceBook} from "../src/data/tables.js";
+import {findRowsDueForReview} from "../src/lib/catalog/load.js";
+import {type PriceBookId, priceBookIds, findStalePrices} from "../src/lib/catalog/price-books.js";
 import {formatCount} from "../src/lib/text/format.js";
 
 export interface StaleData {
@@ -15,16 +15,16 @@ export interface StaleData {
 
 export async function findStaleData(today = new Date().toISOString().slice(0, 10)): Promise<StaleData> {
   const prices = await Promise.all(
-    priceBooks.map(async (book) => {
+    priceBookIds.map(async (book) => {
       const counts = rollups(
-        stalePrices(await priceBook(book), today),
+        findStalePrices(await loadBuiltInPriceBook(book), today),
         ({length}) => length,
         ({asOf}) => asOf ?? ""
       );
       return sort(counts, ([asOf]) => asOf).map(([asOf, count]) => ({book, asOf, count}));
     })
   );
-  return {prices: prices.flat(), rows: staleRows(await library(), today)};
+  return {prices: prices.flat(), rows: findRowsDueForReview(await loadBuiltInTables(), today)};
 }
 
 /** Returns a one-line summary, or undefined if nothing is stale. */

@@ -2,17 +2,17 @@
 
 import {books, catalog} from "./data/embedded-tables.js";
 import type {Catalog} from "./lib/catalog/tables.js";
-import {type PlanFile, planFile, planFileText} from "./lib/export/plan.js";
-import {explainWithFailure} from "./lib/failure/failure.js";
-import {grownBy} from "./lib/growth/fleet.js";
+import {type PlanFile, buildPlanFile, formatPlanJson} from "./lib/export/plan.js";
+import {explainPlanOrFailureValue} from "./lib/failure/failure.js";
+import {findGrowthField} from "./lib/growth/fleet.js";
 import type {Explanation} from "./lib/model/explanation.js";
 import {plan as planFleet} from "./lib/plan/plan.js";
-import {certainAsData} from "./lib/risk/parameters.js";
-import {costInterval, type LimitRisk, riskOf} from "./lib/risk/risk.js";
+import {defaultSimulationSettings} from "./lib/risk/parameters.js";
+import {simulateCostPercentiles, type LimitRisk, simulatePlanRisk} from "./lib/risk/risk.js";
 import type {Chance, Summary} from "./lib/risk/summary.js";
 import type {ScenarioInput} from "./lib/scenario/fields.js";
 import {checkScenario} from "./lib/scenario/file.js";
-import {bookOfScenario} from "./lib/scenario/scenario.js";
+import {resolvePriceBookId} from "./lib/scenario/scenario.js";
 
 /** Options for `plan` and `planJson`. */
 export interface PlanOptions {
@@ -64,7 +64,7 @@ export interface PlanRisk {
 export function plan(scenario: ScenarioInput = {}, options: PlanOptions = {}): PlanFile {
   const {input, priced} = prepareScenario(scenario);
   validateToday(input, options.today);
-  return planFile(planFleet(input, priced), priced, undefined, options.today);
+  return buildPlanFile(planFleet(input, priced), priced, undefined, options.today);
 }
 
 /**
@@ -81,7 +81,7 @@ export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}
   const {input, priced} = prepareScenario(scenario);
   validateToday(input, options.today);
   const planned = planFleet(input, priced);
-  return planFileText(planned, priced, costInterval(planned, priced), options.today);
+  return formatPlanJson(planned, priced, simulateCostPercentiles(planned, priced), options.today);
 }
 
 /**
@@ -96,7 +96,7 @@ export function planJson(scenario: ScenarioInput = {}, options: PlanOptions = {}
  */
 export function explain(scenario: ScenarioInput, path: string): Explanation {
   const {input, priced} = prepareScenario(scenario);
-  return explainWithFailure(planFleet(input, priced), priced, path);
+  return explainPlanOrFailureValue(planFleet(input, priced), priced, path);
 }
 
 /**
@@ -112,12 +112,15 @@ export function explain(scenario: ScenarioInput, path: string): Explanation {
  */
 export function risk(scenario: ScenarioInput, options: RiskOptions = {}): PlanRisk {
   const {input, priced} = prepareScenario(scenario);
-  const {draws, seed, results, limits, managementClusters} = riskOf(input, priced, {...certainAsData, ...options}).risk;
+  const {draws, seed, results, limits, managementClusters} = simulatePlanRisk(input, priced, {
+    ...defaultSimulationSettings,
+    ...options
+  }).risk;
   return {draws, seed, results, limits, managementClusters};
 }
 
 function validateToday(input: ScenarioInput, today: string | undefined): void {
-  const field = grownBy(input);
+  const field = findGrowthField(input);
   if (today === undefined && field)
     throw new Error(`options.today is required if ${field} is set. Use a date such as 2027-01-31.`);
   if (today !== undefined && !/^\d{4}-\d\d-\d\d$/.test(today))
@@ -127,5 +130,5 @@ function validateToday(input: ScenarioInput, today: string | undefined): void {
 /** Validates a scenario, and returns it with the catalog and the price book that it uses. */
 function prepareScenario(scenario: ScenarioInput): {readonly input: ScenarioInput; readonly priced: Catalog} {
   const input = checkScenario(scenario);
-  return {input, priced: {...catalog, prices: books[bookOfScenario(input)]}};
+  return {input, priced: {...catalog, prices: books[resolvePriceBookId(input)]}};
 }

@@ -5,10 +5,10 @@ import {resolve} from "node:path";
 import {build, type Plugin} from "esbuild";
 import {expect, test} from "vitest";
 import {NAMES, namesModule, providerFolders} from "../scripts/names.js";
-import {listData, readData} from "../src/data/read-data.js";
+import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
 import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
 import type {PriceBookId} from "../src/lib/catalog/price-books.js";
-import type {ReadFile} from "../src/lib/catalog/read-table.js";
+import type {DataFileReader} from "../src/lib/catalog/read-table.js";
 import {library} from "./library.js";
 
 const modules = [
@@ -44,12 +44,12 @@ async function modelWith(file: string, edit: (text: string) => string): Promise<
 }
 
 test("names.ts has the names of data/: `npm run names` writes it", () => {
-  expect(readFileSync(NAMES, "utf8")).toBe(namesModule(readData, providerFolders()));
+  expect(readFileSync(NAMES, "utf8")).toBe(namesModule(readDataFile, providerFolders()));
 });
 
 /** The folder of vSphere by other names, as that of a provider that no file knows. */
-const withNimbus: ReadFile = (path) => {
-  if (!path.startsWith("providers/nimbus/")) return readData(path);
+const withNimbus: DataFileReader = (path) => {
+  if (!path.startsWith("providers/nimbus/")) return readDataFile(path);
   const names = {
     vsphere: "nimbus",
     vSphere: "Nimbus",
@@ -63,7 +63,7 @@ const withNimbus: ReadFile = (path) => {
   };
   const text = Object.entries(names).reduce(
     (text, [from, to]) => text.replaceAll(from, to),
-    readData(path.replace("nimbus", "vsphere"))
+    readDataFile(path.replace("nimbus", "vsphere"))
   );
   return text.replaceAll(/,director-(maximums|operations|sessions),/g, ",capn,");
 };
@@ -72,7 +72,7 @@ test("a new provider is one folder: it is chosen, planned, priced, configured an
   const model = await modelWith(NAMES, () => namesModule(withNimbus, [...providerFolders(), "nimbus"]));
   const {catalog: unpriced, reference, operations} = await model.loadCatalog(withNimbus);
   const catalog = {...unpriced, prices: await model.loadPriceBook("onprem", withNimbus)};
-  const tables = model.loadConfigTables(withNimbus, listData, {catalog, reference});
+  const tables = model.loadConfigTables(withNimbus, listDataTemplates, {catalog, reference});
   const planned = (name: string) =>
     model.plan(model.parseLink(`?clusters=300&provider=${name}`, catalog).input, catalog);
   const [vsphere, plan] = [planned("vsphere"), planned("Nimbus")];
@@ -104,11 +104,13 @@ test("a new provider is one folder: it is chosen, planned, priced, configured an
 });
 
 test("a provider that lacks a file is refused by name when the tables are read", async () => {
-  const without = (name: string) => (path: string) => readData(path === `providers/gcp/${name}` ? "nothing" : path);
+  const without = (name: string) => (path: string) => readDataFile(path === `providers/gcp/${name}` ? "nothing" : path);
   const missing = (name: string) => `providers/gcp/${name}: file is missing but required for provider gcp`;
   expect(() => namesModule(without("provider.yaml"), ["gcp"])).toThrow(missing("provider.yaml"));
   await expect(loadCatalog(without("versions.csv"))).rejects.toThrow(missing("versions.csv"));
-  expect(() => loadConfigTables(without("template.yaml"), listData, library)).toThrow(missing("template.yaml"));
+  expect(() => loadConfigTables(without("template.yaml"), listDataTemplates, library)).toThrow(
+    missing("template.yaml")
+  );
 });
 
 test("a new limit with a field is an entry of fields.ts and a row of limits.csv", async () => {
@@ -116,10 +118,10 @@ test("a new limit with a field is an entry of fields.ts and a row of limits.csv"
     'seats: field("Limits", "Seats", {...wholeFrom(1, 9_999, "clusters"), caps: "clusters"}, "none")`Seats.`,';
   const model = await modelWith("scenario/fields.ts", (text) => text.replace("  ...priceFields", `${entry}$&`));
   const row = /^ip-addresses,.*\n/m
-    .exec(readData("limits.csv"))?.[0]
+    .exec(readDataFile("limits.csv"))?.[0]
     .replace("ip-addresses", "seats")
     .replace("ipAddresses", "seats");
-  const {catalog} = await model.loadCatalog((path) => readData(path) + (path === "limits.csv" ? row : ""));
+  const {catalog} = await model.loadCatalog((path) => readDataFile(path) + (path === "limits.csv" ? row : ""));
   const seats = (query: string) =>
     model.plan(model.parseLink(query, catalog).input, catalog).limits.find(({id}) => id === "seats");
   expect(seats("?clusters=60&seats=50")).toMatchObject({capacity: 50, demand: 60, status: "over"});
@@ -130,10 +132,10 @@ test("a new price book needs an entry of its names and a folder of tables, and n
   const model = await modelWith("price-books.ts", (text) =>
     text.replace('  gcp: "Google Cloud",', '$&\n  second: "Second Cloud",')
   );
-  const read: ReadFile = (path) =>
+  const read: DataFileReader = (path) =>
     path.startsWith("prices/second/")
-      ? readData(path.replace("second", "gcp")).replaceAll(/(^|,)gcp\//gm, "$1second/")
-      : readData(path);
+      ? readDataFile(path.replace("second", "gcp")).replaceAll(/(^|,)gcp\//gm, "$1second/")
+      : readDataFile(path);
   const {catalog} = await model.loadCatalog(read);
   const planned = async (priceBook: string) => {
     const prices = await model.loadPriceBook(priceBook as PriceBookId, read);

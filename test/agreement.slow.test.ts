@@ -2,20 +2,20 @@ import {csvParse} from "d3";
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import type {PriceBookId} from "../src/lib/catalog/price-books.js";
-import {compareAll, compareTotals} from "../src/lib/compare/compare.js";
-import {memo} from "../src/lib/compare/memo.js";
-import {growthText} from "../src/lib/export/growth.js";
-import {billCsv, planFile} from "../src/lib/export/plan.js";
-import {planText} from "../src/lib/export/plan-text.js";
-import {failureOf} from "../src/lib/failure/failure.js";
+import {comparePlansInFull, compareTotals} from "../src/lib/compare/compare.js";
+import {buildDecisionMemo} from "../src/lib/compare/memo.js";
+import {formatForecastReport} from "../src/lib/export/growth.js";
+import {formatDetailedBomCsv, buildPlanFile} from "../src/lib/export/plan.js";
+import {formatPlanReport} from "../src/lib/export/plan-text.js";
+import {analyzeFailures} from "../src/lib/failure/failure.js";
 import {forecastGrowth} from "../src/lib/growth/forecast.js";
-import {layoutsOf} from "../src/lib/layout/layouts.js";
-import {costHeadline, headline} from "../src/lib/plan/headline.js";
-import {hardwareOf, plan} from "../src/lib/plan/plan.js";
+import {planAllLayouts} from "../src/lib/layout/layouts.js";
+import {formatCostHeadline, formatPlanHeadline} from "../src/lib/plan/headline.js";
+import {getPlannedHardware, plan} from "../src/lib/plan/plan.js";
 import {rollUpByGroup} from "../src/lib/plan/roll-up.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {bookOfScenario, presets} from "../src/lib/scenario/scenario.js";
-import {resultCells} from "../src/lib/sweep/rows.js";
+import {resolvePriceBookId, scenarioPresets} from "../src/lib/scenario/scenario.js";
+import {getSweepResultCells} from "../src/lib/sweep/rows.js";
 import {formatCount, formatNumber, formatUsd} from "../src/lib/text/format.js";
 import {catalogs as books} from "./priced.js";
 import {scenario} from "./scenarios.js";
@@ -29,17 +29,17 @@ type Shown = Readonly<Record<string, number | undefined>>;
 
 /** What every place gives for the figures that several of them show; failures, which plan again, where asked for. */
 function figuresOf(input: ScenarioInput, withFailures: boolean): Readonly<Record<string, Shown>> {
-  const catalog = books[bookOfScenario(input)];
+  const catalog = books[resolvePriceBookId(input)];
   const planned = plan(input, catalog);
-  const json = JSON.parse(JSON.stringify(withFailures ? planFile(planned, catalog) : planned));
-  const csv = csvParse(billCsv(planned, catalog, "").slice(1));
+  const json = JSON.parse(JSON.stringify(withFailures ? buildPlanFile(planned, catalog) : planned));
+  const csv = csvParse(formatDetailedBomCsv(planned, catalog, "").slice(1));
   const inCsv = (column: string) => csv.reduce((sum, row) => sum + Number(row[column]), 0);
   const twice = [1, 2].map((name) => ({name: String(name), plan: planned, catalog}));
-  const compared = withFailures ? compareAll(twice) : compareTotals([planned, planned]);
+  const compared = withFailures ? comparePlansInFull(twice) : compareTotals([planned, planned]);
   const inComparison = (figure: string, level = "total") =>
     compared.find((row) => row.figure === figure && row.level === level)?.values[1]?.plan ?? 0;
   const [first] = forecastGrowth({...input, horizon: 1}, catalog, TODAY).months;
-  const swept = resultCells(planned);
+  const swept = getSweepResultCells(planned);
   const groups = rollUpByGroup(planned);
   const inGroups = (figure: "nodes" | "vcpu" | "memoryGiB") =>
     groups.reduce((sum, group) => sum + group[figure].plan, 0);
@@ -68,7 +68,7 @@ function figuresOf(input: ScenarioInput, withFailures: boolean): Readonly<Record
     },
     ...(withFailures && {
       unmanaged: {
-        failure: failureOf(planned, catalog).rows[1]?.unmanaged.clusters,
+        failure: analyzeFailures(planned, catalog).rows[1]?.unmanaged.clusters,
         json: json.failure.rows[1].unmanaged.clusters,
         comparison: compared.find(({id, figure}) => id === "management-cluster" && figure === "clustersUnmanaged")
           ?.values[0]?.plan
@@ -91,7 +91,7 @@ test("every place that shows a figure of a preset shows the same, in every price
   // failures plan the fleet many times again: each preset has them in one price book, and each book in some presets
   const withFailures = (book: number, preset: number) => preset % ids.length === book;
   for (const [book, priceBook] of ids.entries())
-    for (const [preset, {id, input}] of presets.entries())
+    for (const [preset, {id, input}] of scenarioPresets.entries())
       expect([id, priceBook, disagreements({...input, priceBook}, withFailures(book, preset))]).toEqual([
         id,
         priceBook,
@@ -105,40 +105,44 @@ test("every place that shows a figure of 60 random fleets shows the same", () =>
 });
 
 test("sentences, layouts and growth count the same nodes, those of pods among them", () => {
-  const centralised = presets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));
-  const withPods = [...presets, ...centralised].filter(({input}) => {
+  const centralised = scenarioPresets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));
+  const withPods = [...scenarioPresets, ...centralised].filter(({input}) => {
     const planned = plan(input, books.onprem);
-    const told = formatNumber(hardwareOf(planned).nodes.plan);
+    const told = formatNumber(getPlannedHardware(planned).nodes.plan);
     const [month = ""] =
-      growthText(forecastGrowth({...input, horizon: 1}, books.onprem, TODAY), books.onprem).match(/^\d{4}-.*$/m) ?? [];
-    const present = layoutsOf(input, books.onprem).filter(({isCurrent}) => isCurrent);
+      formatForecastReport(forecastGrowth({...input, horizon: 1}, books.onprem, TODAY), books.onprem).match(
+        /^\d{4}-.*$/m
+      ) ?? [];
+    const present = planAllLayouts(input, books.onprem).filter(({isCurrent}) => isCurrent);
     expect(month.split(/ {2,}/)[5]).toBe(told);
-    expect(present.map((layout) => formatNumber(hardwareOf(layout.plan).nodes.plan))).toEqual([told]);
+    expect(present.map((layout) => formatNumber(getPlannedHardware(layout.plan).nodes.plan))).toEqual([told]);
     return told !== formatNumber(planned.totals.nodes.plan);
   });
   expect(withPods.length).toBeGreaterThan(0);
 });
 
 test("the present layout among the others is the plan", () => {
-  for (const {input} of presets) {
+  for (const {input} of scenarioPresets) {
     const planned = plan(input, books.onprem);
-    const {totals, cost} = layoutsOf(input, books.onprem).find(({isCurrent}) => isCurrent)?.plan ?? {};
+    const {totals, cost} = planAllLayouts(input, books.onprem).find(({isCurrent}) => isCurrent)?.plan ?? {};
     expect([totals, cost?.month]).toEqual([planned.totals, planned.cost?.month]);
   }
 });
 
 test("sentences, memo and the text for a terminal say the plan's own cost and hardware", () => {
-  for (const {input} of presets) {
+  for (const {input} of scenarioPresets) {
     const catalog = books.aws;
     const planned = plan({...input, priceBook: "aws"}, catalog);
     const usd = formatUsd(planned.cost?.eachMonth.plan ?? Number.NaN);
-    const made = memo([{letter: "a", name: "a", plan: planned, catalog}], catalog, new Date(TODAY));
-    const unwrapped = planText(planned, catalog).replaceAll("\n", " ");
-    expect(costHeadline(planned, catalog)).toContain(`${usd}/month`);
+    const made = buildDecisionMemo([{letter: "a", name: "a", plan: planned, catalog}], catalog, new Date(TODAY));
+    const unwrapped = formatPlanReport(planned, catalog).replaceAll("\n", " ");
+    expect(formatCostHeadline(planned, catalog)).toContain(`${usd}/month`);
     expect(unwrapped).toContain(`${usd}/month`);
-    expect(unwrapped).toContain(headline(planned, catalog));
-    expect(headline(planned, catalog)).toContain(formatNumber(planned.bought?.orders[0]?.count.plan ?? Number.NaN));
-    const {unmanaged} = failureOf(planned, catalog).rows[1] ?? {};
+    expect(unwrapped).toContain(formatPlanHeadline(planned, catalog));
+    expect(formatPlanHeadline(planned, catalog)).toContain(
+      formatNumber(planned.bought?.orders[0]?.count.plan ?? Number.NaN)
+    );
+    const {unmanaged} = analyzeFailures(planned, catalog).rows[1] ?? {};
     expect(made.options[0]?.losses["management-cluster"]).toContain(
       `${formatCount(unmanaged?.clusters ?? Number.NaN, "clusters")} unmanaged`
     );

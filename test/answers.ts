@@ -1,33 +1,37 @@
 import {stringify} from "yaml";
-import {operationsPage} from "../src/lib/catalog/load.js";
-import type {priceBooks} from "../src/lib/catalog/price-books.js";
-import {layoutsToDecide} from "../src/lib/compare/compare.js";
-import {tallySentence} from "../src/lib/compare/evidence.js";
-import {memo, recommendation} from "../src/lib/compare/memo.js";
-import {costRows, costSheet} from "../src/lib/export/cost.js";
-import {sheetCsv} from "../src/lib/export/sheet.js";
-import {failureOf} from "../src/lib/failure/failure.js";
-import {shortFailure, survivedSentence} from "../src/lib/failure/messages.js";
-import {presentSentence} from "../src/lib/layout/compare.js";
-import {layoutsOf} from "../src/lib/layout/layouts.js";
-import {stepLists} from "../src/lib/operations/checklists/checklists.js";
-import {providerChecks} from "../src/lib/operations/checklists/provider-checks.js";
-import {capacityReached, outgrownName} from "../src/lib/plan/capacity.js";
-import {costHeadline, headline} from "../src/lib/plan/headline.js";
+import {selectOperationsPageTables} from "../src/lib/catalog/load.js";
+import type {priceBookIds} from "../src/lib/catalog/price-books.js";
+import {shortlistLayouts} from "../src/lib/compare/compare.js";
+import {summarizeEvidenceCounts} from "../src/lib/compare/evidence.js";
+import {buildDecisionMemo, summarizeSelectedOption} from "../src/lib/compare/memo.js";
+import {buildCostTableRows, defineCostSheet} from "../src/lib/export/cost.js";
+import {formatSheetCsv} from "../src/lib/export/sheet.js";
+import {analyzeFailures} from "../src/lib/failure/failure.js";
+import {formatFailureSummary, describeFailureTolerance} from "../src/lib/failure/messages.js";
+import {describeWorstRegionFailure} from "../src/lib/layout/compare.js";
+import {planAllLayouts} from "../src/lib/layout/layouts.js";
+import {buildChecklists} from "../src/lib/operations/checklists/checklists.js";
+import {checkProviderLimits} from "../src/lib/operations/checklists/provider-checks.js";
+import {findOutgrownFleet, labelOutgrownEvent} from "../src/lib/plan/capacity.js";
+import {formatCostHeadline, formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {layoutsAhead} from "../src/lib/queries/layout-forecast.js";
-import {rolloutHeadline} from "../src/lib/rollout/headline.js";
-import {rollout} from "../src/lib/rollout/rollout.js";
+import {forecastLayouts} from "../src/lib/queries/layout-forecast.js";
+import {formatRolloutHeadline} from "../src/lib/rollout/headline.js";
+import {estimateRollout} from "../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {booksCompared, commitmentsOf} from "../src/lib/whatif/alternatives.js";
-import {beyondMeasured, workload, workloadHeadline} from "../src/lib/workload/workload.js";
+import {comparePriceBooks, compareCommitments} from "../src/lib/whatif/alternatives.js";
+import {
+  findExtrapolationWarnings,
+  sizeWorkloadCluster,
+  summarizeWorkloadCluster
+} from "../src/lib/workload/workload.js";
 import {catalog, library, operations, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
 import {plainText} from "./plain-text.js";
 import {catalogs} from "./priced.js";
 
 const regions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
-const fleets: Readonly<Record<string, ScenarioInput & {readonly priceBook: (typeof priceBooks)[number]}>> = {
+const fleets: Readonly<Record<string, ScenarioInput & {readonly priceBook: (typeof priceBookIds)[number]}>> = {
   "60 clusters on own hosts": {clusters: 60, priceBook: "onprem", prices: {"onprem/server-usd": 30_000}},
   "700 clusters in two regions of AWS": {clusters: 700, provider: "aws", priceBook: "aws", regions, layout: "regional"},
   "150 hosted control planes": {
@@ -43,51 +47,60 @@ const fleets: Readonly<Record<string, ScenarioInput & {readonly priceBook: (type
 /** What the pages say that no command prints, of three fleets. */
 export function answers(): string {
   const told = Object.entries(fleets).map(([name, input]) => [name, answersTo(input, catalogs[input.priceBook])]);
-  const measured = tallySentence(compare(catalog, reference), catalog);
+  const measured = summarizeEvidenceCounts(compare(catalog, reference), catalog);
   return stringify({...Object.fromEntries(told), measured}, (_, value) => rounded(value), {lineWidth: 0});
 }
 
 const rounded = (value: unknown) => (typeof value === "number" ? Number(value.toPrecision(5)) : value);
 const inALine = (row: unknown) => JSON.stringify(row, (_, value) => rounded(value));
 
-const textsOf = (list: ReturnType<typeof stepLists>[number] | undefined) =>
+const textsOf = (list: ReturnType<typeof buildChecklists>[number] | undefined) =>
   list?.groups.flatMap(({steps}) => steps.map(({text}) => plainText(text)));
 
 function answersTo(input: ScenarioInput, priced: typeof catalog) {
   const planned = plan(input, priced);
-  const failure = failureOf(planned, priced);
-  const layouts = layoutsOf(input, priced);
+  const failure = analyzeFailures(planned, priced);
+  const layouts = planAllLayouts(input, priced);
   const present = layouts.find(({isCurrent}) => isCurrent)?.losses ?? [];
   const letters = "abcdef";
-  const options = layoutsToDecide(input, priced).map((each, index) => ({
+  const options = shortlistLayouts(input, priced).map((each, index) => ({
     letter: letters[index] ?? "",
     name: "",
     plan: plan(each, priced),
     catalog: priced
   }));
-  const decided = memo(options, priced, new Date("2026-11-22"));
-  const [steps, checks] = stepLists(planned, operations, priced);
-  const today = workload(planned, {}, {catalog, reference});
+  const decided = buildDecisionMemo(options, priced, new Date("2026-11-22"));
+  const [steps, checks] = buildChecklists(planned, operations, priced);
+  const today = sizeWorkloadCluster(planned, {}, {catalog, reference});
   return {
-    plan: [headline(planned, priced), costHeadline(planned, priced)],
-    cost: sheetCsv(costSheet(planned, priced), costRows(planned, priced)).replace("\ufeff", "").trimEnd().split("\r\n"),
+    plan: [formatPlanHeadline(planned, priced), formatCostHeadline(planned, priced)],
+    cost: formatSheetCsv(defineCostSheet(planned, priced), buildCostTableRows(planned, priced))
+      .replace("\ufeff", "")
+      .trimEnd()
+      .split("\r\n"),
     memo: {
       ...decided,
-      options: decided.options.map(({plan: _plan, catalog: _catalog, years: _years, ...said}) => said),
+      options: decided.options.map(({plan: _plan, catalog: _catalog, forecast: _years, ...said}) => said),
       dataVersion: undefined,
-      recommendation: recommendation(decided.options, decided.fleet, priced)
+      recommendation: summarizeSelectedOption(decided.options, decided.fleet, priced)
     },
-    failure: [survivedSentence(failure, priced), ...failure.rows.map((row) => shortFailure(row, priced))],
-    layouts: [presentSentence(planned, present, priced), layoutsAhead(input, priced, "2026-11-22").sentence],
-    rollout: rolloutHeadline(planned, rollout(planned, priced), priced),
+    failure: [
+      describeFailureTolerance(failure, priced),
+      ...failure.rows.map((row) => formatFailureSummary(row, priced))
+    ],
+    layouts: [
+      describeWorstRegionFailure(planned, present, priced),
+      forecastLayouts(input, priced, "2026-11-22").sentence
+    ],
+    rollout: formatRolloutHeadline(planned, estimateRollout(planned, priced), priced),
     steps: textsOf(steps),
     checks: textsOf(checks),
-    limits: providerChecks(planned, operationsPage(library), priced).map(
+    limits: checkProviderLimits(planned, selectOperationsPageTables(library), priced).map(
       ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${rounded(demand?.value)}`
     ),
-    books: booksCompared(input, catalogs).map(inALine),
-    commitments: commitmentsOf(input, priced).map(inALine),
-    next: outgrownName(capacityReached(planned), planned),
-    workload: workloadHeadline(today, beyondMeasured(today, {catalog, reference}), catalog)
+    books: comparePriceBooks(input, catalogs).map(inALine),
+    commitments: compareCommitments(input, priced).map(inALine),
+    next: labelOutgrownEvent(findOutgrownFleet(planned), planned),
+    workload: summarizeWorkloadCluster(today, findExtrapolationWarnings(today, {catalog, reference}), catalog)
   };
 }

@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
-import {run} from "../src/lib/cli/run.js";
-import {type FieldKey, fieldKeys, fields, flagOf} from "../src/lib/scenario/fields.js";
+import {runCliCommand} from "../src/lib/cli/run.js";
+import {type FieldKey, fieldKeys, fields, toFlagName} from "../src/lib/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/scenario/file.js";
 import {parseLink} from "../src/lib/scenario/link.js";
 import {cliFiles} from "./cli-files.js";
@@ -76,12 +76,12 @@ test("what does not hold between fields is named, and the rest of a link is kept
     expect(input.edition).toBe("pro");
     const flags = query.split("&").map((part) => {
       const [key = "", value] = part.split("=");
-      return `--${flagOf(key as FieldKey)}=${value}`;
+      return `--${toFlagName(key as FieldKey)}=${value}`;
     });
     const command = parseArguments(["plan", ...flags]);
-    const ran = run(command as Exclude<typeof command, {name: "help"}>, catalog, cliFiles());
+    const ran = runCliCommand(command as Exclude<typeof command, {name: "help"}>, catalog, cliFiles());
     const [key = ""] = message.split(" ", 1);
-    await expect(ran).rejects.toThrowError(`--${flagOf(key as FieldKey)}${message.slice(key.length)}`);
+    await expect(ran).rejects.toThrowError(`--${toFlagName(key as FieldKey)}${message.slice(key.length)}`);
   }
 });
 
@@ -89,8 +89,8 @@ for (const key of fieldKeys) {
   test(`a wrong ${key} is named with what it takes, as a flag, in a link and in a file`, () => {
     for (const value of wrongFor(key)) {
       if (typeof value === "string") {
-        expect(() => parseArguments(["plan", `--${flagOf(key)}=${value}`])).toThrowError(
-          new RegExp(`^--${flagOf(key)} must `)
+        expect(() => parseArguments(["plan", `--${toFlagName(key)}=${value}`])).toThrowError(
+          new RegExp(`^--${toFlagName(key)} must `)
         );
         const {problems} = parseLink(`?${key}=${encodeURIComponent(value)}`, catalog);
         expect([value, problems.length, problems[0]?.startsWith(`${key} must `)]).toEqual([value, 1, true]);

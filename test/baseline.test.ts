@@ -1,14 +1,14 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
-import {exitCode} from "../src/lib/cli/exit-codes.js";
-import {run} from "../src/lib/cli/run.js";
-import {planText} from "../src/lib/export/plan-text.js";
+import {getExitCode} from "../src/lib/cli/exit-codes.js";
+import {runCliCommand} from "../src/lib/cli/run.js";
+import {formatPlanReport} from "../src/lib/export/plan-text.js";
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {presets} from "../src/lib/scenario/scenario.js";
-import {errorMessage} from "../src/lib/text/parse.js";
-import {readFile} from "../src/system/read-file.js";
+import {scenarioPresets} from "../src/lib/scenario/scenario.js";
+import {getErrorMessage} from "../src/lib/text/parse.js";
+import {readInputFile} from "../src/system/read-file.js";
 import {answers} from "./answers.js";
 import {cliFiles} from "./cli-files.js";
 import {filtered} from "./filters.js";
@@ -18,9 +18,9 @@ import {compare} from "./measurements/compare.js";
 import {onprem as priced} from "./priced.js";
 
 // Not a check of the figures, which the goldens are: it makes a change of figures show in the diff. `npm run baseline` writes it.
-for (const {id, input} of presets) {
+for (const {id, input} of scenarioPresets) {
   test(`the plan of preset ${id} is the one committed`, async () => {
-    const text = planText(plan(input, priced), priced, undefined, {details: true});
+    const text = formatPlanReport(plan(input, priced), priced, undefined, {details: true});
     await expect(text).toMatchFileSnapshot(`baseline/${id}.txt`);
   });
 }
@@ -76,7 +76,7 @@ const wordsOf = (line: string) => [...line.matchAll(/'([^']*)'|\S+/g)].map(([wor
 async function headroom(args: readonly string[], files: Map<string, string>) {
   const said: string[] = [];
   const say = (sentence: string) => said.push(`headroom: ${sentence.replaceAll("\n", "; ")}`);
-  const read = (file: string, most?: number) => files.get(file) ?? readFile(file, most);
+  const read = (file: string, most?: number) => files.get(file) ?? readInputFile(file, most);
   const write = (folder: string, written: readonly ConfigFile[]) => {
     for (const {path, text} of written) files.set(`${folder}/${path}`, text);
     return undefined;
@@ -93,15 +93,15 @@ async function headroom(args: readonly string[], files: Map<string, string>) {
       output,
       over,
       stream,
-      exitCode: code = exitCode("failed")
-    } = await run(command, catalog, cliFiles({read, say, write, folder, readIfPresent}));
+      exitCode: code = getExitCode("failed")
+    } = await runCliCommand(command, catalog, cliFiles({read, say, write, readFolder: folder, readIfPresent}));
     let rows = "";
     for await (const line of stream?.lines ?? []) rows += line;
     for (const note of stream?.notes() ?? []) say(note);
     if (over) say(over);
     return {output: output + rows, said, status: over ? code : 0};
   } catch (error) {
-    say(errorMessage(error));
-    return {output: "", said, status: exitCode("badInput")};
+    say(getErrorMessage(error));
+    return {output: "", said, status: getExitCode("badInput")};
   }
 }

@@ -3,18 +3,19 @@
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
-import {run} from "../src/lib/cli/run.js";
+import {runCliCommand} from "../src/lib/cli/run.js";
 import {parseComparison} from "../src/lib/compare/link.js";
-import type {CheckedText} from "../src/lib/operations/config/check/check.js";
+import type {ConfigCheckResult} from "../src/lib/operations/config/check/check.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {parseSaved, parseScenarioFile} from "../src/lib/scenario/file.js";
+import {parseSavedScenarios, parseScenarioFile} from "../src/lib/scenario/file.js";
 import {parseStoredLink} from "../src/lib/scenario/link.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {cliFiles} from "./cli-files.js";
 import {catalog} from "./library.js";
 
 const brought = (name: string) => readFileSync(`test/fixtures/brought/${name}`, "utf8");
-const headroom = (args: string, read = brought) => run(parseArguments(args.split(" ")), catalog, cliFiles({read}));
+const headroom = (args: string, read = brought) =>
+  runCliCommand(parseArguments(args.split(" ")), catalog, cliFiles({read}));
 
 // Kubernetes' changelogs: --pod-eviction-timeout is gone from v1.27 on, --cloud-provider of the API server from v1.33 on, and
 // --pod-infra-container-image from v1.35 on. The API server drops sizes of watch caches, and stops at one without #.
@@ -31,7 +32,7 @@ test.each([
   ["kustomization-target-in-braces.yaml", undefined, true, ["--nonsense unknown"]]
 ])("config --check %s holds it to %s", async (name, version, fails, expected) => {
   const {output, over} = await headroom(`config --check ${name} --format json`);
-  const {findings, checked, unknown, unlisted}: CheckedText = JSON.parse(output);
+  const {findings, checked, unknown, unlisted}: ConfigCheckResult = JSON.parse(output);
   const found = findings.map(({name, problem}) => `${name} ${problem}`);
   expect(found.filter((one) => expected.includes(one) || !one.endsWith("deprecated"))).toEqual(expected);
   expect([over !== "", unknown, unlisted]).toEqual([fails, [], 0]);
@@ -64,7 +65,7 @@ test("saved scenarios keep their five members of etcd, and the prices of their c
 
 test("all that an earlier site kept in a browser opens whole", () => {
   const kept: Record<string, string> = JSON.parse(brought("browser-storage-2ca3ad6f.json"));
-  const saved = parseSaved(kept["headroom.saved"] ?? "").scenarios.map(({query}) => query);
+  const saved = parseSavedScenarios(kept["headroom.saved"] ?? "").scenarios.map(({query}) => query);
   const fleets = [kept["headroom.last"], kept["headroom.today"], ...saved].map((query = "") => {
     const {input, problems} = parseStoredLink(query, catalog);
     const {clusters, priceBook} = completeScenario(input, catalog);

@@ -1,7 +1,7 @@
 import {parseArguments} from "../src/lib/cli/arguments.js";
-import type {Files} from "../src/lib/cli/files.js";
-import {run} from "../src/lib/cli/run.js";
-import {sweepLines} from "../src/lib/sweep/rows.js";
+import type {CliEnvironment} from "../src/lib/cli/files.js";
+import {runCliCommand} from "../src/lib/cli/run.js";
+import {streamSweepOutput} from "../src/lib/sweep/rows.js";
 import {tables} from "./config-context.js";
 import {catalog, operations, priceBook, verify} from "./library.js";
 
@@ -13,7 +13,7 @@ import {catalog, operations, priceBook, verify} from "./library.js";
 export async function commandLine(
   line: string | readonly string[],
   texts: Record<string, string> = {},
-  files: Partial<Files> = {}
+  files: Partial<CliEnvironment> = {}
 ) {
   const [said, lines]: [string[], string[]] = [[], []];
   const read = (file: string) => {
@@ -21,7 +21,11 @@ export async function commandLine(
     return texts[file];
   };
   const command = parseArguments(typeof line === "string" ? line.split(" ").filter(Boolean) : line);
-  const result = await run(command, catalog, cliFiles({read, say: (sentence) => said.push(sentence), ...files}));
+  const result = await runCliCommand(
+    command,
+    catalog,
+    cliFiles({read, say: (sentence) => said.push(sentence), ...files})
+  );
   for await (const one of result.stream?.lines ?? []) lines.push(one);
   return {...result, said, lines, notes: result.stream?.notes() ?? []};
 }
@@ -29,22 +33,22 @@ export async function commandLine(
 export const outputOf = async (...given: Parameters<typeof commandLine>) => (await commandLine(...given)).output;
 
 /** What commands read and write in tests: nothing, unless a test says so. */
-export function cliFiles(files: Partial<Files> = {}): Files {
+export function cliFiles(files: Partial<CliEnvironment> = {}): CliEnvironment {
   const {read = () => ""} = files;
   return {
     read,
-    table: async (file) => ({text: read(file), notes: []}),
+    readTable: async (file) => ({text: read(file), notes: []}),
     book: priceBook,
     priceList: () => Promise.reject(new Error("tests read no price list of a cloud")),
-    verify,
-    tables: () => tables,
+    loadHealthCheckTables: verify,
+    loadConfigTables: () => tables,
     operations,
-    folder: () => new Map(),
+    readFolder: () => new Map(),
     readIfPresent: () => undefined,
-    filesIn: () => undefined,
+    listFiles: () => undefined,
     write: () => undefined,
     serve: async () => "",
-    lines: sweepLines,
+    runSweep: streamSweepOutput,
     today: "2026-11-22",
     say: () => {},
     ...files

@@ -5,7 +5,7 @@ import {join} from "node:path";
 import {expect, test} from "vitest";
 import {parse} from "yaml";
 import {parseArguments} from "../src/lib/cli/arguments.js";
-import {run} from "../src/lib/cli/run.js";
+import {runCliCommand} from "../src/lib/cli/run.js";
 import {cliFiles} from "./cli-files.js";
 import {headroom as runHeadroom} from "./headroom.js";
 import {catalog} from "./library.js";
@@ -20,7 +20,7 @@ const headroom = (...args: string[]) => runHeadroom("sweep", ...args);
 async function inProcess(...args: string[]): Promise<string> {
   const command = parseArguments(["sweep", ...args]);
   if (command.name !== "sweep") throw new Error("not a sweep");
-  const {output, stream} = await run(command, catalog, cliFiles());
+  const {output, stream} = await runCliCommand(command, catalog, cliFiles());
   let text = output;
   for await (const line of stream?.lines ?? []) text += line;
   return text;

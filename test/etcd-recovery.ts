@@ -2,7 +2,7 @@ import {spawnSync} from "node:child_process";
 import {chmodSync, mkdirSync, readdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {expect, test} from "vitest";
-import {freePort, inWorkspace, type ServerProcess, startServer, type Workspace} from "../lab/processes.js";
+import {reserveFreePort, runInWorkspace, type ServerProcess, startServer, type LabWorkspace} from "../lab/processes.js";
 import {everyFile, fleetContextFor} from "./fleet-context.js";
 
 /** The paths of real programs; `restores` is the one that restores snapshots. */
@@ -27,7 +27,7 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
   const run = test.skipIf(skip);
 
   run(`snapshot.sh, restore.sh: three members of etcd ${version} are one cluster again, with the key`, () =>
-    inWorkspace(MINUTES, async (workspace) => {
+    runInWorkspace(MINUTES, async (workspace) => {
       const etcd = await threeMembers(workspace, version, await programs());
       let running = await etcd.start();
       const [first] = etcd.members as [Member];
@@ -78,7 +78,7 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
   );
 
   run(`maintain.sh: etcd ${version} takes writes again after it was full, unless a member is down`, () =>
-    inWorkspace(MINUTES, async (workspace) => {
+    runInWorkspace(MINUTES, async (workspace) => {
       const etcd = await threeMembers(workspace, version, await programs());
       const running = await etcd.start("--quota-backend-bytes=16777216");
       const [first] = etcd.members as [Member];
@@ -103,9 +103,9 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
   );
 
   run(`snapshot.sh: ends with an error within seconds where no etcd ${version} answers`, () =>
-    inWorkspace(MINUTES, async (workspace) => {
+    runInWorkspace(MINUTES, async (workspace) => {
       const etcd = await threeMembers(workspace, version, await programs());
-      const ENDPOINT = `http://127.0.0.1:${await freePort()}`;
+      const ENDPOINT = `http://127.0.0.1:${await reserveFreePort()}`;
       const {status, stderr} = etcd.script("backup/snapshot.sh", [], {ENDPOINT});
       expect([status, stderr]).toEqual([1, expect.stringContaining("SNAPSHOT FAILED")]);
     })
@@ -113,12 +113,15 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
 }
 
 /** Three members on loopback, and the scripts of a plan with what they need to reach them. */
-async function threeMembers(workspace: Workspace, version: string, {etcd, etcdctl, restores}: EtcdPrograms) {
+async function threeMembers(workspace: LabWorkspace, version: string, {etcd, etcdctl, restores}: EtcdPrograms) {
   const {folder} = workspace;
   const files = everyFile(fleetContextFor({clusters: 900, basis: "guide"}, {etcd: version}));
   const members = await Promise.all(
     MEMBERS.map(async (name): Promise<Member> => {
-      const [client, peer] = [`http://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`];
+      const [client, peer] = [
+        `http://127.0.0.1:${await reserveFreePort()}`,
+        `http://127.0.0.1:${await reserveFreePort()}`
+      ];
       return {name, client, peer, data: join(folder, name)};
     })
   );

@@ -1,17 +1,17 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {priceBooks} from "../src/lib/catalog/price-books.js";
-import {compareAll} from "../src/lib/compare/compare.js";
+import {priceBookIds} from "../src/lib/catalog/price-books.js";
+import {comparePlansInFull} from "../src/lib/compare/compare.js";
 import {type Evaluated, evaluateAsNumbers} from "../src/lib/engine/value.js";
-import {planValues} from "../src/lib/operations/checklists/values.js";
-import {etcdSettings} from "../src/lib/operations/config/control-plane.js";
-import {headline} from "../src/lib/plan/headline.js";
+import {createStepValueResolver} from "../src/lib/operations/checklists/values.js";
+import {computeEtcdFlags} from "../src/lib/operations/config/control-plane.js";
+import {formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
-import {type FigureRun, figureRun} from "../src/lib/risk/draws.js";
-import {layouts, type ScenarioInput} from "../src/lib/scenario/fields.js";
-import {completeScenario, presets} from "../src/lib/scenario/scenario.js";
-import {restartTime} from "../src/lib/sizing/demand/controllers.js";
-import {targetValue} from "../src/lib/sizing/demand/targets.js";
+import {type SizingAndCost, computeSizingAndCost} from "../src/lib/risk/draws.js";
+import {layoutIds, type ScenarioInput} from "../src/lib/scenario/fields.js";
+import {completeScenario, scenarioPresets} from "../src/lib/scenario/scenario.js";
+import {restartMinutesFormula} from "../src/lib/sizing/demand/controllers.js";
+import {findNumericTarget} from "../src/lib/sizing/demand/targets.js";
 import {contextFor} from "./config-context.js";
 import {catalog, operations, pricedCatalog} from "./library.js";
 import {onprem as priced} from "./priced.js";
@@ -23,24 +23,27 @@ const twoRegions = ["us-east", "eu-west"].map((name) => ({name, share: 1 / 2}));
 const limitOf = ({limits}: Plan, id: string) => limits.find((limit) => limit.id === id);
 
 test("one etcd quota: demand, targets, alarm, limit, configuration and operations agree", () => {
-  for (const {input} of presets) {
+  for (const {input} of scenarioPresets) {
     const planned = plan(input, catalog);
-    const [quota, alarm] = [targetValue(planned.targets, "quota"), targetValue(planned.targets, "quota-alarm")];
+    const [quota, alarm] = [
+      findNumericTarget(planned.targets, "quota"),
+      findNumericTarget(planned.targets, "quota-alarm")
+    ];
     expect([quota, alarm]).toEqual([8, 6]);
     for (const {etcdQuotaGiB, etcdAlarmMB} of planned.demand.managementClusters) {
       expect(etcdQuotaGiB).toEqual({low: 8, likely: 8, high: 8});
       expect(etcdAlarmMB.likely).toBeCloseTo((6 * GIB) / 1e6, 6);
     }
     expect(limitOf(planned, "etcd-db")?.capacity).toBeCloseTo((6 * GIB) / 1e6, 6);
-    const flag = etcdSettings(contextFor(input)).find(({name}) => name === "--quota-backend-bytes");
+    const flag = computeEtcdFlags(contextFor(input)).find(({name}) => name === "--quota-backend-bytes");
     expect(Number(flag?.value)).toBe(8 * GIB);
-    expect(planValues(planned, operations, catalog)("quota").filling).toBe(8);
+    expect(createStepValueResolver(planned, operations, catalog)("quota").filling).toBe(8);
   }
 });
 
 test("one number of management clusters: no limit asks for more than are planned", () => {
   const fleets: ScenarioInput[] = [
-    ...presets.map(({input}) => input),
+    ...scenarioPresets.map(({input}) => input),
     {clusters: 1_800, machines: 36_000, regions: threeRegions}
   ];
   for (const input of fleets) {
@@ -65,7 +68,7 @@ test("layers above the management clusters are sized by demand", () => {
 });
 
 test("client limits are held against a restart beside the steady state", () => {
-  expect(60 * restartTime.apply(0, 400, 1, 20)).toBe(20); // 400 calls at once at 20 a second
+  expect(60 * restartMinutesFormula.apply(0, 400, 1, 20)).toBe(20); // 400 calls at once at 20 a second
   const wave = (input: ScenarioInput) => limitOf(plan(input, catalog), "client-wave");
   const [old, tuned] = [wave({clusters: 400, capiVersion: "v1.12"}), wave({clusters: 400})];
   expect([old?.withoutFlags?.capacity, old?.capacity]).toEqual([10, 20]); // the default, and the longest that a flag sets
@@ -92,7 +95,7 @@ test("a comparison sees what a regional layout is for: 70 clusters that lose no 
   // each region has its part of the fleet, also where the first one manages all of it
   expect(single?.plan.management.regions.map(({workloadClusters}) => workloadClusters)).toEqual([70, 70]);
   const ofRegion = (figure: string) =>
-    compareAll(compared)
+    comparePlansInFull(compared)
       .find((row) => row.id === "region" && row.figure === figure)
       ?.values.map((value) => value?.plan);
   expect(ofRegion("clustersDown")).toEqual([70, 70]);
@@ -109,13 +112,13 @@ test("a cap of one's own is a limit once it is set, and not before", () => {
     status: "over",
     needs: 2
   });
-  expect(headline(plan({clusters: 140, policyCap: 100, layout: "single"}, catalog), catalog)).toContain(
+  expect(formatPlanHeadline(plan({clusters: 140, policyCap: 100, layout: "single"}, catalog), catalog)).toContain(
     "140 clusters per management cluster vs. a maximum of 100"
   );
 });
 
 /** What a larger fleet shall not have less of; without the cost where a machine fits no host, and is in no total. */
-const grownFigures = ({figures: {totals, management}, month = Number.NaN, incomplete}: Evaluated<FigureRun>) => [
+const grownFigures = ({figures: {totals, management}, month = Number.NaN, incomplete}: Evaluated<SizingAndCost>) => [
   management.clusters,
   totals.vcpu.plan,
   totals.memoryGiB.plan,
@@ -134,13 +137,13 @@ test("a small fleet on hosts that are there costs no less with a cluster more, a
 // Each fleet grows in 20 steps. The guide's own tiers are left out: their tables fall by themselves.
 test("cost and hardware never fall when clusters or machines grow, step by step", async () => {
   const books = await Promise.all(
-    priceBooks.map(async (priceBook) => ({priceBook, priced: await pricedCatalog(priceBook)}))
+    priceBookIds.map(async (priceBook) => ({priceBook, priced: await pricedCatalog(priceBook)}))
   );
   let compared = 0;
   const fleets = fc.record({
     book: fc.constantFrom(...books),
     crsPayloadKB: fc.constantFrom(0, 0, 500, 20_000),
-    layout: fc.constantFrom(...layouts),
+    layout: fc.constantFrom(...layoutIds),
     regions: fc.constantFrom([{name: "a", share: 1}], threeRegions),
     density: fc.integer({min: 1, max: 40}),
     start: fc.integer({min: 1, max: 2_000}),
@@ -151,7 +154,9 @@ test("cost and hardware never fall when clusters or machines grow, step by step"
     fc.property(fleets, ({book: {priceBook, priced}, density, start, grows, steps, ...rest}) => {
       const planOf = (fleet: {clusters: number; machines: number}) =>
         grownFigures(
-          evaluateAsNumbers(() => figureRun(completeScenario({...rest, priceBook, ...fleet}, priced), priced))
+          evaluateAsNumbers(() =>
+            computeSizingAndCost(completeScenario({...rest, priceBook, ...fleet}, priced), priced)
+          )
         );
       let fleet = {clusters: start, machines: start * density};
       let had = planOf(fleet);

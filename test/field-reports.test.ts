@@ -1,11 +1,11 @@
 import {expect, test} from "vitest";
-import {productOf} from "../src/lib/engine/common-formulas.js";
-import {type Estimate, eachLevel, type Range} from "../src/lib/engine/estimates.js";
-import {failureOf} from "../src/lib/failure/failure.js";
-import {filesFor} from "../src/lib/operations/config/files.js";
+import {variadicProductFormula} from "../src/lib/engine/common-formulas.js";
+import {type Estimate, buildEstimate, type Range} from "../src/lib/engine/estimates.js";
+import {analyzeFailures} from "../src/lib/failure/failure.js";
+import {generateConfigFiles} from "../src/lib/operations/config/files.js";
 import {plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {decodedObjects, withDownsampled} from "../src/lib/sizing/demand/demand.js";
+import {decodedObjectHeapFormula, downsamplingFactorFormula} from "../src/lib/sizing/demand/demand.js";
 import {fleetContextFor} from "./fleet-context.js";
 import {catalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
@@ -25,14 +25,21 @@ const hub = (input: ScenarioInput) => {
 };
 
 test("azure-service-operator#2920: 125 definitions take an API server from 0.38 to 2.0 GB", () => {
-  const each = predict(productOf, known("heap-factor"), known("heap-per-crd"), 125);
+  const each = predict(variadicProductFormula, known("heap-factor"), known("heap-per-crd"), 125);
   holds("MB for 125 definitions", 2_000 - 380, each);
 });
 
 test("kubernetes#124680: 10,000 Kustomizations of 1 KiB, served in three versions, take about 1 GiB", () => {
   const stored = (10_000 * 2 * 1_024) / 1e6; // as much again is managedFields, as with Cluster API's own
-  const heap = predict(decodedObjects, 3, known("heap-per-custom-byte"), stored, known("heap-per-native-byte"), 0);
-  holds("MB for 10,000 Kustomizations", 1_074, predict(productOf, known("heap-factor"), heap));
+  const heap = predict(
+    decodedObjectHeapFormula,
+    3,
+    known("heap-per-custom-byte"),
+    stored,
+    known("heap-per-native-byte"),
+    0
+  );
+  holds("MB for 10,000 Kustomizations", 1_074, predict(variadicProductFormula, known("heap-factor"), heap));
 });
 
 test("kubernetes#142062: custom resources are held at 5.2 times their size, before the cache around them", () => {
@@ -50,11 +57,11 @@ for (const {id, what, at, measured, unit, checks, within, errorPercent} of repor
 }
 
 test("Thanos keeps 1.15 to 1.3 times the raw samples with all resolutions, and three times at a scrape of five minutes", () => {
-  const times = (seconds: number) => predict(withDownsampled, known("downsampled-aggregates"), seconds, 3);
+  const times = (seconds: number) => predict(downsamplingFactorFormula, known("downsampled-aggregates"), seconds, 3);
   for (const reported of [1.17, 1.3]) holds("times", reported, times(30));
   for (const reported of [1.15, 1.25]) holds("times", reported, times(15));
   expect(times(3_600).likely).toBe(3);
-  expect(predict(withDownsampled, known("downsampled-aggregates"), 30, 1).high).toBe(1);
+  expect(predict(downsamplingFactorFormula, known("downsampled-aggregates"), 30, 1).high).toBe(1);
 });
 
 test("Aiven's Thanos takes 750 GB a day of more than 100,000 machines", () => {
@@ -64,7 +71,7 @@ test("Aiven's Thanos takes 750 GB a day of more than 100,000 machines", () => {
   holds(
     "TB a day",
     0.75,
-    eachLevel((level) => after[level] - before[level])
+    buildEstimate((level) => after[level] - before[level])
   );
 });
 
@@ -191,17 +198,17 @@ test.each<[string, ScenarioInput, string, RegExp]>([
 
 test("Cluster API issues 3770 and 5957: plan and configuration say not to restore its objects by Velero", () => {
   const fleet = {clusters: 2, machines: 12, provider: "metal3", platform: "cluster-api"} as const;
-  expect(failureOf(plan(fleet, catalog), catalog).note).toContain(
+  expect(analyzeFailures(plan(fleet, catalog), catalog).note).toContain(
     "Velero restores have caused machines to be replaced"
   );
-  const readme = filesFor(fleetContextFor(fleet), ["velero"]).find(({path}) => path === "backup/README.md");
+  const readme = generateConfigFiles(fleetContextFor(fleet), ["velero"]).find(({path}) => path === "backup/README.md");
   expect(readme?.text).toContain("Do not restore Cluster API objects with Velero");
 });
 
 // No check of the figure: the report does not tell the limit with which the manager was killed.
 test("Cluster API issue 4533: with 190 clusters and 950 machines the limit of the core manager holds its high end", () => {
   const context = fleetContextFor({clusters: 190, machines: 950, provider: "vsphere", platform: "cluster-api"});
-  const values = filesFor(context).flatMap((file) => file.values);
+  const values = generateConfigFiles(context).flatMap((file) => file.values);
   const limit = values.find(({of, name}) => of === "capi-controller-manager" && name.endsWith("limits.memory"));
   const [core] = context.plan.demand.managementClusters[0]?.controllers ?? [];
   expect(Number.parseInt(String(limit?.value), 10) / 1_024).toBeGreaterThan(core?.memoryGiB.high ?? Number.NaN);

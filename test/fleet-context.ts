@@ -1,23 +1,23 @@
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
-import type {ConfigVersions, FleetContext} from "../src/lib/operations/config/context.js";
-import {filesFor} from "../src/lib/operations/config/files.js";
+import type {ConfigVersions, FleetConfigContext} from "../src/lib/operations/config/context.js";
+import {generateConfigFiles} from "../src/lib/operations/config/files.js";
 import {providers, type ScenarioInput} from "../src/lib/scenario/fields.js";
-import {presets} from "../src/lib/scenario/scenario.js";
+import {scenarioPresets} from "../src/lib/scenario/scenario.js";
 import {allVersions, contextFor} from "./config-context.js";
 import {operations} from "./library.js";
 import {isFullRun} from "./tries.js";
 
 /** What the generators of monitoring and GitOps read, for a scenario and versions. */
-export function fleetContextFor(scenario: ScenarioInput, versions: Partial<ConfigVersions> = {}): FleetContext {
+export function fleetContextFor(scenario: ScenarioInput, versions: Partial<ConfigVersions> = {}): FleetConfigContext {
   return {...contextFor(scenario, versions), operations};
 }
 
 /** What everybody gets, and all that `--with` adds. */
-export const everyFile = (context: FleetContext) => filesFor(context, ["all"]);
+export const everyFile = (context: FleetConfigContext) => generateConfigFiles(context, ["all"]);
 
 export interface Case {
   readonly name: string;
-  readonly context: FleetContext;
+  readonly context: FleetConfigContext;
   /** All of its files, written when they are first asked for and kept: a dozen tests read them. */
   readonly files: () => readonly ConfigFile[];
 }
@@ -53,7 +53,7 @@ function contexts(): Named[] {
     {name: "Hosted", clusters: 10, controlPlaneMachines: 0, workers: 7, machineDeployments: 3}
   ];
   return [
-    ...presets.map(({id, input}) => ({name: id, context: fleetContextFor(input)})),
+    ...scenarioPresets.map(({id, input}) => ({name: id, context: fleetContextFor(input)})),
     {name: "shards", context: fleetContextFor({clusters: 400, machines: 9_000, layout: "sharded"})},
     {name: "etcd of its own", context: fleetContextFor({clusters: 900, basis: "guide"})},
     {name: "classes", context: fleetContextFor({classes})},

@@ -1,8 +1,13 @@
 import {expect, test} from "vitest";
-import {factsOf} from "../src/lib/catalog/vocabulary.js";
-import {checkFlags} from "../src/lib/operations/config/check/check.js";
-import {nominalSeats} from "../src/lib/operations/config/control-plane.js";
-import {defaultOf, flagOf, isDeprecated, isKnown} from "../src/lib/operations/config/flags.js";
+import {getProviderFacts} from "../src/lib/catalog/vocabulary.js";
+import {validateFlagUses} from "../src/lib/operations/config/check/check.js";
+import {computeNominalApfSeats} from "../src/lib/operations/config/control-plane.js";
+import {
+  findFlagDefault,
+  findFlagAtVersion,
+  isFlagDeprecated,
+  isFlagSupported
+} from "../src/lib/operations/config/flags.js";
 import {newest, tables} from "./config-context.js";
 import golden from "./golden/config.json" with {type: "json"};
 import {catalog} from "./library.js";
@@ -19,24 +24,24 @@ const checks: Readonly<Record<string, (input: Case["input"], expected: Case["exp
   G38: seats,
   G39: seats,
   G71: ({capi}, {qps, burst, machine_concurrency}) => {
-    const at = (name: string) => defaultOf({catalog, tables}, "core", name, String(capi));
+    const at = (name: string) => findFlagDefault({catalog, tables}, "core", name, String(capi));
     const given = [at("--kube-api-qps"), at("--kube-api-burst"), at("--machine-concurrency")];
     expect(given).toEqual([qps, burst, machine_concurrency]);
-    const flag = flagOf(tables, "cabpk", "--cluster-concurrency", String(capi));
-    expect(flag && isDeprecated(flag, String(capi))).toBe(true);
+    const flag = findFlagAtVersion(tables, "cabpk", "--cluster-concurrency", String(capi));
+    expect(flag && isFlagDeprecated(flag, String(capi))).toBe(true);
   },
   G73: ({flag}, {valid, replacement}) => {
-    for (const provider of factsOf("nutanix").versions) {
+    for (const provider of getProviderFacts("nutanix").versions) {
       const use = {component: "capx", name: String(flag), value: "50", line: 0, isGuess: false} as const;
-      expect(isKnown(tables, "capx", use.name, provider)).toBe(valid);
-      expect(checkFlags([use], {...newest, provider}, tables)).toMatchObject([{replacement}]);
+      expect(isFlagSupported(tables, "capx", use.name, provider)).toBe(valid);
+      expect(validateFlagUses([use], {...newest, provider}, tables)).toMatchObject([{replacement}]);
     }
   }
 };
 
 function seats({max_inflight, max_mutating, shares, sum_shares}: Case["input"], {nominal}: Case["expected"]) {
   const total = Number(max_inflight) + Number(max_mutating);
-  expect(nominalSeats(total, Number(shares), Number(sum_shares))).toBe(nominal);
+  expect(computeNominalApfSeats(total, Number(shares), Number(sum_shares))).toBe(nominal);
 }
 
 for (const {id, input, expected, source} of golden.cases as unknown as Case[])

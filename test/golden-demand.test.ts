@@ -1,8 +1,12 @@
 import {expect, test} from "vitest";
 import {plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {memoryForSeries, samplesGB, samplesTB} from "../src/lib/sizing/demand/demand.js";
-import {etcdClassFor} from "../src/lib/sizing/nodes/node-sizes.js";
+import {
+  seriesMemoryGBFormula,
+  prometheusDiskGBFormula,
+  objectStorageTBFormula
+} from "../src/lib/sizing/demand/demand.js";
+import {findEtcdHardwareClass} from "../src/lib/sizing/nodes/node-sizes.js";
 import golden from "./golden/demand.json" with {type: "json"};
 import peers from "./golden/peers.json" with {type: "json"};
 import {catalog, reference} from "./library.js";
@@ -77,13 +81,13 @@ each("qps", has("clusters", "sync_s"), (input, expected) => {
 });
 
 each("etcd", has("data_mb"), (input, expected) => {
-  const {id} = etcdClassFor(of(input, "data_mb"), of(input, "rps"), catalog);
+  const {id} = findEtcdHardwareClass(of(input, "data_mb"), of(input, "rps"), catalog);
   expect(id).toBe(String(expected.hardware_class).toLowerCase());
 });
 
 each("prom", has("retention_d"), (input, expected) => {
   near(
-    samplesGB.apply(
+    prometheusDiskGBFormula.apply(
       of(input, "series"),
       of(input, "interval_s"),
       of(input, "retention_d"),
@@ -94,18 +98,19 @@ each("prom", has("retention_d"), (input, expected) => {
 });
 
 each("prom", has("kb_per_series"), (input, expected) => {
-  near(memoryForSeries.apply(0, of(input, "kb_per_series"), of(input, "series")), expected.ram_gb);
+  near(seriesMemoryGBFormula.apply(0, of(input, "kb_per_series"), of(input, "series")), expected.ram_gb);
 });
 
 each("thanos", has("tib"), (input, expected) => {
   const {series, interval_s, bytes_per_sample, tib} = input as Record<string, number>;
-  const yearTB = samplesTB.apply(series ?? 0, interval_s ?? 0, 365, bytes_per_sample ?? 0, 1, 1);
+  const yearTB = objectStorageTBFormula.apply(series ?? 0, interval_s ?? 0, 365, bytes_per_sample ?? 0, 1, 1);
   near(((tib ?? 0) * 1.024 ** 4) / yearTB, expected.years);
 });
 
 each("thanos", has("object_tb"), (input, expected) => {
   const {interval_s, days, bytes, resolutions} = input as Record<string, number>;
-  const tb = (series: number) => samplesTB.apply(series, interval_s ?? 0, days ?? 0, bytes ?? 0, resolutions ?? 0, 1);
+  const tb = (series: number) =>
+    objectStorageTBFormula.apply(series, interval_s ?? 0, days ?? 0, bytes ?? 0, resolutions ?? 0, 1);
   const [from, to] = expected.series_millions as unknown as [number, number];
   const [low, high] = input.object_tb as unknown as [number, number];
   near(tb(from * 1e6), low);
@@ -174,13 +179,13 @@ test("vm-disk-example: the same formula with two replicas and a fifth kept free"
     string,
     number
   >;
-  const gb = samplesGB.apply(samplesPerSec ?? 0, 1, (seconds ?? 0) / 86_400, bytesPerSample ?? 0);
+  const gb = prometheusDiskGBFormula.apply(samplesPerSec ?? 0, 1, (seconds ?? 0) / 86_400, bytesPerSample ?? 0);
   near((gb * (rf ?? 0) * (freeFactor ?? 0)) / 1.024 ** 3, peer("vm-disk-example").expected.diskGiB as number);
 });
 
 test("prometheus-ram-rp: about 2 GiB a million series lies at or below the low constant and ingestion on top", () => {
   const low = catalog.constants.find(({id}) => id === "prometheus-memory-per-series")?.low ?? 0;
-  expect(memoryForSeries.apply(0, low, 1e6) / 1.024 ** 3).toBeGreaterThanOrEqual(2);
+  expect(seriesMemoryGBFormula.apply(0, low, 1e6) / 1.024 ** 3).toBeGreaterThanOrEqual(2);
 });
 
 test("capi-rate-limit-cliff: at 600 clusters a resync asks for at least one call a second", () => {

@@ -2,11 +2,11 @@ import {csvParse} from "d3";
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import type {Range} from "../src/lib/engine/estimates.js";
-import {numberOf} from "../src/lib/engine/value.js";
-import {billCsv} from "../src/lib/export/plan.js";
+import {toConcreteNumber} from "../src/lib/engine/value.js";
+import {formatDetailedBomCsv} from "../src/lib/export/plan.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
-import {carriedByLine} from "../src/lib/plan/roll-up.js";
+import {splitUsageByBillLine} from "../src/lib/plan/roll-up.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {catalog, reference} from "./library.js";
 import {scenario} from "./scenarios.js";
@@ -182,13 +182,13 @@ test("the parts lie below the nodes that are asked for, each low, plan and high,
 test("the lines of the bill carry all parts of Cluster API and of the platform, in its CSV too", () => {
   for (const input of [{}, {clusters: 1_000}, {platform: "acm"}, {basis: "larger"}] as const) {
     const planned = planOf(input);
-    const carried = [...carriedByLine(planned).values()];
+    const carried = [...splitUsageByBillLine(planned).values()];
     for (const key of ["vcpu", "memoryGiB"] as const) {
       const sum = carried.reduce((all, {clusterApi, platform}) => all + clusterApi[key] + platform[key], 0);
       expect(sum).toBeCloseTo(sumOf(partsOf(planned), key), 6);
     }
   }
-  const [, workers] = csvParse(billCsv(planOf({clusters: 1}), catalog, "").replace("\ufeff", ""));
+  const [, workers] = csvParse(formatDetailedBomCsv(planOf({clusters: 1}), catalog, "").replace("\ufeff", ""));
   expect(Number(workers?.platform_vcpu)).toBeGreaterThan(10 * Number(workers?.cluster_api_vcpu));
 });
 
@@ -210,7 +210,7 @@ test("explain() of a part ends at the row of its component", () => {
     cell: {file: "platform/platforms.csv", row: "nkp"},
     source: "nkp-guide"
   });
-  expect(numberOf(explain(nkp, catalog, "platform.parts.0.vcpu.plan"))).toBeGreaterThan(0);
+  expect(toConcreteNumber(explain(nkp, catalog, "platform.parts.0.vcpu.plan"))).toBeGreaterThan(0);
 });
 
 test("a plan says where its platform is larger than anybody measured or publishes", () => {

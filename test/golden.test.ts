@@ -1,11 +1,15 @@
 import {expect, test} from "vitest";
-import {auditTotals} from "../src/lib/catalog/stated-totals.js";
+import {auditGuideTotals} from "../src/lib/catalog/stated-totals.js";
 import {evaluateAsNumbers} from "../src/lib/engine/value.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {createSizingContext} from "../src/lib/sizing/base/context.js";
-import {guideRows, rungAt, tierOf} from "../src/lib/sizing/base/guide.js";
-import {election} from "../src/lib/sizing/demand/targets.js";
+import {
+  buildGuideBillLines,
+  interpolateControlPlaneLadder,
+  classifyFleetScaleTier
+} from "../src/lib/sizing/base/guide.js";
+import {etcdElectionTimeoutFormula} from "../src/lib/sizing/demand/targets.js";
 import golden from "./golden/guides.json" with {type: "json"};
 import {catalog, reference} from "./library.js";
 
@@ -33,7 +37,7 @@ function each(
 }
 
 const sum = (table: string, quantity: string, bound: "low" | "high") =>
-  auditTotals(catalog).find((total) => total.id === `${table}/total/${quantity}`)?.[bound];
+  auditGuideTotals(catalog).find((total) => total.id === `${table}/total/${quantity}`)?.[bound];
 
 each(
   "seed-table",
@@ -102,7 +106,9 @@ each(
   "seed-table",
   ({ladder}) => ladder === "S000",
   ({clusters}, expected) => {
-    const {etcd, apiServer, controller} = evaluateAsNumbers(() => rungAt(Number(clusters), 0, catalog));
+    const {etcd, apiServer, controller} = evaluateAsNumbers(() =>
+      interpolateControlPlaneLadder(Number(clusters), 0, catalog)
+    );
     expect({
       etcd_total_vcpu: etcd.totalVcpu,
       etcd_total_ram_gb: etcd.totalMemoryGiB,
@@ -118,7 +124,9 @@ each(
   () => true,
   ({clusters, machines}, expected) => {
     const fleet = {...completeScenario({}, catalog), clusters: Number(clusters), machines: Number(machines)};
-    const {id, byClusters, byMachines, conflict} = tierOf(evaluateAsNumbers(() => createSizingContext(fleet, catalog)));
+    const {id, byClusters, byMachines, conflict} = classifyFleetScaleTier(
+      evaluateAsNumbers(() => createSizingContext(fleet, catalog))
+    );
     const label = (tier: string) => catalog.tiers.find((row) => row.id === tier)?.label;
     expect({
       tier: label(id),
@@ -160,7 +168,7 @@ each(
     ];
     expect(sums.map((sum) => Number(sum.toFixed(9)))).toEqual(vcpu);
     const scenario = completeScenario({edition: factor?.id ?? "none"}, catalog);
-    const lines = guideRows(
+    const lines = buildGuideBillLines(
       {tier: table, position: 0},
       evaluateAsNumbers(() => createSizingContext(scenario, catalog))
     );
@@ -187,7 +195,7 @@ each(
   "etcd",
   ({rtt_ms}) => Boolean(rtt_ms),
   ({rtt_ms}, {min_election_ms_doc}) => {
-    expect(election.apply(0, 10, Number(rtt_ms), 50_000)).toBe(min_election_ms_doc);
+    expect(etcdElectionTimeoutFormula.apply(0, 10, Number(rtt_ms), 50_000)).toBe(min_election_ms_doc);
   }
 );
 

@@ -1,17 +1,17 @@
-import {readData} from "../src/data/read-data.js";
+import {readDataFile} from "../src/data/read-data.js";
 import {loadCatalog} from "../src/lib/catalog/load.js";
-import {type PriceBook, type PriceBookId, priceBooks} from "../src/lib/catalog/price-books.js";
+import {type PriceBook, type PriceBookId, priceBookIds} from "../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../src/lib/catalog/price-tables.js";
 import type {Catalog} from "../src/lib/catalog/tables.js";
-import {loadVerify} from "../src/lib/operations/health-check/tables.js";
+import {loadHealthCheckTables} from "../src/lib/operations/health-check/tables.js";
 import {measuredTables, type Reference} from "./measurements/tables.js";
 
 /** The tables of data/, read once for all tests of a file. */
-export const library = await loadCatalog(readData);
+export const library = await loadCatalog(readDataFile);
 export const {catalog, operations} = library;
 export const reference: Reference = {...library.reference, ...measuredTables};
 
-const verifyTables = loadVerify(readData, catalog);
+const verifyTables = loadHealthCheckTables(readDataFile, catalog);
 
 /** What a real cluster is measured with. */
 export const verify = () => verifyTables;
@@ -20,7 +20,7 @@ const books = new Map<PriceBookId, Promise<PriceBook>>();
 
 /** A price book, read once for all tests of a file. */
 export function priceBook(id: PriceBookId): Promise<PriceBook> {
-  const known = books.get(id) ?? loadPriceBook(id, readData);
+  const known = books.get(id) ?? loadPriceBook(id, readDataFile);
   books.set(id, known);
   return known;
 }
@@ -32,6 +32,6 @@ export async function pricedCatalog(id: PriceBookId): Promise<Catalog> {
 
 /** The same for every price book. */
 export async function pricedCatalogs(): Promise<Readonly<Record<PriceBookId, Catalog>>> {
-  const priced = await Promise.all(priceBooks.map(async (id) => [id, await pricedCatalog(id)]));
+  const priced = await Promise.all(priceBookIds.map(async (id) => [id, await pricedCatalog(id)]));
   return Object.fromEntries(priced) as Record<PriceBookId, Catalog>;
 }

@@ -1,15 +1,15 @@
 import {sum} from "d3-array";
 import {expect, test} from "vitest";
 import type {PriceBook} from "../src/lib/catalog/price-books.js";
-import {lacksLicences, withoutPrice} from "../src/lib/cost/cost.js";
-import {parsePriceBook} from "../src/lib/cost/custom-price-book.js";
-import type {Bound} from "../src/lib/engine/estimates.js";
-import {costHeadline} from "../src/lib/plan/headline.js";
+import {lacksLicenseCosts, listUnpricedExclusions} from "../src/lib/cost/cost.js";
+import {parseCustomPriceBook} from "../src/lib/cost/custom-price-book.js";
+import type {RangeBound} from "../src/lib/engine/estimates.js";
+import {formatCostHeadline} from "../src/lib/plan/headline.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {extraCosts} from "../src/lib/plan/roll-up.js";
+import {listNonHardwareCosts} from "../src/lib/plan/roll-up.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {bookOfScenario} from "../src/lib/scenario/scenario.js";
-import {metricsCompared} from "../src/lib/whatif/alternatives.js";
+import {resolvePriceBookId} from "../src/lib/scenario/scenario.js";
+import {describeMetricsCostOptions} from "../src/lib/whatif/alternatives.js";
 import {catalog, pricedCatalogs} from "./library.js";
 import {aws, onprem} from "./price-books.js";
 
@@ -18,11 +18,11 @@ import {aws, onprem} from "./price-books.js";
 const catalogs = await pricedCatalogs();
 
 function priced(input: ScenarioInput, prices?: PriceBook) {
-  const planned = plan(input, prices ? {...catalog, prices} : catalogs[bookOfScenario(input)]);
+  const planned = plan(input, prices ? {...catalog, prices} : catalogs[resolvePriceBookId(input)]);
   const {cost} = planned;
   if (!cost) throw new Error("no cost");
   const lines = (id: RegExp) => cost.lines.filter((line) => id.test(line.id));
-  const usd = (id: RegExp, bound: Bound = "plan") => sum(lines(id), ({month}) => month[bound]);
+  const usd = (id: RegExp, bound: RangeBound = "plan") => sum(lines(id), ({month}) => month[bound]);
   const said = (code: string) => planned.notices.find((notice) => notice.code === code)?.message;
   return {planned, cost, lines, usd, said};
 }
@@ -75,7 +75,7 @@ test("pokgak.xyz/articles/hidden-cost-lgtm: metrics cross zones, and logs and tr
   // 6 million series every 30 s, 50 bytes to each of two replicas, two of three across zones, 0.01 USD at both ends
   const written = (((6e6 / 30) * 730 * 3_600 * 50 * 2) / 2 ** 30) * (2 / 3) * 0.02;
   expect(usd(/zone-write/)).toBeCloseTo(written, 1);
-  expect(withoutPrice(cost)).toContain("Cross-zone log and trace traffic");
+  expect(listUnpricedExclusions(cost)).toContain("Cross-zone log and trace traffic");
 });
 
 test("2i2c-org/infrastructure#431: a control plane of one's own costs more than that of EKS", () => {
@@ -120,9 +120,9 @@ test("the managed service for metrics is priced by its tiers, and compared with 
   const {planned, usd} = priced({...input, managedMetrics: true});
   // 262,800 million samples: 2,000 at 0.09, 250,000 at 0.035, the rest at 0.016
   expect(usd(/^metrics/)).toBeCloseTo(180 + 8_750 + 172.8, 6);
-  expect(extraCosts(planned).find(({id}) => id === "metrics")?.month.plan).toBe(9_102.8);
-  expect(metricsCompared(planned, catalogs.aws)).toContain("or $9,103/month with the AWS managed service");
-  expect(metricsCompared(priced(input).planned, catalogs.aws)).toBeUndefined();
+  expect(listNonHardwareCosts(planned).find(({id}) => id === "metrics")?.month.plan).toBe(9_102.8);
+  expect(describeMetricsCostOptions(planned, catalogs.aws)).toContain("or $9,103/month with the AWS managed service");
+  expect(describeMetricsCostOptions(priced(input).planned, catalogs.aws)).toBeUndefined();
 });
 
 test.each<[ScenarioInput, number]>([
@@ -155,7 +155,7 @@ test("licences follow what their maker counts", () => {
   expect(priced({...nkp, licences: {managementCore: 12}}).usd(/^licences/)).toBe(3 * 2 + 5 * 4);
 });
 
-const ownBook = parsePriceBook("id,usd\nonprem/licence-usd-per-core,135", onprem);
+const ownBook = parseCustomPriceBook("id,usd\nonprem/licence-usd-per-core,135", onprem);
 
 test.each<[string, ScenarioInput, boolean, PriceBook?]>([
   ["nothing", {}, true],
@@ -168,8 +168,8 @@ test.each<[string, ScenarioInput, boolean, PriceBook?]>([
   ["a sum", {ownCosts: {licences: 2_000}}, false]
 ])("licences are said to be missing only where nothing was entered: %s", (_, input, isMissing, book) => {
   const {planned, cost} = priced({...vsphere, ...input}, book);
-  const isSaid = costHeadline(planned, catalog).includes("Licenses are not included");
-  expect([lacksLicences(cost), isSaid, withoutPrice(cost).includes("Licenses")]).toEqual([
+  const isSaid = formatCostHeadline(planned, catalog).includes("Licenses are not included");
+  expect([lacksLicenseCosts(cost), isSaid, listUnpricedExclusions(cost).includes("Licenses")]).toEqual([
     isMissing,
     isMissing,
     isMissing

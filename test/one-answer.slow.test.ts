@@ -1,12 +1,12 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {memo} from "../src/lib/compare/memo.js";
-import {orderCsv} from "../src/lib/export/order.js";
-import {billCsv, planFileText} from "../src/lib/export/plan.js";
-import {layoutsOf} from "../src/lib/layout/layouts.js";
+import {buildDecisionMemo} from "../src/lib/compare/memo.js";
+import {formatOrderListCsv} from "../src/lib/export/order.js";
+import {formatDetailedBomCsv, formatPlanJson} from "../src/lib/export/plan.js";
+import {planAllLayouts} from "../src/lib/layout/layouts.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {bookOfScenario} from "../src/lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../src/lib/scenario/scenario.js";
 import {operations} from "./library.js";
 import {catalogs as books} from "./priced.js";
 import {scenario, withServices} from "./scenarios.js";
@@ -17,19 +17,19 @@ const fleets = [withServices, ...fc.sample(scenario, {numRuns: tries(40, 4), see
 
 test("first page, layouts, memo, order list, bill and JSON have the same cost, to the cent", () => {
   for (const input of fleets) {
-    const catalog = books[bookOfScenario(input)];
+    const catalog = books[resolvePriceBookId(input)];
     const planned = plan(input, catalog);
-    const [option] = memo([{letter: "a", name: "", plan: planned, catalog}], catalog, today).options;
+    const [option] = buildDecisionMemo([{letter: "a", name: "", plan: planned, catalog}], catalog, today).options;
     const total = csvParse(
-      orderCsv(planned, catalog, operations.orders, option?.years ?? expect.fail("is an option")).slice(1)
+      formatOrderListCsv(planned, catalog, operations.orders, option?.forecast ?? expect.fail("is an option")).slice(1)
     ).at(-1);
-    const [line] = csvParse(billCsv(planned, catalog, "").slice(1));
+    const [line] = csvParse(formatDetailedBomCsv(planned, catalog, "").slice(1));
     const costs = {
-      layouts: layoutsOf(input, catalog).find(({isCurrent}) => isCurrent)?.plan.cost?.month.plan,
+      layouts: planAllLayouts(input, catalog).find(({isCurrent}) => isCurrent)?.plan.cost?.month.plan,
       memo: option?.plan.cost?.month.plan,
       order: Number(total?.["Sum a month (USD)"]),
       bill: Number(line?.total_usd_month),
-      json: JSON.parse(planFileText(planned, catalog)).cost.month.plan
+      json: JSON.parse(formatPlanJson(planned, catalog)).cost.month.plan
     };
     const month = planned.cost?.month.plan;
     expect([input, costs]).toEqual([input, {layouts: month, memo: month, order: month, bill: month, json: month}]);

@@ -1,24 +1,24 @@
 // Providers as their users meet them: by what they type, what their clusters tell, and what others reported.
 
 import {expect, test} from "vitest";
-import {filesFor} from "../src/lib/operations/config/files.js";
-import {readCluster, scenarioOf} from "../src/lib/operations/health-check/cluster.js";
+import {generateConfigFiles} from "../src/lib/operations/config/files.js";
+import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../src/lib/operations/health-check/cluster.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {rollout} from "../src/lib/rollout/rollout.js";
+import {estimateRollout} from "../src/lib/rollout/rollout.js";
 import {fields, type ScenarioInput} from "../src/lib/scenario/fields.js";
-import {parseField} from "../src/lib/scenario/parse.js";
+import {parseFieldText} from "../src/lib/scenario/parse.js";
 import {fleetContextFor} from "./fleet-context.js";
 import {catalog, pricedCatalog, verify} from "./library.js";
 import {lines, written} from "./own-cluster.js";
 import {onprem as priced} from "./priced.js";
 
 const filesOf = (input: ScenarioInput) =>
-  new Map(filesFor(fleetContextFor({clusters: 20, ...input})).map(({path, text}) => [path, text]));
+  new Map(generateConfigFiles(fleetContextFor({clusters: 20, ...input})).map(({path, text}) => [path, text]));
 
 test("a provider is found by the words that people type, and a refusal names the way out", () => {
   const typed = {oci: "oci", Oracle: "oci", "Oracle Cloud": "oci", hcloud: "hetzner", PVE: "proxmox", other: "other"};
-  for (const [word, value] of Object.entries(typed)) expect(parseField(fields.provider, word)).toEqual({value});
-  expect(parseField(fields.provider, "kubevirt")).toEqual({
+  for (const [word, value] of Object.entries(typed)) expect(parseFieldText(fields.provider, word)).toEqual({value});
+  expect(parseFieldText(fields.provider, "kubevirt")).toEqual({
     problem: expect.stringMatching(/hetzner, oci, in-memory \(or "other" if yours is not listed\), got "kubevirt"$/)
   });
 });
@@ -31,8 +31,12 @@ test.each([
   ["devmachines", "in-memory"],
   ["kubevirtmachines", "other"]
 ])("a cluster with %s is planned for %s", (type, provider) => {
-  const own = readCluster(written(lines.map((line) => line.replace("nutanixmachines", type))));
-  expect(scenarioOf(own, verify().queries, catalog)).toMatchObject({provider, clusters: 140, machines: 3_100});
+  const own = parseClusterSnapshot(written(lines.map((line) => line.replace("nutanixmachines", type))));
+  expect(inferScenarioFromSnapshot(own, verify().queries, catalog)).toMatchObject({
+    provider,
+    clusters: 140,
+    machines: 3_100
+  });
 });
 
 test("another provider is sized as vSphere is, priced as own hardware, and says what is left out", () => {
@@ -61,13 +65,13 @@ test("cluster-api-provider-hetzner#1331: a fleet that would never leave the 3,60
 });
 
 test("karpenter-provider-hetzner#70: at 25 to 55 calls each, a project makes 65 to 144 nodes an hour", () => {
-  const {provisioning} = rollout(plan({clusters: 30, machines: 600, provider: "hetzner"}, catalog), catalog);
+  const {provisioning} = estimateRollout(plan({clusters: 30, machines: 600, provider: "hetzner"}, catalog), catalog);
   expect(600 / provisioning.hours).toBeGreaterThan(65);
   expect(600 / provisioning.hours).toBeLessThan(144);
 });
 
 test("cluster-api-provider-oci#246: three control-plane machines, one after the other, take more than 10 minutes", () => {
-  const {newCluster} = rollout(plan({clusters: 1, machines: 6, provider: "oci"}, catalog), catalog);
+  const {newCluster} = estimateRollout(plan({clusters: 1, machines: 6, provider: "oci"}, catalog), catalog);
   expect(newCluster.likely).toBeGreaterThan(10);
   expect(newCluster.likely).toBeLessThan(1.7 * 10);
 });

@@ -1,7 +1,7 @@
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
-import {run} from "../src/lib/cli/run.js";
+import {runCliCommand} from "../src/lib/cli/run.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {formatScenarioFile} from "../src/lib/scenario/file.js";
 import {explain, plan, planJson, risk} from "../src/library.js";
@@ -48,7 +48,7 @@ test("the command gives the plan of every vector, byte for byte", async () => {
   for (const vector of made) {
     const command = parseArguments(["plan", "--scenario", "fleet.json"]);
     if (command.name !== "plan") throw new Error("not a plan");
-    const {output} = await run(command, catalog, cliFiles({read: () => formatScenarioFile(vector.scenario)}));
+    const {output} = await runCliCommand(command, catalog, cliFiles({read: () => formatScenarioFile(vector.scenario)}));
     expect([vector.name, withoutVersion(output) === textOf(vector)]).toEqual([vector.name, true]);
   }
 });

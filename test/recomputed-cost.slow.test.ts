@@ -4,7 +4,7 @@ import {computeCost} from "../src/lib/cost/cost.js";
 import {evaluateAsNumbers} from "../src/lib/engine/value.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {bookOfScenario} from "../src/lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../src/lib/scenario/scenario.js";
 import {logUniform} from "./distributions.js";
 import {catalog, priceBook, pricedCatalog} from "./library.js";
 import {drivesFor, drivesWattsOf, type Floor, floorsOf, wattsOf} from "./recompute/hosts.js";
@@ -214,7 +214,7 @@ function withCost(found: Plan): Costed {
   return {...found, cost: found.cost};
 }
 
-const planned = async (input: ScenarioInput) => withCost(plan(input, await pricedCatalog(bookOfScenario(input))));
+const planned = async (input: ScenarioInput) => withCost(plan(input, await pricedCatalog(resolvePriceBookId(input))));
 
 /** Every sum to the cent, at low, plan and high. */
 function agrees(found: Costed) {

@@ -4,7 +4,7 @@ import {cloudProviders} from "../src/lib/catalog/price-books.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {capiVersions, fieldKeys, fields, type Scenario, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/scenario/file.js";
-import {mayBeOfFirstTwo} from "../src/lib/scenario/legacy-defaults.js";
+import {couldBeVersion1Or2} from "../src/lib/scenario/legacy-defaults.js";
 import {parseLink, parseStoredLink} from "../src/lib/scenario/link.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {catalog} from "./library.js";
@@ -24,7 +24,7 @@ function writtenBy(version: number): {defaults: Scenario; scenarios: Written[]} 
 
 /** As the version that wrote it took it: opened so at once, or offered beside the reading of today. */
 const opened = ({input, readings = []}: ReturnType<typeof parseLink>, version: number) =>
-  (version < 3 && readings.find(({written}) => written.startsWith('"version"'))?.input) || input;
+  (version < 3 && readings.find(({fileProperty: written}) => written.startsWith('"version"'))?.input) || input;
 
 test.each([1, 2, 3])("a link or file of version %i opens with the fleet and the inputs that it had", (version) => {
   const {defaults, scenarios} = writtenBy(version);
@@ -53,7 +53,7 @@ test.each([1, 2, 3])(
 
 test("the older reading is offered for no field that the first two versions lacked, and for each that they had", () => {
   const {defaults} = writtenBy(2);
-  expect(fieldKeys.filter((key) => mayBeOfFirstTwo({[key]: fields[key].default})).sort()).toEqual(
+  expect(fieldKeys.filter((key) => couldBeVersion1Or2({[key]: fields[key].default})).sort()).toEqual(
     Object.keys(defaults).sort()
   );
 });

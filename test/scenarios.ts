@@ -1,13 +1,13 @@
 import fc from "fast-check";
-import {priceBooks} from "../src/lib/catalog/price-books.js";
-import {commitments, platformIds, workerKeepers} from "../src/lib/catalog/vocabulary.js";
-import type {ClusterClass, Environment, Region} from "../src/lib/scenario/field-kinds.js";
+import {priceBookIds} from "../src/lib/catalog/price-books.js";
+import {commitmentTerms, platformIds, workerManagementKinds} from "../src/lib/catalog/vocabulary.js";
+import type {ClusterProfile, Environment, Region} from "../src/lib/scenario/field-kinds.js";
 import {
-  bases,
+  sizingMethodIds,
   capiVersions,
-  editions,
+  nkpEditionIds,
   fields,
-  layouts,
+  layoutIds,
   providers,
   type ScenarioInput
 } from "../src/lib/scenario/fields.js";
@@ -56,19 +56,21 @@ export const fleet = fc
   }));
 
 /** Up to four classes of clusters whose sums are the fleet. */
-export const classes: fc.Arbitrary<ClusterClass[]> = fc.uniqueArray(name, {minLength: 1, maxLength: 4}).chain((names) =>
-  fc.tuple(
-    ...names.map((name) =>
-      fc.record({
-        name: fc.constant(name.replace(/[,:]/g, "") || "x"),
-        clusters: logUniform(5_000),
-        controlPlaneMachines: fc.constantFrom(0, 1, 3, 5),
-        workers: logUniform(60),
-        machineDeployments: fc.integer({min: 0, max: 4})
-      })
+export const classes: fc.Arbitrary<ClusterProfile[]> = fc
+  .uniqueArray(name, {minLength: 1, maxLength: 4})
+  .chain((names) =>
+    fc.tuple(
+      ...names.map((name) =>
+        fc.record({
+          name: fc.constant(name.replace(/[,:]/g, "") || "x"),
+          clusters: logUniform(5_000),
+          controlPlaneMachines: fc.constantFrom(0, 1, 3, 5),
+          workers: logUniform(60),
+          machineDeployments: fc.integer({min: 0, max: 4})
+        })
+      )
     )
-  )
-);
+  );
 
 /** Everything about the clusters, their software and their metrics. */
 const details = fc.record(
@@ -87,7 +89,7 @@ const details = fc.record(
     quota: fc.constantFrom({}, {"azure/family-vcpu": 350, "aws/vcpu": 5_000}),
     quotaEach: fc.constantFrom({}, {"aws/vpcs": 0, "gcp/networks": 1}),
     machineDeployments: fc.integer({min: 0, max: 50}),
-    workersIn: fc.constantFrom("machine-deployments", ...workerKeepers),
+    workersIn: fc.constantFrom("machine-deployments", ...workerManagementKinds),
     crsPayloadKB: fc.constantFrom(0, 95, 1_000),
     provider: fc.constantFrom(...providers),
     capiVersion: fc.constantFrom(...capiVersions),
@@ -103,8 +105,8 @@ const details = fc.record(
     policyCap: fc.oneof(fc.constant("auto" as const), fc.integer({min: 1, max: 2_000})),
     ipAddresses: fc.constantFrom("none" as const, 65_536),
     provisioningWindowHours: fc.constantFrom("none" as const, 24),
-    priceBook: fc.constantFrom(...priceBooks),
-    commitment: fc.constantFrom(...commitments),
+    priceBook: fc.constantFrom(...priceBookIds),
+    commitment: fc.constantFrom(...commitmentTerms),
     architecture: fc.constantFrom("x86" as const, "arm" as const, "any" as const),
     managedControlPlane: fc.boolean(),
     prices: fc.constantFrom({}, {"onprem/server-usd": 30_000, "aws/us-east-1/m6i.4xlarge/on-demand": 0.7}),
@@ -119,10 +121,10 @@ export const plainScenario: fc.Arbitrary<ScenarioInput> = fc
   .tuple(
     fc.oneof({weight: 4, arbitrary: fleet}, {weight: 1, arbitrary: classes.map((list) => ({classes: list}))}),
     regions,
-    fc.constantFrom(...layouts),
+    fc.constantFrom(...layoutIds),
     fc.oneof(fc.constant("auto" as const), fc.integer({min: 1, max: 200})),
-    fc.constantFrom(...editions),
-    fc.constantFrom(...bases),
+    fc.constantFrom(...nkpEditionIds),
+    fc.constantFrom(...sizingMethodIds),
     fc.oneof(fc.integer({min: 0, max: 1_000}), fc.constantFrom(0.5, 12.25)),
     details
   )

@@ -1,11 +1,11 @@
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
-import {searchIndex} from "../src/data/search-index.js";
-import {searchOf} from "../src/lib/text/search.js";
+import {buildSearchIndex} from "../src/data/search-index.js";
+import {createSearchFunction} from "../src/lib/text/search.js";
 import {library} from "./library.js";
 
-const {entries, ...vocabulary} = searchIndex(library);
-const search = searchOf(entries, vocabulary);
+const {entries, ...vocabulary} = buildSearchIndex(library);
+const search = createSearchFunction(entries, vocabulary);
 
 /** Where a result leads: "index", "cost#books", "configuration#troubleshooting:trouble-etcd-slow", "setting layout". */
 const placeOf = ({address, field}: (typeof entries)[number]) =>

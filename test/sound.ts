@@ -1,4 +1,4 @@
-import {type Explanation, ruleOf} from "../src/lib/model/explanation.js";
+import {type Explanation, getExplanationFormula} from "../src/lib/model/explanation.js";
 
 /**
  * Tells whether an explanation follows by its rules from leaves, all of them good ones. Numbers of a plan share most of
@@ -13,7 +13,7 @@ export function soundness(isLeaf: (leaf: Explanation) => boolean): (explanation:
   };
   const followsFrom = (explanation: Explanation): boolean => {
     const {value, terms} = explanation;
-    const rule = ruleOf(explanation);
+    const rule = getExplanationFormula(explanation);
     if (!rule || !terms) return isLeaf(explanation);
     return terms.every(follows) && Object.is(rule.apply(...terms.map((term) => term.value)), value);
   };
@@ -29,7 +29,9 @@ function hasLeaf({terms}: Explanation): boolean {
 export function evaluate(explanation: Explanation, known = new Map<Explanation, number>()): number {
   const {terms = [], value} = explanation;
   const found =
-    known.get(explanation) ?? ruleOf(explanation)?.apply(...terms.map((term) => evaluate(term, known))) ?? value;
+    known.get(explanation) ??
+    getExplanationFormula(explanation)?.apply(...terms.map((term) => evaluate(term, known))) ??
+    value;
   known.set(explanation, found);
   return found;
 }

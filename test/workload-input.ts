@@ -1,11 +1,11 @@
 import fc from "fast-check";
-import {type WorkloadInput, workloadFields, workloadKeys} from "../src/lib/workload/fields.js";
+import {type WorkloadInput, workloadFields, workloadFieldKeys} from "../src/lib/workload/fields.js";
 import {realInRange} from "./distributions.js";
 
 /** Workload clusters over the whole range of every field, its ends included. */
 export const workloadInput: fc.Arbitrary<WorkloadInput> = fc.record(
   Object.fromEntries(
-    workloadKeys.map((key) => {
+    workloadFieldKeys.map((key) => {
       const field = workloadFields[key];
       if (field.type === "switch") return [key, fc.boolean()];
       const number = field.whole ? fc.integer({min: field.min, max: field.max}) : realInRange(field.min, field.max);

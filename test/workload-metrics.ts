@@ -2,14 +2,17 @@ import {execFileSync} from "node:child_process";
 import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parse, parseAllDocuments} from "yaml";
-import {freePort, startServer, type Workspace} from "../lab/processes.js";
-import {type FleetContext, variable} from "../src/lib/operations/config/context.js";
-import {prometheusFiles, workloadMetricsFiles} from "../src/lib/operations/config/monitoring/prometheus.js";
+import {reserveFreePort, startServer, type LabWorkspace} from "../lab/processes.js";
+import {type FleetConfigContext, formatVariableReference} from "../src/lib/operations/config/context.js";
+import {
+  generatePrometheusManifests,
+  generateRemoteWriteFiles
+} from "../src/lib/operations/config/monitoring/prometheus.js";
 
 const ofKey = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
 
 /** The authority of the fleet, and what gives a folder with a certificate of it, as cert-manager and its Secrets do. */
-export function authority({folder}: Workspace): (name: string) => string {
+export function authority({folder}: LabWorkspace): (name: string) => string {
   const openssl = (...args: string[]) => execFileSync("openssl", args, {cwd: folder, stdio: "ignore"});
   openssl("req", "-x509", ...ofKey, "-days", "2", "-subj", "/CN=thanos", "-keyout", "ca.key", "-out", "ca.crt");
   return (name) => {
@@ -27,10 +30,14 @@ export function authority({folder}: Workspace): (name: string) => string {
  * The Prometheus of a management cluster, its door, and the agent of the workload cluster "first" that sends to it, by the
  * generated files. Gives the address and the folder of that Prometheus.
  */
-export async function startMetrics(workspace: Workspace, context: FleetContext, certificate: (name: string) => string) {
+export async function startMetrics(
+  workspace: LabWorkspace,
+  context: FleetConfigContext,
+  certificate: (name: string) => string
+) {
   const {folder} = workspace;
-  const [door, agent] = workloadMetricsFiles(context);
-  const [web, tls, own] = [await freePort(), await freePort(), await freePort()];
+  const [door, agent] = generateRemoteWriteFiles(context);
+  const [web, tls, own] = [await reserveFreePort(), await reserveFreePort(), await reserveFreePort()];
   const url = `http://127.0.0.1:${web}`;
   const start = (name: string, port: number, ...args: string[]) =>
     startServer(
@@ -41,7 +48,7 @@ export async function startMetrics(workspace: Workspace, context: FleetContext, 
       {name}
     );
 
-  const {spec} = parse(prometheusFiles(context)[0]?.text ?? "");
+  const {spec} = parse(generatePrometheusManifests(context)[0]?.text ?? "");
   const external_labels = {...spec.externalLabels, [spec.replicaExternalLabelName]: "prometheus-management-0"};
   writeFileSync(join(folder, "server.yml"), JSON.stringify({global: {external_labels}}));
   const blocks = ["min", "max"].map((bound) => `--storage.tsdb.${bound}-block-duration=2h`); // as the operator has them
@@ -83,7 +90,7 @@ function agentHere(text: string, {tls, own}: {readonly tls: number; readonly own
   const filled = (value: string) =>
     value
       .replace("{{ .Cluster.metadata.name }}", "first")
-      .replace(`${variable("METRICS_ENDPOINT")}:8443`, `127.0.0.1:${tls}`)
+      .replace(`${formatVariableReference("METRICS_ENDPOINT")}:8443`, `127.0.0.1:${tls}`)
       .replace("/etc/prometheus/secrets/metrics-client", client);
   const {externalLabels, remoteWrite} = prometheus.prometheusSpec;
   const [{url, tlsConfig, queueConfig, writeRelabelConfigs = []}] = remoteWrite;

@@ -1,13 +1,13 @@
 import {html} from "htl";
 import type {PriceBook} from "../lib/catalog/price-books.js";
-import type {PriceEntry} from "../lib/cost/custom-price-book.js";
-import {parseSpread} from "../lib/risk/marks.js";
-import type {Amounts} from "../lib/scenario/field-kinds.js";
+import type {PriceTableEntry} from "../lib/cost/custom-price-book.js";
+import {parseDistribution} from "../lib/risk/marks.js";
+import type {NamedAmounts} from "../lib/scenario/field-kinds.js";
 import {fields, type ScenarioInput} from "../lib/scenario/fields.js";
-import {amountBounds, checkField} from "../lib/scenario/parse.js";
-import {formatExact, toThreeDigits} from "../lib/text/format.js";
-import {readNumber} from "../lib/text/numbers.js";
-import {errorMessage} from "../lib/text/parse.js";
+import {getAmountBounds, validateFieldValue} from "../lib/scenario/parse.js";
+import {formatExact, roundToThreeDigits} from "../lib/text/format.js";
+import {parseLocalizedNumber} from "../lib/text/numbers.js";
+import {getErrorMessage} from "../lib/text/parse.js";
 import {fileButton, fileName, readBytes, save, TABLE_FILES} from "./files.js";
 import {setParameter} from "./kept.js";
 import {listTables} from "./lists.js";
@@ -30,13 +30,13 @@ export function amountBox(
   label: string,
   {unit, placeholder = "none", doubt}: AmountOptions
 ): HTMLElement {
-  const known: Amounts = input[key] ?? {};
+  const known: NamedAmounts = input[key] ?? {};
   const message = html`<small class="message" role="alert"></small>`;
   const box = html<HTMLInputElement>`<input type="text" inputmode="decimal" autocomplete="off" aria-label=${label} placeholder=${placeholder} value=${known[id] ?? ""}>`;
   const use = (value: number | undefined) => {
     const {[id]: _, ...others} = known;
-    const next: Amounts = value === undefined ? others : {...others, [id]: value};
-    const checked = checkField(fields[key], next);
+    const next: NamedAmounts = value === undefined ? others : {...others, [id]: value};
+    const checked = validateFieldValue(fields[key], next);
     if ("problem" in checked) report(`${label} ${checked.problem}.`);
     else change({[key]: Object.keys(next).length ? next : undefined});
   };
@@ -47,8 +47,8 @@ export function amountBox(
   box.addEventListener("change", () => {
     report();
     if (box.value.trim() === "") return use(undefined);
-    const {min, max, percent} = amountBounds(fields[key], id);
-    const read = readNumber(box.value, {min, max, percent, unit});
+    const {min, max, percent} = getAmountBounds(fields[key], id);
+    const read = parseLocalizedNumber(box.value, {min, max, percent, unit});
     if ("problem" in read) return report(`${label} ${read.problem}.`);
     const question = doubt?.(read.value);
     if (!question) return use(read.value);
@@ -69,10 +69,10 @@ interface Unsure {
 export function spreadBox({parameter, label, from, to}: Unsure, used: () => void): HTMLElement {
   const name = `u.${parameter}`;
   const set = new URLSearchParams(location.search).get(name) ?? "";
-  const box = html<HTMLInputElement>`<input type="text" size="16" aria-label=${label} placeholder=${`${toThreeDigits(from)}~${toThreeDigits(to)}`} value=${set}>`;
+  const box = html<HTMLInputElement>`<input type="text" size="16" aria-label=${label} placeholder=${`${roundToThreeDigits(from)}~${roundToThreeDigits(to)}`} value=${set}>`;
   box.addEventListener("change", () => {
     const text = box.value.trim();
-    const read = text ? parseSpread(text, parameter) : {};
+    const read = text ? parseDistribution(text, parameter) : {};
     box.setCustomValidity("problem" in read ? `${label} ${read.problem}.` : "");
     if (!box.reportValidity()) return;
     setParameter(name, text);
@@ -94,7 +94,7 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
     deleteBook(ownBook ?? "");
     change({ownBook: undefined}, `Removed ${ownBook}.`);
   };
-  const offer = (name: string, quote: {lines: readonly string[]; prices: Amounts}) => {
+  const offer = (name: string, quote: {lines: readonly string[]; prices: NamedAmounts}) => {
     const offered = Object.entries(quote.prices).map(([id, amount]) => `${id}: ${formatExact(amount)}`);
     const use = () =>
       change({priceBook: "onprem", prices: {...prices, ...quote.prices}}, `Using the server from ${name}.`);
@@ -110,7 +110,13 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
   const open = async (chosen: File) => {
     try {
       const name = chosen.name.replace(/\p{Cc}/gu, "").slice(0, fields.ownBook.most);
-      const [{openPriceBook, priceDoubts}, {priceBookForm}, {fileTable}, {readQuote}, shipped] = await Promise.all([
+      const [
+        {loadCustomPriceBook: openPriceBook, findSuspiciousPrices: priceDoubts},
+        {priceBookTableFormat: priceBookForm},
+        {decodeTableFile: fileTable},
+        {parseVendorQuote: readQuote},
+        shipped
+      ] = await Promise.all([
         import("../lib/cost/custom-price-book.js"),
         import("../lib/cost/custom-price-rows.js"),
         import("../lib/text/table-file.js"),
@@ -135,7 +141,7 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
         confirm
       );
     } catch (error) {
-      report(...`${chosen.name}: ${errorMessage(error)}`.split("\n"), "No prices were changed.");
+      report(...`${chosen.name}: ${getErrorMessage(error)}`.split("\n"), "No prices were changed.");
     }
   };
   return html`<div><div class="row"><button type="button" onclick=${take}>Download price book (CSV)</button>
@@ -144,4 +150,4 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
 }
 
 /** What a row of the price book is called. */
-export const priceName = ({what, where}: PriceEntry) => [what, where].filter(Boolean).join(", ");
+export const priceName = ({what, where}: PriceTableEntry) => [what, where].filter(Boolean).join(", ");

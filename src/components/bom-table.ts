@@ -12,12 +12,12 @@ import {
   sumLines
 } from "../lib/bom/groups.js";
 import {DISK_STEP_GIB} from "../lib/cost/disk-size.js";
-import {hasKnownHosts} from "../lib/cost/existing-hosts.js";
+import {hasExistingHostInventory} from "../lib/cost/existing-hosts.js";
 import {bomCsv} from "../lib/export/bom.js";
-import {serversWords} from "../lib/plan/headline.js";
-import type {Forecast} from "../lib/queries/overview.js";
-import {GLOBAL} from "../lib/scenario/parse.js";
-import {type Currency, formatAmount} from "../lib/text/currency.js";
+import {describeServerOrder} from "../lib/plan/headline.js";
+import type {OverviewForecast} from "../lib/queries/overview.js";
+import {GLOBAL_REGION} from "../lib/scenario/parse.js";
+import {type Currency, formatCurrencyAmount} from "../lib/text/currency.js";
 import {formatNumber} from "../lib/text/format.js";
 import {delta, moneyDelta} from "./delta.js";
 import {button, type Child, deferred, el, type LiveSection, segmentedControl} from "./dom.js";
@@ -30,20 +30,20 @@ import {explainableNumber, scrolling} from "./table.js";
 export interface BomView {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
-  readonly forecast?: Background<Forecast> | undefined;
-  readonly baselineForecast?: Background<Forecast> | undefined;
+  readonly forecast?: Background<OverviewForecast> | undefined;
+  readonly baselineForecast?: Background<OverviewForecast> | undefined;
   /** Says what the total is, if it is not the hardware that is required today. */
   readonly totalNote?: string;
 }
 
 /** Whether the first order may have more hardware than today's plan, which only the forecast can tell. */
 export function mayAddPurchase({plan}: LivePlan): boolean {
-  return Boolean(plan.cost?.hosts.length) || hasKnownHosts(plan.scenario);
+  return Boolean(plan.cost?.hosts.length) || hasExistingHostInventory(plan.scenario);
 }
 
 /** Returns the BOM and the baseline's BOM as they are on screen. */
 export function bomsOf({live, baseline, forecast, baselineForecast}: BomView): {bom: Bom; before: Bom} {
-  const added = (plan: LivePlan, from?: Background<Forecast>) =>
+  const added = (plan: LivePlan, from?: Background<OverviewForecast>) =>
     mayAddPurchase(plan) ? from?.value.addedPurchase : undefined;
   const bom = bomOf(live, live.currency, added(live, forecast));
   const isBaseline = baseline.input === live.input;
@@ -199,7 +199,7 @@ function numberCell(
   column: NumberColumn,
   currency?: Currency
 ): HTMLElement {
-  const write = currency ? (amount: number) => formatAmount(amount, currency) : formatNumber;
+  const write = currency ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
   const figure = value === 0 ? "–" : path ? explainableNumber(value, path, write) : write(value);
   const change = currency ? moneyDelta(value, baseline, currency) : delta(value, baseline);
   return el("td", `figure${column.isOptional ? " optional" : ""}`, figure, change);
@@ -228,7 +228,7 @@ function labelCells(group: BomGroup, by: Grouping, details = describeGroup(group
 }
 
 function describeLocation({region, managementCluster}: BomLine): string {
-  return region === GLOBAL ? "Global tier" : [region, managementCluster].filter(Boolean).join(", ");
+  return region === GLOBAL_REGION ? "Global tier" : [region, managementCluster].filter(Boolean).join(", ");
 }
 
 function describeGroup({lines, condition}: BomGroup, by: Grouping): string[] {
@@ -251,7 +251,7 @@ function emptyCells(count: number): HTMLElement[] {
   return Array.from({length: count}, () => el("td", "optional"));
 }
 
-function reserveRow({reserve}: Forecast, columns: number): HTMLElement | undefined {
+function reserveRow({reserve}: OverviewForecast, columns: number): HTMLElement | undefined {
   if (!reserve) return undefined;
   const text = `Reserve now (covers growth to ${reserve.until}): ${reserve.hardware}`;
   return el("tr", "reserve", el("td", {colspan: String(columns)}, text));
@@ -263,7 +263,7 @@ export const COST_ROUNDING_NOTE =
 /** @param namesServers whether to begin with the servers that are required today */
 export function bomFootnote({live: {plan, catalog}}: BomView, namesServers = true): HTMLElement {
   const {bought, cost} = plan;
-  const servers = bought && cost && serversWords(bought, cost, catalog);
+  const servers = bought && cost && describeServerOrder(bought, cost, catalog);
   return el(
     "p",
     "footnote",

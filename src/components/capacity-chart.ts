@@ -2,10 +2,10 @@
 
 import * as Plot from "@observablehq/plot";
 import {max, min} from "d3-array";
-import {type Action, whenWords} from "../lib/growth/actions.js";
-import {dateText, shortMonthText} from "../lib/growth/dates.js";
-import type {Forecast} from "../lib/queries/overview.js";
-import {type Currency, convertAmounts} from "../lib/text/currency.js";
+import {type GrowthAction, formatActionDeadline} from "../lib/growth/actions.js";
+import {formatForecastDate, formatShortMonth} from "../lib/growth/dates.js";
+import type {OverviewForecast} from "../lib/queries/overview.js";
+import {type Currency, convertDollarAmountsInText} from "../lib/text/currency.js";
 import {formatCount, formatNumber} from "../lib/text/format.js";
 import {toSentenceCase} from "../lib/text/sentence-case.js";
 import {chart} from "./chart.js";
@@ -14,9 +14,9 @@ import {siteRoot} from "./explain.js";
 import {collapseAfter} from "./table.js";
 import {today} from "./today.js";
 
-export type CapacityForecast = Pick<Forecast, "enough" | "months" | "shortages" | "actions">;
+export type CapacityForecast = Pick<OverviewForecast, "enough" | "months" | "shortages" | "actions">;
 
-type Month = Forecast["months"][number];
+type Month = OverviewForecast["months"][number];
 
 /** The actions that are listed before the "Show all" button, and numbered on the chart. */
 const FIRST_ACTIONS = 5;
@@ -29,7 +29,7 @@ const [MARKER_WIDTH, LABEL_WIDTH] = [27, 44];
 const day = (date: string) => new Date(`${date}T00:00:00Z`);
 
 /** @param baseline drawn as a dashed line if its forecast differs */
-export function capacityChart(forecast: CapacityForecast, baseline?: Pick<Forecast, "months">): HTMLElement {
+export function capacityChart(forecast: CapacityForecast, baseline?: Pick<OverviewForecast, "months">): HTMLElement {
   const {enough, months, shortages} = forecast;
   const [first, last] = [months[0], months.at(-1)];
   if (!first || !last) return el("div", {hidden: ""});
@@ -37,11 +37,11 @@ export function capacityChart(forecast: CapacityForecast, baseline?: Pick<Foreca
   const isSame = baseline?.months.every(({clusters}, index) => clusters === months[index]?.clusters) ?? true;
   const before = isSame ? [] : (baseline?.months ?? []).filter(({date}) => date >= first.date && date <= last.date);
   const description = [
-    `The fleet goes from ${formatCount(first.clusters, "clusters")} to ${formatNumber(last.clusters)} in ${dateText(last.date)}.`,
+    `The fleet goes from ${formatCount(first.clusters, "clusters")} to ${formatNumber(last.clusters)} in ${formatForecastDate(last.date)}.`,
     ...(shortages.length || enough === null ? [] : [`Capacity is ${formatCount(enough, "clusters")}.`]),
     ...shortages.map(
       ({date, clusters, lack}) =>
-        `The fleet exceeds the capacity of ${formatCount(clusters, "clusters")} in ${dateText(date)}: ${lack}.`
+        `The fleet exceeds the capacity of ${formatCount(clusters, "clusters")} in ${formatForecastDate(date)}: ${lack}.`
     )
   ];
 
@@ -86,7 +86,7 @@ function plotOptions(forecast: CapacityForecast, baseline: readonly Month[], wid
 
   const shown = actions.slice(0, actions.length > FIRST_ACTIONS + 2 ? FIRST_ACTIONS : undefined);
   const markers = clusterByDistance(shown, pixelOf, MARKER_WIDTH).map((group) => {
-    const ends = new Set([group[0], group.at(-1)].map((action) => shown.indexOf(action as Action) + 1));
+    const ends = new Set([group[0], group.at(-1)].map((action) => shown.indexOf(action as GrowthAction) + 1));
     return {date: group[0]?.date ?? "", text: [...ends].join("–")};
   });
   const lane = {y: bottom, dy: 14};
@@ -103,7 +103,7 @@ function plotOptions(forecast: CapacityForecast, baseline: readonly Month[], wid
       ticks: width / 160,
       tickSize: 0,
       tickPadding: 32,
-      tickFormat: (date: Date) => shortMonthText(date.toISOString())
+      tickFormat: (date: Date) => formatShortMonth(date.toISOString())
     },
     y: {
       domain: [bottom, top],
@@ -162,7 +162,7 @@ function clusterByDistance<Item>(items: readonly Item[], pixelOf: (item: Item) =
 }
 
 /** The page with the details of each kind of action. */
-const actionPages: Readonly<Record<Action["kind"], string>> = {
+const actionPages: Readonly<Record<GrowthAction["kind"], string>> = {
   order: "bill",
   reserve: "bill",
   flags: "configuration",
@@ -173,14 +173,18 @@ const actionPages: Readonly<Record<Action["kind"], string>> = {
 };
 
 /** Lists what to do and when, the next action first. */
-export function actionList(actions: readonly Action[], currency: Currency): HTMLElement {
+export function actionList(actions: readonly GrowthAction[], currency: Currency): HTMLElement {
   const items = actions.map((action) =>
     el(
       "li",
       "",
-      el("b", "", `${whenWords(action, today())}: `),
-      el("a", {href: `${siteRoot()}pages/${actionPages[action.kind]}.html`}, convertAmounts(action.what, currency)),
-      el("small", "", convertAmounts(toSentenceCase(action.why).replace(/\.?$/, "."), currency))
+      el("b", "", `${formatActionDeadline(action, today())}: `),
+      el(
+        "a",
+        {href: `${siteRoot()}pages/${actionPages[action.kind]}.html`},
+        convertDollarAmountsInText(action.what, currency)
+      ),
+      el("small", "", convertDollarAmountsInText(toSentenceCase(action.why).replace(/\.?$/, "."), currency))
     )
   );
   return el(

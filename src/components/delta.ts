@@ -1,6 +1,6 @@
 /** Shows how a figure differs from the baseline. Deltas have one neutral color, because more hardware is not an error. */
 
-import {type Currency, formatAmount} from "../lib/text/currency.js";
+import {type Currency, formatCurrencyAmount} from "../lib/text/currency.js";
 import {formatDelta} from "../lib/text/format.js";
 import {el} from "./dom.js";
 
@@ -13,7 +13,7 @@ export function delta(value: number, baseline: number, unit = ""): HTMLElement {
 /** Returns a signed delta of two amounts in the display currency, such as "+$1,099". */
 export function moneyDelta(amount: number, baseline: number, currency: Currency): HTMLElement {
   const change = Math.round(amount) - Math.round(baseline);
-  return deltaElement(change ? `${change > 0 ? "+" : ""}${formatAmount(change, currency)}` : "");
+  return deltaElement(change ? `${change > 0 ? "+" : ""}${formatCurrencyAmount(change, currency)}` : "");
 }
 
 function deltaElement(text: string): HTMLElement {

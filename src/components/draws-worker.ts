@@ -1,15 +1,15 @@
 /** The worker that answers questions about a scenario. Its first message says where the tables are. */
 
 import type {Catalog} from "../lib/catalog/tables.js";
-import type {Question, RiskSetting} from "../lib/queries/protocol.js";
-import type {RiskService} from "../lib/queries/service.js";
+import type {PlannerQuery, QueryContext} from "../lib/queries/protocol.js";
+import type {PlannerQueryService} from "../lib/queries/service.js";
 import type {WorkerReply} from "./worker-queue.js";
 
 type Request =
   | {readonly catalog: string; readonly books: Readonly<Record<string, string>>}
-  | {readonly setting: RiskSetting; readonly question: Question};
+  | {readonly setting: QueryContext; readonly question: PlannerQuery};
 
-let service: Promise<RiskService> | undefined;
+let service: Promise<PlannerQueryService> | undefined;
 
 const reply = (message: WorkerReply) => postMessage(message);
 
@@ -17,7 +17,7 @@ const reply = (message: WorkerReply) => postMessage(message);
 addEventListener("message", async ({data}: MessageEvent<Request>) => {
   if ("catalog" in data) {
     const tables = load<Catalog>(data.catalog);
-    service = import("../lib/queries/service.js").then(({riskService}) =>
+    service = import("../lib/queries/service.js").then(({createPlannerQueryService: riskService}) =>
       riskService({catalog: () => tables, book: (id) => load(data.books[id] ?? "")})
     );
     return;

@@ -2,9 +2,9 @@
 
 import {FileAttachment, Generators} from "observablehq:stdlib";
 import type {SliderKind} from "../lib/plan/design-zones.js";
-import type {Answers, Question, RiskSetting, Subject} from "../lib/queries/protocol.js";
+import type {PlannerQueryResults, PlannerQuery, QueryContext, PlannerQueryKind} from "../lib/queries/protocol.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
-import {bookOfScenario} from "../lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../lib/scenario/scenario.js";
 import type {SliderRange} from "../lib/scenario/slider-range.js";
 import {priceFiles} from "./prices.js";
 import {savedBook} from "./storage.js";
@@ -37,51 +37,55 @@ const simulator = createWorkerQueue();
 export const mapWorkers = [forecaster, comparer] as const;
 
 /** Asks one question. A later question on the same channel replaces one that has not started, whose promise never settles. */
-export function ask<S extends Subject>(
+export function ask<S extends PlannerQueryKind>(
   queue: WorkerQueue,
   channel: string,
   input: ScenarioInput,
-  question: Question & {readonly about: S},
+  question: PlannerQuery & {readonly about: S},
   uncertainty = ""
-): Promise<Answers[S]> {
-  return queue.request(channel, {question, setting: settingOf(input, uncertainty)}) as Promise<Answers[S]>;
+): Promise<PlannerQueryResults[S]> {
+  return queue.request(channel, {question, setting: settingOf(input, uncertainty)}) as Promise<PlannerQueryResults[S]>;
 }
 
-export const forecastOf = (input: ScenarioInput): Promise<Answers["forecast"]> =>
+export const forecastOf = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   ask(forecaster, "forecast", input, {about: "forecast", today: today()});
 
-export const baselineForecastOf = (input: ScenarioInput): Promise<Answers["forecast"]> =>
+export const baselineForecastOf = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   ask(forecaster, "baseline", input, {about: "forecast", today: today()});
 
 /** An export has its own channel, so that it never replaces the forecast that the page is waiting for. */
-export const exportForecastOf = (input: ScenarioInput): Promise<Answers["forecast"]> =>
+export const exportForecastOf = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   ask(forecaster, "export", input, {about: "forecast", today: today()});
 
 /** Requests the forecast first, so that the key figures and the chart never queue behind these slower details. */
-export async function overviewDetailsOf(input: ScenarioInput): Promise<Answers["overview"]> {
+export async function overviewDetailsOf(input: ScenarioInput): Promise<PlannerQueryResults["overview"]> {
   const forecast = forecastOf(input);
   const details = ask(forecaster, "overview", input, {about: "overview", today: today()});
   return (await Promise.all([details, forecast]))[0];
 }
 
-export const paymentsOf = (input: ScenarioInput): Promise<Answers["money"]> =>
+export const paymentsOf = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
   ask(forecaster, "money", input, {about: "money", today: today()});
 
-export const layoutsOf = (input: ScenarioInput): Promise<Answers["layouts"]> =>
+export const layoutsOf = (input: ScenarioInput): Promise<PlannerQueryResults["layouts"]> =>
   ask(comparer, "layouts", input, {about: "layouts", today: today()});
 
-export const designZones = (input: ScenarioInput, kind: SliderKind, range: SliderRange): Promise<Answers["zones"]> =>
+export const designZones = (
+  input: ScenarioInput,
+  kind: SliderKind,
+  range: SliderRange
+): Promise<PlannerQueryResults["zones"]> =>
   ask(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
 
 /** Returns the P90 budget in USD, with the input ranges that the page's address sets. */
-export const budgetOf = (input: ScenarioInput): Promise<Answers["budget"]> =>
+export const budgetOf = (input: ScenarioInput): Promise<PlannerQueryResults["budget"]> =>
   ask(simulator, "budget", input, {about: "budget", today: today()}, uncertaintyParameters());
 
 /** Returns how each uncertain parameter moves the amortized monthly cost. */
-export const sensitivityOf = (input: ScenarioInput): Promise<Answers["outcome"]> =>
+export const sensitivityOf = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>
   ask(simulator, "outcome", input, {about: "outcome", outcome: "month"}, uncertaintyParameters());
 
-export const growthRiskOf = (input: ScenarioInput): Promise<Answers["growth"]> =>
+export const growthRiskOf = (input: ScenarioInput): Promise<PlannerQueryResults["growth"]> =>
   ask(simulator, "growth", input, {about: "growth", today: today()}, uncertaintyParameters());
 
 function uncertaintyParameters(): string {
@@ -92,11 +96,11 @@ function uncertaintyParameters(): string {
 const SIMULATION_DELAY_MS = 200;
 
 /** Yields `undefined` and then the result of a simulation: `const risk = draws(input, {about: "risk"})`. */
-export function watchSimulation<S extends Subject>(
+export function watchSimulation<S extends PlannerQueryKind>(
   input: ScenarioInput,
-  question: Question & {readonly about: S},
+  question: PlannerQuery & {readonly about: S},
   uncertainty = ""
-): AsyncGenerator<Answers[S] | undefined> {
+): AsyncGenerator<PlannerQueryResults[S] | undefined> {
   return Generators.observe((notify) => {
     notify(undefined);
     const timer = setTimeout(
@@ -107,8 +111,8 @@ export function watchSimulation<S extends Subject>(
   });
 }
 
-function settingOf(input: ScenarioInput, uncertainty: string): RiskSetting {
+function settingOf(input: ScenarioInput, uncertainty: string): QueryContext {
   const text = input.ownBook ? savedBook(input.ownBook) : "";
   const own = text && input.ownBook ? {own: {name: input.ownBook, text}} : {};
-  return {input, uncertainty, book: {id: bookOfScenario(input), ...own}};
+  return {input, uncertainty, book: {id: resolvePriceBookId(input), ...own}};
 }

@@ -4,11 +4,11 @@ import type {Catalog} from "../lib/catalog/tables.js";
 import type {Explanation} from "../lib/model/explanation.js";
 import {explain} from "../lib/plan/explain.js";
 import type {Plan} from "../lib/plan/plan.js";
-import {fieldNamed, fields} from "../lib/scenario/fields.js";
-import {formatLink, pageParametersOf, withPageParameters} from "../lib/scenario/link.js";
-import {convertAmounts, displayCurrency} from "../lib/text/currency.js";
+import {findFieldKey, fields} from "../lib/scenario/fields.js";
+import {formatLink, extractPageParameters, withPageParameters} from "../lib/scenario/link.js";
+import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/text/currency.js";
 import {formatExact, formatQuantity, upperFirst} from "../lib/text/format.js";
-import {errorMessage} from "../lib/text/parse.js";
+import {getErrorMessage} from "../lib/text/parse.js";
 import {fileName, save} from "./files.js";
 
 /** Plans with what explains a path of theirs: pages that show more than a plan have numbers of their own. */
@@ -36,12 +36,12 @@ export function download(
     const {plan, catalog} = shown.get("") ?? {};
     if (!plan || !catalog) return;
     try {
-      const query = withPageParameters(formatLink(plan.scenario, catalog), pageParametersOf(location.search));
+      const query = withPageParameters(formatLink(plan.scenario, catalog), extractPageParameters(location.search));
       const link = location.origin + location.pathname + query;
       save(fileName(what, plan.scenario, ending), await make(plan, catalog, link));
       said.textContent = "";
     } catch (error) {
-      said.textContent = `Download failed: ${errorMessage(error)}.`;
+      said.textContent = `Download failed: ${getErrorMessage(error)}.`;
     }
   };
   return html`<span class="download"><button type="button" onclick=${press}>${title}</button>${said}</span>`;
@@ -89,9 +89,9 @@ function render(): void {
   if (!by) return;
   try {
     const found = by.explain(by.plan, by.catalog, path);
-    const currency = displayCurrency(by.plan.scenario);
+    const currency = getDisplayCurrency(by.plan.scenario);
     const inUsd = formatQuantity(found.value, found.unit);
-    const converted = convertAmounts(inUsd, currency);
+    const converted = convertDollarAmountsInText(inUsd, currency);
     const conversion = `Prices are in USD: ${inUsd} at ${formatExact(currency.rate)} ${currency.code} per USD.`;
     title.textContent = `Why ${converted}?`;
     tree.replaceChildren(
@@ -154,7 +154,7 @@ const kindNames: Readonly<Record<string, string>> = {
 /** Describes where a value comes from: a setting, or a source with its date, evidence and table cell. */
 function originOf({field, source = "", section, cell, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
   if (field) {
-    const key = fieldNamed(field);
+    const key = findFieldKey(field);
     return html`<span class="origin">Setting: ${key ? fields[key].label : field}</span>`;
   }
 

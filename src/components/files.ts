@@ -1,6 +1,6 @@
 import {html} from "htl";
 import type {Scenario} from "../lib/scenario/fields.js";
-import {fileText, isGzip, MAX_FILE_BYTES, sizeProblem} from "../lib/text/files.js";
+import {decodeTextFile, isGzip, MAX_FILE_BYTES, findFileSizeProblem} from "../lib/text/files.js";
 
 const REVOKE_MS = 10_000;
 
@@ -68,10 +68,10 @@ export async function readBytes(file: File, most = MAX_FILE_BYTES): Promise<Uint
   return new Uint8Array(await new Blob(parts).arrayBuffer());
 }
 
-export const readText = async (file: File, most?: number) => fileText(await readBytes(file, most));
+export const readText = async (file: File, most?: number) => decodeTextFile(await readBytes(file, most));
 
 function refuse(bytes: number, most: number): void {
-  const problem = sizeProblem(bytes, most);
+  const problem = findFileSizeProblem(bytes, most);
   if (problem) throw new Error(problem);
 }
 

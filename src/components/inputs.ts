@@ -1,11 +1,22 @@
 /** Controls for settings that hold a single value: a checkbox, a select or a text box. */
 
-import {type Field, fieldId, fieldName, specialValueOf} from "../lib/scenario/field-kinds.js";
+import {
+  type FieldDefinition,
+  getFieldElementId,
+  formatFieldLabelWithUnit,
+  getFieldKeyword
+} from "../lib/scenario/field-kinds.js";
 import {type FieldKey, fields} from "../lib/scenario/fields.js";
-import {type Changes, type FormContext, numberText, type Option, optionsOf} from "../lib/scenario/forms/form.js";
-import {optionText, typedText} from "../lib/scenario/link.js";
-import {expectation, parseField} from "../lib/scenario/parse.js";
-import {versionsOf} from "../lib/scenario/scenario.js";
+import {
+  type ScenarioChanges,
+  type FormContext,
+  formatNumberCell,
+  type FormOption,
+  toFormOptions
+} from "../lib/scenario/forms/form.js";
+import {getOptionLabel, formatFieldForInput} from "../lib/scenario/link.js";
+import {describeAllowedValues, parseFieldText} from "../lib/scenario/parse.js";
+import {listProviderVersionOptions} from "../lib/scenario/scenario.js";
 import {upperFirst} from "../lib/text/format.js";
 import {type Child, el} from "./dom.js";
 
@@ -15,13 +26,13 @@ export interface FieldInput extends HTMLElement {
 }
 
 /** Applies changes to the scenario. Returns why they were rejected, or "" if they were applied. */
-export type ApplyChanges = (changes: Changes) => string;
+export type ApplyChanges = (changes: ScenarioChanges) => string;
 
 /** Typed text is applied after this long without a keystroke. */
 export const TYPING_PAUSE_MS = 500;
 
 export function fieldInput(key: FieldKey, apply: ApplyChanges): FieldInput {
-  const field: Field = fields[key];
+  const field: FieldDefinition = fields[key];
   if (field.type === "switch") return checkboxInput(key, apply);
 
   const isChoice = field.type === "choice" || key === "providerVersion" || (field.type === "number" && field.among);
@@ -30,7 +41,7 @@ export function fieldInput(key: FieldKey, apply: ApplyChanges): FieldInput {
 
 /** Lays out a control with its label and its description. */
 export function labeledField(label: string, help: string, control: HTMLElement, ...below: Child[]): HTMLElement {
-  control.id = fieldId({label});
+  control.id = getFieldElementId({label});
   control.setAttribute("aria-describedby", `${control.id}-help`);
   const description = el("small", {class: "help", id: `${control.id}-help`}, help);
   return el("div", {class: "field", title: help}, el("label", {for: control.id}, label), control, description, below);
@@ -41,7 +52,7 @@ export const errorMessage = (): HTMLElement => el("small", {class: "message", ro
 const shownOptions = new WeakMap<Element, string>();
 
 /** Fills a select or a datalist, unless it already has these options. */
-export function setOptions(list: HTMLSelectElement | HTMLDataListElement, options: readonly Option[]): void {
+export function setOptions(list: HTMLSelectElement | HTMLDataListElement, options: readonly FormOption[]): void {
   const signature = JSON.stringify(options);
   if (shownOptions.get(list) === signature) return;
   shownOptions.set(list, signature);
@@ -49,7 +60,7 @@ export function setOptions(list: HTMLSelectElement | HTMLDataListElement, option
 }
 
 export interface SelectState {
-  readonly options: readonly Option[];
+  readonly options: readonly FormOption[];
   readonly value: string;
   /** A remark below the select. */
   readonly note?: string;
@@ -59,7 +70,7 @@ export interface SelectOptions {
   readonly label: string;
   readonly help: string;
   readonly state: (context: FormContext) => SelectState;
-  readonly toChanges: (value: string, context: FormContext) => Changes;
+  readonly toChanges: (value: string, context: FormContext) => ScenarioChanges;
 }
 
 /** Creates a select that can set several fields at once. */
@@ -84,28 +95,28 @@ export function selectInput({label, help, state, toChanges}: SelectOptions, appl
 }
 
 function choiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
-  const field: Field = fields[key];
+  const field: FieldDefinition = fields[key];
   const state = (context: FormContext): SelectState => {
     const value = context.input[key] ?? (field.default === "auto" ? "auto" : context.scenario[key]);
     return {options: choicesOf(key, context), value: String(value)};
   };
-  const toChanges = (value: string): Changes => ({[key]: /^\d+$/.test(value) ? Number(value) : value});
-  return selectInput({label: fieldName(field), help: field.help, state, toChanges}, apply);
+  const toChanges = (value: string): ScenarioChanges => ({[key]: /^\d+$/.test(value) ? Number(value) : value});
+  return selectInput({label: formatFieldLabelWithUnit(field), help: field.help, state, toChanges}, apply);
 }
 
 /** Lists the choices of a field. While "Auto" is selected, it names what it resolves to. */
-function choicesOf(key: FieldKey, {scenario, input}: FormContext): Option[] {
-  const field: Field = fields[key];
+function choicesOf(key: FieldKey, {scenario, input}: FormContext): FormOption[] {
+  const field: FieldDefinition = fields[key];
   if (field.type === "number") {
-    const auto: Option[] = specialValueOf(field) ? [["auto", "Auto"]] : [];
-    return [...auto, ...optionsOf(field.among?.map(String) ?? [])];
+    const auto: FormOption[] = getFieldKeyword(field) ? [["auto", "Auto"]] : [];
+    return [...auto, ...toFormOptions(field.among?.map(String) ?? [])];
   }
   if (field.type !== "choice") {
-    const versions = versionsOf(scenario.provider, input.capiVersion ?? "auto");
+    const versions = listProviderVersionOptions(scenario.provider, input.capiVersion ?? "auto");
     return versions.map((version) => [version, version === "newest" ? "Newest" : version]);
   }
 
-  const name = (option: string) => optionText(field, option).replace(/^on-premises/, upperFirst);
+  const name = (option: string) => getOptionLabel(field, option).replace(/^on-premises/, upperFirst);
   const resolved = (input[key] ?? "auto") === "auto" ? String(scenario[key]) : "auto";
   return field.options.map((option) => [
     option,
@@ -124,14 +135,14 @@ function checkboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
 }
 
 function textInput(key: FieldKey, apply: ApplyChanges): FieldInput {
-  const field: Field = fields[key];
+  const field: FieldDefinition = fields[key];
   const {control, message, write} = typedBox(field, (value) => apply({[key]: value}));
   const show = ({scenario}: FormContext) => {
     const value = scenario[key];
     const isUnset = value === field.default && (value === "auto" || value === "none");
-    write(isUnset ? "" : typeof value === "number" ? numberText(value) : typedText(key, scenario));
+    write(isUnset ? "" : typeof value === "number" ? formatNumberCell(value) : formatFieldForInput(key, scenario));
   };
-  return Object.assign(labeledField(fieldName(field), field.help, control, message), {show});
+  return Object.assign(labeledField(formatFieldLabelWithUnit(field), field.help, control, message), {show});
 }
 
 export interface TypedBox {
@@ -147,7 +158,7 @@ export interface TypedBox {
  *
  * @param apply returns why the value was rejected, or ""
  */
-export function typedBox(field: Field, apply: (value: unknown) => string): TypedBox {
+export function typedBox(field: FieldDefinition, apply: (value: unknown) => string): TypedBox {
   const isCount = field.type === "number" && field.whole && field.min >= 0;
   const control = el("input", {
     type: "text",
@@ -167,7 +178,7 @@ export function typedBox(field: Field, apply: (value: unknown) => string): Typed
 
   function applyWhileTyping(): void {
     const text = control.value.trim();
-    const checked = parseField(field, text, "box");
+    const checked = parseFieldText(field, text, "box");
     const isUnfinished = !text || /[.,:]$/.test(text);
     if (!isUnfinished && "value" in checked && !apply(checked.value)) showError("");
   }
@@ -177,12 +188,12 @@ export function typedBox(field: Field, apply: (value: unknown) => string): Typed
     isTyping = false;
     showError("");
 
-    const checked = control.value.trim() ? parseField(field, control.value, "box") : {value: undefined};
+    const checked = control.value.trim() ? parseFieldText(field, control.value, "box") : {value: undefined};
     if ("value" in checked) {
       showError(apply(checked.value));
       return;
     }
-    const problem = `${field.label} ${checked.problem || expectation(field)}.`;
+    const problem = `${field.label} ${checked.problem || describeAllowedValues(field)}.`;
     const isClamped = checked.nearest !== undefined && !apply(checked.nearest);
     showError(isClamped ? `${problem} Using ${checked.nearest} instead.` : problem, !isClamped);
   }
@@ -205,7 +216,7 @@ export function typedBox(field: Field, apply: (value: unknown) => string): Typed
   return {control, message, write};
 }
 
-function placeholderOf(field: Field): string {
+function placeholderOf(field: FieldDefinition): string {
   if (field.default === "auto") return field.type === "date" ? "Auto, or YYYY-MM" : "Auto";
   if (field.type === "date") return "YYYY-MM";
   return field.default === "none" ? "Not set" : "";

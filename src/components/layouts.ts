@@ -1,10 +1,10 @@
 /** The comparison of regional layouts: one row per layout, with bars for its TCO and its blast radius. */
 
 import {max} from "d3-array";
-import {tcoLabel} from "../lib/cost/cost.js";
-import type {FailureSummary, LayoutColumn, LayoutsAhead} from "../lib/queries/layout-forecast.js";
+import {formatTcoLabel} from "../lib/cost/cost.js";
+import type {FailureSummary, LayoutColumn, LayoutForecasts} from "../lib/queries/layout-forecast.js";
 import type {OverviewDetails} from "../lib/queries/overview.js";
-import {convertAmounts, formatMoney} from "../lib/text/currency.js";
+import {convertDollarAmountsInText, formatMoney} from "../lib/text/currency.js";
 import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
 import {moneyDelta} from "./delta.js";
 import {type Child, deferred, el} from "./dom.js";
@@ -18,12 +18,12 @@ const MOST_DRAWN = {regions: 4, clusters: 6};
 
 const failureColors = {down: "var(--warm)", unmanaged: "var(--tier-fleet)"};
 
-export function layoutComparison({value: layouts, currency}: Background<LayoutsAhead>): HTMLElement {
+export function layoutComparison({value: layouts, currency}: Background<LayoutForecasts>): HTMLElement {
   const {columns, otherSizing, caption, faults, clusters, months} = layouts;
   const all = [...columns, otherSizing];
   const currentUsd = columns.find(({isCurrent}) => isCurrent)?.usd;
   const highestUsd = max(all, ({usd, fault, isCurrent}) => (fault && !isCurrent ? undefined : usd)) ?? 1;
-  const headings = [tcoLabel(months), "If a management cluster fails", "If a region fails"];
+  const headings = [formatTcoLabel(months), "If a management cluster fails", "If a region fails"];
 
   const cost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutColumn): Child => {
     const isCompared = !isCurrent && usd !== undefined && currentUsd !== undefined;
@@ -83,7 +83,7 @@ export function layoutComparison({value: layouts, currency}: Background<LayoutsA
 export function canaryButton({value: {canary}, currency}: Background<OverviewDetails>): HTMLElement | string {
   if (!canary) return "";
   return deferred(
-    changeButton(convertAmounts(canary.text, currency), canary.input, "Added a canary management cluster.")
+    changeButton(convertDollarAmountsInText(canary.text, currency), canary.input, "Added a canary management cluster.")
   );
 }
 

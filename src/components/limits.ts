@@ -1,14 +1,14 @@
 import * as Plot from "@observablehq/plot";
 import {html} from "htl";
-import {limitSubjectName} from "../lib/catalog/vocabulary.js";
-import type {Limit} from "../lib/sizing/base/limits.js";
+import {formatLimitSubject} from "../lib/catalog/vocabulary.js";
+import type {PlanLimit} from "../lib/sizing/base/limits.js";
 import {formatList, formatPercent} from "../lib/text/format.js";
 import {chart, nameAxis, nameRows} from "./chart.js";
 
-export const limitTitle = ({label, of}: Pick<Limit, "label" | "of">): string =>
-  of ? `${label}: ${limitSubjectName(of)}` : label;
+export const limitTitle = ({label, of}: Pick<PlanLimit, "label" | "of">): string =>
+  of ? `${label}: ${formatLimitSubject(of)}` : label;
 
-type LimitBar = Pick<Limit, "label" | "of" | "status" | "utilisation" | "low" | "high">;
+type LimitBar = Pick<PlanLimit, "label" | "of" | "status" | "utilisation" | "low" | "high">;
 
 /** Where the axis ends: one range that goes far beyond would make all bars short. */
 const END = 1.2;

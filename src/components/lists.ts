@@ -1,22 +1,27 @@
 import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
-import type {ListTables} from "../lib/lists/list.js";
-import type {ListKey} from "../lib/lists/lists.js";
+import type {ListImportTables} from "../lib/lists/list.js";
+import type {ImportableFieldKey} from "../lib/lists/lists.js";
 import {fields} from "../lib/scenario/fields.js";
 import {upperFirst} from "../lib/text/format.js";
-import {errorMessage} from "../lib/text/parse.js";
+import {getErrorMessage} from "../lib/text/parse.js";
 import {fileButton, readBytes, TABLE_FILES} from "./files.js";
 import type {ApplyChanges, FieldInput} from "./inputs.js";
 
-export const listTables = (): Promise<ListTables> => FileAttachment("../data/lists.json").json();
+export const listTables = (): Promise<ListImportTables> => FileAttachment("../data/lists.json").json();
 
 /** The input of a field with a button that takes it from a file. What was said of the file stays until the field changes. */
-export function withListFile(key: ListKey, text: string, input: FieldInput, apply: ApplyChanges): FieldInput {
+export function withListFile(
+  key: ImportableFieldKey,
+  text: string,
+  input: FieldInput,
+  apply: ApplyChanges
+): FieldInput {
   const said = html`<div role="alert"></div>`;
   let shown = "";
   const open = async (chosen: File) => {
     try {
-      const [{openList}, {fileTable}] = await Promise.all([
+      const [{importScenarioField: openList}, {decodeTableFile: fileTable}] = await Promise.all([
         import("../lib/lists/lists.js"),
         import("../lib/text/table-file.js")
       ]);
@@ -28,7 +33,7 @@ export function withListFile(key: ListKey, text: string, input: FieldInput, appl
       );
     } catch (error) {
       said.replaceChildren(
-        html`<p class="message">${chosen.name}: ${errorMessage(error)}. No settings were changed.</p>`
+        html`<p class="message">${chosen.name}: ${getErrorMessage(error)}. No settings were changed.</p>`
       );
     }
   };

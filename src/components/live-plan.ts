@@ -11,7 +11,7 @@ import type {Catalog} from "../lib/catalog/tables.js";
 import {memoize} from "../lib/engine/memoize.js";
 import {type Plan, plan} from "../lib/plan/plan.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
-import {type Currency, displayCurrency} from "../lib/text/currency.js";
+import {type Currency, getDisplayCurrency} from "../lib/text/currency.js";
 import {withPrices} from "./prices.js";
 import {observeScenario} from "./scenario.js";
 
@@ -25,7 +25,7 @@ export interface LivePlan {
 
 export const planLive = memoize(async (tables: Catalog, input: ScenarioInput): Promise<LivePlan> => {
   const catalog = await withPrices(tables, input);
-  return {input, plan: plan(input, catalog), catalog, currency: displayCurrency(input)};
+  return {input, plan: plan(input, catalog), catalog, currency: getDisplayCurrency(input)};
 });
 
 /** Returns the BOM of a plan. Pass the current plan's currency for a baseline, so that the two can be compared. */

@@ -1,8 +1,8 @@
 /** Loads the item descriptions of the order list. */
 
 import {FileAttachment} from "observablehq:stdlib";
-import type {Operations} from "../lib/catalog/tables.js";
+import type {OperationsTables} from "../lib/catalog/tables.js";
 
-export async function loadOrderTexts(): Promise<Operations["orders"]> {
-  return (await FileAttachment("../data/orders.json").json()) as Operations["orders"];
+export async function loadOrderTexts(): Promise<OperationsTables["orders"]> {
+  return (await FileAttachment("../data/orders.json").json()) as OperationsTables["orders"];
 }

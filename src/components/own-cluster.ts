@@ -1,18 +1,18 @@
 import {sort} from "d3-array";
 import {html} from "htl";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {detectScenario} from "../lib/operations/detected-scenario.js";
-import type {TextFile} from "../lib/operations/health-check/looks.js";
-import {kindOf, readMeasurements} from "../lib/operations/health-check/measurements.js";
-import {MOST_LIST_BYTES} from "../lib/operations/health-check/objects.js";
-import type {VerifyTables} from "../lib/operations/health-check/tables.js";
+import {detectScenarioFromFiles} from "../lib/operations/detected-scenario.js";
+import type {NamedTextFile} from "../lib/operations/health-check/looks.js";
+import {detectMeasurementFileKind, parseMeasurementFiles} from "../lib/operations/health-check/measurements.js";
+import {MAX_OBJECT_LIST_BYTES} from "../lib/operations/health-check/objects.js";
+import type {HealthCheckData} from "../lib/operations/health-check/tables.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {formatScenarioFile} from "../lib/scenario/file.js";
 import {formatLink, parseLink} from "../lib/scenario/link.js";
 import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
 import {formatCount, formatList} from "../lib/text/format.js";
-import {listed} from "../lib/text/message-template.js";
-import {errorMessage} from "../lib/text/parse.js";
+import {formatTruncatedList} from "../lib/text/message-template.js";
+import {getErrorMessage} from "../lib/text/parse.js";
 import {readText} from "./files.js";
 import {type Changes, change, openScenario} from "./scenario.js";
 import {remember, remembered} from "./storage.js";
@@ -33,27 +33,27 @@ const ofCluster = {
  * Prometheus and kubectl, chosen or dropped anywhere on the page. The scenario becomes that of the cluster, also where a page
  * is opened without one and the same tab has read the files before.
  */
-export function ownCluster(tables: VerifyTables, catalog: Catalog) {
-  let files: readonly TextFile[] = JSON.parse(remembered(KEPT, "sessionStorage") || "[]");
+export function ownCluster(tables: HealthCheckData, catalog: Catalog) {
+  let files: readonly NamedTextFile[] = JSON.parse(remembered(KEPT, "sessionStorage") || "[]");
   const input = html<HTMLInputElement>`<input type="file" multiple id="own-files">`;
   const said = html`<p role="status"></p>`;
   const forget = html<HTMLButtonElement>`<button type="button" onclick=${() => put([])}>Clear files</button>`;
   const again = html<HTMLButtonElement>`<button type="button" onclick=${() => planFor()}>Plan for this cluster</button>`;
   const root = html`<div class="drop"><label for="own-files">Drop files or a directory here, or choose files</label> ${input} ${again} ${forget}${said}</div>`;
-  const whole = Object.assign(root, {value: readMeasurements(files, tables), read});
+  const whole = Object.assign(root, {value: parseMeasurementFiles(files, tables), read});
 
-  function put(next: readonly TextFile[]): void {
+  function put(next: readonly NamedTextFile[]): void {
     files = next;
     const text = JSON.stringify(files);
     remember(KEPT, files.length && text.length < MOST_KEPT ? text : undefined, "sessionStorage");
-    whole.value = readMeasurements(files, tables);
+    whole.value = parseMeasurementFiles(files, tables);
     say();
     planFor();
     whole.dispatchEvent(new Event("input", {bubbles: true}));
   }
 
   function planFor(): void {
-    const found = detectScenario(whole.value, tables, catalog);
+    const found = detectScenarioFromFiles(whole.value, tables, catalog);
     const {clusters, machines} = found;
     if (!clusters) return;
 
@@ -71,7 +71,7 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
   function say(): void {
     const {problems, own, answers} = whole.value;
     const unread = own?.unread.length ? `Missing from the snapshot: ${formatList(own.unread)}.` : "";
-    const names = files.length ? `Loaded: ${listed([...new Set(files.map(({name}) => name))])}.` : "";
+    const names = files.length ? `Loaded: ${formatTruncatedList([...new Set(files.map(({name}) => name))])}.` : "";
     said.textContent = [...problems.map((problem) => `${problem}.`), names, unread].filter(Boolean).join(" ");
     forget.hidden = !files.length;
     again.hidden = !own && !answers;
@@ -79,15 +79,15 @@ export function ownCluster(tables: VerifyTables, catalog: Catalog) {
 
   async function read(chosen: ArrayLike<File> | Promise<File[]> | undefined | null): Promise<void> {
     try {
-      const opened = async (file: File) => ({name: file.name, text: await readText(file, MOST_LIST_BYTES)});
+      const opened = async (file: File) => ({name: file.name, text: await readText(file, MAX_OBJECT_LIST_BYTES)});
       const added = await Promise.all(Array.from((await chosen) ?? [], opened));
-      const isReplaced = (old: TextFile) =>
+      const isReplaced = (old: NamedTextFile) =>
         added.some((file) => file.name === old.name && takenOf(file) === takenOf(old));
       const kept = files.filter((old) => !isReplaced(old));
-      const isFirst = !files.length && added.some((file) => kindOf(file) === "looks");
+      const isFirst = !files.length && added.some((file) => detectMeasurementFileKind(file) === "looks");
       if (added.length) put([...(isFirst ? openPlan(catalog) : []), ...kept, ...added]);
     } catch (error) {
-      said.textContent = `${errorMessage(error)}. Previously loaded files are still in use.`;
+      said.textContent = `${getErrorMessage(error)}. Previously loaded files are still in use.`;
     }
     input.value = "";
   }
@@ -122,10 +122,10 @@ async function filesIn(dropped: DataTransfer | null): Promise<File[]> {
 }
 
 /** The file of next month has the same name, and takes the place of none. */
-const takenOf = ({text}: TextFile) => /^taken (\d+)/m.exec(text)?.[1];
+const takenOf = ({text}: NamedTextFile) => /^taken (\d+)/m.exec(text)?.[1];
 
 /** The plan that the page was opened with, as by the link in the README of its configuration, unless it is a running cluster. */
-function openPlan(catalog: Catalog): TextFile[] {
+function openPlan(catalog: Catalog): NamedTextFile[] {
   const input = readLinkedPlan(catalog) ?? {};
   const isPlan = Object.keys(input).some((key) => key !== "basis") && !input.ownNodes && !input.measured;
   return isPlan ? [{name: "the open plan", text: formatScenarioFile(input)}] : [];

@@ -3,7 +3,7 @@ import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {memoize} from "../lib/engine/memoize.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
-import {bookOfScenario} from "../lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../lib/scenario/scenario.js";
 import {savedBook} from "./storage.js";
 
 export const priceFiles = {
@@ -20,12 +20,12 @@ export const priceBook = memoize((id: PriceBookId): Promise<PriceBook> => priceF
 /** The tables with the price book of a scenario, shipped or one's own; the same object until the book changes. */
 export function withPrices(tables: Catalog, input: ScenarioInput): Promise<Catalog> {
   const text = input.ownBook ? savedBook(input.ownBook) : "";
-  return load(tables, bookOfScenario(input), text && (input.ownBook ?? ""), text);
+  return load(tables, resolvePriceBookId(input), text && (input.ownBook ?? ""), text);
 }
 
 const load = memoize(async (tables: Catalog, id: PriceBookId, name: string, text: string): Promise<Catalog> => {
   const book = await priceBook(id);
   if (!text) return {...tables, prices: book};
-  const {withOwnBook} = await import("../lib/cost/custom-price-book.js");
+  const {applyCustomPriceBookIfValid: withOwnBook} = await import("../lib/cost/custom-price-book.js");
   return {...tables, prices: withOwnBook(text, book, name)};
 });

@@ -1,8 +1,8 @@
 /** The table of resources that run out, with current and forecast use. */
 
 import {html} from "htl";
-import {dateText} from "../lib/growth/dates.js";
-import {type RoomRow, roomCells} from "../lib/growth/headroom/table.js";
+import {formatForecastDate} from "../lib/growth/dates.js";
+import {type HeadroomRow, formatHeadroomCells} from "../lib/growth/headroom/table.js";
 import type {Plan} from "../lib/plan/plan.js";
 import {explainableNumber, table} from "./table.js";
 
@@ -13,10 +13,10 @@ const METER = 1.7;
  * What runs out first. The rows are `aheadOf(scenario, catalog, today).room.rows` for a fleet that grows until a day, and
  * `roomNow(scenario, catalog).rows` for one as it is. Those that are `limits` of the page's plan explain themselves.
  */
-export function roomTable(rows: readonly RoomRow[], until?: string, limits: Plan["limits"] = []): HTMLElement {
+export function roomTable(rows: readonly HeadroomRow[], until?: string, limits: Plan["limits"] = []): HTMLElement {
   const part = (used: number, capacity: number) => `${(100 * Math.min(METER, used / capacity || 0)) / METER}%`;
   const cells = rows.map((row) => {
-    const {now, later, enough, until: ends} = roomCells(row);
+    const {now, later, enough, until: ends} = formatHeadroomCells(row);
     const full = part(1, 1);
     const [used = "", capacity = ""] = now.split(" of ");
     const isExplained =
@@ -28,12 +28,12 @@ export function roomTable(rows: readonly RoomRow[], until?: string, limits: Plan
       "Current usage": isExplained
         ? html`<span>${explainableNumber(row.used, `limits.${row.id}.demand`, () => used)} of ${explainableNumber(row.capacity, `limits.${row.id}.usable`, () => capacity)}</span>`
         : now,
-      ...(until && {[dateText(until)]: html`<span>${later}</span>`}),
+      ...(until && {[formatForecastDate(until)]: html`<span>${later}</span>`}),
       "Runs out at": html`<b class=${ends && "soon"}>${enough}</b> <small>${ends}</small>`
     };
   });
   const bars = until
-    ? `Dark bars show current usage and light bars show the forecast for ${dateText(until)}`
+    ? `Dark bars show current usage and light bars show the forecast for ${formatForecastDate(until)}`
     : "Bars show current usage";
   const made = table(`Assumes no capacity is added later. ${bars}. The line marks usable capacity.`, cells, {few: 4});
   made.classList.add("runs-out");

@@ -4,7 +4,7 @@ import {Generators} from "observablehq:stdlib";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {listAssumptions} from "../lib/compare/assumptions.js";
 import type {FieldKey, ScenarioInput} from "../lib/scenario/fields.js";
-import {type FromLink, formatLink} from "../lib/scenario/link.js";
+import {type ParsedScenarioLink, formatLink} from "../lib/scenario/link.js";
 import {openingScenario} from "../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../lib/scenario/scenario.js";
 import {assumptionList} from "./assumptions.js";
@@ -50,15 +50,15 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
     linkProblems
   );
 
-  function load(next: FromLink, message: string): void {
+  function load(next: ParsedScenarioLink, message: string): void {
     store.replace(next.input, message);
     store.setBaseline(store.value);
     report(next);
   }
 
   /** Shows what could not be read from a link or file, and offers its other readings. */
-  function report({problems, readings = []}: FromLink): void {
-    const offers = readings.map(({input, note, take}) => {
+  function report({problems, readings = []}: ParsedScenarioLink): void {
+    const offers = readings.map(({input, note, buttonLabel: take}) => {
       const accept = button(take, () => load({input, problems}, "Plan updated."));
       return el("p", "", `${note}. `, accept);
     });

@@ -1,7 +1,7 @@
 import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
-import type {Entry, SearchIndex} from "../data/search-index.js";
-import {searchOf} from "../lib/text/search.js";
+import type {SearchEntry, SearchIndex} from "../data/search-index.js";
+import {createSearchFunction} from "../lib/text/search.js";
 import {siteRoot} from "./explain.js";
 import {editField} from "./scenario.js";
 
@@ -10,7 +10,7 @@ const MOST = 8;
 const input = html<HTMLInputElement>`<input type="search" aria-label="Search by keyword or question" placeholder="Why is etcd full? Which instance type?" oninput=${find}>`;
 const list = html`<ul class="results"></ul>`;
 const dialog = html<HTMLDialogElement>`<dialog class="search-dialog" aria-label="Search">${input}${list}</dialog>`;
-let search: ((query: string) => readonly Entry[]) | undefined;
+let search: ((query: string) => readonly SearchEntry[]) | undefined;
 
 dialog.addEventListener("click", ({target}) => target === dialog && dialog.close());
 dialog.addEventListener("keydown", (event) => {
@@ -28,7 +28,7 @@ export async function openSearch(): Promise<void> {
   document.getElementById("observablehq-main")?.append(dialog);
   dialog.showModal();
   const {entries, ...vocabulary}: SearchIndex = await FileAttachment("../data/search.json").json();
-  search ??= searchOf(entries, vocabulary);
+  search ??= createSearchFunction(entries, vocabulary);
   find();
 }
 
@@ -38,7 +38,7 @@ function find(): void {
   list.replaceChildren(...(found.length || !isAsked ? found : [html`<li>No results found.</li>`]));
 }
 
-function item({title, note, place, address, field}: Entry): HTMLElement {
+function item({title, note, place, address, field}: SearchEntry): HTMLElement {
   const open = (event: Event) => {
     if (field && !editField(field)) return;
     if (field) event.preventDefault();

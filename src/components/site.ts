@@ -1,6 +1,6 @@
 /** What every page has: links that take the scenario along, the search, and sections that open for their address. */
 
-import {unbroken} from "../lib/text/unbroken.js";
+import {insertNonBreakingCharacters} from "../lib/text/unbroken.js";
 import {controlName} from "./patch.js";
 
 const SETTLING_MS = 10_000;
@@ -56,7 +56,8 @@ const heading = document.querySelector("h1") ?? document.createElement("h1");
 function followHeading(): void {
   heading.closest("main")?.setAttribute("aria-busy", String(Boolean(heading.querySelector("observablehq-loading"))));
   const texts = document.createTreeWalker(heading, NodeFilter.SHOW_TEXT);
-  for (let text = texts.nextNode(); text; text = texts.nextNode()) text.nodeValue = unbroken(text.nodeValue ?? "");
+  for (let text = texts.nextNode(); text; text = texts.nextNode())
+    text.nodeValue = insertNonBreakingCharacters(text.nodeValue ?? "");
 }
 followHeading();
 new MutationObserver(followHeading).observe(heading, {childList: true, subtree: true});

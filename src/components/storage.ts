@@ -1,8 +1,13 @@
 import type {Catalog} from "../lib/catalog/tables.js";
-import {scenarioName} from "../lib/compare/comparison.js";
+import {formatScenarioName} from "../lib/compare/comparison.js";
 import {plan} from "../lib/plan/plan.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
-import {formatSaved, parseSaved, type SavedScenarios, withSaved} from "../lib/scenario/file.js";
+import {
+  serializeSavedScenarios,
+  parseSavedScenarios,
+  type SavedScenarios,
+  addSavedScenario
+} from "../lib/scenario/file.js";
 import {formatLink} from "../lib/scenario/link.js";
 
 type Storage = "localStorage" | "sessionStorage";
@@ -43,14 +48,14 @@ const SCENARIOS_KEY = "saved";
 const ASIDE = "saved.unread";
 
 export function savedScenarios(): SavedScenarios {
-  return parseSaved(remembered(SCENARIOS_KEY));
+  return parseSavedScenarios(remembered(SCENARIOS_KEY));
 }
 
 /** @throws Error where the browser keeps nothing, or has no room */
 export function saveScenarios(saved: SavedScenarios): void {
   const before = remembered(SCENARIOS_KEY);
-  const isSafe = !parseSaved(before).problem || remember(ASIDE, before);
-  if (!isSafe || !remember(SCENARIOS_KEY, formatSaved(saved)))
+  const isSafe = !parseSavedScenarios(before).problem || remember(ASIDE, before);
+  if (!isSafe || !remember(SCENARIOS_KEY, serializeSavedScenarios(saved)))
     throw new Error(
       "browser storage is full or blocked. Allow this site to store data, or save the scenario as a file"
     );
@@ -62,9 +67,9 @@ export function saveScenarios(saved: SavedScenarios): void {
  * @throws Error as above, or where there are as many as are kept
  */
 export function saveScenario(input: ScenarioInput, catalog: Catalog): string {
-  const name = scenarioName(plan(input, catalog));
+  const name = formatScenarioName(plan(input, catalog));
   const query = formatLink(input, catalog);
-  const next = withSaved(savedScenarios(), {name, query});
+  const next = addSavedScenario(savedScenarios(), {name, query});
   saveScenarios(next);
   return next.scenarios.findLast((saved) => saved.query === query)?.name ?? name;
 }

@@ -1,6 +1,6 @@
 import {html} from "htl";
 import type {Range} from "../lib/engine/estimates.js";
-import {type Columns, cellOf, columnsByHeading, isRange} from "../lib/text/columns.js";
+import {type ColumnDefinitions, toPlannedCell, keyColumnsByTitle, isRangeCell} from "../lib/text/columns.js";
 import {formatNumber} from "../lib/text/format.js";
 
 /** A number that explains itself on a click; `path` names it in the plan: "totals.vcpu.plan". */
@@ -29,14 +29,14 @@ type Cell = Node | string | number | undefined;
 type Row = Readonly<Record<string, Cell>>;
 
 /** A row of `table()` by the list of columns that its files are made of too; a range of nothing is a dash. */
-export function cellsOf<Of>(columns: Columns<Of>, row: Of): Row {
-  const cells = Object.entries(columnsByHeading(columns, "title")).map(([title, column]) => {
+export function cellsOf<Of>(columns: ColumnDefinitions<Of>, row: Of): Row {
+  const cells = Object.entries(keyColumnsByTitle(columns, "title")).map(([title, column]) => {
     const {path, write = formatNumber} = column;
     const value = column(row);
-    const cell = cellOf(value);
+    const cell = toPlannedCell(value);
     if (!path) return [title, typeof cell === "number" ? write(cell) : String(cell ?? "")];
-    const shown = typeof cell === "number" && (cell || !isRange(value)) ? cell : null;
-    return [title, explainableNumber(shown, isRange(value) ? `${path(row)}.plan` : path(row), write)];
+    const shown = typeof cell === "number" && (cell || !isRangeCell(value)) ? cell : null;
+    return [title, explainableNumber(shown, isRangeCell(value) ? `${path(row)}.plan` : path(row), write)];
   });
   return Object.fromEntries(cells);
 }

@@ -1,6 +1,6 @@
 // Writes the model's validated tables as JSON. Every page loads this file.
 
-import {library} from "./tables.js";
+import {loadBuiltInTables} from "./tables.js";
 
-const {catalog} = await library();
+const {catalog} = await loadBuiltInTables();
 process.stdout.write(JSON.stringify(catalog));

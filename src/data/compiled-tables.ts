@@ -2,11 +2,11 @@
 // that the CLI does not parse and validate data/ on every start.
 
 import {readFileSync} from "node:fs";
-import type {Library} from "../lib/catalog/load.js";
+import type {CatalogBundle} from "../lib/catalog/load.js";
 import type * as tables from "./tables.js";
 
 /** Loads the precompiled catalog. The reference and operations tables are read only if a command uses them. */
-export const library: typeof tables.library = async () => ({
+export const loadBuiltInTables: typeof tables.loadBuiltInTables = async () => ({
   catalog: readCompiledJson("catalog"),
   get reference() {
     return readSecondaryTables().reference;
@@ -16,16 +16,16 @@ export const library: typeof tables.library = async () => ({
   }
 });
 
-export const priceBook: typeof tables.priceBook = async (id) => readCompiledJson(id);
+export const loadBuiltInPriceBook: typeof tables.loadBuiltInPriceBook = async (id) => readCompiledJson(id);
 
-export const verifyTables: typeof tables.verifyTables = () => readCompiledJson("verify");
+export const loadBuiltInHealthCheckTables: typeof tables.loadBuiltInHealthCheckTables = () => readCompiledJson("verify");
 
-export const configTables: typeof tables.configTables = () => readCompiledJson("config");
+export const loadBuiltInConfigTables: typeof tables.loadBuiltInConfigTables = () => readCompiledJson("config");
 
-export const helpTemplate: typeof tables.helpTemplate = () => readCompiledJson("help");
+export const readHelpTemplate: typeof tables.readHelpTemplate = () => readCompiledJson("help");
 
 /** Reads the tables that only a few commands require. */
-function readSecondaryTables(): Pick<Library, "reference" | "operations"> {
+function readSecondaryTables(): Pick<CatalogBundle, "reference" | "operations"> {
   return readCompiledJson("others");
 }
 

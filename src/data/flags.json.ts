@@ -1,5 +1,5 @@
 // Writes the component flags and configuration templates as JSON for the site.
 
-import {configTables, library} from "./tables.js";
+import {loadBuiltInConfigTables, loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify(configTables(await library())));
+process.stdout.write(JSON.stringify(loadBuiltInConfigTables(await loadBuiltInTables())));

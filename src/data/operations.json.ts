@@ -1,6 +1,6 @@
 // Writes the operations tables, such as checklists and alerts, as JSON for the site.
 
-import {operationsPage} from "../lib/catalog/load.js";
-import {library} from "./tables.js";
+import {selectOperationsPageTables} from "../lib/catalog/load.js";
+import {loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify(operationsPage(await library())));
+process.stdout.write(JSON.stringify(selectOperationsPageTables(await loadBuiltInTables())));

@@ -1,5 +1,5 @@
 // Writes the text templates of the order list as JSON for the site.
 
-import {library} from "./tables.js";
+import {loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify((await library()).operations.orders));
+process.stdout.write(JSON.stringify((await loadBuiltInTables()).operations.orders));

@@ -6,12 +6,12 @@ import {readdirSync, readFileSync} from "node:fs";
 const moduleUrl = import.meta.url;
 
 /** Returns the text of a file, given its path relative to data/. */
-export function readData(path: string): string {
+export function readDataFile(path: string): string {
   return readFileSync(new URL(`../../data/${path}`, moduleUrl), "utf8");
 }
 
 /** Lists the shell, Markdown and YAML files below a directory of data/, as sorted paths relative to that directory. */
-export function listData(folder: string): string[] {
+export function listDataTemplates(folder: string): string[] {
   const paths = readdirSync(new URL(`../../data/${folder}`, moduleUrl), {recursive: true, encoding: "utf8"});
   return paths
     .map((path) => path.replaceAll("\\", "/"))

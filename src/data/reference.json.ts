@@ -1,5 +1,5 @@
 // Writes the reference tables as JSON for the site.
 
-import {library} from "./tables.js";
+import {loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify((await library()).reference));
+process.stdout.write(JSON.stringify((await loadBuiltInTables()).reference));

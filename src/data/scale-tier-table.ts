@@ -4,16 +4,16 @@ import * as aq from "arquero";
 import {z} from "zod";
 import {buildBom} from "../lib/bom/bom.js";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {tierIds} from "../lib/catalog/vocabulary.js";
+import {guideTierIds} from "../lib/catalog/vocabulary.js";
 import {type Plan, plan} from "../lib/plan/plan.js";
 import {describeProblem} from "../lib/plan/summary.js";
 import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
-import {targetValue} from "../lib/sizing/demand/targets.js";
+import {findNumericTarget} from "../lib/sizing/demand/targets.js";
 
 const methods = ["demand", "guide"] as const;
 
 const rowSchema = z.strictObject({
-  tier: z.enum(tierIds),
+  tier: z.enum(guideTierIds),
   method: z.enum(methods),
   managementClusters: z.int().positive(),
   /** This says why the plan exceeds a limit, or is "" if it does not. */
@@ -72,8 +72,8 @@ function summarizeDesign(planned: Plan, catalog: Catalog): Partial<Record<keyof 
   return {
     managementClusters: management.clusters,
     problem: describeProblem(planned, catalog),
-    etcdIops: targetValue(targets, "iops"),
-    etcdLatencyMs: targetValue(targets, "fsync-p99"),
+    etcdIops: findNumericTarget(targets, "iops"),
+    etcdLatencyMs: findNumericTarget(targets, "fsync-p99"),
     upfront: cost?.upfront.plan,
     monthly: cost?.eachMonth.plan,
     amortized: cost?.month.plan

@@ -1,30 +1,39 @@
 // Builds the Zod schema and the published JSON Schema of a scenario file from the table of settings.
 
 import {z} from "zod";
-import {type Field, specialValueOf} from "../lib/scenario/field-kinds.js";
+import {type FieldDefinition, getFieldKeyword} from "../lib/scenario/field-kinds.js";
 import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../lib/scenario/fields.js";
 import {scenarioSchemaId} from "../lib/scenario/file.js";
-import {VERSION} from "../lib/scenario/legacy-defaults.js";
-import {checkField, classCounts, controlPlanes, expectation} from "../lib/scenario/parse.js";
-import {problemText, scenarioProblem} from "../lib/scenario/scenario.js";
-import {MOST_NAME} from "../lib/text/parse.js";
+import {CURRENT_DEFAULTS_VERSION} from "../lib/scenario/legacy-defaults.js";
+import {
+  validateFieldValue,
+  profileCountMaximums,
+  allowedControlPlaneCounts,
+  describeAllowedValues
+} from "../lib/scenario/parse.js";
+import {formatFieldProblem, findScenarioProblem} from "../lib/scenario/scenario.js";
+import {MAX_NAME_LENGTH} from "../lib/text/parse.js";
 
 const regionSchema = z.strictObject({
-  name: z.string().min(1).max(MOST_NAME).describe("Region name. It must not contain , : or @"),
+  name: z.string().min(1).max(MAX_NAME_LENGTH).describe("Region name. It must not contain , : or @"),
   share: z.number().gt(0).max(1).describe("Fraction of the fleet in this region. All shares must add up to 1"),
   priceRegion: z.string().optional().describe("Price book region, such as us-east-1")
 });
 
 const clusterProfileSchema = z.strictObject({
-  name: z.string().min(1).max(MOST_NAME).describe("Cluster profile name. It must not contain , or :"),
-  clusters: z.int().min(1).max(classCounts.clusters),
-  controlPlaneMachines: z.literal(controlPlanes).describe("Control plane machines per cluster"),
-  workers: z.int().min(0).max(classCounts.workers).describe("Workers per cluster"),
-  machineDeployments: z.int().min(0).max(classCounts.machineDeployments).describe("MachineDeployments per cluster")
+  name: z.string().min(1).max(MAX_NAME_LENGTH).describe("Cluster profile name. It must not contain , or :"),
+  clusters: z.int().min(1).max(profileCountMaximums.clusters),
+  controlPlaneMachines: z.literal(allowedControlPlaneCounts).describe("Control plane machines per cluster"),
+  workers: z.int().min(0).max(profileCountMaximums.workers).describe("Workers per cluster"),
+  machineDeployments: z
+    .int()
+    .min(0)
+    .max(profileCountMaximums.machineDeployments)
+    .describe("MachineDeployments per cluster")
 });
 
 const environmentSchema = z.strictObject({
-  name: z.string().min(1).max(MOST_NAME).describe("Environment name. It must not contain , ; : @ / = or +"),
+  name: z.string().min(1).max(MAX_NAME_LENGTH).describe("Environment name. It must not contain , ; : @ / = or +"),
   share: z
     .number()
     .gt(0)
@@ -34,7 +43,7 @@ const environmentSchema = z.strictObject({
   clusters: z
     .int()
     .min(1)
-    .max(classCounts.clusters)
+    .max(profileCountMaximums.clusters)
     .optional()
     .describe("Number of clusters, as an alternative to share"),
   regions: z
@@ -58,17 +67,17 @@ const milestoneSchema = z.strictObject({
 
 /** Returns the schema of one setting: its JSON type, refined by the validation that JSON Schema cannot express. */
 function fieldSchema(key: FieldKey): z.ZodType {
-  const field: Field = fields[key];
+  const field: FieldDefinition = fields[key];
   return buildTypeSchema(field)
     .superRefine((value, context) => {
-      const checked = checkField(field, value);
+      const checked = validateFieldValue(field, value);
       if ("problem" in checked) context.addIssue({code: "custom", message: checked.problem});
     })
     .describe(field.unit ? `${field.help} Unit: ${field.unit}.` : field.help);
 }
 
-function buildTypeSchema(field: Field): z.ZodType {
-  const error = expectation(field);
+function buildTypeSchema(field: FieldDefinition): z.ZodType {
+  const error = describeAllowedValues(field);
   switch (field.type) {
     case "text":
       return z.string({error}).max(field.most);
@@ -92,7 +101,7 @@ function buildTypeSchema(field: Field): z.ZodType {
       return z.array(regionSchema, {error}).min(1).max(field.most);
     case "number": {
       const number = (field.whole ? z.int({error}) : z.number({error})).min(field.min, {error}).max(field.max, {error});
-      const specialValue = specialValueOf(field);
+      const specialValue = getFieldKeyword(field);
       if (field.among) return z.literal([...(specialValue ? [specialValue] : []), ...field.among], {error});
       return specialValue ? z.union([z.literal(specialValue), number], {error}) : number;
     }
@@ -106,17 +115,21 @@ const inputRegionSchema = regionSchema.extend({share: regionSchema.shape.share.o
 export const scenarioFileSchema = z
   .strictObject({
     schema: z.literal(scenarioSchemaId),
-    version: z.int().min(1).max(VERSION).describe("Version of the defaults that apply to omitted fields"),
+    version: z
+      .int()
+      .min(1)
+      .max(CURRENT_DEFAULTS_VERSION)
+      .describe("Version of the defaults that apply to omitted fields"),
     ...fieldSchemas,
     regions: z.array(inputRegionSchema).min(1).max(fields.regions.most)
   })
   .partial()
   .superRefine((input, context) => {
-    const problem = scenarioProblem(input as ScenarioInput);
-    if (problem) context.addIssue({code: "custom", message: problemText(problem)});
+    const problem = findScenarioProblem(input as ScenarioInput);
+    if (problem) context.addIssue({code: "custom", message: formatFieldProblem(problem)});
   })
   .describe("A Headroom scenario. Omitted fields use their defaults.");
 
 /** Returns the published JSON Schema of a scenario file as formatted text. */
-export const scenarioJsonSchema = (): string =>
+export const formatScenarioJsonSchema = (): string =>
   `${JSON.stringify({$id: scenarioSchemaId, title: scenarioSchemaId, ...z.toJSONSchema(scenarioFileSchema)}, null, 2)}\n`;

@@ -5,16 +5,16 @@ import {csvParse} from "d3-dsv";
 import {parse} from "yaml";
 import {sectionNow} from "../components/moved.js";
 import {sitePages} from "../components/site-pages.js";
-import type {Library} from "../lib/catalog/load.js";
+import type {CatalogBundle} from "../lib/catalog/load.js";
 import {demandFigures} from "../lib/catalog/vocabulary.js";
-import {parts} from "../lib/operations/config/parts.js";
+import {OPTIONAL_FILE_GROUPS} from "../lib/operations/config/parts.js";
 import {type FieldKey, fieldKeys, fields} from "../lib/scenario/fields.js";
 import {formatExact, formatQuantity} from "../lib/text/format.js";
-import type {Findable, Vocabulary} from "../lib/text/search.js";
-import {readData} from "./read-data.js";
+import type {SearchDocument, SearchVocabulary} from "../lib/text/search.js";
+import {readDataFile} from "./read-data.js";
 
 /** A search entry is one result that the site's search can show. */
-export interface Entry extends Findable {
+export interface SearchEntry extends SearchDocument {
   /** The result is labeled with this page title, or with "Setting". */
   readonly place: string;
   /** This URL is relative to the site root. It can name a row after its section: "pages/limits.html#limits:etcd-db". */
@@ -24,14 +24,14 @@ export interface Entry extends Findable {
 }
 
 /** The search index holds all entries, together with the synonyms and stop words for queries. */
-export type SearchIndex = Vocabulary & {readonly entries: readonly Entry[]};
+export type SearchIndex = SearchVocabulary & {readonly entries: readonly SearchEntry[]};
 
 /** Pages and sections rank above table rows. Model parameters rank last, because users rarely search for them. */
 const weights = {section: 1.4, fault: 1.15, setting: 1, row: 0.85, constant: 0.6};
 
 /** Builds the site's search index from the sections of each page's Markdown, the settings, and the table rows. */
-export function searchIndex(library: Library): SearchIndex {
-  const {synonyms, ignored}: {synonyms: string[]; ignored: string} = parse(readData("search/words.yaml"));
+export function buildSearchIndex(library: CatalogBundle): SearchIndex {
+  const {synonyms, ignored}: {synonyms: string[]; ignored: string} = parse(readDataFile("search/words.yaml"));
   return {
     entries: [...buildSectionEntries(), ...fieldKeys.map(buildSettingEntry), ...buildRowEntries(library)],
     synonyms: synonyms.map((line) => line.split(", ")),
@@ -41,7 +41,7 @@ export function searchIndex(library: Library): SearchIndex {
 
 const getPageName = (path: string) => path.replace("pages/", "") || "index";
 
-type EntryLocation = Pick<Entry, "place" | "address">;
+type EntryLocation = Pick<SearchEntry, "place" | "address">;
 
 /** Returns the page title and URL of a section such as "cost#books" or "index", following it if it has moved. */
 function locateSection(section: string, row = ""): EntryLocation {
@@ -52,8 +52,8 @@ function locateSection(section: string, row = ""): EntryLocation {
 }
 
 /** Returns an entry for each page and each heading that has an ID. data/search/sections.csv adds their descriptions. */
-function buildSectionEntries(): Entry[] {
-  const entriesByUrl = new Map<string, Entry>();
+function buildSectionEntries(): SearchEntry[] {
+  const entriesByUrl = new Map<string, SearchEntry>();
   const add = (section: string, title: string, note: string, text: string) => {
     const location = locateSection(section);
     const known = entriesByUrl.get(location.address);
@@ -71,7 +71,8 @@ function buildSectionEntries(): Entry[] {
     }
   }
 
-  for (const {id = "", title = "", about = ""} of csvParse(readData("search/sections.csv"))) add(id, title, about, "");
+  for (const {id = "", title = "", about = ""} of csvParse(readDataFile("search/sections.csv")))
+    add(id, title, about, "");
   return [...entriesByUrl.values()];
 }
 
@@ -85,7 +86,7 @@ function extractStaticText(markdown: string): string {
   return [...new Set([...matches].map(([, text, column]) => text ?? column))].join(" ");
 }
 
-function buildSettingEntry(key: FieldKey): Entry {
+function buildSettingEntry(key: FieldKey): SearchEntry {
   const field = fields[key];
   const options =
     field.type === "choice" ? [...field.options, ...Object.values({...("words" in field && field.words)})] : [];
@@ -93,8 +94,8 @@ function buildSettingEntry(key: FieldKey): Entry {
   return {...content, place: "Setting", address: "", field: key, weight: weights.setting};
 }
 
-function buildRowEntries({catalog, operations, reference}: Library): Entry[] {
-  const row = (location: EntryLocation, title: string, note: string, text = "", weight = weights.row): Entry => ({
+function buildRowEntries({catalog, operations, reference}: CatalogBundle): SearchEntry[] {
+  const row = (location: EntryLocation, title: string, note: string, text = "", weight = weights.row): SearchEntry => ({
     title,
     note,
     text,
@@ -123,7 +124,7 @@ function buildRowEntries({catalog, operations, reference}: Library): Entry[] {
     ...catalog.components.map(({label, topic}) =>
       row(locateSection("bill#platform"), label, "Resource use of this component, if the plan includes it.", topic)
     ),
-    ...parts.map(({name, about}) => row(locateSection("configuration#files"), `Files: ${name}`, about)),
+    ...OPTIONAL_FILE_GROUPS.map(({name, about}) => row(locateSection("configuration#files"), `Files: ${name}`, about)),
     ...Object.values(demandFigures).map(({label, unit}) =>
       row(locateSection("limits#demand"), label, `Estimate for this plan (${unit}).`)
     ),

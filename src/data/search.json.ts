@@ -1,6 +1,6 @@
 // Writes the search index as JSON for the site.
 
-import {searchIndex} from "./search-index.js";
-import {library} from "./tables.js";
+import {buildSearchIndex} from "./search-index.js";
+import {loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify(searchIndex(await library())));
+process.stdout.write(JSON.stringify(buildSearchIndex(await loadBuiltInTables())));

@@ -1,6 +1,6 @@
 // Writes the audit of the guide's stated totals as JSON for the site.
 
-import {auditTotals} from "../lib/catalog/stated-totals.js";
-import {library} from "./tables.js";
+import {auditGuideTotals} from "../lib/catalog/stated-totals.js";
+import {loadBuiltInTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify(auditTotals((await library()).catalog)));
+process.stdout.write(JSON.stringify(auditGuideTotals((await loadBuiltInTables()).catalog)));

@@ -1,29 +1,31 @@
 // Loads and validates the tables in data/ for the site's loaders and the CLI. The compiled CLI uses compiled-tables.ts
 // instead, which must export the same names.
 
-import {type Library, loadCatalog, loadConfigTables} from "../lib/catalog/load.js";
+import {type CatalogBundle, loadCatalog, loadConfigTables} from "../lib/catalog/load.js";
 import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import {loadPriceBook} from "../lib/catalog/price-tables.js";
 import type {Catalog, ConfigTables} from "../lib/catalog/tables.js";
-import {loadVerify, type VerifyTables} from "../lib/operations/health-check/tables.js";
-import {listData, readData} from "./read-data.js";
+import {loadHealthCheckTables, type HealthCheckData} from "../lib/operations/health-check/tables.js";
+import {listDataTemplates, readDataFile} from "./read-data.js";
 
-let cachedTables: Promise<Library> | undefined;
+let cachedTables: Promise<CatalogBundle> | undefined;
 
 /** Loads and validates the catalog, reference and operations tables. Later calls return the cached result. */
-export function library(): Promise<Library> {
-  cachedTables ??= loadCatalog(readData);
+export function loadBuiltInTables(): Promise<CatalogBundle> {
+  cachedTables ??= loadCatalog(readDataFile);
   return cachedTables;
 }
 
 /** Loads and validates a built-in price book. */
-export const priceBook = (id: PriceBookId): Promise<PriceBook> => loadPriceBook(id, readData);
+export const loadBuiltInPriceBook = (id: PriceBookId): Promise<PriceBook> => loadPriceBook(id, readDataFile);
 
 /** Loads the queries, scripts and messages with which the health check measures a running cluster. */
-export const verifyTables = (catalog: Catalog): VerifyTables => loadVerify(readData, catalog);
+export const loadBuiltInHealthCheckTables = (catalog: Catalog): HealthCheckData =>
+  loadHealthCheckTables(readDataFile, catalog);
 
 /** Loads the component flags and templates from which configuration is generated. */
-export const configTables = (library: Library): ConfigTables => loadConfigTables(readData, listData, library);
+export const loadBuiltInConfigTables = (library: CatalogBundle): ConfigTables =>
+  loadConfigTables(readDataFile, listDataTemplates, library);
 
 /** Reads the template of the CLI's help text. */
-export const helpTemplate = (): string => readData("text/help.txt");
+export const readHelpTemplate = (): string => readDataFile("text/help.txt");

@@ -1,5 +1,5 @@
 // Writes the health check's queries, scripts and messages as JSON for the site.
 
-import {library, verifyTables} from "./tables.js";
+import {loadBuiltInTables, loadBuiltInHealthCheckTables} from "./tables.js";
 
-process.stdout.write(JSON.stringify(verifyTables((await library()).catalog)));
+process.stdout.write(JSON.stringify(loadBuiltInHealthCheckTables((await loadBuiltInTables()).catalog)));

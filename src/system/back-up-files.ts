@@ -5,7 +5,7 @@ import {dirname, join} from "node:path";
 import type {ConfigFile} from "../lib/operations/config/config-file.js";
 
 /** Backups are stored in this subdirectory of the output directory. */
-export const BACKUPS = ".headroom-backups";
+export const BACKUP_DIRECTORY = ".headroom-backups";
 
 /**
  * Copies each existing file whose text is about to change into a new numbered folder. Returns that folder relative to
@@ -22,13 +22,13 @@ export function backUpFiles(
   if (!changed.length) return undefined;
 
   // An edited file can contain secrets, so hide the copies from Git and from other users.
-  const root = join(directory, BACKUPS);
+  const root = join(directory, BACKUP_DIRECTORY);
   mkdirSync(root, {recursive: true, mode: 0o700});
   const entries = readdirSync(root);
   if (!entries.includes(".gitignore")) writeFileSync(join(root, ".gitignore"), "*\n");
 
   const numbers = entries.map(Number).filter(Number.isInteger);
-  const backup = `${BACKUPS}/${Math.max(0, ...numbers) + 1}`;
+  const backup = `${BACKUP_DIRECTORY}/${Math.max(0, ...numbers) + 1}`;
   for (const {path} of changed) {
     const copy = join(directory, backup, path);
     mkdirSync(dirname(copy), {recursive: true});

@@ -1,6 +1,6 @@
 // Downloads JSON or line-based text over HTTP, with an idle timeout and retries.
 
-import {errorMessage} from "../lib/text/parse.js";
+import {getErrorMessage} from "../lib/text/parse.js";
 
 /** These options control the timeout, retries and progress messages of a download. */
 export interface DownloadOptions {
@@ -34,7 +34,7 @@ class TransientError extends Error {
  *
  * @throws Error with a one-line message that names the URL and the failure.
  */
-export async function readJson(url: URL, options: DownloadOptions): Promise<unknown> {
+export async function downloadJson(url: URL, options: DownloadOptions): Promise<unknown> {
   return withRetries(url, options, async () => {
     let text = "";
     for await (const chunk of streamText(url, options)) text += chunk;
@@ -53,7 +53,7 @@ export async function readJson(url: URL, options: DownloadOptions): Promise<unkn
  *
  * @throws Error with a one-line message that names the URL and the failure.
  */
-export async function readLines<T>(
+export async function downloadLines<T>(
   url: URL,
   options: DownloadOptions,
   collect: (lines: AsyncIterable<string>) => Promise<T>
@@ -77,7 +77,7 @@ async function withRetries<T>(url: URL, options: DownloadOptions, attempt: () =>
     try {
       return await attempt();
     } catch (error) {
-      const problem = `${url.origin}${url.pathname} ${errorMessage(error)}`;
+      const problem = `${url.origin}${url.pathname} ${getErrorMessage(error)}`;
       if (!(error instanceof TransientError)) throw new Error(problem);
       if (retryCount >= retries) throw new Error(`${problem} (${retryCount + 1} attempts)`);
       const pause = Math.min(MAX_PAUSE_MS, error.pauseMs ?? pauseMs * 2 ** retryCount);

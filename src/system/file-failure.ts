@@ -22,7 +22,7 @@ const notFoundReasons = {
  * Describes why a file or directory could not be read or written, for use after the path that the user typed. The
  * system's message is not used because it can name another path, such as a temporary file. Other errors are unchanged.
  */
-export function fileFailure(error: unknown, action: keyof typeof notFoundReasons): string {
+export function describeFileError(error: unknown, action: keyof typeof notFoundReasons): string {
   if (!(error instanceof Error)) return String(error);
   const {code = "", syscall, message} = error as NodeJS.ErrnoException;
   if (syscall === undefined) return message;

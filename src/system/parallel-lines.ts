@@ -6,9 +6,9 @@ import {availableParallelism} from "node:os";
 import {fileURLToPath} from "node:url";
 import {MessageChannel, Worker} from "node:worker_threads";
 import type {SweepOutput} from "../lib/cli/files.js";
-import {gridSize} from "../lib/sweep/grid.js";
-import {type Shard, type Sweep, type SweepFormat, sweepLines} from "../lib/sweep/rows.js";
-import type {Asked, Portion} from "./sweep-worker.js";
+import {countSweepScenarios} from "../lib/sweep/grid.js";
+import {type SweepShard, type SweepJob, type SweepFormat, streamSweepOutput} from "../lib/sweep/rows.js";
+import type {SweepBatchRequest, SweepBatchResult} from "./sweep-worker.js";
 
 /** A batch of this size keeps messages infrequent, without leaving workers idle for long at the end. */
 const ROWS_PER_BATCH = 500;
@@ -24,11 +24,11 @@ const workerScript = fileURLToPath(new URL("sweep-worker.js", import.meta.url));
  * Plans a sweep on all cores. The output is identical to that of a single thread. A sharded sweep uses only one core,
  * because its shards are expected to run in parallel already.
  */
-export function parallelLines(sweep: Sweep, format: SweepFormat): SweepOutput {
-  const size = gridSize(sweep.grid);
+export function runSweepInParallel(sweep: SweepJob, format: SweepFormat): SweepOutput {
+  const size = countSweepScenarios(sweep.grid);
   const cores = availableParallelism();
   if (sweep.shard.of > 1 || size < MIN_PARALLEL_ROWS || cores < 2 || !existsSync(workerScript))
-    return sweepLines(sweep, format);
+    return streamSweepOutput(sweep, format);
 
   let rows = 0;
   let errors = 0;
@@ -43,9 +43,9 @@ export function parallelLines(sweep: Sweep, format: SweepFormat): SweepOutput {
 }
 
 /** Distributes the batches to the workers in round-robin order, and yields the results in sequence. */
-async function* runBatches(workerData: object, count: number, cores: number): AsyncGenerator<Portion> {
+async function* runBatches(workerData: object, count: number, cores: number): AsyncGenerator<SweepBatchResult> {
   const workers = Array.from({length: cores}, () => startWorker(workerData));
-  const pending: Promise<Portion>[] = [];
+  const pending: Promise<SweepBatchResult>[] = [];
   let next = 0;
   const requestNext = () => {
     const worker = workers[next % cores];
@@ -70,9 +70,9 @@ function startWorker(workerData: object) {
   // Avoid an unhandled rejection. The error reaches whoever awaits a batch.
   failure.catch(() => {});
   return {
-    runBatch: async (shard: Shard): Promise<Portion> => {
+    runBatch: async (shard: SweepShard): Promise<SweepBatchResult> => {
       const {port1, port2} = new MessageChannel();
-      worker.postMessage({shard, port: port2} satisfies Asked, [port2]);
+      worker.postMessage({shard, port: port2} satisfies SweepBatchRequest, [port2]);
       const [batch] = await Promise.race([once(port1, "message"), failure]);
       port1.close();
       return batch;

@@ -2,13 +2,13 @@
 
 import {max} from "d3-array";
 import {csvParseRows} from "d3-dsv";
-import type {ListedCloud} from "../lib/catalog/price-books.js";
+import type {CloudWithPublicPriceList} from "../lib/catalog/price-books.js";
 import type {Commitment} from "../lib/catalog/vocabulary.js";
-import type {ListedPrice, ListRequest, PriceList} from "../lib/cli/files.js";
-import {readJson, readLines} from "./download.js";
+import type {CloudListPrice, PriceListRequest, PriceListClient} from "../lib/cli/files.js";
+import {downloadJson, downloadLines} from "./download.js";
 
 /** Each cloud has a client for its public price list, which expects the format that the cloud documents. */
-export const priceLists: Readonly<Record<ListedCloud, PriceList>> = {
+export const priceListClients: Readonly<Record<CloudWithPublicPriceList, PriceListClient>> = {
   azure: {
     name: "Azure Retail Prices",
     address: "https://prices.azure.com/api/retail/prices",
@@ -44,8 +44,8 @@ function readRows(page: unknown, key: string, address: string): Json[] {
 const asString = (value: unknown) => (typeof value === "string" ? value : "");
 
 /** Keeps only the most recent price for each instance type and term. */
-function keepLatest(prices: readonly ListedPrice[]): ListedPrice[] {
-  const found = new Map<string, ListedPrice>();
+function keepLatest(prices: readonly CloudListPrice[]): CloudListPrice[] {
+  const found = new Map<string, CloudListPrice>();
   for (const price of prices) {
     const key = `${price.instance} ${price.term}`;
     const known = found.get(key);
@@ -57,9 +57,9 @@ function keepLatest(prices: readonly ListedPrice[]): ListedPrice[] {
 /** One request asks for at most this many instance types, which limits the length of its URL. */
 const AZURE_TYPES_PER_REQUEST = 12;
 
-async function readAzure(request: ListRequest): Promise<ListedPrice[]> {
+async function readAzure(request: PriceListRequest): Promise<CloudListPrice[]> {
   const {shapes, region, address, download} = request;
-  const prices: ListedPrice[] = [];
+  const prices: CloudListPrice[] = [];
   for (let from = 0; from < shapes.length; from += AZURE_TYPES_PER_REQUEST) {
     const names = shapes.slice(from, from + AZURE_TYPES_PER_REQUEST).map(({instance}) => `armSkuName eq '${instance}'`);
     let url: URL | undefined = new URL(address);
@@ -68,7 +68,7 @@ async function readAzure(request: ListRequest): Promise<ListedPrice[]> {
       `serviceName eq 'Virtual Machines' and armRegionName eq '${region}' and (${names.join(" or ")})`
     );
     for (let page = 1; url && page <= MAX_PAGES; page++) {
-      const response = await readJson(url, download);
+      const response = await downloadJson(url, download);
       prices.push(...readRows(response, "Items", address).flatMap((item) => parseAzurePrice(item, request)));
       url = nextPage(asString((response as Json).NextPageLink), address);
     }
@@ -85,7 +85,7 @@ function nextPage(link: string, address: string): URL | undefined {
 }
 
 /** Returns a row's on-demand or reserved Linux price. Returns nothing for Windows, spot and future prices. */
-function parseAzurePrice(item: Json, {today}: ListRequest): ListedPrice[] {
+function parseAzurePrice(item: Json, {today}: PriceListRequest): CloudListPrice[] {
   const {armSkuName, retailPrice, currencyCode, type, reservationTerm, productName, skuName} = item;
   const asOf = asString(item.effectiveStartDate).slice(0, 10);
   const isOther =
@@ -106,11 +106,11 @@ function parseAzurePrice(item: Json, {today}: ListRequest): ListedPrice[] {
  */
 const AWS_LINUX_MARKERS = ['"Compute Instance"', '"Linux"', '"Shared"', '"Used"'];
 
-async function readAws({region, shapes, address, download}: ListRequest): Promise<ListedPrice[]> {
+async function readAws({region, shapes, address, download}: PriceListRequest): Promise<CloudListPrice[]> {
   const url = new URL(`${address}/${region}/index.csv`);
   const wanted = new Set(shapes.map(({instance}) => instance));
-  return readLines(url, download, async (lines) => {
-    const prices: ListedPrice[] = [];
+  return downloadLines(url, download, async (lines) => {
+    const prices: CloudListPrice[] = [];
     let columns: string[] | undefined;
     let asOf = "";
     let bytes = 0;
@@ -143,7 +143,7 @@ async function readAws({region, shapes, address, download}: ListRequest): Promis
 const parseCsvLine = (line: string) => csvParseRows(line.replace(/\r$/, ""))[0] ?? [];
 
 /** Returns a row's on-demand price or its standard all-upfront reservation price. Returns nothing for other options. */
-function parseAwsPrice(row: Readonly<Record<string, string>>, asOf: string): ListedPrice[] {
+function parseAwsPrice(row: Readonly<Record<string, string>>, asOf: string): CloudListPrice[] {
   const instance = row["Instance Type"] ?? "";
   const usd = Number(row.PricePerUnit);
   if (row["Pre Installed S/W"] !== "NA" || row.Currency !== "USD" || !(usd > 0)) return [];
@@ -170,12 +170,12 @@ const googleTerms: Readonly<Record<string, Commitment>> = {OnDemand: "on-demand"
  * Calculates instance prices from Google's rates per vCPU and GiB, because Google does not list prices by machine type.
  * Machine types with local disks are skipped, because those disks are priced separately.
  */
-async function readGoogle({region, shapes, address, download}: ListRequest): Promise<ListedPrice[]> {
+async function readGoogle({region, shapes, address, download}: PriceListRequest): Promise<CloudListPrice[]> {
   const rates = new Map<string, Rate>();
   const url = new URL(address);
   url.searchParams.set("pageSize", "5000");
   for (let page = 1; page <= MAX_PAGES; page++) {
-    const response = await readJson(url, download);
+    const response = await downloadJson(url, download);
     for (const sku of readRows(response, "skus", address)) recordRate(sku, region, rates);
     const next = asString((response as Json).nextPageToken);
     if (!next) break;

@@ -2,12 +2,12 @@
 
 import {closeSync, fstatSync, openSync, readSync} from "node:fs";
 import {gunzipSync} from "node:zlib";
-import type {FileTable} from "../lib/text/files.js";
-import {fileText, isGzip, MAX_FILE_BYTES, sizeProblem} from "../lib/text/files.js";
-import {errorMessage} from "../lib/text/parse.js";
-import {fileTable} from "../lib/text/table-file.js";
-import type {TableForm} from "../lib/text/tables.js";
-import {fileFailure} from "./file-failure.js";
+import type {TableFileContents} from "../lib/text/files.js";
+import {decodeTextFile, isGzip, MAX_FILE_BYTES, findFileSizeProblem} from "../lib/text/files.js";
+import {getErrorMessage} from "../lib/text/parse.js";
+import {decodeTableFile} from "../lib/text/table-file.js";
+import type {TableImportSpec} from "../lib/text/tables.js";
+import {describeFileError} from "./file-failure.js";
 
 /** All reads share this buffer. A pipe returns small chunks, which are copied so that none retains a large buffer. */
 const readBuffer = Buffer.allocUnsafe(1_000_000);
@@ -18,8 +18,8 @@ const readBuffer = Buffer.allocUnsafe(1_000_000);
  *
  * @throws Error with a one-line message that says why the file cannot be read.
  */
-export function readFile(path: string, maxBytes = MAX_FILE_BYTES): string {
-  return fileText(readContent(path, maxBytes));
+export function readInputFile(path: string, maxBytes = MAX_FILE_BYTES): string {
+  return decodeTextFile(readContent(path, maxBytes));
 }
 
 /**
@@ -27,17 +27,17 @@ export function readFile(path: string, maxBytes = MAX_FILE_BYTES): string {
  *
  * @throws Error with a one-line message that says why the file cannot be read.
  */
-export async function readTableFile(path: string, form: TableForm): Promise<FileTable> {
-  return fileTable(readContent(path, MAX_FILE_BYTES), form);
+export async function readTableFile(path: string, form: TableImportSpec): Promise<TableFileContents> {
+  return decodeTableFile(readContent(path, MAX_FILE_BYTES), form);
 }
 
 function readContent(path: string, maxBytes: number): Buffer {
-  const bytes = path === INPUT ? readStdin(maxBytes) : readFileBytes(path, maxBytes);
+  const bytes = path === STDIN_FILE_NAME ? readStdin(maxBytes) : readFileBytes(path, maxBytes);
   return isGzip(bytes) ? decompress(bytes, maxBytes) : bytes;
 }
 
 /** This file name stands for standard input. */
-export const INPUT = "-";
+export const STDIN_FILE_NAME = "-";
 let stdinCache: Buffer | undefined;
 
 /** Reads standard input and caches it, because it can be read only once. */
@@ -77,7 +77,7 @@ function readChunk(file: number): number {
     } catch (error) {
       const {code} = error as NodeJS.ErrnoException;
       if (code === "EOF") return 0; // Windows signals the end of standard input this way.
-      if (code !== "EAGAIN") throw new Error(fileFailure(error, "read"));
+      if (code !== "EAGAIN") throw new Error(describeFileError(error, "read"));
 
       // The pipe has no data yet, so sleep and try again.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, WAIT_MS);
@@ -91,12 +91,12 @@ function decompress(bytes: Buffer, maxBytes: number): Buffer {
     return gunzipSync(bytes, {maxOutputLength: maxBytes});
   } catch (error) {
     if (error instanceof RangeError) rejectOversize(Number.POSITIVE_INFINITY, maxBytes);
-    throw new Error(`cannot be decompressed: ${errorMessage(error)}`);
+    throw new Error(`cannot be decompressed: ${getErrorMessage(error)}`);
   }
 }
 
 function rejectOversize(bytes: number, maxBytes: number): void {
-  const problem = sizeProblem(bytes, maxBytes);
+  const problem = findFileSizeProblem(bytes, maxBytes);
   if (problem) throw new Error(problem);
 }
 
@@ -104,6 +104,6 @@ function withReadableError<T>(read: () => T): T {
   try {
     return read();
   } catch (error) {
-    throw new Error(fileFailure(error, "read"));
+    throw new Error(describeFileError(error, "read"));
   }
 }

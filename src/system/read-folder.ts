@@ -2,9 +2,9 @@
 
 import {type Dirent, existsSync, readdirSync} from "node:fs";
 import {join} from "node:path";
-import {errorMessage} from "../lib/text/parse.js";
-import {fileFailure} from "./file-failure.js";
-import {readFile} from "./read-file.js";
+import {getErrorMessage} from "../lib/text/parse.js";
+import {describeFileError} from "./file-failure.js";
+import {readInputFile} from "./read-file.js";
 
 /**
  * Reads the YAML, shell, JSON and Markdown files below a directory, keyed by relative paths with forward slashes.
@@ -12,13 +12,13 @@ import {readFile} from "./read-file.js";
  *
  * @throws Error with a one-line message that says why a file cannot be read.
  */
-export function readFolder(directory: string): ReadonlyMap<string, string> {
+export function readConfigFolder(directory: string): ReadonlyMap<string, string> {
   return new Map(
     listConfigPaths(directory, "").map((path) => {
       try {
-        return [path, readFile(join(directory, path))];
+        return [path, readInputFile(join(directory, path))];
       } catch (error) {
-        throw new Error(`${path} ${errorMessage(error)}`);
+        throw new Error(`${path} ${getErrorMessage(error)}`);
       }
     })
   );
@@ -28,9 +28,9 @@ export function readFolder(directory: string): ReadonlyMap<string, string> {
 export function readFileIfPresent(directory: string, path: string): string | undefined {
   const file = join(directory, path);
   try {
-    return existsSync(file) ? readFile(file) : undefined;
+    return existsSync(file) ? readInputFile(file) : undefined;
   } catch (error) {
-    throw new Error(`${path} ${errorMessage(error)}`);
+    throw new Error(`${path} ${getErrorMessage(error)}`);
   }
 }
 
@@ -38,7 +38,7 @@ export function readFileIfPresent(directory: string, path: string): string | und
  * Lists the sorted names of a directory's files, except hidden ones.
  * Returns undefined if it is not a readable directory.
  */
-export function fileNames(path: string): string[] | undefined {
+export function listFileNames(path: string): string[] | undefined {
   try {
     const files = readEntries(path).filter((entry) => !entry.isDirectory() && !entry.name.startsWith("."));
     return files.map(({name}) => name).sort();
@@ -60,6 +60,6 @@ function readEntries(folder: string): Dirent[] {
   try {
     return readdirSync(folder, {withFileTypes: true});
   } catch (error) {
-    throw new Error(fileFailure(error, "read"));
+    throw new Error(describeFileError(error, "read"));
   }
 }

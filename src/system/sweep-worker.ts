@@ -1,25 +1,25 @@
 // Runs in a worker thread, and plans the batches of a sweep that the main thread requests.
 
 import {type MessagePort, parentPort, workerData} from "node:worker_threads";
-import {type Shard, type Sweep, type SweepFormat, sweepLines} from "../lib/sweep/rows.js";
+import {type SweepShard, type SweepJob, type SweepFormat, streamSweepOutput} from "../lib/sweep/rows.js";
 
 /** The main thread sends this message to request one batch. The worker replies on `port`. */
-export interface Asked {
-  readonly shard: Shard;
+export interface SweepBatchRequest {
+  readonly shard: SweepShard;
   readonly port: MessagePort;
 }
 
 /** A finished batch holds the formatted rows, and counts how many rows there are and how many failed. */
-export interface Portion {
+export interface SweepBatchResult {
   readonly text: string;
   readonly rows: number;
   readonly errors: number;
 }
 
-const {sweep, format} = workerData as {readonly sweep: Sweep; readonly format: SweepFormat};
+const {sweep, format} = workerData as {readonly sweep: SweepJob; readonly format: SweepFormat};
 
-parentPort?.on("message", ({shard, port}: Asked) => {
-  const {lines, rows, errors} = sweepLines({...sweep, shard}, format);
+parentPort?.on("message", ({shard, port}: SweepBatchRequest) => {
+  const {lines, rows, errors} = streamSweepOutput({...sweep, shard}, format);
   const text = [...lines].join("");
-  port.postMessage({text, rows: rows(), errors: errors()} satisfies Portion);
+  port.postMessage({text, rows: rows(), errors: errors()} satisfies SweepBatchResult);
 });

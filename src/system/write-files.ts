@@ -3,7 +3,7 @@
 import {existsSync, lstatSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync} from "node:fs";
 import {dirname, isAbsolute, join, relative, resolve, sep} from "node:path";
 import type {ConfigFile} from "../lib/operations/config/config-file.js";
-import {BACKUPS, backUpFiles} from "./back-up-files.js";
+import {BACKUP_DIRECTORY, backUpFiles} from "./back-up-files.js";
 
 /**
  * Writes files below a directory, creating it if necessary and making scripts executable. The files are written to a
@@ -12,7 +12,7 @@ import {BACKUPS, backUpFiles} from "./back-up-files.js";
  * @returns The backup folder for replaced files, relative to the directory, or undefined if no file was replaced.
  * @throws Error with a one-line message that says why the files cannot be written.
  */
-export function writeFiles(
+export function writeFilesToDirectory(
   directory: string,
   files: readonly Pick<ConfigFile, "path" | "text" | "language" | "isPrivate">[],
   {force = false} = {}
@@ -22,7 +22,7 @@ export function writeFiles(
 
   const targets = files.map((file) => ({...file, target: resolveTarget(directory, file.path)}));
   for (const {target} of targets) rejectSymlinks(directory, target);
-  rejectSymlinks(directory, resolve(directory, BACKUPS));
+  rejectSymlinks(directory, resolve(directory, BACKUP_DIRECTORY));
 
   const directoryExists = existsSync(directory);
   const staging = directoryExists ? join(directory, STAGING_SUFFIX) : `${resolve(directory)}${STAGING_SUFFIX}`;

@@ -13,7 +13,7 @@ const ALREADY_EXISTS = "already exists. Choose another name, or add --force to o
  *
  * @throws Error with a one-line message if writing fails or is interrupted. The temporary file is then removed.
  */
-export async function writeLines(
+export async function writeLinesToFile(
   path: string,
   lines: Iterable<string> | AsyncIterable<string>,
   {force = false} = {}

@@ -2,10 +2,10 @@
 
 import {Readable} from "node:stream";
 import {pipeline} from "node:stream/promises";
-import {fileFailure} from "./file-failure.js";
+import {describeFileError} from "./file-failure.js";
 
 /** This error means that standard output cannot be written, as opposed to the user's input being invalid. */
-export class OutputError extends Error {}
+export class StdoutWriteError extends Error {}
 
 /**
  * Streams text to standard output, waiting for a slow reader. If the reader closes the pipe, as `head` does, the
@@ -13,12 +13,12 @@ export class OutputError extends Error {}
  *
  * @throws OutputError with a one-line message if writing fails, for example because the disk is full.
  */
-export async function writeOutput(texts: Iterable<string> | AsyncIterable<string>): Promise<void> {
+export async function writeToStdout(texts: Iterable<string> | AsyncIterable<string>): Promise<void> {
   try {
     await pipeline(Readable.from(texts), process.stdout, {end: false});
   } catch (error) {
     const {code, syscall} = error as NodeJS.ErrnoException;
     if (syscall !== "write") throw error; // The error came from producing the text, not from writing it.
-    if (code !== "EPIPE") throw new OutputError(`standard output ${fileFailure(error, "written")}`);
+    if (code !== "EPIPE") throw new StdoutWriteError(`standard output ${describeFileError(error, "written")}`);
   }
 }

@@ -10,7 +10,7 @@ const PACKAGE = "@duckdb/node-api";
  * @returns A function that writes the Parquet file. Call it when the CSV file is complete.
  * @throws Error with a one-line message if the file already exists or DuckDB is not installed.
  */
-export async function parquetBeside(csv: string, {force}: {force: boolean}): Promise<() => Promise<void>> {
+export async function prepareParquetExport(csv: string, {force}: {force: boolean}): Promise<() => Promise<void>> {
   const path = `${csv.replace(/\.csv$/i, "")}.parquet`;
   if (existsSync(path) && !force) throw new Error(`${path} already exists. Add --force to overwrite it.`);
   const {DuckDBInstance} = await import("@duckdb/node-api").catch(() => {

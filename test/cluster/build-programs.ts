@@ -1,6 +1,6 @@
 import {freemem} from "node:os";
 import type {TestProject} from "vitest/node";
-import {buildProgram, goProblem, type ProgramName, programs} from "../../lab/go-programs.js";
+import {buildGoProgram, checkGoToolchain, type GoProgramName, goPrograms} from "../../lab/go-programs.js";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -27,8 +27,8 @@ async function buildProblem(): Promise<string> {
   const left = since + MOST_MINUTES * 60_000 - Date.now();
   const signal = AbortSignal.timeout(Math.max(0, left));
   try {
-    const needed = (Object.keys(programs) as ProgramName[]).filter((name) => name !== "thanos"); // one test builds it
-    for (const name of needed) await buildProgram(name, {report: console.log, signal});
+    const needed = (Object.keys(goPrograms) as GoProgramName[]).filter((name) => name !== "thanos"); // one test builds it
+    for (const name of needed) await buildGoProgram(name, {report: console.log, signal});
     return "";
   } catch (error) {
     if (!signal.aborted) throw error;
@@ -40,5 +40,5 @@ async function problem(): Promise<string> {
   if (process.platform !== "linux") return "they read /proc, which only Linux has";
   const freeGiB = freemem() / 2 ** 30;
   if (freeGiB < LEAST_GIB) return `they take ${LEAST_GIB} GiB of memory, and ${freeGiB.toFixed(1)} GiB are free`;
-  return (await goProblem()) ?? "";
+  return (await checkGoToolchain()) ?? "";
 }

@@ -3,8 +3,13 @@
 import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parseAllDocuments, stringify} from "yaml";
-import {crdsServed, type Laboratory, manifestsFolder, readManifests} from "../../lab/cluster-api.js";
-import {go, goModule} from "../../lab/go-programs.js";
+import {
+  waitUntilCrdsEstablished,
+  type LabManagementCluster,
+  prepareUpstreamManifests,
+  readManifests
+} from "../../lab/cluster-api.js";
+import {runGoCommand, prepareGoModule} from "../../lab/go-programs.js";
 import {catalog} from "../library.js";
 import type {Node} from "./node.js";
 
@@ -28,11 +33,17 @@ const KINDS = ["Namespace", "ServiceAccount", "Deployment"];
  * Installs a version with the inventory that `clusterctl init` leaves, which itself would fetch cert-manager. There are the
  * releases of that version and of the last patch of each minor; each has upstream's Deployment with its own image.
  */
-export async function installRelease({workspace, kubernetes}: Laboratory, {run}: Node, installed: string) {
+export async function installRelease({workspace, kubernetes}: LabManagementCluster, {run}: Node, installed: string) {
   const {folder, signal} = workspace;
   const {api} = kubernetes.apiServer;
   const source = (
-    await go(goModule("cluster-api").folder, ["list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/cluster-api"])
+    await runGoCommand(prepareGoModule("cluster-api").folder, [
+      "list",
+      "-m",
+      "-f",
+      "{{.Dir}}",
+      "sigs.k8s.io/cluster-api"
+    ])
   ).trim();
   const versions = [
     installed,
@@ -45,9 +56,11 @@ export async function installRelease({workspace, kubernetes}: Laboratory, {run}:
   writeFileSync(join(folder, "cluster-api/clusterctl.yaml"), JSON.stringify({providers}));
   for (const definition of readManifests(join(source, "cmd/clusterctl/config/manifest/clusterctl-api.yaml")))
     await api.apply(definition);
-  await crdsServed(api, signal);
+  await waitUntilCrdsEstablished(api, signal);
   for (const {manager, label, name, type, flag} of released) {
-    const all = parseAllDocuments(await run(`kubectl kustomize ${join(await manifestsFolder(), manager, "default")}`));
+    const all = parseAllDocuments(
+      await run(`kubectl kustomize ${join(await prepareUpstreamManifests(), manager, "default")}`)
+    );
     const kept = all.map((document) => document.toJS()).filter(({kind}) => KINDS.includes(kind));
     const components = kept.map((object) => stringify(object, {lineWidth: 0})).join("---\n");
     for (const version of versions) {

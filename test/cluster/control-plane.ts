@@ -1,12 +1,15 @@
 import {startEtcd} from "../../lab/etcd.js";
-import {buildProgram} from "../../lab/go-programs.js";
-import {type ApiServer, startApiServer} from "../../lab/kubernetes.js";
-import type {Workspace} from "../../lab/processes.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
+import {type ApiServerProcess, startApiServer} from "../../lab/kubernetes.js";
+import type {LabWorkspace} from "../../lab/processes.js";
 
 const CONNECTIONS = 4;
 
 /** An API server with its etcd and nothing else: enough to judge objects. */
-export async function startControlPlane(workspace: Workspace, args: readonly string[] = []): Promise<ApiServer> {
-  const etcd = await startEtcd(workspace, "etcd", CONNECTIONS, await buildProgram("etcd"));
-  return startApiServer(workspace, {program: await buildProgram("kube-apiserver"), etcd: etcd.address, args});
+export async function startControlPlane(
+  workspace: LabWorkspace,
+  args: readonly string[] = []
+): Promise<ApiServerProcess> {
+  const etcd = await startEtcd(workspace, "etcd", CONNECTIONS, await buildGoProgram("etcd"));
+  return startApiServer(workspace, {program: await buildGoProgram("kube-apiserver"), etcd: etcd.address, args});
 }

@@ -1,9 +1,9 @@
 import {inject} from "vitest";
-import {buildProgram} from "../../lab/go-programs.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
 import {recoveryTests} from "../etcd-recovery.js";
 
 recoveryTests("v3.6", Boolean(inject("leftOut")), async () => ({
-  etcd: await buildProgram("etcd"),
-  etcdctl: await buildProgram("etcdctl"),
-  restores: await buildProgram("etcdutl")
+  etcd: await buildGoProgram("etcd"),
+  etcdctl: await buildGoProgram("etcdctl"),
+  restores: await buildGoProgram("etcdutl")
 }));

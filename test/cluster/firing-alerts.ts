@@ -1,20 +1,23 @@
 import {execFileSync, spawnSync} from "node:child_process";
 import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
-import {buildProgram} from "../../lab/go-programs.js";
-import type {Workspace} from "../../lab/processes.js";
-import {variable} from "../../src/lib/operations/config/context.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
+import type {LabWorkspace} from "../../lab/processes.js";
+import {formatVariableReference} from "../../src/lib/operations/config/context.js";
 import type {ManagementCluster} from "./management-cluster.js";
 
 /** Whether the pod that the real kubeadm writes for a configuration serves its metrics to other machines, by its name. */
 async function openedBy(configuration: string, folder: string): Promise<(program: string) => boolean> {
   const text = configuration || "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n";
   const file = join(folder, "kubeadm.yaml");
-  writeFileSync(file, `${text.replace(variable("MANAGEMENT_ENDPOINT"), "10.0.0.9")}kubernetesVersion: v1.36.3\n`);
+  writeFileSync(
+    file,
+    `${text.replace(formatVariableReference("MANAGEMENT_ENDPOINT"), "10.0.0.9")}kubernetesVersion: v1.36.3\n`
+  );
   const options = {env: {...process.env, KUBEADM_INIT_DRYRUN_DIR: folder}, stdio: "pipe"} as const;
   for (const phase of ["control-plane all", "etcd local"])
     execFileSync(
-      await buildProgram("kubeadm"),
+      await buildGoProgram("kubeadm"),
       ["init", "phase", ...phase.split(" "), "--config", file, "--dry-run"],
       options
     );
@@ -31,7 +34,7 @@ async function openedBy(configuration: string, folder: string): Promise<(program
  */
 export async function firingAlerts(
   cluster: ManagementCluster,
-  {folder}: Workspace,
+  {folder}: LabWorkspace,
   configuration?: string
 ): Promise<string[]> {
   const isOpen = configuration === undefined ? () => true : await openedBy(configuration, folder);

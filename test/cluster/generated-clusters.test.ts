@@ -4,30 +4,30 @@ import {join} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {promisify} from "node:util";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
-import {startLaboratory} from "../../lab/cluster-api.js";
-import {buildProgram} from "../../lab/go-programs.js";
-import type {ApiServer} from "../../lab/kubernetes.js";
-import {freePort, listens, openWorkspace, startServer, waitUntil} from "../../lab/processes.js";
-import {backupFiles} from "../../src/lib/operations/config/backup.js";
-import {clusterClassFiles} from "../../src/lib/operations/config/clusters/cluster-class.js";
-import {scaleTest} from "../../src/lib/operations/config/clusters/creation.js";
-import {clusterTemplates} from "../../src/lib/operations/config/clusters/templates.js";
+import {startLabManagementCluster} from "../../lab/cluster-api.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
+import type {ApiServerProcess} from "../../lab/kubernetes.js";
+import {reserveFreePort, isPortInUse, openWorkspace, startServer, waitUntil} from "../../lab/processes.js";
+import {generateBackupFiles} from "../../src/lib/operations/config/backup.js";
+import {generateClusterClassFiles} from "../../src/lib/operations/config/clusters/cluster-class.js";
+import {generateScaleTestScript} from "../../src/lib/operations/config/clusters/creation.js";
+import {generateClusterTemplates} from "../../src/lib/operations/config/clusters/templates.js";
 import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
-import {variable} from "../../src/lib/operations/config/context.js";
-import {tunedManagers} from "../../src/lib/operations/config/controllers/settings.js";
-import {filesFor} from "../../src/lib/operations/config/files.js";
-import {writeFiles} from "../../src/system/write-files.js";
+import {formatVariableReference} from "../../src/lib/operations/config/context.js";
+import {tuneControllers} from "../../src/lib/operations/config/controllers/settings.js";
+import {generateConfigFiles} from "../../src/lib/operations/config/files.js";
+import {writeFilesToDirectory} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {generatedObjects} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";
 
 const workspace = openWorkspace(30);
 const context = fleetContextFor({clusters: 10, machines: 40, provider: "in-memory"});
-let server: ApiServer;
+let server: ApiServerProcess;
 
 beforeAll(async () => {
   if (inject("leftOut")) return;
-  server = (await startLaboratory(workspace)).kubernetes.apiServer;
+  server = (await startLabManagementCluster(workspace)).kubernetes.apiServer;
 });
 afterAll(() => workspace.close());
 
@@ -45,7 +45,10 @@ const MACHINES = 4;
 async function becomesAvailable(name: string, files: readonly ConfigFile[]): Promise<void> {
   const {api} = server;
   await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name}});
-  const named = files.map((file) => ({...file, text: file.text.replaceAll(variable("CLUSTER_NAME"), name)}));
+  const named = files.map((file) => ({
+    ...file,
+    text: file.text.replaceAll(formatVariableReference("CLUSTER_NAME"), name)
+  }));
   for (const {manifest} of generatedObjects(named))
     await api.apply({...manifest, metadata: {...manifest.metadata, namespace: name}});
   const path = `/apis/cluster.x-k8s.io/v1beta2/namespaces/${name}`;
@@ -61,11 +64,11 @@ async function becomesAvailable(name: string, files: readonly ConfigFile[]): Pro
 const options = {concurrent: true, skip: inject("leftOut") !== ""};
 
 test("clusterTemplates(in-memory) makes a cluster that becomes available with its machines", options, async () => {
-  await expect(becomesAvailable("plain", clusterTemplates(context))).resolves.toBeUndefined();
+  await expect(becomesAvailable("plain", generateClusterTemplates(context))).resolves.toBeUndefined();
 });
 
 test("clusterClassFiles(in-memory) makes a cluster of a class that becomes available", options, async () => {
-  await expect(becomesAvailable("of-class", clusterClassFiles(context))).resolves.toBeUndefined();
+  await expect(becomesAvailable("of-class", generateClusterClassFiles(context))).resolves.toBeUndefined();
 });
 
 function written(name: string, text: string): string {
@@ -76,20 +79,20 @@ function written(name: string, text: string): string {
 /** kubectl for the management cluster, unless it is given another kubeconfig. */
 async function kubectl(): Promise<string> {
   const config = `export KUBECONFIG=${server.kubeconfig("admin")}`;
-  return written("kubectl", `#!/usr/bin/env bash\n${config}\nexec ${await buildProgram("kubectl")} "$@"\n`);
+  return written("kubectl", `#!/usr/bin/env bash\n${config}\nexec ${await buildGoProgram("kubectl")} "$@"\n`);
 }
 
 /** clusterctl, which finds the managers installed. */
 async function clusterctl(): Promise<string> {
-  const real = await buildProgram("clusterctl");
+  const real = await buildGoProgram("clusterctl");
   const text = `[[ $1 == init ]] || CLUSTERCTL_DISABLE_VERSIONCHECK=true exec ${real} "$@"`;
   return written("clusterctl", `#!/usr/bin/env bash\n${text}\n`);
 }
 
 test("scale-test/create-clusters.sh creates a batch, and ends once it is available", options, async () => {
   const fleet = fleetContextFor({clusters: 2, machines: 4, provider: "in-memory"});
-  const [template] = clusterTemplates(fleet);
-  const script = written("create-clusters.sh", scaleTest(fleet).text.replaceAll(' 300"', ' 0"')); // no pause to look
+  const [template] = generateClusterTemplates(fleet);
+  const script = written("create-clusters.sh", generateScaleTestScript(fleet).text.replaceAll(' 300"', ' 0"')); // no pause to look
   await server.api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: "fleet-clusters"}});
   const env = {...process.env, KUBECTL: await kubectl(), CLUSTERCTL: await clusterctl()};
   const arguments_ = [script, written("template.yaml", template?.text ?? ""), "v1.35.0"];
@@ -100,7 +103,7 @@ test("scale-test/create-clusters.sh creates a batch, and ends once it is availab
 
 /** A manager as clusterctl installs it, for the scripts to patch: here it runs as a process. */
 const deploymentOf = (
-  {row: {namespace, deployment: name, container}}: ReturnType<typeof tunedManagers>[number],
+  {row: {namespace, deployment: name, container}}: ReturnType<typeof tuneControllers>[number],
   image = "manager"
 ) => ({
   apiVersion: "apps/v1",
@@ -117,12 +120,12 @@ const deploymentOf = (
 
 test("up.sh and cluster.sh run as written, twice, and make a second cluster beside the first", options, async () => {
   const {api} = server;
-  const files = filesFor(context, ["kustomize"]); // which tunes the managers of a small fleet too
+  const files = generateConfigFiles(context, ["kustomize"]); // which tunes the managers of a small fleet too
   const folder = join(workspace.folder, "chosen");
-  writeFiles(folder, files);
+  writeFilesToDirectory(folder, files);
   const objects = generatedObjects(files.filter(({path}) => /^(management|regions)\//.test(path)));
   await installDefinitions(api, new Set(objects.map(({manifest}) => manifest.kind)), workspace.signal);
-  for (const manager of tunedManagers(context)) {
+  for (const manager of tuneControllers(context)) {
     await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: manager.row.namespace}});
     await api.apply(deploymentOf(manager));
   }
@@ -152,7 +155,7 @@ test("up.sh and cluster.sh run as written, twice, and make a second cluster besi
   });
 
   // somebody else's Prometheus is left alone, until it is one of the release that up.sh makes
-  const [core] = tunedManagers(context);
+  const [core] = tuneControllers(context);
   const row = {namespace: "default", deployment: "operator", container: "operator"};
   if (core) await api.apply(deploymentOf({...core, row: {...core.row, ...row}}, "example.com/prometheus-operator:v1"));
   const kinds = async () => {
@@ -187,7 +190,7 @@ test("up.sh and cluster.sh run as written, twice, and make a second cluster besi
 
 /** Runs a script of backup/, for the clusters of a namespace, and gives what it prints. */
 async function backup(name: string, namespace: string, ...args: string[]): Promise<string> {
-  const text = backupFiles(context, true).find(({path}) => path === `backup/${name}`)?.text ?? "";
+  const text = generateBackupFiles(context, true).find(({path}) => path === `backup/${name}`)?.text ?? "";
   const file = written(name, text.replace("(fleet-clusters)", `(${namespace})`));
   const env = {...process.env, KUBECTL: await kubectl()};
   return (await promisify(execFile)("bash", [file, ...args], {env})).stdout;
@@ -195,7 +198,7 @@ async function backup(name: string, namespace: string, ...args: string[]): Promi
 
 test("backup/compare-clusters.sh pauses a cluster once it runs a node that no object names", options, async () => {
   const name = "compared";
-  await becomesAvailable(name, clusterTemplates(context));
+  await becomesAvailable(name, generateClusterTemplates(context));
   expect(await backup("compare-clusters.sh", name)).toBe("Clusters that match their objects: 1. Paused: 0.\n");
   const secret = (await server.api.get(`/api/v1/namespaces/${name}/secrets/${name}-kubeconfig`)) as Kubeconfig;
   const workload = written("workload.kubeconfig", Buffer.from(secret.data.value, "base64").toString());
@@ -221,10 +224,10 @@ test("backup/hold-managers.sh keeps a manager from its lease until it releases i
     return (lease as {spec: {holderIdentity: string}} | undefined)?.spec.holderIdentity;
   };
   await backup("hold-managers.sh", namespace);
-  const port = await freePort();
+  const port = await reserveFreePort();
   await startServer(
     workspace,
-    await buildProgram("kube-controller-manager"),
+    await buildGoProgram("kube-controller-manager"),
     [
       `--kubeconfig=${server.kubeconfig("core")}`,
       `--secure-port=${port}`,
@@ -236,7 +239,7 @@ test("backup/hold-managers.sh keeps a manager from its lease until it releases i
       `--leader-elect-resource-namespace=${namespace}`,
       `--leader-elect-resource-name=${name}`
     ],
-    () => listens(port),
+    () => isPortInUse(port),
     {name: "held"}
   );
   await sleep(20_000); // longer than the lease of a leader that is gone

@@ -1,10 +1,10 @@
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
-import type {ApiServer, Manifest} from "../../lab/kubernetes.js";
+import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace} from "../../lab/processes.js";
 import type {Provider} from "../../src/lib/catalog/vocabulary.js";
 import type {ConfigVersions} from "../../src/lib/operations/config/context.js";
 import {providers} from "../../src/lib/scenario/fields.js";
-import {newestFitting} from "../../src/lib/scenario/scenario.js";
+import {findLatestCompatibleProviderVersion} from "../../src/lib/scenario/scenario.js";
 import {everyFile, fleetContextFor} from "../fleet-context.js";
 import {sampleCases} from "../tries.js";
 import {startControlPlane} from "./control-plane.js";
@@ -24,7 +24,7 @@ const ofProviders = providers.map((provider): [Provider, readonly Fleet[]] => {
       [fleet, {kubernetes: "v1.34"}],
       [
         {...fleet, capiVersion: older.capi},
-        {...older, provider: newestFitting(provider, older.capi) ?? ""}
+        {...older, provider: findLatestCompatibleProviderVersion(provider, older.capi) ?? ""}
       ]
     ]
   ];
@@ -43,7 +43,7 @@ const large: readonly Fleet[] = [
 ];
 
 const workspace = openWorkspace(30);
-let server: ApiServer;
+let server: ApiServerProcess;
 let objects: ReadonlyMap<Fleet, readonly GeneratedObject[]>;
 
 beforeAll(async () => {
@@ -82,7 +82,7 @@ async function applied(fleet: Fleet): Promise<string[]> {
 const isDeprecated = /cluster\.x-k8s\.io\/v1beta1 \w+ is deprecated/;
 
 /** Cluster API's objects lie in the namespace of their plan: nobody is there to convert those of another version. */
-function placed(manifest: Manifest, namespace: string): Manifest {
+function placed(manifest: KubernetesManifest, namespace: string): KubernetesManifest {
   if (!manifest.apiVersion.includes("cluster.x-k8s.io/")) return manifest;
   return {...manifest, metadata: {namespace, ...manifest.metadata}};
 }

@@ -1,5 +1,5 @@
 import {parseAllDocuments} from "yaml";
-import type {Manifest} from "../../lab/kubernetes.js";
+import type {KubernetesManifest} from "../../lab/kubernetes.js";
 import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
 import {hasDefinition} from "../crds/upstream-crds.js";
 
@@ -50,7 +50,7 @@ const others = [
 
 export interface GeneratedObject {
   readonly path: string;
-  readonly manifest: Manifest;
+  readonly manifest: KubernetesManifest;
 }
 
 /** Every object of the files, as it would be applied. */
@@ -58,7 +58,7 @@ export function generatedObjects(files: readonly ConfigFile[]): GeneratedObject[
   return files
     .filter(({path, language}) => language === "yaml" && !others.some((pattern) => pattern.test(path)))
     .flatMap(({path, text}) =>
-      parseAllDocuments(filledIn(text)).map((document) => ({path, manifest: document.toJS() as Manifest}))
+      parseAllDocuments(filledIn(text)).map((document) => ({path, manifest: document.toJS() as KubernetesManifest}))
     )
     .filter(({manifest}) => hasDefinition(manifest.kind));
 }

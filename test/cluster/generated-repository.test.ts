@@ -4,8 +4,8 @@ import {dirname, join} from "node:path";
 import {promisify} from "node:util";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
 import {parseAllDocuments} from "yaml";
-import {buildProgram} from "../../lab/go-programs.js";
-import type {ApiServer, Manifest} from "../../lab/kubernetes.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
+import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace} from "../../lab/processes.js";
 import {everyFile, fleetContextFor} from "../fleet-context.js";
 import {startControlPlane} from "./control-plane.js";
@@ -18,7 +18,7 @@ const fleets = {
   shards: everyFile(fleetContextFor({clusters: 400, machines: 9_000, provider: "in-memory", layout: "sharded"}))
 };
 const folderOf = (name: keyof typeof fleets) => join(workspace.folder, name);
-let server: ApiServer;
+let server: ApiServerProcess;
 
 beforeAll(async () => {
   if (inject("leftOut")) return;
@@ -30,7 +30,7 @@ beforeAll(async () => {
 });
 afterAll(() => workspace.close());
 
-interface Deployment extends Manifest {
+interface Deployment extends KubernetesManifest {
   readonly spec: {
     readonly replicas: number;
     readonly template: {
@@ -93,7 +93,7 @@ async function readBack({metadata: {namespace, name}}: Deployment): Promise<Depl
 /** kubectl for the API server of the test, which has no nodes: nothing rolls out there. */
 async function kubectl(): Promise<string> {
   const path = join(workspace.folder, "kubectl");
-  const program = `${await buildProgram("kubectl")} --kubeconfig=${server.kubeconfig("admin")}`;
+  const program = `${await buildGoProgram("kubectl")} --kubeconfig=${server.kubeconfig("admin")}`;
   const text = `#!/usr/bin/env bash\nif [[ " $* " != *" rollout "* ]]; then exec ${program} "$@"; fi\n`;
   writeFileSync(path, text, {mode: 0o755});
   return path;

@@ -4,10 +4,10 @@ import {join} from "node:path";
 import {promisify} from "node:util";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
 import {parse} from "yaml";
-import {buildProgram} from "../../lab/go-programs.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
 import {openWorkspace} from "../../lab/processes.js";
-import {variable} from "../../src/lib/operations/config/context.js";
-import {writeFiles} from "../../src/system/write-files.js";
+import {formatVariableReference} from "../../src/lib/operations/config/context.js";
+import {writeFilesToDirectory} from "../../src/system/write-files.js";
 import {everyFile, fleetContextFor} from "../fleet-context.js";
 
 const run = promisify(execFile);
@@ -15,7 +15,7 @@ const workspace = openWorkspace(5);
 let kubeadm = "";
 
 beforeAll(async () => {
-  if (!inject("leftOut")) kubeadm = await buildProgram("kubeadm");
+  if (!inject("leftOut")) kubeadm = await buildGoProgram("kubeadm");
 });
 afterAll(() => workspace.close());
 
@@ -26,9 +26,9 @@ function folderFor(name: string, ...fleet: Parameters<typeof fleetContextFor>): 
   const files = everyFile(fleetContextFor(...fleet));
   const filled = files.map((file) => ({
     ...file,
-    text: file.text.replaceAll(variable("MANAGEMENT_ENDPOINT"), "10.0.0.9")
+    text: file.text.replaceAll(formatVariableReference("MANAGEMENT_ENDPOINT"), "10.0.0.9")
   }));
-  writeFiles(folder, filled, {force: true});
+  writeFilesToDirectory(folder, filled, {force: true});
   return join(folder, "kubeadm");
 }
 

@@ -5,9 +5,9 @@ import {execFile} from "node:child_process";
 import {readFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
-import {startLaboratory} from "../../lab/cluster-api.js";
-import {buildProgram, go, goModule} from "../../lab/go-programs.js";
-import {startServer, type Workspace} from "../../lab/processes.js";
+import {startLabManagementCluster} from "../../lab/cluster-api.js";
+import {buildGoProgram, runGoCommand, prepareGoModule} from "../../lab/go-programs.js";
+import {startServer, type LabWorkspace} from "../../lab/processes.js";
 
 export type ManagementCluster = Awaited<ReturnType<typeof startManagementCluster>>;
 
@@ -21,11 +21,11 @@ const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 const MERGE = {method: "PATCH", contentType: "application/merge-patch+json"};
 const STAGES = ["node/fast/node-initialize", "pod/fast/pod-ready", "pod/fast/pod-complete", "pod/fast/pod-delete"];
 
-export async function startManagementCluster(workspace: Workspace) {
-  const {kubernetes, clusterApi} = await startLaboratory(workspace);
+export async function startManagementCluster(workspace: LabWorkspace) {
+  const {kubernetes, clusterApi} = await startLabManagementCluster(workspace);
   const {api} = kubernetes.apiServer;
   const kubeconfig = kubernetes.apiServer.kubeconfig("admin");
-  const program = await buildProgram("kubectl");
+  const program = await buildGoProgram("kubectl");
   const kubectl = async (...args: string[]) =>
     (await promisify(execFile)(program, ["--kubeconfig", kubeconfig, ...args], {maxBuffer: 2 ** 26})).stdout;
   const items = async (...args: string[]) => JSON.parse(await kubectl("get", "-o", "json", ...args)).items;
@@ -38,7 +38,9 @@ export async function startManagementCluster(workspace: Workspace) {
     await clusterApi[name].stop();
     await clusterApi[name].start(["--watch-filter=nothing"]);
   }
-  const source = (await go(goModule("kwok").folder, ["list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/kwok"])).trim();
+  const source = (
+    await runGoCommand(prepareGoModule("kwok").folder, ["list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/kwok"])
+  ).trim();
   const stages = STAGES.map((stage) => `--config=${join(source, "kustomize/stage", stage)}.yaml`);
   const others = {
     kwok: [...stages, "--manage-all-nodes", "--node-lease-duration-seconds=40"],
@@ -46,7 +48,7 @@ export async function startManagementCluster(workspace: Workspace) {
   };
   for (const name of ["kwok", "kube-scheduler"] as const) {
     const args = [`--kubeconfig=${kubeconfig}`, ...others[name]];
-    await startServer(workspace, await buildProgram(name), args, async () => true, {env: {HOME: workspace.folder}});
+    await startServer(workspace, await buildGoProgram(name), args, async () => true, {env: {HOME: workspace.folder}});
   }
 
   /** The first group is the control plane, with the taint of kubeadm unless that is taken away. */

@@ -5,8 +5,8 @@ import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {createInterface} from "node:readline";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
-import {capiFigureRow, capiObjectsRow, capiRunRow} from "../../lab/schemas.js";
-import {readTable} from "../../src/lib/catalog/read-table.js";
+import {capiMeasurementRowSchema, capiObjectsRowSchema, capiRunRowSchema} from "../../lab/schemas.js";
+import {parseDataTable} from "../../src/lib/catalog/read-table.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-cluster-"));
 const said: string[] = [];
@@ -43,13 +43,13 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, {recursive: true}));
 
-const table = <T extends Parameters<typeof readTable>[2]>(name: string, row: T) =>
-  readTable(name, readFileSync(join(folder, `${name}.csv`), "utf8"), row);
+const table = <T extends Parameters<typeof parseDataTable>[2]>(name: string, row: T) =>
+  parseDataTable(name, readFileSync(join(folder, `${name}.csv`), "utf8"), row);
 
 test.skipIf(inject("leftOut"))(
   "the laboratory measures a fleet of three clusters, in rows that the tables take",
   () => {
-    const runs = table("capi-runs", capiRunRow);
+    const runs = table("capi-runs", capiRunRowSchema);
     expect(runs.map(({id}) => id)).toEqual([
       "rest-empty",
       "create-3x4",
@@ -60,7 +60,7 @@ test.skipIf(inject("leftOut"))(
       "rest-6x4-copies",
       "replace-6x4"
     ]);
-    const figures = new Map(table("capi-figures", capiFigureRow).map(({id, value}) => [id, value]));
+    const figures = new Map(table("capi-figures", capiMeasurementRowSchema).map(({id, value}) => [id, value]));
     // Counted by hand on the real thing: ten custom resources for a cluster, three for a machine, six for the class.
     expect(figures.get("rest-3x4/store/custom-resources")).toBe(10 * clusters + 3 * machines + 6);
     for (const part of ["etcd", "api-server", "core", "kcp", "cabpk"])
@@ -71,7 +71,7 @@ test.skipIf(inject("leftOut"))(
 );
 
 test.skipIf(inject("leftOut"))("the laboratory counts what is stored by kind", () => {
-  const fleet = table("capi-objects", capiObjectsRow).filter(({run}) => run === "rest-3x4");
+  const fleet = table("capi-objects", capiObjectsRowSchema).filter(({run}) => run === "rest-3x4");
   const objects = new Map(fleet.map((row) => [row.type, row]));
   expect(objects.get("machines.cluster.x-k8s.io")?.count).toBe(machines);
   expect(objects.get("clusters.cluster.x-k8s.io")?.count).toBe(clusters);
@@ -86,12 +86,12 @@ test.skipIf(inject("leftOut"))("the laboratory says what it does, and how much t
 test.skipIf(inject("leftOut"))(
   "the managers take copies over as they are, and replace the machine that is deleted",
   () => {
-    const figures = new Map(table("capi-figures", capiFigureRow).map(({id, value}) => [id, value]));
+    const figures = new Map(table("capi-figures", capiMeasurementRowSchema).map(({id, value}) => [id, value]));
     expect(figures.get("rest-6x4-copies/store/custom-resources")).toBe(10 * 6 + 3 * 24 + 6);
     expect(figures.get("takeover-6x4/core/cpu")).toBeGreaterThan(0);
     expect(figures.get("replace-6x4/fleet/objects")).toBe(1);
     expect(figures.get("replace-6x4/etcd/writes")).toBeGreaterThan(30);
-    expect(table("capi-runs", capiRunRow).at(-1)).toMatchObject({
+    expect(table("capi-runs", capiRunRowSchema).at(-1)).toMatchObject({
       servedVersions: 1,
       flags: expect.stringContaining("api-server --max-requests-inflight=")
     });
@@ -103,6 +103,6 @@ test.skipIf(inject("leftOut"))("a run that is stopped half-way leaves whole rows
   expect([stopped.servers >= 6, servers()]).toEqual([true, []]);
   const left = readdirSync(folder).filter((name) => !name.startsWith("tsx-")); // what the loader has compiled
   expect(left).toEqual(["capi-figures.csv", "capi-objects.csv", "capi-runs.csv"]);
-  const measured = new Set(table("capi-figures", capiFigureRow).map(({run}) => run));
-  expect([...measured]).toEqual(table("capi-runs", capiRunRow).map(({id}) => id));
+  const measured = new Set(table("capi-figures", capiMeasurementRowSchema).map(({run}) => run));
+  expect([...measured]).toEqual(table("capi-runs", capiRunRowSchema).map(({id}) => id));
 });

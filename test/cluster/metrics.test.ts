@@ -4,14 +4,14 @@ import {join} from "node:path";
 import {sum} from "d3-array";
 import {expect, inject, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {buildProgram} from "../../lab/go-programs.js";
-import {freePort, inWorkspace, startServer, type Workspace} from "../../lab/processes.js";
-import {thanosTree} from "../../src/lib/operations/config/monitoring/thanos.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
+import {reserveFreePort, runInWorkspace, startServer, type LabWorkspace} from "../../lab/processes.js";
+import {generateThanosKustomizeTree} from "../../src/lib/operations/config/monitoring/thanos.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {authority, labelsFound, startMetrics} from "../workload-metrics.js";
 
 const context = fleetContextFor({clusters: 60, provider: "vsphere", centraliseMetrics: true});
-const files = new Map(thanosTree(context).map(({path, text}) => [path, text]));
+const files = new Map(generateThanosKustomizeTree(context).map(({path, text}) => [path, text]));
 const documentsOf = (text = "") => parseAllDocuments(text).map((document) => document.toJS());
 const documents = (path: string) => documentsOf(files.get(path));
 const argumentsOf = (part: "query" | "store"): string[] =>
@@ -21,14 +21,14 @@ const argumentsOf = (part: "query" | "store"): string[] =>
 const MOST_MINUTES = 5;
 
 /** What runs a part of Thanos in a workspace. */
-async function thanosIn(workspace: Workspace, skip: (note: string) => never) {
+async function thanosIn(workspace: LabWorkspace, skip: (note: string) => never) {
   const signal = AbortSignal.timeout(MOST_MINUTES * 60_000);
-  const thanos = await buildProgram("thanos", {report: console.log, signal}).catch((error) => {
+  const thanos = await buildGoProgram("thanos", {report: console.log, signal}).catch((error) => {
     if (signal.aborted) skip(`Thanos was not built in ${MOST_MINUTES} minutes; the next run goes on from there`);
     throw error;
   });
   return async (name: string, args: readonly string[], command = thanos) => {
-    const [http, grpc] = [await freePort(), await freePort()].map((port) => `127.0.0.1:${port}`);
+    const [http, grpc] = [await reserveFreePort(), await reserveFreePort()].map((port) => `127.0.0.1:${port}`);
     const all = [...args, `--http-address=${http}`, `--grpc-address=${grpc}`];
     const server = await startServer(workspace, command, all, `http://${http}/-/ready`, {name, env: {THANOS: thanos}});
     return {...server, grpc, url: `http://${http}`};
@@ -48,7 +48,7 @@ function makeBucket(folder: string): string {
 test.skipIf(inject("leftOut"))(
   "thanosTree(plan): a sample of a workload cluster is found in a real Thanos Query, by the certificates of the fleet",
   async ({skip}) => {
-    await inWorkspace(10, async (workspace) => {
+    await runInWorkspace(10, async (workspace) => {
       const url = await startAll(await thanosIn(workspace, skip), workspace);
       const found = () => labelsFound(url, 'up{cluster="first"}');
       await expect
@@ -59,7 +59,7 @@ test.skipIf(inject("leftOut"))(
 );
 
 /** Sidecar, store gateway and query by their generated flags, beside the Prometheus that gets the samples. */
-async function startAll(start: StartThanos, workspace: Workspace): Promise<string> {
+async function startAll(start: StartThanos, workspace: LabWorkspace): Promise<string> {
   const {folder} = workspace;
   const certificate = authority(workspace);
   const prometheus = await startMetrics(workspace, context, certificate);
@@ -99,12 +99,12 @@ async function startAll(start: StartThanos, workspace: Workspace): Promise<strin
 test.skipIf(inject("leftOut"))(
   "thanosTree(more series than a store holds): each block lies in two of the stores, so that one may be lost",
   async ({skip}) => {
-    const all = thanosTree(
+    const all = generateThanosKustomizeTree(
       fleetContextFor({clusters: 100, machines: 2_500, centraliseMetrics: true, metricsFilter: "all"})
     );
     const [set, , {data: shares}] = documentsOf(all.find(({path}) => path === "thanos/store.yaml")?.text);
     expect(set.spec.replicas).toBe(3);
-    await inWorkspace(10, async (workspace) => {
+    await runInWorkspace(10, async (workspace) => {
       const {folder} = workspace;
       const start = await thanosIn(workspace, skip);
       const blocks = makeBlocks(24, folder);

@@ -5,11 +5,11 @@ import {mkdirSync, readFileSync, symlinkSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
 import {parse} from "yaml";
-import type {Laboratory} from "../../lab/cluster-api.js";
-import {buildProgram, goModule} from "../../lab/go-programs.js";
+import type {LabManagementCluster} from "../../lab/cluster-api.js";
+import {buildGoProgram, prepareGoModule} from "../../lab/go-programs.js";
 import {waitUntil} from "../../lab/processes.js";
-import {minorOf} from "../../src/lib/catalog/versions.js";
-import {isKnown} from "../../src/lib/operations/config/flags.js";
+import {toMinorVersion} from "../../src/lib/catalog/versions.js";
+import {isFlagSupported} from "../../src/lib/operations/config/flags.js";
 import {tables} from "../config-context.js";
 import {released} from "./capi-releases.js";
 
@@ -35,14 +35,14 @@ exec ${programs}/etcdctl "\${words[@]}"`
 });
 
 /** Has the laboratory's etcd run by the manifest that kubeadm writes for a quota. */
-export async function startNode(laboratory: Laboratory, quota: number): Promise<Node> {
+export async function startNode(laboratory: LabManagementCluster, quota: number): Promise<Node> {
   const {workspace, kubernetes} = laboratory;
   const {folder, signal} = workspace;
   const [programs, shims, etc] = [join(folder, "programs"), join(folder, "stand-ins"), join(folder, "etc")];
   const manifests = join(etc, "manifests");
   for (const path of [programs, shims, manifests]) mkdirSync(path, {recursive: true});
   for (const name of ["kubectl", "kubeadm", "clusterctl", "etcdctl"] as const)
-    symlinkSync(await buildProgram(name), join(programs, name));
+    symlinkSync(await buildGoProgram(name), join(programs, name));
   for (const [name, text] of Object.entries(standIns(programs, kubernetes.etcd.address)))
     writeFileSync(join(shims, name), `#!/usr/bin/env bash\n${text}\n`, {mode: 0o755});
   const env = {
@@ -51,14 +51,14 @@ export async function startNode(laboratory: Laboratory, quota: number): Promise<
     KUBECONFIG: kubernetes.apiServer.kubeconfig("admin")
   };
   const ended = new AbortController();
-  workspace.atEnd(async () => ended.abort());
+  workspace.onClose(async () => ended.abort());
   const options = {cwd: folder, env, maxBuffer: 2 ** 26, signal: ended.signal};
   const shell = (commands: string) =>
     promisify(execFile)("sh", ["-ec", commands.replaceAll("/etc/kubernetes", etc)], options);
 
   const configuration = {
     ...{apiVersion: "kubeadm.k8s.io/v1beta4", kind: "ClusterConfiguration"},
-    kubernetesVersion: goModule("kubernetes").version,
+    kubernetesVersion: prepareGoModule("kubernetes").version,
     etcd: {local: {extraArgs: [{name: "quota-backend-bytes", value: String(quota)}]}}
   };
   writeFileSync(join(folder, "kubeadm.yaml"), JSON.stringify(configuration));
@@ -81,7 +81,7 @@ export async function startNode(laboratory: Laboratory, quota: number): Promise<
 }
 
 /** Whenever its manifest is another, starts etcd anew with the quota there, and shows the pod. */
-function etcdKubelet({kubernetes: {etcd, apiServer}}: Laboratory, file: string) {
+function etcdKubelet({kubernetes: {etcd, apiServer}}: LabManagementCluster, file: string) {
   let running = "";
   return async () => {
     if (readFileSync(file, "utf8") === running) return;
@@ -111,7 +111,7 @@ interface Deployment {
  * real manager with the pod's arguments, but for its address and its lease, which only a real pod can take. One of another
  * minor takes the flags that this has, and does nothing.
  */
-function managerKubelet({kubernetes: {apiServer}, clusterApi}: Laboratory) {
+function managerKubelet({kubernetes: {apiServer}, clusterApi}: LabManagementCluster) {
   const {api} = apiServer;
   const list = async <T>(path: string) =>
     ((await api.get(`${path}?labelSelector=cluster.x-k8s.io/provider`)) as {items: T[]}).items;
@@ -120,12 +120,12 @@ function managerKubelet({kubernetes: {apiServer}, clusterApi}: Laboratory) {
     const version = image.replace(/.*:/, "");
     const name = released.find(({label}) => label === metadata.labels["cluster.x-k8s.io/provider"])?.manager;
     if (!name) throw new Error(`${metadata.name} is no manager`);
-    if (minorOf(version) === minorOf(goModule("cluster-api").version)) {
+    if (toMinorVersion(version) === toMinorVersion(prepareGoModule("cluster-api").version)) {
       const {stop, start, ports} = clusterApi[name];
       await stop();
       return start([...args, "--leader-elect=false", `--diagnostics-address=127.0.0.1:${ports.metrics}`]);
     }
-    const unknown = args.find((word) => !isKnown(tables, name, word.replace(/=.*/, ""), version));
+    const unknown = args.find((word) => !isFlagSupported(tables, name, word.replace(/=.*/, ""), version));
     if (unknown) throw new Error(`${name} ${version}: unknown flag: ${unknown}`);
   };
   return async () => {

@@ -2,12 +2,12 @@ import {readFileSync, statSync} from "node:fs";
 import {join, resolve} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
-import {type Laboratory, startLaboratory} from "../../lab/cluster-api.js";
+import {type LabManagementCluster, startLabManagementCluster} from "../../lab/cluster-api.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
-import {availabilityOf, createClusters, installClusterClass} from "../../lab/workload-clusters.js";
-import {readCluster, scenarioOf} from "../../src/lib/operations/health-check/cluster.js";
-import type {Mend} from "../../src/lib/operations/own-cluster.js";
-import {largestClusterDemand, plan} from "../../src/lib/plan/plan.js";
+import {readFleetAvailability, createWorkloadClusters, installClusterClass} from "../../lab/workload-clusters.js";
+import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../src/lib/operations/health-check/cluster.js";
+import type {ClusterRemediation} from "../../src/lib/operations/own-cluster.js";
+import {findLargestClusterDemand, plan} from "../../src/lib/plan/plan.js";
 import {headroom} from "../headroom.js";
 import {catalog, verify} from "../library.js";
 import {installRelease} from "./capi-releases.js";
@@ -20,7 +20,7 @@ const OLD = "v1.8.5";
 /** A flag of that version, which v1.9 renamed. */
 const OLD_FLAG = "--clustercachetracker-concurrency=20";
 const QUOTA = 64 * 2 ** 20;
-let laboratory: Laboratory;
+let laboratory: LabManagementCluster;
 let node: Node;
 let text = "";
 let seconds = 0;
@@ -28,14 +28,14 @@ let seconds = 0;
 /** A cluster that manages itself, with an old Cluster API, two pods without a leader, and an etcd that is two thirds full. */
 beforeAll(async () => {
   if (inject("leftOut")) return;
-  laboratory = await startLaboratory(workspace);
+  laboratory = await startLabManagementCluster(workspace);
   const {apiServer, etcd} = laboratory.kubernetes;
   const {api} = apiServer;
   node = await startNode(laboratory, QUOTA);
   await node.run(`sh ${resolve("data/verify/headroom-cluster.sh")} --print role --user reader | kubectl apply -f -`);
   await installClusterClass(api, workspace.signal);
-  await createClusters(api, {from: 0, to: fleet.clusters}, {controlPlaneMachines: 1, workers: 2});
-  await waitUntil(async () => (await availabilityOf(api)).machines === fleet.machines, workspace.signal);
+  await createWorkloadClusters(api, {from: 0, to: fleet.clusters}, {controlPlaneMachines: 1, workers: 2});
+  await waitUntil(async () => (await readFleetAvailability(api)).machines === fleet.machines, workspace.signal);
   const counted = sleep(70_000); // an API server counts its objects once a minute
   await installRelease(laboratory, node, OLD);
   await addToCore(OLD_FLAG, "--leader-elect=false");
@@ -81,8 +81,8 @@ async function addNodes(role: string, count: number, vcpu: number, memoryGiB: nu
 }
 
 test.skipIf(inject("leftOut"))("headroom-cluster.sh tells the fleet and the nodes, and names nobody", () => {
-  const own = readCluster(text);
-  const {clusters, machines, controlPlaneMachines} = scenarioOf(own, verify().queries, catalog);
+  const own = parseClusterSnapshot(text);
+  const {clusters, machines, controlPlaneMachines} = inferScenarioFromSnapshot(own, verify().queries, catalog);
   expect({clusters, machines, controlPlaneMachines}).toEqual({...fleet, controlPlaneMachines: 1});
   expect(own.nodes).toMatchObject([{nodes: 3, role: "control-plane", vcpu: 4}]);
   expect(own.unread).toEqual(["resource usage from metrics-server"]);
@@ -93,8 +93,8 @@ test.skipIf(inject("leftOut"))("headroom-cluster.sh tells the fleet and the node
 });
 
 test.skipIf(inject("leftOut"))("a plan from the file has the demand that was measured", () => {
-  const own = readCluster(text);
-  const demand = largestClusterDemand(plan(scenarioOf(own, verify().queries, catalog), catalog));
+  const own = parseClusterSnapshot(text);
+  const demand = findLargestClusterDemand(plan(inferScenarioFromSnapshot(own, verify().queries, catalog), catalog));
   const memory = own.answers.get("api-memory");
   const measured = memory && "samples" in memory ? (memory.samples[0]?.value ?? 0) / 1e9 : 0;
   expect(measured).toBeGreaterThan(0.1);
@@ -102,7 +102,7 @@ test.skipIf(inject("leftOut"))("a plan from the file has the demand that was mea
 });
 
 /** What the command line says to change in the cluster of the file, for a fleet that needs more than the defaults. */
-function stepsOfFile(): Mend[] {
+function stepsOfFile(): ClusterRemediation[] {
   const planned = "--clusters 400 --machines 8000 --sync-period-min 1 --format json".split(" ");
   const {stdout} = headroom("verify", "--cluster", file, ...planned);
   return JSON.parse(stdout).cluster.mends;
@@ -141,7 +141,7 @@ test.skipIf(inject("leftOut"))(
     expect(stepsOfFile().filter(({command}) => command)).toEqual([]);
     // They work as well: a cluster of a class comes up.
     const {api} = kubernetes.apiServer;
-    await createClusters(api, {from: 2, to: 3}, {controlPlaneMachines: 1, workers: 1});
+    await createWorkloadClusters(api, {from: 2, to: 3}, {controlPlaneMachines: 1, workers: 1});
     await node.run(
       "kubectl -n fleet-0002 wait cluster/fleet-0002 --for condition=ControlPlaneInitialized --timeout 3m"
     );

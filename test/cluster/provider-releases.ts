@@ -4,7 +4,7 @@ import {execFileSync} from "node:child_process";
 import {cpSync, mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parse, stringify} from "yaml";
-import {buildProgram} from "../../lab/go-programs.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
 import {goModule} from "../crds/go-module.js";
 import {crdModules, crdsOfKind} from "../crds/upstream-crds.js";
 import {catalog} from "../library.js";
@@ -82,7 +82,7 @@ function components(kubectl: string, folder: string, kinds: ReadonlySet<string>)
 
 /** Writes the releases, and gives what clusterctl and the programs of outside/ need in their environment to find them. */
 export async function writeReleases(folder: string): Promise<Readonly<Record<string, string>>> {
-  const kubectl = await buildProgram("kubectl");
+  const kubectl = await buildGoProgram("kubectl");
   const kinds = new Set([...shippedKinds(), "HelmChartProxy", "BareMetalHost", "Metal3RemediationTemplate"]);
   const release = (type: string, label: string, module: string, config: string, version = versionOf(module)) => {
     const at = (name: string) => join(folder, label, version, name);

@@ -4,10 +4,10 @@ import {join, resolve} from "node:path";
 import {promisify} from "node:util";
 import {buildSync} from "esbuild";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
-import {buildProgram} from "../../lab/go-programs.js";
-import type {ApiServer} from "../../lab/kubernetes.js";
-import {inParallel, openWorkspace, waitUntil} from "../../lab/processes.js";
-import type {Review} from "../../src/lib/operations/review.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
+import type {ApiServerProcess} from "../../lab/kubernetes.js";
+import {forEachConcurrently, openWorkspace, waitUntil} from "../../lab/processes.js";
+import type {ClusterReview} from "../../src/lib/operations/review.js";
 import {headroom} from "../headroom.js";
 import {commentServer} from "../site/comment-server.js";
 import {actionSteps, git, runStep} from "../site/pipelines.js";
@@ -23,10 +23,10 @@ const NAMES = /private|laboratory|127[.]0[.]0[.]1|[\da-f]{8}-[\da-f]{4}-/;
 /** The fleet at four looks, each a month after the other. */
 const fleets = [40, 51, 59, 70];
 const secondsAt = (look: number) => Date.UTC(2026, 8, 1) / 1_000 + look * 2_629_800;
-let server: ApiServer;
+let server: ApiServerProcess;
 let PATH = "";
 /** What is said after the third look, and after the fourth. */
-const reviews: Review[] = [];
+const reviews: ClusterReview[] = [];
 
 interface CronJob {
   readonly spec: {
@@ -53,7 +53,7 @@ async function runCronJob(look: number): Promise<void> {
 async function growTo(from: number, to: number): Promise<void> {
   const {api} = server;
   const apiVersion = "cluster.x-k8s.io/v1beta2";
-  await inParallel([...Array(to).keys()].slice(from), 4, async (number) => {
+  await forEachConcurrently([...Array(to).keys()].slice(from), 4, async (number) => {
     const clusterName = `private-${number}`;
     await api.apply({apiVersion, kind: "Cluster", metadata: {name: clusterName}, spec: {paused: true}});
     for (const name of ["a", "b", "c"].map((letter) => `${clusterName}-${letter}`)) {
@@ -93,7 +93,7 @@ async function furnish(): Promise<void> {
   });
 }
 
-async function reviewOfWeeks(): Promise<Review> {
+async function reviewOfWeeks(): Promise<ClusterReview> {
   await shell(`sh ${script} --fetch`);
   const flags = ["--today", "2026-12-02", "--format", "json"];
   return JSON.parse(headroom("verify", "--cluster", at("headroom-weeks.txt"), ...flags).stdout).cluster;
@@ -103,7 +103,7 @@ async function reviewOfWeeks(): Promise<Review> {
 beforeAll(async () => {
   if (inject("leftOut")) return;
   for (const name of ["programs", "pod"]) mkdirSync(at(name));
-  symlinkSync(await buildProgram("kubectl"), at("programs/kubectl"));
+  symlinkSync(await buildGoProgram("kubectl"), at("programs/kubectl"));
   for (const [name, text] of Object.entries({sleep: "", date: `PATH='${process.env.PATH}' exec date -d "@$NOW" "$@"`}))
     writeFileSync(at(`programs/${name}`), `#!/bin/sh\n${text}\n`, {mode: 0o755});
   PATH = `${at("programs")}:${process.env.PATH}`;
@@ -180,7 +180,7 @@ onServer(
     git(workspace.folder, "clone", "--quiet", "origin", "repository");
     writeFileSync(join(repository, "fleet.json"), '{"clusters": 40}');
     const {address, comments, close} = await commentServer();
-    workspace.atEnd(async () => close());
+    workspace.onClose(async () => close());
     const act = (look: number, failOn: string, request: string) => {
       const {run = "", env} =
         actionSteps({

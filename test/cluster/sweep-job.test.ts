@@ -1,16 +1,16 @@
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
-import {type ApiClient, type Manifest, startKubernetes} from "../../lab/kubernetes.js";
+import {type KubernetesApiClient, type KubernetesManifest, startLabControlPlane} from "../../lab/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
-import {sweepJob} from "../../src/lib/cli/sweep.js";
+import {buildSweepJobManifest} from "../../src/lib/cli/sweep.js";
 import {tables} from "../config-context.js";
 
 const workspace = openWorkspace(10);
 const NAMESPACE = "/namespaces/default";
-let api: ApiClient;
+let api: KubernetesApiClient;
 
 beforeAll(async () => {
   if (inject("leftOut")) return;
-  ({api} = (await startKubernetes(workspace)).apiServer);
+  ({api} = (await startLabControlPlane(workspace)).apiServer);
 });
 afterAll(() => workspace.close());
 
@@ -45,11 +45,11 @@ test.skipIf(inject("leftOut"))(
   "sweepJob() is accepted, gives each pod its index, and is complete with the last",
   async () => {
     const grid = {axes: [], fixed: {clusters: 60}};
-    const job = sweepJob(
+    const job = buildSweepJobManifest(
       {grid, format: "csv", shards: 3, parallelism: 2, image: "registry.example/headroom", claim: "headroom-sweep"},
       tables
     );
-    const {warnings} = await api.apply(job as Manifest);
+    const {warnings} = await api.apply(job as KubernetesManifest);
     expect(warnings).toEqual([]);
     await waitUntil(async () => (await pods()).length === 2, workspace.signal);
     const indexes = (await pods()).map(

@@ -4,11 +4,11 @@ import {join} from "node:path";
 import {promisify} from "node:util";
 import {afterAll, beforeAll, expect, inject, test} from "vitest";
 import {parseAllDocuments} from "yaml";
-import {buildProgram} from "../../lab/go-programs.js";
-import type {ApiServer, Manifest} from "../../lab/kubernetes.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
+import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace} from "../../lab/processes.js";
-import {filesFor} from "../../src/lib/operations/config/files.js";
-import {writeFiles} from "../../src/system/write-files.js";
+import {generateConfigFiles} from "../../src/lib/operations/config/files.js";
+import {writeFilesToDirectory} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {sampleCases} from "../tries.js";
 import {startControlPlane} from "./control-plane.js";
@@ -26,7 +26,7 @@ const given = {
 };
 const workspace = openWorkspace(30);
 let releases: Readonly<Record<string, string>>;
-let server: ApiServer;
+let server: ApiServerProcess;
 
 beforeAll(async () => {
   if (inject("leftOut")) return;
@@ -46,8 +46,8 @@ const contextOf = (provider: ShippingProvider) =>
 /** Writes the files of a fleet, and gives the environment of somebody who has filled in what variables.sh demands. */
 function prepared(provider: ShippingProvider): {folder: string; env: Record<string, string | undefined>} {
   const folder = join(workspace.folder, provider);
-  const files = filesFor(contextOf(provider), ["bootstrap"]);
-  writeFiles(folder, files, {force: true});
+  const files = generateConfigFiles(contextOf(provider), ["bootstrap"]);
+  writeFilesToDirectory(folder, files, {force: true});
   const text = readFileSync(join(folder, "variables.sh"), "utf8");
   const demanded = [...(/needed_here=\(([^)]*)\)/.exec(text)?.[1] ?? "").matchAll(/\w+/g)].map(([name]) => name);
   const filled = demanded.map((name) => [name, valueFor(name)]);
@@ -56,27 +56,29 @@ function prepared(provider: ShippingProvider): {folder: string; env: Record<stri
 }
 
 /** A cluster of its name, made by the real clusterctl and kubectl, as the API server has it. */
-async function madeCluster(provider: ShippingProvider): Promise<Manifest[]> {
+async function madeCluster(provider: ShippingProvider): Promise<KubernetesManifest[]> {
   const size = "management-cluster";
   const {folder, env} = prepared(provider);
   const namespace = "fleet-clusters";
   await server.api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: namespace}});
   const written = join(folder, "cluster.yaml");
   const kubectl = join(folder, "kubectl");
-  const program = `${await buildProgram("kubectl")} --kubeconfig=${server.kubeconfig("admin")}`;
+  const program = `${await buildGoProgram("kubectl")} --kubeconfig=${server.kubeconfig("admin")}`;
   writeFileSync(kubectl, `#!/usr/bin/env bash\nexec ${program} "$@"\n`, {mode: 0o755});
-  const programs = {KUBECTL: kubectl, CLUSTERCTL: await buildProgram("clusterctl")};
+  const programs = {KUBECTL: kubectl, CLUSTERCTL: await buildGoProgram("clusterctl")};
   const options = {env: {...env, ...programs, OUT: written}};
   await promisify(execFile)("bash", [join(folder, "cluster.sh"), `${provider}-${size}`, size], options);
-  const objects = parseAllDocuments(readFileSync(written, "utf8")).map((document) => document.toJS() as Manifest);
+  const objects = parseAllDocuments(readFileSync(written, "utf8")).map(
+    (document) => document.toJS() as KubernetesManifest
+  );
   for (const object of objects) await server.api.apply(object);
   return objects;
 }
 
-const specs = (objects: readonly Manifest[], kind: string) =>
+const specs = (objects: readonly KubernetesManifest[], kind: string) =>
   objects.filter((object) => object.kind === kind).map(({spec}) => JSON.stringify(spec));
 
-const expected: Partial<Record<ShippingProvider, (objects: readonly Manifest[]) => void>> = {
+const expected: Partial<Record<ShippingProvider, (objects: readonly KubernetesManifest[]) => void>> = {
   gcp: (objects) => expect(specs(objects, "KubeadmControlPlane")[0]).toContain("multizone = true"),
   vsphere: (objects) => expect(specs(objects, "VSphereMachineTemplate").join()).not.toContain("storagePolicyName")
 };

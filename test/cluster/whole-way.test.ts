@@ -17,12 +17,12 @@ import {rm} from "node:fs/promises";
 import {basename, dirname, join, resolve} from "node:path";
 import {text} from "node:stream/consumers";
 import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
-import {buildProgram} from "../../lab/go-programs.js";
-import type {Manifest} from "../../lab/kubernetes.js";
+import {buildGoProgram} from "../../lab/go-programs.js";
+import type {KubernetesManifest} from "../../lab/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
-import {planFolderUpdate} from "../../src/lib/operations/config/user-values/update-folder.js";
+import {planConfigFolderUpdate} from "../../src/lib/operations/config/user-values/update-folder.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
-import {writeFiles} from "../../src/system/write-files.js";
+import {writeFilesToDirectory} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {sampleCases} from "../tries.js";
 import {firingAlerts} from "./firing-alerts.js";
@@ -62,7 +62,7 @@ const MORE: Partial<Record<ShippingProvider, ScenarioInput>> = {
 function fleetOf(name: string, input: ScenarioInput, wanted: string[] = []) {
   const folder = join(workspace.folder, name);
   const fleet = {clusters: 20, machines: 400, platform: "argo-cd", capiVersion: "v1.14", ...input} as const;
-  writeFiles(folder, planFolderUpdate(fleetContextFor(fleet), wanted, () => undefined).files);
+  writeFilesToDirectory(folder, planConfigFolderUpdate(fleetContextFor(fleet), wanted, () => undefined).files);
   const read = (path: string) => readFileSync(join(folder, path), "utf8");
   const secrets: Record<string, string> = {};
   const needed = /^needed_here=\((.*)\)/m.exec(read("variables.sh"))?.[1]?.split(" ") ?? [];
@@ -149,14 +149,14 @@ const SET_UP =
   /^(?:deployments|statefulsets|services|resourcequotas|configmaps|secrets|cronjobs|serviceaccounts|(?:cluster)?role(?:binding)?s|.*\.(?:cluster\.x-k8s\.io|coreos\.com|cert-manager\.io))\b.*/gm;
 
 /** All that the scripts have made, without what differs between any two clusters: addresses, tokens and keys. */
-async function stateOf({kubectl, items}: ManagementCluster): Promise<Record<string, Manifest>> {
+async function stateOf({kubectl, items}: ManagementCluster): Promise<Record<string, KubernetesManifest>> {
   const isOwn = /^(?:management|kubernetes$|kube-root-ca|extension-apiserver|kube-apiserver-legacy|system:)/;
   const kinds = (await kubectl("api-resources", "-o", "name")).match(SET_UP);
   const objects = JSON.parse(JSON.stringify(await items(String(kinds), "--all-namespaces")), (key, value) =>
     /^(?:clusterIPs?|nodePort)$/.test(key) ? undefined : value
   );
   return Object.fromEntries(
-    objects.flatMap(({metadata: {name, namespace, labels}, status, data, ...rest}: Manifest) => {
+    objects.flatMap(({metadata: {name, namespace, labels}, status, data, ...rest}: KubernetesManifest) => {
       if (rest.kind !== "Prometheus" && rest.kind !== "Alertmanager" && isOwn.test(name)) return [];
       const isRandom = /^kubernetes.io\/(?:service-account-token|tls)$/.test(String(rest.type));
       const object = {...rest, metadata: {name, namespace, labels}, data: isRandom || data};
@@ -166,7 +166,7 @@ async function stateOf({kubectl, items}: ManagementCluster): Promise<Record<stri
 }
 
 /** Deletes what a cluster has got since it was in a state. */
-async function goBack(cluster: ManagementCluster, to: Record<string, Manifest>): Promise<void> {
+async function goBack(cluster: ManagementCluster, to: Record<string, KubernetesManifest>): Promise<void> {
   const items = Object.entries(await stateOf(cluster)).flatMap(([key, object]) => (key in to ? [] : object));
   const file = join(workspace.folder, "made.json");
   writeFileSync(file, JSON.stringify({apiVersion: "v1", kind: "List", items}));
@@ -264,9 +264,9 @@ async function expectSnapshot({read, run}: Fleet, name: string): Promise<void> {
   const {name: secret, key} = spec.containers[0].env[0].valueFrom.secretKeyRef;
   const commands = [
     `export TARGET=$(kubectl -n kube-system get secret ${secret} -o jsonpath={.data.${key}} | base64 -d)`,
-    `${await buildProgram("etcdctl")} --endpoints ${management?.etcd} ${save.join(" ")} 2>/dev/null`,
+    `${await buildGoProgram("etcdctl")} --endpoints ${management?.etcd} ${save.join(" ")} 2>/dev/null`,
     upload,
-    `${await buildProgram("etcdutl")} snapshot status -w json ${BUCKET}/etcd-*.db 2>/dev/null`
+    `${await buildGoProgram("etcdutl")} snapshot status -w json ${BUCKET}/etcd-*.db 2>/dev/null`
   ];
   const printed = await run(commands.join("\n").replaceAll("/snapshot/", `${workspace.folder}/`));
   expect(Number(/"totalKey":(\d+)/.exec(printed)?.[1])).toBeGreaterThan(300);
@@ -284,7 +284,7 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
     environment = {
       ...releases,
       ...{HOME: home, PATH: `${resolve("test/cluster/outside")}:${process.env.PATH}`, SECRET},
-      ...{REAL_KUBECTL: await buildProgram("kubectl"), REAL_CLUSTERCTL: await buildProgram("clusterctl")},
+      ...{REAL_KUBECTL: await buildGoProgram("kubectl"), REAL_CLUSTERCTL: await buildGoProgram("clusterctl")},
       AWS_CONTROLLER_IAM_ROLE: "arn:aws:iam::123456789012:role/capa",
       GCP_SERVICE_ACCOUNT: "capg@fleet-123456.iam.gserviceaccount.com",
       WAITING,
@@ -369,10 +369,14 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
         const [{spec}] = await cluster.items("-n", "capg-system", "deployments");
         const {volumes, containers} = spec.template.spec;
         const volumeAt = (path: string) => {
-          const mount = containers[0].volumeMounts.find(({mountPath}: Manifest) => mountPath === dirname(path));
-          return volumes.find((volume: Manifest) => volume.name === mount.name);
+          const mount = containers[0].volumeMounts.find(
+            ({mountPath}: KubernetesManifest) => mountPath === dirname(path)
+          );
+          return volumes.find((volume: KubernetesManifest) => volume.name === mount.name);
         };
-        const file = containers[0].env.find((one: Manifest) => one.name === "GOOGLE_APPLICATION_CREDENTIALS").value;
+        const file = containers[0].env.find(
+          (one: KubernetesManifest) => one.name === "GOOGLE_APPLICATION_CREDENTIALS"
+        ).value;
         const secret = `kubectl -n capg-system get secret ${volumeAt(file).secret.secretName} -o jsonpath='{.data.*}'`;
         const account = JSON.parse((await fleet.run(`${secret} | base64 -d`)).match(/^\{"type.*/ms)?.[0] ?? "");
         const token = account.credential_source.file;

@@ -1,5 +1,5 @@
 import type {Formula} from "../../src/lib/engine/formula.js";
-import {type Explanation, ruleOf} from "../../src/lib/model/explanation.js";
+import {type Explanation, getExplanationFormula} from "../../src/lib/model/explanation.js";
 import {openTerm, type ParsedFormula, readFormula} from "./grammar.js";
 import {hull, type Interval, point} from "./interval.js";
 
@@ -36,7 +36,7 @@ export function textChecker(findings: Findings): (value: unknown) => void {
   const seen = new Map<string, Set<string>>();
   const lying = new Set<string>();
   const check = (explanation: Explanation) => {
-    const rule = ruleOf(explanation);
+    const rule = getExplanationFormula(explanation);
     if (!rule) return;
     findings.rules.add(rule);
     const template = templateOf(rule, explanation.terms?.length ?? 0);
@@ -76,7 +76,7 @@ const templates = new WeakMap<Formula, Map<number, string>>();
 function templateOf(rule: Formula, count: number): string {
   const known = templates.get(rule) ?? new Map<number, string>();
   templates.set(rule, known);
-  const template = known.get(count) ?? rule.write(...Array.from({length: count}, (_, index) => openTerm(index)));
+  const template = known.get(count) ?? rule.format(...Array.from({length: count}, (_, index) => openTerm(index)));
   known.set(count, template);
   return template;
 }

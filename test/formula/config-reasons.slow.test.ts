@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import type {ConfigValue} from "../../src/lib/operations/config/config-file.js";
+import type {ConfigSetting} from "../../src/lib/operations/config/config-file.js";
 import {everyCase} from "../fleet-context.js";
 import {readFormula, sixDigits} from "./grammar.js";
 import type {Interval} from "./interval.js";
@@ -32,7 +32,7 @@ const proseFormulas: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Returns the formulas of a reason: the one after "ParsedFormula:", and those that its prose describes. */
-function formulasOf({why}: ConfigValue): string[] {
+function formulasOf({why}: ConfigSetting): string[] {
   const [, written] = /ParsedFormula: (.+?)(?:\. |$)/.exec(why) ?? [];
   const described = proseFormulas.flatMap(
     ([pattern, formula]) => pattern.exec(why)?.[0].replace(pattern, formula) ?? []
@@ -48,7 +48,7 @@ function evaluate(formula: string): Interval {
 }
 
 test("everyFile(every preset, provider and version): the formula of a value gives the value", () => {
-  const values = new Map<string, ConfigValue>();
+  const values = new Map<string, ConfigSetting>();
   for (const {files} of everyCase())
     for (const value of files().flatMap(({values}) => values))
       values.set(`${value.name} ${value.value} ${value.why}`, value);

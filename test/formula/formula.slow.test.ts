@@ -1,20 +1,20 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {priceBooks} from "../../src/lib/catalog/price-books.js";
-import {quantityInTier} from "../../src/lib/cost/pricing.js";
+import {priceBookIds} from "../../src/lib/catalog/price-books.js";
+import {quantityInTierFormula} from "../../src/lib/cost/pricing.js";
 import type {Formula} from "../../src/lib/engine/formula.js";
 import {figure, fromScenario} from "../../src/lib/engine/value.js";
-import {failureRow} from "../../src/lib/failure/failure.js";
-import {lossesOf} from "../../src/lib/failure/losses.js";
-import {explainGrowth, forecastGrowth} from "../../src/lib/growth/forecast.js";
-import {layoutFigures} from "../../src/lib/layout/layouts.js";
-import {explaining} from "../../src/lib/model/explanation.js";
+import {analyzeSingleFailure} from "../../src/lib/failure/failure.js";
+import {computeBlastRadii} from "../../src/lib/failure/losses.js";
+import {explainForecastValue, forecastGrowth} from "../../src/lib/growth/forecast.js";
+import {computeLayoutFigures} from "../../src/lib/layout/layouts.js";
+import {evaluateWithExplanations} from "../../src/lib/model/explanation.js";
 import {explain} from "../../src/lib/plan/explain.js";
 import {buildPlan, plan} from "../../src/lib/plan/plan.js";
-import {rolloutWith} from "../../src/lib/rollout/rollout.js";
-import {bases, type ScenarioInput} from "../../src/lib/scenario/fields.js";
-import {presets} from "../../src/lib/scenario/scenario.js";
-import {workloadWith} from "../../src/lib/workload/workload.js";
+import {buildRolloutValues} from "../../src/lib/rollout/rollout.js";
+import {sizingMethodIds, type ScenarioInput} from "../../src/lib/scenario/fields.js";
+import {scenarioPresets} from "../../src/lib/scenario/scenario.js";
+import {evaluateWorkloadCluster} from "../../src/lib/workload/workload.js";
 import {withPlaces} from "../lib/layout/book.js";
 import {catalog, priceBook, pricedCatalog, reference} from "../library.js";
 import {scenario} from "../scenarios.js";
@@ -30,14 +30,15 @@ const scenarios = tries(160, 24);
 const findings = nothingFound();
 const check = textChecker(findings);
 const books = Object.fromEntries(
-  await Promise.all(priceBooks.map(async (id) => [id, await pricedCatalog(id)] as const))
+  await Promise.all(priceBookIds.map(async (id) => [id, await pricedCatalog(id)] as const))
 );
 const catalogOf = ({priceBook = "onprem"}: ScenarioInput) => books[priceBook] ?? catalog;
-const explained = (input: ScenarioInput) => explaining(() => buildPlan(input, catalogOf(input)));
+const explained = (input: ScenarioInput) => evaluateWithExplanations(() => buildPlan(input, catalogOf(input)));
 
 test("the text of every number of the presets gives that number, whatever basis and price book", () => {
-  for (const priceBook of priceBooks)
-    for (const basis of bases) for (const {input} of presets) check(explained({...input, basis, priceBook}));
+  for (const priceBook of priceBookIds)
+    for (const basis of sizingMethodIds)
+      for (const {input} of scenarioPresets) check(explained({...input, basis, priceBook}));
   expect(findings.lies).toEqual([]);
   expect(findings.texts).toBeGreaterThan(5_000);
 });
@@ -71,26 +72,30 @@ test("the text of every part of a price with tiers gives that part", async () =>
   );
   const regions = ["us-east-1", "eu-west-1"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}));
   const input = {clusters: 1_800, machines: 45_000, priceBook: "aws", regions} as const;
-  check(explaining(() => buildPlan(input, {...catalog, prices: {...book, services}})));
-  expect(findings.rules).toContain(quantityInTier);
+  check(evaluateWithExplanations(() => buildPlan(input, {...catalog, prices: {...book, services}})));
+  expect(findings.rules).toContain(quantityInTierFormula);
   expect(findings.lies).toEqual([]);
 });
 
 test("the text of every number of rollouts and layouts gives that number", () => {
   const hosted = {clusters: 90, controlPlaneMachines: 0, hostedControlPlanes: "kamaji", provider: "metal3"} as const;
-  for (const input of [...presets.map(({input}) => input), hosted, ...fc.sample(scenario, {numRuns: 20, seed})]) {
-    const planned = explaining(() => buildPlan(input, catalog));
-    check(explaining(() => rolloutWith(planned, catalog)));
-    check(explaining(() => layoutFigures(planned, catalog)));
+  for (const input of [
+    ...scenarioPresets.map(({input}) => input),
+    hosted,
+    ...fc.sample(scenario, {numRuns: 20, seed})
+  ]) {
+    const planned = evaluateWithExplanations(() => buildPlan(input, catalog));
+    check(evaluateWithExplanations(() => buildRolloutValues(planned, catalog)));
+    check(evaluateWithExplanations(() => computeLayoutFigures(planned, catalog)));
   }
   const regions = ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}));
   for (const layout of ["multi", "regional", "hierarchical"] as const) {
-    const planned = explaining(() =>
+    const planned = evaluateWithExplanations(() =>
       buildPlan({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, withPlaces)
     );
-    check(explaining(() => layoutFigures(planned, withPlaces)));
-    for (const loss of explaining(() => lossesOf(planned, withPlaces)))
-      check(explaining(() => failureRow(loss, planned, withPlaces)));
+    check(evaluateWithExplanations(() => computeLayoutFigures(planned, withPlaces)));
+    for (const loss of evaluateWithExplanations(() => computeBlastRadii(planned, withPlaces)))
+      check(evaluateWithExplanations(() => analyzeSingleFailure(loss, planned, withPlaces)));
   }
   const losses: ScenarioInput[] = [
     {clusters: 900, priceBook: "aws", layout: "regional", regions},
@@ -99,8 +104,8 @@ test("the text of every number of rollouts and layouts gives that number", () =>
   ];
   for (const lost of losses) {
     const planned = explained(lost);
-    for (const loss of explaining(() => lossesOf(planned, catalogOf(lost))))
-      check(explaining(() => failureRow(loss, planned, catalogOf(lost))));
+    for (const loss of evaluateWithExplanations(() => computeBlastRadii(planned, catalogOf(lost))))
+      check(evaluateWithExplanations(() => analyzeSingleFailure(loss, planned, catalogOf(lost))));
   }
   expect(findings.lies).toEqual([]);
 });
@@ -108,7 +113,7 @@ test("the text of every number of rollouts and layouts gives that number", () =>
 test("the text of every number of a workload cluster gives that number", () => {
   const fleet = plan({clusters: 300}, catalog);
   for (const input of [{}, ...fc.sample(workloadInput, {numRuns: tries(200), seed})])
-    check(explaining(() => workloadWith(fleet, input, {catalog, reference})));
+    check(evaluateWithExplanations(() => evaluateWorkloadCluster(fleet, input, {catalog, reference})));
   expect(findings.lies).toEqual([]);
 });
 
@@ -122,14 +127,14 @@ test("the text of every sum, stated total and capacity that explain() adds gives
   for (const path of [...sums, `${alike}.quantity.plan`, "with:basis=demand.totals.vcpu.plan"])
     check(explain(priced, books.aws ?? catalog, path));
   const {months} = forecastGrowth({clusters: 300, horizon: 12, clustersPercent: 50}, catalog, "2026-11-22");
-  check(explainGrowth(months, planned, catalog, "growth.12.totals.nodes.plan"));
+  check(explainForecastValue(months, planned, catalog, "growth.12.totals.nodes.plan"));
   expect(findings.lies).toEqual([]);
 });
 
 test("a text that gives another number, or calls a formula prose, is found", () => {
   const liesOf = (rule: Omit<Formula, "names">) => {
     const found = nothingFound();
-    const half = explaining(() => {
+    const half = evaluateWithExplanations(() => {
       const terms = [7, 2].map((value) => fromScenario("clusters", "Clusters", "", value));
       return figure("Half", "", {names: ["all", "two"], ...rule}, ...terms);
     });
@@ -137,13 +142,13 @@ test("a text that gives another number, or calls a formula prose, is found", () 
     return found.lies;
   };
   const apply = (all: number, two: number) => all / two;
-  expect(liesOf({write: (all, two) => `${all} / ${two}`, apply})).toEqual([]);
-  expect(liesOf({write: (all, two) => `${all} × ${two}`, apply})).toEqual([
+  expect(liesOf({format: (all, two) => `${all} / ${two}`, apply})).toEqual([]);
+  expect(liesOf({format: (all, two) => `${all} × ${two}`, apply})).toEqual([
     expect.stringMatching(/^Half is 3.5, not 7 × 2: with exact terms it gives 1[34]\./)
   ]);
-  expect(liesOf({write: (all, two) => `ceil(${all} / ${two})`, apply})).toHaveLength(1);
-  expect(liesOf({write: (all, two) => `half of ${all}, not ${two}`, apply})).toHaveLength(1);
-  expect(liesOf({write: (all, two) => `${all} / ${two}`, apply, prose: "searched"})).toEqual([
+  expect(liesOf({format: (all, two) => `ceil(${all} / ${two})`, apply})).toHaveLength(1);
+  expect(liesOf({format: (all, two) => `half of ${all}, not ${two}`, apply})).toHaveLength(1);
+  expect(liesOf({format: (all, two) => `${all} / ${two}`, apply, prose: "searched"})).toEqual([
     expect.stringContaining("though it calls itself prose")
   ]);
 });

@@ -50,7 +50,7 @@ function isRule(value: unknown): value is Formula {
 }
 
 /** The code of a rule: those that one function makes have it in common. */
-export const codeOf = ({write, apply}: Formula) => `${write} ${apply}`;
+export const codeOf = ({format: write, apply}: Formula) => `${write} ${apply}`;
 
 /** Finds the declaration of a rule that was met. */
 export function declarationFinder(declared: readonly Declared[]): (rule: Formula) => Declared | undefined {

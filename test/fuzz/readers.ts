@@ -1,20 +1,20 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {parseComparison} from "../../src/lib/compare/link.js";
-import {formatPriceBook, parsePriceBook} from "../../src/lib/cost/custom-price-book.js";
-import {readClusters} from "../../src/lib/lists/clusters.js";
-import {readHosts} from "../../src/lib/lists/hosts.js";
-import {readQuote} from "../../src/lib/lists/quote.js";
-import {checkText} from "../../src/lib/operations/config/check/check.js";
-import {readFio} from "../../src/lib/operations/health-check/fio.js";
-import {countObjects, readObjectLists} from "../../src/lib/operations/health-check/objects.js";
-import {readPrometheus} from "../../src/lib/operations/health-check/prometheus.js";
+import {formatPriceBook, parseCustomPriceBook} from "../../src/lib/cost/custom-price-book.js";
+import {parseClusterList} from "../../src/lib/lists/clusters.js";
+import {parseHostList} from "../../src/lib/lists/hosts.js";
+import {parseVendorQuote} from "../../src/lib/lists/quote.js";
+import {checkConfigText} from "../../src/lib/operations/config/check/check.js";
+import {parseFioResults} from "../../src/lib/operations/health-check/fio.js";
+import {summarizeObjectLists, parseObjectLists} from "../../src/lib/operations/health-check/objects.js";
+import {parsePrometheusResults} from "../../src/lib/operations/health-check/prometheus.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import {parseGrowthFile, parseScenarioFile} from "../../src/lib/scenario/file.js";
 import {parseLink} from "../../src/lib/scenario/link.js";
-import {readMilestones} from "../../src/lib/scenario/milestones-table.js";
-import {parseWorkload} from "../../src/lib/workload/fields.js";
+import {parseMilestonesTable} from "../../src/lib/scenario/milestones-table.js";
+import {parseWorkloadParameters} from "../../src/lib/workload/fields.js";
 import {newest, tables} from "../config-context.js";
-import {healthy} from "../lib/operations/health-check/answers.js";
+import {healthyResponses} from "../lib/operations/health-check/answers.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {catalog, operations, priceBook, verify} from "../library.js";
 
@@ -40,7 +40,7 @@ export const readers: readonly Reader[] = [
     texts: links,
     read: (text) => [plan(parseLink(text, catalog).input, catalog), parseComparison(text, catalog)]
   },
-  {name: "links of other pages", texts: links, read: (text) => parseWorkload(text)},
+  {name: "links of other pages", texts: links, read: (text) => parseWorkloadParameters(text)},
   {
     name: "scenario files",
     texts: [
@@ -52,30 +52,30 @@ export const readers: readonly Reader[] = [
   {
     name: "milestones",
     texts: ["date\tclusters\tmachines\n2027-01\t300\t6000\n2027-07-15\t400\t8000"],
-    read: readMilestones
+    read: parseMilestonesTable
   },
   {
     name: "price books",
     texts: [formatPriceBook(book).split("\r\n").slice(0, 60).join("\r\n")],
-    read: (text) => parsePriceBook(text, book)
+    read: (text) => parseCustomPriceBook(text, book)
   },
   {
     name: "tables of classes",
     texts: ["name;clusters;control-plane machines;workers\nedge;1.200;1;0\nstandard;18;3;17\n"],
-    read: (text) => readClusters(text, operations)
+    read: (text) => parseClusterList(text, operations)
   },
   {
     name: "lists of clusters",
     texts: [list("tanzu.txt"), list("inventory.csv")],
-    read: (text) => readClusters(text, operations)
+    read: (text) => parseClusterList(text, operations)
   },
-  {name: "lists of hosts", texts: [list("rvtools-vhost.csv")], read: (text) => readHosts(text, operations)},
-  {name: "quotes", texts: [list("quote.csv")], read: (text) => readQuote(text, book, operations)},
-  {name: "results of fio", texts: [fioFile(fioJob(), concurrentJob)], read: readFio},
+  {name: "lists of hosts", texts: [list("rvtools-vhost.csv")], read: (text) => parseHostList(text, operations)},
+  {name: "quotes", texts: [list("quote.csv")], read: (text) => parseVendorQuote(text, book, operations)},
+  {name: "results of fio", texts: [fioFile(fioJob(), concurrentJob)], read: parseFioResults},
   {
     name: "answers of Prometheus",
-    texts: [JSON.stringify(healthy), '{job="etcd"} => 5e8 @[1]'],
-    read: (text) => readPrometheus(text, verify().queries, "etcd-size.json")
+    texts: [JSON.stringify(healthyResponses), '{job="etcd"} => 5e8 @[1]'],
+    read: (text) => parsePrometheusResults(text, verify().queries, "etcd-size.json")
   },
   {
     name: "lists of kubectl",
@@ -83,11 +83,11 @@ export const readers: readonly Reader[] = [
       '{"kind": "List", "items": [{"apiVersion": "cluster.x-k8s.io/v1beta2", "kind": "Machine", "metadata": {"name": "a"}}]}',
       "cluster.x-k8s.io/v1beta2 Machine 0b9cde6f-77a5-4c7a-a6a5-0c3f4c1b9c11 9850 1\nobjects 1"
     ],
-    read: (text) => countObjects(readObjectLists(text))
+    read: (text) => summarizeObjectLists(parseObjectLists(text))
   },
   {
     name: "manifests",
     texts: readdirSync(manifests).map((file) => readFileSync(`${manifests}/${file}`, "utf8")),
-    read: (text) => checkText(text, newest, tables)
+    read: (text) => checkConfigText(text, newest, tables)
   }
 ];

@@ -1,14 +1,19 @@
 import {max, mean, min} from "d3-array";
-import {fleetOf} from "../../lab/capi-tables.js";
-import type {CapiFigure, CapiRun} from "../../lab/schemas.js";
+import {labFleetToScenario} from "../../lab/capi-tables.js";
+import type {CapiMeasurementRow, CapiRunRow} from "../../lab/schemas.js";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import {largest, productOf, sum, sumOfProducts} from "../../src/lib/engine/common-formulas.js";
-import {certain, type Estimate, eachLevel} from "../../src/lib/engine/estimates.js";
+import {
+  maxFormula,
+  variadicProductFormula,
+  sumFormula,
+  sumOfProductsFormula
+} from "../../src/lib/engine/common-formulas.js";
+import {fixedEstimate, type Estimate, buildEstimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
-import {crowdedWorkers, timeByCpu} from "../../src/lib/rollout/creation.js";
-import {restartCalls} from "../../src/lib/sizing/demand/controllers.js";
-import {type Demand, etcdMemory} from "../../src/lib/sizing/demand/demand.js";
-import {takeoverTime} from "../../src/lib/sizing/placement/recovery-time.js";
+import {contendedWorkerCountFormula, cpuBoundCreationMinutesFormula} from "../../src/lib/rollout/creation.js";
+import {restartApiCallsFormula} from "../../src/lib/sizing/demand/controllers.js";
+import {type ManagementClusterDemand, etcdMemoryFormula} from "../../src/lib/sizing/demand/demand.js";
+import {initialReconcileSecondsFormula} from "../../src/lib/sizing/placement/recovery-time.js";
 import {formatCount} from "../../src/lib/text/format.js";
 import {constant, controllerOf, demandIn, isListed, known, type Measured, predict} from "./measured.js";
 import type {Reference} from "./tables.js";
@@ -19,8 +24,8 @@ const MEASURED_CORES = 2;
 const SYNC_MINUTES = 10; // the default, with which all fleets ran
 
 interface Found {
-  readonly demand: Demand;
-  readonly run: CapiRun;
+  readonly demand: ManagementClusterDemand;
+  readonly run: CapiRunRow;
   readonly catalog: Catalog;
   readonly reference: Reference;
 }
@@ -35,7 +40,10 @@ interface Prediction {
   readonly afterWave?: boolean;
 }
 
-const ofDemand = (figure: (demand: Demand) => Estimate, more: Partial<Prediction> = {}): Prediction => ({
+const ofDemand = (
+  figure: (demand: ManagementClusterDemand) => Estimate,
+  more: Partial<Prediction> = {}
+): Prediction => ({
   predicted: ({demand}) => figure(demand),
   ...more
 });
@@ -43,7 +51,7 @@ const ofDemand = (figure: (demand: Demand) => Estimate, more: Partial<Prediction
 /** By the two constants that an id begins. */
 function toCreate(id: string, {run, catalog}: Found): Estimate {
   const [perCluster, perMachine] = [constant(`${id}-per-cluster`, catalog), constant(`${id}-per-machine`, catalog)];
-  return predict(sumOfProducts, perCluster, run.clusters, perMachine, run.machines);
+  return predict(sumOfProductsFormula, perCluster, run.clusters, perMachine, run.machines);
 }
 
 /** CPU seconds of a program to create a fleet; two of them take more for workers in a crowd. */
@@ -53,13 +61,22 @@ function workOf(program: string, found: Found): Estimate {
   if (program !== "api" && program !== "core") return usual;
   const [workers, deployments] = [run.machines - run.controlPlaneMachines, run.machineDeployments];
   const free = constant("uncrowded", catalog).likely;
-  const crowded = crowdedWorkers.apply(run.clusters, workers / run.clusters, free, deployments / run.clusters);
-  return predict(sum, usual, predict(productOf, constant(`${program}-seconds-per-crowded`, catalog), crowded));
+  const crowded = contendedWorkerCountFormula.apply(
+    run.clusters,
+    workers / run.clusters,
+    free,
+    deployments / run.clusters
+  );
+  return predict(
+    sumFormula,
+    usual,
+    predict(variadicProductFormula, constant(`${program}-seconds-per-crowded`, catalog), crowded)
+  );
 }
 
 /** Small fleets wait more than they work, and a program takes some CPU while it waits. */
-const cpuToCreate = (program: string, of: CapiFigure["of"]): Prediction => ({
-  predicted: (found) => predict(sum, workOf(program, found), idleCpu(of, found))
+const cpuToCreate = (program: string, of: CapiMeasurementRow["of"]): Prediction => ({
+  predicted: (found) => predict(sumFormula, workOf(program, found), idleCpu(of, found))
 });
 
 const programs = ["api", "etcd", "core", "kcp", "cabpk", "infrastructure"];
@@ -70,37 +87,43 @@ const programs = ["api", "etcd", "core", "kcp", "cabpk", "infrastructure"];
  */
 function creationTime(found: Found): Estimate {
   const {run, catalog} = found;
-  const work = predict(sum, ...programs.map((program) => workOf(program, found)));
+  const work = predict(sumFormula, ...programs.map((program) => workOf(program, found)));
   const one = constant("in-memory-machine", catalog);
-  const busy = eachLevel(
-    (level) => 60 * timeByCpu.apply(run.controlPlaneMachines, one[level] / 60, work[level], MEASURED_CORES)
+  const busy = buildEstimate(
+    (level) =>
+      60 * cpuBoundCreationMinutesFormula.apply(run.controlPlaneMachines, one[level] / 60, work[level], MEASURED_CORES)
   );
-  return predict(largest, busy, predict(productOf, one, run.controlPlaneMachines / run.clusters));
+  return predict(maxFormula, busy, predict(variadicProductFormula, one, run.controlPlaneMachines / run.clusters));
 }
 
 function takeover(found: Found): Estimate {
   const resyncs = constant("takeover-resyncs", found.catalog);
-  return predict(takeoverTime, toCreate("takeover-seconds", found), resyncs, SYNC_MINUTES);
+  return predict(initialReconcileSecondsFormula, toCreate("takeover-seconds", found), resyncs, SYNC_MINUTES);
 }
 
 const withoutWave = ({demand, catalog}: Found) =>
-  predict(etcdMemory, constant("etcd-memory", catalog), constant("etcd-memory-per-byte", catalog), demand.etcdCleanMB);
+  predict(
+    etcdMemoryFormula,
+    constant("etcd-memory", catalog),
+    constant("etcd-memory-per-byte", catalog),
+    demand.etcdCleanMB
+  );
 
 /** The laboratory copies a cluster while no API server runs: such a fleet has no wave of writes behind it. */
-const statesOf = ({state, section}: CapiRun) =>
+const statesOf = ({state, section}: CapiRunRow) =>
   state === "copied" && section.startsWith("npm run measure") ? ["unwritten", state] : [state];
 
 function ofManager(manager: "core" | "kcp" | "cabpk"): Record<string, Prediction> {
-  const of = (demand: Demand) => controllerOf(demand, manager);
+  const of = (demand: ManagementClusterDemand) => controllerOf(demand, manager);
   const calls = ({run: {clusters, machines}, catalog}: Found) => {
     const each = (per: string) => constant(`${manager}-restart-calls${per}`, catalog);
-    return predict(restartCalls, each(""), each("-per-cluster"), clusters, each("-per-machine"), machines);
+    return predict(restartApiCallsFormula, each(""), each("-per-cluster"), clusters, each("-per-machine"), machines);
   };
   return {
     [`${manager} memory`]: ofDemand((demand) => of(demand).restMemoryGiB, inMB),
     [`${manager} peak-memory`]: ofDemand((demand) => of(demand).memoryGiB, inMB),
     [`${manager} cpu`]: cpuToCreate(manager, manager),
-    [`${manager} duration`]: ofDemand((demand) => of(demand).restartMinutes ?? certain(0), {times: 60}),
+    [`${manager} duration`]: ofDemand((demand) => of(demand).restartMinutes ?? fixedEstimate(0), {times: 60}),
     [`${manager} requests`]: {predicted: calls}
   };
 }
@@ -131,14 +154,14 @@ const predictions: Readonly<Record<string, Prediction>> = {
 export function ownCapi(catalog: Catalog, reference: Reference): Measured[] {
   const runs = reference.capiRuns.filter(({clusters}) => clusters > 0);
   return runs.flatMap((run) => {
-    const demand = demandIn(plan(fleetOf(run), catalogOf(run, catalog, reference)));
+    const demand = demandIn(plan(labFleetToScenario(run), catalogOf(run, catalog, reference)));
     return reference.capiFigures
       .filter((figure) => figure.run === run.id && !isListed("capiFigures", figure.id, reference))
       .map((figure) => compared(figure, {run, demand, catalog, reference}));
   });
 }
 
-function compared(figure: CapiFigure, found: Found): Measured {
+function compared(figure: CapiMeasurementRow, found: Found): Measured {
   const {run, reference} = found;
   const quantity = `${figure.of} ${figure.quantity}`;
   const name =
@@ -155,7 +178,7 @@ function compared(figure: CapiFigure, found: Found): Measured {
     at: `${formatCount(run.clusters, "clusters")}, ${run.servedVersions === 1 ? "one API version" : formatCount(run.machines, "machines")}`,
     measured: figure.value - beside(prediction, figure, run, reference),
     unit: figure.unit,
-    predicted: eachLevel((level) => times * predicted[level]),
+    predicted: buildEstimate((level) => times * predicted[level]),
     rows: [`capiFigures/${figure.id}`],
     source: run.source,
     section: run.section,
@@ -164,7 +187,7 @@ function compared(figure: CapiFigure, found: Found): Measured {
 }
 
 /** What the management cluster has of it without clusters, and events, which go after an hour. */
-function beside({withoutEmpty}: Prediction, figure: CapiFigure, run: CapiRun, reference: Reference): number {
+function beside({withoutEmpty}: Prediction, figure: CapiMeasurementRow, run: CapiRunRow, reference: Reference): number {
   if (!withoutEmpty) return 0;
   const {quantity} = figure;
   const empty = withoutClusters(run, figure, reference);
@@ -177,7 +200,7 @@ function beside({withoutEmpty}: Prediction, figure: CapiFigure, run: CapiRun, re
  * The wave of creation that a fleet at rest had behind it: the last one of the same table before it, as the laboratory
  * writes its rows in the order in which it measures. Fleets whose creation nobody timed have none.
  */
-function ownWave(run: CapiRun, {capiRuns, capiFigures}: Reference) {
+function ownWave(run: CapiRunRow, {capiRuns, capiFigures}: Reference) {
   if (run.state !== "rest") return undefined;
   const before = capiRuns.slice(0, capiRuns.indexOf(run));
   const created = before.findLast(({state, date}) => state === "create" && date === run.date);
@@ -189,7 +212,7 @@ function ownWave(run: CapiRun, {capiRuns, capiFigures}: Reference) {
  * The catalogue with the database that the management cluster of a run had without clusters, with the rate of writes of
  * its own wave, and with the writes of that spread over all machines of the fleet.
  */
-function catalogOf(run: CapiRun, catalog: Catalog, reference: Reference): Catalog {
+function catalogOf(run: CapiRunRow, catalog: Catalog, reference: Reference): Catalog {
   const wave = ownWave(run, reference);
   const share = (wave?.machines ?? run.machines) / run.machines;
   const own: Readonly<Record<string, number | undefined>> = {
@@ -198,34 +221,34 @@ function catalogOf(run: CapiRun, catalog: Catalog, reference: Reference): Catalo
   };
   const constants = catalog.constants.map((row) => {
     const value = own[row.id];
-    if (value !== undefined) return {...row, ...certain(value)};
+    if (value !== undefined) return {...row, ...fixedEstimate(value)};
     const isWrites = row.id === "writes-per-cluster" || row.id === "writes-per-machine";
-    return isWrites ? {...row, ...eachLevel((level) => share * row[level])} : row;
+    return isWrites ? {...row, ...buildEstimate((level) => share * row[level])} : row;
   });
   return {...catalog, constants};
 }
 
-type Which = Pick<CapiFigure, "of" | "quantity">;
+type Which = Pick<CapiMeasurementRow, "of" | "quantity">;
 
 /**
  * A figure of a run's own management cluster before it got clusters: the laboratory watches that first, so that it is
  * the last such run before this one in the table.
  */
-function withoutClusters(run: CapiRun, which: Which, reference: Reference): number {
+function withoutClusters(run: CapiRunRow, which: Which, reference: Reference): number {
   const {capiRuns} = reference;
   const empty = capiRuns.slice(0, capiRuns.indexOf(run)).findLast(({clusters}) => clusters === 0);
   return figureOf(known(empty, `a run without clusters before ${run.id}`), which, reference);
 }
 
 /** CPU seconds that a program takes in the time of a run without clusters, by all that were watched. */
-function idleCpu(of: CapiFigure["of"], {run: {seconds}, reference}: Found): Estimate {
+function idleCpu(of: CapiMeasurementRow["of"], {run: {seconds}, reference}: Found): Estimate {
   const taken = reference.capiRuns
     .filter(({clusters}) => clusters === 0)
     .map((run) => (seconds * figureOf(run, {of, quantity: "cpu"}, reference)) / run.seconds);
   return {low: min(taken) ?? 0, likely: mean(taken) ?? 0, high: max(taken) ?? 0};
 }
 
-const figureOf = (run: CapiRun, {of, quantity}: Which, {capiFigures}: Reference) => {
+const figureOf = (run: CapiRunRow, {of, quantity}: Which, {capiFigures}: Reference) => {
   const id = `${run.id}/${of}/${quantity}`;
   return known(
     capiFigures.find((figure) => figure.id === id),

@@ -1,9 +1,9 @@
 import {expect, test} from "vitest";
 import {modelTables, referenceTables} from "../../src/lib/catalog/tables.js";
-import {errorText, tallySentence} from "../../src/lib/compare/evidence.js";
+import {formatPredictionError, summarizeEvidenceCounts} from "../../src/lib/compare/evidence.js";
 import {explain} from "../../src/lib/plan/explain.js";
 import {plan} from "../../src/lib/plan/plan.js";
-import {measuredRanges} from "../../src/lib/sizing/demand/demand.js";
+import {compareWithMeasuredRanges} from "../../src/lib/sizing/demand/demand.js";
 import {catalog, reference} from "../library.js";
 import {compare} from "./compare.js";
 import {isListed} from "./measured.js";
@@ -149,7 +149,7 @@ test("every measured row is compared, or listed with the reason why not", () => 
 
 const rangesAt = (clusters: number) => {
   const planned = plan({clusters, machines: clusters, layout: "single"}, catalog);
-  return {planned, ranges: measuredRanges(planned, catalog)};
+  return {planned, ranges: compareWithMeasuredRanges(planned, catalog)};
 };
 const beyondAt = (clusters: number, id: string) =>
   rangesAt(clusters).ranges.find(({constant}) => constant.id === id)?.beyond;
@@ -171,12 +171,12 @@ test("measuredRanges(plan, catalog) takes the largest management cluster, and na
     },
     catalog
   );
-  for (const {constant, here} of measuredRanges(planned, catalog)) {
+  for (const {constant, here} of compareWithMeasuredRanges(planned, catalog)) {
     expect([constant.id, here === null]).toEqual([constant.id, constant.measuredUnit === null]);
     if (here?.path) expect(explain(planned, catalog, here.path).value).toBeCloseTo(here.value, 9);
   }
   const most = Math.max(...planned.demand.managementClusters.map(({clusters}) => clusters));
-  const core = measuredRanges(planned, catalog).find(({constant}) => constant.id === "object-size");
+  const core = compareWithMeasuredRanges(planned, catalog).find(({constant}) => constant.id === "object-size");
   expect(core?.here?.value).toBe(most);
 });
 
@@ -188,11 +188,11 @@ test("tallySentence(rows) counts checks within their range, and neither fitted n
     {checks: "fitted", within: true},
     {checks: "shown", within: null}
   ] as const;
-  expect(tallySentence(rows, catalog)).toBe(
+  expect(summarizeEvidenceCounts(rows, catalog)).toBe(
     "1 of 2 measurements fall within the model's predicted range. This count excludes 1 with no predicted range, 1 used to calibrate the model and 1 shown only for reference."
   );
 });
 
 test("errorText(percent) has a digit more below 10 %", () => {
-  expect([12.4, -0.44, 0, -10].map(errorText)).toEqual(["+12%", "−0.4%", "0%", "−10%"]);
+  expect([12.4, -0.44, 0, -10].map(formatPredictionError)).toEqual(["+12%", "−0.4%", "0%", "−10%"]);
 });

@@ -1,5 +1,5 @@
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import type {Evidence} from "../../src/lib/compare/evidence.js";
+import type {MeasuredEvidence} from "../../src/lib/compare/evidence.js";
 import {renderMessage} from "../../src/lib/text/message-template.js";
 import {ownCapi} from "./cluster-api.js";
 import {known, type Measured} from "./measured.js";
@@ -19,7 +19,7 @@ export function compare(catalog: Catalog, reference: Reference) {
       );
       const fitted = catalog.constants.filter(({fittedTo}) => fittedTo.includes(id)).map((row) => row.id);
       const shown = own.shown ?? words.shown;
-      const evidence: Evidence = {
+      const evidence: MeasuredEvidence = {
         id,
         system: words.system,
         what: renderMessage(words.what, fillings),

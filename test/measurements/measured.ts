@@ -1,10 +1,10 @@
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import type {Manager} from "../../src/lib/catalog/vocabulary.js";
-import {certain, type Estimate, eachLevel} from "../../src/lib/engine/estimates.js";
+import type {ControllerManagerId} from "../../src/lib/catalog/vocabulary.js";
+import {fixedEstimate, type Estimate, buildEstimate} from "../../src/lib/engine/estimates.js";
 import type {Formula} from "../../src/lib/engine/formula.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
-import {constantRowOf} from "../../src/lib/sizing/base/context.js";
-import type {Demand} from "../../src/lib/sizing/demand/demand.js";
+import {getDemandConstantRow} from "../../src/lib/sizing/base/context.js";
+import type {ManagementClusterDemand} from "../../src/lib/sizing/demand/demand.js";
 import type {MessageParams} from "../../src/lib/text/message-template.js";
 import type {Reference} from "./tables.js";
 
@@ -27,19 +27,20 @@ export interface Measured {
 }
 
 export function constant(id: string, catalog: Catalog): Estimate {
-  const {low, likely, high} = constantRowOf(id, catalog);
+  const {low, likely, high} = getDemandConstantRow(id, catalog);
   return {low, likely, high};
 }
 
 /** A rule of the demand model at each level; plain numbers are the same at all of them. */
 export function predict(rule: Formula, ...terms: (Estimate | number)[]): Estimate {
-  const estimates = terms.map((term) => (typeof term === "number" ? certain(term) : term));
-  return eachLevel((level) => rule.apply(...estimates.map((term) => term[level])));
+  const estimates = terms.map((term) => (typeof term === "number" ? fixedEstimate(term) : term));
+  return buildEstimate((level) => rule.apply(...estimates.map((term) => term[level])));
 }
 
-export const demandIn = ({demand}: Plan): Demand => known(demand.managementClusters[0], "a management cluster");
+export const demandIn = ({demand}: Plan): ManagementClusterDemand =>
+  known(demand.managementClusters[0], "a management cluster");
 
-export const controllerOf = ({controllers}: Demand, manager: Manager) =>
+export const controllerOf = ({controllers}: ManagementClusterDemand, manager: ControllerManagerId) =>
   known(
     controllers.find(({id}) => id === manager),
     manager

@@ -1,13 +1,18 @@
 import {extent, sum} from "d3-array";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import type {Manager, OperatorId} from "../../src/lib/catalog/vocabulary.js";
-import {productOf} from "../../src/lib/engine/common-formulas.js";
-import {certain, type Estimate} from "../../src/lib/engine/estimates.js";
+import type {ControllerManagerId, OperatorId} from "../../src/lib/catalog/vocabulary.js";
+import {variadicProductFormula} from "../../src/lib/engine/common-formulas.js";
+import {fixedEstimate, type Estimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {parseLink} from "../../src/lib/scenario/link.js";
-import {limitRowOf} from "../../src/lib/sizing/base/context.js";
-import {type Demand, etcdMemory, memoryForSeries, samplesGB} from "../../src/lib/sizing/demand/demand.js";
+import {getLimitRow} from "../../src/lib/sizing/base/context.js";
+import {
+  type ManagementClusterDemand,
+  etcdMemoryFormula,
+  seriesMemoryGBFormula,
+  prometheusDiskGBFormula
+} from "../../src/lib/sizing/demand/demand.js";
 import {formatCount, formatNumber} from "../../src/lib/text/format.js";
 import {constant, controllerOf, demandIn, known, type Measured, predict} from "./measured.js";
 import type {FieldReport, Reference} from "./tables.js";
@@ -48,8 +53,8 @@ export function ownEtcd(catalog: Catalog, {etcdLoad}: Reference): Measured[] {
   return ofRows(["etcdLoad", "etcd-load"], etcdLoad, ({resources}) => formatCount(resources, "custom resources"), {
     "bolt-factor": (row) => [row.loadedInUseMB / row.valueMB, bolt],
     fragmentation: (row) => [row.compactedMB / row.compactedInUseMB, fragmentation],
-    database: (row) => [row.compactedMB, predict(productOf, bolt, fragmentation, row.valueMB)],
-    memory: (row) => [row.rssMiB / MIB_PER_GIB, predict(etcdMemory, own, perByte, row.compactedMB)]
+    database: (row) => [row.compactedMB, predict(variadicProductFormula, bolt, fragmentation, row.valueMB)],
+    memory: (row) => [row.rssMiB / MIB_PER_GIB, predict(etcdMemoryFormula, own, perByte, row.compactedMB)]
   });
 }
 
@@ -74,12 +79,12 @@ export function ownPrometheus(catalog: Catalog, {prometheusLoad}: Reference): Me
 
 function memoryBySeries(program: string, series: number, churn: number, catalog: Catalog): Estimate {
   const [own, each] = [constant(`${program}-memory`, catalog), constant(`${program}-memory-per-series`, catalog)];
-  return predict(memoryForSeries, own, each, series, churn);
+  return predict(seriesMemoryGBFormula, own, each, series, churn);
 }
 
 /** etcd's own benchmark: how far the limit on writes lies below it. */
 export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Measured[] {
-  const limit = limitRowOf("etcd-writes", catalog);
+  const limit = getLimitRow("etcd-writes", catalog);
   const limitSource = known(
     catalog.sources.find(({id}) => id === limit.source),
     limit.source
@@ -90,7 +95,7 @@ export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Me
     figure: "etcd-benchmarks/writes",
     at: "1,000 clients",
     measured: value,
-    predicted: certain(limit.value),
+    predicted: fixedEstimate(limit.value),
     rows: [`etcdBenchmarks/${id}`],
     source,
     section,
@@ -101,14 +106,14 @@ export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Me
 /** Alauda's laboratory runs: the disk that the samples of seven days take. */
 export function prometheusHosts(catalog: Catalog, {prometheusHosts: rows}: Reference): Measured[] {
   const [least = 0, most = 0] = extent(rows, (row) => {
-    const bytes = row.writtenGB / samplesGB.apply(row.samplesPerSecond, 1, row.days, 1);
+    const bytes = row.writtenGB / prometheusDiskGBFormula.apply(row.samplesPerSecond, 1, row.days, 1);
     return Math.round(10 * bytes) / 10;
   });
   const at = (row: (typeof rows)[number]) => `${formatNumber(row.samplesPerSecond)} samples/s`;
   return ofRows(["prometheusHosts", "prometheus-hosts"], rows, at, {
     disk: ({days, writtenGB, samplesPerSecond}) => [
       writtenGB,
-      predict(samplesGB, samplesPerSecond, 1, days, constant("bytes-per-sample", catalog)),
+      predict(prometheusDiskGBFormula, samplesPerSecond, 1, days, constant("bytes-per-sample", catalog)),
       {fillings: {days, bytes: [...new Set([least, most].map((bytes) => formatNumber(bytes)))].join(" to ")}}
     ]
   });
@@ -118,7 +123,7 @@ export function prometheusHosts(catalog: Catalog, {prometheusHosts: rows}: Refer
 export function acm(catalog: Catalog, {acmHub}: Reference): Measured[] {
   const [smallest, ...others] = acmHub;
   if (!smallest) return [];
-  const product = (...ids: string[]) => predict(productOf, ...ids.map((id) => constant(id, catalog)));
+  const product = (...ids: string[]) => predict(variadicProductFormula, ...ids.map((id) => constant(id, catalog)));
   const heap = product("heap-factor", "heap-per-custom-byte");
   const pages = product("bolt-factor", "fragmentation");
   const ratio = {low: heap.low / pages.high, likely: heap.likely / pages.likely, high: heap.high / pages.low};
@@ -134,9 +139,9 @@ export function acm(catalog: Catalog, {acmHub}: Reference): Measured[] {
     ...ofRows(["acmHub", "acm-hub"], acmHub, at, {
       "observability-memory": ({obsMemoryGB, timeSeries}) => [
         obsMemoryGB,
-        certain(observabilityMemoryGB(timeSeries, catalog.acmObservability))
+        fixedEstimate(observabilityMemoryGB(timeSeries, catalog.acmObservability))
       ],
-      series: ({timeSeries, clusters}) => [timeSeries, certain(clusters * perCluster)]
+      series: ({timeSeries, clusters}) => [timeSeries, fixedEstimate(clusters * perCluster)]
     })
   ];
 }
@@ -157,7 +162,7 @@ const coefficient = (id: string, rows: Catalog["acmObservability"]) =>
     id
   ).value;
 
-const operatorOf = ({operators}: Demand, operator: OperatorId) =>
+const operatorOf = ({operators}: ManagementClusterDemand, operator: OperatorId) =>
   known(
     operators.find(({id}) => id === operator),
     operator
@@ -197,7 +202,7 @@ export function metal3(catalog: Catalog, {metal3Idle}: Reference): Measured[] {
       fillings: {note: note.trim()}
     };
   };
-  const manager = (name: string, component: string, id: Manager) => {
+  const manager = (name: string, component: string, id: ControllerManagerId) => {
     const {restMemoryGiB, cores} = controllerOf(demand, id);
     return [figure(`${name}-memory`, component, restMemoryGiB), figure(`${name}-cpu`, component, cores)];
   };

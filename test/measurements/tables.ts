@@ -1,108 +1,114 @@
 import {z} from "zod";
-import {capiFigureRow, capiObjectsRow, capiRunRow, etcdLoadRow, prometheusLoadRow} from "../../lab/schemas.js";
-import {readData} from "../../src/data/read-data.js";
 import {
-  note,
-  notedRow,
-  oneOf,
-  orNull,
-  quantity,
-  readTable,
-  signed,
-  sourcedRow,
-  text,
-  wholeNumber,
-  yesNo
+  capiMeasurementRowSchema,
+  capiObjectsRowSchema,
+  capiRunRowSchema,
+  etcdLoadRowSchema,
+  prometheusLoadRowSchema
+} from "../../lab/schemas.js";
+import {readDataFile} from "../../src/data/read-data.js";
+import {
+  optionalTextCellSchema,
+  createRowWithNoteSchema,
+  enumCellSchema,
+  nullableCellSchema,
+  quantityCellSchema,
+  parseDataTable,
+  signedCellSchema,
+  createSourcedRowSchema,
+  textCellSchema,
+  integerCellSchema,
+  yesNoCellSchema
 } from "../../src/lib/catalog/read-table.js";
-import {referenceTables, type Reference as Shown} from "../../src/lib/catalog/tables.js";
+import {referenceTables, type ReferenceTables as Shown} from "../../src/lib/catalog/tables.js";
 
 /** One component of a Loki installation, sized for an ingest from, inclusive, to, exclusive. */
-const lokiSizeRow = notedRow({
-  tier: oneOf(["below-3", "3-to-30", "30"]),
-  ingestTBPerDayFrom: wholeNumber,
-  ingestTBPerDayTo: orNull(wholeNumber),
-  component: text,
-  replicas: wholeNumber,
-  vcpuEach: quantity,
-  memoryGiBEach: quantity
+const lokiSizeRow = createRowWithNoteSchema({
+  tier: enumCellSchema(["below-3", "3-to-30", "30"]),
+  ingestTBPerDayFrom: integerCellSchema,
+  ingestTBPerDayTo: nullableCellSchema(integerCellSchema),
+  component: textCellSchema,
+  replicas: integerCellSchema,
+  vcpuEach: quantityCellSchema,
+  memoryGiBEach: quantityCellSchema
 });
 
-const podUseRow = notedRow({
-  component: text,
-  instance: wholeNumber,
-  cpuMillicores: wholeNumber,
-  memoryMiB: wholeNumber
+const podUseRow = createRowWithNoteSchema({
+  component: textCellSchema,
+  instance: integerCellSchema,
+  cpuMillicores: integerCellSchema,
+  memoryMiB: integerCellSchema
 });
 
 /** Use of a hub at its peak: parts are maxima of their own, so they do not add up to the hub's. */
-const hubUseRow = notedRow({
-  clusters: wholeNumber,
-  etcdDbMB: quantity,
-  kubeApiMemoryGB: quantity,
-  otherMemoryGB: quantity,
-  obsMemoryGB: quantity,
-  acmOtherMemoryGB: quantity,
-  hubMemoryGB: quantity,
-  kubeApiCores: quantity,
-  otherCores: quantity,
-  obsCores: quantity,
-  acmOtherCores: quantity,
-  hubCores: quantity,
-  timeSeries: wholeNumber
+const hubUseRow = createRowWithNoteSchema({
+  clusters: integerCellSchema,
+  etcdDbMB: quantityCellSchema,
+  kubeApiMemoryGB: quantityCellSchema,
+  otherMemoryGB: quantityCellSchema,
+  obsMemoryGB: quantityCellSchema,
+  acmOtherMemoryGB: quantityCellSchema,
+  hubMemoryGB: quantityCellSchema,
+  kubeApiCores: quantityCellSchema,
+  otherCores: quantityCellSchema,
+  obsCores: quantityCellSchema,
+  acmOtherCores: quantityCellSchema,
+  hubCores: quantityCellSchema,
+  timeSeries: integerCellSchema
 });
 
 /** Another system that manages clusters, with the hardware it used or its maker asks for, in total. */
-const otherSystemRow = notedRow({
-  system: text,
-  clusters: wholeNumber,
-  machines: orNull(wholeNumber),
-  nodes: orNull(wholeNumber),
-  vcpu: orNull(quantity),
-  memoryGiB: orNull(quantity),
-  isUse: yesNo,
-  withdrawn: yesNo
+const otherSystemRow = createRowWithNoteSchema({
+  system: textCellSchema,
+  clusters: integerCellSchema,
+  machines: nullableCellSchema(integerCellSchema),
+  nodes: nullableCellSchema(integerCellSchema),
+  vcpu: nullableCellSchema(quantityCellSchema),
+  memoryGiB: nullableCellSchema(quantityCellSchema),
+  isUse: yesNoCellSchema,
+  withdrawn: yesNoCellSchema
 });
 
-const hubDatabaseRow = notedRow({
-  hubs: wholeNumber,
-  clusters: wholeNumber,
-  policies: wholeNumber,
-  days: wholeNumber,
-  databaseRows: wholeNumber,
-  memoryGB: quantity,
-  diskGB: quantity
+const hubDatabaseRow = createRowWithNoteSchema({
+  hubs: integerCellSchema,
+  clusters: integerCellSchema,
+  policies: integerCellSchema,
+  days: integerCellSchema,
+  databaseRows: integerCellSchema,
+  memoryGB: quantityCellSchema,
+  diskGB: quantityCellSchema
 });
 
-const hostedControlPlaneRow = notedRow({
-  requestsPerSecond: wholeNumber,
-  printed: text,
-  vcpu: quantity,
-  memoryGiB: quantity
+const hostedControlPlaneRow = createRowWithNoteSchema({
+  requestsPerSecond: integerCellSchema,
+  printed: textCellSchema,
+  vcpu: quantityCellSchema,
+  memoryGiB: quantityCellSchema
 });
 
-const openshiftNodeRow = notedRow({
-  role: oneOf(["control-plane", "infrastructure"]),
-  network: note,
-  workers: wholeNumber,
-  namespaces: wholeNumber,
-  vcpu: wholeNumber,
-  memoryGiB: wholeNumber
+const openshiftNodeRow = createRowWithNoteSchema({
+  role: enumCellSchema(["control-plane", "infrastructure"]),
+  network: optionalTextCellSchema,
+  workers: integerCellSchema,
+  namespaces: integerCellSchema,
+  vcpu: integerCellSchema,
+  memoryGiB: integerCellSchema
 });
 
-const prometheusHostRow = notedRow({
-  workers: wholeNumber,
-  pods: wholeNumber,
-  samplesPerSecond: wholeNumber,
-  vcpu: wholeNumber,
-  memoryGiB: wholeNumber,
-  days: wholeNumber,
-  writtenGB: wholeNumber,
-  diskGB: wholeNumber
+const prometheusHostRow = createRowWithNoteSchema({
+  workers: integerCellSchema,
+  pods: integerCellSchema,
+  samplesPerSecond: integerCellSchema,
+  vcpu: integerCellSchema,
+  memoryGiB: integerCellSchema,
+  days: integerCellSchema,
+  writtenGB: integerCellSchema,
+  diskGB: integerCellSchema
 });
 
 /** What others told of their systems: a figure that the model has as well, for a scenario or for a number of series. */
-const fieldReportRow = notedRow({
-  figure: oneOf([
+const fieldReportRow = createRowWithNoteSchema({
+  figure: enumCellSchema([
     "prometheus-memory",
     "state-metrics-memory",
     "object-storage",
@@ -113,63 +119,70 @@ const fieldReportRow = notedRow({
     "creation-hours"
   ]),
   /** The note says why one is none. */
-  isCheck: yesNo,
+  isCheck: yesNoCellSchema,
   /** Where it was seen, in words. */
-  at: text,
+  at: textCellSchema,
   /** The system as a link has it; empty where the number of series says enough. */
-  scenario: note,
-  series: orNull(wholeNumber),
-  seriesChurn: orNull(quantity),
-  value: quantity,
-  unit: text
+  scenario: optionalTextCellSchema,
+  series: nullableCellSchema(integerCellSchema),
+  seriesChurn: nullableCellSchema(quantityCellSchema),
+  value: quantityCellSchema,
+  unit: textCellSchema
 });
 
-const etcdBenchmarkRow = notedRow({
-  figure: text,
-  clients: orNull(wholeNumber),
-  keyBytes: orNull(wholeNumber),
-  valueBytes: orNull(wholeNumber),
-  value: quantity,
-  unit: text
+const etcdBenchmarkRow = createRowWithNoteSchema({
+  figure: textCellSchema,
+  clients: nullableCellSchema(integerCellSchema),
+  keyBytes: nullableCellSchema(integerCellSchema),
+  valueBytes: nullableCellSchema(integerCellSchema),
+  value: quantityCellSchema,
+  unit: textCellSchema
 });
 
 export type FieldReport = z.infer<typeof fieldReportRow>;
 
-const prismOperationRow = sourcedRow({
-  operation: text,
-  secondsLow: wholeNumber,
-  secondsHigh: wholeNumber,
-  concurrencyLow: orNull(wholeNumber),
-  concurrencyHigh: orNull(wholeNumber),
-  advice: text
+const prismOperationRow = createSourcedRowSchema({
+  operation: textCellSchema,
+  secondsLow: integerCellSchema,
+  secondsHigh: integerCellSchema,
+  concurrencyLow: nullableCellSchema(integerCellSchema),
+  concurrencyHigh: nullableCellSchema(integerCellSchema),
+  advice: textCellSchema
 });
 
-const regionLatencyRow = sourcedRow({
-  from: text,
-  fromLatitude: signed,
-  fromLongitude: signed,
-  to: text,
-  toLatitude: signed,
-  toLongitude: signed,
-  rttMs: quantity
+const regionLatencyRow = createSourcedRowSchema({
+  from: textCellSchema,
+  fromLatitude: signedCellSchema,
+  fromLongitude: signedCellSchema,
+  to: textCellSchema,
+  toLatitude: signedCellSchema,
+  toLongitude: signedCellSchema,
+  rttMs: quantityCellSchema
 });
 
 /** The words of a measured figure that the model predicts, with places; `shown` figures are no checks. */
-const figureRow = z.strictObject({id: text, system: text, what: text, unit: note, shown: yesNo, note});
+const figureRow = z.strictObject({
+  id: textCellSchema,
+  system: textCellSchema,
+  what: textCellSchema,
+  unit: optionalTextCellSchema,
+  shown: yesNoCellSchema,
+  note: optionalTextCellSchema
+});
 
-const scaleSetupRow = notedRow({
-  label: text,
-  simulates: text,
-  apiServerMiBPerCluster: orNull(wholeNumber),
-  backingClusters: orNull(wholeNumber),
-  vmVcpu: orNull(wholeNumber),
-  vmMemoryGiB: orNull(wholeNumber),
-  capiVersion: note
+const scaleSetupRow = createRowWithNoteSchema({
+  label: textCellSchema,
+  simulates: textCellSchema,
+  apiServerMiBPerCluster: nullableCellSchema(integerCellSchema),
+  backingClusters: nullableCellSchema(integerCellSchema),
+  vmVcpu: nullableCellSchema(integerCellSchema),
+  vmMemoryGiB: nullableCellSchema(integerCellSchema),
+  capiVersion: optionalTextCellSchema
 });
 
 function typed<Row extends z.ZodType<{id: string}>>(name: keyof Shown, row: Row): readonly z.infer<Row>[] {
   const {file} = referenceTables[name];
-  return readTable(file, readData(file), row);
+  return parseDataTable(file, readDataFile(file), row);
 }
 
 /** What the model is held against, with every column checked. */
@@ -186,12 +199,12 @@ export const measuredTables = {
   prometheusHosts: typed("prometheusHosts", prometheusHostRow),
   fieldReports: typed("fieldReports", fieldReportRow),
   etcdBenchmarks: typed("etcdBenchmarks", etcdBenchmarkRow),
-  etcdLoad: typed("etcdLoad", etcdLoadRow),
-  capiRuns: typed("capiRuns", capiRunRow),
-  capiFigures: typed("capiFigures", capiFigureRow),
-  capiObjects: typed("capiObjects", capiObjectsRow),
+  etcdLoad: typed("etcdLoad", etcdLoadRowSchema),
+  capiRuns: typed("capiRuns", capiRunRowSchema),
+  capiFigures: typed("capiFigures", capiMeasurementRowSchema),
+  capiObjects: typed("capiObjects", capiObjectsRowSchema),
   regionLatency: typed("regionLatency", regionLatencyRow),
-  prometheusLoad: typed("prometheusLoad", prometheusLoadRow),
+  prometheusLoad: typed("prometheusLoad", prometheusLoadRowSchema),
   figures: typed("figures", figureRow)
 };
 

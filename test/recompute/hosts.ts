@@ -1,4 +1,4 @@
-import {readData} from "../../src/data/read-data.js";
+import {readDataFile} from "../../src/data/read-data.js";
 import type {BillLine} from "../../src/lib/model/bill.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {type Decimal, decimal, times, toCents} from "./decimal.js";
@@ -58,7 +58,7 @@ function shares(plan: Plan): Recomputed {
 }
 
 /** The disk that a machine without data starts from, as rules.csv has it. */
-const SYSTEM_GB = Number(/^node-system-storage,(?:"[^"]*"|[^,]*),(\d+)/m.exec(readData("rules.csv"))?.[1]);
+const SYSTEM_GB = Number(/^node-system-storage,(?:"[^"]*"|[^,]*),(\d+)/m.exec(readDataFile("rules.csv"))?.[1]);
 
 /** Object storage is on the hosts unless a TB of it has a price. */
 const isObjectElsewhere = ({scenario}: Plan) => hostInput("object-usd-per-tb-month", scenario) > 0;

@@ -1,5 +1,5 @@
 import {csvParse, type DSVRowArray} from "d3";
-import {readData} from "../../src/data/read-data.js";
+import {readDataFile} from "../../src/data/read-data.js";
 import type {Scenario} from "../../src/lib/scenario/fields.js";
 import {type Decimal, decimal} from "./decimal.js";
 
@@ -19,7 +19,7 @@ type Row = Record<string, string>;
 const tables = new Map<string, DSVRowArray>();
 
 function table(path: string): Row[] {
-  const known = tables.get(path) ?? csvParse(readData(path));
+  const known = tables.get(path) ?? csvParse(readDataFile(path));
   tables.set(path, known);
   return known as Row[];
 }

@@ -2,7 +2,7 @@ import {readFileSync} from "node:fs";
 import {csvParse, sum} from "d3";
 import type {Locator} from "playwright-core";
 import {expect, inject, test} from "vitest";
-import {VERSION} from "../../src/lib/scenario/legacy-defaults.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
 import {formatLink, parseLink} from "../../src/lib/scenario/link.js";
 import {catalog} from "../library.js";
 import {schemaProblems} from "../plan-schema.js";
@@ -33,7 +33,7 @@ test.each(scenarios)("the detailed BOM of %s matches the table line by line", as
   const csv = await downloadOf(page, "Detailed BOM (CSV)");
   const rows = csvParse(csv.slice(1));
   const shown = await tableRows(page.locator("#lines table"));
-  const permalink = `${inject("site")}pages/bill${formatLink(parseLink(`${query}&v=${VERSION}`, catalog).input, catalog)}`;
+  const permalink = `${inject("site")}pages/bill${formatLink(parseLink(`${query}&v=${CURRENT_DEFAULTS_VERSION}`, catalog).input, catalog)}`;
 
   expect(csv.startsWith("\ufeff")).toBe(true);
   expect(csv.replaceAll("\r\n", "")).not.toContain("\n");

@@ -3,8 +3,8 @@ import type {Browser, BrowserContextOptions, Locator, Page, Request} from "playw
 import {inject, onTestFinished} from "vitest";
 import {launchBrowser} from "../../scripts/browser.js";
 import {sitePages} from "../../src/components/site-pages.js";
-import {VERSION} from "../../src/lib/scenario/legacy-defaults.js";
-import {formatNumber, formatShort} from "../../src/lib/text/format.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
+import {formatNumber, formatRoundedNumber} from "../../src/lib/text/format.js";
 import {open, settled} from "./settled.js";
 import {frame} from "./still.js";
 
@@ -86,7 +86,7 @@ function ofToday(path: string): string {
   const [address = "", hash] = path.split("#");
   const [page = "", query = ""] = address.split("?");
   const isScenario = /(^|&)(clusters|machines|classes|basis)=/.test(query) && !/(^|&)(v|[a-e])=/.test(query);
-  return isScenario ? `${page}?${query}&v=${VERSION}${hash ? `#${hash}` : ""}` : path;
+  return isScenario ? `${page}?${query}&v=${CURRENT_DEFAULTS_VERSION}${hash ? `#${hash}` : ""}` : path;
 }
 
 /** Opens every part of a page that is folded away below its answer, and waits until it is filled. */
@@ -176,6 +176,6 @@ export function isAbout(title: string, text: string): boolean {
       .replaceAll(",", "")
   );
   const shown = text.replace(/^\$/, "");
-  if (title.startsWith(`Why ${text}`) || formatShort(exact) === shown) return true;
+  if (title.startsWith(`Why ${text}`) || formatRoundedNumber(exact) === shown) return true;
   return /\$| min\b/.test(title) && formatNumber(Math.round(exact)) === shown;
 }

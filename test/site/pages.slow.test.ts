@@ -5,7 +5,7 @@ import {sum} from "d3";
 import {expect, inject, test} from "vitest";
 import {movedPages} from "../../src/components/moved.js";
 import {sitePages} from "../../src/components/site-pages.js";
-import {VERSION} from "../../src/lib/scenario/legacy-defaults.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
 import {headlineOf, isAbout, narrow, resize, type Visit, visit, wide} from "./browser.js";
 import {keepFewOfAKind} from "./few-of-a-kind.js";
 import {clipped} from "./out-of-sight.js";
@@ -54,7 +54,7 @@ function scriptBytes(requests: Visit["requests"]): number {
 test("addresses of before lead to the page that took them over, with their scenario", async () => {
   const {page} = await visit("pages/bill");
   for (const [old, now] of Object.entries(movedPages)) {
-    await open(page, `${inject("site")}pages/${old}.html?clusters=300&basis=demand&v=${VERSION}`);
+    await open(page, `${inject("site")}pages/${old}.html?clusters=300&basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
     const [name, section] = now.split("#");
     await expect.poll(() => page.url()).toContain(`pages/${name}.html?clusters=300&basis=demand#${section}`);
     await expect.poll(() => page.locator(`#${section}`).count()).toBe(1);
@@ -69,7 +69,9 @@ test("a section that moved to another page opens there, with its scenario", asyn
     ["growth", "#steps", `${query}#steps`],
     ["limits", "#failures", `pages/layouts.html${query}#failures`]
   ]) {
-    await page.goto(`${inject("site")}pages/${old}.html${query}&v=${VERSION}${hash}`, {waitUntil: "commit"});
+    await page.goto(`${inject("site")}pages/${old}.html${query}&v=${CURRENT_DEFAULTS_VERSION}${hash}`, {
+      waitUntil: "commit"
+    });
     await expect.poll(() => page.url()).toBe(inject("site") + now);
   }
 });

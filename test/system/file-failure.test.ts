@@ -1,6 +1,6 @@
 import {join} from "node:path";
 import {expect, test} from "vitest";
-import {fileFailure} from "../../src/system/file-failure.js";
+import {describeFileError} from "../../src/system/file-failure.js";
 import {headroom} from "../headroom.js";
 import {folderOfTest} from "../temporary.js";
 
@@ -8,15 +8,15 @@ const failed = (code: string, message: string) => Object.assign(new Error(messag
 
 test("fileFailure(error, done) gives the reason in plain words, without code, call or name", () => {
   const open = failed("ENOENT", "ENOENT: no such file or directory, open '/a/b.csv.vm-30022.partial'");
-  expect(fileFailure(open, "read")).toBe("cannot be read: it does not exist");
-  expect(fileFailure(open, "written")).toBe(
+  expect(describeFileError(open, "read")).toBe("cannot be read: it does not exist");
+  expect(describeFileError(open, "written")).toBe(
     "cannot be written: its directory does not exist or does not allow new files"
   );
-  expect(fileFailure(failed("ENOSPC", ""), "written")).toBe("cannot be written: the disk is full");
-  expect(fileFailure(failed("EIO", "EIO: i/o error, read"), "read")).toBe("cannot be read: i/o error");
-  expect(fileFailure(failed("E2", "E2: a fault, open '/a, b\n'"), "read")).toBe("cannot be read: a fault");
-  expect(fileFailure(new Error("is not empty"), "written")).toBe("is not empty");
-  expect(fileFailure("odd", "read")).toBe("odd");
+  expect(describeFileError(failed("ENOSPC", ""), "written")).toBe("cannot be written: the disk is full");
+  expect(describeFileError(failed("EIO", "EIO: i/o error, read"), "read")).toBe("cannot be read: i/o error");
+  expect(describeFileError(failed("E2", "E2: a fault, open '/a, b\n'"), "read")).toBe("cannot be read: a fault");
+  expect(describeFileError(new Error("is not empty"), "written")).toBe("is not empty");
+  expect(describeFileError("odd", "read")).toBe("odd");
 });
 
 test("headroom names files that it cannot read or write as they were typed", () => {

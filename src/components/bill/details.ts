@@ -2,12 +2,12 @@
 
 import * as Plot from "@observablehq/plot";
 import {sum} from "d3-array";
-import {roleName} from "../../lib/catalog/vocabulary.js";
-import {billColumns} from "../../lib/export/bill.js";
+import {getRoleDisplayName} from "../../lib/catalog/vocabulary.js";
+import {buildDetailedBomColumns} from "../../lib/export/bill.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {foldBill} from "../../lib/plan/roll-up.js";
+import {groupIdenticalBillLines} from "../../lib/plan/roll-up.js";
 import {pickColumns} from "../../lib/text/columns.js";
-import {formatList, formatShort} from "../../lib/text/format.js";
+import {formatList, formatRoundedNumber} from "../../lib/text/format.js";
 import {chart, nameAxis, nameRows} from "../chart.js";
 import {deferred, el} from "../dom.js";
 import {cellsOf, explainableNumber, explainableRange, table} from "../table.js";
@@ -43,10 +43,16 @@ function vcpuChart({platform, bought}: Plan): HTMLElement {
     marks: [
       nameAxis(width),
       Plot.barX(categories, {x: "vcpu", y: "name", fill, stroke: "var(--edge)"}),
-      Plot.text(categories, {x: "vcpu", y: "name", text: ({vcpu}) => formatShort(vcpu), dx: 4, textAnchor: "start"})
+      Plot.text(categories, {
+        x: "vcpu",
+        y: "name",
+        text: ({vcpu}) => formatRoundedNumber(vcpu),
+        dx: 4,
+        textAnchor: "start"
+      })
     ]
   });
-  const description = `${formatList(categories.map(({name, vcpu}) => `${name} ${formatShort(vcpu)} vCPU`))}.`;
+  const description = `${formatList(categories.map(({name, vcpu}) => `${name} ${formatRoundedNumber(vcpu)} vCPU`))}.`;
   return chart("Management cluster vCPU by category", options, description);
 }
 
@@ -54,20 +60,24 @@ function componentTable({platform}: Plan): HTMLElement {
   const rows = (platform?.parts ?? []).map(({id, name, group, vcpu, memoryGiB}) => ({
     Component: name,
     Category: categoryNames[group],
-    vCPU: explainableRange(vcpu, `platform.parts.${id}.vcpu`, formatShort),
-    "RAM (GiB)": explainableRange(memoryGiB.plan ? memoryGiB : undefined, `platform.parts.${id}.memoryGiB`, formatShort)
+    vCPU: explainableRange(vcpu, `platform.parts.${id}.vcpu`, formatRoundedNumber),
+    "RAM (GiB)": explainableRange(
+      memoryGiB.plan ? memoryGiB : undefined,
+      `platform.parts.${id}.memoryGiB`,
+      formatRoundedNumber
+    )
   }));
   return table("Estimated vCPU and RAM per component, totaled across all management clusters", rows, {few: 6});
 }
 
 export function requirementsTable(plan: Plan): HTMLElement {
   const columns = pickColumns(
-    billColumns(plan),
+    buildDetailedBomColumns(plan),
     "component region nodes vcpu_per_unit memory_gib_per_unit vcpu_total memory_gib_total buy disk_of_each"
   );
-  const rows = foldBill(plan)
+  const rows = groupIdenticalBillLines(plan)
     .filter(({line}) => !line.objectTB)
-    .map((row) => ({...cellsOf(columns, row), Component: roleName(row.line.role)}));
+    .map((row) => ({...cellsOf(columns, row), Component: getRoleDisplayName(row.line.role)}));
   const total = {
     Component: "Total",
     [columns.vcpu_total?.title ?? ""]: explainableRange(plan.totals.vcpu, "totals.vcpu"),

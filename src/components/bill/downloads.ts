@@ -1,10 +1,10 @@
 /** The BOM page's export button, and the menu of its other files. The code for those files is loaded on demand. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {billColumns} from "../../lib/export/bill.js";
+import {buildDetailedBomColumns} from "../../lib/export/bill.js";
 import {bomCsv} from "../../lib/export/bom.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import type {MedianInterval} from "../../lib/risk/summary.js";
+import type {PercentileRange} from "../../lib/risk/summary.js";
 import {exportBom} from "../bom-table.js";
 import {button} from "../dom.js";
 import {budgetOf, exportForecastOf} from "../draws.js";
@@ -34,29 +34,33 @@ export function otherDownloads(): HTMLElement {
   return menu(
     "Other downloads",
     download("Order list (Excel): items, prices and order dates", "order", "xlsx", async (plan, catalog, link) => {
-      const {orderXlsx} = await import("../../lib/export/cost-xlsx.js");
-      return orderXlsx(link, billColumns(plan), ...(await prepareOrder(plan, catalog, await budgetOf(plan.scenario))));
+      const {buildOrderWorkbook: orderXlsx} = await import("../../lib/export/cost-xlsx.js");
+      return orderXlsx(
+        link,
+        buildDetailedBomColumns(plan),
+        ...(await prepareOrder(plan, catalog, await budgetOf(plan.scenario)))
+      );
     }),
     download("Order list (CSV): the same list as one table", "order", "csv", async (plan, catalog) => {
-      const {orderCsv} = await import("../../lib/export/order.js");
+      const {formatOrderListCsv: orderCsv} = await import("../../lib/export/order.js");
       return orderCsv(...(await prepareOrder(plan, catalog, await budgetOf(plan.scenario))));
     }),
     download("Request for quote (Excel): for vendors, without prices", "quote", "xlsx", async (plan, catalog) => {
-      const {quoteXlsx} = await import("../../lib/export/cost-xlsx.js");
+      const {buildQuoteRequestWorkbook: quoteXlsx} = await import("../../lib/export/cost-xlsx.js");
       return quoteXlsx(...(await prepareOrder(plan, catalog)));
     }),
     download("Detailed BOM (CSV): all columns, with ranges and sources", "bill", "csv", async (plan, catalog, link) => {
-      const {billCsv} = await import("../../lib/export/plan.js");
+      const {formatDetailedBomCsv: billCsv} = await import("../../lib/export/plan.js");
       return billCsv(plan, catalog, link, await simulateCost(plan, catalog));
     }),
     download("Plan (JSON): all results, for scripts", "plan", "json", async (plan, catalog) => {
-      const {planFileText} = await import("../../lib/export/plan.js");
+      const {formatPlanJson: planFileText} = await import("../../lib/export/plan.js");
       return planFileText(plan, catalog, await simulateCost(plan, catalog), today());
     })
   );
 }
 
-type OrderArguments = Parameters<typeof import("../../lib/export/order.js").orderRows>;
+type OrderArguments = Parameters<typeof import("../../lib/export/order.js").buildOrderListRows>;
 
 /** Returns the arguments of the functions that write an order list. */
 export async function prepareOrder(plan: Plan, catalog: Catalog, budget?: number): Promise<OrderArguments> {
@@ -66,8 +70,8 @@ export async function prepareOrder(plan: Plan, catalog: Catalog, budget?: number
 }
 
 /** Returns the P10 to P90 range of the amortized monthly cost, with the input ranges that the page's address sets. */
-async function simulateCost(plan: Plan, catalog: Catalog): Promise<MedianInterval | undefined> {
-  const {costInterval} = await import("../../lib/risk/risk.js");
+async function simulateCost(plan: Plan, catalog: Catalog): Promise<PercentileRange | undefined> {
+  const {simulateCostPercentiles: costInterval} = await import("../../lib/risk/risk.js");
   const {parseUncertainty} = await import("../../lib/risk/link.js");
   return costInterval(plan, catalog, parseUncertainty(location.search).uncertainty);
 }

@@ -1,9 +1,9 @@
 /** The BOM page's heading and lead, which state the totals of the table below them. */
 
 import {sumLines} from "../../lib/bom/groups.js";
-import {hardwareOf} from "../../lib/plan/plan.js";
+import {getPlannedHardware} from "../../lib/plan/plan.js";
 import {describeProblem} from "../../lib/plan/summary.js";
-import {formatAmount} from "../../lib/text/currency.js";
+import {formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, lowerFirst} from "../../lib/text/format.js";
 import {bomsOf, mayAddPurchase} from "../bom-table.js";
 import {deferred, el} from "../dom.js";
@@ -24,7 +24,7 @@ export function bomLead(shown: ShownBom): HTMLElement {
   const {live, forecast} = shown.view;
   const {plan, catalog, currency} = live;
   const {upfront, monthly, amortized, objectTB} = sumLines(bomsOf(shown.view).bom.lines);
-  const money = (amount: number) => el("b", "", formatAmount(amount, currency));
+  const money = (amount: number) => el("b", "", formatCurrencyAmount(amount, currency));
 
   const problem = describeProblem(plan, catalog);
   const fleet = `${formatCount(plan.scenario.clusters, "clusters")} and ${formatCount(plan.scenario.machines, "machines")}`;
@@ -45,7 +45,7 @@ export function bomLead(shown: ShownBom): HTMLElement {
 
 /** Returns a sentence on the servers that the upfront cost pays for, or "" if the plan buys none. */
 function describeServers({view: {live, forecast}}: ShownBom): string {
-  const servers = hardwareOf(live.plan).hosts?.plan;
+  const servers = getPlannedHardware(live.plan).hosts?.plan;
   if (!servers) return "";
 
   const added = forecast?.input === live.input && forecast.value.addedPurchase;

@@ -1,9 +1,9 @@
 /** The BOM page's table, with the controls that choose what it shows. */
 
 import {explainWithBom} from "../../lib/bom/explain.js";
-import {checkExistingHostFit, ownHostsWords} from "../../lib/cost/existing-hosts.js";
-import {guessedPrices} from "../../lib/cost/notices.js";
-import {convertAmounts} from "../../lib/text/currency.js";
+import {checkExistingHostFit, describeExistingHostFit} from "../../lib/cost/existing-hosts.js";
+import {describeDefaultedPriceRegions} from "../../lib/cost/notices.js";
+import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {bomFootnote, bomTable, groupingNames} from "../bom-table.js";
 import {el, segmentedControl} from "../dom.js";
 import {show} from "../explain.js";
@@ -31,8 +31,8 @@ export function bomLines(shown: ShownBom): HTMLElement {
   const notes = [
     scope === "reserve" && "Monthly costs apply once the fleet has grown to this size.",
     scope === "reserve" && "The other downloads and the sections below describe today's fleet.",
-    existingHosts && convertAmounts(ownHostsWords(existingHosts, catalog), currency),
-    plan.cost && guessedPrices(plan.cost, catalog),
+    existingHosts && convertDollarAmountsInText(describeExistingHostFit(existingHosts, catalog), currency),
+    plan.cost && describeDefaultedPriceRegions(plan.cost, catalog),
     grouping !== "line" && "The CSV file has the same totals, with one row per line item."
   ].filter(Boolean);
 

@@ -1,10 +1,10 @@
 /** Holds what the BOM page shows: the hardware required today or the hardware to reserve now, and how its rows are grouped. */
 
 import type {Grouping} from "../../lib/bom/groups.js";
-import {withServer} from "../../lib/cost/servers.js";
+import {withFixedServerModel} from "../../lib/cost/servers.js";
 import {memoize} from "../../lib/engine/memoize.js";
 import {plan} from "../../lib/plan/plan.js";
-import type {Forecast} from "../../lib/queries/overview.js";
+import type {OverviewForecast} from "../../lib/queries/overview.js";
 import type {BomView} from "../bom-table.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {observeScenario} from "../scenario.js";
@@ -69,11 +69,11 @@ export function selectBom(view: BomView, {scope, grouping}: Selection): ShownBom
  * Plans the fleet that the first order covers. The result keeps the forecast, with an added purchase for any servers of
  * the first order that this fleet does not use, so that the upfront cost is the same in both scopes.
  */
-export const planReserved = memoize((forecast: Background<Forecast>): Background<Forecast> => {
+export const planReserved = memoize((forecast: Background<OverviewForecast>): Background<OverviewForecast> => {
   const {reservedFor, money} = forecast.value;
   if (!reservedFor) return forecast;
 
-  const catalog = withServer(reservedFor.server, forecast.catalog);
+  const catalog = withFixedServerModel(reservedFor.server, forecast.catalog);
   const reserved = plan(reservedFor.scenario, catalog);
   const unusedUsd = Math.round((money?.atStart ?? 0) - (reserved.cost?.upfront.plan ?? 0));
   const addedPurchase = unusedUsd > 0 ? {name: "Other servers in the first order", usd: unusedUsd} : undefined;

@@ -10,7 +10,7 @@ export async function serversToOrder({plan, catalog, currency}: LivePlan): Promi
   const regions = plan.cost?.hosts.length;
   if (!regions) return el("div", "");
 
-  const {orderRows} = await import("../../lib/export/order.js");
+  const {buildOrderListRows: orderRows} = await import("../../lib/export/order.js");
   const ordered = orderRows(...(await prepareOrder(plan, catalog))).filter(({list}) => list === "order");
   const rows = ordered.map(({item, specification, place, quantity, upfront}) => ({
     Item: item,

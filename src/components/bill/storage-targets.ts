@@ -3,10 +3,14 @@
 import {findGuideDiskTargets, type GuideDiskTargets, listDiskTargets} from "../../lib/bom/disk-targets.js";
 import {diskSizePath, guideTargetPath} from "../../lib/bom/explain.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {metricLabels, roleName, type TierId} from "../../lib/catalog/vocabulary.js";
-import {infeasibleText} from "../../lib/plan/headline.js";
+import {targetMetricLabels, getRoleDisplayName, type GuideTierId} from "../../lib/catalog/vocabulary.js";
+import {describeInfeasibility} from "../../lib/plan/headline.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {type Target, targetPath, targetValue} from "../../lib/sizing/demand/targets.js";
+import {
+  type PerformanceTarget,
+  buildTargetExplanationPath,
+  findNumericTarget
+} from "../../lib/sizing/demand/targets.js";
 import {formatNumber} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
@@ -18,15 +22,15 @@ export function storageHeading({targets, scenario}: Plan): string {
   if (scenario.managedControlPlane) return "The cloud provider manages etcd and its disks";
 
   const isNvme = targets.some(({metric, value}) => metric === "disk-class" && value === "NVMe");
-  const iops = formatNumber(targetValue(targets, "iops") ?? 0);
-  const ms = formatNumber(targetValue(targets, "fsync-p99") ?? 0);
+  const iops = formatNumber(findNumericTarget(targets, "iops") ?? 0);
+  const ms = formatNumber(findNumericTarget(targets, "fsync-p99") ?? 0);
   return `etcd requires ${isNvme ? "NVMe SSDs" : "SSDs"} with at least ${iops} IOPS and p99 fsync latency of ${ms} ms or less`;
 }
 
 /** Returns the sentences that qualify the heading: why the plan is infeasible, and the IOPS of disks that etcd shares. */
 export function storageCaveats({plan, catalog}: LivePlan): HTMLElement {
-  const problem = infeasibleText(plan, catalog);
-  const etcdIops = targetValue(plan.targets, "iops") ?? 0;
+  const problem = describeInfeasibility(plan, catalog);
+  const etcdIops = findNumericTarget(plan.targets, "iops") ?? 0;
   const sharedIops = Math.max(0, ...plan.bill.map(({hostsEtcd, iops}) => (hostsEtcd ? (iops ?? 0) : 0)));
   const isShared = sharedIops > etcdIops && !plan.scenario.managedControlPlane;
   return el(
@@ -65,7 +69,7 @@ export function diskTable({plan, catalog}: LivePlan): HTMLElement {
   );
 }
 
-function scaleTierName(tier: TierId, {tiers}: Catalog): string {
+function scaleTierName(tier: GuideTierId, {tiers}: Catalog): string {
   return tiers.find(({id}) => id === tier)?.label ?? tier;
 }
 
@@ -83,9 +87,13 @@ export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
   const rows = plan.targets.map((target) => {
     const {metric, role, value, unit, reason} = target;
     return {
-      Setting: metric.startsWith("write-") ? `${metricLabels[metric]}: ${roleName(role)}` : metricLabels[metric],
+      Setting: metric.startsWith("write-")
+        ? `${targetMetricLabels[metric]}: ${getRoleDisplayName(role)}`
+        : targetMetricLabels[metric],
       Value:
-        typeof value === "string" ? value : el("span", "", explainableNumber(value, targetPath(target)), ` ${unit}`),
+        typeof value === "string"
+          ? value
+          : el("span", "", explainableNumber(value, buildTargetExplanationPath(target)), ` ${unit}`),
       Sources: listSources(target, catalog),
       Rationale: metric === "quota-alarm" ? target.alternatives[0]?.printed : reason
     };
@@ -94,7 +102,7 @@ export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
 }
 
 /** Lists the published values. The unofficial guides are left out. */
-function listSources({alternatives}: Target, {sources}: Catalog): HTMLElement {
+function listSources({alternatives}: PerformanceTarget, {sources}: Catalog): HTMLElement {
   const published = alternatives.filter(({kind, source}) => kind !== "guide" || source === "headroom");
   const title = (source: string) => sources.find(({id}) => id === source)?.title;
   const items = published.map(({source, printed}) => el("div", "", `${printed} `, el("small", "", title(source))));

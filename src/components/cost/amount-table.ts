@@ -1,6 +1,6 @@
 /** A table of amounts. Unlike `table`, it keeps its columns on a phone, because amounts are compared across them. */
 
-import {type Currency, formatAmount} from "../../lib/text/currency.js";
+import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {type Child, el} from "../dom.js";
 import {collapseAfter, scrolling} from "../table.js";
 
@@ -46,5 +46,5 @@ export function amountTable(
 
 /** Formats an amount that is already in the currency, or a dash if it rounds to zero. */
 export function amountOrDash(amount: number, currency: Currency): string {
-  return Math.round(amount) ? formatAmount(amount, currency) : "–";
+  return Math.round(amount) ? formatCurrencyAmount(amount, currency) : "–";
 }

@@ -3,13 +3,13 @@
 import {max} from "d3-array";
 import {ADDED_PURCHASE_ID, type CostKey, costKeys} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumLines} from "../../lib/bom/groups.js";
-import {FLEET, inWholeUsd} from "../../lib/cost/cost.js";
-import {checkExistingHostFit, ownHostsWords} from "../../lib/cost/existing-hosts.js";
-import {kindName} from "../../lib/cost/pricing.js";
+import {FLEET_WIDE_COST_ID, roundPreservingTotal} from "../../lib/cost/cost.js";
+import {checkExistingHostFit, describeExistingHostFit} from "../../lib/cost/existing-hosts.js";
+import {getCostKindLabel} from "../../lib/cost/pricing.js";
 import {formatMessage} from "../../lib/model/messages.js";
-import {costOnSharedHosts} from "../../lib/plan/headline.js";
-import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
-import {escaped, formatPercent, upperFirst} from "../../lib/text/format.js";
+import {describeHostSharingCost} from "../../lib/plan/headline.js";
+import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
+import {escapePathSegment, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {mayAddPurchase} from "../bom-table.js";
 import {moneyDelta} from "../delta.js";
 import {type Child, deferred, el, segmentedControl} from "../dom.js";
@@ -61,10 +61,10 @@ export function allocationNote({plan, catalog, currency}: LivePlan): HTMLElement
   const ownHosts = checkExistingHostFit(plan, catalog);
   const notes = [
     formatMessage(catalog, "cost-shares"),
-    costOnSharedHosts(cost, scenario, catalog),
-    ownHosts && ownHostsWords(ownHosts, catalog)
+    describeHostSharingCost(cost, scenario, catalog),
+    ownHosts && describeExistingHostFit(ownHosts, catalog)
   ];
-  return el("p", "footnote", convertAmounts(notes.filter(Boolean).join(" "), currency));
+  return el("p", "footnote", convertDollarAmountsInText(notes.filter(Boolean).join(" "), currency));
 }
 
 function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
@@ -78,7 +78,7 @@ function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
 
   const isShown = {upfront: total.upfront > 0, monthly: true, amortized: total.amortized !== total.monthly};
   const keys = costKeys.filter((key) => isShown[key]);
-  const write = (amount: number) => formatAmount(amount, currency);
+  const write = (amount: number) => formatCurrencyAmount(amount, currency);
   const cells = (values: BomTotals, baseline: BomTotals | undefined, pathOf: (key: CostKey) => string): Child[] =>
     keys.map((key) => {
       const path = pathOf(key);
@@ -117,19 +117,23 @@ function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | 
   const field = by === "cluster" ? "byManagementCluster" : "byKind";
   const named =
     by === "cluster"
-      ? cost.byManagementCluster.map(({id, month}) => ({id, month, name: id === FLEET ? "Shared by the fleet" : id}))
-      : cost.byKind.map(({id, month}) => ({id, month, name: upperFirst(kindName(id))}));
+      ? cost.byManagementCluster.map(({id, month}) => ({
+          id,
+          month,
+          name: id === FLEET_WIDE_COST_ID ? "Shared by the fleet" : id
+        }))
+      : cost.byKind.map(({id, month}) => ({id, month, name: upperFirst(getCostKindLabel(id))}));
   const parts = named.filter(({month}) => month.plan > 0);
   const total = Math.round(cost.month.plan * currency.rate);
-  const amounts = inWholeUsd(
+  const amounts = roundPreservingTotal(
     parts.map(({month}) => month.plan * currency.rate),
     total
   );
 
-  const write = (amount: number) => formatAmount(amount, currency);
+  const write = (amount: number) => formatCurrencyAmount(amount, currency);
   const rows = parts.map(({id, name}, index): AmountRow => {
     const amount = amounts[index] ?? 0;
-    const figure = explainableNumber(amount, `cost.${field}.${escaped(id)}.month.plan`, write);
+    const figure = explainableNumber(amount, `cost.${field}.${escapePathSegment(id)}.month.plan`, write);
     return {label: name, cells: [...shareCells(amount, max(amounts) ?? 0, total, "var(--accent)"), figure]};
   });
   return amountTable(

@@ -1,11 +1,11 @@
 /** Compares on-demand prices with each commitment, per year and over the planning horizon. */
 
-import {commitmentWords, priceBookNames} from "../../lib/catalog/price-books.js";
-import {tcoLabel} from "../../lib/cost/cost.js";
+import {commitmentLabels, priceBookNames} from "../../lib/catalog/price-books.js";
+import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {roundAnnualCosts} from "../../lib/growth/annual-cost.js";
-import {dateText} from "../../lib/growth/dates.js";
+import {formatForecastDate} from "../../lib/growth/dates.js";
 import {formatMessage} from "../../lib/model/messages.js";
-import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
@@ -28,7 +28,7 @@ export function commitmentComparison(result: Background<readonly CommitmentOptio
     );
     return {
       commitment,
-      name: upperFirst(commitmentWords[commitment]),
+      name: upperFirst(commitmentLabels[commitment]),
       amounts: [...first, ...tco.years, tco.total],
       savings: onDemandTco - tco.total
     };
@@ -36,13 +36,13 @@ export function commitmentComparison(result: Background<readonly CommitmentOptio
 
   const rows = lines.map(({commitment, name, amounts, savings}): AmountRow => {
     const isSelected = commitment === plan.scenario.commitment;
-    const select = changeButton("Select", {commitment}, `Purchase option: ${commitmentWords[commitment]}.`);
+    const select = changeButton("Select", {commitment}, `Purchase option: ${commitmentLabels[commitment]}.`);
     select.ariaLabel = `Select: ${name}`;
     return {
       label: name,
       cells: [
         ...amounts.map((amount) => amountOrDash(amount, currency)),
-        savings ? `${formatAmount(savings, currency)} (${formatPercent(savings / onDemandTco)})` : "–",
+        savings ? `${formatCurrencyAmount(savings, currency)} (${formatPercent(savings / onDemandTco)})` : "–",
         isSelected ? el("span", "tag", "This plan") : select
       ],
       kind: isSelected ? "selected" : undefined
@@ -55,7 +55,7 @@ export function commitmentComparison(result: Background<readonly CommitmentOptio
     "Monthly",
     "Amortized monthly",
     ...onDemand.years.map(({name}) => `${name} total`),
-    tcoLabel(onDemand.money.months),
+    formatTcoLabel(onDemand.money.months),
     "Savings"
   ];
   const exported = lines.map(({name, amounts, savings}) => [name, ...amounts, savings]);
@@ -86,8 +86,8 @@ function describePrepayments({value: options, currency}: Background<readonly Com
 
   const residuals = prepaid
     .filter(({residualValue}) => residualValue > 1)
-    .map(({commitment, residualValue}) => `${formatMoney(residualValue, currency)} (${commitmentWords[commitment]})`);
+    .map(({commitment, residualValue}) => `${formatMoney(residualValue, currency)} (${commitmentLabels[commitment]})`);
   const timing = "Annual totals include the initial prepayment and each renewal in the year it is paid.";
   if (!residuals.length) return timing;
-  return `${timing} The TCO includes prepayments for usage after ${dateText(first.money.until)}: ${formatList(residuals)}.`;
+  return `${timing} The TCO includes prepayments for usage after ${formatForecastDate(first.money.until)}: ${formatList(residuals)}.`;
 }

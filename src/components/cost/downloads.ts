@@ -9,11 +9,11 @@ import {today} from "../today.js";
 export function costDownloads(input: ScenarioInput): HTMLElement {
   return downloads(
     download("Line items in USD (CSV)", "cost", "csv", async (plan, catalog, link) => {
-      const {costCsv} = await import("../../lib/export/cost.js");
+      const {formatCostCsv: costCsv} = await import("../../lib/export/cost.js");
       return costCsv(plan, catalog, link);
     }),
     download("Cost workbook in USD (Excel)", "cost", "xlsx", async (plan, catalog, link) => {
-      const [{costXlsx}, {budgeted}, budget] = await Promise.all([
+      const [{buildCostWorkbook: costXlsx}, {forecastWithBudget: budgeted}, budget] = await Promise.all([
         import("../../lib/export/cost-xlsx.js"),
         import("../../lib/risk/budget.js"),
         budgetOf(input)

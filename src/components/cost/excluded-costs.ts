@@ -2,15 +2,15 @@
 
 import {sort} from "d3-array";
 import {formatMessage} from "../../lib/model/messages.js";
-import {licenceUnits, oneTimeItems, ownCostItems} from "../../lib/scenario/price-fields.js";
-import {convertAmounts} from "../../lib/text/currency.js";
+import {licenseUnits, oneTimeCostItems, recurringCostItems} from "../../lib/scenario/price-fields.js";
+import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {amountBox} from "../amounts.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {table} from "../table.js";
 
-const recurringIds: readonly string[] = ownCostItems;
-const oneTimeIds: readonly string[] = oneTimeItems;
+const recurringIds: readonly string[] = recurringCostItems;
+const oneTimeIds: readonly string[] = oneTimeCostItems;
 
 export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLElement {
   const boxFor = (id: string, item: string) => {
@@ -23,11 +23,11 @@ export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLE
     return amountBox(input, "ownCosts", id, `${item} (USD/month)`, {unit: "USD/month", placeholder: "USD/month"});
   };
   const excluded = sort(plan.cost?.notIncluded ?? [], ({id}) => rank(id)).map(({id, item, why}) => ({
-    Item: el("span", "", item, el("small", "", convertAmounts(why, currency))),
+    Item: el("span", "", item, el("small", "", convertDollarAmountsInText(why, currency))),
     "Your cost (USD)": boxFor(id, item)
   }));
 
-  const licenses = licenceUnits.map((id) => {
+  const licenses = licenseUnits.map((id) => {
     const name = formatMessage(catalog, `licences/${id}`);
     return {
       Item: name,

@@ -1,6 +1,6 @@
 /** Exports a table of amounts as it is on screen, in the display currency. */
 
-import {type Cell, formatCsv} from "../../lib/text/format.js";
+import {type CsvCell, formatCsv} from "../../lib/text/format.js";
 import {button} from "../dom.js";
 import {fileName, save} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
@@ -10,7 +10,7 @@ export function exportButton(
   {plan, currency}: LivePlan,
   title: string,
   headings: readonly string[],
-  rows: readonly (readonly Cell[])[]
+  rows: readonly (readonly CsvCell[])[]
 ): HTMLElement {
   const exportTable = () => {
     const records = rows.map((cells) => ({

@@ -1,12 +1,12 @@
 /** Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers. */
 
-import {type PriceBookId, priceBooks} from "../../lib/catalog/price-books.js";
+import {type PriceBookId, priceBookIds} from "../../lib/catalog/price-books.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {type Commitment, commitments} from "../../lib/catalog/vocabulary.js";
+import {type Commitment, commitmentTerms} from "../../lib/catalog/vocabulary.js";
 import type {CostForecast} from "../../lib/growth/annual-cost.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {bookOfScenario} from "../../lib/scenario/scenario.js";
-import {booksCompared, moveToPriceBook} from "../../lib/whatif/alternatives.js";
+import {resolvePriceBookId} from "../../lib/scenario/scenario.js";
+import {comparePriceBooks, moveToPriceBook} from "../../lib/whatif/alternatives.js";
 import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
 import {ask, createWorkerQueue} from "../draws.js";
 import {priceBook, withPrices} from "../prices.js";
@@ -41,7 +41,7 @@ export interface DiscountedForecast {
 }
 
 export async function discountedForecastOf(input: ScenarioInput): Promise<DiscountedForecast> {
-  const hasDiscount = Boolean(input.discountPercent) && bookOfScenario(input) !== "onprem";
+  const hasDiscount = Boolean(input.discountPercent) && resolvePriceBookId(input) !== "onprem";
   const [net, list] = await Promise.all([
     costForecastOf(input),
     hasDiscount ? askForCost(ownQueue, "list", {...input, discountPercent: 0}) : undefined
@@ -56,7 +56,7 @@ export interface CommitmentOption extends CostForecast {
 /** Returns one forecast per purchase option, on demand first. The list is empty if the price book has no commitments. */
 export async function commitmentOptionsOf(tables: Catalog, input: ScenarioInput): Promise<CommitmentOption[]> {
   const {prices} = await withPrices(tables, input);
-  const offered = commitments.filter((commitment) => prices?.instances.some(({term}) => term === commitment));
+  const offered = commitmentTerms.filter((commitment) => prices?.instances.some(({term}) => term === commitment));
   if (offered.length < 2 || !isCurrent(input)) return [];
 
   const options = offered.map(async (commitment) => {
@@ -80,14 +80,14 @@ export interface ProviderOption extends CostForecast {
 
 /** Returns the forecast of the same fleet in every price book. */
 export async function providerOptionsOf(tables: Catalog, input: ScenarioInput): Promise<ProviderOption[]> {
-  const ownBook = bookOfScenario(input);
+  const ownBook = resolvePriceBookId(input);
   const own = await withPrices(tables, input);
-  const books = await Promise.all(priceBooks.map((id) => (id === ownBook && own.prices) || priceBook(id)));
+  const books = await Promise.all(priceBookIds.map((id) => (id === ownBook && own.prices) || priceBook(id)));
   if (!isCurrent(input)) return [];
 
   const catalogs = Object.fromEntries(books.map((prices) => [prices.id, {...tables, prices}]));
-  const options = booksCompared(input, catalogs).map(async ({book, perThread, unpriced}) => {
-    const prices = books[priceBooks.indexOf(book)];
+  const options = comparePriceBooks(input, catalogs).map(async ({book, perThread, unpriced}) => {
+    const prices = books[priceBookIds.indexOf(book)];
     if (!prices) return [];
 
     const forecast = await (book === ownBook

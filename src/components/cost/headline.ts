@@ -1,11 +1,11 @@
 /** The Cost page's heading, and the lead that says what the figures leave out. */
 
-import {bookOf, priceBookNames} from "../../lib/catalog/price-books.js";
+import {getProviderPriceBookId, priceBookNames} from "../../lib/catalog/price-books.js";
 import {estimateWorkloadFees} from "../../lib/cost/workload-fees.js";
-import {isSpread, priceWords} from "../../lib/plan/headline.js";
+import {hasAmortizedCost, describePlanCost} from "../../lib/plan/headline.js";
 import {describeProblem} from "../../lib/plan/summary.js";
-import {convertAmounts, formatMoney, USD} from "../../lib/text/currency.js";
-import {formatCount, formatExact, sentences} from "../../lib/text/format.js";
+import {convertDollarAmountsInText, formatMoney, USD} from "../../lib/text/currency.js";
+import {formatCount, formatExact, splitSentences} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 
@@ -15,7 +15,7 @@ export function describeCost({plan: {cost, scenario}, currency}: LivePlan): stri
   const place = isOnPremises ? "on-premises" : `on ${priceBookNames[scenario.priceBook]}`;
   if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan has no prices ${place}`;
 
-  const included = isSpread(cost) ? `, including ${isOnPremises ? "hardware" : "prepayments"}` : "";
+  const included = hasAmortizedCost(cost) ? `, including ${isOnPremises ? "hardware" : "prepayments"}` : "";
   return `The management plane costs ${formatMoney(cost.month.plan, currency)}/month ${place}${included}`;
 }
 
@@ -23,7 +23,7 @@ export function costLead(live: LivePlan): HTMLElement {
   const {plan, catalog, currency} = live;
   const problem = describeProblem(plan, catalog);
   // The first sentence repeats the heading.
-  const terms = sentences(priceWords(plan, catalog)).slice(1);
+  const terms = splitSentences(describePlanCost(plan, catalog)).slice(1);
   const rate =
     currency.code === USD.code
       ? []
@@ -31,7 +31,7 @@ export function costLead(live: LivePlan): HTMLElement {
   return el(
     "span",
     "",
-    problem && el("b", "warning", `${convertAmounts(problem, currency)} `),
+    problem && el("b", "warning", `${convertDollarAmountsInText(problem, currency)} `),
     [describeScope(live), ...terms, ...rate].join(" ")
   );
 }
@@ -46,7 +46,7 @@ function describeScope({plan, catalog: {prices}, currency}: LivePlan): string {
     const amount = `${formatMoney(fees.monthly, currency)}/month for ${formatCount(fees.clusters, "clusters")}`;
     return `${scope}, including their managed control plane fees (${amount} at list price).`;
   }
-  return bookOf(plan.scenario.provider) === "onprem"
+  return getProviderPriceBookId(plan.scenario.provider) === "onprem"
     ? `${scope}.`
     : `${scope}, including any managed control plane fees.`;
 }

@@ -2,10 +2,10 @@
 
 import type {CostKey} from "../../lib/bom/bom.js";
 import {sumLines} from "../../lib/bom/groups.js";
-import {paidOnce, prepaidMonths, tcoLabel} from "../../lib/cost/cost.js";
-import {dateText} from "../../lib/growth/dates.js";
+import {sumOneTimeCosts, getPrepaidTermMonths, formatTcoLabel} from "../../lib/cost/cost.js";
+import {formatForecastDate} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
-import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
 import {mayAddPurchase} from "../bom-table.js";
 import {moneyDelta} from "../delta.js";
@@ -22,7 +22,7 @@ export function costFigures(view: CostView, budget?: Background<number | undefin
   const totalBefore = sumLines(before.lines);
   const isCurrent = forecast?.input === live.input;
 
-  const write = (amount: number) => formatAmount(amount, currency);
+  const write = (amount: number) => formatCurrencyAmount(amount, currency);
   const amount = (key: CostKey, path: string | undefined) => [
     path && total[key] ? explainableNumber(total[key], path, write) : write(total[key]),
     moneyDelta(total[key], totalBefore[key], currency)
@@ -58,7 +58,7 @@ function figure(name: string, value: Child, ...notes: Child[]): HTMLElement {
 
 function describeUpfront({plan: {cost, bought, scenario}}: LivePlan, addedPurchase: string | undefined): string {
   const servers = bought?.orders.find(({id}) => id === "host")?.count.plan;
-  const oneTime = cost ? paidOnce(cost) : 0;
+  const oneTime = cost ? sumOneTimeCosts(cost) : 0;
   const isCloud = scenario.priceBook !== "onprem";
   const parts = [
     servers ? formatCount(servers, "new servers") : "",
@@ -79,8 +79,8 @@ function describeMonthly({plan: {cost, scenario}}: LivePlan): string {
 function describeAmortized({plan: {scenario}, catalog: {prices}, currency}: LivePlan, spread: number): string {
   if (!spread || !prices) return "Same as OpEx, because nothing is prepaid";
   const what = scenario.priceBook === "onprem" ? "hardware depreciation" : "prepayments";
-  const term = formatCount(prepaidMonths(scenario, prices), "months");
-  return `OpEx plus ${formatAmount(spread, currency)}/month in ${what} (over ${term})`;
+  const term = formatCount(getPrepaidTermMonths(scenario, prices), "months");
+  return `OpEx plus ${formatCurrencyAmount(spread, currency)}/month in ${what} (over ${term})`;
 }
 
 function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTMLElement {
@@ -93,11 +93,11 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTML
   const change = before && moneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
   const value = el("a", {href: "#payments"}, formatMoney(money.tco, currency));
 
-  const until = dateText(money.until);
+  const until = formatForecastDate(money.until);
   const growth = money.toClusters && `Assumes ${formatCount(money.toClusters, "clusters")} by ${until}`;
   const depreciation = roundDepreciation(money);
   return figure(
-    tcoLabel(money.months),
+    formatTcoLabel(money.months),
     [value, change],
     growth || `Through ${until}, with no growth`,
     depreciation > 0 && `Includes ${formatMoney(depreciation, currency)} in depreciation`

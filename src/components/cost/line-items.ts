@@ -1,11 +1,11 @@
 /** Lists every priced line as quantity × unit price, in the display currency. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {roleName} from "../../lib/catalog/vocabulary.js";
-import {type CostLine, foldCosts, inWholeUsd} from "../../lib/cost/cost.js";
-import {kindName} from "../../lib/cost/pricing.js";
-import {costColumns} from "../../lib/export/cost-lines.js";
-import {formatAmount, formatFractionalAmount} from "../../lib/text/currency.js";
+import {getRoleDisplayName} from "../../lib/catalog/vocabulary.js";
+import {type CostLine, groupIdenticalCostLines, roundPreservingTotal} from "../../lib/cost/cost.js";
+import {getCostKindLabel} from "../../lib/cost/pricing.js";
+import {buildCostTableColumns} from "../../lib/export/cost-lines.js";
+import {formatCurrencyAmount, formatFractionalAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPrice, formatUnitPrice, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
@@ -19,14 +19,14 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
   const {cost, scenario} = plan;
   if (!cost) return el("div", "");
 
-  const folded = foldCosts(cost.lines).filter(({month}) => month.plan);
+  const folded = groupIdenticalCostLines(cost.lines).filter(({month}) => month.plan);
   const total = Math.round(cost.month.plan * currency.rate);
-  const amounts = inWholeUsd(
+  const amounts = roundPreservingTotal(
     folded.map(({month}) => month.plan * currency.rate),
     total
   );
-  const columns = costColumns(plan, catalog);
-  const writeAmount = (amount: number) => formatAmount(amount, currency);
+  const columns = buildCostTableColumns(plan, catalog);
+  const writeAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const writePrice = (price: number) =>
     formatFractionalAmount(price, currency, price < SMALL_PRICE ? formatUnitPrice : formatPrice);
 
@@ -65,7 +65,7 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
 
 /** Returns, for example, "Control plane (mc1)", or "Control plane (6 management clusters)" for lines that share a row. */
 function nameComponent({role, kind, managementCluster}: CostLine, count: number): string {
-  const name = upperFirst(role ? roleName(role) : kindName(kind));
+  const name = upperFirst(role ? getRoleDisplayName(role) : getCostKindLabel(kind));
   if (!role || !managementCluster) return name;
   return `${name} (${count > 1 ? formatCount(count, "management clusters") : managementCluster})`;
 }

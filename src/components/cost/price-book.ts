@@ -1,16 +1,16 @@
 /** The price book with a field to override each price. It stays in USD, the currency of its sources. */
 
-import {commitmentWords, type PriceBook} from "../../lib/catalog/price-books.js";
+import {commitmentLabels, type PriceBook} from "../../lib/catalog/price-books.js";
 import type {PriceRow} from "../../lib/catalog/price-schemas.js";
 import {
-  filterPrices,
-  type PriceEntry,
-  priceDoubt,
-  priceEntries,
-  priceFilters,
-  priceUse
+  filterPriceTableEntries,
+  type PriceTableEntry,
+  describeSuspiciousPrice,
+  listPriceTableEntries,
+  priceFilterLabels,
+  collectPriceBookUsage
 } from "../../lib/cost/custom-price-book.js";
-import {formatCount, formatExact, formatNumber, toThreeDigits} from "../../lib/text/format.js";
+import {formatCount, formatExact, formatNumber, roundToThreeDigits} from "../../lib/text/format.js";
 import {amountBox, ownPriceBook, priceName} from "../amounts.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
@@ -19,7 +19,7 @@ import {today} from "../today.js";
 import {namePriceItem, priceSourceLink} from "./price-names.js";
 
 export interface PriceQuery {
-  readonly filter: keyof typeof priceFilters;
+  readonly filter: keyof typeof priceFilterLabels;
   readonly search: string;
 }
 
@@ -27,7 +27,7 @@ const MAX_ROWS = 200;
 
 /** Creates the filter and the search box, as an input for `view`. */
 export function priceQueryInput(): HTMLElement & {readonly value: PriceQuery} {
-  const options = Object.entries(priceFilters).map(([value, text]) => el("option", {value}, text));
+  const options = Object.entries(priceFilterLabels).map(([value, text]) => el("option", {value}, text));
   const filter = Object.assign(el("select", "", options), {value: "used"});
   const search = el("input", {type: "search", placeholder: "m6i, object storage, 3-year…"});
   const root = el("p", "row", el("label", "row", "Show", filter), el("label", "row", "Search prices", search));
@@ -43,7 +43,10 @@ export function priceTable({input, plan: {cost, scenario}, catalog}: LivePlan, q
   const {prices} = catalog;
   if (!prices || !cost) return el("div", "");
 
-  const entries = filterPrices(listNamedPrices(prices), {...query, use: priceUse(scenario, prices, cost)});
+  const entries = filterPriceTableEntries(listNamedPrices(prices), {
+    ...query,
+    use: collectPriceBookUsage(scenario, prices, cost)
+  });
   if (!entries.length) return el("p", "", "No prices match.");
 
   const rows = entries.slice(0, MAX_ROWS).map((entry) => ({
@@ -54,7 +57,7 @@ export function priceTable({input, plan: {cost, scenario}, catalog}: LivePlan, q
     "Your price": amountBox(input, "prices", entry.id, `Price of ${priceName(entry)}`, {
       unit: entry.unit,
       placeholder: String(entry.usd),
-      doubt: (usd) => priceDoubt(entry, usd, "the price book's")
+      doubt: (usd) => describeSuspiciousPrice(entry, usd, "the price book's")
     }),
     Unit: entry.unit,
     "As of": el("span", entry.stale ? "stale-price" : "", entry.asOf ?? "undated"),
@@ -71,13 +74,13 @@ export function priceTable({input, plan: {cost, scenario}, catalog}: LivePlan, q
 }
 
 /** Returns the price book's entries with names instead of keys, so that the search finds what the table shows. */
-function listNamedPrices(book: PriceBook): PriceEntry[] {
+function listNamedPrices(book: PriceBook): PriceTableEntry[] {
   const rows = new Map([...book.instances, ...book.services].map((row) => [row.id, row]));
-  return priceEntries(book, today()).map((entry) => {
+  return listPriceTableEntries(book, today()).map((entry) => {
     const row = rows.get(entry.id);
     if (!row) return entry;
 
-    const where = row.term ? entry.where.replace(row.term, commitmentWords[row.term]) : entry.where;
+    const where = row.term ? entry.where.replace(row.term, commitmentLabels[row.term]) : entry.where;
     const notes = [row.note, describeDerivation(row, rows.get(row.ratioOf), book)];
     return {...entry, what: namePriceItem(row.item, book), where, note: notes.filter(Boolean).join(". ")};
   });
@@ -88,12 +91,12 @@ function describeDerivation(row: PriceRow, base: PriceRow | undefined, book: Pri
   if (row.ratio === null || !base) return "";
 
   const region = base.region !== row.region && base.region !== "all" && base.region;
-  const term = base.term !== row.term && base.term && commitmentWords[base.term].replace("on demand", "on-demand");
+  const term = base.term !== row.term && base.term && commitmentLabels[base.term].replace("on demand", "on-demand");
   const item = base.item !== row.item && `of ${namePriceItem(base.item, book)}`;
   const price = [region, term, "price", item].filter(Boolean).join(" ");
-  return `Calculated as ${formatExact(toThreeDigits(row.ratio))}× the ${price}`;
+  return `Calculated as ${formatExact(roundToThreeDigits(row.ratio))}× the ${price}`;
 }
 
-function describeRange({span}: PriceEntry): string {
+function describeRange({span}: PriceTableEntry): string {
   return span && span.low !== span.high ? `${formatExact(span.low)} to ${formatExact(span.high)}` : "";
 }

@@ -2,12 +2,17 @@
 
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
-import {commitmentWords, priceBookNames} from "../../lib/catalog/price-books.js";
-import {tcoLabel} from "../../lib/cost/cost.js";
+import {commitmentLabels, priceBookNames} from "../../lib/catalog/price-books.js";
+import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {roundAnnualCosts, tcoParts} from "../../lib/growth/annual-cost.js";
-import {type Currency, convertAmounts, formatFractionalAmount, formatMoney} from "../../lib/text/currency.js";
+import {
+  type Currency,
+  convertDollarAmountsInText,
+  formatFractionalAmount,
+  formatMoney
+} from "../../lib/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
-import {metricsCompared} from "../../lib/whatif/alternatives.js";
+import {describeMetricsCostOptions} from "../../lib/whatif/alternatives.js";
 import {chart} from "../chart.js";
 import {el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
@@ -27,7 +32,7 @@ export function providerComparison(result: Background<readonly ProviderOption[]>
     ({unpriced}) => Number(unpriced > 0),
     ({money}) => money.tco
   );
-  const label = tcoLabel(own.money.months);
+  const label = formatTcoLabel(own.money.months);
   const rows = options.map((option): AmountRow => {
     const {money, perThread} = option;
     const amounts = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco];
@@ -84,8 +89,8 @@ function describeTerms(option: ProviderOption, own: ProviderOption): string {
   const hosts = money.depreciation > 0 ? "existing hosts" : "new servers";
   const terms = [
     option === own && "this plan",
-    book === "onprem" ? hosts : commitmentWords[commitment],
-    money.months !== own.money.months && tcoLabel(money.months),
+    book === "onprem" ? hosts : commitmentLabels[commitment],
+    money.months !== own.money.months && formatTcoLabel(money.months),
     unpriced > 0 && `${formatCount(unpriced, "items")} not priced`
   ];
   return upperFirst(terms.filter(Boolean).join(", "));
@@ -129,7 +134,7 @@ function tcoChart(label: string, options: readonly ProviderOption[], currency: C
 /** Offers the cloud's managed Prometheus, and warns about control plane fees that can rise. */
 function managedServiceNotes({plan, catalog, currency}: LivePlan): HTMLElement[] {
   const {managedMetrics} = plan.scenario;
-  const comparison = metricsCompared(plan, catalog);
+  const comparison = describeMetricsCostOptions(plan, catalog);
   const place = managedMetrics ? "on the management cluster" : "in the managed service";
   const switchMetrics = changeButton(
     `Store metrics ${place}`,
@@ -139,7 +144,7 @@ function managedServiceNotes({plan, catalog, currency}: LivePlan): HTMLElement[]
 
   const fees = plan.notices.filter(({code}) => code.startsWith("control-plane-"));
   return [
-    ...(comparison ? [el("p", "", `${convertAmounts(comparison, currency)}. `, switchMetrics)] : []),
-    ...fees.map(({message}) => el("p", "", convertAmounts(message, currency)))
+    ...(comparison ? [el("p", "", `${convertDollarAmountsInText(comparison, currency)}. `, switchMetrics)] : []),
+    ...fees.map(({message}) => el("p", "", convertDollarAmountsInText(message, currency)))
   ];
 }

@@ -1,9 +1,9 @@
 /** Shows which parameters move the cost most, with a form for their ranges. */
 
 import * as Plot from "@observablehq/plot";
-import type {OutcomeAnswer} from "../../lib/risk/sensitivity.js";
-import {formatAmount, formatMoney} from "../../lib/text/currency.js";
-import {formatExact, toThreeDigits} from "../../lib/text/format.js";
+import type {OutcomeSensitivity} from "../../lib/risk/sensitivity.js";
+import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatExact, roundToThreeDigits} from "../../lib/text/format.js";
 import {spreadBox} from "../amounts.js";
 import {chart, nameAxis, nameRows} from "../chart.js";
 import {el} from "../dom.js";
@@ -13,7 +13,7 @@ import {table} from "../table.js";
 
 const MAX_PARAMETERS = 8;
 
-export function sensitivityAnalysis({value, currency}: Background<OutcomeAnswer | undefined>): HTMLElement {
+export function sensitivityAnalysis({value, currency}: Background<OutcomeSensitivity | undefined>): HTMLElement {
   const bars = value?.bars.slice(0, MAX_PARAMETERS) ?? [];
   if (!value || !bars.length) return el("p", "", "No uncertain parameter affects the cost.");
 
@@ -21,13 +21,18 @@ export function sensitivityAnalysis({value, currency}: Background<OutcomeAnswer 
   const describeCost = ({label, atFrom, atTo}: Bar) =>
     `${label}: ${formatMoney(atFrom, currency)} to ${formatMoney(atTo, currency)}.`;
   const describeRange = ({from, to, unit}: Bar) =>
-    `Parameter range: ${formatExact(toThreeDigits(from))} to ${formatExact(toThreeDigits(to))} ${unit}`;
+    `Parameter range: ${formatExact(roundToThreeDigits(from))} to ${formatExact(roundToThreeDigits(to))} ${unit}`;
   const labels = bars.map(({label}) => label);
 
   const plotOptions = (width: number): Plot.PlotOptions => ({
     ...nameRows(width, labels, 30),
     marginRight: 30,
-    x: {grid: true, label: null, ticks: width < 500 ? 2 : 4, tickFormat: (amount) => formatAmount(amount, currency)},
+    x: {
+      grid: true,
+      label: null,
+      ticks: width < 500 ? 2 : 4,
+      tickFormat: (amount) => formatCurrencyAmount(amount, currency)
+    },
     marks: [
       nameAxis(width),
       Plot.barX(bars, {

@@ -1,7 +1,7 @@
 /** The cost per workload cluster and per machine, and the marginal cost of the next clusters. */
 
-import {isSpread} from "../../lib/plan/headline.js";
-import {formatAmount, formatFractionalAmount} from "../../lib/text/currency.js";
+import {hasAmortizedCost} from "../../lib/plan/headline.js";
+import {formatCurrencyAmount, formatFractionalAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
 import {deferred, el} from "../dom.js";
@@ -28,7 +28,8 @@ export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | u
   const whenCurrent = (text: string) => deferred(el("span", "", text), marginal?.input === live.input);
   if (next) {
     const amounts = [next.monthly, next.amortized];
-    const signed = (usd: number) => (Math.round(usd) > 0 ? "+" : "") + formatAmount(usd * currency.rate, currency);
+    const signed = (usd: number) =>
+      (Math.round(usd) > 0 ? "+" : "") + formatCurrencyAmount(usd * currency.rate, currency);
     rows.push(
       {
         label: `Marginal cost of the next ${formatCount(next.clusters, "clusters")}`,
@@ -38,11 +39,11 @@ export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | u
     );
   }
 
-  const upfront = next && next.upfront >= 1 && formatAmount(next.upfront * currency.rate, currency);
+  const upfront = next && next.upfront >= 1 && formatCurrencyAmount(next.upfront * currency.rate, currency);
   const notes = [
     next && describeMarginalCost(next),
     upfront && `The upfront cost increases by ${upfront}.`,
-    !isSpread(cost) && "The two columns are equal, because nothing is prepaid."
+    !hasAmortizedCost(cost) && "The two columns are equal, because nothing is prepaid."
   ];
   return el(
     "div",

@@ -1,6 +1,6 @@
 /** The cost of each calendar year, with the cloud discount on its own line. */
 
-import {tcoLabel} from "../../lib/cost/cost.js";
+import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {
   type AnnualAmounts,
   type AnnualCosts,
@@ -10,8 +10,8 @@ import {
   type TcoPart,
   tcoParts
 } from "../../lib/growth/annual-cost.js";
-import {dateText} from "../../lib/growth/dates.js";
-import {type Currency, formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatForecastDate} from "../../lib/growth/dates.js";
+import {type Currency, formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {Background} from "../live-plan.js";
@@ -45,7 +45,7 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
     );
   }
 
-  const headings = ["Annual totals", ...net.years.map(({name}) => name), tcoLabel(net.money.months)];
+  const headings = ["Annual totals", ...net.years.map(({name}) => name), formatTcoLabel(net.money.months)];
   const toRow = ({name, part, kind, years, total}: Line): AmountRow => ({
     label: part ? partLabel(part) : name,
     cells: [...years, total].map((amount) => amountOrDash(amount, currency)),
@@ -73,12 +73,12 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
 }
 
 function describeForecast({money, residualValue}: CostForecast, costs: AnnualCosts, currency: Currency): string {
-  const until = dateText(money.until);
+  const until = formatForecastDate(money.until);
   const residual = formatMoney(residualValue, currency);
   const residualNote = money.isOnHosts
     ? `The TCO includes the full server price, of which ${residual} is still undepreciated in ${until}.`
     : `The TCO includes ${residual} prepaid for usage after ${until}.`;
-  const payments = formatAmount(costs.tco.total - costs.depreciation.total, currency);
+  const payments = formatCurrencyAmount(costs.tco.total - costs.depreciation.total, currency);
   const notes = [
     money.lastMonth !== money.eachMonth &&
       `Monthly OpEx reaches ${formatMoney(money.lastMonth, currency)} in ${until}.`,

@@ -1,6 +1,11 @@
 /** Shows the rollout plan and the checklists. The browser remembers the completed steps of each scenario by its name. */
 
-import {type StepGroup, ticksKey, ticksOf, ticksText} from "../../lib/operations/checklists/checklists.js";
+import {
+  type ChecklistGroup,
+  getChecklistStorageKey,
+  parseCheckedSteps,
+  serializeCheckedSteps
+} from "../../lib/operations/checklists/checklists.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {upperFirst} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
@@ -8,13 +13,13 @@ import {copyable} from "../files.js";
 import {remember, remembered} from "../storage.js";
 import {explainableNumber} from "../table.js";
 
-type Step = StepGroup["steps"][number];
+type Step = ChecklistGroup["steps"][number];
 
 /** The titles of the groups that the user has unfolded. They outlive a checklist, which is rebuilt on every change. */
 const openGroups = new Set<string>();
 
 /** Lays out the phases of a rollout side by side, in order. */
-export function rolloutPhases(groups: readonly StepGroup[], plan: Plan): HTMLElement {
+export function rolloutPhases(groups: readonly ChecklistGroup[], plan: Plan): HTMLElement {
   const phases = groups.map((group) => {
     const {list, progress} = stepList(group, plan);
     return el(
@@ -29,7 +34,7 @@ export function rolloutPhases(groups: readonly StepGroup[], plan: Plan): HTMLEle
 }
 
 /** Lists groups of steps, each folded under its title and progress. */
-export function foldedChecklist(groups: readonly StepGroup[], plan: Plan): HTMLElement {
+export function foldedChecklist(groups: readonly ChecklistGroup[], plan: Plan): HTMLElement {
   const folded = groups.map((group) => {
     const {title, when} = group;
     const {list, progress} = stepList(group, plan);
@@ -41,9 +46,9 @@ export function foldedChecklist(groups: readonly StepGroup[], plan: Plan): HTMLE
   return deferred(el("div", "checklist", folded));
 }
 
-function stepList({steps}: StepGroup, plan: Plan): {list: HTMLElement; progress: HTMLElement} {
-  const key = ticksKey(plan);
-  const readCompleted = () => new Set(ticksOf(remembered(key)));
+function stepList({steps}: ChecklistGroup, plan: Plan): {list: HTMLElement; progress: HTMLElement} {
+  const key = getChecklistStorageKey(plan);
+  const readCompleted = () => new Set(parseCheckedSteps(remembered(key)));
   const items = steps.map((step) => stepItem(step, readCompleted().has(step.id)));
   const list = el("ul", "step-list", items);
   const progress = el("small", "");
@@ -57,7 +62,7 @@ function stepList({steps}: StepGroup, plan: Plan): {list: HTMLElement; progress:
     const completed = readCompleted(); // the other lists on the page save under the same key
     if (checked) completed.add(id);
     else completed.delete(id);
-    remember(key, ticksText(completed));
+    remember(key, serializeCheckedSteps(completed));
     showProgress();
   });
   showProgress();

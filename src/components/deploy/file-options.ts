@@ -1,19 +1,19 @@
 /** The inputs that select which configuration files are generated. */
 
 import type {ConfigTables} from "../../lib/catalog/tables.js";
-import {parts} from "../../lib/operations/config/parts.js";
+import {OPTIONAL_FILE_GROUPS} from "../../lib/operations/config/parts.js";
 import {
-  type ChosenComponent,
-  type ChosenVersions,
-  defaultVersion,
-  versionsToChoose
+  type VersionSelectableComponent,
+  type SelectedComponentVersions,
+  getDefaultComponentVersion,
+  listSelectableVersions
 } from "../../lib/operations/config/versions.js";
-import {allManaged, type Plan} from "../../lib/plan/plan.js";
+import {listAllClusterDemands, type Plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
 import {syncWithUrl} from "../kept.js";
 
 export interface FileTarget {
-  readonly versions: ChosenVersions;
+  readonly versions: SelectedComponentVersions;
   /** The management cluster that the files are sized for. */
   readonly managementCluster: string;
 }
@@ -22,13 +22,16 @@ type Input<Value> = HTMLElement & {value: Value};
 
 /** Creates an input for `view` that selects versions and a management cluster. The page's address keeps the choices. */
 export function fileTargetInput(plan: Plan, tables: ConfigTables): Input<FileTarget> {
-  const versionSelect = (component: ChosenComponent, label: string) => {
-    const initial = defaultVersion(tables, component, {}, plan.scenario.capiVersion);
-    return syncWithUrl(`c.${component}`, select(label, versionsToChoose(tables, component).toReversed(), initial));
+  const versionSelect = (component: VersionSelectableComponent, label: string) => {
+    const initial = getDefaultComponentVersion(tables, component, {}, plan.scenario.capiVersion);
+    return syncWithUrl(
+      `c.${component}`,
+      select(label, listSelectableVersions(tables, component).toReversed(), initial)
+    );
   };
   const kubernetes = versionSelect("kubernetes", "Kubernetes");
   const etcd = versionSelect("etcd", "etcd");
-  const ids = allManaged(plan).map(({id}) => id);
+  const ids = listAllClusterDemands(plan).map(({id}) => id);
   const sizedFor = syncWithUrl("c.for", select("Sized for", ids, plan.ladder.largestManagementCluster));
 
   const root = el("div", "row file-target", kubernetes, etcd, ids.length > 1 && sizedFor);
@@ -54,7 +57,9 @@ function select(label: string, values: readonly string[], initial: string): Inpu
 
 /** Creates an input for `view` whose value lists the optional parts that are checked. */
 export function optionalFilesInput(): Input<string[]> {
-  const labels = parts.map(({name, about}) => el("label", "", el("input", {type: "checkbox", value: name}), about));
+  const labels = OPTIONAL_FILE_GROUPS.map(({name, about}) =>
+    el("label", "", el("input", {type: "checkbox", value: name}), about)
+  );
   const root = el("div", "optional-files", labels);
   const get = () => Array.from(root.querySelectorAll<HTMLInputElement>(":checked"), ({value}) => value);
   return Object.defineProperty(root, "value", {get}) as typeof root & Input<string[]>;

@@ -1,12 +1,12 @@
 /** Shows the generated configuration files, their notices and the settings that they change. */
 
 import {sort} from "d3-array";
-import type {ConfigFile, ConfigValue} from "../../lib/operations/config/config-file.js";
-import type {FleetContext} from "../../lib/operations/config/context.js";
-import {filesFor} from "../../lib/operations/config/files.js";
-import {configNotices, distinctValues, valuesSentence} from "../../lib/operations/config/notices.js";
-import {versionsFor} from "../../lib/operations/config/versions.js";
-import {zipFiles} from "../../lib/operations/config/zip.js";
+import type {ConfigFile, ConfigSetting} from "../../lib/operations/config/config-file.js";
+import type {FleetConfigContext} from "../../lib/operations/config/context.js";
+import {generateConfigFiles} from "../../lib/operations/config/files.js";
+import {listConfigNotices, listDistinctSettings, formatSettingsSummary} from "../../lib/operations/config/notices.js";
+import {resolveConfigVersions} from "../../lib/operations/config/versions.js";
+import {zipConfigFiles} from "../../lib/operations/config/zip.js";
 import {withReferenceCluster} from "../../lib/plan/plan.js";
 import {button, deferred, el} from "../dom.js";
 import {copyable, fileName, save} from "../files.js";
@@ -14,35 +14,36 @@ import {collapseAfter, table} from "../table.js";
 import type {FileTarget} from "./file-options.js";
 
 export interface Configuration {
-  readonly context: FleetContext;
+  readonly context: FleetConfigContext;
   readonly files: readonly ConfigFile[];
 }
 
 const FILES_SHOWN_FIRST = 10;
 
 export function generateConfiguration(
-  {plan, ...data}: Omit<FleetContext, "versions">,
+  {plan, ...data}: Omit<FleetConfigContext, "versions">,
   target: FileTarget,
   optionalParts: readonly string[]
 ): Configuration {
-  const versions = versionsFor(plan.scenario, target.versions, data.tables);
+  const versions = resolveConfigVersions(plan.scenario, target.versions, data.tables);
   const sized = target.managementCluster ? withReferenceCluster(plan, target.managementCluster) : plan;
   const context = {...data, plan: sized, versions};
-  return {context, files: filesFor(context, optionalParts)};
+  return {context, files: generateConfigFiles(context, optionalParts)};
 }
 
 export function downloadFilesButton({context, files}: Configuration, className = ""): HTMLElement {
-  const download = () => save(fileName("config", context.plan.scenario, "zip"), zipFiles(files), "application/zip");
+  const download = () =>
+    save(fileName("config", context.plan.scenario, "zip"), zipConfigFiles(files), "application/zip");
   return deferred(button(`Download ${files.length} files (ZIP)`, download, className));
 }
 
 export function configurationSummary({context, files}: Configuration): HTMLElement {
-  const notices = configNotices(context).map(({message}) => el("li", "", message));
+  const notices = listConfigNotices(context).map(({message}) => el("li", "", message));
   return deferred(
     el(
       "div",
       "",
-      el("p", "", valuesSentence(files, context.versions, context.plan)),
+      el("p", "", formatSettingsSummary(files, context.versions, context.plan)),
       notices.length > 0 && el("ul", "notices", notices)
     )
   );
@@ -61,8 +62,8 @@ function fileItem({path, about, text}: ConfigFile): HTMLElement {
 }
 
 export function nonDefaultSettings({files}: Configuration): HTMLElement {
-  const hasDefault = (setting: ConfigValue) => setting.default !== null && setting.default !== "";
-  const changed = distinctValues(files).filter(({isDefault}) => !isDefault);
+  const hasDefault = (setting: ConfigSetting) => setting.default !== null && setting.default !== "";
+  const changed = listDistinctSettings(files).filter(({isDefault}) => !isDefault);
   const rows = sort(changed, (setting) => !hasDefault(setting)).map((setting) => ({
     Setting: settingName(setting),
     "This plan": String(setting.value),
@@ -73,7 +74,7 @@ export function nonDefaultSettings({files}: Configuration): HTMLElement {
 }
 
 /** A long name may wrap after any of its dots. */
-function settingName({name, component, of}: ConfigValue): HTMLElement {
+function settingName({name, component, of}: ConfigSetting): HTMLElement {
   const segments = name.split(/(?<=\.)/).map((segment) => [segment, el("wbr", "")]);
   return el("span", "", el("code", "", segments), " ", el("small", "", of ?? component));
 }

@@ -1,21 +1,21 @@
 /** The heading and lead of the Deploy page. */
 
-import type {Catalog, Operations} from "../../lib/catalog/tables.js";
-import {rowById} from "../../lib/model/catalog-lookup.js";
-import {infeasibleText} from "../../lib/plan/headline.js";
+import type {Catalog, OperationsTables} from "../../lib/catalog/tables.js";
+import {getRowById} from "../../lib/model/catalog-lookup.js";
+import {describeInfeasibility} from "../../lib/plan/headline.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {formatCount, tierName} from "../../lib/text/format.js";
+import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 
 /** Returns, for example, "Roll out 6 management clusters in 12 weeks". */
-export function describeRollout({management, tier}: Plan, {stepLists}: Operations): string {
-  const {title} = rowById(stepLists, tier.id, "operations/lists.csv");
+export function describeRollout({management, tier}: Plan, {stepLists}: OperationsTables): string {
+  const {title} = getRowById(stepLists, tier.id, "operations/lists.csv");
   const [, duration] = /\((.+)\)$/.exec(title) ?? [];
   return `Roll out ${formatCount(management.clusters, "management clusters")}${duration ? ` in ${duration}` : ""}`;
 }
 
 export function rolloutLead(plan: Plan, catalog: Catalog): HTMLElement {
-  const problem = infeasibleText(plan, catalog);
-  const source = `The schedule follows the NKP scaling guide's recommendations for the ${tierName(plan.tier.id)} scale tier, using this plan's numbers.`;
+  const problem = describeInfeasibility(plan, catalog);
+  const source = `The schedule follows the NKP scaling guide's recommendations for the ${formatScaleTierName(plan.tier.id)} scale tier, using this plan's numbers.`;
   return el("span", "", problem && el("b", "", `${problem} `), source);
 }

@@ -1,6 +1,6 @@
 /** Checks the flags in a manifest that the user pastes. */
 
-import {checkedLines, checkText, type FlagFinding} from "../../lib/operations/config/check/check.js";
+import {formatCheckCoverage, checkConfigText, type FlagFinding} from "../../lib/operations/config/check/check.js";
 import type {ConfigContext} from "../../lib/operations/config/context.js";
 import {el} from "../dom.js";
 import {table} from "../table.js";
@@ -26,8 +26,8 @@ export function manifestInput(): HTMLTextAreaElement {
 export function manifestFindings(text: string, {versions, tables}: ConfigContext): HTMLElement {
   if (!text.trim()) return el("div", "");
 
-  const result = checkText(text, versions, tables);
-  const scope = checkedLines(result).map((line) => [el("br", ""), el("small", "", line)]);
+  const result = checkConfigText(text, versions, tables);
+  const scope = formatCheckCoverage(result).map((line) => [el("br", ""), el("small", "", line)]);
   const rows = result.findings.map(({line, name, problem, message}) => ({
     Line: line,
     Flag: name,

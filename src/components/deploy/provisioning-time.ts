@@ -2,13 +2,13 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import type {WaitId} from "../../lib/rollout/creation.js";
-import {rolloutHeadline} from "../../lib/rollout/headline.js";
-import {rollout} from "../../lib/rollout/rollout.js";
+import type {CreationBottleneckId} from "../../lib/rollout/creation.js";
+import {formatRolloutHeadline} from "../../lib/rollout/headline.js";
+import {estimateRollout} from "../../lib/rollout/rollout.js";
 import {deferred, el} from "../dom.js";
 import {explainableNumber, table} from "../table.js";
 
-const constraintNames: Readonly<Record<WaitId, string>> = {
+const constraintNames: Readonly<Record<CreationBottleneckId, string>> = {
   clients: "Controller API rate limits",
   cpu: "Control plane CPU",
   controllers: "Controller throughput",
@@ -18,11 +18,11 @@ const constraintNames: Readonly<Record<WaitId, string>> = {
 };
 
 export function provisioningTime(plan: Plan, catalog: Catalog): HTMLElement {
-  const estimate = rollout(plan, catalog);
+  const estimate = estimateRollout(plan, catalog);
   const rows = estimate.time.waits.map(({id, minutes}) => ({
     Constraint: constraintNames[id],
     Minutes: explainableNumber(minutes, `rollout.time.waits.${id}.minutes`)
   }));
   const constraints = table("Time to create all clusters (the slowest constraint determines the total)", rows);
-  return deferred(el("div", "", el("p", "", rolloutHeadline(plan, estimate, catalog)), constraints));
+  return deferred(el("div", "", el("p", "", formatRolloutHeadline(plan, estimate, catalog)), constraints));
 }

@@ -1,15 +1,15 @@
 /** Lists common symptoms and known issues, with their fixes. */
 
-import type {Operations} from "../../lib/catalog/tables.js";
+import type {OperationsTables} from "../../lib/catalog/tables.js";
 import {table} from "../table.js";
 
-export function symptomTable({troubleshooting}: Operations): HTMLElement {
+export function symptomTable({troubleshooting}: OperationsTables): HTMLElement {
   const rows = troubleshooting.map(({symptom, cause, fix}) => ({Symptom: symptom, Cause: cause, Fix: fix}));
   const ids = troubleshooting.map(({id}) => `trouble-${id}`);
   return table("Symptoms, causes and fixes", rows, {hideCaption: true, few: 20, ids});
 }
 
-export function knownIssueTable({knownFixes}: Operations): HTMLElement {
+export function knownIssueTable({knownFixes}: OperationsTables): HTMLElement {
   const rows = knownFixes.map(({problem, component, since, fix}) => ({
     Issue: problem,
     Component: component,

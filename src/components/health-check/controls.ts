@@ -1,8 +1,8 @@
 /** The buttons of the Health check page: the sample and the collection scripts. */
 
 import type {LoadedFiles} from "../../lib/operations/detected-scenario.js";
-import {promqlScript} from "../../lib/operations/health-check/prometheus.js";
-import type {VerifyTables} from "../../lib/operations/health-check/tables.js";
+import {buildPromqlScript} from "../../lib/operations/health-check/prometheus.js";
+import type {HealthCheckData} from "../../lib/operations/health-check/tables.js";
 import {button, el} from "../dom.js";
 import {save} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
@@ -39,15 +39,15 @@ function scriptButton(text: string, name: string, write: () => string): HTMLElem
   return button(text, () => save(name, write(), "text/x-shellscript"));
 }
 
-export function snapshotScriptButton({clusterScript}: VerifyTables): HTMLElement {
+export function snapshotScriptButton({clusterScript}: HealthCheckData): HTMLElement {
   return scriptButton("Download script", "headroom-cluster.sh", () => clusterScript);
 }
 
-export function metricScriptButtons({plan, catalog}: LivePlan, tables: VerifyTables): HTMLElement {
+export function metricScriptButtons({plan, catalog}: LivePlan, tables: HealthCheckData): HTMLElement {
   return el(
     "div",
     "row",
-    scriptButton("Download Prometheus script", "headroom-promql.sh", () => promqlScript(plan, tables, catalog)),
+    scriptButton("Download Prometheus script", "headroom-promql.sh", () => buildPromqlScript(plan, tables, catalog)),
     scriptButton("Download object inventory script", "headroom-objects.sh", () => tables.objectsScript)
   );
 }

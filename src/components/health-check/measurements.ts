@@ -1,9 +1,9 @@
 /** Compares what was measured with the model's load and the plan's targets. */
 
-import type {ComparedFigure, ComparedKind} from "../../lib/operations/health-check/compare.js";
-import type {CheckedValue} from "../../lib/operations/health-check/limits.js";
-import {tightFrom} from "../../lib/sizing/base/limits.js";
-import {formatQuantity, formatShort} from "../../lib/text/format.js";
+import type {MetricComparison, ObjectKindComparison} from "../../lib/operations/health-check/compare.js";
+import type {TargetCheck} from "../../lib/operations/health-check/limits.js";
+import {getTightUtilizationThreshold} from "../../lib/sizing/base/limits.js";
+import {formatQuantity, formatRoundedNumber} from "../../lib/text/format.js";
 import type {Child} from "../dom.js";
 import {explainableNumber, table} from "../table.js";
 import type {HealthCheck} from "./health-check.js";
@@ -25,43 +25,48 @@ async function utilizationChart({results, review, plan, catalog}: HealthCheck): 
   const limits = results.measured.limits.map((limit) =>
     limit.id === "etcd-db" ? {...limit, label: `${limit.label} vs. ${limit.by}`} : limit
   );
-  return limitsChart("Measured limit utilization (%)", limits, tightFrom(plan.scenario, catalog), "action needed");
+  return limitsChart(
+    "Measured limit utilization (%)",
+    limits,
+    getTightUtilizationThreshold(plan.scenario, catalog),
+    "action needed"
+  );
 }
 
-function loadTable(figures: readonly ComparedFigure[], isCalibrated: boolean): HTMLElement {
+function loadTable(figures: readonly MetricComparison[], isCalibrated: boolean): HTMLElement {
   const rows = figures.flatMap(({label, unit, measured, modelled, paths}) => {
     if (measured === null) return [];
     return {
       Metric: label,
       Unit: unit,
       Measured: Number(measured.toPrecision(4)),
-      "Model low": explainableNumber(modelled.low, paths.low, formatShort),
-      "Model likely": explainableNumber(modelled.likely, paths.likely, formatShort),
-      "Model high": explainableNumber(modelled.high, paths.high, formatShort)
+      "Model low": explainableNumber(modelled.low, paths.low, formatRoundedNumber),
+      "Model likely": explainableNumber(modelled.likely, paths.likely, formatRoundedNumber),
+      "Model high": explainableNumber(modelled.high, paths.high, formatRoundedNumber)
     };
   });
   return table(`Measured vs. modeled load${isCalibrated ? ", after calibration with the snapshot" : ""}`, rows);
 }
 
-function objectTable(kinds: readonly ComparedKind[]): HTMLElement {
+function objectTable(kinds: readonly ObjectKindComparison[]): HTMLElement {
   const rows = kinds.map(({kind, count, meanKB, planned}) => ({
     Kind: kind,
-    Count: formatShort(count),
-    "Planned count": planned ? formatShort(planned.count) : "–",
-    "Mean size (kB)": formatShort(meanKB),
-    "Planned size (kB)": planned ? formatShort(planned.meanKB) : "–"
+    Count: formatRoundedNumber(count),
+    "Planned count": planned ? formatRoundedNumber(planned.count) : "–",
+    "Mean size (kB)": formatRoundedNumber(meanKB),
+    "Planned size (kB)": planned ? formatRoundedNumber(planned.meanKB) : "–"
   }));
   return table("Objects by kind, largest total size first", rows);
 }
 
-function targetTable(checks: readonly CheckedValue[]): HTMLElement {
+function targetTable(checks: readonly TargetCheck[]): HTMLElement {
   const rows = checks.flatMap(({label, unit, measured, target, atLeast, status, why}) => {
     if (measured === null) return [];
     const bound = atLeast ? "at least " : "at most ";
     return {
       Metric: label,
-      Measured: formatQuantity(measured, unit, formatShort),
-      Target: `${target === 0 ? "" : bound}${formatQuantity(target, unit, formatShort)}`,
+      Measured: formatQuantity(measured, unit, formatRoundedNumber),
+      Target: `${target === 0 ? "" : bound}${formatQuantity(target, unit, formatRoundedNumber)}`,
       Met: status === "pass" ? "Yes" : "No",
       Notes: why
     };

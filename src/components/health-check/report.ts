@@ -1,9 +1,9 @@
 /** The body of a health check: what to do, what runs out, what changed and what was measured. */
 
-import type {RoomRow} from "../../lib/growth/headroom/table.js";
-import type {Review} from "../../lib/operations/review.js";
-import {convertAmounts} from "../../lib/text/currency.js";
-import {sentences} from "../../lib/text/format.js";
+import type {HeadroomRow} from "../../lib/growth/headroom/table.js";
+import type {ClusterReview} from "../../lib/operations/review.js";
+import {convertDollarAmountsInText} from "../../lib/text/currency.js";
+import {splitSentences} from "../../lib/text/format.js";
 import {type Child, deferred, el} from "../dom.js";
 import {copyable} from "../files.js";
 import {table} from "../table.js";
@@ -23,19 +23,19 @@ export async function healthReport(check: HealthCheck | undefined): Promise<HTML
   return deferred(el("div", "", sections, section("measured", "Measurements", conclusion, measurements)));
 }
 
-async function reviewSections(review: Review, check: HealthCheck): Promise<Child> {
-  const [{formatReason, trendCells}, {roomTable}] = await Promise.all([
+async function reviewSections(review: ClusterReview, check: HealthCheck): Promise<Child> {
+  const [{formatStepReason: formatReason, formatTrendRow: trendCells}, {roomTable}] = await Promise.all([
     import("../../lib/operations/review.js"),
     import("../room.js")
   ]);
   const {room, steps, since, changes, pace, differences} = review;
-  const inCurrency = (text: string) => convertAmounts(text, check.currency);
+  const inCurrency = (text: string) => convertDollarAmountsInText(text, check.currency);
 
   const bottlenecks = room.map((row) => markAssumptions(row, check));
   const method =
     "Current usage is estimated from your cluster and machine counts, then calibrated against the snapshot's etcd and API server metrics.";
   const actions = steps.map(({when, problem, why, command}) => {
-    const [summary = "", ...instructions] = sentences(`${inCurrency(problem)}.`);
+    const [summary = "", ...instructions] = splitSentences(`${inCurrency(problem)}.`);
     return el(
       "li",
       "",
@@ -59,7 +59,7 @@ async function reviewSections(review: Review, check: HealthCheck): Promise<Child
 /** The resources whose use is the machine count itself, or a share of it. */
 const machineCounts = ["prism-vms", "nodes-per-workload-cluster"];
 
-function markAssumptions(row: RoomRow, check: HealthCheck): RoomRow {
+function markAssumptions(row: HeadroomRow, check: HealthCheck): HeadroomRow {
   const limit = check.catalog.limits.find(({id}) => id === row.id);
   const isProviderLimit = limit && "provider" in limit && Boolean(limit.provider);
   if (isProviderLimit && isAssumed("provider", check)) return {...row, name: `${row.name} (assumed provider)`};

@@ -1,11 +1,11 @@
 /** The top of a health check: its heading, what the snapshot contains, and what had to be assumed. */
 
 import {sum} from "d3-array";
-import {factsOf} from "../../lib/catalog/vocabulary.js";
+import {getProviderFacts} from "../../lib/catalog/vocabulary.js";
 import type {FieldKey} from "../../lib/scenario/fields.js";
-import {convertAmounts} from "../../lib/text/currency.js";
-import {dayText} from "../../lib/text/dates.js";
-import {formatCount, formatNumber, sentences} from "../../lib/text/format.js";
+import {convertDollarAmountsInText} from "../../lib/text/currency.js";
+import {formatLongDate} from "../../lib/text/dates.js";
+import {formatCount, formatNumber, splitSentences} from "../../lib/text/format.js";
 import {button, type Child, deferred, el} from "../dom.js";
 import {editField} from "../scenario.js";
 import type {HealthCheck} from "./health-check.js";
@@ -27,7 +27,9 @@ export function headline(check: HealthCheck | undefined): {heading: HTMLElement;
 }
 
 function listResultSentences({review, verdict, currency}: HealthCheck): string[] {
-  return sentences(convertAmounts(review ? `${review.heading} ${review.lead}`.trim() : verdict, currency));
+  return splitSentences(
+    convertDollarAmountsInText(review ? `${review.heading} ${review.lead}`.trim() : verdict, currency)
+  );
 }
 
 /** Whether neither the files nor the user supplied a setting, so that the plan uses its default. */
@@ -63,10 +65,10 @@ function snapshotFigures(check: HealthCheck): Child {
     "key-figures",
     figure("Workload clusters", formatNumber(scenario.clusters), originOf("clusters")),
     figure("Machines", formatNumber(scenario.machines), originOf("machines")),
-    figure("Provider", factsOf(scenario.provider).name, originOf("provider")),
+    figure("Provider", getProviderFacts(scenario.provider).name, originOf("provider")),
     snapshot.pools.count > 0 && figure("MachinePools", formatNumber(snapshot.pools.count), fromSnapshot),
     nodes > 0 && figure("Management cluster nodes", formatNumber(nodes), fromSnapshot),
-    snapshot.taken && figure("Snapshot date", dayText(snapshot.taken.slice(0, 10)), series)
+    snapshot.taken && figure("Snapshot date", formatLongDate(snapshot.taken.slice(0, 10)), series)
   );
 }
 

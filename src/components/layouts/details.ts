@@ -3,29 +3,29 @@
 import {groups} from "d3-array";
 import {memoize} from "../../lib/engine/memoize.js";
 import type {FailureScope} from "../../lib/failure/losses.js";
-import {mostDown, worstLoss} from "../../lib/failure/messages.js";
-import {costDifferences, layoutWords, roundCostColumn} from "../../lib/layout/compare.js";
-import {type LayoutOption, layoutsOf} from "../../lib/layout/layouts.js";
-import {hardwareOf} from "../../lib/plan/plan.js";
-import type {LayoutsAhead} from "../../lib/queries/layout-forecast.js";
-import {upgradeOrder} from "../../lib/rollout/upgrade-order.js";
-import {limitUsed} from "../../lib/sizing/base/limits.js";
-import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {countMaxClustersDown, findLargestBlastRadius} from "../../lib/failure/messages.js";
+import {buildLayoutCostTable, getLayoutLabel, roundCostColumn} from "../../lib/layout/compare.js";
+import {type LayoutOption, planAllLayouts} from "../../lib/layout/layouts.js";
+import {getPlannedHardware} from "../../lib/plan/plan.js";
+import type {LayoutForecasts} from "../../lib/queries/layout-forecast.js";
+import {scheduleUpgradeStages} from "../../lib/rollout/upgrade-order.js";
+import {formatLimitUsage} from "../../lib/sizing/base/limits.js";
+import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
-import {listed} from "../../lib/text/message-template.js";
+import {formatTruncatedList} from "../../lib/text/message-template.js";
 import {deferred, el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {isCurrent} from "../scenario.js";
 import {explainableNumber, explainableRange, table} from "../table.js";
 
-const plansByLayout = memoize(layoutsOf);
+const plansByLayout = memoize(planAllLayouts);
 
 /** Lists the parts of the amortized monthly cost that differ between the viable layouts, the current layout first. */
-export function costDifferenceTable({input, catalog, currency, value}: Background<LayoutsAhead>): HTMLElement {
+export function costDifferenceTable({input, catalog, currency, value}: Background<LayoutForecasts>): HTMLElement {
   const all = plansByLayout(input, catalog);
   const options = value.columns.flatMap((column) => all.filter(({id}) => id === column.id));
-  const parts = costDifferences(options, catalog);
-  const write = (amount: number) => formatAmount(amount, currency);
+  const parts = buildLayoutCostTable(options, catalog);
+  const write = (amount: number) => formatCurrencyAmount(amount, currency);
 
   const columns = options.map(({id, plan}, index) => {
     const totalUsd = plan.cost?.month.plan ?? 0;
@@ -36,7 +36,7 @@ export function costDifferenceTable({input, catalog, currency, value}: Backgroun
       currency
     );
     return {
-      name: layoutWords(plan, catalog).name,
+      name: getLayoutLabel(plan, catalog).name,
       cells: cells.map(({path}, row) =>
         path ? explainableNumber(amounts[row], path, write) : amounts[row] ? plainNumber(write(amounts[row])) : "–"
       ),
@@ -60,7 +60,7 @@ function plainNumber(text: string): HTMLElement {
 }
 
 export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
-  const stages = upgradeOrder(plan, catalog);
+  const stages = scheduleUpgradeStages(plan, catalog);
   if (stages.length < 2)
     return deferred(
       el(
@@ -72,7 +72,7 @@ export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
 
   const rows = stages.map(({who, managementClusters, from, days}) => ({
     Stage: plan.scenario.regions.some(({name}) => name === who) ? `Region ${who}` : upperFirst(who),
-    "Management clusters": listed(managementClusters),
+    "Management clusters": formatTruncatedList(managementClusters),
     "Start day": from,
     "Duration (days)": days
   }));
@@ -86,7 +86,7 @@ export function latencyTable({input, catalog}: LivePlan): HTMLElement {
   const links = plansByLayout(input, catalog).flatMap(({id, plan, fleetRtt}) =>
     fleetRtt.map((link, index) => ({
       ...link,
-      layout: layoutWords(plan, catalog).name,
+      layout: getLayoutLabel(plan, catalog).name,
       path: `layouts.${id}.fleetRtt.${index}.rtt.ms.likely`
     }))
   );
@@ -120,24 +120,24 @@ export function stretchedEtcdNote({input, catalog}: LivePlan): HTMLElement {
 export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
   const rows = plansByLayout(input, catalog).map((option) => {
     const {id, plan} = option;
-    const hardware = hardwareOf(plan);
+    const hardware = getPlannedHardware(plan);
     const [closest] = plan.limits;
     return {
-      Layout: layoutWords(plan, catalog).name,
+      Layout: getLayoutLabel(plan, catalog).name,
       "Management clusters": explainableNumber(plan.management.clusters, `layouts.${id}.management.clusters`),
       vCPU: explainableRange(hardware.vcpu, `layouts.${id}.${hardware.paths.vcpu}`),
       "Fleet affected if a management cluster fails": blastRadius(option, "management-cluster"),
       "Fleet affected if a region fails": blastRadius(option, "region"),
       "Clusters down if a management cluster fails": clustersDown(option, "management-cluster"),
       "Clusters down if a region fails": clustersDown(option, "region"),
-      "Closest limit": closest && limitUsed(closest)
+      "Closest limit": closest && formatLimitUsage(closest)
     };
   });
   return deferred(table("Today's fleet in every layout, including layouts that are ruled out", rows));
 }
 
 function blastRadius({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
-  const loss = worstLoss(losses, scope);
+  const loss = findLargestBlastRadius(losses, scope);
   return explainableNumber(
     loss.clusterShare,
     `layouts.${id}.failure.rows.${losses.indexOf(loss)}.clusterShare`,
@@ -146,7 +146,7 @@ function blastRadius({id, losses}: LayoutOption, scope: FailureScope): HTMLEleme
 }
 
 function clustersDown({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
-  const down = mostDown(losses, scope);
+  const down = countMaxClustersDown(losses, scope);
   const index = losses.findIndex((loss) => loss.scope === scope && loss.down.clusters === down);
   return explainableNumber(down, `layouts.${id}.failure.rows.${index}.down.clusters`);
 }

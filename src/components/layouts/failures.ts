@@ -1,16 +1,16 @@
 /** The failure analysis: the impact of a zone, management cluster or region failure, and what recovery requires. */
 
-import {failureOf} from "../../lib/failure/failure.js";
-import {describeRedundancyGap, type FailureRow, survivedSentence} from "../../lib/failure/messages.js";
+import {analyzeFailures} from "../../lib/failure/failure.js";
+import {describeRedundancyGap, type FailureRow, describeFailureTolerance} from "../../lib/failure/messages.js";
 import {groupEqualFailures} from "../../lib/layout/compare.js";
-import {convertAmounts} from "../../lib/text/currency.js";
-import {formatDuration, sentences} from "../../lib/text/format.js";
+import {convertDollarAmountsInText} from "../../lib/text/currency.js";
+import {formatDuration, splitSentences} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {explainableNumber, table} from "../table.js";
 
 export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElement {
-  const failure = failureOf(plan, catalog);
+  const failure = analyzeFailures(plan, catalog);
   const gap = describeRedundancyGap(failure, catalog);
 
   const rows = groupEqualFailures(failure.rows).map(({name, first: row, index}) => {
@@ -24,17 +24,23 @@ export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElemen
       "Clusters unmanaged": figure(row.unmanaged.clusters, "unmanaged.clusters"),
       RTO: figure(row.recoveryMinutes.likely, "recoveryMinutes.likely", formatDuration),
       "vCPU shortfall": figure(row.missing.vcpu, "missing.vcpu"),
-      Recovery: el("span", "", convertAmounts(row.takes, currency), limits, sideEffects && el("small", "", sideEffects))
+      Recovery: el(
+        "span",
+        "",
+        convertDollarAmountsInText(row.takes, currency),
+        limits,
+        sideEffects && el("small", "", sideEffects)
+      )
     };
   });
 
-  const assumptions = sentences(failure.note).map((sentence) => el("li", "", sentence));
+  const assumptions = splitSentences(failure.note).map((sentence) => el("li", "", sentence));
 
   return deferred(
     el(
       "div",
       "failure-analysis",
-      gap ? el("p", "finding", gap) : el("p", "", survivedSentence(failure, catalog)),
+      gap ? el("p", "finding", gap) : el("p", "", describeFailureTolerance(failure, catalog)),
       table("Impact and recovery by failure", rows, {hideCaption: true}),
       el(
         "p",

@@ -1,26 +1,26 @@
 /** The questions that lead to a layout. Those whose answers would not change the plan are folded away. */
 
-import {failureOf} from "../../lib/failure/failure.js";
-import {worstFailure} from "../../lib/failure/messages.js";
-import {type Advice, adviceFor, affectsPlan} from "../../lib/layout/advice.js";
+import {analyzeFailures} from "../../lib/failure/failure.js";
+import {findWorstFailure} from "../../lib/failure/messages.js";
+import {type LayoutAdvice, recommendLayout, doesQuestionAffectPlan} from "../../lib/layout/advice.js";
 import {formatMessage} from "../../lib/model/messages.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {type Currency, convertAmounts} from "../../lib/text/currency.js";
+import {type Currency, convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatDuration} from "../../lib/text/format.js";
-import {listed} from "../../lib/text/message-template.js";
-import {unbroken} from "../../lib/text/unbroken.js";
+import {formatTruncatedList} from "../../lib/text/message-template.js";
+import {insertNonBreakingCharacters} from "../../lib/text/unbroken.js";
 import {button, deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {changeButton, editField} from "../scenario.js";
 import {explainableNumber, table} from "../table.js";
 
-type Question = Advice["questions"][number];
+type Question = LayoutAdvice["questions"][number];
 
 export function requirementQuestions(live: LivePlan): HTMLElement {
   const {input, plan, catalog, currency} = live;
   // Without a display currency the advice states each amount once, in USD, which is converted below.
-  const advice = adviceFor({...input, currency: {}}, catalog);
-  const convert = (text: string) => convertAmounts(text, currency);
+  const advice = recommendLayout({...input, currency: {}}, catalog);
+  const convert = (text: string) => convertDollarAmountsInText(text, currency);
   const list = (questions: readonly Question[]) =>
     el(
       "ol",
@@ -28,7 +28,7 @@ export function requirementQuestions(live: LivePlan): HTMLElement {
       questions.map((question) => questionItem(question, live))
     );
 
-  const decisive = advice.questions.filter((question) => affectsPlan(question, catalog));
+  const decisive = advice.questions.filter((question) => doesQuestionAffectPlan(question, catalog));
   const others = advice.questions.filter((question) => !decisive.includes(question));
   const apply =
     advice.changes && changeButton("Use this layout", advice.changes, "The layout now follows your requirements.");
@@ -85,7 +85,7 @@ function questionItem({id, question, reason, answers}: Question, live: LivePlan)
 
 function answerItem({answer, instead}: Question["answers"][number], currency: Currency): HTMLElement {
   if (!instead) return el("li", "", el("b", {"aria-current": "true"}, answer), el("small", "", "Selected"));
-  const outcome = unbroken(convertAmounts(instead.outcome, currency));
+  const outcome = insertNonBreakingCharacters(convertDollarAmountsInText(instead.outcome, currency));
   return el("li", "", changeButton(answer, instead.changes, `Selected: ${answer}.`), el("small", "", outcome));
 }
 
@@ -93,7 +93,7 @@ function answerItem({answer, instead}: Question["answers"][number], currency: Cu
 function describePlannedRto({plan, catalog}: LivePlan): string {
   const {clusters} = plan.management;
   if (clusters === 1) return "";
-  const {recoveryMinutes} = worstFailure(failureOf(plan, catalog), "management-cluster");
+  const {recoveryMinutes} = findWorstFailure(analyzeFailures(plan, catalog), "management-cluster");
   return formatMessage(catalog, "layout-reason/outage/planned", {
     time: formatDuration(recoveryMinutes.likely),
     clusters
@@ -124,8 +124,8 @@ function environmentTable({management: {environments = []}}: Plan): HTMLElement 
     Environment: name,
     "Workload clusters": explainableNumber(workloadClusters, `management.environments.${index}.workloadClusters`),
     Machines: explainableNumber(machines, `management.environments.${index}.machines`),
-    Regions: listed(regions.flatMap((region) => (region.workloadClusters ? region.name : []))),
-    "Managed by": listed(ids)
+    Regions: formatTruncatedList(regions.flatMap((region) => (region.workloadClusters ? region.name : []))),
+    "Managed by": formatTruncatedList(ids)
   }));
   return table("Environments with dedicated management clusters", rows, {id: "environments"});
 }

@@ -2,11 +2,11 @@
 
 import * as Plot from "@observablehq/plot";
 import {max, range, sort} from "d3-array";
-import {dateText, shortMonthText} from "../../lib/growth/dates.js";
-import type {LimitsForecast} from "../../lib/growth/limits-forecast.js";
+import {formatForecastDate, formatShortMonth} from "../../lib/growth/dates.js";
+import type {LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
 import {plan} from "../../lib/plan/plan.js";
 import {fields} from "../../lib/scenario/fields.js";
-import {tightFrom} from "../../lib/sizing/base/limits.js";
+import {getTightUtilizationThreshold} from "../../lib/sizing/base/limits.js";
 import {scaleScenario} from "../../lib/sizing/placement/placement.js";
 import {formatNumber, formatPercent} from "../../lib/text/format.js";
 import {chart} from "../chart.js";
@@ -26,12 +26,12 @@ interface Point {
 }
 
 export function utilizationChart({plan: {limits, scenario}, catalog}: LivePlan): HTMLElement {
-  const threshold = tightFrom(scenario, catalog);
+  const threshold = getTightUtilizationThreshold(scenario, catalog);
   const title = "Utilization today, with uncertainty range (%)";
   return limitsChart(title, limits.slice(0, MAX_BARS), threshold, scenario.headroomPercent ? "Usable" : "Near limit");
 }
 
-export function forecastChart(result: Background<LimitsForecast>): HTMLElement {
+export function forecastChart(result: Background<LimitsPageForecast>): HTMLElement {
   const {months, limits} = result.value;
   const peakOf = (id: string) => max(months, ({utilization}) => utilization[id]) ?? 0;
   const highest = sort(limits, ({id}) => -peakOf(id)).slice(0, lineColors.length);
@@ -43,11 +43,11 @@ export function forecastChart(result: Background<LimitsForecast>): HTMLElement {
     ({managementClusters}, index) => managementClusters > (months[index - 1]?.managementClusters ?? Infinity)
   );
 
-  const end = dateText(months.at(-1)?.date ?? "");
+  const end = formatForecastDate(months.at(-1)?.date ?? "");
   const description = `In ${end}: ${closest.map(({label, last}) => `${label}, ${formatPercent(last)}`).join("; ")}.`;
   return lineChart("Forecast utilization, with planned expansions (%)", description, result, {
     points,
-    x: {type: "utc", tickFormat: (date: Date) => shortMonthText(date.toISOString())},
+    x: {type: "utc", tickFormat: (date: Date) => formatShortMonth(date.toISOString())},
     markers: additions.map(({date}) => new Date(date)),
     markerName: "Management clusters added"
   });
@@ -94,7 +94,10 @@ function lineChart(title: string, description: string, {plan, catalog}: LivePlan
   const {points, x, markers, markerName} = lines;
   const names = [...new Set(points.map(({limit}) => limit))];
   const thresholds = [
-    {at: tightFrom(plan.scenario, catalog), name: plan.scenario.headroomPercent ? "Usable" : "Near limit"},
+    {
+      at: getTightUtilizationThreshold(plan.scenario, catalog),
+      name: plan.scenario.headroomPercent ? "Usable" : "Near limit"
+    },
     {at: 1, name: "Limit"}
   ];
 

@@ -1,6 +1,6 @@
 /** The Limits page's Download menu. These files have released columns, which are in USD. */
 
-import {limitColumns} from "../../lib/export/limits.js";
+import {limitTableColumns} from "../../lib/export/limits.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {renderCsv} from "../../lib/text/columns.js";
 import {growthRiskOf} from "../draws.js";
@@ -12,16 +12,16 @@ const loadExports = () => import("../../lib/export/growth.js");
 
 export function limitsDownloads(input: ScenarioInput): HTMLElement {
   return downloads(
-    download("All limits (CSV)", "limits", "csv", ({limits}) => renderCsv(limitColumns, limits)),
+    download("All limits (CSV)", "limits", "csv", ({limits}) => renderCsv(limitTableColumns, limits)),
     download("Monthly forecast (CSV)", "growth", "csv", async (plan, catalog, link) => {
-      const [{growthCsv}, {bands}] = await Promise.all([loadExports(), growthRiskOf(input)]);
+      const [{formatForecastCsv: growthCsv}, {bands}] = await Promise.all([loadExports(), growthRiskOf(input)]);
       return growthCsv(planAllMonths(plan, catalog), catalog, link, bands);
     }),
     download("Purchases (CSV)", "purchases", "csv", async (plan, catalog, link) =>
-      (await loadExports()).purchasesCsv(planAllMonths(plan, catalog), catalog, link)
+      (await loadExports()).formatPurchasesCsv(planAllMonths(plan, catalog), catalog, link)
     ),
     download("Payments (CSV)", "payments", "csv", async (plan, catalog, link) =>
-      (await loadExports()).paymentsCsv(planAllMonths(plan, catalog), catalog, link)
+      (await loadExports()).formatPaymentsCsv(planAllMonths(plan, catalog), catalog, link)
     )
   );
 }

@@ -1,6 +1,6 @@
 /** Answers how many workload clusters the nodes of an existing management cluster support. */
 
-import {nodesVerdict} from "../../lib/growth/existing-node-check.js";
+import {checkExistingNodeCapacity} from "../../lib/growth/existing-node-check.js";
 import {plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
@@ -37,7 +37,7 @@ export function existingNodesInput(known: NodeSizes = {}): NodesInput {
 
 export function existingNodesCapacity({plan: {scenario}, catalog}: LivePlan, nodes: NodeSizes | null): HTMLElement {
   if (!nodes) return el("p", "message", "A highlighted field is empty or out of range. Enter a number such as 4.");
-  const {sentence, room} = nodesVerdict(
+  const {sentence, room} = checkExistingNodeCapacity(
     plan({...scenario, ownNodes: {...scenario.ownNodes, ...nodes}}, catalog),
     catalog
   );

@@ -2,8 +2,8 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {memoize} from "../../lib/engine/memoize.js";
-import {explainGrowth, forecastGrowth, type GrowthForecast} from "../../lib/growth/forecast.js";
-import type {LimitsForecast} from "../../lib/growth/limits-forecast.js";
+import {explainForecastValue, forecastGrowth, type GrowthForecast} from "../../lib/growth/forecast.js";
+import type {LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
 import type {Explanation} from "../../lib/model/explanation.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
@@ -12,7 +12,7 @@ import {today} from "../today.js";
 
 const queue = createWorkerQueue();
 
-export function limitsForecastOf(input: ScenarioInput): Promise<LimitsForecast> {
+export function limitsForecastOf(input: ScenarioInput): Promise<LimitsPageForecast> {
   return ask(queue, "limits", input, {about: "limits", today: today()});
 }
 
@@ -24,5 +24,5 @@ export const planAllMonths = memoize(
 /** Explains a figure of today's plan, or one of a later month if its path starts with "growth". */
 export function explainWithForecast(plan: Plan, catalog: Catalog, path: string): Explanation {
   const months = path.startsWith("growth.") ? planAllMonths(plan, catalog).months : [];
-  return explainGrowth(months, plan, catalog, path);
+  return explainForecastValue(months, plan, catalog, path);
 }

@@ -1,10 +1,10 @@
 /** The Limits page's heading and lead. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {quotaLines} from "../../lib/plan/open-quotas.js";
+import {buildQuotaTableRows} from "../../lib/plan/open-quotas.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {type Limit, limitUsed, limitVerdict} from "../../lib/sizing/base/limits.js";
-import {formatCount, formatPercent, formatShort, lowerFirst} from "../../lib/text/format.js";
+import {type PlanLimit, formatLimitUsage, assessClosestLimit} from "../../lib/sizing/base/limits.js";
+import {formatCount, formatPercent, formatRoundedNumber, lowerFirst} from "../../lib/text/format.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {el} from "../dom.js";
 import {limitTitle} from "../limits.js";
@@ -12,22 +12,26 @@ import type {LivePlan} from "../live-plan.js";
 
 /** Returns, for example, "Closest limit: VMs per Prism Central (60% used)". */
 export function describeClosestLimit({plan, catalog}: LivePlan): string {
-  const {nearest} = limitVerdict(plan.limits, catalog);
+  const {nearest} = assessClosestLimit(plan.limits, catalog);
   if (!nearest) return "No limits apply";
   const subject = nearest.status === "over" ? "Limit exceeded" : "Closest limit";
   return `${subject}: ${lowerFirst(limitTitle(nearest))} (${formatPercent(nearest.utilisation)} used)`;
 }
 
 export function limitsLead({plan, catalog}: LivePlan): HTMLElement {
-  const {nearest} = limitVerdict(plan.limits, catalog);
+  const {nearest} = assessClosestLimit(plan.limits, catalog);
   const flags = plan.notices.find(({code}) => code === "flags-needed")?.message;
-  const text = [nearest && `${toSentenceCase(limitUsed(nearest))}.`, nearest && describeHeadroom(nearest, plan), flags];
+  const text = [
+    nearest && `${toSentenceCase(formatLimitUsage(nearest))}.`,
+    nearest && describeHeadroom(nearest, plan),
+    flags
+  ];
   return el("span", "", text.filter(Boolean).join(" "), " ", quotaWarning(plan, catalog));
 }
 
-function describeHeadroom({usable, capacity, status, label}: Limit, {scenario}: Plan): string {
+function describeHeadroom({usable, capacity, status, label}: PlanLimit, {scenario}: Plan): string {
   if (usable >= capacity || status === "over") return "";
-  const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, the usable limit is ${formatShort(usable)}`;
+  const headroom = `With ${formatPercent(scenario.headroomPercent / 100)} headroom, the usable limit is ${formatRoundedNumber(usable)}`;
   const isAutomatic =
     scenario.managementClusters === "auto" && scenario.layout === "auto" && scenario.basis !== "guide";
   const addition = label.includes("Prism Central")
@@ -37,7 +41,7 @@ function describeHeadroom({usable, capacity, status, label}: Limit, {scenario}: 
 }
 
 function quotaWarning(plan: Plan, catalog: Catalog): HTMLElement | undefined {
-  const count = quotaLines(plan, catalog).filter(({status}) => status === "over").length;
+  const count = buildQuotaTableRows(plan, catalog).filter(({status}) => status === "over").length;
   const text = `${formatCount(count, "provider quotas")} ${count === 1 ? "is" : "are"} too low.`;
   return count ? el("a", {href: "#quotas", class: "warning"}, text) : undefined;
 }

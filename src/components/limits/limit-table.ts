@@ -1,10 +1,10 @@
 /** The table of all limits. Today's figures are live, and the two forecast columns come from a worker. */
 
-import {limitClassWords} from "../../lib/catalog/vocabulary.js";
-import {shortMonthText} from "../../lib/growth/dates.js";
-import type {LimitForecast, LimitsForecast} from "../../lib/growth/limits-forecast.js";
-import type {Limit} from "../../lib/sizing/base/limits.js";
-import {formatCount, formatPercent, formatShort, upperFirst} from "../../lib/text/format.js";
+import {limitClassLabels} from "../../lib/catalog/vocabulary.js";
+import {formatShortMonth} from "../../lib/growth/dates.js";
+import type {LimitCrossingDates, LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
+import type {PlanLimit} from "../../lib/sizing/base/limits.js";
+import {formatCount, formatPercent, formatRoundedNumber, upperFirst} from "../../lib/text/format.js";
 import {type Child, deferred, el} from "../dom.js";
 import {limitTitle} from "../limits.js";
 import type {Background, LivePlan} from "../live-plan.js";
@@ -12,7 +12,7 @@ import {explainableNumber, table} from "../table.js";
 
 const FIRST_ROWS = 7;
 
-export function limitTable(live: LivePlan, forecast?: Background<LimitsForecast>): HTMLElement {
+export function limitTable(live: LivePlan, forecast?: Background<LimitsPageForecast>): HTMLElement {
   const {limits} = live.plan;
   const rows = limits.map((limit) => ({
     ...todayCells(limit),
@@ -29,10 +29,10 @@ export function limitTable(live: LivePlan, forecast?: Background<LimitsForecast>
   );
 }
 
-function todayCells(limit: Limit): Record<string, HTMLElement | string> {
+function todayCells(limit: PlanLimit): Record<string, HTMLElement | string> {
   const {id, demand, usable, capacity, unit, utilisation, withoutFlags, needs} = limit;
   const at = (field: string) => `limits.${id}.${field}`;
-  const source = `${upperFirst(limitClassWords[limit.class])}: ${limit.by.replace(/^policy limit$/, "your setting")}`;
+  const source = `${upperFirst(limitClassLabels[limit.class])}: ${limit.by.replace(/^policy limit$/, "your setting")}`;
   const hasOtherDefault = withoutFlags && withoutFlags.utilisation !== utilisation;
   return {
     Resource: el("span", "", limitTitle(limit), el("small", "", source)),
@@ -42,22 +42,22 @@ function todayCells(limit: Limit): Record<string, HTMLElement | string> {
       at("withoutFlags.utilisation"),
       formatPercent
     ),
-    Current: explainableNumber(demand, at("demand"), formatShort),
-    "Usable limit": explainableNumber(usable, at("usable"), formatShort),
-    Limit: explainableNumber(capacity, at("capacity"), formatShort),
+    Current: explainableNumber(demand, at("demand"), formatRoundedNumber),
+    "Usable limit": explainableNumber(usable, at("usable"), formatRoundedNumber),
+    Limit: explainableNumber(capacity, at("capacity"), formatRoundedNumber),
     Unit: unit,
     "Management clusters required": explainableNumber(needs, at("needs"))
   };
 }
 
-function forecastCells({id}: Limit, forecast: LimitsForecast, isCurrent: boolean): Record<string, HTMLElement> {
+function forecastCells({id}: PlanLimit, forecast: LimitsPageForecast, isCurrent: boolean): Record<string, HTMLElement> {
   const {months, limits, resources} = forecast;
   const cell = (value: Child, note: Child) => deferred(el("span", "", value, el("small", "", note)), isCurrent);
   const {clusters, runsOut} = resources.find((row) => row.id === id) ?? {};
   const ahead = limits.find((limit) => limit.id === id);
   return {
-    "Runs out at": cell(clusters ? formatCount(clusters, "clusters") : "–", runsOut ? shortMonthText(runsOut) : ""),
-    [`Utilization in ${shortMonthText(months.at(-1)?.date ?? "")}`]: cell(
+    "Runs out at": cell(clusters ? formatCount(clusters, "clusters") : "–", runsOut ? formatShortMonth(runsOut) : ""),
+    [`Utilization in ${formatShortMonth(months.at(-1)?.date ?? "")}`]: cell(
       ahead ? formatPercent(ahead.last) : "–",
       ahead && describeOutlook(ahead)
     )
@@ -69,10 +69,10 @@ const remedies: Readonly<Record<string, string>> = {
   clusters: "Add a management cluster"
 };
 
-function describeOutlook({nearFrom, overFrom, mend}: LimitForecast): string {
+function describeOutlook({nearFrom, overFrom, mend}: LimitCrossingDates): string {
   const remedy = remedies[mend] ?? "Change the fleet configuration";
-  if (overFrom) return `Over the limit from ${shortMonthText(overFrom)}. ${remedy}.`;
-  return nearFrom ? `Near the limit from ${shortMonthText(nearFrom)}` : "";
+  if (overFrom) return `Over the limit from ${formatShortMonth(overFrom)}. ${remedy}.`;
+  return nearFrom ? `Near the limit from ${formatShortMonth(nearFrom)}` : "";
 }
 
 function describeColumns({plan: {limits, scenario}}: LivePlan): string[] {

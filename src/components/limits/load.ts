@@ -1,14 +1,14 @@
 /** The estimated load on the largest management cluster, and on each of its controllers. */
 
-import {demandFigureKeys, demandFigures, type Manager} from "../../lib/catalog/vocabulary.js";
-import {largestClusterDemand} from "../../lib/plan/plan.js";
-import {formatShort} from "../../lib/text/format.js";
+import {demandFigureKeys, demandFigures, type ControllerManagerId} from "../../lib/catalog/vocabulary.js";
+import {findLargestClusterDemand} from "../../lib/plan/plan.js";
+import {formatRoundedNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {explainableNumber, table} from "../table.js";
 
 export function loadTable({plan}: LivePlan): HTMLElement {
-  const cluster = largestClusterDemand(plan);
+  const cluster = findLargestClusterDemand(plan);
   if (!cluster) return el("div", "");
 
   const rows = demandFigureKeys.map((key) => {
@@ -20,7 +20,7 @@ export function loadTable({plan}: LivePlan): HTMLElement {
   return table("Load on the largest management cluster", rows, {few: 8});
 }
 
-const controllerNames: Readonly<Record<Manager, string>> = {
+const controllerNames: Readonly<Record<ControllerManagerId, string>> = {
   core: "Core",
   kcp: "Kubeadm control plane",
   cabpk: "Kubeadm bootstrap",
@@ -28,7 +28,7 @@ const controllerNames: Readonly<Record<Manager, string>> = {
 };
 
 export function controllerTable({plan}: LivePlan): HTMLElement {
-  const cluster = largestClusterDemand(plan);
+  const cluster = findLargestClusterDemand(plan);
   if (!cluster) return el("div", "");
 
   const rows = cluster.controllers.map(
@@ -39,9 +39,13 @@ export function controllerTable({plan}: LivePlan): HTMLElement {
         "API calls/s": explainableNumber(callsPerSecond.likely, at("callsPerSecond.likely")),
         "Default QPS limit": explainableNumber(defaultQps, at("defaultQps")),
         "Planned QPS limit": explainableNumber(tunedQps, at("tunedQps")),
-        "Memory (GiB)": explainableNumber(memoryGiB.likely, at("memoryGiB.likely"), formatShort),
-        "CPU (cores)": explainableNumber(cores.likely, at("cores.likely"), formatShort),
-        "Restart time (min)": explainableNumber(restartMinutes?.likely, at("restartMinutes.likely"), formatShort)
+        "Memory (GiB)": explainableNumber(memoryGiB.likely, at("memoryGiB.likely"), formatRoundedNumber),
+        "CPU (cores)": explainableNumber(cores.likely, at("cores.likely"), formatRoundedNumber),
+        "Restart time (min)": explainableNumber(
+          restartMinutes?.likely,
+          at("restartMinutes.likely"),
+          formatRoundedNumber
+        )
       };
     }
   );

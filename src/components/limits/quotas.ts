@@ -1,9 +1,9 @@
 /** The provider's account quotas, with a field for the real value of each, and its other limits. */
 
 import {sort} from "d3-array";
-import {quotaColumns} from "../../lib/export/limits.js";
-import {providerChecks} from "../../lib/operations/checklists/provider-checks.js";
-import {type QuotaLine, quotaLines} from "../../lib/plan/open-quotas.js";
+import {quotaTableColumns} from "../../lib/export/limits.js";
+import {checkProviderLimits} from "../../lib/operations/checklists/provider-checks.js";
+import {type QuotaTableRow, buildQuotaTableRows} from "../../lib/plan/open-quotas.js";
 import {renderCsv} from "../../lib/text/columns.js";
 import {amountBox} from "../amounts.js";
 import {button, el} from "../dom.js";
@@ -15,14 +15,14 @@ import {cellsOf, explainableNumber, table} from "../table.js";
 export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
   const {scenario} = plan;
   const defaults = catalog.providerLimits.filter(({id}) => id.startsWith(`${scenario.provider}/`));
-  const indexOf = ({id}: QuotaLine) => defaults.findIndex((row) => row.id === id);
+  const indexOf = ({id}: QuotaTableRow) => defaults.findIndex((row) => row.id === id);
   // The order of the data table keeps a row in place when the user enters its quota.
-  const quotas = sort(quotaLines(plan, catalog), indexOf);
+  const quotas = sort(buildQuotaTableRows(plan, catalog), indexOf);
   if (!quotas.length) return el("p", "", "Account quotas are not tracked for this provider.");
 
   const rows = quotas.map((quota) => {
     const {id, label, region, demand, isEntered, status, toDo} = quota;
-    const {Required, Allowed} = cellsOf(quotaColumns, quota);
+    const {Required, Allowed} = cellsOf(quotaTableColumns, quota);
     const {value, advice} = defaults[indexOf(quota)] ?? {};
     const key = `${id}@${region}` in scenario.quota ? `${id}@${region}` : id;
     const place = scenario.regions.length > 1 && region && el("small", "", `Highest utilization: ${region}`);
@@ -37,7 +37,7 @@ export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
   });
 
   const file = download("Quotas (CSV)", "quotas", "csv", (shown) =>
-    renderCsv(quotaColumns, quotaLines(shown, catalog))
+    renderCsv(quotaTableColumns, buildQuotaTableRows(shown, catalog))
   );
   const countsVcpu = defaults.some(({against}) => against.startsWith("vcpu"));
   const editSizes = countsVcpu && button("Enter workload cluster machine sizes", () => editField("machineSizes"));
@@ -46,9 +46,9 @@ export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
 
 export function otherProviderLimits(
   {plan, catalog}: LivePlan,
-  operations: Parameters<typeof providerChecks>[1]
+  operations: Parameters<typeof checkProviderLimits>[1]
 ): HTMLElement {
-  const rows = providerChecks(plan, operations, catalog).map(({limit, capacity, demand, advice}) => ({
+  const rows = checkProviderLimits(plan, operations, catalog).map(({limit, capacity, demand, advice}) => ({
     "Limit or requirement": limit,
     Value: capacity,
     "This plan": explainableNumber(demand?.value, demand?.path ?? ""),

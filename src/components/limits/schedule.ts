@@ -1,9 +1,9 @@
 /** The forecast as tables: what to order when, the fleet month by month, and capacity without expansion. */
 
-import {shortMonthText} from "../../lib/growth/dates.js";
-import type {ForecastMonth, LimitsForecast} from "../../lib/growth/limits-forecast.js";
+import {formatShortMonth} from "../../lib/growth/dates.js";
+import type {LimitsPageMonth, LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
 import {isDueNow} from "../../lib/growth/purchases.js";
-import {convertAmounts, formatMoney} from "../../lib/text/currency.js";
+import {convertDollarAmountsInText, formatMoney} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {button, el, segmentedControl} from "../dom.js";
 import type {Background} from "../live-plan.js";
@@ -12,15 +12,15 @@ import {editField} from "../scenario.js";
 import {explainableNumber, table} from "../table.js";
 import {today} from "../today.js";
 
-export function orderSchedule({value: {orders, months}, currency}: Background<LimitsForecast>): HTMLElement {
+export function orderSchedule({value: {orders, months}, currency}: Background<LimitsPageForecast>): HTMLElement {
   if (!orders.length) return el("p", "", "Nothing needs to be ordered within the planning horizon.");
 
   const rows = orders.map(({date, neededBy, what, why}) => ({
-    "Order by": isDueNow(date, today()) ? "Now" : shortMonthText(date),
-    "Needed by": shortMonthText(neededBy),
+    "Order by": isDueNow(date, today()) ? "Now" : formatShortMonth(date),
+    "Needed by": formatShortMonth(neededBy),
     Clusters: months.find((month) => month.date >= neededBy)?.clusters,
-    Order: convertAmounts(what, currency),
-    Reason: el("small", "", convertAmounts(toSentenceCase(why), currency))
+    Order: convertDollarAmountsInText(what, currency),
+    Reason: el("small", "", convertDollarAmountsInText(toSentenceCase(why), currency))
   }));
   return table("Order schedule", rows, {few: 6, hideCaption: true});
 }
@@ -31,9 +31,9 @@ type Interval = `${keyof typeof intervalNames}`;
 /** The choice outlives the table, which is rebuilt on every change. */
 let interval: Interval = "6";
 
-export function monthByMonth({value: {months, growth}, currency}: Background<LimitsForecast>): HTMLElement {
-  const toRow = ({month, date, clusters, machines, managementClusters, vcpu, memoryGiB, monthly}: ForecastMonth) => ({
-    Month: shortMonthText(date),
+export function monthByMonth({value: {months, growth}, currency}: Background<LimitsPageForecast>): HTMLElement {
+  const toRow = ({month, date, clusters, machines, managementClusters, vcpu, memoryGiB, monthly}: LimitsPageMonth) => ({
+    Month: formatShortMonth(date),
     Clusters: clusters,
     Machines: machines,
     "Management clusters": explainableNumber(managementClusters, `growth.${month}.management.clusters`),
@@ -64,6 +64,6 @@ export function monthByMonth({value: {months, growth}, currency}: Background<Lim
   return root;
 }
 
-export function capacityWithoutExpansion({value: {resources, months}}: Background<LimitsForecast>): HTMLElement {
+export function capacityWithoutExpansion({value: {resources, months}}: Background<LimitsPageForecast>): HTMLElement {
   return roomTable(resources, months.at(-1)?.date);
 }

@@ -1,6 +1,6 @@
 /** The buttons that print and download the decision memo. */
 
-import {memoCells, memoCsv} from "../../lib/export/memo.js";
+import {buildMemoCells, formatMemoCsv} from "../../lib/export/memo.js";
 import {button, el} from "../dom.js";
 import {budgetOf} from "../draws.js";
 import {download} from "../explain.js";
@@ -9,10 +9,11 @@ import type {MemoState} from "./follow-memo.js";
 
 export function memoDownloads({memo, forecast}: MemoState, rationale: {readonly value: string}): HTMLElement {
   const {catalog, input} = forecast;
-  const cells = async () => memoCells(memo, rationale.value, catalog, await budgetOf(input));
+  const cells = async () => buildMemoCells(memo, rationale.value, catalog, await budgetOf(input));
   const workbook = async () =>
-    (await import("../../lib/export/cost-xlsx.js")).cellsXlsx("Decision memo", await cells());
-  const comparison = async () => (await import("../../lib/export/compare.js")).compareCsv(memo.options, catalog);
+    (await import("../../lib/export/cost-xlsx.js")).buildSingleSheetWorkbook("Decision memo", await cells());
+  const comparison = async () =>
+    (await import("../../lib/export/compare.js")).formatComparisonCsv(memo.options, catalog);
 
   return el(
     "div",
@@ -20,7 +21,7 @@ export function memoDownloads({memo, forecast}: MemoState, rationale: {readonly 
     button("Print or save as PDF", () => print(), "primary"),
     downloads(
       download("Memo (Excel)", "memo", "xlsx", workbook),
-      download("Memo (CSV)", "memo", "csv", async () => memoCsv(await cells())),
+      download("Memo (CSV)", "memo", "csv", async () => formatMemoCsv(await cells())),
       download("Detailed comparison (CSV)", "comparison", "csv", comparison)
     )
   );

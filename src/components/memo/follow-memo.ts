@@ -1,13 +1,13 @@
 /** Rebuilds the decision memo whenever the scenario settles, the baseline changes or the alternatives change. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {layoutsToDecide} from "../../lib/compare/compare.js";
-import {letters} from "../../lib/compare/comparison.js";
-import {type Memo, type MemoOption, memo} from "../../lib/compare/memo.js";
-import {arrangeOptions, nameOptions} from "../../lib/compare/options.js";
+import {shortlistLayouts} from "../../lib/compare/compare.js";
+import {comparisonLetters} from "../../lib/compare/comparison.js";
+import {type DecisionMemo, type MemoOption, buildDecisionMemo} from "../../lib/compare/memo.js";
+import {arrangeMemoOptions, nameMemoOptions} from "../../lib/compare/options.js";
 import {memoize} from "../../lib/engine/memoize.js";
-import {withStartPinned} from "../../lib/growth/fleet.js";
-import {type Forecast, summarizeForecast} from "../../lib/queries/overview.js";
+import {pinStartDate} from "../../lib/growth/fleet.js";
+import {type OverviewForecast, buildOverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {setParameter} from "../kept.js";
 import {type Background, planLive} from "../live-plan.js";
@@ -17,12 +17,12 @@ import {change, observeScenario} from "../scenario.js";
 import {today} from "../today.js";
 
 export interface MemoState {
-  readonly memo: Memo;
+  readonly memo: DecisionMemo;
   /** The settings of each option. */
   readonly inputs: readonly ScenarioInput[];
   readonly selected: MemoOption;
   /** The forecast of the selected option. The memo is current if its `input` is the page's `input`. */
-  readonly forecast: Background<Forecast>;
+  readonly forecast: Background<OverviewForecast>;
   /** The number of alternatives that did not fit. */
   readonly omitted: number;
   /** Whether other layouts are on offer, because the user has no scenario of their own to compare. */
@@ -72,7 +72,7 @@ export function setComparesLayouts(isOn: boolean): void {
 export function selectOption({memo: {options}, inputs, forecast}: MemoState, index: number): void {
   const {catalog} = forecast;
   setAlternatives(
-    inputs.slice(1).map((input) => withStartPinned(input, catalog, today())),
+    inputs.slice(1).map((input) => pinStartDate(input, catalog, today())),
     catalog
   );
 
@@ -97,30 +97,30 @@ const planAlternative = memoize(
 
 async function buildState({catalog: tables, value: current, baseline}: ScenarioStore): Promise<MemoState> {
   const alternatives = readAlternatives(tables).comparison.scenarios;
-  const arranged = arrangeOptions({baseline, alternatives, current}, tables, today());
+  const arranged = arrangeMemoOptions({baseline, alternatives, current}, tables, today());
   const live = await planLive(tables, current);
-  const layouts = arranged.inputs.length === 1 ? layoutsToDecide(current, live.catalog) : [];
+  const layouts = arranged.inputs.length === 1 ? shortlistLayouts(current, live.catalog) : [];
   const inputs = layouts.length && comparesLayouts() ? layouts : arranged.inputs;
 
   const planned = await Promise.all(inputs.map((input) => (input === current ? live : planAlternative(tables, input))));
-  const names = nameOptions(
+  const names = nameMemoOptions(
     planned.map(({plan}) => plan),
     tables
   );
   const options = planned.map(({plan, catalog}, index) => ({
-    letter: letters[index] ?? "",
+    letter: comparisonLetters[index] ?? "",
     name: names[index] ?? "",
     plan,
     catalog
   }));
 
-  const built = memo(options, tables, new Date(), arranged.selected);
+  const built = buildDecisionMemo(options, tables, new Date(), arranged.selected);
   const selected = built.options[built.selected] as MemoOption;
   return {
     memo: built,
     inputs,
     selected,
-    forecast: {...live, value: summarizeForecast(selected.years)},
+    forecast: {...live, value: buildOverviewForecast(selected.forecast)},
     omitted: arranged.omitted,
     canCompareLayouts: layouts.length > 1
   };

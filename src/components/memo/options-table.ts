@@ -1,9 +1,14 @@
 /** The tables that compare the options of the decision memo, with signed deltas from the baseline. */
 
 import {explainWithBom} from "../../lib/bom/explain.js";
-import {deltaText} from "../../lib/compare/compare.js";
-import {compareOptions, compareTiers, failureRows, type OptionRow} from "../../lib/compare/option-rows.js";
-import {type Currency, formatAmount} from "../../lib/text/currency.js";
+import {formatDeltaWithPercent} from "../../lib/compare/compare.js";
+import {
+  compareMemoOptions,
+  compareTierCosts,
+  buildOptionFailureRows,
+  type MemoOptionRow
+} from "../../lib/compare/option-rows.js";
+import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatNumber} from "../../lib/text/format.js";
 import {button, type Child, deferred, el} from "../dom.js";
 import {show} from "../explain.js";
@@ -22,7 +27,7 @@ export function optionsSection(state: MemoState): HTMLElement {
 }
 
 function failureList({memo}: MemoState): HTMLElement {
-  const entries = failureRows(memo.options).map(({name, values}) =>
+  const entries = buildOptionFailureRows(memo.options).map(({name, values}) =>
     el("div", "", el("dt", "", name), el("dd", "", String(values[0])))
   );
   return el("dl", "failure-impact", entries);
@@ -40,7 +45,7 @@ function optionsTable(state: MemoState): HTMLElement {
           button("Select", () => selectOption(state, index)),
           {ariaLabel: `Select option ${letter.toUpperCase()}`}
         );
-  const bodies = compareOptions(options, currency, catalog).map(({name, rows}) =>
+  const bodies = compareMemoOptions(options, currency, catalog).map(({name, rows}) =>
     el(
       "tbody",
       "",
@@ -57,7 +62,7 @@ export function tierComparison(state: MemoState): HTMLElement {
   if (memo.options.length === 1)
     return el("p", "", "There is nothing to compare yet. Edit the plan to create a second option.");
 
-  const rows = compareTiers(memo.options, forecast.currency).map((row) => optionRow(row, state));
+  const rows = compareTierCosts(memo.options, forecast.currency).map((row) => optionRow(row, state));
   const table = comparisonTable("Amortized monthly cost by tier", state, el("tbody", "", rows));
   return deferred(table, isCurrent(forecast.input));
 }
@@ -83,7 +88,7 @@ function comparisonTable(
   return scrolling(el("div", attributes, el("table", {style: `--options: ${memo.options.length}`}, head, bodies)));
 }
 
-function optionRow(row: OptionRow, {memo, forecast}: MemoState): HTMLElement {
+function optionRow(row: MemoOptionRow, {memo, forecast}: MemoState): HTMLElement {
   const cells = memo.options.map(({letter}, index) =>
     el(
       "td",
@@ -94,13 +99,13 @@ function optionRow(row: OptionRow, {memo, forecast}: MemoState): HTMLElement {
   return el("tr", "", el("th", {scope: "row"}, row.name), cells);
 }
 
-function cellContent({values, isMoney, path}: OptionRow, index: number, currency: Currency): Child {
+function cellContent({values, isMoney, path}: MemoOptionRow, index: number, currency: Currency): Child {
   const value = values[index];
   if (typeof value !== "number") return value;
 
-  const write = isMoney ? (amount: number) => formatAmount(amount, currency) : formatNumber;
+  const write = isMoney ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
   const baseline = Number(values[0]);
-  const change = deltaText(value - baseline, baseline, write);
+  const change = formatDeltaWithPercent(value - baseline, baseline, write);
   return [
     path && value ? explainableNumber(value, path, write) : write(value),
     change && [" ", el("span", {class: "delta", title: "Change from the baseline"}, change)]

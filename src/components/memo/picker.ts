@@ -1,12 +1,12 @@
 /** The controls that choose which scenarios the decision memo compares with the baseline. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {MOST_COMPARED} from "../../lib/compare/comparison.js";
-import {withStartPinned} from "../../lib/growth/fleet.js";
-import {describeChanges} from "../../lib/scenario/describe-changes.js";
+import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
+import {pinStartDate} from "../../lib/growth/fleet.js";
+import {describeScenarioChanges} from "../../lib/scenario/describe-changes.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import type {SavedScenario} from "../../lib/scenario/file.js";
-import {formatLink, parseStoredLink, type Reading} from "../../lib/scenario/link.js";
+import {formatLink, parseStoredLink, type ScenarioInterpretation} from "../../lib/scenario/link.js";
 import {formatCount} from "../../lib/text/format.js";
 import {button, type Child, el} from "../dom.js";
 import {readAlternatives, setAlternatives} from "../scenario/alternatives.js";
@@ -19,7 +19,7 @@ interface Entry {
   readonly name: string;
   readonly input: ScenarioInput;
   /** The other ways to read a scenario from an old version. */
-  readonly readings: readonly Reading[];
+  readonly readings: readonly ScenarioInterpretation[];
   /** `undefined` for a scenario that only the link has. */
   readonly saved?: SavedScenario;
 }
@@ -30,20 +30,20 @@ const OLD_BASELINE_KEY = "today";
 export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoState, catalog: Catalog): HTMLElement {
   const compared = readAlternatives(catalog).comparison.scenarios;
   const linkOf = (input: ScenarioInput) => formatLink(input, catalog);
-  const pinned = (input: ScenarioInput) => withStartPinned(input, catalog, today());
+  const pinned = (input: ScenarioInput) => pinStartDate(input, catalog, today());
   const without = (input: ScenarioInput) => compared.filter((other) => linkOf(other) !== linkOf(input));
 
   const entryRow = ({name, input, readings, saved}: Entry): HTMLElement => {
     const others = without(input);
     const isCompared = others.length < compared.length;
     const toggle = (isOn: boolean) => setAlternatives(isOn ? [...compared, input] : others, catalog);
-    const changes = describeChanges(pinned(inputs[0] ?? {}), pinned(input), catalog).join("; ");
+    const changes = describeScenarioChanges(pinned(inputs[0] ?? {}), pinned(input), catalog).join("; ");
 
     const remove = () => {
       if (saved) replaceSaved(saved, undefined);
       toggle(false);
     };
-    const offers = readings.map(({input: meant, note, take}) => {
+    const offers = readings.map(({input: meant, note, buttonLabel: take}) => {
       const accept = () => {
         if (saved) replaceSaved(saved, linkOf(meant));
         setAlternatives([...others, meant], catalog);
@@ -67,7 +67,7 @@ export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoSta
       ? [el("li", "", checkbox("Compare with other layouts", comparesLayouts(), setComparesLayouts))]
       : [])
   ];
-  const overflow = `The memo compares up to ${MOST_COMPARED} options, and leaves out ${formatCount(omitted, "older options")}.`;
+  const overflow = `The memo compares up to ${MAX_COMPARED_SCENARIOS} options, and leaves out ${formatCount(omitted, "older options")}.`;
   return el(
     "div",
     "option-picker",

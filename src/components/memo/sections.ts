@@ -1,10 +1,10 @@
 /** The sections of the decision memo that describe the selected option: diagram, BOM, action plan, open issues and assumptions. */
 
 import {buildArchitecture} from "../../lib/bom/architecture.js";
-import {architectureSvg} from "../../lib/export/architecture-svg.js";
-import {whenWords} from "../../lib/growth/actions.js";
-import {serversWords} from "../../lib/plan/headline.js";
-import {convertAmounts} from "../../lib/text/currency.js";
+import {renderArchitectureSvg} from "../../lib/export/architecture-svg.js";
+import {formatActionDeadline} from "../../lib/growth/actions.js";
+import {describeServerOrder} from "../../lib/plan/headline.js";
+import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {assumptionList} from "../assumptions.js";
 import {bomTable, COST_ROUNDING_NOTE} from "../bom-table.js";
@@ -16,7 +16,7 @@ import type {MemoState} from "./follow-memo.js";
 
 export function memoDiagram(live: LivePlan): HTMLElement {
   const architecture = buildArchitecture(live.plan, bomOf(live, live.currency, undefined));
-  const markup = architectureSvg(architecture, live.plan, {hasTitle: false});
+  const markup = renderArchitectureSvg(architecture, live.plan, {hasTitle: false});
   const svg = new DOMParser().parseFromString(markup, "image/svg+xml").documentElement;
   return scrolling(el("div", {class: "memo-diagram", role: "region", "aria-label": "Architecture diagram"}, svg));
 }
@@ -24,7 +24,7 @@ export function memoDiagram(live: LivePlan): HTMLElement {
 /** The BOM has no deltas here, because the options table has them. */
 export function memoBom(live: LivePlan, state?: MemoState): HTMLElement {
   const {bought, cost} = live.plan;
-  const servers = bought && cost && serversWords(bought, cost, live.catalog);
+  const servers = bought && cost && describeServerOrder(bought, cost, live.catalog);
   return el(
     "div",
     "",
@@ -48,9 +48,9 @@ export function memoActions(state: MemoState): HTMLElement {
     return el(
       "li",
       "",
-      el("b", "", `${whenWords(action, state.memo.date)}: `),
-      `${convertAmounts(action.what, currency)}. `,
-      el("small", "", convertAmounts(reason, currency))
+      el("b", "", `${formatActionDeadline(action, state.memo.date)}: `),
+      `${convertDollarAmountsInText(action.what, currency)}. `,
+      el("small", "", convertDollarAmountsInText(reason, currency))
     );
   });
   return whenCurrent(
@@ -60,7 +60,9 @@ export function memoActions(state: MemoState): HTMLElement {
 }
 
 export function memoIssues(state: MemoState): HTMLElement {
-  const items = state.memo.openIssues.map((text) => el("li", "", convertAmounts(text, state.forecast.currency)));
+  const items = state.memo.openIssues.map((text) =>
+    el("li", "", convertDollarAmountsInText(text, state.forecast.currency))
+  );
   return whenCurrent(state, el("ul", "", items));
 }
 

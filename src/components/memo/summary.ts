@@ -1,13 +1,13 @@
 /** The top of the decision memo: its title, its summary, the key figures and the rationale. */
 
 import {sumLines} from "../../lib/bom/groups.js";
-import {MOST_REASON} from "../../lib/compare/comparison.js";
-import {recommendation} from "../../lib/compare/memo.js";
-import {tcoLabel} from "../../lib/cost/cost.js";
-import {dateText} from "../../lib/growth/dates.js";
+import {MAX_REASON_LENGTH} from "../../lib/compare/comparison.js";
+import {summarizeSelectedOption} from "../../lib/compare/memo.js";
+import {formatTcoLabel} from "../../lib/cost/cost.js";
+import {formatForecastDate} from "../../lib/growth/dates.js";
 import {formatMessage} from "../../lib/model/messages.js";
-import {convertAmounts, formatAmount, formatMoney} from "../../lib/text/currency.js";
-import {dayText} from "../../lib/text/dates.js";
+import {convertDollarAmountsInText, formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatLongDate} from "../../lib/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {bomsOf, mayAddPurchase} from "../bom-table.js";
 import {type Child, deferred, el} from "../dom.js";
@@ -24,15 +24,15 @@ export function documentTitle({plan, catalog}: LivePlan): HTMLElement {
     "p",
     "document-title",
     el("b", "", title),
-    el("span", "", `Cluster API management plane · ${dayText(today())}`)
+    el("span", "", `Cluster API management plane · ${formatLongDate(today())}`)
   );
 }
 
 /** States the warnings first, then the selected option and how the others compare. */
 export function memoSummary({memo, selected, forecast}: MemoState): HTMLElement {
   const {catalog, currency, input} = forecast;
-  const warnings = memo.warnings.map((text) => el("p", "finding", convertAmounts(text, currency)));
-  const summary = recommendation(memo.options, memo.fleet, catalog, memo.selected);
+  const warnings = memo.warnings.map((text) => el("p", "finding", convertDollarAmountsInText(text, currency)));
+  const summary = summarizeSelectedOption(memo.options, memo.fleet, catalog, memo.selected);
   return deferred(el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)), isCurrent(input));
 }
 
@@ -43,7 +43,7 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
   const {money, reserve, addedPurchase} = forecast?.value ?? {};
   const isForecastCurrent = forecast?.input === input;
   const total = sumLines(bomsOf({live, baseline: live, forecast}).bom.lines);
-  const write = (amount: number) => formatAmount(amount, currency);
+  const write = (amount: number) => formatCurrencyAmount(amount, currency);
   const convert = (usd: number | undefined) => (usd === undefined ? "…" : formatMoney(usd, currency));
 
   const required = figure(
@@ -78,9 +78,9 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
     ),
     deferred(
       figure(
-        money ? tcoLabel(money.months) : "TCO",
+        money ? formatTcoLabel(money.months) : "TCO",
         convert(money?.tco),
-        money && `Includes growth to ${dateText(money.until)}`
+        money && `Includes growth to ${formatForecastDate(money.until)}`
       ),
       isForecastCurrent
     ),
@@ -100,7 +100,7 @@ export function rationaleBox(): HTMLElement & {readonly value: string} {
   const attributes = {
     id: "rationale",
     rows: "2",
-    maxlength: String(MOST_REASON),
+    maxlength: String(MAX_REASON_LENGTH),
     placeholder: "Why did you select this option?"
   };
   const box = syncWithUrl("d.reason", el("textarea", attributes));

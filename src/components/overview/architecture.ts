@@ -13,8 +13,8 @@ import {type Bom, type BomLine, type TierId, tierName} from "../../lib/bom/bom.j
 import {describeSizes, sumLines} from "../../lib/bom/groups.js";
 import {describeSwitch, type OptionalTierId, optionalTierIds} from "../../lib/bom/switches.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
-import {GLOBAL} from "../../lib/scenario/parse.js";
-import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
+import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
+import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
 import {delta} from "../delta.js";
 import {button, type Child, deferred, el, type LiveSection, segmentedControl} from "../dom.js";
@@ -95,7 +95,7 @@ function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
   const methods = {demand: "Calculated", guide: "NKP guide", ...(basis === "larger" && {larger: "Larger of the two"})};
   const sizeBy = segmentedControl("Sizing method", methods, basis, (next) => change({basis: next}));
   const download = async () => {
-    const {architectureSvg} = await import("../../lib/export/architecture-svg.js");
+    const {renderArchitectureSvg: architectureSvg} = await import("../../lib/export/architecture-svg.js");
     save(fileName("architecture", plan.scenario, "svg"), architectureSvg(architecture, plan), "image/svg+xml");
   };
   const svg = Object.assign(button("Download SVG", download), {ariaLabel: "Download SVG: architecture"});
@@ -132,7 +132,7 @@ function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTM
 
   const place = global.length > 0 && el("small", "", ` in region ${globalRegion}`);
   const state = blastRadius?.losesGlobalTier && statusTag("down");
-  const globalBefore = before.lines.filter(({region}) => region === GLOBAL);
+  const globalBefore = before.lines.filter(({region}) => region === GLOBAL_REGION);
   const totals = global.length > 0 && el("small", "", summary(global, globalBefore));
   return el(
     "div",
@@ -252,8 +252,8 @@ function priceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
     const {monthly, upfront, vms} = sumLines(lines);
     // The legend gives the size of one management cluster's pool, but the price covers all of them.
     const scope = clusterTiers.includes(tier) && lines.length > 1 && vms > 0 && `All ${formatCount(vms, "VMs")}: `;
-    const once = upfront ? `, ${formatAmount(upfront, bom.currency)} upfront` : "";
-    return el("small", "", scope, `${formatAmount(monthly, bom.currency)}/month${once}`);
+    const once = upfront ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
+    return el("small", "", scope, `${formatCurrencyAmount(monthly, bom.currency)}/month${once}`);
   }
   if (!isOptional(tier)) return el("small", "", "Needed only if you enable Thanos");
 
@@ -261,7 +261,7 @@ function priceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
   if (lockedBecause) return el("small", "", lockedBecause);
   const price = details?.value.tierPrices[tier];
   const label = clusterTiers.includes(tier) ? "Optional dedicated nodes" : "Optional";
-  const note = el("small", "", price ? `${label}: ${convertAmounts(price, bom.currency)}` : label);
+  const note = el("small", "", price ? `${label}: ${convertDollarAmountsInText(price, bom.currency)}` : label);
   return deferred(note, details?.input === live.input);
 }
 

@@ -1,7 +1,7 @@
 /** The sentence below the Overview's heading: what sets the design, and how the other sizing method compares. */
 
 import {describeConstraint, describeOtherSizing, describeProblem} from "../../lib/plan/summary.js";
-import {platformIdOf} from "../../lib/sizing/demand/platform.js";
+import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {button, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {change} from "../scenario.js";
@@ -17,6 +17,6 @@ export function leadParagraph({plan, catalog}: LivePlan): HTMLElement {
   showOther.id = "other-sizing"; // keeps the focus when the text changes
   const constraint = problem ? el("b", "warning", problem) : describeConstraint(plan);
   // The guide is about NKP. On other platforms, "Sizing method" still offers its design.
-  if (!isGuide && !platformIdOf(plan.scenario).startsWith("nkp")) return el("span", "", constraint);
+  if (!isGuide && !resolvePlatformId(plan.scenario).startsWith("nkp")) return el("span", "", constraint);
   return el("span", "", constraint, ` ${describeOtherSizing(plan, catalog)} `, showOther);
 }

@@ -1,12 +1,12 @@
 /** The Overview's key figures. Those from one plan are live; the runway and the TCO come from the forecast. */
 
 import {sumLines} from "../../lib/bom/groups.js";
-import {tcoLabel} from "../../lib/cost/cost.js";
-import {monthsUntil, shortMonthText} from "../../lib/growth/dates.js";
+import {formatTcoLabel} from "../../lib/cost/cost.js";
+import {monthsUntil, formatShortMonth} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import type {Forecast} from "../../lib/queries/overview.js";
-import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import type {OverviewForecast} from "../../lib/queries/overview.js";
+import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {type BomView, bomsOf, mayAddPurchase} from "../bom-table.js";
 import {delta, moneyDelta} from "../delta.js";
@@ -21,7 +21,7 @@ export function keyFigures(view: BomView, budget?: Background<number | undefined
   const {bom, before} = bomsOf(view);
   const total = sumLines(bom.lines);
   const totalBefore = sumLines(before.lines);
-  const money = (amount: number) => formatAmount(amount, currency);
+  const money = (amount: number) => formatCurrencyAmount(amount, currency);
   const isCurrent = forecast?.input === live.input;
 
   const count = plan.management.clusters;
@@ -92,7 +92,7 @@ function describeUpfront({cost, scenario, bought}: Plan, addedPurchase: string |
 }
 
 /** Returns the months until the fleet outgrows its first hardware, or `undefined` if that is beyond the planning horizon. */
-function runwayMonths({months: [first], shortages: [shortage]}: Forecast): number | undefined {
+function runwayMonths({months: [first], shortages: [shortage]}: OverviewForecast): number | undefined {
   return first && shortage && monthsUntil(shortage.date, first.date);
 }
 
@@ -109,7 +109,7 @@ function runwayFigure({live, baseline, forecast, baselineForecast}: BomView): HT
 
   const [shortage] = shortages;
   const value = runway === undefined ? `${horizon}+` : String(runway);
-  const end = runway === 0 ? "Over capacity now" : shortage && `Full in ${shortMonthText(shortage.date)}`;
+  const end = runway === 0 ? "Over capacity now" : shortage && `Full in ${formatShortMonth(shortage.date)}`;
   return figure(name, [value, unit(value === "1" ? "month" : "months"), change], capacity, end);
 }
 
@@ -127,7 +127,7 @@ function tcoFigure(view: BomView, budget: Background<number | undefined> | undef
   const includes = depreciation ? `Includes ${formatMoney(depreciation, currency)} in depreciation` : "Includes growth";
   const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatMoney(budget.value, currency)}`;
   return figure(
-    tcoLabel(money.months),
+    formatTcoLabel(money.months),
     [value, change],
     includes,
     deferred(el("span", "", p90), budget?.input === live.input)

@@ -1,9 +1,9 @@
 /** The Overview's list of risks and assumptions. Each entry leads with its first sentence. */
 
-import {saidByActions} from "../../lib/plan/notices.js";
+import {noticeCodesCoveredByActions} from "../../lib/plan/notices.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
-import {convertAmounts} from "../../lib/text/currency.js";
-import {sentences} from "../../lib/text/format.js";
+import {convertDollarAmountsInText} from "../../lib/text/currency.js";
+import {splitSentences} from "../../lib/text/format.js";
 import {button, type Child, deferred, el} from "../dom.js";
 import type {Background} from "../live-plan.js";
 import {changeButton, editField} from "../scenario.js";
@@ -18,7 +18,7 @@ const saidByHeadline: readonly string[] = ["raised-by-limit", "guide-above-deman
 export function riskList({plan, currency, value}: Background<OverviewDetails>): HTMLElement {
   const {platform, resilience, managed} = value;
   const entry = (message: string, level = "info", code?: string, action?: Child) => {
-    const [title = "", ...details] = sentences(convertAmounts(message, currency));
+    const [title = "", ...details] = splitSentences(convertDollarAmountsInText(message, currency));
     return el(
       "li",
       {class: `level-${level}`, "data-code": code},
@@ -27,7 +27,9 @@ export function riskList({plan, currency, value}: Background<OverviewDetails>): 
     );
   };
 
-  const notices = plan.notices.filter(({code}) => !saidByActions.includes(code) && !saidByHeadline.includes(code));
+  const notices = plan.notices.filter(
+    ({code}) => !noticeCodesCoveredByActions.includes(code) && !saidByHeadline.includes(code)
+  );
   const entriesOf = (level: string) =>
     notices.flatMap((notice) => (notice.level === level ? entry(notice.message, level, notice.code) : []));
   const warnings = entriesOf("warning");

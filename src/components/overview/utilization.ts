@@ -1,7 +1,7 @@
 /** The Overview's table of the resources that reach their capacity first. */
 
-import {shortMonthText} from "../../lib/growth/dates.js";
-import {roomCells} from "../../lib/growth/headroom/table.js";
+import {formatShortMonth} from "../../lib/growth/dates.js";
+import {formatHeadroomCells} from "../../lib/growth/headroom/table.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {formatPercent} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
@@ -11,9 +11,9 @@ import {table} from "../table.js";
 
 export function utilizationTable({value}: Background<OverviewDetails>): HTMLElement {
   const cells = value.utilization.map((row) => {
-    const {now, enough} = roomCells(row);
+    const {now, enough} = formatHeadroomCells(row);
     const share = row.used / row.capacity || 0;
-    const date = share > 1 ? "Over capacity now" : row.runsOut && shortMonthText(row.runsOut);
+    const date = share > 1 ? "Over capacity now" : row.runsOut && formatShortMonth(row.runsOut);
     return {
       Resource: el("span", "", row.name, el("small", "", row.note)),
       Utilization: el(

@@ -1,22 +1,22 @@
 /** Calculates the whole map and its close-up, coarse first and then with more detail in each step. */
 
-import {growthPath} from "../../lib/growth/growth-path.js";
+import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
 import type {FleetPoint, FleetSummary} from "../../lib/sweep/fleet-summary.js";
 import {
-  type AreaOf,
-  type ColorMode,
-  costAreas,
-  countAreas,
-  limitAreas,
+  type MapAreaClassifier,
+  type MapColorMode,
+  createCostBandClassifier,
+  createClusterCountClassifier,
+  createClosestLimitClassifier,
   type MapArea
 } from "../../lib/sweep/map-areas.js";
-import {closeUpAxes, type MapAxes, wholeMapAxes} from "../../lib/sweep/map-axes.js";
-import {type CellPosition, coarseFleets, fillGrid, fleetKey} from "../../lib/sweep/map-grid.js";
+import {computeCloseUpAxes, type MapAxes, computeFullMapAxes} from "../../lib/sweep/map-axes.js";
+import {type MapCellPosition, listCoarseGridFleets, fillMapGrid, getFleetSizeKey} from "../../lib/sweep/map-grid.js";
 import type {LivePlan} from "../live-plan.js";
 import {today} from "../today.js";
 import {plannerFor} from "./fleet-planner.js";
 
-export interface AreaCell extends CellPosition {
+export interface AreaCell extends MapCellPosition {
   readonly area: MapArea;
   readonly isOverLimit: boolean;
 }
@@ -36,10 +36,10 @@ export interface CalculatedMaps {
 
 /** Returns the axes of both maps, without any cells. */
 export function emptyMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedMaps {
-  const path = growthPath(plan.scenario, today());
+  const path = projectMonthlyFleets(plan.scenario, today());
   return {
-    whole: {axes: wholeMapAxes(path), cells: []},
-    closeUp: {axes: closeUpAxes(path, baseline), cells: []},
+    whole: {axes: computeFullMapAxes(path), cells: []},
+    closeUp: {axes: computeCloseUpAxes(path, baseline), cells: []},
     fleets: [],
     isComplete: false
   };
@@ -49,7 +49,7 @@ export function emptyMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedMap
 export async function* calculateMaps(
   live: LivePlan,
   baseline: FleetPoint,
-  mode: ColorMode,
+  mode: MapColorMode,
   signal: AbortSignal
 ): AsyncGenerator<CalculatedMaps> {
   const {whole, closeUp} = emptyMaps(live, baseline);
@@ -59,12 +59,12 @@ export async function* calculateMaps(
   const used = new Map<string, FleetPoint>();
   const lookUp = (fleet: FleetPoint) => {
     const summary = planner.lookUp(fleet, options.isPriced);
-    if (summary) used.set(fleetKey(fleet), fleet);
+    if (summary) used.set(getFleetSizeKey(fleet), fleet);
     return summary;
   };
 
   // The coarse grid comes first, because it sets the range of the cost bands.
-  const coarse = coarseFleets(whole.axes);
+  const coarse = listCoarseGridFleets(whole.axes);
   await planner.plan(coarse, options);
   const samples = coarse.flatMap((fleet) => lookUp(fleet) ?? []);
   const areas = areasFor(mode, samples, live);
@@ -81,28 +81,29 @@ export async function* calculateMaps(
 }
 
 function areasFor(
-  mode: ColorMode,
+  mode: MapColorMode,
   samples: readonly FleetSummary[],
   {plan, currency}: LivePlan
-): Record<"whole" | "closeUp", AreaOf> {
+): Record<"whole" | "closeUp", MapAreaClassifier> {
   const regions = plan.scenario.regions.length;
-  if (mode === "count") return {whole: countAreas(regions, true), closeUp: countAreas(regions, false)};
+  if (mode === "count")
+    return {whole: createClusterCountClassifier(regions, true), closeUp: createClusterCountClassifier(regions, false)};
 
-  const areaOf = mode === "limit" ? limitAreas() : costAreas(samples, currency);
+  const areaOf = mode === "limit" ? createClosestLimitClassifier() : createCostBandClassifier(samples, currency);
   return {whole: areaOf, closeUp: areaOf};
 }
 
 function fillAreas(
   axes: MapAxes,
   lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
-  areaOf: AreaOf,
-  mode: ColorMode
+  areaOf: MapAreaClassifier,
+  mode: MapColorMode
 ): AreaMap & {readonly missing: readonly FleetPoint[]} {
   const classify = (summary: FleetSummary) => `${areaOf(summary).label}/${Boolean(summary.problem)}`;
 
   // Counts and costs rise with the fleet, so a block whose corners agree is uniform. The closest limit can change and change back
   // within a block, so every cell is planned.
-  const {cells, missing} = fillGrid(axes, lookUp, mode === "limit" ? fleetKey : classify);
+  const {cells, missing} = fillMapGrid(axes, lookUp, mode === "limit" ? getFleetSizeKey : classify);
   return {
     axes,
     missing,

@@ -2,11 +2,11 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {memoize} from "../../lib/engine/memoize.js";
-import {growthPath, type PlannedMonth} from "../../lib/growth/growth-path.js";
+import {projectMonthlyFleets, type PlannedMonth} from "../../lib/growth/growth-path.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {type FleetPoint, type FleetSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
-import {fleetKey} from "../../lib/sweep/map-grid.js";
+import {getFleetSizeKey} from "../../lib/sweep/map-grid.js";
 import {ask, mapWorkers} from "../draws.js";
 import type {LivePlan} from "../live-plan.js";
 import {today} from "../today.js";
@@ -32,7 +32,7 @@ export class FleetPlanner {
 
   /** Returns the result for a fleet, or `undefined` if it has not been planned yet. */
   lookUp(fleet: FleetPoint, isPriced: boolean): FleetSummary | undefined {
-    const summary = this.#summaries.get(fleetKey(fleet));
+    const summary = this.#summaries.get(getFleetSizeKey(fleet));
     return isPriced && !summary?.bom ? undefined : summary;
   }
 
@@ -44,7 +44,7 @@ export class FleetPlanner {
         const batch = waiting.splice(0, BATCH_SIZE).map(({clusters, machines}) => ({clusters, machines}));
         const summaries = await ask(worker, channel, this.#settings, {about: "fleets", fleets: batch, isPriced});
         for (const summary of summaries)
-          if (!this.lookUp(summary, true)) this.#summaries.set(fleetKey(summary), summary);
+          if (!this.lookUp(summary, true)) this.#summaries.set(getFleetSizeKey(summary), summary);
       }
     });
     await Promise.all(running);
@@ -61,7 +61,7 @@ export const plannerFor: (live: LivePlan) => FleetPlanner = memoize(
 /** Plans each month of a scenario's growth path. */
 export async function planGrowthPath(input: ScenarioInput, catalog: Catalog): Promise<PlannedMonth[]> {
   const scenario = completeScenario(input, catalog);
-  const path = growthPath(scenario, today());
+  const path = projectMonthlyFleets(scenario, today());
   const fleets = path.map(({clusters, machines, classes}) => ({clusters, machines, classes}));
   const summaries = await ask(mapWorkers[0], "path", scenario, {about: "fleets", fleets, isPriced: false});
   return summaries.map((summary, month) => ({...summary, date: path[month]?.date ?? ""}));

@@ -1,10 +1,15 @@
 /** The page's heading and the list of changes along the growth path. */
 
-import {shortMonthText} from "../../lib/growth/dates.js";
-import {describeNextChange, findPathEvents, type PathEvent, type PlannedMonth} from "../../lib/growth/growth-path.js";
+import {formatShortMonth} from "../../lib/growth/dates.js";
+import {
+  describeNextChange,
+  findGrowthEvents,
+  type GrowthEvent,
+  type PlannedMonth
+} from "../../lib/growth/growth-path.js";
 import {describeConstraint, describeDesign, describeProblem} from "../../lib/plan/summary.js";
-import {convertAmounts} from "../../lib/text/currency.js";
-import {formatCount, tierName} from "../../lib/text/format.js";
+import {convertDollarAmountsInText} from "../../lib/text/currency.js";
+import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {isCurrent} from "../scenario.js";
@@ -12,7 +17,7 @@ import {describeFleet} from "./readout.js";
 
 export type PlannedPath = Background<readonly PlannedMonth[]>;
 
-export interface LetteredEvent extends PathEvent {
+export interface LetteredEvent extends GrowthEvent {
   readonly letter: string;
 }
 
@@ -20,30 +25,35 @@ const LETTERS = "ABCDEF";
 
 /** Returns the first events of a path and its last one, as many as there are letters. */
 export function letteredEvents(months: readonly PlannedMonth[]): LetteredEvent[] {
-  const events = findPathEvents(months);
+  const events = findGrowthEvents(months);
   const shown = events.length > LETTERS.length ? [...events.slice(0, LETTERS.length - 1), ...events.slice(-1)] : events;
   return shown.map((event, index) => ({...event, letter: LETTERS.charAt(index)}));
 }
 
 export function scaleHeadline({plan, input}: LivePlan, path: PlannedPath | undefined): HTMLElement {
   const next = el("span", "", path ? ` and ${describeNextChange(path.value)}` : "");
-  return el("span", "", `Your fleet is in the ${tierName(plan.tier.id)} tier`, deferred(next, path?.input === input));
+  return el(
+    "span",
+    "",
+    `Your fleet is in the ${formatScaleTierName(plan.tier.id)} tier`,
+    deferred(next, path?.input === input)
+  );
 }
 
 export function scaleLead({plan, catalog, currency}: LivePlan): HTMLElement {
-  const problem = convertAmounts(describeProblem(plan, catalog), currency);
+  const problem = convertDollarAmountsInText(describeProblem(plan, catalog), currency);
   return el("span", "", `${describeDesign(plan)}. `, problem ? el("b", "warning", problem) : describeConstraint(plan));
 }
 
 export function eventList({value: months, input}: PlannedPath): HTMLElement {
   const events = letteredEvents(months);
-  const omitted = findPathEvents(months).length - events.length;
+  const omitted = findGrowthEvents(months).length - events.length;
   const items = events.map((event) =>
     el(
       "li",
       "",
       el("i", "", event.letter),
-      el("b", "", shortMonthText(event.date)),
+      el("b", "", formatShortMonth(event.date)),
       el("span", "", event.text),
       el("small", "", describeFleet(event))
     )

@@ -3,7 +3,7 @@
 import * as Plot from "@observablehq/plot";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapAxes} from "../../lib/sweep/map-axes.js";
-import type {CellPosition} from "../../lib/sweep/map-grid.js";
+import type {MapCellPosition} from "../../lib/sweep/map-grid.js";
 
 export type MapKind = "whole" | "close-up";
 
@@ -59,7 +59,7 @@ export function fleetAtPoint({x, y}: MapFrame, point: Point): FleetPoint {
   return {clusters: x.invert?.(point.x), machines: y.invert?.(point.y)};
 }
 
-export function boxOfCell({axes, x, y}: MapFrame, {column, row}: CellPosition): Box {
+export function boxOfCell({axes, x, y}: MapFrame, {column, row}: MapCellPosition): Box {
   return {
     left: x.apply(axes.clusters[column - 1]),
     top: y.apply(axes.machines[row]),

@@ -1,9 +1,9 @@
 /** Places the names of the scale tiers and the labels of the areas on a map, clear of each other and of the growth path. */
 
 import {groups, mean, sort} from "d3-array";
-import type {Tier} from "../../lib/catalog/schemas.js";
+import type {GuideTierRow} from "../../lib/catalog/schemas.js";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
-import {findCell} from "../../lib/sweep/map-grid.js";
+import {findMapCell} from "../../lib/sweep/map-grid.js";
 import type {AreaCell} from "./calculate-maps.js";
 import {
   type Box,
@@ -37,7 +37,7 @@ const widthOf = (text: string) => CHARACTER_WIDTH * text.length + 2 * LABEL_PADD
 export function placeLabels(
   frame: MapFrame,
   cells: readonly AreaCell[],
-  tiers: readonly Tier[],
+  tiers: readonly GuideTierRow[],
   covered: readonly Box[]
 ): MapLabel[] {
   const labels: MapLabel[] = [];
@@ -46,7 +46,7 @@ export function placeLabels(
 
   function cellAt(point: Point): AreaCell | undefined {
     const fleet = fleetAtPoint(frame, point);
-    const position = fleet.machines >= fleet.clusters ? findCell(frame.axes, fleet) : undefined;
+    const position = fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
     return position && byPosition.get(`${position.column}/${position.row}`);
   }
 
@@ -92,14 +92,14 @@ export function placeLabels(
 }
 
 /** Returns the upper right corner of a tier in pixels. The largest tier ends where the map ends. */
-function cornerOf({x, y, bounds}: MapFrame, {clustersTo, machinesTo}: Tier): Point {
+function cornerOf({x, y, bounds}: MapFrame, {clustersTo, machinesTo}: GuideTierRow): Point {
   return {
     x: clustersTo === null ? bounds.right : x.apply(clustersTo),
     y: machinesTo === null ? bounds.top : y.apply(machinesTo)
   };
 }
 
-function tierBoundaries(frame: MapFrame, tiers: readonly Tier[]): Box[] {
+function tierBoundaries(frame: MapFrame, tiers: readonly GuideTierRow[]): Box[] {
   return tiers.flatMap((tier) => {
     const {x, y} = cornerOf(frame, tier);
     return [

@@ -4,7 +4,7 @@ import {pairs} from "d3-array";
 import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapAxes} from "../../lib/sweep/map-axes.js";
-import {type CellPosition, fleetAt, fleetKey} from "../../lib/sweep/map-grid.js";
+import {type MapCellPosition, getFleetAtGridPoint, getFleetSizeKey} from "../../lib/sweep/map-grid.js";
 import {type Box, boxAround, boxOfCell, contains, type MapFrame, type Point, pointOf} from "./map-frame.js";
 
 export interface MapOverlay {
@@ -30,7 +30,7 @@ export function overlayMarks(frame: MapFrame, {path, baseline, events = [], clos
   const marks = [
     closeUp && outline(closeUpBox(frame, closeUp)),
     pathLine(points),
-    fleetKey(baseline) !== fleetKey(fleet) && isVisible(before) && baselineRing(before, frame),
+    getFleetSizeKey(baseline) !== getFleetSizeKey(fleet) && isVisible(before) && baselineRing(before, frame),
     frame.kind === "whole" && isVisible(here) && fleetTag(here, frame),
     isVisible(here) &&
       svg`<circle class="fleet-dot" cx=${here.x} cy=${here.y} r="6" stroke="var(--bg)" stroke-width="2" />`,
@@ -59,9 +59,9 @@ export function coveredBoxes(frame: MapFrame, {path, baseline, closeUp}: MapOver
 }
 
 /** Outlines a cell, with a dot on the fleet that it stands for. */
-export function cursorMark(frame: MapFrame, cell: CellPosition): SVGElement {
+export function cursorMark(frame: MapFrame, cell: MapCellPosition): SVGElement {
   const {left, top, right, bottom} = boxOfCell(frame, cell);
-  const {x, y} = pointOf(frame, fleetAt(frame.axes, cell));
+  const {x, y} = pointOf(frame, getFleetAtGridPoint(frame.axes, cell));
   return svg`<g stroke="var(--ink)" stroke-width="1.5">
     <rect x=${left} y=${top} width=${right - left} height=${bottom - top} fill="var(--bg)" fill-opacity="0.35" />
     <circle cx=${x} cy=${y} r="3" fill="var(--bg)" />

@@ -2,7 +2,7 @@
 
 import * as Plot from "@observablehq/plot";
 import {svg} from "htl";
-import type {Tier} from "../../lib/catalog/schemas.js";
+import type {GuideTierRow} from "../../lib/catalog/schemas.js";
 import {formatNumber} from "../../lib/text/format.js";
 import type {AreaCell} from "./calculate-maps.js";
 import type {Palette} from "./legend.js";
@@ -12,7 +12,7 @@ import {placeLabels} from "./map-labels.js";
 export interface MapContent {
   readonly cells: readonly AreaCell[];
   readonly palette: Palette;
-  readonly tiers: readonly Tier[];
+  readonly tiers: readonly GuideTierRow[];
   /** The parts of the map that the overlay covers, which labels avoid. */
   readonly covered: readonly Box[];
 }
@@ -108,7 +108,7 @@ function cellsBeforeDivider(cells: readonly AreaCell[], columns: number, rows: n
 }
 
 /** Returns the upper and right edge of a tier. The tiers are nested, because a fleet takes the higher of its two tiers. */
-function tierBoundary({clustersTo, machinesTo}: Tier, {axes}: MapFrame): [number, number][] {
+function tierBoundary({clustersTo, machinesTo}: GuideTierRow, {axes}: MapFrame): [number, number][] {
   const [left = 1] = axes.clusters;
   const [bottom = 1] = axes.machines;
   if (clustersTo === null || machinesTo === null || clustersTo <= left || machinesTo <= bottom) return [];

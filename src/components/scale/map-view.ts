@@ -2,7 +2,7 @@
 
 import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
-import {type CellPosition, findCell, fleetAt, hasCell} from "../../lib/sweep/map-grid.js";
+import {type MapCellPosition, findMapCell, getFleetAtGridPoint, isValidMapCell} from "../../lib/sweep/map-grid.js";
 import {chart} from "../chart.js";
 import {el} from "../dom.js";
 import type {AreaMap} from "./calculate-maps.js";
@@ -30,7 +30,7 @@ export interface MapView {
   readonly showOverlay: (overlay: MapOverlay) => void;
 }
 
-const arrowKeys: Readonly<Record<string, CellPosition>> = {
+const arrowKeys: Readonly<Record<string, MapCellPosition>> = {
   ArrowLeft: {column: -1, row: 0},
   ArrowRight: {column: 1, row: 0},
   ArrowDown: {column: 0, row: -1},
@@ -40,7 +40,7 @@ const arrowKeys: Readonly<Record<string, CellPosition>> = {
 export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapView {
   let frame: MapFrame | undefined;
   let overlay: MapOverlay | undefined;
-  let cursor: CellPosition | undefined;
+  let cursor: MapCellPosition | undefined;
 
   const fleetLayer = svg`<g></g>`;
   const cursorLayer = svg`<g></g>`;
@@ -72,32 +72,32 @@ export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapVie
     if (frame && overlay) fleetLayer.replaceChildren(...overlayMarks(frame, overlay));
   }
 
-  function moveCursor(next: CellPosition | undefined): void {
+  function moveCursor(next: MapCellPosition | undefined): void {
     if (!frame || (next?.column === cursor?.column && next?.row === cursor?.row)) return;
     cursor = next;
     cursorLayer.replaceChildren(cursor ? cursorMark(frame, cursor) : "");
-    onPoint(cursor && fleetAt(frame.axes, cursor));
+    onPoint(cursor && getFleetAtGridPoint(frame.axes, cursor));
   }
 
-  function select(cell: CellPosition | undefined): void {
-    if (frame && cell) onSelect(fleetAt(frame.axes, cell));
+  function select(cell: MapCellPosition | undefined): void {
+    if (frame && cell) onSelect(getFleetAtGridPoint(frame.axes, cell));
     moveCursor(undefined);
   }
 
-  function cellUnder({clientX, clientY}: MouseEvent): CellPosition | undefined {
+  function cellUnder({clientX, clientY}: MouseEvent): MapCellPosition | undefined {
     const matrix = layers.getScreenCTM();
     if (!frame || !matrix) return undefined;
     const fleet = fleetAtPoint(frame, new DOMPoint(clientX, clientY).matrixTransform(matrix.inverse()));
-    return fleet.machines >= fleet.clusters ? findCell(frame.axes, fleet) : undefined;
+    return fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
   }
 
   /** Moves the cursor by one cell. It starts from the cell of the current fleet. */
-  function step({column, row}: CellPosition): void {
+  function step({column, row}: MapCellPosition): void {
     const [fleet] = overlay?.path ?? [];
-    const from = cursor ?? (frame && fleet && findCell(frame.axes, fleet));
+    const from = cursor ?? (frame && fleet && findMapCell(frame.axes, fleet));
     if (!frame || !from) return;
     const next = {column: from.column + column, row: from.row + row};
-    moveCursor(hasCell(frame.axes, next) ? next : from);
+    moveCursor(isValidMapCell(frame.axes, next) ? next : from);
   }
 
   element.addEventListener("pointermove", (event) => moveCursor(cellUnder(event)));

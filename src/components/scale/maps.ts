@@ -3,12 +3,12 @@
  * moves the fleet across them. The cells are calculated again once the scenario has settled.
  */
 
-import {scaleMapCsv} from "../../lib/export/scale-map.js";
-import {growthPath} from "../../lib/growth/growth-path.js";
+import {formatScaleMapCsv} from "../../lib/export/scale-map.js";
+import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
-import type {ColorMode} from "../../lib/sweep/map-areas.js";
+import type {MapColorMode} from "../../lib/sweep/map-areas.js";
 import {formatCount} from "../../lib/text/format.js";
-import {errorMessage} from "../../lib/text/parse.js";
+import {getErrorMessage} from "../../lib/text/parse.js";
 import {button, el, segmentedControl} from "../dom.js";
 import {fileName, save} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
@@ -29,18 +29,18 @@ export interface ScaleState {
 
 interface DrawnMaps {
   readonly maps: CalculatedMaps;
-  readonly mode: ColorMode;
+  readonly mode: MapColorMode;
   /** The planner whose settings the maps are for; `undefined` while they have no cells. */
   readonly planner: FleetPlanner | undefined;
 }
 
-const modeNames: Readonly<Record<ColorMode, string>> = {
+const modeNames: Readonly<Record<MapColorMode, string>> = {
   count: "Management clusters",
   limit: "Closest limit",
   cost: "Cost"
 };
 
-const figureNames: Readonly<Record<ColorMode, string>> = {...modeNames, cost: "Amortized monthly cost"};
+const figureNames: Readonly<Record<MapColorMode, string>> = {...modeNames, cost: "Amortized monthly cost"};
 
 export class ScaleMaps {
   readonly legend = el("div", "map-legend");
@@ -57,7 +57,7 @@ export class ScaleMaps {
   readonly closeUp = mapView({kind: "close-up", name: "Close-up of the growth path", ...this.#handlers});
 
   #state: ScaleState | undefined;
-  #mode: ColorMode = "count";
+  #mode: MapColorMode = "count";
   #pointed: FleetPoint | undefined;
   #calculation = new AbortController();
   #drawn: DrawnMaps | undefined;
@@ -98,7 +98,7 @@ export class ScaleMaps {
         else this.#showProgress("waiting", "Refining…");
       }
     } catch (error) {
-      if (!signal.aborted) this.#showProgress("stale", `Could not calculate the map: ${errorMessage(error)}.`);
+      if (!signal.aborted) this.#showProgress("stale", `Could not calculate the map: ${getErrorMessage(error)}.`);
     }
   }
 
@@ -117,7 +117,7 @@ export class ScaleMaps {
   }
 
   #showOverlays({live, baseline, path}: ScaleState): void {
-    const overlay = {path: growthPath(live.plan.scenario, today()), baseline: baseline.plan.scenario};
+    const overlay = {path: projectMonthlyFleets(live.plan.scenario, today()), baseline: baseline.plan.scenario};
     const closeUp = this.#drawn?.maps.closeUp.axes;
     this.whole.showOverlay({...overlay, ...(closeUp && {closeUp})});
     this.closeUp.showOverlay({...overlay, events: path?.input === live.input ? letteredEvents(path.value) : []});
@@ -133,7 +133,7 @@ export class ScaleMaps {
     if (text !== undefined) this.status.textContent = text;
   }
 
-  #setMode(mode: ColorMode): void {
+  #setMode(mode: MapColorMode): void {
     this.#mode = mode;
     for (const option of this.modeControl.querySelectorAll("button"))
       option.ariaPressed = String(option.value === mode);
@@ -164,9 +164,9 @@ export class ScaleMaps {
     try {
       await planner.plan(maps.fleets, {channel: "export", isPriced: true});
       const summaries = maps.fleets.flatMap((fleet) => planner.lookUp(fleet, true) ?? []);
-      save(fileName("scale-map", plan.scenario, "csv"), scaleMapCsv(summaries, currency), "text/csv");
+      save(fileName("scale-map", plan.scenario, "csv"), formatScaleMapCsv(summaries, currency), "text/csv");
     } catch (error) {
-      this.status.textContent = `Could not export the map: ${errorMessage(error)}.`;
+      this.status.textContent = `Could not export the map: ${getErrorMessage(error)}.`;
     }
     Object.assign(this.exportButton, {ariaBusy: null, textContent: label});
   }

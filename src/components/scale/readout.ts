@@ -1,9 +1,9 @@
 /** The figures of the current fleet, or of the fleet under the map's cursor. They always come from that fleet's own plan. */
 
 import {plan} from "../../lib/plan/plan.js";
-import {type FleetPoint, summarizePlan, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
-import {convertAmounts, formatAmount} from "../../lib/text/currency.js";
-import {formatCount, formatNumber, formatPercent, lowerFirst, tierName} from "../../lib/text/format.js";
+import {type FleetPoint, summarizePlanForScaleMap, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
+import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
+import {formatCount, formatNumber, formatPercent, lowerFirst, formatScaleTierName} from "../../lib/text/format.js";
 import {delta, moneyDelta} from "../delta.js";
 import {type Child, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
@@ -16,9 +16,9 @@ export function describeFleet({clusters, machines}: FleetPoint): string {
 /** @param pointed the fleet to compare with the current one */
 export function fleetReadout(live: LivePlan, pointed: FleetPoint | undefined): HTMLElement {
   const {catalog, currency} = live;
-  const own = summarizePlan(live.plan, catalog, true);
+  const own = summarizePlanForScaleMap(live.plan, catalog, true);
   const shown = pointed
-    ? summarizePlan(plan({...withoutFleetSize(live.input), ...pointed}, catalog), catalog, true)
+    ? summarizePlanForScaleMap(plan({...withoutFleetSize(live.input), ...pointed}, catalog), catalog, true)
     : own;
 
   // Only the current fleet's figures have an explanation. A figure under the cursor has a delta instead.
@@ -26,7 +26,7 @@ export function fleetReadout(live: LivePlan, pointed: FleetPoint | undefined): H
     pointed ? [formatNumber(value), " ", delta(value, ownValue)] : explainableNumber(value, path);
   const money = (key: "monthly" | "amortized", path: string): Child => {
     const amount = shown.bom?.[key] ?? 0;
-    const format = (value: number) => formatAmount(value, currency);
+    const format = (value: number) => formatCurrencyAmount(value, currency);
     return pointed
       ? [format(amount), " ", moneyDelta(amount, own.bom?.[key] ?? 0, currency)]
       : explainableNumber(amount, path, format);
@@ -39,7 +39,7 @@ export function fleetReadout(live: LivePlan, pointed: FleetPoint | undefined): H
     el(
       "p",
       "readout-title",
-      el("span", "", el("b", "", describeFleet(shown)), ` · ${tierName(shown.tier)}`),
+      el("span", "", el("b", "", describeFleet(shown)), ` · ${formatScaleTierName(shown.tier)}`),
       el("small", "", pointed ? "Compared with your fleet" : "Your fleet")
     ),
     el(
@@ -51,7 +51,7 @@ export function fleetReadout(live: LivePlan, pointed: FleetPoint | undefined): H
       figure("Amortized monthly", money("amortized", "cost.month.plan"))
     ),
     shown.problem
-      ? el("p", "warning", convertAmounts(shown.problem, currency))
+      ? el("p", "warning", convertDollarAmountsInText(shown.problem, currency))
       : el("p", "", `Closest limit: ${lowerFirst(shown.closestLimit)} (${formatPercent(shown.utilization)} used)`)
   );
 }

@@ -2,16 +2,16 @@
 
 import type {ScaleTierRow} from "../../data/scale-tier-table.js";
 import {diskPath, explainWithBom} from "../../lib/bom/explain.js";
-import type {Tier} from "../../lib/catalog/schemas.js";
+import type {GuideTierRow} from "../../lib/catalog/schemas.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {plan} from "../../lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
-import {optionText} from "../../lib/scenario/link.js";
-import {runsOn} from "../../lib/scenario/runs-on.js";
+import {getOptionLabel} from "../../lib/scenario/link.js";
+import {getInfrastructureOption} from "../../lib/scenario/runs-on.js";
 import {type ScaleTierPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
-import {tierNamed} from "../../lib/sizing/base/guide.js";
-import {platformIdOf} from "../../lib/sizing/demand/platform.js";
+import {getScaleTierRow} from "../../lib/sizing/base/guide.js";
+import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {type Currency, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, upperFirst} from "../../lib/text/format.js";
 import {button, type Child, el} from "../dom.js";
@@ -22,7 +22,7 @@ import {explainableNumber, scrolling} from "../table.js";
 
 interface TierColumn {
   readonly preset: ScaleTierPreset;
-  readonly tier: Tier;
+  readonly tier: GuideTierRow;
   readonly calculated: ScaleTierRow;
   readonly guide: ScaleTierRow;
 }
@@ -61,7 +61,7 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
     const rowOf = (method: string) => rows.find((row) => row.tier === preset.id && row.method === method);
     const calculated = rowOf("demand");
     const guide = rowOf("guide");
-    return calculated && guide ? [{preset, tier: tierNamed(preset.id, catalog), calculated, guide}] : [];
+    return calculated && guide ? [{preset, tier: getScaleTierRow(preset.id, catalog), calculated, guide}] : [];
   });
   const isCurrent = ({tier}: TierColumn) => tier.id === live.plan.tier.id;
 
@@ -176,7 +176,7 @@ function openButton({method}: ScaleTierRow, {preset}: TierColumn, {code, rate}: 
   return element;
 }
 
-function tierHeading(tier: Tier, isCurrent: boolean, {tiers}: Catalog): Child {
+function tierHeading(tier: GuideTierRow, isCurrent: boolean, {tiers}: Catalog): Child {
   const span = (from: number, to: number | null, isFromExcluded: boolean) => {
     if (to === null) return `Over ${formatNumber(from)}`;
     if (!from) return `Under ${formatNumber(to)}`;
@@ -212,15 +212,15 @@ function describeDedicatedNodes(input: ScenarioInput): string {
   return upperFirst(names.filter(Boolean).join(", "));
 }
 
-function problemNote(tier: Tier, {problem}: ScaleTierRow): Child {
+function problemNote(tier: GuideTierRow, {problem}: ScaleTierRow): Child {
   return [el("b", "", `The NKP guide's ${tier.label} design exceeds a limit. `), problem];
 }
 
 function describeAssumptions(catalog: Catalog): string {
   const scenario = completeScenario({}, catalog);
-  const platform = optionText(fields.platform, platformIdOf(scenario));
+  const platform = getOptionLabel(fields.platform, resolvePlatformId(scenario));
   return [
-    `This table uses the default settings, not yours: ${runsOn(scenario).name} with ${platform}, on-premises prices, and existing hosts with no upfront cost.`,
+    `This table uses the default settings, not yours: ${getInfrastructureOption(scenario).name} with ${platform}, on-premises prices, and existing hosts with no upfront cost.`,
     `Calculated sizing includes the listed dedicated nodes, N+1 and ${scenario.headroomPercent}% headroom. Hardware figures do not include growth.`
   ].join(" ");
 }

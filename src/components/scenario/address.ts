@@ -2,15 +2,21 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {formatComparison, parseComparison} from "../../lib/compare/link.js";
-import {withStartPinned} from "../../lib/growth/fleet.js";
+import {pinStartDate} from "../../lib/growth/fleet.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {type FromLink, formatLink, pageParametersOf, parseLink, withPageParameters} from "../../lib/scenario/link.js";
+import {
+  type ParsedScenarioLink,
+  formatLink,
+  extractPageParameters,
+  parseLink,
+  withPageParameters
+} from "../../lib/scenario/link.js";
 import {today} from "../today.js";
 import type {ScenarioStore} from "./store.js";
 
 const BASELINE = "p.baseline";
 
-export interface OpenedAddress extends FromLink {
+export interface OpenedAddress extends ParsedScenarioLink {
   readonly baseline: ScenarioInput;
 }
 
@@ -27,7 +33,7 @@ export function readAddress(catalog: Catalog, fallback: ScenarioInput): OpenedAd
 }
 
 /** A comparison link opens its selected plan. Its first plan is the baseline, and the decision memo shows all in the link's order. */
-function readScenario(catalog: Catalog): FromLink {
+function readScenario(catalog: Catalog): ParsedScenarioLink {
   const {comparison, problems, readings} = parseComparison(location.search, catalog);
   if (!comparison.scenarios.length) return parseLink(location.search, catalog);
 
@@ -49,13 +55,13 @@ export function writeAddress(store: ScenarioStore): void {
 
 /** Returns the address to share. It names the start month, so that its deadlines stay the same whenever it is opened. */
 export function formatSharedAddress(store: ScenarioStore): string {
-  const query = formatQuery(store, (input) => withStartPinned(input, store.catalog, today()));
+  const query = formatQuery(store, (input) => pinStartDate(input, store.catalog, today()));
   return location.origin + location.pathname + query + location.hash;
 }
 
 function formatQuery(store: ScenarioStore, prepare: (input: ScenarioInput) => ScenarioInput): string {
   const link = (input: ScenarioInput) => formatLink(prepare(input), store.catalog);
-  const others = pageParametersOf(location.search)
+  const others = extractPageParameters(location.search)
     .split("&")
     .filter((parameter) => parameter && !parameter.startsWith(`${BASELINE}=`));
   const baseline = store.differsFromBaseline

@@ -1,7 +1,7 @@
 /** Keeps the scenarios that the decision memo compares in the page's address, so that they follow links and are shared. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {MOST_COMPARED} from "../../lib/compare/comparison.js";
+import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
 import {formatComparison, parseComparison} from "../../lib/compare/link.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatLink} from "../../lib/scenario/link.js";
@@ -20,7 +20,10 @@ export function readAlternatives(catalog: Catalog): ReturnType<typeof parseCompa
 /** Replaces the alternatives. If there are more than a comparison can hold, the newest are kept. */
 export function setAlternatives(inputs: readonly ScenarioInput[], catalog: Catalog): void {
   const distinct = new Map(inputs.map((input) => [formatLink(input, catalog), input]));
-  const query = formatComparison({scenarios: [...distinct.values()].slice(-MOST_COMPARED), reason: ""}, catalog);
+  const query = formatComparison(
+    {scenarios: [...distinct.values()].slice(-MAX_COMPARED_SCENARIOS), reason: ""},
+    catalog
+  );
   setParameter(PARAMETER, query);
   remember("comparison", query || undefined);
   for (const listener of listeners) listener();

@@ -3,13 +3,13 @@
 import type {SliderKind} from "../../lib/plan/design-zones.js";
 import {type FieldKey, fields, type Scenario} from "../../lib/scenario/fields.js";
 import {describeGrowth} from "../../lib/scenario/forms/growth-model.js";
-import {optionText} from "../../lib/scenario/link.js";
-import {runsOn} from "../../lib/scenario/runs-on.js";
+import {getOptionLabel} from "../../lib/scenario/link.js";
+import {getInfrastructureOption} from "../../lib/scenario/runs-on.js";
 import {applyPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
-import {completeScenario, defaultMachines} from "../../lib/scenario/scenario.js";
+import {completeScenario, getDefaultMachineCount} from "../../lib/scenario/scenario.js";
 import {findScaleTier} from "../../lib/sizing/base/guide.js";
-import {platformIdOf} from "../../lib/sizing/demand/platform.js";
-import {formatCount, formatShort} from "../../lib/text/format.js";
+import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
+import {formatCount, formatRoundedNumber} from "../../lib/text/format.js";
 import {button, el, segmentedControl} from "../dom.js";
 import {designZones} from "../draws.js";
 import {type FleetSlider, fleetSlider} from "./slider.js";
@@ -56,7 +56,7 @@ function settingShortcuts(editField: (key: FieldKey) => void) {
   const describe: Partial<Record<FieldKey, (scenario: Scenario) => string>> = {
     regions: ({regions}) => formatCount(regions.length, "regions"),
     mode: describeGrowth,
-    provider: (scenario) => `${runsOn(scenario).name}, ${shortPlatformName(scenario)}`
+    provider: (scenario) => `${getInfrastructureOption(scenario).name}, ${shortPlatformName(scenario)}`
   };
   const keys = Object.keys(describe) as FieldKey[];
   const elements = keys.map((key) => button("", () => editField(key), "shortcut"));
@@ -70,7 +70,7 @@ function settingShortcuts(editField: (key: FieldKey) => void) {
 }
 
 function shortPlatformName(scenario: Scenario): string {
-  return optionText(fields.platform, platformIdOf(scenario)).replace(/^GitOps with | Pro or Ultimate$/, "");
+  return getOptionLabel(fields.platform, resolvePlatformId(scenario)).replace(/^GitOps with | Pro or Ultimate$/, "");
 }
 
 /** The cluster and machine sliders. While they are linked, changing the clusters keeps the machines per cluster. */
@@ -88,7 +88,7 @@ function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) 
     isScaling = true;
     const problem = store.trySet({
       clusters: value,
-      machines: total === defaultMachines(count, catalog) ? undefined : total
+      machines: total === getDefaultMachineCount(count, catalog) ? undefined : total
     });
     isScaling = false;
     return problem;
@@ -123,7 +123,7 @@ function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) 
     link.hidden = isDisabled;
     profiles.hidden = !isDisabled;
     link.ariaPressed = String(isLinked);
-    link.textContent = `${isLinked ? "Locked at" : "Unlocked:"} ${formatShort(scenario.machines / scenario.clusters)} per cluster`;
+    link.textContent = `${isLinked ? "Locked at" : "Unlocked:"} ${formatRoundedNumber(scenario.machines / scenario.clusters)} per cluster`;
   }
 
   function updateZones(): void {

@@ -1,6 +1,6 @@
 /** The strip below the input bar, which names the baseline and lists the settings that differ from it. */
 
-import {describeChanges} from "../../lib/scenario/describe-changes.js";
+import {describeScenarioChanges} from "../../lib/scenario/describe-changes.js";
 import {withoutExampleSettings} from "../../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {formatCount} from "../../lib/text/format.js";
@@ -33,7 +33,7 @@ export function baselineStrip(store: ScenarioStore): HTMLElement {
   function show(): void {
     const state = store.isExample ? "example" : store.isDraft ? "draft" : "baseline";
     const {clusters, machines} = completeScenario(store.baseline, store.catalog);
-    const changed = describeChanges(store.baseline, store.value, store.catalog).join("; ");
+    const changed = describeScenarioChanges(store.baseline, store.value, store.catalog).join("; ");
 
     title.textContent = TITLES[state];
     fleet.textContent = `${formatCount(clusters, "clusters")}, ${formatCount(machines, "machines")}`;

@@ -1,6 +1,6 @@
 /** The Settings drawer, which opens beside the results. Its contents load when it first opens. */
 
-import {fieldId} from "../../lib/scenario/field-kinds.js";
+import {getFieldElementId} from "../../lib/scenario/field-kinds.js";
 import {type FieldKey, fields} from "../../lib/scenario/fields.js";
 import {button, el} from "../dom.js";
 import type {SettingsPanel} from "../settings/panel.js";
@@ -59,7 +59,7 @@ export function settingsDrawer(store: ScenarioStore): Drawer {
   }
 
   function edit(key: FieldKey): void {
-    if (key === "clusters" || key === "machines") document.getElementById(fieldId(fields[key]))?.focus();
+    if (key === "clusters" || key === "machines") document.getElementById(getFieldElementId(fields[key]))?.focus();
     else open(key);
   }
 

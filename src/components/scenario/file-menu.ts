@@ -1,11 +1,11 @@
 /** The File menu and the Share button in the site header. */
 
-import {withStartPinned} from "../../lib/growth/fleet.js";
+import {pinStartDate} from "../../lib/growth/fleet.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../../lib/scenario/file.js";
-import {type FromLink, parseStoredLink} from "../../lib/scenario/link.js";
-import {changedFields, completeScenario} from "../../lib/scenario/scenario.js";
-import {errorMessage} from "../../lib/text/parse.js";
+import {type ParsedScenarioLink, parseStoredLink} from "../../lib/scenario/link.js";
+import {pickNonDefaultFields, completeScenario} from "../../lib/scenario/scenario.js";
+import {getErrorMessage} from "../../lib/text/parse.js";
 import {button} from "../dom.js";
 import {fileButton, fileName, menu, readText, save} from "../files.js";
 import {remembered, saveScenario} from "../storage.js";
@@ -15,13 +15,16 @@ import {addAlternative} from "./alternatives.js";
 import type {ScenarioStore} from "./store.js";
 
 /** @param load opens a scenario as the new baseline and reports what could not be read */
-export function fileMenu(store: ScenarioStore, load: (opened: FromLink, message: string) => void): HTMLElement {
+export function fileMenu(
+  store: ScenarioStore,
+  load: (opened: ParsedScenarioLink, message: string) => void
+): HTMLElement {
   const {catalog} = store;
-  const pinned = (): ScenarioInput => withStartPinned(store.value, catalog, today());
+  const pinned = (): ScenarioInput => pinStartDate(store.value, catalog, today());
 
   function saveFile(): void {
     const name = fileName("scenario", completeScenario(store.value, catalog), "json");
-    save(name, formatScenarioFile(changedFields(pinned(), catalog)), "application/json");
+    save(name, formatScenarioFile(pickNonDefaultFields(pinned(), catalog)), "application/json");
     store.notify(`Saved as ${name}.`);
   }
 
@@ -29,7 +32,7 @@ export function fileMenu(store: ScenarioStore, load: (opened: FromLink, message:
     try {
       load({...parseScenarioFile(await readText(file), catalog), problems: []}, `Opened ${file.name}.`);
     } catch (error) {
-      store.notify(`${file.name}: ${errorMessage(error)}. No settings were changed.`);
+      store.notify(`${file.name}: ${getErrorMessage(error)}. No settings were changed.`);
     }
   }
 
@@ -38,7 +41,7 @@ export function fileMenu(store: ScenarioStore, load: (opened: FromLink, message:
       store.notify(`Saved as "${saveScenario(pinned(), catalog)}". It is now an option in the decision memo.`);
       addAlternative(pinned(), catalog);
     } catch (error) {
-      store.notify(`Could not save: ${errorMessage(error)}.`);
+      store.notify(`Could not save: ${getErrorMessage(error)}.`);
     }
   }
 

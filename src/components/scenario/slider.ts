@@ -1,9 +1,9 @@
 /** A fleet slider: a number box, a range around the fleet, the baseline's position and the design changes along the track. */
 
 import type {DesignZone} from "../../lib/plan/design-zones.js";
-import {fieldId, fieldName} from "../../lib/scenario/field-kinds.js";
+import {getFieldElementId, formatFieldLabelWithUnit} from "../../lib/scenario/field-kinds.js";
 import {fields} from "../../lib/scenario/fields.js";
-import {rangeAround, type SliderRange} from "../../lib/scenario/slider-range.js";
+import {computeSliderRange, type SliderRange} from "../../lib/scenario/slider-range.js";
 import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/text/format.js";
 import {type Child, deferred, el} from "../dom.js";
 import {typedBox} from "../inputs.js";
@@ -47,13 +47,17 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
     if (!problem) recenter();
     return problem;
   });
-  box.control.id = fieldId(field);
+  box.control.id = getFieldElementId(field);
   box.control.ariaLabel = field.label;
 
   const delta = el("span", "delta");
   const pin = el("span", {class: "baseline-ring", title: "Baseline"});
   const zones = deferred(el("div", {class: "zones", "aria-hidden": "true"}), false);
-  const input = el("input", {type: "range", "aria-label": fieldName(field), "aria-description": field.help});
+  const input = el("input", {
+    type: "range",
+    "aria-label": formatFieldLabelWithUnit(field),
+    "aria-description": field.help
+  });
   input.addEventListener("input", () => options.onInput(Math.max(state.least, input.valueAsNumber)));
   input.addEventListener("change", () => {
     if (input.valueAsNumber === range.min || input.valueAsNumber === range.max) recenter();
@@ -61,7 +65,7 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
   });
 
   function recenter(): void {
-    range = rangeAround(state.value, state.least, field.max);
+    range = computeSliderRange(state.value, state.least, field.max);
     Object.assign(input, range);
     zones.replaceChildren();
     render();

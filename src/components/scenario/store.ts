@@ -2,12 +2,12 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
-import type {Changes} from "../../lib/scenario/forms/form.js";
+import type {ScenarioChanges} from "../../lib/scenario/forms/form.js";
 import {formatLink} from "../../lib/scenario/link.js";
 import {openingScenario} from "../../lib/scenario/scale-tiers.js";
-import {scenarioProblem, withoutUnusedFields} from "../../lib/scenario/scenario.js";
+import {findScenarioProblem, withoutUnusedFields} from "../../lib/scenario/scenario.js";
 
-export type {Changes};
+export type {ScenarioChanges as Changes};
 
 interface StoreEvents {
   /** The scenario changed. This fires on every step of a slider. */
@@ -75,19 +75,19 @@ export class ScenarioStore {
   }
 
   /** Changes some settings and keeps the rest. */
-  set(changes: Changes, message = ""): void {
+  set(changes: ScenarioChanges, message = ""): void {
     this.replace({...this.#value, ...changes}, message);
   }
 
   /** Changes some settings like `set`, but returns the reason for a rejection instead of announcing it. It returns "" on success. */
-  trySet(changes: Changes): string {
+  trySet(changes: ScenarioChanges): string {
     const {problem} = this.#check({...this.#value, ...changes});
     if (!problem) this.set(changes);
     return problem;
   }
 
   /** Replaces the whole scenario. With a message, the change is one undo step, which the message offers to take back. */
-  replace(next: Changes, message = ""): void {
+  replace(next: ScenarioChanges, message = ""): void {
     const {input, problem} = this.#check(next);
     if (problem) {
       this.notify(problem);
@@ -133,7 +133,7 @@ export class ScenarioStore {
   }
 
   /** Replaces the scenario with a new plan, which has no baseline of its own until `setBaseline()` is called. */
-  startDraft(next: Changes, message: string): void {
+  startDraft(next: ScenarioChanges, message: string): void {
     this.settle();
     this.#beforeDraft = {value: this.#value, baseline: this.#baseline};
     this.replace(next, message);
@@ -144,10 +144,10 @@ export class ScenarioStore {
   }
 
   /** Drops the settings that no longer apply, such as rules for a removed region, and checks the rest. */
-  #check(next: Changes): {input: ScenarioInput; problem: string} {
+  #check(next: ScenarioChanges): {input: ScenarioInput; problem: string} {
     const defined = Object.entries(next).filter(([, value]) => value !== undefined);
     const input = withoutUnusedFields(Object.fromEntries(defined) as ScenarioInput);
-    const problem = scenarioProblem(input);
+    const problem = findScenarioProblem(input);
     if (problem?.field === "machines" && next.machines === this.#value.machines)
       return this.#check({...next, machines: undefined});
     return {input, problem: problem ? `${fields[problem.field].label} ${problem.message}.` : ""};

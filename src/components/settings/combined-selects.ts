@@ -2,11 +2,11 @@
 
 import {hostedFlavours, platformIds} from "../../lib/catalog/vocabulary.js";
 import {fields, type Scenario} from "../../lib/scenario/fields.js";
-import type {Changes, Option} from "../../lib/scenario/forms/form.js";
-import {type GrowthModel, growthModelNames, growthModelOf} from "../../lib/scenario/forms/growth-model.js";
-import {optionText} from "../../lib/scenario/link.js";
-import {runsOn, runsOnChoices} from "../../lib/scenario/runs-on.js";
-import {platformIdOf} from "../../lib/sizing/demand/platform.js";
+import type {ScenarioChanges, FormOption} from "../../lib/scenario/forms/form.js";
+import {type GrowthModel, growthModelNames, getGrowthModel} from "../../lib/scenario/forms/growth-model.js";
+import {getOptionLabel} from "../../lib/scenario/link.js";
+import {getInfrastructureOption, infrastructureOptions} from "../../lib/scenario/runs-on.js";
+import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {upperFirst} from "../../lib/text/format.js";
 import type {SelectOptions} from "../inputs.js";
 
@@ -15,12 +15,14 @@ const provider: SelectOptions = {
   label: fields.provider.label,
   help: "The Cluster API provider that creates the machines.",
   state: ({scenario}) => ({
-    options: runsOnChoices.map(({id, name}) => [id, name.replace(/^another/, upperFirst)]),
-    value: runsOn(scenario).id
+    options: infrastructureOptions.map(({id, name}) => [id, name.replace(/^another/, upperFirst)]),
+    value: getInfrastructureOption(scenario).id
   }),
   toChanges(value, {scenario}) {
-    const resets = Object.fromEntries(Object.keys(runsOn(scenario).input).map((key) => [key, undefined]));
-    return {...resets, priceBook: undefined, ...runsOnChoices.find(({id}) => id === value)?.input};
+    const resets = Object.fromEntries(
+      Object.keys(getInfrastructureOption(scenario).input).map((key) => [key, undefined])
+    );
+    return {...resets, priceBook: undefined, ...infrastructureOptions.find(({id}) => id === value)?.input};
   }
 };
 
@@ -33,7 +35,7 @@ interface PlatformChoice {
 
 /** Each NKP edition is a platform of its own, so that the edition is asked only once. */
 const platformChoices = platformIds.flatMap((id): PlatformChoice[] => {
-  const name = optionText(fields.platform, id);
+  const name = getOptionLabel(fields.platform, id);
   if (id !== "nkp") return [{id, name, platform: id, ...(id === "nkp-starter" && {edition: "starter"})}];
   return [
     {id: "nkp-pro", name: "NKP Pro", platform: id, edition: "pro"},
@@ -42,7 +44,7 @@ const platformChoices = platformIds.flatMap((id): PlatformChoice[] => {
 });
 
 function findPlatformChoice(scenario: Scenario): PlatformChoice | undefined {
-  const id = platformIdOf(scenario);
+  const id = resolvePlatformId(scenario);
   return platformChoices.find(({platform, edition}) => platform === id && edition === scenario.edition);
 }
 
@@ -54,13 +56,13 @@ const platform: SelectOptions = {
   label: fields.platform.label,
   help: fields.platform.help,
   state({scenario}) {
-    const auto = platformIdOf({...scenario, platform: "auto", edition: "none"});
-    const options: Option[] = [
-      ["auto", `${optionText(fields.platform, auto).replace(/ Pro or Ultimate$/, "")} (auto)`],
-      ...platformChoices.map(({id, name}): Option => [id, name])
+    const auto = resolvePlatformId({...scenario, platform: "auto", edition: "none"});
+    const options: FormOption[] = [
+      ["auto", `${getOptionLabel(fields.platform, auto).replace(/ Pro or Ultimate$/, "")} (auto)`],
+      ...platformChoices.map(({id, name}): FormOption => [id, name])
     ];
     const value = findPlatformChoice(scenario)?.id ?? scenario.platform;
-    if (value === "nkp") options.push([value, optionText(fields.platform, value)]);
+    if (value === "nkp") options.push([value, getOptionLabel(fields.platform, value)]);
 
     const isSameSize = /^nkp-(pro|ultimate)$/.test(value) && scenario.basis === "demand";
     const note =
@@ -78,15 +80,17 @@ const controlPlaneType: SelectOptions = {
   label: fields.hostedControlPlanes.label,
   help: "Where the workload clusters' control planes run: on their own machines, in a cloud service, or as pods on the management cluster.",
   state({scenario: {hostedControlPlanes, controlPlaneMachines, classes}}) {
-    const types = ["managed", ...hostedFlavours].map((id): Option => [id, optionText(fields.hostedControlPlanes, id)]);
+    const types = ["managed", ...hostedFlavours].map(
+      (id): FormOption => [id, getOptionLabel(fields.hostedControlPlanes, id)]
+    );
     if (classes.length) {
       const note = "Applies to cluster profiles with 0 control plane machines.";
       return {options: types, value: hostedControlPlanes, note};
     }
-    const options: Option[] = [["machines", "Machines in each cluster"], ...types];
+    const options: FormOption[] = [["machines", "Machines in each cluster"], ...types];
     return {options, value: controlPlaneMachines ? "machines" : hostedControlPlanes};
   },
-  toChanges: (value): Changes => ({
+  toChanges: (value): ScenarioChanges => ({
     hostedControlPlanes: hostedFlavours.find((id) => id === value),
     controlPlaneMachines: value === "managed" ? 0 : undefined
   })
@@ -95,7 +99,7 @@ const controlPlaneType: SelectOptions = {
 const growthModel: SelectOptions = {
   label: fields.mode.label,
   help: "How the fleet grows: by a percentage, to a target cluster count, by a fixed number of clusters, or through dated milestones.",
-  state: ({scenario}) => ({options: Object.entries(growthModelNames), value: growthModelOf(scenario)}),
+  state: ({scenario}) => ({options: Object.entries(growthModelNames), value: getGrowthModel(scenario)}),
   toChanges(value, {scenario}) {
     const model = value as GrowthModel;
     const reset = {to: undefined, growthPercent: undefined, mode: undefined};

@@ -1,6 +1,11 @@
 /** Renders one cell of a form: a text box, a select or a group of checkboxes, with its caption. */
 
-import {type Column, joinChecked, type Option, splitChecked} from "../../lib/scenario/forms/form.js";
+import {
+  type FormColumn,
+  joinCheckedValues,
+  type FormOption,
+  splitCheckedValues
+} from "../../lib/scenario/forms/form.js";
 import {el} from "../dom.js";
 import {setOptions} from "../inputs.js";
 
@@ -10,20 +15,20 @@ export interface FormCell {
   readonly control: HTMLElement;
   readonly read: () => string;
   /** Updates the cell in place, so that it keeps the focus. */
-  readonly update: (column: Column, text: string, accessibleName: string) => void;
+  readonly update: (column: FormColumn, text: string, accessibleName: string) => void;
 }
 
 type Control = Pick<FormCell, "control" | "read"> & {
-  readonly write: (column: Column, text: string) => void;
+  readonly write: (column: FormColumn, text: string) => void;
   readonly extra?: HTMLElement;
 };
 
-export function formCell({control: kind}: Column): FormCell {
+export function formCell({control: kind}: FormColumn): FormCell {
   const {control, read, write, extra} = kind === "select" ? select() : kind === "checkboxes" ? checkboxes() : textBox();
   const caption = el("span", "caption");
   const element = el(kind === "checkboxes" ? "div" : "label", "cell", caption, control, extra);
 
-  function update(column: Column, text: string, accessibleName: string): void {
+  function update(column: FormColumn, text: string, accessibleName: string): void {
     const {label, width = 1} = column;
     caption.textContent = label;
     control.ariaLabel = accessibleName;
@@ -39,7 +44,7 @@ let datalistCount = 0;
 function textBox(): Control {
   const control = el("input", {type: "text", autocomplete: "off", spellcheck: "false"});
   const suggestions = el("datalist", {id: `suggestions-${++datalistCount}`});
-  const write = ({options = [], placeholder = ""}: Column, text: string) => {
+  const write = ({options = [], placeholder = ""}: FormColumn, text: string) => {
     if (control.value !== text) control.value = text;
     control.placeholder = placeholder;
     setOptions(suggestions, options);
@@ -52,8 +57,8 @@ function textBox(): Control {
 /** A value that is not among the options, such as another provider's quota, is listed under its own name. */
 function select(): Control {
   const control = el("select", "");
-  const write = ({options = []}: Column, text: string) => {
-    const unlisted: Option[] = options.some(([value]) => value === text) ? [] : [[text, text]];
+  const write = ({options = []}: FormColumn, text: string) => {
+    const unlisted: FormOption[] = options.some(([value]) => value === text) ? [] : [[text, text]];
     setOptions(control, [...options, ...unlisted]);
     control.value = text;
     control.title = control.selectedOptions[0]?.text ?? "";
@@ -64,14 +69,14 @@ function select(): Control {
 function checkboxes(): Control {
   const control = el("div", {class: "checkboxes", role: "group"});
   const boxes = () => [...control.querySelectorAll("input")];
-  const valuesOf = (inputs: readonly HTMLInputElement[]) => joinChecked(inputs.map(({value}) => value));
+  const valuesOf = (inputs: readonly HTMLInputElement[]) => joinCheckedValues(inputs.map(({value}) => value));
 
-  const write = ({options = []}: Column, text: string) => {
-    if (valuesOf(boxes()) !== joinChecked(options.map(([value]) => value))) {
+  const write = ({options = []}: FormColumn, text: string) => {
+    if (valuesOf(boxes()) !== joinCheckedValues(options.map(([value]) => value))) {
       const labels = options.map(([value, name]) => el("label", "", el("input", {type: "checkbox", value}), name));
       control.replaceChildren(...labels);
     }
-    for (const box of boxes()) box.checked = splitChecked(text).includes(box.value);
+    for (const box of boxes()) box.checked = splitCheckedValues(text).includes(box.value);
   };
   return {control, read: () => valuesOf(boxes().filter(({checked}) => checked)), write};
 }

@@ -1,12 +1,18 @@
 /** Renders the form of a structured setting. Invalid rows stay as they were typed, and the plan keeps the last valid value. */
 
-import {type Cell, type Form, type FormContext, FormError, type Row} from "../../lib/scenario/forms/form.js";
+import {
+  type FormCellAddress,
+  type SettingForm,
+  type FormContext,
+  FormError,
+  type FormRow
+} from "../../lib/scenario/forms/form.js";
 import {upperFirst} from "../../lib/text/format.js";
 import {button, el} from "../dom.js";
 import {type ApplyChanges, errorMessage, type FieldInput, TYPING_PAUSE_MS} from "../inputs.js";
 import {type FormCell, formCell} from "./form-cell.js";
 
-export function formEditor(form: Form, help: string, apply: ApplyChanges): FieldInput {
+export function formEditor(form: SettingForm, help: string, apply: ApplyChanges): FieldInput {
   const {label, layout, list} = form;
   const body = el("div", "form-rows");
   const hint = el("small", form.hint ? "hint" : "help", help);
@@ -14,7 +20,7 @@ export function formEditor(form: Form, help: string, apply: ApplyChanges): Field
   const add = list && button(`Add ${list.noun}`, addRow, "add");
 
   let context: FormContext;
-  let rows: readonly Row[] = [];
+  let rows: readonly FormRow[] = [];
   const cells: FormCell[][] = [];
   /** The rows of the scenario when it was last shown. The form is reloaded only if something else changes them. */
   let savedRows = "";
@@ -36,7 +42,7 @@ export function formEditor(form: Form, help: string, apply: ApplyChanges): Field
     }
   }
 
-  function showError(error: FormError | undefined, edited?: Cell): void {
+  function showError(error: FormError | undefined, edited?: FormCellAddress): void {
     message.textContent = error ? `${error.message} The plan keeps the last valid value.` : "";
     const invalid = error && (error.cell ?? edited);
     for (const [row, line] of cells.entries()) {
@@ -107,11 +113,11 @@ export function formEditor(form: Form, help: string, apply: ApplyChanges): Field
     }
 
     for (const remove of body.querySelectorAll("button")) remove.disabled = rows.length === list?.least;
-    if (add) add.disabled = rows.length >= list.most;
+    if (add) add.disabled = rows.length >= list.maxRows;
     if (form.hint) hint.textContent = form.hint(context);
   }
 
-  function replaceRows(next: readonly Row[]): void {
+  function replaceRows(next: readonly FormRow[]): void {
     rows = next;
     render();
     showError(applyRows());

@@ -1,14 +1,14 @@
 /** The contents of the Settings drawer: the common inputs first, and the rest in folded groups. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {describeValue} from "../../lib/scenario/describe-changes.js";
-import {type FieldKey, fields, fieldsOf, type Group, groups} from "../../lib/scenario/fields.js";
+import {describeSettingValue} from "../../lib/scenario/describe-changes.js";
+import {type FieldKey, fields, listFieldsInGroup, type FieldGroup, fieldGroupNames} from "../../lib/scenario/fields.js";
 import {amountForms} from "../../lib/scenario/forms/amount-forms.js";
 import {fleetForms} from "../../lib/scenario/forms/fleet-forms.js";
-import type {Form, FormContext} from "../../lib/scenario/forms/form.js";
-import {whyIrrelevant} from "../../lib/scenario/forms/relevance.js";
+import type {SettingForm, FormContext} from "../../lib/scenario/forms/form.js";
+import {explainWhySettingHasNoEffect} from "../../lib/scenario/forms/relevance.js";
 import {unitForms} from "../../lib/scenario/forms/unit-forms.js";
-import {bookOfScenario, changedFields, completeScenario} from "../../lib/scenario/scenario.js";
+import {resolvePriceBookId, pickNonDefaultFields, completeScenario} from "../../lib/scenario/scenario.js";
 import {button, el} from "../dom.js";
 import {type ApplyChanges, type FieldInput, fieldInput, type SelectOptions, selectInput} from "../inputs.js";
 import {withListFile} from "../lists.js";
@@ -31,7 +31,7 @@ const commonBlocks: readonly (readonly FieldKey[])[] = [
 const editedWith: Partial<Record<FieldKey, FieldKey>> = {clustersPercent: "growthPercent", per: "mode"};
 const inInputBar: readonly FieldKey[] = ["clusters", "machines"];
 
-const forms: Partial<Record<FieldKey, Form>> = {...amountForms, ...fleetForms, ...unitForms};
+const forms: Partial<Record<FieldKey, SettingForm>> = {...amountForms, ...fleetForms, ...unitForms};
 const selects: Partial<Record<FieldKey, SelectOptions>> = combinedSelects;
 
 /** Descriptions for forms without a hint. The help of these fields describes the syntax of flags and links. */
@@ -80,8 +80,10 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
     return element;
   }
 
-  function foldedGroup(group: Group): HTMLElement {
-    const keys = fieldsOf(group).filter((key) => !settings.has(key) && !editedWith[key] && !inInputBar.includes(key));
+  function foldedGroup(group: FieldGroup): HTMLElement {
+    const keys = listFieldsInGroup(group).filter(
+      (key) => !settings.has(key) && !editedWith[key] && !inInputBar.includes(key)
+    );
     return el("details", "", el("summary", "", group), keys.map(addSetting));
   }
 
@@ -90,10 +92,10 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
     const scenario = completeScenario(input, store.catalog);
     const hasBook = catalog.prices?.id === scenario.priceBook;
     const context: FormContext = {scenario, input, catalog: hasBook ? catalog : store.catalog};
-    const set = changedFields(input, store.catalog);
+    const set = pickNonDefaultFields(input, store.catalog);
 
     for (const [key, setting] of settings) {
-      const reason = whyIrrelevant(key, context);
+      const reason = explainWhySettingHasNoEffect(key, context);
       const isWanted = showsAll.checked || (key in set && key in input) || requested.has(key);
       setting.input.show(context);
       setting.note.textContent = reason && `No effect on this plan. ${reason}`;
@@ -109,7 +111,7 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
   /** Loads the price book, which provides the cloud regions and the prices that can be overridden. */
   async function loadPrices(): Promise<void> {
     const loaded = await withPrices(store.catalog, store.value).catch(() => undefined); // the page reports a failure
-    if (loaded?.prices?.id !== bookOfScenario(store.value) || loaded === catalog) return;
+    if (loaded?.prices?.id !== resolvePriceBookId(store.value) || loaded === catalog) return;
     catalog = loaded;
     show();
   }
@@ -122,7 +124,7 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
         changedTitle.focus();
       };
       const remove = Object.assign(button("×", reset, "quiet"), {ariaLabel: `Reset ${label}`});
-      return el("li", "", `${label}: `, el("b", "", describeValue(key, scenario)), " ", remove);
+      return el("li", "", `${label}: `, el("b", "", describeSettingValue(key, scenario)), " ", remove);
     });
     changedTitle.textContent = `Changed from the defaults (${keys.length})`;
     changed.replaceChildren(...items);
@@ -144,7 +146,7 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
     "div",
     "settings",
     el("div", "common", blocks),
-    groups.map(foldedGroup),
+    fieldGroupNames.map(foldedGroup),
     el("details", "", changedTitle, changed),
     el(
       "p",

@@ -2,9 +2,9 @@
 
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
-import type {Catalog, Reference} from "../../lib/catalog/tables.js";
-import {type Evidence, errorText, tallySentence} from "../../lib/compare/evidence.js";
-import {formatShort, sentences} from "../../lib/text/format.js";
+import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
+import {type MeasuredEvidence, formatPredictionError, summarizeEvidenceCounts} from "../../lib/compare/evidence.js";
+import {formatRoundedNumber, splitSentences} from "../../lib/text/format.js";
 import {chart, nameAxis, nameRows} from "../chart.js";
 import {el} from "../dom.js";
 import {table} from "../table.js";
@@ -20,19 +20,24 @@ const rangeNames = {
   none: "No predicted range"
 } as const;
 
-const ratioOf = ({likely, measured}: Evidence) => likely / measured;
-const metricOf = ({what, system}: Evidence) => `${what} (${system})`;
-const rangeNameOf = ({within}: Evidence) => rangeNames[within === null ? "none" : within ? "within" : "outside"];
-const sortByError = (evidence: readonly Evidence[]) => sort(evidence, (row) => -Math.abs(Math.log(ratioOf(row))));
+const ratioOf = ({likely, measured}: MeasuredEvidence) => likely / measured;
+const metricOf = ({what, system}: MeasuredEvidence) => `${what} (${system})`;
+const rangeNameOf = ({within}: MeasuredEvidence) =>
+  rangeNames[within === null ? "none" : within ? "within" : "outside"];
+const sortByError = (evidence: readonly MeasuredEvidence[]) =>
+  sort(evidence, (row) => -Math.abs(Math.log(ratioOf(row))));
 
 /** Returns the page's heading, and the sentences that account for the measurements that it leaves out. */
-export function describeAccuracy(evidence: readonly Evidence[], catalog: Catalog): {heading: string; details: string} {
-  const [heading = "", ...details] = sentences(tallySentence(evidence, catalog));
+export function describeAccuracy(
+  evidence: readonly MeasuredEvidence[],
+  catalog: Catalog
+): {heading: string; details: string} {
+  const [heading = "", ...details] = splitSentences(summarizeEvidenceCounts(evidence, catalog));
   return {heading: heading.replace(/\.$/, ""), details: details.join(" ")};
 }
 
 /** Charts the least accurate metrics, with a checkbox that shows all of them. */
-export function accuracyChart(evidence: readonly Evidence[]): HTMLElement {
+export function accuracyChart(evidence: readonly MeasuredEvidence[]): HTMLElement {
   const metrics = [...new Set(sortByError(evidence).map(metricOf))];
   const showAll = el("input", {type: "checkbox"});
   const place = el("div", "");
@@ -49,10 +54,10 @@ export function accuracyChart(evidence: readonly Evidence[]): HTMLElement {
   return el("div", "", place, el("form", "", el("label", "", showAll, `Show all ${metrics.length} metrics`)));
 }
 
-function ratioChart(title: string, metrics: readonly string[], rows: readonly Evidence[]): HTMLElement {
+function ratioChart(title: string, metrics: readonly string[], rows: readonly MeasuredEvidence[]): HTMLElement {
   const dot = {x: ratioOf, y: metricOf, r: 4};
-  const describe = ({what, at, system, measured, likely, unit}: Evidence) =>
-    `${what}, ${system}, ${at}\nMeasured ${formatShort(measured)} ${unit}, predicted ${formatShort(likely)}`;
+  const describe = ({what, at, system, measured, likely, unit}: MeasuredEvidence) =>
+    `${what}, ${system}, ${at}\nMeasured ${formatRoundedNumber(measured)} ${unit}, predicted ${formatRoundedNumber(likely)}`;
   const validations = rows.filter(({checks}) => checks === "checked");
   const options = (width: number): Plot.PlotOptions => ({
     ...nameRows(width, metrics, 20),
@@ -69,21 +74,22 @@ function ratioChart(title: string, metrics: readonly string[], rows: readonly Ev
 
   const byRatio = sort(rows, ratioOf);
   const extremes = [...byRatio.slice(0, 1), ...byRatio.slice(-1)].map(
-    (row) => `${formatShort(ratioOf(row))}× the measured value for "${metricOf(row)}"`
+    (row) => `${formatRoundedNumber(ratioOf(row))}× the measured value for "${metricOf(row)}"`
   );
   return chart(title, options, `Predictions range from ${extremes.join(" to ")}. The table below lists all values.`);
 }
 
-export function predictionTable(evidence: readonly Evidence[], catalog: Catalog): HTMLElement {
+export function predictionTable(evidence: readonly MeasuredEvidence[], catalog: Catalog): HTMLElement {
   const sorted = sortByError(evidence);
   const rows = sorted.map((row) => ({
     Metric: row.what,
     Setup: `${row.system}, ${row.at}`,
-    Measured: formatShort(row.measured),
-    Predicted: formatShort(row.likely),
-    "Predicted range": row.within === null ? "–" : `${formatShort(row.low)} to ${formatShort(row.high)}`,
+    Measured: formatRoundedNumber(row.measured),
+    Predicted: formatRoundedNumber(row.likely),
+    "Predicted range":
+      row.within === null ? "–" : `${formatRoundedNumber(row.low)} to ${formatRoundedNumber(row.high)}`,
     Unit: row.unit,
-    Error: errorText(row.errorPercent),
+    Error: formatPredictionError(row.errorPercent),
     "Used for": useNames[row.checks],
     Source: sourceLinks([row.source], catalog)
   }));
@@ -95,7 +101,7 @@ export function predictionTable(evidence: readonly Evidence[], catalog: Catalog)
   );
 }
 
-export function notPredictedTable({notPredicted}: Reference): HTMLElement {
+export function notPredictedTable({notPredicted}: ReferenceTables): HTMLElement {
   const rows = notPredicted.map(({system, what, why}) => ({System: system, Measurement: what, Reason: why}));
   return table("Measurements that the model does not predict", rows, {id: "not-predicted", few: 6});
 }

@@ -2,10 +2,10 @@
 
 import * as Plot from "@observablehq/plot";
 import {greatest, ticks} from "d3-array";
-import type {Catalog, Reference} from "../../lib/catalog/tables.js";
-import type {Evidence} from "../../lib/compare/evidence.js";
+import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
+import type {MeasuredEvidence} from "../../lib/compare/evidence.js";
 import {plan} from "../../lib/plan/plan.js";
-import {formatCount, formatShort} from "../../lib/text/format.js";
+import {formatCount, formatRoundedNumber} from "../../lib/text/format.js";
 import {chart} from "../chart.js";
 
 const API_SERVER = "API server";
@@ -43,14 +43,18 @@ interface Prediction {
   readonly withOneApiVersion?: number;
 }
 
-export function benchmarkChart(reference: Reference, evidence: readonly Evidence[], catalog: Catalog): HTMLElement {
+export function benchmarkChart(
+  reference: ReferenceTables,
+  evidence: readonly MeasuredEvidence[],
+  catalog: Catalog
+): HTMLElement {
   const measurements = listMeasurements(reference, evidence);
   const largest = greatest(measurements, ({clusters}) => clusters) as Measurement;
   const predictions = ticks(0, 1, 20).flatMap((step) => predict(Math.round(largest.clusters ** step), catalog));
 
   const atLargest = measurements
     .filter(({clusters}) => clusters === largest.clusters)
-    .map(({component, memoryGB}) => `${component} ${formatShort(memoryGB)} GB`);
+    .map(({component, memoryGB}) => `${component} ${formatRoundedNumber(memoryGB)} GB`);
   return chart(
     `Steady-state Cluster API memory (GB) by workload cluster count, with ${MACHINES_PER_CLUSTER} machines per cluster`,
     (width) => plotOptions(width, measurements, predictions),
@@ -62,7 +66,10 @@ function describeRun({clusters, apiVersions}: Measurement): string {
   return `${formatCount(clusters, "clusters")} and ${formatCount(apiVersions, "API versions")} served`;
 }
 
-function listMeasurements({capiRuns, capiFigures}: Reference, evidence: readonly Evidence[]): Measurement[] {
+function listMeasurements(
+  {capiRuns, capiFigures}: ReferenceTables,
+  evidence: readonly MeasuredEvidence[]
+): Measurement[] {
   const runs = (capiRuns as readonly BenchmarkRun[]).filter(
     ({state, clusters, machines}) =>
       ["rest", "copied"].includes(state) &&
@@ -145,7 +152,7 @@ function plotOptions(width: number, measurements: Measurement[], predictions: Pr
         symbol: ({apiVersions}: Measurement) => (apiVersions === 1 ? "square" : "circle"),
         stroke: "currentColor",
         fill: ({isValidation}: Measurement) => (isValidation ? "currentColor" : "var(--bg)"),
-        title: (row: Measurement) => `${row.component}, ${describeRun(row)}: ${formatShort(row.memoryGB)} GB`,
+        title: (row: Measurement) => `${row.component}, ${describeRun(row)}: ${formatRoundedNumber(row.memoryGB)} GB`,
         tip: true
       }),
       Plot.text(

@@ -2,14 +2,14 @@
 
 import {buildBom} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, describeSizes, sumLines} from "../../lib/bom/groups.js";
-import type {Evidence} from "../../lib/compare/evidence.js";
-import {type ComparisonRow, compareWithGuide, type GuideComparison} from "../../lib/compare/guide-comparison.js";
-import {type ByMethod, type SizingMethod, sizingMethods} from "../../lib/compare/guide-designs.js";
-import type {Reason} from "../../lib/compare/guide-reasons.js";
-import {tcoLabel} from "../../lib/cost/cost.js";
-import type {Forecast} from "../../lib/queries/overview.js";
+import type {MeasuredEvidence} from "../../lib/compare/evidence.js";
+import {type GuideComparisonRow, compareWithGuide, type GuideComparison} from "../../lib/compare/guide-comparison.js";
+import {type BySizingMethod, type SizingMethod, sizingMethods} from "../../lib/compare/guide-designs.js";
+import type {DifferenceReason} from "../../lib/compare/guide-reasons.js";
+import {formatTcoLabel} from "../../lib/cost/cost.js";
+import type {OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {formatAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {type Child, deferred, el} from "../dom.js";
 import {ask, createWorkerQueue} from "../draws.js";
@@ -19,19 +19,23 @@ import {changeButton} from "../scenario.js";
 import {explainableNumber, scrolling} from "../table.js";
 import {today} from "../today.js";
 
-type Forecasts = Background<ByMethod<Forecast>> | undefined;
+type Forecasts = Background<BySizingMethod<OverviewForecast>> | undefined;
 
 const queue = createWorkerQueue();
 
 /** Forecasts a scenario with both sizing methods, in a worker. */
-export async function forecastBothMethods(input: ScenarioInput): Promise<ByMethod<Forecast>> {
+export async function forecastBothMethods(input: ScenarioInput): Promise<BySizingMethod<OverviewForecast>> {
   const forecast = (basis: "guide" | "demand") =>
     ask(queue, basis, {...input, basis}, {about: "forecast", today: today()});
   const [guide, calculated] = await Promise.all([forecast("guide"), forecast("demand")]);
   return {guide, calculated};
 }
 
-export function guideComparison(live: LivePlan, evidence: readonly Evidence[], forecasts: Forecasts): HTMLElement {
+export function guideComparison(
+  live: LivePlan,
+  evidence: readonly MeasuredEvidence[],
+  forecasts: Forecasts
+): HTMLElement {
   const comparison = compareWithGuide(live.input, live.catalog, evidence);
   for (const method of sizingMethods) show(comparison[method].plan, live.catalog, method);
 
@@ -48,7 +52,7 @@ export function guideComparison(live: LivePlan, evidence: readonly Evidence[], f
 
 function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Forecasts): HTMLElement {
   const {currency} = live;
-  const money = (amount: number) => formatAmount(amount, currency);
+  const money = (amount: number) => formatCurrencyAmount(amount, currency);
   const figure = (name: string, render: (method: SizingMethod) => Child) => {
     const values = sizingMethods.map((method) =>
       el("dd", {"data-plan": method}, el("small", "", methodName(method, comparison)), el("b", "", render(method)))
@@ -64,7 +68,7 @@ function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Fore
     return money(sumLines(buildBom(comparison[method].plan, {currency, addedPurchase}).lines).upfront);
   });
   const months = forecasts?.value.calculated.money?.months;
-  const tco = figure(months ? tcoLabel(months) : "TCO", (method) => {
+  const tco = figure(months ? formatTcoLabel(months) : "TCO", (method) => {
     const usd = forecasts?.value[method].money?.tco;
     return usd === undefined ? "…" : formatMoney(usd, currency);
   });
@@ -139,7 +143,7 @@ interface RowContents {
   readonly name: Child;
   readonly sizing: (method: SizingMethod) => Child;
   readonly cost: (method: SizingMethod) => Child;
-  readonly reasons: readonly Reason[];
+  readonly reasons: readonly DifferenceReason[];
 }
 
 function tableRow({name, sizing, cost, reasons}: RowContents, comparison: GuideComparison): HTMLElement {
@@ -164,8 +168,8 @@ function clusterCountRow(comparison: GuideComparison): HTMLElement {
   return tableRow({name: "Management clusters", sizing, cost: () => "", reasons}, comparison);
 }
 
-function tierRow(row: ComparisonRow, comparison: GuideComparison): HTMLElement {
-  const money = (amount: number) => formatAmount(amount, comparison.guide.bom.currency);
+function tierRow(row: GuideComparisonRow, comparison: GuideComparison): HTMLElement {
+  const money = (amount: number) => formatCurrencyAmount(amount, comparison.guide.bom.currency);
   const sizing = (method: SizingMethod) => {
     const group = row[method];
     return row.tier && (group ? describeHardware(group) : el("span", "absent", "None"));
@@ -197,7 +201,7 @@ function compute({vcpu, memoryGiB}: Pick<BomTotals, "vcpu" | "memoryGiB">, condi
 }
 
 function totalRow(comparison: GuideComparison): HTMLElement {
-  const money = (amount: number) => formatAmount(amount, comparison.guide.bom.currency);
+  const money = (amount: number) => formatCurrencyAmount(amount, comparison.guide.bom.currency);
   const sizing = (method: SizingMethod) => {
     const {totals} = comparison[method];
     return [compute(totals, "totals"), el("small", "", `${formatNumber(totals.vms)} VMs`)];

@@ -1,8 +1,8 @@
 /** Lists where the model departs from its source documents, and the sizing of the guide that it does not use. */
 
-import type {auditTotals} from "../../lib/catalog/stated-totals.js";
-import type {Catalog, Reference} from "../../lib/catalog/tables.js";
-import {tierName} from "../../lib/text/format.js";
+import type {auditGuideTotals} from "../../lib/catalog/stated-totals.js";
+import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
+import {formatScaleTierName} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {explainableNumber, table} from "../table.js";
@@ -20,7 +20,7 @@ const guideTableNames: Readonly<Record<string, string>> = {
   "xl-three-regions": "XL, three regions"
 };
 
-export function differenceTable({corrections}: Reference, catalog: Catalog): HTMLElement {
+export function differenceTable({corrections}: ReferenceTables, catalog: Catalog): HTMLElement {
   const rows = corrections.map(({title, stated, used, evidence, sources}) => ({
     Topic: title,
     "The source says": el("div", "", stated, sourceLinks(sources, catalog)),
@@ -39,11 +39,11 @@ function linkRelatedEntries(text: string): HTMLElement {
   return el("span", "", parts);
 }
 
-export function statedTotalTable(totals: ReturnType<typeof auditTotals>): HTMLElement {
+export function statedTotalTable(totals: ReturnType<typeof auditGuideTotals>): HTMLElement {
   const rows = totals
     .filter(({differs}) => differs)
     .map((total) => ({
-      "Scale tier": guideTableNames[total.table] ?? tierName(total.table),
+      "Scale tier": guideTableNames[total.table] ?? formatScaleTierName(total.table),
       Resource: resourceNames[total.quantity],
       "Stated total": total.printed,
       "Sum of line items (low)": explainableNumber(total.low, `stated.${total.id}.low`),

@@ -1,15 +1,15 @@
 /** Shows the model's parameters, and whether a plan stays within the sizes at which they were measured. */
 
 import {sort} from "d3-array";
-import {measuredRanges} from "../../lib/sizing/demand/demand.js";
-import {formatCount, formatExact, formatShort} from "../../lib/text/format.js";
+import {compareWithMeasuredRanges} from "../../lib/sizing/demand/demand.js";
+import {formatCount, formatExact, formatRoundedNumber} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {explainableNumber, table} from "../table.js";
 import {sourceLinks} from "./source-list.js";
 
 export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
-  const ranges = measuredRanges(plan, catalog);
+  const ranges = compareWithMeasuredRanges(plan, catalog);
   const exceeded = ranges.filter(({beyond}) => beyond).length;
   const tested = ranges.filter(({here}) => here).length;
   const link = (count: number) => el("a", {href: "#constants"}, formatCount(count, "parameters"));
@@ -20,7 +20,7 @@ export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
 }
 
 export function parameterTable({plan, catalog}: LivePlan): HTMLElement {
-  const ranges = sort(measuredRanges(plan, catalog), ({beyond}) => !beyond);
+  const ranges = sort(compareWithMeasuredRanges(plan, catalog), ({beyond}) => !beyond);
   const rows = ranges.map(({constant, here, beyond}) => ({
     Parameter: constant.label,
     Low: formatExact(constant.low),
@@ -28,7 +28,7 @@ export function parameterTable({plan, catalog}: LivePlan): HTMLElement {
     High: formatExact(constant.high),
     Unit: constant.unit === "times" ? "×" : constant.unit,
     "Tested range": constant.measuredRange || "Not specified",
-    "This plan": here ? explainableNumber(here.value, here.path, formatShort) : "–",
+    "This plan": here ? explainableNumber(here.value, here.path, formatRoundedNumber) : "–",
     Status: here ? (beyond ? "Above range" : "Within range") : "–",
     Source: sourceLinks([constant.source], catalog)
   }));

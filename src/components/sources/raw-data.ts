@@ -1,7 +1,7 @@
 /** Lets the user browse every data table of the model. */
 
 import {sort} from "d3-array";
-import type {Catalog, OperationsPage, Reference} from "../../lib/catalog/tables.js";
+import type {Catalog, OperationsPageTables, ReferenceTables} from "../../lib/catalog/tables.js";
 import {formatCount, formatExact} from "../../lib/text/format.js";
 import {labelColumn, labelTable} from "../data-labels.js";
 import {el} from "../dom.js";
@@ -11,7 +11,11 @@ import {sourceLinks, sourceTypes} from "./source-list.js";
 const FIRST_TABLE = "tiers";
 const sourceColumns = ["source", "sources", "evidenceSources", "supportedIn", "foundIn"];
 
-export function rawDataBrowser(catalog: Catalog, reference: Reference, operations: OperationsPage): HTMLElement {
+export function rawDataBrowser(
+  catalog: Catalog,
+  reference: ReferenceTables,
+  operations: OperationsPageTables
+): HTMLElement {
   const entries = Object.entries({...catalog, ...reference, ...operations});
   const tables = new Map(
     entries.flatMap(([name, rows]): [string, object[]][] => (Array.isArray(rows) && rows.length ? [[name, rows]] : []))

@@ -1,21 +1,21 @@
 /** Sizes the selected workload cluster, and makes its figures explain themselves. */
 
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {sentences} from "../../lib/text/format.js";
+import {splitSentences} from "../../lib/text/format.js";
 import type {WorkloadTables} from "../../lib/workload/figures.js";
 import {applyProfile, findProfile} from "../../lib/workload/profiles.js";
 import {
-  beyondMeasured,
+  findExtrapolationWarnings,
   explainWorkload,
-  type Workload,
-  workload,
-  workloadHeadline
+  type WorkloadClusterSizing,
+  sizeWorkloadCluster,
+  summarizeWorkloadCluster
 } from "../../lib/workload/workload.js";
 import {show} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";
 import type {WorkloadSelection} from "./form.js";
 
-export interface WorkloadAnalysis extends Workload {
+export interface WorkloadAnalysis extends WorkloadClusterSizing {
   readonly input: ScenarioInput;
   readonly heading: string;
   readonly lead: string;
@@ -30,7 +30,9 @@ export function analyzeWorkload(
   const settings = applyProfile(selection.settings, findProfile(plan.scenario.classes, selection.profile));
   show(plan, catalog, "", (shown, _, path) => explainWorkload(shown, settings, tables, path));
 
-  const cluster = workload(plan, settings, tables);
-  const [heading = "", ...rest] = sentences(workloadHeadline(cluster, beyondMeasured(cluster, tables), catalog));
+  const cluster = sizeWorkloadCluster(plan, settings, tables);
+  const [heading = "", ...rest] = splitSentences(
+    summarizeWorkloadCluster(cluster, findExtrapolationWarnings(cluster, tables), catalog)
+  );
   return {...cluster, input, heading: heading.replace(/\.$/, ""), lead: rest.join(" ")};
 }

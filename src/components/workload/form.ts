@@ -1,14 +1,19 @@
 /** The settings of one workload cluster. The page's address keeps them beside the scenario. */
 
-import {type Field, fieldId, fieldName, specialValueOf} from "../../lib/scenario/field-kinds.js";
-import {expectation, parseField} from "../../lib/scenario/parse.js";
 import {
-  formatWorkload,
-  parseWorkload,
+  type FieldDefinition,
+  getFieldElementId,
+  formatFieldLabelWithUnit,
+  getFieldKeyword
+} from "../../lib/scenario/field-kinds.js";
+import {describeAllowedValues, parseFieldText} from "../../lib/scenario/parse.js";
+import {
+  formatWorkloadParameters,
+  parseWorkloadParameters,
   type WorkloadInput,
-  type WorkloadKey,
+  type WorkloadFieldKey,
   workloadFields,
-  workloadKeys
+  workloadFieldKeys
 } from "../../lib/workload/fields.js";
 import {el} from "../dom.js";
 import {setParameter, setParameters} from "../kept.js";
@@ -29,15 +34,15 @@ export interface WorkloadForm extends HTMLElement {
 
 /** Creates the form, as an input for `view`. */
 export function workloadForm(): WorkloadForm {
-  const {input, problems} = parseWorkload(location.search);
-  const fieldFor = (key: WorkloadKey) => workloadField(key, input[key], (value) => update({[key]: value}));
-  const isBasic = (key: WorkloadKey) => workloadFields[key].group === "cluster";
+  const {input, problems} = parseWorkloadParameters(location.search);
+  const fieldFor = (key: WorkloadFieldKey) => workloadField(key, input[key], (value) => update({[key]: value}));
+  const isBasic = (key: WorkloadFieldKey) => workloadFields[key].group === "cluster";
 
-  const advanced = el("div", "fields", workloadKeys.filter((key) => !isBasic(key)).map(fieldFor));
+  const advanced = el("div", "fields", workloadFieldKeys.filter((key) => !isBasic(key)).map(fieldFor));
   const element = el(
     "div",
     "",
-    el("div", "fields", workloadKeys.filter(isBasic).map(fieldFor)),
+    el("div", "fields", workloadFieldKeys.filter(isBasic).map(fieldFor)),
     el("details", "", el("summary", "", "Advanced settings"), advanced),
     problems.map((problem) => el("p", {role: "alert"}, `${problem}.`))
   );
@@ -47,7 +52,7 @@ export function workloadForm(): WorkloadForm {
   function update(changes: Readonly<Record<string, unknown>>): void {
     const entries = Object.entries({...form.value.settings, ...changes}).filter(([, value]) => value !== undefined);
     form.value = {...form.value, settings: Object.fromEntries(entries)};
-    setParameters("w.", formatWorkload(form.value.settings));
+    setParameters("w.", formatWorkloadParameters(form.value.settings));
     form.dispatchEvent(new Event("input", {bubbles: true}));
   }
 
@@ -55,7 +60,7 @@ export function workloadForm(): WorkloadForm {
     form.value = {...form.value, profile: name};
     setParameter(PROFILE_PARAMETER, name);
 
-    const nodes = document.getElementById(fieldId(workloadFields.nodes)) as HTMLInputElement;
+    const nodes = document.getElementById(getFieldElementId(workloadFields.nodes)) as HTMLInputElement;
     nodes.value = "";
     nodes.dispatchEvent(new Event("change"));
   }
@@ -64,22 +69,23 @@ export function workloadForm(): WorkloadForm {
 }
 
 /** @param onChange receives a valid value, or `undefined` if the field was cleared */
-function workloadField(key: WorkloadKey, initial: unknown, onChange: (value: unknown) => void): HTMLElement {
-  const field: Field = workloadFields[key];
+function workloadField(key: WorkloadFieldKey, initial: unknown, onChange: (value: unknown) => void): HTMLElement {
+  const field: FieldDefinition = workloadFields[key];
   const isSwitch = field.type === "switch";
   const message = el("small", {class: "message", role: "alert"});
-  const control = el("input", {id: fieldId(field), type: isSwitch ? "checkbox" : "text", title: field.help});
+  const control = el("input", {id: getFieldElementId(field), type: isSwitch ? "checkbox" : "text", title: field.help});
   if (isSwitch) control.checked = Boolean(initial);
   else control.value = String(initial ?? "");
-  if (field.type === "number") control.placeholder = specialValueOf(field) ?? String(field.default);
+  if (field.type === "number") control.placeholder = getFieldKeyword(field) ?? String(field.default);
 
   control.addEventListener("input", (event) => event.stopPropagation());
   control.addEventListener("change", () => {
     const text = isSwitch ? String(control.checked) : control.value;
-    const parsed = text.trim() === "" ? {value: undefined} : parseField(field, text, "box");
-    message.textContent = "problem" in parsed ? `${field.label} ${parsed.problem || expectation(field)}.` : "";
+    const parsed = text.trim() === "" ? {value: undefined} : parseFieldText(field, text, "box");
+    message.textContent =
+      "problem" in parsed ? `${field.label} ${parsed.problem || describeAllowedValues(field)}.` : "";
     control.ariaInvalid = String("problem" in parsed);
     if ("value" in parsed) onChange(parsed.value);
   });
-  return el("div", "field", el("label", {for: control.id}, fieldName(field)), control, message);
+  return el("div", "field", el("label", {for: control.id}, formatFieldLabelWithUnit(field)), control, message);
 }

@@ -2,7 +2,7 @@
 
 import type {Scenario} from "../../lib/scenario/fields.js";
 import {formatCount} from "../../lib/text/format.js";
-import {countNodes, FLEET_AVERAGE, findProfile, hasOwnNodeCount} from "../../lib/workload/profiles.js";
+import {countProfileNodes, FLEET_AVERAGE, findProfile, hasExplicitNodeCount} from "../../lib/workload/profiles.js";
 import {el, segmentedControl} from "../dom.js";
 import type {WorkloadSelection} from "./form.js";
 
@@ -19,10 +19,10 @@ export function profilePicker(
     );
 
   const options = Object.fromEntries([
-    ...profiles.map((each) => [each.name, `${each.name} (${formatCount(countNodes(each), "nodes")})`]),
+    ...profiles.map((each) => [each.name, `${each.name} (${formatCount(countProfileNodes(each), "nodes")})`]),
     [FLEET_AVERAGE, "Fleet average"]
   ]);
-  const selected = hasOwnNodeCount(settings) ? undefined : (findProfile(profiles, profile)?.name ?? FLEET_AVERAGE);
+  const selected = hasExplicitNodeCount(settings) ? undefined : (findProfile(profiles, profile)?.name ?? FLEET_AVERAGE);
   return el(
     "p",
     "row profile-picker",

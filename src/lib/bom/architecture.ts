@@ -3,9 +3,9 @@
 import {group, groups} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {lossesOf} from "../failure/losses.js";
-import {allManaged, type Plan} from "../plan/plan.js";
-import {GLOBAL} from "../scenario/parse.js";
+import {computeBlastRadii} from "../failure/losses.js";
+import {listAllClusterDemands, type Plan} from "../plan/plan.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
 import type {Bom, BomLine} from "./bom.js";
 
 /** One management cluster, or several with the same hardware. */
@@ -43,7 +43,7 @@ const MAX_CARDS = {fleet: 12, region: 4};
 
 export function buildArchitecture(plan: Plan, {lines}: Bom): Architecture {
   const byRegion = group(lines, ({region}) => region);
-  const workloadClusters = new Map(allManaged(plan).map(({id, clusters}) => [id, clusters]));
+  const workloadClusters = new Map(listAllClusterDemands(plan).map(({id, clusters}) => [id, clusters]));
   const environments = new Map(plan.management.environments?.flatMap(({name, ids}) => ids.map((id) => [id, name])));
 
   const regions = plan.management.regions.map(({name, managedFrom, ...load}): RegionBox => {
@@ -68,7 +68,7 @@ export function buildArchitecture(plan: Plan, {lines}: Bom): Architecture {
       lines: inRegion
     };
   });
-  return {global: byRegion.get(GLOBAL) ?? [], globalRegion: plan.scenario.regions[0]?.name ?? "", regions};
+  return {global: byRegion.get(GLOBAL_REGION) ?? [], globalRegion: plan.scenario.regions[0]?.name ?? "", regions};
 }
 
 function mergeIdentical(cards: readonly ClusterCard[]): ClusterCard[] {
@@ -108,7 +108,7 @@ export interface BlastRadius {
 
 /** Returns the blast radius of a region failure, or `undefined` if the plan has no such region. */
 export function findBlastRadius(region: string, plan: Plan, catalog: Catalog): BlastRadius | undefined {
-  const loss = evaluateAsNumbers(() => lossesOf(plan, catalog)).find(
+  const loss = evaluateAsNumbers(() => computeBlastRadii(plan, catalog)).find(
     ({scope, id}) => scope === "region" && id === region
   );
   if (!loss) return undefined;
@@ -124,6 +124,7 @@ export function findBlastRadius(region: string, plan: Plan, catalog: Catalog): B
     unmanaged: loss.unmanaged.clusters,
     share: loss.clusterShare,
     dependentRegions: [...new Set(dependent.map(({name}) => name))],
-    losesGlobalTier: region === plan.scenario.regions[0]?.name && plan.bill.some((line) => line.region === GLOBAL)
+    losesGlobalTier:
+      region === plan.scenario.regions[0]?.name && plan.bill.some((line) => line.region === GLOBAL_REGION)
   };
 }

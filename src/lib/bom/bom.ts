@@ -4,18 +4,18 @@
  */
 
 import {group, sum} from "d3-array";
-import {type Role, tierGroups} from "../catalog/vocabulary.js";
-import {inWholeUsd} from "../cost/cost.js";
-import {diskPerVmGiB} from "../cost/disk-size.js";
-import type {BoughtLine} from "../cost/purchase-summary.js";
+import {type BillRole, billTierGroups} from "../catalog/vocabulary.js";
+import {roundPreservingTotal} from "../cost/cost.js";
+import {computeDiskPerVmGiB} from "../cost/disk-size.js";
+import type {ProvisionedLine} from "../cost/purchase-summary.js";
 import type {BillLine} from "../model/bill.js";
 import {isRunByCloud, type Plan} from "../plan/plan.js";
-import {extraCosts} from "../plan/roll-up.js";
-import {GLOBAL} from "../scenario/parse.js";
-import {type Currency, displayCurrency} from "../text/currency.js";
+import {listNonHardwareCosts} from "../plan/roll-up.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
+import {type Currency, getDisplayCurrency} from "../text/currency.js";
 import {formatCount, formatNumber} from "../text/format.js";
 
-export type TierId = (typeof tierGroups)[number]["id"];
+export type TierId = (typeof billTierGroups)[number]["id"];
 
 export const costKeys = ["upfront", "monthly", "amortized"] as const;
 export type CostKey = (typeof costKeys)[number];
@@ -29,7 +29,7 @@ export interface BomLine extends Costs {
   readonly managementCluster: string;
   /** `undefined` for a cost that belongs to no tier, such as data transfer or licenses. */
   readonly tier: TierId | undefined;
-  readonly role: Role | undefined;
+  readonly role: BillRole | undefined;
   readonly component: string;
   /** What is ordered: "VM", an instance type, "Object storage", "Managed service" or "Not priced". */
   readonly item: string;
@@ -69,7 +69,7 @@ export interface AddedPurchase {
 export const ADDED_PURCHASE_ID = "added-purchase";
 
 export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
-  const {currency = displayCurrency(plan.scenario), addedPurchase} = options;
+  const {currency = getDisplayCurrency(plan.scenario), addedPurchase} = options;
   const bought = new Map(plan.bought?.lines.map((line) => [line.lineId, line]));
   const costs = new Map(plan.cost?.byLine.map((line) => [line.id, line]));
 
@@ -82,7 +82,7 @@ export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
     };
     return {...describeLine(line, bought.get(line.id), plan), ...usd};
   });
-  const others = extraCosts(plan).map(({id, name, month, atStart}) =>
+  const others = listNonHardwareCosts(plan).map(({id, name, month, atStart}) =>
     costOnlyLine(id, name, {upfront: atStart?.plan ?? 0, monthly: month.plan, amortized: month.plan})
   );
   if (addedPurchase)
@@ -93,19 +93,21 @@ export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
   return {lines: roundCosts([...hardware, ...others], currency.rate), currency, scope: "Required today"};
 }
 
-const tierByRole = new Map(tierGroups.flatMap(({id, roles}) => roles.map((role): [Role, TierId] => [role, id])));
+const tierByRole = new Map(
+  billTierGroups.flatMap(({id, roles}) => roles.map((role): [BillRole, TierId] => [role, id]))
+);
 
 /** Returns the name of the tier that a role belongs to. */
-export function tierNameOfRole(role: Role): string {
+export function tierNameOfRole(role: BillRole): string {
   const tier = tierByRole.get(role);
   return tier ? tierName(tier) : role;
 }
 
 export function tierName(tier: TierId): string {
-  return tierGroups.find(({id}) => id === tier)?.name ?? tier;
+  return billTierGroups.find(({id}) => id === tier)?.name ?? tier;
 }
 
-function describeLine(line: BillLine, bought: BoughtLine | undefined, plan: Plan): Omit<BomLine, CostKey> {
+function describeLine(line: BillLine, bought: ProvisionedLine | undefined, plan: Plan): Omit<BomLine, CostKey> {
   const hasTargets = !isRunByCloud(line, plan);
   return {
     id: line.id,
@@ -118,7 +120,7 @@ function describeLine(line: BillLine, bought: BoughtLine | undefined, plan: Plan
     quantity: bought?.count.plan ?? 0,
     vcpu: bought?.vcpu.plan ?? 0,
     memoryGiB: bought?.memoryGiB.plan ?? 0,
-    diskGiB: bought ? diskPerVmGiB(bought) : 0,
+    diskGiB: bought ? computeDiskPerVmGiB(bought) : 0,
     objectTB: Math.round(10 * (line.objectTB?.plan ?? 0)) / 10,
     iops: (hasTargets && line.iops) || undefined,
     latencyMs: (hasTargets && line.latencyMs) || undefined,
@@ -132,13 +134,13 @@ function describeServers(region: string, {bought, cost, scenario}: Plan): string
   if (order?.id !== "host") return "Existing hosts";
 
   // The global tier runs in the first region.
-  const site = region === GLOBAL ? scenario.regions[0]?.name : region;
+  const site = region === GLOBAL_REGION ? scenario.regions[0]?.name : region;
   const pool = cost?.hosts.find((candidate) => candidate.region === site);
   const servers = pool ? `${formatCount(pool.hosts.plan, "new servers")} in ${site}` : "New servers";
   return `${servers} (${formatNumber(order.cores)} cores and ${formatNumber(order.memoryGiB)} GiB RAM each)`;
 }
 
-function itemOf(line: BillLine, bought: BoughtLine | undefined, plan: Plan): string {
+function itemOf(line: BillLine, bought: ProvisionedLine | undefined, plan: Plan): string {
   if (bought) return bought.hosts ? "VM" : bought.item;
   if (line.objectTB) return "Object storage";
   return isRunByCloud(line, plan) ? "Managed service" : "Not priced";
@@ -188,10 +190,10 @@ function roundColumn(lines: readonly MutableLine[], key: CostKey, rate: number, 
   const tiers = [...group(lines, ({tier, id}) => tier ?? id).values()];
   const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));
   const exactTotals = amounts.map((tier) => sum(tier));
-  const tierTotals = inWholeUsd(exactTotals, total);
+  const tierTotals = roundPreservingTotal(exactTotals, total);
 
   for (const [index, tier] of tiers.entries()) {
-    const whole = inWholeUsd(amounts[index] ?? [], tierTotals[index]);
+    const whole = roundPreservingTotal(amounts[index] ?? [], tierTotals[index]);
     for (const [position, line] of tier.entries()) line[key] = whole[position] ?? 0;
   }
 }

@@ -1,10 +1,10 @@
 /** Lists the size and performance that each kind of disk requires, and the guide's etcd disk targets for comparison. */
 
 import {greatest, groups, least, sum} from "d3-array";
-import type {Setting} from "../catalog/schemas.js";
+import type {PublishedSettingRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import type {TierId as ScaleTierId} from "../catalog/vocabulary.js";
-import {orderableDiskGiB} from "../cost/disk-size.js";
+import type {GuideTierId as ScaleTierId} from "../catalog/vocabulary.js";
+import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
 import type {BillLine} from "../model/bill.js";
 import type {Plan} from "../plan/plan.js";
 import {buildBom, type TierId} from "./bom.js";
@@ -24,7 +24,7 @@ export function listDiskTargets(plan: Plan): DiskTarget[] {
   const required = new Map(plan.bill.map((line) => [line.id, line]));
   const disks = buildBom(plan).lines.flatMap((bomLine): DiskTarget[] => {
     const line = required.get(bomLine.id);
-    const sizeGiB = orderableDiskGiB(requiredDiskGiB(plan, bomLine.id));
+    const sizeGiB = roundUpToOrderableDiskGiB(requiredDiskGiB(plan, bomLine.id));
     if (!line || !sizeGiB || !line.storageGB.high) return [];
     return [{line, name: lineName(bomLine), tier: bomLine.tier, count: bomLine.quantity, sizeGiB}];
   });
@@ -46,8 +46,8 @@ export function requiredDiskGiB({bought}: Plan, lineId: string): number {
 export interface GuideDiskTargets {
   /** The scale tier whose targets apply. The guide has none above Large, so XL and Extreme use those of Large. */
   readonly scaleTier: ScaleTierId;
-  readonly iops: Setting | undefined;
-  readonly latency: Setting | undefined;
+  readonly iops: PublishedSettingRow | undefined;
+  readonly latency: PublishedSettingRow | undefined;
 }
 
 const GUIDE_SOURCE = "S001";
@@ -55,7 +55,7 @@ const GUIDE_SOURCE = "S001";
 /** Returns the guide's strictest etcd disk targets for a scale tier. It has no targets for other disks. */
 export function findGuideDiskTargets(tier: ScaleTierId, {settings}: Pick<Catalog, "settings">): GuideDiskTargets {
   const scaleTier = tier === "xl" || tier === "extreme" ? "large" : tier;
-  const rowsOf = (metric: Setting["metric"]) =>
+  const rowsOf = (metric: PublishedSettingRow["metric"]) =>
     settings.filter(
       (row) =>
         row.source === GUIDE_SOURCE &&

@@ -1,7 +1,7 @@
 /** Explains the BOM figures that the plan itself does not have: disks in orderable sizes, and the guide's disk targets. */
 
 import type {Catalog} from "../catalog/tables.js";
-import {DISK_STEP_GIB, orderableDiskGiB} from "../cost/disk-size.js";
+import {DISK_STEP_GIB, roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
 import {filterBillLines} from "../model/bill.js";
 import type {Explanation} from "../model/explanation.js";
 import {explain} from "../plan/explain.js";
@@ -43,7 +43,7 @@ function explainDiskSpace(plan: Plan, catalog: Catalog, condition: string): Expl
 
 function explainDiskSize(plan: Plan, catalog: Catalog, lineId: string): Explanation {
   const requiredGiB = requiredDiskGiB(plan, lineId);
-  const sizeGiB = orderableDiskGiB(requiredGiB);
+  const sizeGiB = roundUpToOrderableDiskGiB(requiredGiB);
   return {
     label: "Disk size to order",
     value: sizeGiB,

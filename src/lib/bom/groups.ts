@@ -1,9 +1,9 @@
 /** Sums the lines of a BOM by tier, by region or line by line. */
 
 import {group, groups, max, min, sum} from "d3-array";
-import {tierGroups} from "../catalog/vocabulary.js";
+import {billTierGroups} from "../catalog/vocabulary.js";
 import {buildLineSelector} from "../model/bill.js";
-import {GLOBAL} from "../scenario/parse.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatNumber} from "../text/format.js";
 import {type Bom, type BomLine, type Costs, type TierId, tierName} from "./bom.js";
 
@@ -53,16 +53,16 @@ export function groupBom({lines}: Bom, by: Grouping): BomGroup[] {
 const groupers: Readonly<Record<Grouping, (lines: readonly BomLine[]) => BomGroup[]>> = {
   tier(lines) {
     const byTier = group(lines, ({tier}) => tier);
-    return tierGroups.flatMap(({id, name, roles}) => {
+    return billTierGroups.flatMap(({id, name, roles}) => {
       const own = byTier.get(id);
       return own ? makeGroup(id, name, own, buildLineSelector({role: roles}), id) : [];
     });
   },
   region: (lines) =>
     groups(lines, ({region}) => region)
-      .sort(([a], [b]) => Number(a === GLOBAL) - Number(b === GLOBAL))
+      .sort(([a], [b]) => Number(a === GLOBAL_REGION) - Number(b === GLOBAL_REGION))
       .map(([region, own]) =>
-        makeGroup(region, region === GLOBAL ? "Global tier" : region, own, buildLineSelector({region}))
+        makeGroup(region, region === GLOBAL_REGION ? "Global tier" : region, own, buildLineSelector({region}))
       ),
   line: (lines) =>
     lines.map((line) => makeGroup(line.id, lineName(line), [line], buildLineSelector({id: line.id}), line.tier))

@@ -2,8 +2,8 @@
 
 import {isRunByCloud, type Plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {traitsOf} from "../sizing/base/basis-traits.js";
-import {dedicatedFields} from "../sizing/nodes/node-sizes.js";
+import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
+import {dedicatedTierFields} from "../sizing/nodes/node-sizes.js";
 import type {Bom} from "./bom.js";
 
 export const optionalTierIds = ["etcd", "observability", "controllers", "fleet", "thanos"] as const;
@@ -20,7 +20,7 @@ export interface TierSwitch {
 export function describeSwitch(tier: OptionalTierId, plan: Plan, {lines}: Bom): TierSwitch {
   const {scenario, management} = plan;
   const isOn = lines.some((line) => line.tier === tier);
-  const lockedByGuide = traitsOf(scenario).byTier ? "Set by the guide" : "";
+  const lockedByGuide = getSizingBasisTraits(scenario).usesScaleTiers ? "Set by the guide" : "";
 
   if (tier === "thanos") {
     const isInGuideDesign = plan.tier.id === "xl" || plan.tier.id === "extreme";
@@ -41,5 +41,5 @@ export function describeSwitch(tier: OptionalTierId, plan: Plan, {lines}: Bom): 
   }
 
   const lockedBecause = isRunByCloud({role: tier}, plan) ? "Managed by the cloud provider" : lockedByGuide;
-  return {isOn, changes: {[dedicatedFields[tier]]: isOn ? "shared" : "own"}, lockedBecause};
+  return {isOn, changes: {[dedicatedTierFields[tier]]: isOn ? "shared" : "own"}, lockedBecause};
 }

@@ -3,19 +3,19 @@
 import {z} from "zod";
 import {configComponents} from "./flags.js";
 import {
-  date,
-  ids,
-  note,
-  notedRow,
-  oneOf,
-  orNull,
-  quantity,
-  someOf,
-  sourcedRow,
-  text,
-  version,
-  wholeNumber,
-  yesNo
+  dateCellSchema,
+  idListCellSchema,
+  optionalTextCellSchema,
+  createRowWithNoteSchema,
+  enumCellSchema,
+  nullableCellSchema,
+  quantityCellSchema,
+  enumListCellSchema,
+  createSourcedRowSchema,
+  textCellSchema,
+  versionCellSchema,
+  integerCellSchema,
+  yesNoCellSchema
 } from "./read-table.js";
 import {capiComponents, platformIds, providers} from "./vocabulary.js";
 
@@ -23,51 +23,51 @@ import {capiComponents, platformIds, providers} from "./vocabulary.js";
  * Validates a flag or field that exists from version `since` up to, but not including, `removed`. A reintroduced flag
  * has one row per version range. `default` is empty if there is none, or if capi/flag-defaults.csv defines it.
  */
-export const flagRow = notedRow({
-  component: oneOf(configComponents),
-  name: text,
-  type: oneOf(["int", "float", "bool", "duration", "string", "list", "map", "object", "api-version"]),
-  since: version,
-  deprecated: orNull(version),
-  removed: orNull(version),
-  default: note,
-  meaning: text
+export const componentFlagSchema = createRowWithNoteSchema({
+  component: enumCellSchema(configComponents),
+  name: textCellSchema,
+  type: enumCellSchema(["int", "float", "bool", "duration", "string", "list", "map", "object", "api-version"]),
+  since: versionCellSchema,
+  deprecated: nullableCellSchema(versionCellSchema),
+  removed: nullableCellSchema(versionCellSchema),
+  default: optionalTextCellSchema,
+  meaning: textCellSchema
 });
 
-export const changedDefaultRow = sourcedRow({
-  component: oneOf(configComponents),
-  name: text,
-  since: version,
-  default: text
+export const changedFlagDefaultSchema = createSourcedRowSchema({
+  component: enumCellSchema(configComponents),
+  name: textCellSchema,
+  since: versionCellSchema,
+  default: textCellSchema
 });
 
 /** Validates an incorrect name from a guide. It is wrong always, or only in versions that lack or deprecate it. */
-export const wrongFlagRow = sourcedRow({
-  component: oneOf(configComponents),
-  what: oneOf(["flag", "service-account"]),
-  name: text,
-  replacement: text,
-  always: yesNo,
-  why: text,
-  foundIn: ids,
-  correction: note
+export const incorrectFlagSchema = createSourcedRowSchema({
+  component: enumCellSchema(configComponents),
+  what: enumCellSchema(["flag", "service-account"]),
+  name: textCellSchema,
+  replacement: textCellSchema,
+  always: yesNoCellSchema,
+  why: textCellSchema,
+  foundIn: idListCellSchema,
+  correction: optionalTextCellSchema
 });
 
 /** Validates a feature gate or admission plugin that was added in version `since` and dropped in `removed`. */
-export const featureGateRow = sourcedRow({
-  component: oneOf(configComponents),
-  name: text,
-  since: version,
-  removed: orNull(version)
+export const featureGateSchema = createSourcedRowSchema({
+  component: enumCellSchema(configComponents),
+  name: textCellSchema,
+  since: versionCellSchema,
+  removed: nullableCellSchema(versionCellSchema)
 });
 
 /** Validates an alias that identifies a component in program names, images, provider labels or configuration keys. */
-export const componentNameRow = z.strictObject({id: text, component: oneOf(configComponents)});
+export const componentAliasSchema = z.strictObject({id: textCellSchema, component: enumCellSchema(configComponents)});
 
 /** Validates the oldest version whose flags are cataloged. The flags of earlier versions are unknown. */
-export const oldestVersionRow = sourcedRow({
-  components: someOf(configComponents),
-  version
+export const oldestCatalogedVersionSchema = createSourcedRowSchema({
+  components: enumListCellSchema(configComponents),
+  version: versionCellSchema
 });
 
 /**
@@ -75,131 +75,138 @@ export const oldestVersionRow = sourcedRow({
  * it must exceed, written as --other, 1.2*--other, or =--other if they may be equal. `unless` names a feature gate that
  * lifts the bounds, such as EKS=false.
  */
-export const flagRangeRow = sourcedRow({
-  components: someOf(configComponents),
-  name: text,
-  since: orNull(version),
-  removed: orNull(version),
-  min: orNull(quantity),
-  max: orNull(quantity),
-  among: ids,
+export const flagRangeSchema = createSourcedRowSchema({
+  components: enumListCellSchema(configComponents),
+  name: textCellSchema,
+  since: nullableCellSchema(versionCellSchema),
+  removed: nullableCellSchema(versionCellSchema),
+  min: nullableCellSchema(quantityCellSchema),
+  max: nullableCellSchema(quantityCellSchema),
+  among: idListCellSchema,
   above: z.union([z.literal(""), z.string().regex(/^(?:=|[\d.]+\*)?--[\w-]+$/, "must be a flag such as --other")]),
-  unless: note,
-  why: text
+  unless: optionalTextCellSchema,
+  why: textCellSchema
 });
 
 /** Validates a minor version of a configured component. Kubernetes rows name the etcd version that kubeadm installs. */
-export const configVersionRow = notedRow({
-  component: oneOf(["etcd", "kubernetes", "thanos", "kube-state-metrics"]),
-  version,
-  rank: wholeNumber,
-  etcd: orNull(version),
-  patch: orNull(version)
+export const componentVersionSchema = createRowWithNoteSchema({
+  component: enumCellSchema(["etcd", "kubernetes", "thanos", "kube-state-metrics"]),
+  version: versionCellSchema,
+  rank: integerCellSchema,
+  etcd: nullableCellSchema(versionCellSchema),
+  patch: nullableCellSchema(versionCellSchema)
 });
 
 /**
  * Validates how a controller manager is deployed in a range of minor versions. `metricsPort` is a port name, or a
  * number if the pod does not declare the port. `singletons` lists other objects that must exist only once.
  */
-export const managerRow = notedRow({
-  component: oneOf(capiComponents),
-  since: version,
-  until: orNull(version),
-  namespace: text,
-  deployment: text,
-  container: text,
-  containerIndex: wholeNumber,
-  serviceAccount: text,
-  lease: text,
+export const managerDeploymentSchema = createRowWithNoteSchema({
+  component: enumCellSchema(capiComponents),
+  since: versionCellSchema,
+  until: nullableCellSchema(versionCellSchema),
+  namespace: textCellSchema,
+  deployment: textCellSchema,
+  container: textCellSchema,
+  containerIndex: integerCellSchema,
+  serviceAccount: textCellSchema,
+  lease: textCellSchema,
   /** The leases, as namespace/name, of companion controllers that act on the same machines. */
-  otherLeases: ids,
+  otherLeases: idListCellSchema,
   /** The argument that enables leader election in the upstream manifest. It is empty if the manifest passes none. */
-  elects: note,
-  shardable: yesNo,
-  podLabel: text,
+  elects: optionalTextCellSchema,
+  shardable: yesNoCellSchema,
+  podLabel: textCellSchema,
   /** How Prometheus reaches the metrics: per pod, through a Service, or not at all from outside the pod. */
-  metricsBy: oneOf(["pod", "service", "nothing"]),
-  metricsPort: note,
-  metricsAuth: oneOf(["token", "none"]),
-  singletons: ids,
-  inShards: note
+  metricsBy: enumCellSchema(["pod", "service", "nothing"]),
+  metricsPort: optionalTextCellSchema,
+  metricsAuth: enumCellSchema(["token", "none"]),
+  singletons: idListCellSchema,
+  inShards: optionalTextCellSchema
 });
 
 /** Validates the version of an operator that a provider release requires but does not include, such as BMO. */
-export const operatorRow = sourcedRow({component: oneOf(capiComponents), version, operator: version});
+export const requiredOperatorSchema = createSourcedRowSchema({
+  component: enumCellSchema(capiComponents),
+  version: versionCellSchema,
+  operator: versionCellSchema
+});
 
 /** Validates the minimum Cluster API version that a provider requires, starting with the provider version `since`. */
-export const providerContractRow = sourcedRow({
-  component: oneOf(capiComponents),
-  since: version,
-  capi: version
+export const providerContractSchema = createSourcedRowSchema({
+  component: enumCellSchema(capiComponents),
+  since: versionCellSchema,
+  capi: versionCellSchema
 });
 
 /** Validates the Kubernetes versions that a Cluster API minor version supports, and its end-of-support date. */
-export const capiSupportRow = sourcedRow({
-  capi: version,
-  managementFrom: version,
-  managementTo: version,
-  workloadFrom: version,
-  workloadTo: version,
+export const capiSupportSchema = createSourcedRowSchema({
+  capi: versionCellSchema,
+  managementFrom: versionCellSchema,
+  managementTo: versionCellSchema,
+  workloadFrom: versionCellSchema,
+  workloadTo: versionCellSchema,
   /** The newer Kubernetes version that only the latest patch supports. It is never selected by default. */
-  laterTo: orNull(version),
-  ended: orNull(date)
+  laterTo: nullableCellSchema(versionCellSchema),
+  ended: nullableCellSchema(dateCellSchema)
 });
 
 /** Validates whether a provider's reconciler has one object per cluster or per machine, which sizes its workers. */
-export const providerReconcilerRow = sourcedRow({
-  component: oneOf(capiComponents),
-  reconciler: text,
-  counts: oneOf(["cluster", "machine"])
+export const providerReconcilerSchema = createSourcedRowSchema({
+  component: enumCellSchema(capiComponents),
+  reconciler: textCellSchema,
+  counts: enumCellSchema(["cluster", "machine"])
 });
 
 /** Validates an add-on that a provider's clusters need, and how it is installed. `label` selects the clusters. */
-export const addonRow = notedRow({
-  provider: oneOf(providers),
-  addon: oneOf(["cni", "ccm", "csi"]),
-  name: text,
-  by: oneOf(["HelmChartProxy", "ClusterResourceSet", "yourself", "nothing"]),
-  label: note,
-  repo: note,
-  chart: note,
+export const clusterAddonSchema = createRowWithNoteSchema({
+  provider: enumCellSchema(providers),
+  addon: enumCellSchema(["cni", "ccm", "csi"]),
+  name: textCellSchema,
+  by: enumCellSchema(["HelmChartProxy", "ClusterResourceSet", "yourself", "nothing"]),
+  label: optionalTextCellSchema,
+  repo: optionalTextCellSchema,
+  chart: optionalTextCellSchema,
   /** The Helm chart with the add-on's CRDs, if they are in a separate chart. */
-  crdChart: note,
-  release: note,
-  namespace: note,
-  versionVariable: note,
+  crdChart: optionalTextCellSchema,
+  release: optionalTextCellSchema,
+  namespace: optionalTextCellSchema,
+  versionVariable: optionalTextCellSchema,
   /** The latest chart version when the row was last checked. If it is empty, clusters install the current latest. */
-  version: note
+  version: optionalTextCellSchema
 });
 
 /** Validates a provider's cluster and machine resource kinds for a range of provider or Cluster API versions. */
-export const infrastructureRow = notedRow({
-  provider: oneOf(providers),
-  by: oneOf(["capi", "provider"]),
-  since: version,
-  until: orNull(version),
-  apiVersion: text,
-  clusterKind: text,
-  machineKind: text,
+export const infrastructureKindsSchema = createRowWithNoteSchema({
+  provider: enumCellSchema(providers),
+  by: enumCellSchema(["capi", "provider"]),
+  since: versionCellSchema,
+  until: nullableCellSchema(versionCellSchema),
+  apiVersion: textCellSchema,
+  clusterKind: textCellSchema,
+  machineKind: textCellSchema,
   /** The first minor version with the cluster template that a ClusterClass requires, if it is later than `since`. */
-  classSince: orNull(version)
+  classSince: nullableCellSchema(versionCellSchema)
 });
 
 const fieldMapSchema = z.record(z.string(), z.unknown());
 const stringMapSchema = z.record(z.string(), z.string());
 
 /** Validates a group of Kubernetes objects for the generated configuration, with placeholders for plan values. */
-export const objectsRow = z.strictObject({id: text, objects: z.array(z.union([fieldMapSchema, text]))});
+export const objectTemplatesSchema = z.strictObject({
+  id: textCellSchema,
+  objects: z.array(z.union([fieldMapSchema, textCellSchema]))
+});
 
 /** Validates a ClusterClass patch, which writes a variable or a built-in cluster value into the templates. */
 const classPatchSchema = z.strictObject({
-  name: text,
-  variable: z.strictObject({description: text, value: text}).optional(),
+  name: textCellSchema,
+  variable: z.strictObject({description: textCellSchema, value: textCellSchema}).optional(),
   targets: z.array(
     z.strictObject({
-      in: oneOf(["cluster", "control-plane", "control-plane-machines", "workers", "worker-machines"]),
-      path: text,
-      template: text.optional()
+      in: enumCellSchema(["cluster", "control-plane", "control-plane-machines", "workers", "worker-machines"]),
+      path: textCellSchema,
+      template: textCellSchema.optional()
     })
   )
 });
@@ -207,56 +214,63 @@ const classPatchSchema = z.strictObject({
 /** Validates the edits to a provider's upstream clusterctl template. A `null` in `fields` removes that field. */
 const upstreamTemplateSchema = z.strictObject({
   /** The first version whose template uses an external cloud provider instead of the in-tree one. */
-  since: version.optional(),
-  later: text.optional(),
+  since: versionCellSchema.optional(),
+  later: textCellSchema.optional(),
   /** The only Cluster API resource version that the edits support. If it is absent, they support both versions. */
-  only: z.strictObject({api: text, since: version.optional()}).optional(),
+  only: z.strictObject({api: textCellSchema, since: versionCellSchema.optional()}).optional(),
   /** The variables that only this template requires. */
-  asks: z.array(text),
+  asks: z.array(textCellSchema),
   /** The template variables that Headroom sets to a value or renames. */
   variables: stringMapSchema.default({}),
   /** The variables that may be empty, each with the field to remove in that case, because the API server rejects it. */
   optional: stringMapSchema.default({}),
   changes: z
-    .array(z.strictObject({kind: text, name: text.optional(), version: text.optional(), fields: fieldMapSchema}))
+    .array(
+      z.strictObject({
+        kind: textCellSchema,
+        name: textCellSchema.optional(),
+        version: textCellSchema.optional(),
+        fields: fieldMapSchema
+      })
+    )
     .default([]),
   /** Whether the template installs the cloud controller manager, so that clusters/addons.yaml does not have to. */
   bringsCloudProvider: z.boolean().default(false),
   /** Whether the template refers to the `credentials` Secret without defining it. */
   lacksCredentials: z.boolean().default(false),
   /** The objects to remove from the template because another file provides them. */
-  leftOut: z.array(z.strictObject({kind: text, name: text.optional()})).default([])
+  leftOut: z.array(z.strictObject({kind: textCellSchema, name: textCellSchema.optional()})).default([])
 });
 
 /** Validates the credentials of a provider's controller manager, which clusterctl writes into its manifests. */
 const managerCredentialsSchema = z.strictObject({
-  variables: z.array(text),
+  variables: z.array(textCellSchema),
   /** The nonsecret variables that the manifests also require. */
-  others: z.array(text).default([]),
-  tools: z.array(text).default([]),
-  commands: z.array(text),
+  others: z.array(textCellSchema).default([]),
+  tools: z.array(textCellSchema).default([]),
+  commands: z.array(textCellSchema),
   /** The credentials that the manager uses in a local kind cluster, where it has no cloud role. */
-  keysOfKind: text.optional(),
+  keysOfKind: textCellSchema.optional(),
   /** The Secret without which the manager cannot start or create machines. */
-  secret: z.looseObject({name: text})
+  secret: z.looseObject({name: textCellSchema})
 });
 
 /** Validates the templates and script fragments that create a provider's clusters and machines, by cluster kind. */
-export const providerTemplateRow = z.strictObject({
-  id: text,
-  provider: oneOf(providers),
+export const providerTemplateSchema = z.strictObject({
+  id: textCellSchema,
+  provider: enumCellSchema(providers),
   cluster: fieldMapSchema,
   /** The cluster fields for a ClusterClass template, if they differ from `cluster`. */
   classCluster: fieldMapSchema.optional(),
   annotations: stringMapSchema.optional(),
   machines: z.record(z.string(), fieldMapSchema),
   /** The machine field that sets the size of the system disk, in GB. */
-  disk: z.strictObject({field: text, default: z.number().nullable()}).optional(),
+  disk: z.strictObject({field: textCellSchema, default: z.number().nullable()}).optional(),
   /** The node name that the provider uses to match a node to its machine. */
-  nodeName: text.optional(),
+  nodeName: textCellSchema.optional(),
   kubeletArgs: stringMapSchema,
   controllerManagerArgs: stringMapSchema.optional(),
-  etcdDataDir: text.optional(),
+  etcdDataDir: textCellSchema.optional(),
   setup: z.record(z.string(), fieldMapSchema).default({}),
   beside: z.array(fieldMapSchema).default([]),
   /** The Secret with a cluster's provider credentials. It gets its own file so that the others can be kept in Git. */
@@ -267,26 +281,26 @@ export const providerTemplateRow = z.strictObject({
   remediation: fieldMapSchema.optional(),
   patches: z.array(classPatchSchema).default([]),
   upstream: upstreamTemplateSchema.optional(),
-  note: text,
-  needs: z.array(text).default([]),
-  later: z.array(text).default([]),
-  tools: z.array(text).default([]),
+  note: textCellSchema,
+  needs: z.array(textCellSchema).default([]),
+  later: z.array(textCellSchema).default([]),
+  tools: z.array(textCellSchema).default([]),
   /** The environment variables that the provider's shell commands require. */
-  asks: z.array(text).default([]),
+  asks: z.array(textCellSchema).default([]),
   /** The per-cluster addresses that the README exports, if a cluster needs more than its API server address. */
-  addresses: text.optional(),
-  checks: text.optional(),
+  addresses: textCellSchema.optional(),
+  checks: textCellSchema.optional(),
   /** A command that prints the machine image, or prints nothing if the image does not exist. */
-  findsImage: text.optional(),
-  signIn: text.optional(),
+  findsImage: textCellSchema.optional(),
+  signIn: textCellSchema.optional(),
   /** The commands that configure the controller manager after installation and after each upgrade. */
-  afterInstall: text.optional(),
+  afterInstall: textCellSchema.optional(),
   /** A shell test for whether a namespace has capacity for a cluster's machines, and the message if none has. */
-  room: z.strictObject({test: text, otherwise: text}).optional(),
-  beforeCluster: text.optional(),
+  room: z.strictObject({test: textCellSchema, otherwise: textCellSchema}).optional(),
+  beforeCluster: textCellSchema.optional(),
   /** The CSI driver for a management cluster that Cluster API creates. */
   storage: z
-    .strictObject({driver: text, comesWithCluster: z.boolean(), parameters: stringMapSchema.optional()})
+    .strictObject({driver: textCellSchema, comesWithCluster: z.boolean(), parameters: stringMapSchema.optional()})
     .optional(),
   /** The MTU for the network plugin, if the value that it detects automatically is too large. */
   mtu: z.number().optional(),
@@ -295,90 +309,101 @@ export const providerTemplateRow = z.strictObject({
   extras: z
     .strictObject({
       /** The variables that clusterctl requires for the manager's manifests, although the manager does not use them. */
-      emptyVariables: z.array(text).optional(),
+      emptyVariables: z.array(textCellSchema).optional(),
       /** The IPAM provider that must be installed separately, starting with the provider version `since`. */
-      ipam: z.strictObject({name: text, namespace: text, since: version}).optional(),
+      ipam: z.strictObject({name: textCellSchema, namespace: textCellSchema, since: versionCellSchema}).optional(),
       /** The location of the releases of the operator in operators.csv. Each release has an install.yaml. */
-      operatorReleases: text.optional()
+      operatorReleases: textCellSchema.optional()
     })
     .optional()
 });
 
-export const platformSetupRow = z.strictObject({
-  id: oneOf(platformIds),
-  asks: z.array(text).default([]),
-  install: text.optional(),
-  delivery: z.strictObject({file: oneOf(["argo-cd.yaml", "flux.yaml"]), how: text}).optional(),
+export const platformSetupSchema = z.strictObject({
+  id: enumCellSchema(platformIds),
+  asks: z.array(textCellSchema).default([]),
+  install: textCellSchema.optional(),
+  delivery: z.strictObject({file: enumCellSchema(["argo-cd.yaml", "flux.yaml"]), how: textCellSchema}).optional(),
   installer: z
-    .strictObject({namespace: text, labels: stringMapSchema, unread: text, addresses: text, variables: text})
+    .strictObject({
+      namespace: textCellSchema,
+      labels: stringMapSchema,
+      unread: textCellSchema,
+      addresses: textCellSchema,
+      variables: textCellSchema
+    })
     .optional()
 });
 
-export const controlPlaneProviderRow = z.strictObject({
-  id: text,
-  name: text,
-  of: text,
+export const controlPlaneProviderSchema = z.strictObject({
+  id: textCellSchema,
+  name: textCellSchema,
+  of: textCellSchema,
   platforms: stringMapSchema.default({}),
-  flavor: text.optional(),
+  flavor: textCellSchema.optional(),
   flavors: stringMapSchema.default({}),
-  asks: z.array(text).default([]),
-  poolMachines: text.default("$workers"),
-  edit: text.optional(),
-  gate: text.optional(),
-  source: text
+  asks: z.array(textCellSchema).default([]),
+  poolMachines: textCellSchema.default("$workers"),
+  edit: textCellSchema.optional(),
+  gate: textCellSchema.optional(),
+  source: textCellSchema
 });
 
 const falseByDefaultSchema = z.boolean().default(false);
 
-export const variableRow = z.strictObject({
-  id: text,
-  about: text,
-  example: text.optional(),
-  find: text.optional(),
-  value: text.optional(),
+export const scriptVariableSchema = z.strictObject({
+  id: textCellSchema,
+  about: textCellSchema,
+  example: textCellSchema.optional(),
+  find: textCellSchema.optional(),
+  value: textCellSchema.optional(),
   optional: falseByDefaultSchema,
   secret: falseByDefaultSchema,
   elsewhere: falseByDefaultSchema
 });
 
 /** Validates a kube-state-metrics metric for Cluster API objects in a range of versions. Labels are name=path pairs. */
-export const stateMetricRow = notedRow({
-  group: text,
-  object: text,
-  resource: text,
-  metric: text,
+export const stateMetricSchema = createRowWithNoteSchema({
+  group: textCellSchema,
+  object: textCellSchema,
+  resource: textCellSchema,
+  metric: textCellSchema,
   /** The metric exposes labels (Info), a number (Gauge), a series per state, or a series per condition and status. */
-  type: oneOf(["Info", "Gauge", "StateSet", "Conditions"]),
-  path: note,
-  labels: ids,
-  states: ids,
-  since: version,
-  until: orNull(version),
-  help: text
+  type: enumCellSchema(["Info", "Gauge", "StateSet", "Conditions"]),
+  path: optionalTextCellSchema,
+  labels: idListCellSchema,
+  states: idListCellSchema,
+  since: versionCellSchema,
+  until: nullableCellSchema(versionCellSchema),
+  help: textCellSchema
 });
 
 /** Validates a setting in a generated configuration file, with placeholders for plan values. */
-export const settingRow = z.strictObject({
-  id: text,
-  component: oneOf(configComponents),
-  of: text.optional(),
-  name: text,
-  value: z.union([text, z.number(), z.boolean()]),
-  why: text,
-  source: text,
-  explain: text.optional(),
-  when: text.optional(),
-  rule: text.optional()
+export const generatedSettingSchema = z.strictObject({
+  id: textCellSchema,
+  component: enumCellSchema(configComponents),
+  of: textCellSchema.optional(),
+  name: textCellSchema,
+  value: z.union([textCellSchema, z.number(), z.boolean()]),
+  why: textCellSchema,
+  source: textCellSchema,
+  explain: textCellSchema.optional(),
+  when: textCellSchema.optional(),
+  rule: textCellSchema.optional()
 });
 
-export const priorityLevelRow = sourcedRow({shares: wholeNumber});
+export const priorityLevelSchema = createSourcedRowSchema({shares: integerCellSchema});
 
-export const panelRow = sourcedRow({title: text, type: oneOf(["stat", "timeseries"]), unit: text, legend: note});
+export const dashboardPanelSchema = createSourcedRowSchema({
+  title: textCellSchema,
+  type: enumCellSchema(["stat", "timeseries"]),
+  unit: textCellSchema,
+  legend: optionalTextCellSchema
+});
 
-export type Flag = z.infer<typeof flagRow>;
-export type ManagerRow = z.infer<typeof managerRow>;
-export type InfrastructureRow = z.infer<typeof infrastructureRow>;
-export type CapiSupport = z.infer<typeof capiSupportRow>;
-export type Addon = z.infer<typeof addonRow>;
-export type Panel = z.infer<typeof panelRow>;
-export type StateMetric = z.infer<typeof stateMetricRow>;
+export type ComponentFlagRow = z.infer<typeof componentFlagSchema>;
+export type ManagerDeploymentRow = z.infer<typeof managerDeploymentSchema>;
+export type InfrastructureKindsRow = z.infer<typeof infrastructureKindsSchema>;
+export type CapiSupportRow = z.infer<typeof capiSupportSchema>;
+export type ClusterAddonRow = z.infer<typeof clusterAddonSchema>;
+export type DashboardPanelRow = z.infer<typeof dashboardPanelSchema>;
+export type StateMetricRow = z.infer<typeof stateMetricSchema>;

@@ -26,18 +26,18 @@ export const configComponents = [
 ] as const;
 
 /** The flag catalog lists every flag of these components, so a flag that it lacks does not exist. */
-export const completeComponents = [...capiComponents, "etcd"] as const;
+export const fullyCatalogedComponents = [...capiComponents, "etcd"] as const;
 
 export type ConfigComponent = (typeof configComponents)[number];
 
 type WithRules = {readonly tables: {readonly configRules: readonly RuleRow[]}};
 
 /** Returns the value of a parameter in data/flags/rules.csv. */
-export function configRule(context: WithRules, id: string): number {
-  return configRuleRow(context, id).value;
+export function getConfigRuleValue(context: WithRules, id: string): number {
+  return getConfigRuleRow(context, id).value;
 }
 
-export function configRuleRow({tables}: WithRules, id: string): RuleRow {
+export function getConfigRuleRow({tables}: WithRules, id: string): RuleRow {
   const row = tables.configRules.find((rule) => rule.id === id);
   if (!row) throw new Error(`flags/rules.csv: no row ${id}`);
   return row;
@@ -48,17 +48,17 @@ export function configRuleRow({tables}: WithRules, id: string): RuleRow {
  *
  * @throws Error if the file does not exist in data/
  */
-export function fileIn<T>(files: Readonly<Record<string, T>>, path: string): T {
+export function getBundledFile<T>(files: Readonly<Record<string, T>>, path: string): T {
   const file = files[path];
   if (file === undefined) throw new Error(`${path}: not found in data/scripts or data/manifests`);
   return file;
 }
 
 /** Matches the comparison with a threshold at the end of an alert expression. */
-export const BOUND = /(>=|<=|==|>|<) ([0-9.]+)$/;
+export const ALERT_THRESHOLD_PATTERN = /(>=|<=|==|>|<) ([0-9.]+)$/;
 
 /** Returns the threshold at the end of an alert expression, or `undefined` if it has none, as in absent(up). */
-export function alertBoundOf(expr: string): number | undefined {
-  const bound = BOUND.exec(expr)?.[2];
+export function parseAlertThreshold(expr: string): number | undefined {
+  const bound = ALERT_THRESHOLD_PATTERN.exec(expr)?.[2];
   return bound === undefined ? undefined : Number(bound);
 }

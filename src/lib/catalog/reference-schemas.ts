@@ -2,99 +2,99 @@
 
 import type {z} from "zod";
 import {
-  date,
-  note,
-  notedRow,
-  oneOf,
-  orNull,
-  provider,
-  quantity,
-  signed,
-  sourcedRow,
-  text,
-  version,
-  wholeNumber
+  dateCellSchema,
+  optionalTextCellSchema,
+  createRowWithNoteSchema,
+  enumCellSchema,
+  nullableCellSchema,
+  providerCellSchema,
+  quantityCellSchema,
+  signedCellSchema,
+  createSourcedRowSchema,
+  textCellSchema,
+  versionCellSchema,
+  integerCellSchema
 } from "./read-table.js";
 import {capiComponents, capiProducts, capiSettings} from "./vocabulary.js";
 
 /** Validates a size class from etcd's hardware guide. The largest class has no upper bounds. IOPS are concurrent. */
-export const etcdClassRow = notedRow({
-  id: oneOf(["small", "medium", "large", "xlarge"]),
-  clientsBelow: orNull(wholeNumber),
-  requestsPerSecondBelow: orNull(wholeNumber),
-  dataMBTo: orNull(wholeNumber),
-  vcpu: wholeNumber,
-  memoryGiB: wholeNumber,
-  concurrentIops: wholeNumber,
-  bandwidthMBps: quantity,
-  exampleNodes: wholeNumber
+export const etcdHardwareClassSchema = createRowWithNoteSchema({
+  id: enumCellSchema(["small", "medium", "large", "xlarge"]),
+  clientsBelow: nullableCellSchema(integerCellSchema),
+  requestsPerSecondBelow: nullableCellSchema(integerCellSchema),
+  dataMBTo: nullableCellSchema(integerCellSchema),
+  vcpu: integerCellSchema,
+  memoryGiB: integerCellSchema,
+  concurrentIops: integerCellSchema,
+  bandwidthMBps: quantityCellSchema,
+  exampleNodes: integerCellSchema
 });
 
 /** Validates a Kubernetes scalability threshold, such as the maximum number of pods per cluster. */
-export const thresholdRow = notedRow({
-  quantity: text,
-  scope: oneOf(["cluster", "namespace", "node", "type", "object", "service"]),
-  value: quantity,
-  unit: text
+export const kubernetesThresholdSchema = createRowWithNoteSchema({
+  quantity: textCellSchema,
+  scope: enumCellSchema(["cluster", "namespace", "node", "type", "object", "service"]),
+  value: quantityCellSchema,
+  unit: textCellSchema
 });
 
 /** Validates a coefficient of Red Hat ACM's observability sizing formula. Volume rows also give a replica count. */
-export const acmCoefficientRow = notedRow({
-  label: text,
-  value: signed,
-  unit: text,
-  replicas: orNull(wholeNumber)
+export const acmCoefficientSchema = createRowWithNoteSchema({
+  label: textCellSchema,
+  value: signedCellSchema,
+  unit: textCellSchema,
+  replicas: nullableCellSchema(integerCellSchema)
 });
 
 /**
  * Validates a controller default that applies from version `since` through every patch of `until`, or indefinitely if
  * `until` is empty. An empty `flag` means that the value is hard-coded. An empty `value` means no client-side limit.
  */
-export const capiDefaultRow = notedRow({
-  provider,
-  component: oneOf(capiComponents),
-  flag: note,
-  what: oneOf(capiSettings),
-  reconciler: note,
-  since: version,
-  until: orNull(version),
-  value: orNull(quantity)
+export const capiDefaultSchema = createRowWithNoteSchema({
+  provider: providerCellSchema,
+  component: enumCellSchema(capiComponents),
+  flag: optionalTextCellSchema,
+  what: enumCellSchema(capiSettings),
+  reconciler: optionalTextCellSchema,
+  since: versionCellSchema,
+  until: nullableCellSchema(versionCellSchema),
+  value: nullableCellSchema(quantityCellSchema)
 });
 
 /** Validates a minor release of Cluster API or of a provider. */
-export const capiVersionRow = notedRow({
-  component: oneOf(capiProducts),
-  version,
-  rank: wholeNumber,
+export const capiVersionSchema = createRowWithNoteSchema({
+  component: enumCellSchema(capiProducts),
+  version: versionCellSchema,
+  rank: integerCellSchema,
   /** The latest patch release of the minor version at the time the row was last checked. */
-  patch: version,
+  patch: versionCellSchema,
   /** The number of API versions that the API server serves, each with its own cache. Only Cluster API rows set it. */
-  servedVersions: orNull(wholeNumber),
+  servedVersions: nullableCellSchema(integerCellSchema),
   /** The Cluster API minor version that the provider's latest patch was built with. Only provider rows set it. */
-  builtWith: orNull(version),
+  builtWith: nullableCellSchema(versionCellSchema),
   /** The Cluster API contract that the provider implements. */
-  contract: note,
+  contract: optionalTextCellSchema,
   /** The minimum infrastructure versions that the release requires. */
-  needs: note
+  needs: optionalTextCellSchema
 });
 
 /** Validates a Cluster API provider contract, with the release and date that remove it, if they are announced. */
-export const capiContractRow = sourcedRow({
-  endsWith: orNull(version),
-  endsOn: orNull(date)
+export const capiContractSchema = createSourcedRowSchema({
+  endsWith: nullableCellSchema(versionCellSchema),
+  endsOn: nullableCellSchema(dateCellSchema)
 });
 
 /** Validates a measured time to scale from one cluster count to another. Rows that report only a total start at 0. */
-export const scaleOutRow = notedRow({
-  setup: text,
-  from: wholeNumber,
-  to: wholeNumber,
-  minutes: quantity,
-  qps: orNull(wholeNumber),
-  burst: orNull(wholeNumber),
-  concurrency: orNull(wholeNumber)
+export const scaleOutMeasurementSchema = createRowWithNoteSchema({
+  setup: textCellSchema,
+  from: integerCellSchema,
+  to: integerCellSchema,
+  minutes: quantityCellSchema,
+  qps: nullableCellSchema(integerCellSchema),
+  burst: nullableCellSchema(integerCellSchema),
+  concurrency: nullableCellSchema(integerCellSchema)
 });
 
-export type CapiDefault = z.infer<typeof capiDefaultRow>;
-export type ScaleOutRow = z.infer<typeof scaleOutRow>;
-export type Threshold = z.infer<typeof thresholdRow>;
+export type CapiDefault = z.infer<typeof capiDefaultSchema>;
+export type ScaleOutRow = z.infer<typeof scaleOutMeasurementSchema>;
+export type KubernetesThreshold = z.infer<typeof kubernetesThresholdSchema>;

@@ -2,242 +2,257 @@
 
 import {z} from "zod";
 import {
-  date,
-  ids,
-  note,
-  oneOf,
-  orNull,
-  provider,
-  quantity,
-  someOf,
-  sourcedRow,
-  text,
-  version,
-  wholeNumber,
-  yesNo
+  dateCellSchema,
+  idListCellSchema,
+  optionalTextCellSchema,
+  enumCellSchema,
+  nullableCellSchema,
+  providerCellSchema,
+  quantityCellSchema,
+  enumListCellSchema,
+  createSourcedRowSchema,
+  textCellSchema,
+  versionCellSchema,
+  integerCellSchema,
+  yesNoCellSchema
 } from "./read-table.js";
-import {billTables, kinds, metrics, pages, roles, tierIds} from "./vocabulary.js";
+import {guideBillTableIds, evidenceKinds, targetMetricIds, sitePageIds, billRoles, guideTierIds} from "./vocabulary.js";
 
 /** Validates a cited source. `date` is its publication date, if known, and `read` is the date it was last checked. */
-export const sourceRow = z.strictObject({
-  id: text,
-  provider,
-  title: text,
-  publisher: text,
-  url: orNull(z.url({error: "must be a URL such as https://example.com"})),
-  date: orNull(date),
-  read: date,
-  kind: oneOf(kinds),
-  reviewBy: date,
-  note
+export const citedSourceSchema = z.strictObject({
+  id: textCellSchema,
+  provider: providerCellSchema,
+  title: textCellSchema,
+  publisher: textCellSchema,
+  url: nullableCellSchema(z.url({error: "must be a URL such as https://example.com"})),
+  date: nullableCellSchema(dateCellSchema),
+  read: dateCellSchema,
+  kind: enumCellSchema(evidenceKinds),
+  reviewBy: dateCellSchema,
+  note: optionalTextCellSchema
 });
 
 /** Validates the cluster and machine range of a scale tier. Upper bounds are inclusive, except for `machinesBelow`. */
-export const tierRow = sourcedRow({
-  id: oneOf(tierIds),
-  label: text,
-  rank: wholeNumber,
-  clustersFrom: wholeNumber,
-  clustersTo: orNull(wholeNumber),
-  machinesFrom: wholeNumber,
-  machinesTo: orNull(wholeNumber),
-  machinesBelow: orNull(wholeNumber),
-  architecture: text,
-  useCase: text,
-  keyChallenge: text
+export const scaleTierSchema = createSourcedRowSchema({
+  id: enumCellSchema(guideTierIds),
+  label: textCellSchema,
+  rank: integerCellSchema,
+  clustersFrom: integerCellSchema,
+  clustersTo: nullableCellSchema(integerCellSchema),
+  machinesFrom: integerCellSchema,
+  machinesTo: nullableCellSchema(integerCellSchema),
+  machinesBelow: nullableCellSchema(integerCellSchema),
+  architecture: textCellSchema,
+  useCase: textCellSchema,
+  keyChallenge: textCellSchema
 });
 
 /** Validates a row of the guide's hardware tables. Sizes are per node, or per instance if the row has no nodes. */
-export const billRow = sourcedRow({
-  table: oneOf(billTables),
-  role: oneOf(["management-cluster", ...roles]),
-  component: text,
-  hostsEtcd: yesNo,
-  per: oneOf(["management-cluster", "fleet", "hub", "region"]),
-  nodesLow: wholeNumber,
-  nodesHigh: wholeNumber,
-  instancesLow: orNull(wholeNumber),
-  instancesHigh: orNull(wholeNumber),
-  vcpuLow: wholeNumber,
-  vcpuHigh: wholeNumber,
-  memoryGiBLow: wholeNumber,
-  memoryGiBHigh: wholeNumber,
-  storageGBLow: wholeNumber,
-  storageGBHigh: wholeNumber,
-  objectTBLow: orNull(wholeNumber),
-  objectTBHigh: orNull(wholeNumber),
-  storageClass: note
+export const guideBillRowSchema = createSourcedRowSchema({
+  table: enumCellSchema(guideBillTableIds),
+  role: enumCellSchema(["management-cluster", ...billRoles]),
+  component: textCellSchema,
+  hostsEtcd: yesNoCellSchema,
+  per: enumCellSchema(["management-cluster", "fleet", "hub", "region"]),
+  nodesLow: integerCellSchema,
+  nodesHigh: integerCellSchema,
+  instancesLow: nullableCellSchema(integerCellSchema),
+  instancesHigh: nullableCellSchema(integerCellSchema),
+  vcpuLow: integerCellSchema,
+  vcpuHigh: integerCellSchema,
+  memoryGiBLow: integerCellSchema,
+  memoryGiBHigh: integerCellSchema,
+  storageGBLow: integerCellSchema,
+  storageGBHigh: integerCellSchema,
+  objectTBLow: nullableCellSchema(integerCellSchema),
+  objectTBHigh: nullableCellSchema(integerCellSchema),
+  storageClass: optionalTextCellSchema
 });
 
 /** Validates a total as the guide prints it, for comparison with the sum of the guide's own rows. */
-export const statedRow = sourcedRow({
-  table: oneOf([...billTables, "xl-three-regions"]),
-  row: text,
-  quantity: oneOf(["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"]),
-  low: wholeNumber,
-  high: wholeNumber,
-  printed: text,
-  correction: note
+export const statedTotalSchema = createSourcedRowSchema({
+  table: enumCellSchema([...guideBillTableIds, "xl-three-regions"]),
+  row: textCellSchema,
+  quantity: enumCellSchema(["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"]),
+  low: integerCellSchema,
+  high: integerCellSchema,
+  printed: textCellSchema,
+  correction: optionalTextCellSchema
 });
 
 /** Validates a published setting or performance target, in a normalized unit and in its original wording. */
-export const settingRow = sourcedRow({
-  component: oneOf(["etcd", "kube-apiserver", "kube-scheduler"]),
-  scope: someOf([...tierIds, "all", "nodes>=1000"]),
-  metric: oneOf(metrics),
-  value: quantity,
-  unit: text,
-  printed: text,
-  decides: yesNo,
-  reason: note,
-  correction: note
+export const publishedSettingSchema = createSourcedRowSchema({
+  component: enumCellSchema(["etcd", "kube-apiserver", "kube-scheduler"]),
+  scope: enumListCellSchema([...guideTierIds, "all", "nodes>=1000"]),
+  metric: enumCellSchema(targetMetricIds),
+  value: quantityCellSchema,
+  unit: textCellSchema,
+  printed: textCellSchema,
+  decides: yesNoCellSchema,
+  reason: optionalTextCellSchema,
+  correction: optionalTextCellSchema
 });
 
 /** Validates a model parameter that has a single value, with its source and rationale. */
-export const ruleRow = sourcedRow({
-  label: text,
-  value: quantity,
-  unit: note,
-  date,
-  measuredRange: note,
-  reviewBy: date,
-  why: text
+export const ruleRowSchema = createSourcedRowSchema({
+  label: textCellSchema,
+  value: quantityCellSchema,
+  unit: optionalTextCellSchema,
+  date: dateCellSchema,
+  measuredRange: optionalTextCellSchema,
+  reviewBy: dateCellSchema,
+  why: textCellSchema
 });
 
-export const editionRow = sourcedRow({
-  id: oneOf(["starter", "pro", "ultimate"]),
-  label: text,
-  rank: wholeNumber,
-  clustersLow: wholeNumber,
-  clustersHigh: wholeNumber,
-  openEnded: yesNo,
-  fleetManagement: text,
-  insights: text,
-  overheadLow: wholeNumber,
-  overheadHigh: wholeNumber,
-  printedClusters: text,
-  printedOverhead: text,
-  per: oneOf(["fleet", "management-cluster"])
+export const nkpEditionSchema = createSourcedRowSchema({
+  id: enumCellSchema(["starter", "pro", "ultimate"]),
+  label: textCellSchema,
+  rank: integerCellSchema,
+  clustersLow: integerCellSchema,
+  clustersHigh: integerCellSchema,
+  openEnded: yesNoCellSchema,
+  fleetManagement: textCellSchema,
+  insights: textCellSchema,
+  overheadLow: integerCellSchema,
+  overheadHigh: integerCellSchema,
+  printedClusters: textCellSchema,
+  printedOverhead: textCellSchema,
+  per: enumCellSchema(["fleet", "management-cluster"])
 });
 
 /** Validates a reference point in the guide's control plane sizing tables. Sizes are per replica. */
-export const rungRow = sourcedRow({
-  clusters: wholeNumber,
-  machines: wholeNumber,
-  etcdMembers: wholeNumber,
-  etcdVcpu: wholeNumber,
-  etcdMemoryGiB: wholeNumber,
-  apiServers: wholeNumber,
-  apiServerVcpu: wholeNumber,
-  apiServerMemoryGiB: wholeNumber,
-  controllerVcpu: wholeNumber,
-  controllerMemoryGiB: wholeNumber
+export const controlPlaneSizePointSchema = createSourcedRowSchema({
+  clusters: integerCellSchema,
+  machines: integerCellSchema,
+  etcdMembers: integerCellSchema,
+  etcdVcpu: integerCellSchema,
+  etcdMemoryGiB: integerCellSchema,
+  apiServers: integerCellSchema,
+  apiServerVcpu: integerCellSchema,
+  apiServerMemoryGiB: integerCellSchema,
+  controllerVcpu: integerCellSchema,
+  controllerMemoryGiB: integerCellSchema
 });
 
-export const storagePerformanceRow = sourcedRow({
-  clustersFrom: wholeNumber,
-  clustersBelow: orNull(wholeNumber),
-  diskClass: wholeNumber,
-  disk: text,
-  iops: wholeNumber,
-  latencyMs: quantity,
-  correction: note
+export const storagePerformanceSchema = createSourcedRowSchema({
+  clustersFrom: integerCellSchema,
+  clustersBelow: nullableCellSchema(integerCellSchema),
+  diskClass: integerCellSchema,
+  disk: textCellSchema,
+  iops: integerCellSchema,
+  latencyMs: quantityCellSchema,
+  correction: optionalTextCellSchema
 });
 
-export const prismSizeRow = sourcedRow({
-  tiers: someOf(tierIds),
-  size: text,
-  vmsFrom: wholeNumber,
-  vmsTo: orNull(wholeNumber),
-  printed: text
+export const prismCentralSizeSchema = createSourcedRowSchema({
+  tiers: enumListCellSchema(guideTierIds),
+  size: textCellSchema,
+  vmsFrom: integerCellSchema,
+  vmsTo: nullableCellSchema(integerCellSchema),
+  printed: textCellSchema
 });
 
 /**
  * Validates a group of measurements that the model does not predict. `rows` lists row IDs of `table`, with * as a
  * wildcard. It is empty if the entry covers only some aspects of rows that are otherwise compared.
  */
-export const notPredictedRow = z.strictObject({id: text, table: text, rows: ids, system: text, what: text, why: text});
+export const unpredictedMeasurementSchema = z.strictObject({
+  id: textCellSchema,
+  table: textCellSchema,
+  rows: idListCellSchema,
+  system: textCellSchema,
+  what: textCellSchema,
+  why: textCellSchema
+});
 
-export const notIncludedRow = z.strictObject({id: text, item: text, why: text});
+export const excludedCostSchema = z.strictObject({id: textCellSchema, item: textCellSchema, why: textCellSchema});
 
 /** Validates a correction to a source that is wrong, contradicts another, or names something that does not exist. */
-export const correctionRow = z.strictObject({
-  id: text.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, "must be a short, lowercase, hyphenated name such as eks-100-nodes"),
-  title: text,
-  kind: oneOf(["arithmetic", "rounding", "missing", "scope", "contradiction", "flag", "metric", "manifest"]),
-  sources: z.array(text).min(1, "must name at least one source"),
-  section: text,
-  stated: text,
-  used: text,
-  evidence: text,
-  evidenceSources: z.array(text).min(1, "must name at least one source"),
-  matters: text.regex(
-    new RegExp(`^(${pages.join("|")})(#[a-z0-9-]+)?$`),
+export const sourceCorrectionSchema = z.strictObject({
+  id: textCellSchema.regex(
+    /^[a-z0-9]+(-[a-z0-9]+)*$/,
+    "must be a short, lowercase, hyphenated name such as eks-100-nodes"
+  ),
+  title: textCellSchema,
+  kind: enumCellSchema(["arithmetic", "rounding", "missing", "scope", "contradiction", "flag", "metric", "manifest"]),
+  sources: z.array(textCellSchema).min(1, "must name at least one source"),
+  section: textCellSchema,
+  stated: textCellSchema,
+  used: textCellSchema,
+  evidence: textCellSchema,
+  evidenceSources: z.array(textCellSchema).min(1, "must name at least one source"),
+  matters: textCellSchema.regex(
+    new RegExp(`^(${sitePageIds.join("|")})(#[a-z0-9-]+)?$`),
     "must be a site page with an optional anchor, such as targets#etcd"
   )
 });
 
-export type Source = z.infer<typeof sourceRow>;
-export type Tier = z.infer<typeof tierRow>;
-export type BillRow = z.infer<typeof billRow>;
-export type StatedTotal = z.infer<typeof statedRow>;
-export type Setting = z.infer<typeof settingRow>;
-export type RuleRow = z.infer<typeof ruleRow>;
-export type Edition = z.infer<typeof editionRow>;
-export type Rung = z.infer<typeof rungRow>;
+export type CitedSource = z.infer<typeof citedSourceSchema>;
+export type GuideTierRow = z.infer<typeof scaleTierSchema>;
+export type GuideBillRow = z.infer<typeof guideBillRowSchema>;
+export type GuideStatedTotal = z.infer<typeof statedTotalSchema>;
+export type PublishedSettingRow = z.infer<typeof publishedSettingSchema>;
+export type RuleRow = z.infer<typeof ruleRowSchema>;
+export type NkpEditionRow = z.infer<typeof nkpEditionSchema>;
+export type ControlPlaneSizePoint = z.infer<typeof controlPlaneSizePointSchema>;
 
-export const clusterctlRow = sourcedRow({
-  label: text,
-  since: version,
-  qps: wholeNumber,
-  burst: wholeNumber,
-  date,
-  reviewBy: date,
-  why: text
+export const clusterctlRateLimitSchema = createSourcedRowSchema({
+  label: textCellSchema,
+  since: versionCellSchema,
+  qps: integerCellSchema,
+  burst: integerCellSchema,
+  date: dateCellSchema,
+  reviewBy: dateCellSchema,
+  why: textCellSchema
 });
 
-export type ClusterctlRow = z.infer<typeof clusterctlRow>;
+export type ClusterctlRateLimitRow = z.infer<typeof clusterctlRateLimitSchema>;
 
 /** Validates the rollout batch size for fleets of up to `clustersTo` clusters. The last row has no upper bound. */
-export const batchRow = sourcedRow({
-  label: text,
-  clustersTo: orNull(wholeNumber),
-  size: wholeNumber,
-  pauseSeconds: wholeNumber,
-  why: note
+export const rolloutBatchSchema = createSourcedRowSchema({
+  label: textCellSchema,
+  clustersTo: nullableCellSchema(integerCellSchema),
+  size: integerCellSchema,
+  pauseSeconds: integerCellSchema,
+  why: optionalTextCellSchema
 });
 
 /** Validates a check to run after each rollout batch, with its metric and its strict and lenient thresholds. */
-export const checkRow = sourcedRow({
-  label: text,
-  unit: text,
-  tight: quantity,
-  loose: quantity,
-  metric: text,
-  why: note
+export const rolloutCheckSchema = createSourcedRowSchema({
+  label: textCellSchema,
+  unit: textCellSchema,
+  tight: quantityCellSchema,
+  loose: quantityCellSchema,
+  metric: textCellSchema,
+  why: optionalTextCellSchema
 });
 
-export type BatchRow = z.infer<typeof batchRow>;
+export type RolloutBatchRow = z.infer<typeof rolloutBatchSchema>;
 
-export const practiceRow = sourcedRow({
-  topic: text,
-  item: text,
-  meaning: text,
-  correction: note
+export const workloadPracticeSchema = createSourcedRowSchema({
+  topic: textCellSchema,
+  item: textCellSchema,
+  meaning: textCellSchema,
+  correction: optionalTextCellSchema
 });
 
 /** Validates a message template. `renderMessage()` in src/lib/text/message-template.ts describes the syntax. */
-export const sentenceRow = z.strictObject({id: text, text});
+export const messageTemplateSchema = z.strictObject({id: textCellSchema, text: textCellSchema});
 
 /** Validates the template of an item on the order list. */
-export const orderTextRow = z.strictObject({id: text, item: text, specification: note, unit: note});
+export const orderItemTemplateSchema = z.strictObject({
+  id: textCellSchema,
+  item: textCellSchema,
+  specification: optionalTextCellSchema,
+  unit: optionalTextCellSchema
+});
 
 /** Validates a notice template. Its ID is the notice code, optionally followed by a slash and a variant name. */
-export const noticeTextRow = sentenceRow.extend({
-  level: oneOf(["info", "warning"]),
+export const noticeTemplateSchema = messageTemplateSchema.extend({
+  level: enumCellSchema(["info", "warning"]),
   /** The scenario field that resolves the notice. Like `source`, it is empty if it differs from plan to plan. */
-  field: note,
-  source: note,
+  field: optionalTextCellSchema,
+  source: optionalTextCellSchema,
   /** The reason why the plan cannot be built, and what it requires instead. It is empty if the plan can be built. */
-  obstacle: note
+  obstacle: optionalTextCellSchema
 });

@@ -1,10 +1,10 @@
 // Checks the totals that the guide prints against the sums of its own hardware rows.
 
 import * as aq from "arquero";
-import type {StatedTotal} from "./schemas.js";
+import type {GuideStatedTotal} from "./schemas.js";
 import type {Catalog} from "./tables.js";
 
-interface AuditedTotal extends Pick<StatedTotal, "id" | "table" | "row" | "quantity" | "printed" | "correction"> {
+interface AuditedTotal extends Pick<GuideStatedTotal, "id" | "table" | "row" | "quantity" | "printed" | "correction"> {
   readonly statedLow: number;
   readonly statedHigh: number;
   readonly low: number;
@@ -15,7 +15,7 @@ interface AuditedTotal extends Pick<StatedTotal, "id" | "table" | "row" | "quant
 const joinKeys = ["table", "row", "quantity"];
 
 /** Recomputes each total that the guide prints, and returns both values with a flag for whether they differ. */
-export function auditTotals({bill, stated, rules}: Catalog): AuditedTotal[] {
+export function auditGuideTotals({bill, stated, rules}: Catalog): AuditedTotal[] {
   const rows = aq.from(bill.flatMap(computeRowTotals));
   const sumBounds = {low: (d: {low: number}) => aq.op.sum(d.low), high: (d: {high: number}) => aq.op.sum(d.high)};
   const totals = rows

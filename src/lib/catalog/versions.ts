@@ -12,14 +12,14 @@ export function compareVersions(a: string, b: string): number {
 }
 
 /** Drops the patch number of a version, so that v1.13.2 becomes v1.13. */
-export const minorOf = (version: string): string => version.split(".").slice(0, 2).join(".");
+export const toMinorVersion = (version: string): string => version.split(".").slice(0, 2).join(".");
 
 /** Returns whether a version has no patch number, as in v1.13. */
-export const isMinor = (version: string): boolean => version === minorOf(version);
+export const isMinorVersion = (version: string): boolean => version === toMinorVersion(version);
 
 /** Returns whether `version` is at least `minimum`. A `version` such as v1.7 stands for its latest patch. */
-export function hasReached(version: string, minimum: string): boolean {
-  return compareVersions(isMinor(version) ? minorOf(minimum) : minimum, version) <= 0;
+export function isVersionAtLeast(version: string, minimum: string): boolean {
+  return compareVersions(isMinorVersion(version) ? toMinorVersion(minimum) : minimum, version) <= 0;
 }
 
 function parseVersion(version: string): [number, number, number] {
@@ -38,18 +38,18 @@ interface HasCapiDefaults {
  * limit, and `undefined` if the version has no such setting. The core, control plane and bootstrap controllers use the
  * Cluster API version. A minor version such as v1.7 stands for its latest patch.
  */
-export function defaultOf(
+export function getControllerDefault(
   catalog: HasCapiDefaults,
   component: CapiComponent,
   setting: CapiSetting,
   version: string,
   reconciler = ""
 ): number | null | undefined {
-  return defaultRow(catalog, component, setting, version, reconciler)?.value;
+  return findControllerDefaultRow(catalog, component, setting, version, reconciler)?.value;
 }
 
 /** Finds the table row with a controller setting's default in a version, or `undefined` if the version lacks it. */
-export function defaultRow(
+export function findControllerDefaultRow(
   {capiDefaults}: HasCapiDefaults,
   component: CapiComponent,
   setting: CapiSetting,
@@ -64,11 +64,13 @@ export function defaultRow(
 
 /** Returns whether a version lies between a row's `since` and `until` versions, inclusive. */
 export function appliesAt({since, until}: Pick<CapiDefault, "since" | "until">, version: string): boolean {
-  return hasReached(version, since) && (until === null || !isAfter(version, until));
+  return isVersionAtLeast(version, since) && (until === null || !isAfter(version, until));
 }
 
 /** Returns whether `version` is after `until`. A minor version stands for its latest patch, so v1.7 is after v1.7.2. */
 function isAfter(version: string, until: string): boolean {
-  if (isMinor(until)) return compareVersions(minorOf(version), until) > 0;
-  return isMinor(version) ? compareVersions(version, minorOf(until)) >= 0 : compareVersions(version, until) > 0;
+  if (isMinorVersion(until)) return compareVersions(toMinorVersion(version), until) > 0;
+  return isMinorVersion(version)
+    ? compareVersions(version, toMinorVersion(until)) >= 0
+    : compareVersions(version, until) > 0;
 }

@@ -10,7 +10,7 @@ export {componentIds, hostedFlavours, tenantIds};
 export const providers = listKeys(providerFacts);
 export type Provider = keyof typeof providerFacts;
 
-export const factsOf = (provider: Provider): ProviderFacts => providerFacts[provider];
+export const getProviderFacts = (provider: Provider): ProviderFacts => providerFacts[provider];
 
 type ProviderManager = Extract<(typeof providerFacts)[Provider], {manager: string}>["manager"];
 
@@ -18,32 +18,32 @@ type ProviderManager = Extract<(typeof providerFacts)[Provider], {manager: strin
  * These providers have their own controller manager and release versions. The in-memory provider ships with Cluster
  * API, and nothing is known about the generic provider "other".
  */
-export const ownProviders = providers.filter((id) => factsOf(id).manager);
+export const providersWithManager = providers.filter((id) => getProviderFacts(id).manager);
 /** Returns the ID of a provider's controller manager, such as "capa", or `undefined` if it has none. */
-export const managerOf = (provider: Provider): ProviderManager | undefined =>
-  factsOf(provider).manager as ProviderManager | undefined;
-export const providerManagers = providers.flatMap((id) => managerOf(id) ?? []);
+export const getProviderManager = (provider: Provider): ProviderManager | undefined =>
+  getProviderFacts(provider).manager as ProviderManager | undefined;
+export const providerManagers = providers.flatMap((id) => getProviderManager(id) ?? []);
 
 /** Maps each name that users type for a provider, or that starts its resource kinds, to the provider's ID. */
-export const providerWords: ReadonlyMap<string, Provider> = new Map(
+export const providersByAlias: ReadonlyMap<string, Provider> = new Map(
   providers.flatMap((id) =>
-    [id.replace("-", ""), ...(factsOf(id).alsoCalled ?? [])].map((alias) => [alias, id] as const)
+    [id.replace("-", ""), ...(getProviderFacts(id).alsoCalled ?? [])].map((alias) => [alias, id] as const)
   )
 );
 export const unknownProvider = "other" satisfies Provider;
 
 /** Finds a provider's metadata by its ID or its controller manager's ID. Returns `undefined` if none matches. */
-export function factsNamed(name: string): ProviderFacts | undefined {
-  const provider = providers.find((id) => id === name || managerOf(id) === name);
-  return provider && factsOf(provider);
+export function findProviderFacts(name: string): ProviderFacts | undefined {
+  const provider = providers.find((id) => id === name || getProviderManager(id) === name);
+  return provider && getProviderFacts(provider);
 }
 
 /** The kinds of evidence behind a parameter, from most to least reliable. */
-export const kinds = ["measured", "published", "guide", "estimate"] as const;
+export const evidenceKinds = ["measured", "published", "guide", "estimate"] as const;
 
-export const tierIds = ["small", "medium", "large", "xl", "extreme"] as const;
+export const guideTierIds = ["small", "medium", "large", "xl", "extreme"] as const;
 /** The BOM tiers, each with the roles of the BOM lines that belong to it. */
-export const tierGroups = [
+export const billTierGroups = [
   {id: "control-plane", name: "Control plane", roles: ["control-plane"]},
   {id: "etcd", name: "Dedicated etcd", roles: ["etcd"]},
   {id: "observability", name: "Observability", roles: ["observability"]},
@@ -70,9 +70,9 @@ export const tierGroups = [
   },
   {id: "object-storage", name: "Object storage", roles: ["object-storage"]}
 ] as const;
-export const roles = tierGroups.flatMap((tier): readonly Role[] => tier.roles);
+export const billRoles = billTierGroups.flatMap((tier): readonly BillRole[] => tier.roles);
 
-const roleNames: Readonly<Record<Role, string>> = {
+const roleNames: Readonly<Record<BillRole, string>> = {
   "control-plane": "Control plane",
   etcd: "Dedicated etcd",
   observability: "Observability",
@@ -93,10 +93,10 @@ const roleNames: Readonly<Record<Role, string>> = {
 };
 
 /** Returns the display name of a BOM role, capitalized for use as a label. */
-export const roleName = (role: Role): string => roleNames[role];
+export const getRoleDisplayName = (role: BillRole): string => roleNames[role];
 
-export const billTables = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
-export const metricLabels = {
+export const guideBillTableIds = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
+export const targetMetricLabels = {
   "disk-class": "Disk class",
   iops: "IOPS (parallel I/O)",
   "sequential-iops": "Sequential IOPS (with fdatasync)",
@@ -125,16 +125,16 @@ export const metricLabels = {
   "kube-api-burst": "Client burst",
   percentageOfNodesToScore: "Percentage of nodes to score"
 } as const;
-export const metrics = listKeys(metricLabels);
-export const pages = ["home", "bill", "targets", "workload", "operations", "sources"] as const;
+export const targetMetricIds = listKeys(targetMetricLabels);
+export const sitePageIds = ["home", "bill", "targets", "workload", "operations", "sources"] as const;
 
-export type Kind = (typeof kinds)[number];
-export type TierId = (typeof tierIds)[number];
-export type Role = (typeof tierGroups)[number]["roles"][number];
-export type Metric = (typeof metrics)[number];
+export type EvidenceKind = (typeof evidenceKinds)[number];
+export type GuideTierId = (typeof guideTierIds)[number];
+export type BillRole = (typeof billTierGroups)[number]["roles"][number];
+export type TargetMetricId = (typeof targetMetricIds)[number];
 
 /** Returns the path of the data file that contains a row. A provider's rows are in that provider's folder. */
-export function fileOf(table: string, row: object): string {
+export function getRowFilePath(table: string, row: object): string {
   return "provider" in row && row.provider ? table.replace(/^(.*\/)?/, `providers/${row.provider}/`) : table;
 }
 
@@ -154,9 +154,14 @@ export const componentTopics = [
 export const platformGroups = ["control-plane", "cluster-api", "monitoring", "platform", "node"] as const;
 
 /** The resource types that can manage workers: MachineDeployments, MachinePools or a cloud's managed node pools. */
-export const workerKeepers = ["machine-deployments", "machine-pools", "pool-machines", "managed-pools"] as const;
+export const workerManagementKinds = [
+  "machine-deployments",
+  "machine-pools",
+  "pool-machines",
+  "managed-pools"
+] as const;
 /** The display names of the units in which object counts are given, as in "objects per MachineDeployment". */
-export const perLabels = {
+export const objectCountUnitLabels = {
   cluster: "cluster",
   machineDeployment: "MachineDeployment",
   controlPlaneMachine: "control plane machine",
@@ -165,16 +170,16 @@ export const perLabels = {
   managedPool: "managed node pool",
   poolMachine: "pool machine"
 } as const;
-export const perUnits = listKeys(perLabels);
+export const objectCountUnits = listKeys(objectCountUnitLabels);
 /** Exceeding a hard limit causes failures. "advice" is a published soft limit, and "policy" is the user's own cap. */
 export const limitClasses = ["hard", "advice", "policy"] as const;
-export const managerNames = {
+export const controllerManagerNames = {
   core: "Core controller",
   kcp: "Control plane controller",
   cabpk: "Bootstrap controller",
   infrastructure: "Infrastructure controller"
 } as const;
-export const managers = listKeys(managerNames);
+export const controllerManagerIds = listKeys(controllerManagerNames);
 
 const limitSubjectNames: ReadonlyMap<string, string> = new Map([
   ["core", "core CAPI"],
@@ -184,7 +189,7 @@ const limitSubjectNames: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Returns the display name of a limit's `of`, which is either a controller ID or the name of a resource type. */
-export function limitSubjectName(subject: string): string {
+export function formatLimitSubject(subject: string): string {
   return limitSubjectNames.get(subject) ?? subject;
 }
 
@@ -200,12 +205,12 @@ export const operatorIds = listKeys(operatorNames);
 
 export type LimitClass = (typeof limitClasses)[number];
 
-export const limitClassWords: Readonly<Record<LimitClass, string>> = {
+export const limitClassLabels: Readonly<Record<LimitClass, string>> = {
   hard: "hard limit",
   advice: "soft limit",
   policy: "policy limit"
 };
-export type Manager = (typeof managers)[number];
+export type ControllerManagerId = (typeof controllerManagerIds)[number];
 
 /**
  * The controllers whose defaults the Cluster API tables list: the core managers, the provider managers and Metal3's
@@ -286,10 +291,12 @@ export type DemandFigure = keyof typeof demandFigures;
 export const demandFigureKeys = listKeys(demandFigures);
 
 /** The key of a demand figure that has a fleet-wide value. */
-export type FleetFigure = {
+export type FleetWideFigureKey = {
   [K in DemandFigure]: (typeof demandFigures)[K]["fleet"] extends null ? never : K;
 }[DemandFigure];
-export const fleetFigureKeys = demandFigureKeys.filter((key): key is FleetFigure => demandFigures[key].fleet !== null);
+export const fleetFigureKeys = demandFigureKeys.filter(
+  (key): key is FleetWideFigureKey => demandFigures[key].fleet !== null
+);
 
 /** The demand figures that can be measured on a running management cluster without Prometheus. */
 export const measurableFigures = [
@@ -301,11 +308,11 @@ export const measurableFigures = [
 ] as const satisfies readonly DemandFigure[];
 
 /** The counts of what a management cluster manages. They are inputs, but can be measured like demand figures. */
-export const loadKeys = ["clusters", "machines", "machineDeployments", "controlPlaneMachines"] as const;
+export const managedObjectCountKeys = ["clusters", "machines", "machineDeployments", "controlPlaneMachines"] as const;
 
-export const commitments = ["on-demand", "1yr", "3yr"] as const;
-export const architectures = ["x86", "arm"] as const;
-export const confidences = ["high", "medium", "low"] as const;
+export const commitmentTerms = ["on-demand", "1yr", "3yr"] as const;
+export const cpuArchitectures = ["x86", "arm"] as const;
+export const confidenceLevels = ["high", "medium", "low"] as const;
 export const continents = ["north-america", "south-america", "europe", "asia", "oceania", "africa"] as const;
 /** The units of cloud prices. A month has 730 hours, and capacity is in GiB (2^30 bytes). */
 export const priceUnits = [
@@ -319,5 +326,5 @@ export const priceUnits = [
   "USD/GiB",
   "USD/GiB at each end"
 ] as const;
-export type Commitment = (typeof commitments)[number];
-export type Confidence = (typeof confidences)[number];
+export type Commitment = (typeof commitmentTerms)[number];
+export type Confidence = (typeof confidenceLevels)[number];

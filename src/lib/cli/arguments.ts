@@ -1,43 +1,57 @@
 // Parses and validates the command line: the command name, positional arguments, flags and flag combinations.
 
-import {MOST_COMPARED} from "../compare/comparison.js";
-import type {ListKey} from "../lists/lists.js";
-import {fieldKeys, fields, flagOf, type ScenarioInput} from "../scenario/fields.js";
-import {releasedFlag, releasedValue, standardFlag} from "../scenario/flag-names.js";
-import {parseField} from "../scenario/parse.js";
-import {runsOnNamed} from "../scenario/runs-on.js";
-import {type Axis, gridProblem, isAxis, REGIONS_COUNT, readAxis, readRegionsCount} from "../sweep/grid.js";
+import {MAX_COMPARED_SCENARIOS} from "../compare/comparison.js";
+import type {ImportableFieldKey} from "../lists/lists.js";
+import {fieldKeys, fields, toFlagName, type ScenarioInput} from "../scenario/fields.js";
+import {toReleasedFlagName, toReleasedFlagValue, toStandardFlagName} from "../scenario/flag-names.js";
+import {parseFieldText} from "../scenario/parse.js";
+import {findInfrastructureOptionByName} from "../scenario/runs-on.js";
+import {
+  type SweepAxis,
+  checkSweepGridSize,
+  isSweepAxisText,
+  REGIONS_COUNT_FLAG,
+  parseSweepAxis,
+  parseRegionCountAxis
+} from "../sweep/grid.js";
 import {formatList} from "../text/format.js";
 import {valueOrThrow, withErrorPrefix} from "../text/parse.js";
-import {commands, type Flag, type FlagKey, flags, terminalFormat} from "./flags.js";
-import {suggestName} from "./suggest.js";
+import {
+  cliCommandNames,
+  type CliFlagDefinition,
+  type CliFlagKey,
+  cliFlagDefinitions,
+  getDefaultTerminalFormat
+} from "./flags.js";
+import {suggestClosestName} from "./suggest.js";
 
-type FlagValue<Key extends FlagKey> = (typeof flags)[Key] extends Flag<infer Value> ? Value : never;
+type FlagValue<Key extends CliFlagKey> =
+  (typeof cliFlagDefinitions)[Key] extends CliFlagDefinition<infer Value> ? Value : never;
 
 /** Each parsed flag is stored under its key. Flags that can be repeated hold a list of files. */
 type FlagValues = {
-  readonly [Key in FlagKey]?: Key extends "cluster" | "fio" | "prometheus" | "objects" ? string[] : FlagValue<Key>;
+  readonly [Key in CliFlagKey]?: Key extends "cluster" | "fio" | "prometheus" | "objects" ? string[] : FlagValue<Key>;
 };
 
 /** A parsed command line holds the command name, its arguments and the values of its flags. */
-export interface Command extends FlagValues {
+export interface ParsedCommand extends FlagValues {
   readonly name: string;
   /** These are the positional arguments: the files for `compare`, the path for `explain`, or the topic for `help`. */
   readonly words: readonly string[];
   /** These scenario settings were set by flags. They override the settings in a scenario file. */
   readonly input: ScenarioInput;
   /** These are the settings that `sweep` varies, each with its list of values. */
-  readonly axes: readonly Axis[];
+  readonly axes: readonly SweepAxis[];
   /** This maps each list setting that was given as a file, such as `classes`, to the path of that file. */
-  readonly lists?: Readonly<Partial<Record<ListKey, string>>>;
+  readonly lists?: Readonly<Partial<Record<ImportableFieldKey, string>>>;
   /** The user typed these flags by their older names, so error messages use those names too. */
   readonly releasedNames?: readonly string[];
 }
 
-const flagsByName = new Map<string, Flag & {readonly key: string}>(
-  Object.entries(flags).map(([key, flag]) => [flagOf(key), {...flag, key}])
+const flagsByName = new Map<string, CliFlagDefinition & {readonly key: string}>(
+  Object.entries(cliFlagDefinitions).map(([key, flag]) => [toFlagName(key), {...flag, key}])
 );
-const findFieldKey = (flag: string) => fieldKeys.find((key) => flagOf(key) === flag);
+const findFieldKey = (flag: string) => fieldKeys.find((key) => toFlagName(key) === flag);
 
 /** This matches a spreadsheet file, "-" or a path such as /dev/fd/63, but never an inline list of profiles or hosts. */
 const TABLE_FILE = /\.(?:csv|tsv|txt|xlsx)(?:\.gz)?$|^-$|^[^:/]*\/[^:]*$/i;
@@ -45,7 +59,7 @@ const TABLE_FILE = /\.(?:csv|tsv|txt|xlsx)(?:\.gz)?$|^-$|^[^:/]*\/[^:]*$/i;
 /** This matches inline milestones such as 2027-01:300:6000, as opposed to a file name. */
 const INLINE_MILESTONES = /^$|^\d[^/\\]*:/;
 
-export interface ParseOptions {
+export interface ParseArgumentsOptions {
   /** If standard output is a terminal, the default format is a table. */
   readonly isTerminal?: boolean;
 }
@@ -55,7 +69,10 @@ export interface ParseOptions {
  *
  * @throws Error with a one-line message that names the invalid flag and the values it accepts.
  */
-export function parseArguments(args: readonly string[], {isTerminal = false}: ParseOptions = {}): Command {
+export function parseArguments(
+  args: readonly string[],
+  {isTerminal = false}: ParseArgumentsOptions = {}
+): ParsedCommand {
   const {given, words: positional} = splitArguments(args);
   if (given.some(({flag}) => flag === "help") || positional[0] === "help" || positional.includes("-h"))
     return helpCommand(positional);
@@ -68,28 +85,31 @@ export function parseArguments(args: readonly string[], {isTerminal = false}: Pa
   rejectRepeatedStdin(given, words);
   reject(checkPositionalArguments(name, words));
 
-  const releasedNames = given.flatMap(({flag, typed}) => (typed === standardFlag(flag) ? [] : flag));
-  let command: Command = {name, words, input: {}, axes: [], ...(releasedNames.length > 0 && {releasedNames})};
+  const releasedNames = given.flatMap(({flag, typed}) => (typed === toStandardFlagName(flag) ? [] : flag));
+  let command: ParsedCommand = {name, words, input: {}, axes: [], ...(releasedNames.length > 0 && {releasedNames})};
   for (const {flag, typed, text = ""} of given) {
     if (isIgnored(flag, name)) continue;
-    command = {...command, ...withErrorPrefix(`--${typed}`, () => readFlag(flag, releasedValue(flag, text), command))};
+    command = {
+      ...command,
+      ...withErrorPrefix(`--${typed}`, () => readFlag(flag, toReleasedFlagValue(flag, text), command))
+    };
   }
   reject(findConflict(command));
 
-  const defaultFormat = isTerminal ? terminalFormat(name) : flags.format.words?.[name]?.[0];
+  const defaultFormat = isTerminal ? getDefaultTerminalFormat(name) : cliFlagDefinitions.format.words?.[name]?.[0];
   const format = impliedFormats(command)[0]?.format ?? defaultFormat;
-  return {format, rows: flags.rows.words?.[name]?.[0], ...command} as Command;
+  return {format, rows: cliFlagDefinitions.rows.words?.[name]?.[0], ...command} as ParsedCommand;
 }
 
 /**
  * Returns the flag for a setting, such as "--price-file", spelled as the user typed it or else by its standard name.
  */
-export function flagName(key: string, {releasedNames = []}: Pick<Command, "releasedNames">): string {
-  const flag = flagOf(key);
-  return `--${releasedNames.includes(flag) ? flag : standardFlag(flag)}`;
+export function formatFlagAsTyped(key: string, {releasedNames = []}: Pick<ParsedCommand, "releasedNames">): string {
+  const flag = toFlagName(key);
+  return `--${releasedNames.includes(flag) ? flag : toStandardFlagName(flag)}`;
 }
 
-function helpCommand(positional: readonly string[]): Command {
+function helpCommand(positional: readonly string[]): ParsedCommand {
   const topic = positional.find((word) => word !== "help" && word !== "-h");
   if (topic !== undefined) rejectUsage(checkCommandName(topic), "");
   return {name: "help", words: topic === undefined ? [] : [topic], input: {}, axes: []};
@@ -98,7 +118,7 @@ function helpCommand(positional: readonly string[]): Command {
 /** Throws a usage error that refers to the command's help, unless `problem` is undefined. */
 function rejectUsage(problem: string | undefined, name: string): void {
   if (!problem) return;
-  const help = commands.includes(name) ? `headroom ${name} --help` : "headroom --help";
+  const help = cliCommandNames.includes(name) ? `headroom ${name} --help` : "headroom --help";
   throw new Error(`${problem}${problem.endsWith("?") ? "" : "."} See "${help}".`);
 }
 
@@ -125,7 +145,7 @@ function splitArguments(args: readonly string[]): {given: GivenFlag[]; words: st
       continue;
     }
 
-    const flag = releasedFlag(typed);
+    const flag = toReleasedFlagName(typed);
     const {value} = flagsByName.get(flag) ?? {};
     const earlier = value !== "FILE..." && given.find((other) => other.flag === flag);
     if (earlier) {
@@ -157,18 +177,18 @@ function rejectRepeatedStdin(given: readonly GivenFlag[], positional: readonly s
 }
 
 function checkCommandName(name: string): string | undefined {
-  if (commands.includes(name)) return undefined;
-  const suggestion = name && suggestName(name, [...commands, "help"]);
+  if (cliCommandNames.includes(name)) return undefined;
+  const suggestion = name && suggestClosestName(name, [...cliCommandNames, "help"]);
   if (suggestion) return `unknown command ${JSON.stringify(name)}. Did you mean "${suggestion}"?`;
   const problem = name ? `unknown command ${JSON.stringify(name)}` : "missing command";
-  return `${problem}. Use ${formatList(commands, "or")}`;
+  return `${problem}. Use ${formatList(cliCommandNames, "or")}`;
 }
 
 function checkPositionalArguments(name: string, positional: readonly string[]): string | undefined {
   if (name === "explain")
     return positional.length === 1 ? undefined : "explain requires exactly one path, such as totals.nodes.plan";
-  if (name === "compare" && (positional.length < 2 || positional.length > MOST_COMPARED))
-    return `compare requires 2 to ${MOST_COMPARED} scenario files, got ${positional.length}`;
+  if (name === "compare" && (positional.length < 2 || positional.length > MAX_COMPARED_SCENARIOS))
+    return `compare requires 2 to ${MAX_COMPARED_SCENARIOS} scenario files, got ${positional.length}`;
   if (name === "compare" || !positional.length) return undefined;
   const hint = name === "verify" ? ". Repeat the flag for each file" : "";
   return `unexpected argument ${JSON.stringify(positional[0])}${hint}`;
@@ -176,7 +196,7 @@ function checkPositionalArguments(name: string, positional: readonly string[]): 
 
 /** Returns the commands that accept a flag, or undefined if the flag is unknown. */
 function findCommandsForFlag(flag: string): readonly string[] | undefined {
-  if (findFieldKey(flag)) return commands.filter((name) => name !== "prices");
+  if (findFieldKey(flag)) return cliCommandNames.filter((name) => name !== "prices");
   return flagsByName.get(flag)?.commands;
 }
 
@@ -195,22 +215,22 @@ function checkFlag({flag, typed, text}: GivenFlag, name: string): string | undef
   if (!isSwitch && text === undefined) return `--${typed} requires a value`;
 
   if (!name || owners.includes(name) || isIgnored(flag, name)) return undefined;
-  const isWidelyUsed = owners.length > commands.length / 2;
+  const isWidelyUsed = owners.length > cliCommandNames.length / 2;
   return isWidelyUsed ? `--${typed} cannot be used with ${name}` : `--${typed} applies only to ${formatList(owners)}`;
 }
 
 function describeUnknownFlag(typed: string, name: string): string {
-  const available = [...fieldKeys.map(flagOf), ...flagsByName.keys()].filter(
+  const available = [...fieldKeys.map(toFlagName), ...flagsByName.keys()].filter(
     (flag) => !name || findCommandsForFlag(flag)?.includes(name)
   );
-  const suggestion = suggestName(typed, [...available.map(standardFlag), ...available]);
-  return `unknown flag --${typed}${suggestion ? `. Did you mean --${standardFlag(suggestion)}?` : ""}`;
+  const suggestion = suggestClosestName(typed, [...available.map(toStandardFlagName), ...available]);
+  return `unknown flag --${typed}${suggestion ? `. Did you mean --${toStandardFlagName(suggestion)}?` : ""}`;
 }
 
 /** Parses the value of one flag, and returns the properties of the command that it changes. */
-function readFlag(flag: string, text: string, command: Command): Partial<Command> {
+function readFlag(flag: string, text: string, command: ParsedCommand): Partial<ParsedCommand> {
   const {name, input, axes} = command;
-  if (flag === REGIONS_COUNT) return {axes: [...axes, readRegionsCount(text)]};
+  if (flag === REGIONS_COUNT_FLAG) return {axes: [...axes, parseRegionCountAxis(text)]};
 
   const definition = flagsByName.get(flag);
   if (definition?.value === "FILE...") return {[definition.key]: [...(command[definition.key as "fio"] ?? []), text]};
@@ -221,15 +241,15 @@ function readFlag(flag: string, text: string, command: Command): Partial<Command
     key === "milestones" ? !INLINE_MILESTONES.test(text) : /^(?:classes|ownHosts)$/.test(key) && TABLE_FILE.test(text);
   if (isFile) return {lists: {...command.lists, [key]: text}};
 
-  if (name === "sweep" && isAxis(fields[key], text)) return {axes: [...axes, readAxis(key, text)]};
-  const service = key === "provider" && runsOnNamed(text);
+  if (name === "sweep" && isSweepAxisText(fields[key], text)) return {axes: [...axes, parseSweepAxis(key, text)]};
+  const service = key === "provider" && findInfrastructureOptionByName(text);
   // An explicit flag overrides what a managed service implies, regardless of their order.
   if (service) return {input: {...service.input, ...input}};
-  return {input: {...input, [key]: valueOrThrow(parseField(fields[key], text))}};
+  return {input: {...input, [key]: valueOrThrow(parseFieldText(fields[key], text))}};
 }
 
 /** Returns the flags on the command line that work with only one output format. */
-function impliedFormats({neededBy, rows, details}: Command): {flag: string; format: string}[] {
+function impliedFormats({neededBy, rows, details}: ParsedCommand): {flag: string; format: string}[] {
   return [
     ...(neededBy ? [{flag: "--needed-by", format: "order"}] : []),
     ...(rows ? [{flag: "--rows", format: "csv"}] : []),
@@ -238,7 +258,7 @@ function impliedFormats({neededBy, rows, details}: Command): {flag: string; form
 }
 
 /** Describes the first invalid combination of flags, or returns undefined if there is none. */
-function findConflict(command: Command): string | undefined {
+function findConflict(command: ParsedCommand): string | undefined {
   const {name, out, force, job} = command;
   const implied = impliedFormats(command);
   const format = command.format ?? implied[0]?.format;
@@ -258,11 +278,11 @@ const jobConflicts = {
   book: "the pods cannot read that file. Pass your prices with --prices instead"
 } as const;
 
-const firstGiven = <Key extends FlagKey>(command: Command, ...keys: Key[]) =>
+const firstGiven = <Key extends CliFlagKey>(command: ParsedCommand, ...keys: Key[]) =>
   keys.find((key) => command[key] !== undefined);
 
 /** Each command has its own check for missing and conflicting flags. */
-const conflictChecks: Readonly<Record<string, (command: Command) => string | undefined>> = {
+const conflictChecks: Readonly<Record<string, (command: ParsedCommand) => string | undefined>> = {
   config({out, check, diff, format}) {
     if (diff === "") return "--diff requires a directory name";
     if (diff !== undefined && (out ?? check) !== undefined) return "--diff cannot be combined with --out or --check";
@@ -273,29 +293,29 @@ const conflictChecks: Readonly<Record<string, (command: Command) => string | und
   verify(command) {
     const result = firstGiven(command, "fio", "prometheus", "objects", "cluster");
     if (!command.cluster && (command.madeBy !== undefined || command.format === "markdown"))
-      return `${command.madeBy === undefined ? "--format markdown" : flagName("madeBy", command)} requires --cluster`;
+      return `${command.madeBy === undefined ? "--format markdown" : formatFlagAsTyped("madeBy", command)} requires --cluster`;
     if (!command.print)
       return result ? undefined : "verify requires --cluster, --fio, --prometheus, --objects or --print";
     if (result) return `--print cannot be combined with --${result}`;
     const unused = firstGiven(command, "format", "managementCluster", "failOn");
-    return unused && `--print cannot be combined with --${flagOf(unused)}`;
+    return unused && `--print cannot be combined with --${toFlagName(unused)}`;
   },
   sweep(command) {
     const {axes, input, book, parquet, out, format, job} = command;
-    if (input.regions && axes.some(({flag}) => flag === REGIONS_COUNT))
-      return `--${REGIONS_COUNT} cannot be combined with --regions`;
+    if (input.regions && axes.some(({flag}) => flag === REGIONS_COUNT_FLAG))
+      return `--${REGIONS_COUNT_FLAG} cannot be combined with --regions`;
     if (book !== undefined && axes.some(({key, points}) => key === "priceBook" && points.length > 1))
-      return `${flagName("book", command)} cannot be combined with multiple --price-book values`;
+      return `${formatFlagAsTyped("book", command)} cannot be combined with multiple --price-book values`;
     if (parquet && (!out || format === "ndjson")) return "--parquet requires --out and CSV output";
     const jobOnlyFlag = job === undefined && firstGiven(command, "image", "claim", "parallelism");
     if (jobOnlyFlag) return `--${jobOnlyFlag} requires --job`;
     const unused = job !== undefined && firstGiven(command, "shard", "out", "force", "book");
     return unused
-      ? `${flagName(unused, command)} cannot be combined with --job because ${jobConflicts[unused]}`
-      : gridProblem({axes});
+      ? `${formatFlagAsTyped(unused, command)} cannot be combined with --job because ${jobConflicts[unused]}`
+      : checkSweepGridSize({axes});
   },
   prices({cloud, region = [], keyFile}) {
-    if (!cloud) return `--cloud must be one of ${flags.cloud.words?.prices?.join(", ")}`;
+    if (!cloud) return `--cloud must be one of ${cliFlagDefinitions.cloud.words?.prices?.join(", ")}`;
     if (!region.length) return "--region must list one or more regions, such as westeurope";
     if (cloud !== "gcp" || keyFile !== undefined) return undefined;
     return "--cloud gcp requires --key-file with the path of a file that contains an API key";

@@ -1,25 +1,30 @@
 // Reads the usage snapshots that --cluster names, and derives a scenario from the running cluster.
 
 import type {Catalog} from "../catalog/tables.js";
-import {isGrowing} from "../growth/fleet.js";
+import {specifiesGrowth} from "../growth/fleet.js";
 import {formatMessage} from "../model/messages.js";
-import {describeAssumptions} from "../operations/health-check/assumptions.js";
-import {scenarioOf} from "../operations/health-check/cluster.js";
-import {type Look, readLooks, seriesOf} from "../operations/health-check/looks.js";
-import {fasterWords, outgrowing, pacedGrowth, paceOf} from "../operations/pace.js";
+import {describeAssumedInputs} from "../operations/health-check/assumptions.js";
+import {inferScenarioFromSnapshot} from "../operations/health-check/cluster.js";
+import {type SnapshotWithFileName, parseSnapshotFile, buildSnapshotHistory} from "../operations/health-check/looks.js";
+import {
+  describeExcessGrowth,
+  findTrendsOutgrowingFleet,
+  toLinearGrowthSettings,
+  estimateObservedGrowth
+} from "../operations/pace.js";
 import {fieldKeys, fields, type ScenarioInput} from "../scenario/fields.js";
-import {isOfMode} from "../scenario/growth-fields.js";
-import {fieldText} from "../scenario/link.js";
+import {isGrowthModeSpecific} from "../scenario/growth-fields.js";
+import {serializeFieldValue} from "../scenario/link.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {formatList} from "../text/format.js";
-import {errorMessage} from "../text/parse.js";
-import type {Command} from "./arguments.js";
-import type {Files} from "./files.js";
+import {getErrorMessage} from "../text/parse.js";
+import type {ParsedCommand} from "./arguments.js";
+import type {CliEnvironment} from "./files.js";
 
 interface SnapshotContext {
-  readonly command: Command;
+  readonly command: ParsedCommand;
   readonly catalog: Catalog;
-  readonly files: Files;
+  readonly files: CliEnvironment;
   readonly withFlags: (saved: ScenarioInput) => ScenarioInput;
 }
 
@@ -28,16 +33,16 @@ interface SnapshotContext {
  *
  * @throws Error with a one-line message that names the file and the problem.
  */
-export function looksIn(paths: readonly string[], files: Files): Look[] {
-  const tables = files.verify();
+export function readSnapshotFiles(paths: readonly string[], files: CliEnvironment): SnapshotWithFileName[] {
+  const tables = files.loadHealthCheckTables();
   const allSnapshots = paths.flatMap((path) => {
-    const inFolder = files.filesIn(path);
+    const inFolder = files.listFiles(path);
     const rejected: {file: string; problem: string}[] = [];
     const snapshots = (inFolder ?? [path]).flatMap((name) => {
       try {
-        return readLooks({name, text: files.read(name)});
+        return parseSnapshotFile({name, text: files.read(name)});
       } catch (error) {
-        rejected.push({file: name, problem: errorMessage(error)});
+        rejected.push({file: name, problem: getErrorMessage(error)});
         return [];
       }
     });
@@ -52,7 +57,7 @@ export function looksIn(paths: readonly string[], files: Files): Look[] {
     return snapshots;
   });
 
-  const {looks: series, notes, mixed} = seriesOf(allSnapshots, tables);
+  const {looks: series, notes, mixed} = buildSnapshotHistory(allSnapshots, tables);
   if (mixed) throw new Error(`--cluster: ${formatMessage(tables, "looks/apart", {mixed})}`);
   for (const note of notes) files.say(`--cluster: ${note}`);
   return series;
@@ -62,21 +67,21 @@ export function looksIn(paths: readonly string[], files: Files): Look[] {
  * Derives a scenario from usage snapshots, applies the scenario file and flags over it, and reports any flag that
  * differs from the snapshot. The fleet continues to grow at its observed rate unless the file or a flag sets growth.
  */
-export function runningScenario(
-  snapshots: readonly Look[],
+export function deriveScenarioFromSnapshots(
+  snapshots: readonly SnapshotWithFileName[],
   saved: ScenarioInput,
   context: SnapshotContext
 ): ScenarioInput {
   const {command, catalog, files} = context;
-  const latest = snapshots.at(-1) as Look;
+  const latest = snapshots.at(-1) as SnapshotWithFileName;
   const flagInput = command.input;
-  const tables = files.verify();
+  const tables = files.loadHealthCheckTables();
   const report = (sentence: string) => files.say(`--cluster ${latest.file}: ${sentence}`);
-  const detected = scenarioOf(latest, tables.queries, catalog);
+  const detected = inferScenarioFromSnapshot(latest, tables.queries, catalog);
 
   for (const key of fieldKeys) {
     const [observed, planned] = [detected, flagInput].map((input) =>
-      input[key] === undefined ? "" : fieldText(key, input)
+      input[key] === undefined ? "" : serializeFieldValue(key, input)
     );
     if (observed && planned && observed !== planned)
       report(`${fields[key].label}: ${observed} in the snapshot, ${planned} in this plan`);
@@ -93,14 +98,14 @@ export function runningScenario(
 
   // The verify command puts the assumptions and growth trends in its report instead.
   if (command.name !== "verify")
-    for (const sentence of describeAssumptions(input, completeScenario(input, catalog), tables, latest))
+    for (const sentence of describeAssumedInputs(input, completeScenario(input, catalog), tables, latest))
       report(sentence);
-  const pace = paceOf(snapshots, tables);
-  for (const trend of command.name === "verify" ? [] : outgrowing(pace))
-    files.say(`--cluster: ${formatMessage(tables, "faster/unplanned", {what: fasterWords(trend, tables)})}`);
+  const pace = estimateObservedGrowth(snapshots, tables);
+  for (const trend of command.name === "verify" ? [] : findTrendsOutgrowingFleet(pace))
+    files.say(`--cluster: ${formatMessage(tables, "faster/unplanned", {what: describeExcessGrowth(trend, tables)})}`);
 
-  if (isGrowing(input) || Object.keys(flagInput).some(isOfMode)) return input;
-  const observedGrowth = pacedGrowth(pace);
+  if (specifiesGrowth(input) || Object.keys(flagInput).some(isGrowthModeSpecific)) return input;
+  const observedGrowth = toLinearGrowthSettings(pace);
   if (observedGrowth && command.name !== "verify")
     files.say(
       `--cluster: ${formatMessage(tables, "looks/paced", {...observedGrowth, span: pace.span, machines: observedGrowth.machinesNumber !== "auto" && String(observedGrowth.machinesNumber)})}`

@@ -5,12 +5,12 @@ import type {Catalog} from "../catalog/tables.js";
 import type {Cost} from "../cost/cost.js";
 import type {Range} from "../engine/estimates.js";
 import {formatMessage} from "../model/messages.js";
-import {isInClass} from "../plan/capacity.js";
-import {quotaLines} from "../plan/open-quotas.js";
+import {isLimitInClassOrStricter} from "../plan/capacity.js";
+import {buildQuotaTableRows} from "../plan/open-quotas.js";
 import type {Plan} from "../plan/plan.js";
-import {limitUsed} from "../sizing/base/limits.js";
+import {formatLimitUsage} from "../sizing/base/limits.js";
 import {escapeMarkdown, formatCount, formatUsd} from "../text/format.js";
-import type {FailOn} from "./flags.js";
+import type {FailOnConditions} from "./flags.js";
 
 /** The exit codes are a released interface. data/text/help.txt documents what each one means. */
 const exitCodes = {done: 0, nothingDone: 1, badInput: 2, failed: 3, nothingChecked: 4} as const;
@@ -18,13 +18,13 @@ const exitCodes = {done: 0, nothingDone: 1, badInput: 2, failed: 3, nothingCheck
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 
 /** Returns the process exit code for the way a command ended. */
-export const exitCode = (outcome: keyof typeof exitCodes): ExitCode => exitCodes[outcome];
+export const getExitCode = (outcome: keyof typeof exitCodes): ExitCode => exitCodes[outcome];
 
 /**
  * Describes why the amortized monthly cost fails a limit in USD. A BOM with unpriced items also fails, because its cost
  * is unknown. Returns undefined if the cost is within the limit, or if there is no limit or no cost.
  */
-export function costProblem(
+export function describeCostLimitFailure(
   cost: Pick<Cost, "month" | "unpriced"> | undefined,
   maxUsdPerMonth: number | undefined
 ): string | undefined {
@@ -48,14 +48,18 @@ interface CheckedPlan {
 }
 
 interface CheckContext {
-  readonly command: {readonly failOn?: FailOn | undefined};
+  readonly command: {readonly failOn?: FailOnConditions | undefined};
   readonly files: {readonly say: (message: string) => void};
 }
 
 const FAILURE_PREFIX = "check failed: ";
 
 /** Lists the failed --fail-on conditions in one line, each with the first month it fails. Returns "" if all pass. */
-export function failedChecks(months: readonly CheckedPlan[], catalog: Catalog, {command, files}: CheckContext): string {
+export function describeFailedChecks(
+  months: readonly CheckedPlan[],
+  catalog: Catalog,
+  {command, files}: CheckContext
+): string {
   const {limit: limitClass, quota, usdPerMonth} = command.failOn ?? {};
   const largest = quota && greatest(months, ({plan}) => plan.scenario.clusters);
   if (largest) files.say(describeCheckedQuotas(largest.plan, catalog));
@@ -66,25 +70,29 @@ export function failedChecks(months: readonly CheckedPlan[], catalog: Catalog, {
     return month ? listProblems(month).map((problem) => (subject ? `${subject}: ${problem}` : problem)) : [];
   };
   const exceededLimits = ({plan}: CheckedPlan) =>
-    limitClass ? plan.limits.filter((limit) => limit.status === "over" && isInClass(limit, limitClass)) : [];
+    limitClass
+      ? plan.limits.filter((limit) => limit.status === "over" && isLimitInClassOrStricter(limit, limitClass))
+      : [];
 
   const failures = [
     // An infeasible plan counts as exceeding a hard limit, which every limit class includes.
     ...(limitClass ? firstFailure("", listInfeasibilityReasons) : []),
     ...[...new Set(months.flatMap(exceededLimits).map(({id}) => id))].flatMap((id) =>
-      firstFailure(id, (month) => exceededLimits(month).flatMap((limit) => (limit.id === id ? limitUsed(limit) : [])))
+      firstFailure(id, (month) =>
+        exceededLimits(month).flatMap((limit) => (limit.id === id ? formatLimitUsage(limit) : []))
+      )
     ),
     ...(quota ? firstFailure("", ({plan}) => listExceededQuotas(plan, catalog)) : []),
     ...firstFailure("cost", ({plan, cost}) => {
       const monthCost = plan.cost && {month: cost ?? plan.cost.month, unpriced: plan.cost.unpriced};
-      return [costProblem(monthCost, usdPerMonth) ?? []].flat();
+      return [describeCostLimitFailure(monthCost, usdPerMonth) ?? []].flat();
     })
   ];
   return failures.length ? `${FAILURE_PREFIX}${failures.join("; ")}` : "";
 }
 
 /** Returns the closing paragraph of a Markdown report that fails `--fail-on`, or "" if it passes. */
-export function failureMarkdown(failure: string): string {
+export function formatFailedChecksMarkdown(failure: string): string {
   return failure && `\n**Check failed:** ${escapeMarkdown(failure.replace(FAILURE_PREFIX, ""))}\n`;
 }
 
@@ -97,12 +105,14 @@ function listInfeasibilityReasons({plan}: CheckedPlan): string[] {
 
 /** Lists the exceeded provider quotas, such as "aws/vpcs (Ask AWS for 101 VPCs)". */
 function listExceededQuotas(plan: Plan, catalog: Catalog): string[] {
-  return quotaLines(plan, catalog).flatMap(({id, status, toDo}) => (status === "over" ? `${id} (${toDo})` : []));
+  return buildQuotaTableRows(plan, catalog).flatMap(({id, status, toDo}) =>
+    status === "over" ? `${id} (${toDo})` : []
+  );
 }
 
 /** Returns a message that says how many quotas were checked, and why the others could not be. */
 function describeCheckedQuotas(plan: Plan, catalog: Catalog): string {
-  const lines = quotaLines(plan, catalog);
+  const lines = buildQuotaTableRows(plan, catalog);
   const unchecked = lines.flatMap(({id, status, demand, noun}) => {
     if (status !== "raised" && status !== "unchecked") return [];
     return formatMessage(catalog, "quota/unchecked", {id, noun, demand: Math.ceil(demand ?? 0)});

@@ -1,22 +1,24 @@
 // Defines the CLI's commands and every flag that is not a scenario setting, each with its parser and help text.
 
-import {listedClouds} from "../catalog/price-books.js";
+import {cloudsWithPublicPriceList} from "../catalog/price-books.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import type {Distribution} from "../risk/distributions.js";
-import {readRiskField} from "../risk/link.js";
-import {parseSpread} from "../risk/marks.js";
-import type {UserSpreads} from "../risk/parameters.js";
+import {parseSimulationSetting} from "../risk/link.js";
+import {parseDistribution} from "../risk/marks.js";
+import type {DistributionOverrides} from "../risk/parameters.js";
 import {fields} from "../scenario/fields.js";
-import {parseField} from "../scenario/parse.js";
-import {parseShard, sweepFormats} from "../sweep/rows.js";
-import {readDate} from "../text/dates.js";
-import {readNumber} from "../text/numbers.js";
-import {optionNamed, splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";
+import {parseFieldText} from "../scenario/parse.js";
+import {parseSweepShard, sweepFormats} from "../sweep/rows.js";
+import {parsePartialDate} from "../text/dates.js";
+import {parseLocalizedNumber} from "../text/numbers.js";
+import {findOptionByName, splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";
 
-export const commands = "plan compare layouts explain risk grow sweep config verify cluster prices serve".split(" ");
+export const cliCommandNames = "plan compare layouts explain risk grow sweep config verify cluster prices serve".split(
+  " "
+);
 
 /** A flag definition says which commands accept the flag, how its value is parsed, and what the help shows. */
-export interface Flag<Value = unknown> {
+export interface CliFlagDefinition<Value = unknown> {
   /** The help shows this placeholder, or "" for a switch. FILE also accepts "-", and FILE... can be repeated. */
   readonly value: string;
   readonly commands: readonly string[];
@@ -31,8 +33,8 @@ export interface Flag<Value = unknown> {
 
 /** Returns a template tag that turns help text into a flag definition. `commandList` is separated by spaces. */
 const defineFlag =
-  <Value>(read: Flag<Value>["read"], value: string, commandList: string) =>
-  ([help = ""]: TemplateStringsArray): Flag<Value> => ({
+  <Value>(read: CliFlagDefinition<Value>["read"], value: string, commandList: string) =>
+  ([help = ""]: TemplateStringsArray): CliFlagDefinition<Value> => ({
     value,
     commands: commandList.split(" "),
     read,
@@ -44,8 +46,8 @@ const switchFlag = (commandList: string) => defineFlag(() => true, "", commandLi
 
 const choiceFlag =
   <const Word extends string>(value: string, words: Readonly<Record<string, readonly Word[]>>) =>
-  (help: TemplateStringsArray): Flag<Word> => {
-    const read = (given: string, command: string) => oneOf(words[command] ?? [], given);
+  (help: TemplateStringsArray): CliFlagDefinition<Word> => {
+    const read = (given: string, command: string) => parseFlagChoice(words[command] ?? [], given);
     return {...defineFlag(read, value, Object.keys(words).join(" "))(help), words};
   };
 
@@ -64,10 +66,10 @@ const rowTables = {grow: ["months", "purchases", "payments"], risk: ["results", 
 const scripts = {verify: ["fio", "promql", "kubectl"], cluster: ["script"]} as const;
 
 /** `headroom risk --outcome` can analyze these results, as well as the utilization of any limit. */
-export const riskOutcomes = ["month", "nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
+export const riskOutcomeNames = ["month", "nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
 
-const readDraws = (given: string) => valueOrThrow(readRiskField("draws", given));
-const readSeed = (given: string) => valueOrThrow(readRiskField("seed", given));
+const readDraws = (given: string) => valueOrThrow(parseSimulationSetting("draws", given));
+const readSeed = (given: string) => valueOrThrow(parseSimulationSetting("seed", given));
 
 const SINGLE_SCENARIO_COMMANDS = "plan layouts explain risk grow sweep config verify cluster serve";
 const PRICED_COMMANDS = "plan compare layouts explain risk grow sweep";
@@ -76,7 +78,7 @@ const PRICED_COMMANDS = "plan compare layouts explain risk grow sweep";
  * This table defines every flag that is not a scenario setting. The flag's name is its key in kebab-case, and a parsed
  * command holds the value under the same key. help.ts fills in the ((placeholders)) in the help text.
  */
-export const flags = {
+export const cliFlagDefinitions = {
   scenario: textFlag("FILE", SINGLE_SCENARIO_COMMANDS)`Scenario or plan saved as JSON. Flags override its values.`,
   cluster: textFlag("FILE...", SINGLE_SCENARIO_COMMANDS)`
     Usage snapshot of a running management cluster (see "headroom cluster --help"). It supplies the fleet size, existing nodes
@@ -175,7 +177,7 @@ export const flags = {
     Result to run the sensitivity analysis on. Values: ((riskOutcomes)), or limit/ID such as limit/etcd-db. Default:
     month (the amortized monthly cost).`,
   regionsCount: textFlag("RANGE", "sweep")`Number of equally sized regions, such as 1..5.`,
-  shard: defineFlag(parseShard, "I/N", "sweep")`
+  shard: defineFlag(parseSweepShard, "I/N", "sweep")`
     Run only shard I of N, counting from 1. Concatenate the shards in order to get the full sweep.`,
   parquet: switchFlag(
     "sweep"
@@ -185,7 +187,7 @@ export const flags = {
     Container image for the Job. Its working directory must contain the Headroom repository and its dependencies.`,
   claim: textFlag("NAME", "sweep")`PersistentVolumeClaim that the Job writes to. Default: headroom-sweep.`,
   parallelism: textFlag("N", "sweep")`Number of shards that the Job runs concurrently. Default: all.`,
-  cloud: choiceFlag("CLOUD", {prices: listedClouds})`Cloud provider.`,
+  cloud: choiceFlag("CLOUD", {prices: cloudsWithPublicPriceList})`Cloud provider.`,
   region: defineFlag(readNames, "LIST", "prices")`Cloud regions, such as westeurope,northeurope.`,
   from: defineFlag(
     readAddress,
@@ -195,20 +197,20 @@ export const flags = {
   keyFile: textFlag("FILE", "prices")`File that contains an API key. Required for Google Cloud.`,
   port: defineFlag(readPort, "N", "serve")`Port to listen on. Default: 3000.`,
   host: textFlag("NAME", "serve")`Address to listen on. Default: 127.0.0.1, which accepts only local connections.`,
-  help: switchFlag(commands.join(" "))`Show this help.`
-} satisfies Record<string, Flag>;
+  help: switchFlag(cliCommandNames.join(" "))`Show this help.`
+} satisfies Record<string, CliFlagDefinition>;
 
 /** Returns the default format of a command when standard output is a terminal, or undefined if it has no formats. */
-export function terminalFormat(command: string): string | undefined {
-  const available: readonly string[] = flags.format.words?.[command] ?? [];
+export function getDefaultTerminalFormat(command: string): string | undefined {
+  const available: readonly string[] = cliFlagDefinitions.format.words?.[command] ?? [];
   return available.includes("table") ? "table" : available[0];
 }
 
-export type FlagKey = keyof typeof flags;
+export type CliFlagKey = keyof typeof cliFlagDefinitions;
 
 /** Returns the option that the user's text names, or throws an Error that lists the valid options. */
-export function oneOf<Word extends string>(options: readonly Word[], given: string): Word {
-  return optionNamed(given, options) ?? throwInvalidValue(`must be one of ${options.join(", ")}`, given);
+export function parseFlagChoice<Word extends string>(options: readonly Word[], given: string): Word {
+  return findOptionByName(given, options) ?? throwInvalidValue(`must be one of ${options.join(", ")}`, given);
 }
 
 function readNames(given: string): string[] {
@@ -217,17 +219,17 @@ function readNames(given: string): string[] {
 
 function readFullDate(given: string): string {
   const expectation = "must be a date such as 2027-01-31";
-  const parsed = readDate(given, {takes: expectation});
+  const parsed = parsePartialDate(given, {takes: expectation});
   if ("problem" in parsed) throw new Error(parsed.problem);
   return parsed.date.length < "2027-01-31".length ? throwInvalidValue(expectation, given) : parsed.date;
 }
 
 function readStep(given: string): number | "auto" {
-  return valueOrThrow(parseField({...fields.purchaseMonths, default: "auto"}, given)) as number | "auto";
+  return valueOrThrow(parseFieldText({...fields.purchaseMonths, default: "auto"}, given)) as number | "auto";
 }
 
 function readPort(given: string): number {
-  return valueOrThrow(readNumber(given, {whole: true, min: 0, max: 65_535, written: "program"}));
+  return valueOrThrow(parseLocalizedNumber(given, {whole: true, min: 0, max: 65_535, written: "program"}));
 }
 
 function readAddress(given: string): string {
@@ -237,16 +239,16 @@ function readAddress(given: string): string {
 
 function readOutcome(given: string) {
   if (given.startsWith("limit/")) return given as `limit/${string}`;
-  const expectation = `must be one of ${riskOutcomes.join(", ")} or limit/ID, such as limit/etcd-db`;
-  return optionNamed(given, riskOutcomes) ?? throwInvalidValue(expectation, given);
+  const expectation = `must be one of ${riskOutcomeNames.join(", ")} or limit/ID, such as limit/etcd-db`;
+  return findOptionByName(given, riskOutcomeNames) ?? throwInvalidValue(expectation, given);
 }
 
 /** Parses the value of --uncertain, a list of ID=RANGE pairs. */
-function readUncertainRanges(given: string): UserSpreads {
+function readUncertainRanges(given: string): DistributionOverrides {
   const ranges = new Map<string, Distribution>();
   for (const pair of given.split(/[,;](?=[^,;=]*=)/).filter((entry) => entry.trim())) {
     const [id = "", ...value] = pair.split("=").map((side) => side.trim());
-    const parsed = parseSpread(value.join("="), id);
+    const parsed = parseDistribution(value.join("="), id);
     if ("problem" in parsed) throw new Error(`${id} ${parsed.problem}`);
     if (ranges.has(id)) throw new Error(`${id} is specified twice`);
     ranges.set(id, parsed.spread);
@@ -255,21 +257,23 @@ function readUncertainRanges(given: string): UserSpreads {
 }
 
 /** These are the parsed conditions of --fail-on. The command exits with status 3 if the plan meets any of them. */
-export interface FailOn {
+export interface FailOnConditions {
   /** The plan fails if it exceeds a limit of this class or of a stricter class. */
   readonly limit?: LimitClass;
   readonly quota?: true;
   readonly usdPerMonth?: number;
 }
 
-function readFailOn(given: string): FailOn {
+function readFailOn(given: string): FailOnConditions {
   const expectation = 'must be hard, soft, policy, quota or a monthly cost limit in USD, such as "cost>50000"';
-  const conditions = given.split(/,(?!\d)/).map((condition): FailOn => {
-    const word = optionNamed(condition.trim(), [...limitClasses, "quota"]);
+  const conditions = given.split(/,(?!\d)/).map((condition): FailOnConditions => {
+    const word = findOptionByName(condition.trim(), [...limitClasses, "quota"]);
     if (word) return word === "quota" ? {quota: true} : {limit: word};
     const usd = /^cost\s*>(.+)$/i.exec(condition.trim())?.[1] ?? throwInvalidValue(expectation, given);
     return {
-      usdPerMonth: valueOrThrow(readNumber(usd, {min: 0, unit: "USD/month", written: "program", takes: expectation}))
+      usdPerMonth: valueOrThrow(
+        parseLocalizedNumber(usd, {min: 0, unit: "USD/month", written: "program", takes: expectation})
+      )
     };
   });
   return Object.assign({}, ...conditions);

@@ -1,19 +1,26 @@
 // Builds the help text from data/text/help.txt, the flag table and the scenario fields.
 
-import {MOST_COMPARED} from "../compare/comparison.js";
-import {parts} from "../operations/config/parts.js";
-import {defaultWords} from "../operations/config/versions.js";
+import {MAX_COMPARED_SCENARIOS} from "../compare/comparison.js";
+import {OPTIONAL_FILE_GROUPS} from "../operations/config/parts.js";
+import {DEFAULT_VERSION_DESCRIPTIONS} from "../operations/config/versions.js";
 import {renderTextTemplate} from "../operations/config/yaml.js";
-import {certainAsData} from "../risk/parameters.js";
-import {type ChoiceField, type Field, type NumberField, specialValueOf} from "../scenario/field-kinds.js";
-import {type FieldKey, fieldKeys, fields, fieldsOf, flagOf, groups} from "../scenario/fields.js";
-import {standardFlag, standardValue} from "../scenario/flag-names.js";
-import {runsOnChoices} from "../scenario/runs-on.js";
-import {formatList, paragraphs} from "../text/format.js";
-import {keepTogether, section, wrap} from "../text/terminal.js";
-import {commands, type Flag, type FlagKey, flags, riskOutcomes, terminalFormat} from "./flags.js";
+import {defaultSimulationSettings} from "../risk/parameters.js";
+import {type ChoiceField, type FieldDefinition, type NumberField, getFieldKeyword} from "../scenario/field-kinds.js";
+import {type FieldKey, fieldKeys, fields, listFieldsInGroup, toFlagName, fieldGroupNames} from "../scenario/fields.js";
+import {toStandardFlagName, toStandardFlagValue} from "../scenario/flag-names.js";
+import {infrastructureOptions} from "../scenario/runs-on.js";
+import {formatList, joinParagraphs} from "../text/format.js";
+import {preventLineBreaks, formatTitledSection, wrapText} from "../text/terminal.js";
+import {
+  cliCommandNames,
+  type CliFlagDefinition,
+  type CliFlagKey,
+  cliFlagDefinitions,
+  riskOutcomeNames,
+  getDefaultTerminalFormat
+} from "./flags.js";
 
-type Key = FlagKey | FieldKey;
+type Key = CliFlagKey | FieldKey;
 
 const fleetFlags: readonly Key[] = ["clusters", "machines", "provider", "platform", "regions", "scenario"];
 
@@ -50,12 +57,14 @@ const DESCRIPTION_COLUMN = 32;
 
 /** These values replace the ((placeholders)) in the help text. */
 const placeholders = {
-  ...defaultWords,
-  parts: ["", "all: All optional files.", ...parts.map(({name, about}) => `${name}: ${about}.`)].join("\n"),
-  riskOutcomes: riskOutcomes.join(", "),
-  mostCompared: MOST_COMPARED,
-  draws: certainAsData.draws,
-  seed: certainAsData.seed,
+  ...DEFAULT_VERSION_DESCRIPTIONS,
+  parts: ["", "all: All optional files.", ...OPTIONAL_FILE_GROUPS.map(({name, about}) => `${name}: ${about}.`)].join(
+    "\n"
+  ),
+  riskOutcomes: riskOutcomeNames.join(", "),
+  mostCompared: MAX_COMPARED_SCENARIOS,
+  draws: defaultSimulationSettings.draws,
+  seed: defaultSimulationSettings.seed,
   conditions: [
     "",
     "hard: the plan is infeasible or exceeds a hard limit.",
@@ -78,7 +87,7 @@ const placeholders = {
  *
  * @param template The text of data/text/help.txt: the overview, then a `== NAME` section for each command.
  */
-export function helpText(template: string, command?: string): string {
+export function formatHelp(template: string, command?: string): string {
   const [overview = "", ...sections] = template.split(/^== /m);
   if (command === undefined) return renderTextTemplate(overview, placeholders);
 
@@ -88,26 +97,28 @@ export function helpText(template: string, command?: string): string {
 }
 
 /** Returns the help of every command, followed by the overview. */
-export function allHelpText(template: string): string {
-  return [...commands.map((command) => helpText(template, command)), helpText(template)].join("\n");
+export function formatHelpForAllCommands(template: string): string {
+  return [...cliCommandNames.map((command) => formatHelp(template, command)), formatHelp(template)].join("\n");
 }
 
 /** Lists the flags of a command: the common ones, its other flags, and then the scenario fields by group. */
 function describeFlags(command: string): string {
   const common = commonFlags[command] ?? [];
   const list = (title: string, keys: readonly Key[]) =>
-    section(title, ...keys.map((key) => formatFlagHelp(key, command)));
+    formatTitledSection(title, ...keys.map((key) => formatFlagHelp(key, command)));
 
   // The cluster command tolerates scenario flags, but they have no effect on its script.
   if (command === "cluster") return list("Flags", common);
 
   const isOther = (key: Key) => !common.includes(key);
-  const commandFlagKeys = (Object.keys(flags) as FlagKey[]).filter((key) => flags[key].commands.includes(command));
-  const fieldGroups = command === "prices" ? [] : groups;
-  return paragraphs(
+  const commandFlagKeys = (Object.keys(cliFlagDefinitions) as CliFlagKey[]).filter((key) =>
+    cliFlagDefinitions[key].commands.includes(command)
+  );
+  const fieldGroups = command === "prices" ? [] : fieldGroupNames;
+  return joinParagraphs(
     list("Common flags", common),
     list("Other flags", commandFlagKeys.filter(isOther)),
-    ...fieldGroups.map((group) => list(`Scenario flags (${group})`, fieldsOf(group).filter(isOther))),
+    ...fieldGroups.map((group) => list(`Scenario flags (${group})`, listFieldsInGroup(group).filter(isOther))),
     'Use - as a FILE to read standard input. Run "headroom --help" to see the exit codes.'
   );
 }
@@ -120,22 +131,22 @@ interface HelpEntry {
 }
 
 function formatFlagHelp(key: Key, command: string): string {
-  const released = flagOf(key);
-  const name = standardFlag(released);
-  const {value, sentences} = isField(key) ? fieldEntry(key) : flagEntry(flags[key], command);
-  const alias = name !== released && keepTogether(`Formerly --${released}.`);
+  const released = toFlagName(key);
+  const name = toStandardFlagName(released);
+  const {value, sentences} = isField(key) ? fieldEntry(key) : flagEntry(cliFlagDefinitions[key], command);
+  const alias = name !== released && preventLineBreaks(`Formerly --${released}.`);
   const description = [...sentences, alias].filter(Boolean).join(" ");
 
   const usage = `  --${name} ${value}`.trimEnd();
-  if (usage.length + 2 <= DESCRIPTION_COLUMN) return wrap(description, usage.padEnd(DESCRIPTION_COLUMN));
-  return `${usage}\n${wrap(description, " ".repeat(DESCRIPTION_COLUMN))}`;
+  if (usage.length + 2 <= DESCRIPTION_COLUMN) return wrapText(description, usage.padEnd(DESCRIPTION_COLUMN));
+  return `${usage}\n${wrapText(description, " ".repeat(DESCRIPTION_COLUMN))}`;
 }
 
 function isField(key: Key): key is FieldKey {
   return fieldKeys.some((field) => field === key);
 }
 
-function flagEntry(flag: Flag, command: string): HelpEntry {
+function flagEntry(flag: CliFlagDefinition, command: string): HelpEntry {
   const help = renderTextTemplate(joinLines(flag.helpByCommand?.[command] ?? flag.help), placeholders).trimEnd();
   const options = flag.words?.[command];
   return {
@@ -143,34 +154,34 @@ function flagEntry(flag: Flag, command: string): HelpEntry {
     sentences: [
       help,
       options && listValues(options),
-      flag === flags.format && describeDefaultFormat(command),
-      flag === flags.rows && `Default: ${options?.[0]}.`
+      flag === cliFlagDefinitions.format && describeDefaultFormat(command),
+      flag === cliFlagDefinitions.rows && `Default: ${options?.[0]}.`
     ]
   };
 }
 
 function describeDefaultFormat(command: string): string {
-  const piped = flags.format.words?.[command]?.[0];
-  const atTerminal = terminalFormat(command);
+  const piped = cliFlagDefinitions.format.words?.[command]?.[0];
+  const atTerminal = getDefaultTerminalFormat(command);
   return atTerminal === piped ? `Default: ${piped}.` : `Default: ${atTerminal} in a terminal, otherwise ${piped}.`;
 }
 
 function fieldEntry(key: FieldKey): HelpEntry {
-  const field: Field = fields[key];
-  const {value, sentences} = describeValues(field, flagOf(key));
+  const field: FieldDefinition = fields[key];
+  const {value, sentences} = describeValues(field, toFlagName(key));
   const note = key === "provider" ? describeManagedServices() : commandLineNotes[key];
   return {value, sentences: [commandLineHelp[key] ?? joinLines(field.help), note, ...sentences]};
 }
 
 function describeManagedServices(): string {
-  const services = runsOnChoices.flatMap(({id, input}) => (input.managedControlPlane ? id : []));
+  const services = infrastructureOptions.flatMap(({id, input}) => (input.managedControlPlane ? id : []));
   return `In addition to the values below, you can use ${formatList(services, "or")} to run both the workload and management clusters on managed Kubernetes. The in-memory provider is for testing.`;
 }
 
 /** Describes the values that a scenario field accepts, and its default. */
-function describeValues(field: Field, flag: string): HelpEntry {
+function describeValues(field: FieldDefinition, flag: string): HelpEntry {
   const entry = (value: string, ...sentences: HelpEntry["sentences"]): HelpEntry => ({value, sentences});
-  const byDefault = (value: unknown) => keepTogether(`Default: ${value}.`);
+  const byDefault = (value: unknown) => preventLineBreaks(`Default: ${value}.`);
 
   switch (field.type) {
     case "number":
@@ -183,7 +194,7 @@ function describeValues(field: Field, flag: string): HelpEntry {
       return entry(
         "NAME",
         listValues(field.options.map((option) => nameOption(option, field, flag))),
-        byDefault(standardValue(flag, field.default))
+        byDefault(toStandardFlagValue(flag, field.default))
       );
     case "text":
       return entry("TEXT", `Up to ${field.most} characters.`);
@@ -207,7 +218,7 @@ function describeValues(field: Field, flag: string): HelpEntry {
       );
     case "amounts": {
       if (flag === "currency") return entry("CODE:RATE");
-      const keys = field.names?.map((name) => standardValue(flag, name));
+      const keys = field.names?.map((name) => toStandardFlagValue(flag, name));
       const lead = field.spoken ? "You can also enter key:number pairs with these keys" : "Keys";
       const accepted = keys ? `${lead}: ${keys.join(", ")}.` : `Up to ${field.most} entries.`;
       if (!field.sizes) return entry("KEY:N,...", accepted);
@@ -217,14 +228,14 @@ function describeValues(field: Field, flag: string): HelpEntry {
 }
 
 function describeRange(field: NumberField): string {
-  const special = specialValueOf(field);
+  const special = getFieldKeyword(field);
   if (field.among) return listValues([...(special ? [special] : []), ...field.among.map(String)]);
   return `Range: ${field.min} to ${field.max}.`;
 }
 
 /** Returns an option as the user types it, with its label on the site if the two differ: "demand (Calculated)". */
 function nameOption(option: string, {words: labels}: ChoiceField, flag: string): string {
-  const name = standardValue(flag, option);
+  const name = toStandardFlagValue(flag, option);
   const label = labels?.[option];
   const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, "");
   return label && name === option && !letters(label).includes(letters(name))

@@ -1,43 +1,43 @@
 // Resolves a command's inputs. It merges snapshots, scenario files and flags into one scenario, and loads price books.
 
-import {type PriceBook, type PriceBookId, priceBooks} from "../catalog/price-books.js";
+import {type PriceBook, type PriceBookId, priceBookIds} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {openPriceBook, priceDoubts} from "../cost/custom-price-book.js";
-import {priceBookForm} from "../cost/custom-price-rows.js";
-import {changeableIds} from "../cost/pricing.js";
+import {loadCustomPriceBook, findSuspiciousPrices} from "../cost/custom-price-book.js";
+import {priceBookTableFormat} from "../cost/custom-price-rows.js";
+import {getOverridablePriceIds} from "../cost/pricing.js";
 import {memoize} from "../engine/memoize.js";
-import type {ListKey} from "../lists/lists.js";
-import type {Look} from "../operations/health-check/looks.js";
-import {quotaProblem} from "../plan/open-quotas.js";
-import {spreadProblemIn} from "../risk/marks.js";
-import {certainAsData, type Parameter, type Uncertainty} from "../risk/parameters.js";
+import type {ImportableFieldKey} from "../lists/lists.js";
+import type {SnapshotWithFileName} from "../operations/health-check/looks.js";
+import {findUnknownQuotaName} from "../plan/open-quotas.js";
+import {findOverrideProblem} from "../risk/marks.js";
+import {defaultSimulationSettings, type SimulationParameter, type SimulationSettings} from "../risk/parameters.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {type GrowthFile, parseGrowthFile, parseScenarioFile} from "../scenario/file.js";
-import {VERSION, withOwnBook} from "../scenario/legacy-defaults.js";
+import {CURRENT_DEFAULTS_VERSION, withImpliedOnPremPriceBook} from "../scenario/legacy-defaults.js";
 import {formatAmounts} from "../scenario/parse.js";
-import {bookOfScenario, completeScenario, scenarioProblem} from "../scenario/scenario.js";
-import {firstTen, formatList} from "../text/format.js";
-import {errorMessage} from "../text/parse.js";
-import {type Command, flagName} from "./arguments.js";
-import type {Files} from "./files.js";
+import {resolvePriceBookId, completeScenario, findScenarioProblem} from "../scenario/scenario.js";
+import {truncateProblemList, formatList} from "../text/format.js";
+import {getErrorMessage} from "../text/parse.js";
+import {type ParsedCommand, formatFlagAsTyped} from "./arguments.js";
+import type {CliEnvironment} from "./files.js";
 
 /**
  * Every command handler receives this context, which holds the parsed command line and access to its inputs.
  * Its functions throw an Error with a one-line message that names the invalid flag or file.
  */
-export interface Call {
+export interface CommandContext {
   /** The command's `input` includes the settings from --growth and from list files. */
-  readonly command: Command;
+  readonly command: ParsedCommand;
   readonly catalog: Catalog;
-  readonly files: Files;
+  readonly files: CliEnvironment;
   /** Planning starts from this ISO date, which is --today or else the current date. */
   readonly today: string;
   /** Loads a price book, with any custom prices from --price-file applied. */
-  readonly book: (id: PriceBookId) => Promise<PriceBook>;
+  readonly loadPriceBook: (id: PriceBookId) => Promise<PriceBook>;
   /** These are the usage snapshots that --cluster names, oldest first. */
-  readonly looks: readonly Look[];
+  readonly snapshots: readonly SnapshotWithFileName[];
   /** Returns the catalog together with the price book that a scenario uses. */
-  readonly withPrices: (input: ScenarioInput) => Promise<Catalog>;
+  readonly loadPricedCatalog: (input: ScenarioInput) => Promise<Catalog>;
   /** Applies the flags over a saved scenario, and validates the result. */
   readonly withFlags: (saved: ScenarioInput) => ScenarioInput;
   /**
@@ -48,7 +48,11 @@ export interface Call {
 }
 
 /** Reads the growth file, list files and usage snapshots that a command names, and returns the command's context. */
-export async function callOf(parsedCommand: Command, catalog: Catalog, files: Files): Promise<Call> {
+export async function createCommandContext(
+  parsedCommand: ParsedCommand,
+  catalog: Catalog,
+  files: CliEnvironment
+): Promise<CommandContext> {
   const growth = await readGrowthFile(parsedCommand.growth, files);
   const command = {...parsedCommand, input: await readFlagInput(parsedCommand, growth.input, files)};
 
@@ -61,22 +65,24 @@ export async function callOf(parsedCommand: Command, catalog: Catalog, files: Fi
     catalog,
     files,
     today: command.today ?? files.today,
-    book,
-    looks: command.cluster ? (await import("./cluster.js")).looksIn(command.cluster, files) : [],
-    withPrices: async (input: ScenarioInput) => ({...catalog, prices: await book(bookOfScenario(input))}),
+    loadPriceBook: book,
+    snapshots: command.cluster ? (await import("./cluster.js")).readSnapshotFiles(command.cluster, files) : [],
+    loadPricedCatalog: async (input: ScenarioInput) => ({...catalog, prices: await book(resolvePriceBookId(input))}),
     withFlags(saved: ScenarioInput): ScenarioInput {
       const merged = {...growth.defaults, ...saved, ...command.input};
-      const input = command.input.prices ? withOwnBook(merged) : merged;
-      const problem = scenarioProblem(input);
-      if (problem) throw new Error(`${flagName(problem.field, command)} ${problem.message}`);
+      const input = command.input.prices ? withImpliedOnPremPriceBook(merged) : merged;
+      const problem = findScenarioProblem(input);
+      if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
       return input;
     },
     async rejectUnknownPrice({prices}: ScenarioInput, bookId?: PriceBookId): Promise<void> {
       if (!prices) return;
       const books = await Promise.all(
-        bookId ? [book(bookId)] : priceBooks.map((id) => book(id).catch(() => files.book(id)))
+        bookId ? [book(bookId)] : priceBookIds.map((id) => book(id).catch(() => files.book(id)))
       );
-      const unknown = Object.keys(prices).find((id) => !books.some((candidate) => changeableIds(candidate).has(id)));
+      const unknown = Object.keys(prices).find(
+        (id) => !books.some((candidate) => getOverridablePriceIds(candidate).has(id))
+      );
       if (unknown === undefined) return;
       const bookName = bookId ? `the ${bookId} price book` : "a price book";
       throw new Error(
@@ -87,68 +93,84 @@ export async function callOf(parsedCommand: Command, catalog: Catalog, files: Fi
 }
 
 /** Runs `read`, and rethrows any error as a single line that starts with the flag and file name. */
-export async function reading<T>(flagAndFile: string, read: () => T | Promise<T>): Promise<T> {
+export async function readWithErrorPrefix<T>(flagAndFile: string, read: () => T | Promise<T>): Promise<T> {
   try {
     return await read();
   } catch (error) {
-    throw new Error(`${flagAndFile}: ${errorMessage(error).replaceAll("\n", "; ")}`);
+    throw new Error(`${flagAndFile}: ${getErrorMessage(error).replaceAll("\n", "; ")}`);
   }
 }
 
 /** Returns the scenario to plan. Flags override the --scenario file, which overrides the --cluster snapshots. */
-export async function scenarioOf(call: Call): Promise<ScenarioInput> {
-  const {looks, command} = call;
-  const saved = await savedScenario(call);
+export async function resolveCommandScenario(call: CommandContext): Promise<ScenarioInput> {
+  const {snapshots: looks, command} = call;
+  const saved = await readScenarioFlagFile(call);
   const input = looks.length
-    ? (await import("./cluster.js")).runningScenario(looks, saved, call)
+    ? (await import("./cluster.js")).deriveScenarioFromSnapshots(looks, saved, call)
     : call.withFlags(saved);
 
-  await call.rejectUnknownPrice(command.input, bookOfScenario(input));
+  await call.rejectUnknownPrice(command.input, resolvePriceBookId(input));
   const {quota = {}, quotaEach = {}} = command.input;
-  const problem = quotaProblem({...completeScenario(input, call.catalog), quota, quotaEach}, call.catalog, true);
-  if (problem) throw new Error(`${flagName(problem.field, command)} ${problem.message}`);
+  const problem = findUnknownQuotaName(
+    {...completeScenario(input, call.catalog), quota, quotaEach},
+    call.catalog,
+    true
+  );
+  if (problem) throw new Error(`${formatFlagAsTyped(problem.field, command)} ${problem.message}`);
   return input;
 }
 
 /** Returns the scenario to plan, and the catalog with that scenario's price book loaded. */
-export async function pricedScenario(call: Call): Promise<{input: ScenarioInput; catalog: Catalog}> {
-  const input = await scenarioOf(call);
-  return {input, catalog: await call.withPrices(input)};
+export async function resolveScenarioWithPrices(
+  call: CommandContext
+): Promise<{input: ScenarioInput; catalog: Catalog}> {
+  const input = await resolveCommandScenario(call);
+  return {input, catalog: await call.loadPricedCatalog(input)};
 }
 
 /** Reads the file that --scenario names, or returns an empty scenario if that flag is not set. */
-export async function savedScenario(call: Call): Promise<ScenarioInput> {
+export async function readScenarioFlagFile(call: CommandContext): Promise<ScenarioInput> {
   const {scenario} = call.command;
-  return scenario === undefined ? {} : readScenario(scenario, `--scenario ${scenario}`, call);
+  return scenario === undefined ? {} : readScenarioFromFile(scenario, `--scenario ${scenario}`, call);
 }
 
 /** Reads a scenario file, and warns about values that are ambiguous. `label` identifies the file in messages. */
-export async function readScenario(file: string, label: string, {catalog, files}: Call): Promise<ScenarioInput> {
-  const {input, readings = []} = await reading(label, () => parseScenarioFile(files.read(file), catalog));
-  for (const {note, written} of readings)
+export async function readScenarioFromFile(
+  file: string,
+  label: string,
+  {catalog, files}: CommandContext
+): Promise<ScenarioInput> {
+  const {input, readings = []} = await readWithErrorPrefix(label, () => parseScenarioFile(files.read(file), catalog));
+  for (const {note, fileProperty: written} of readings)
     files.say(`${label}: ${note}. To use the other interpretation, add ${written} to the file.`);
   return input;
 }
 
-async function readGrowthFile(file: string | undefined, files: Files): Promise<GrowthFile> {
+async function readGrowthFile(file: string | undefined, files: CliEnvironment): Promise<GrowthFile> {
   if (file === undefined) return {input: {}, defaults: {}};
-  const growth = await reading(`--growth ${file}`, () => parseGrowthFile(files.read(file)));
+  const growth = await readWithErrorPrefix(`--growth ${file}`, () => parseGrowthFile(files.read(file)));
   if (Object.keys(growth.defaults).length)
     files.say(
-      `--growth ${file}: using the defaults of an earlier version. To use the current defaults, set "version": ${VERSION} in the file.`
+      `--growth ${file}: using the defaults of an earlier version. To use the current defaults, set "version": ${CURRENT_DEFAULTS_VERSION} in the file.`
     );
   return growth;
 }
 
 /** Returns the settings from flags and list files, applied over `saved`. Milestones imply the milestones mode. */
-async function readFlagInput(command: Command, saved: ScenarioInput, files: Files): Promise<ScenarioInput> {
+async function readFlagInput(
+  command: ParsedCommand,
+  saved: ScenarioInput,
+  files: CliEnvironment
+): Promise<ScenarioInput> {
   const {input, lists = {}, step} = command;
   const flagInput = {...input, ...(typeof step === "number" && {purchaseMonths: step})};
 
-  for (const [key, file] of Object.entries(lists) as [ListKey, string][]) {
-    const label = `${flagName(key, command)} ${file}`;
-    const {openList} = await import("../lists/lists.js");
-    const list = await reading(label, () => openList(key, (form) => files.table(file, form), files.operations));
+  for (const [key, file] of Object.entries(lists) as [ImportableFieldKey, string][]) {
+    const label = `${formatFlagAsTyped(key, command)} ${file}`;
+    const {importScenarioField: openList} = await import("../lists/lists.js");
+    const list = await readWithErrorPrefix(label, () =>
+      openList(key, (form) => files.readTable(file, form), files.operations)
+    );
     for (const note of list.notes) files.say(`${label}: ${note}`);
     Object.assign(flagInput, list.input);
   }
@@ -159,18 +181,20 @@ async function readFlagInput(command: Command, saved: ScenarioInput, files: File
 }
 
 /** Loads a built-in price book and applies --price-file. Warns about implausible prices unless they are confirmed. */
-async function loadBook(id: PriceBookId, command: Command, files: Files): Promise<PriceBook> {
+async function loadBook(id: PriceBookId, command: ParsedCommand, files: CliEnvironment): Promise<PriceBook> {
   const {book: file, input, confirmPrices: confirmed = []} = command;
   const builtIn = await files.book(id);
-  const flag = flagName("book", command);
+  const flag = formatFlagAsTyped("book", command);
   const book =
-    file === undefined ? builtIn : await reading(`${flag} ${file}`, () => readCustomBook(flag, file, builtIn, files));
+    file === undefined
+      ? builtIn
+      : await readWithErrorPrefix(`${flag} ${file}`, () => readCustomBook(flag, file, builtIn, files));
   if (confirmed.includes("all") || (book === builtIn && !input.prices)) return book;
 
-  const warnings = [...priceDoubts(book, input.prices ?? {}, builtIn)].flatMap(([price, warning]) =>
+  const warnings = [...findSuspiciousPrices(book, input.prices ?? {}, builtIn)].flatMap(([price, warning]) =>
     confirmed.includes(price) ? [] : `${warning}. If the price is correct, add --confirm-prices ${price}`
   );
-  for (const warning of firstTen(warnings)) files.say(warning);
+  for (const warning of truncateProblemList(warnings)) files.say(warning);
   return book;
 }
 
@@ -178,11 +202,16 @@ async function loadBook(id: PriceBookId, command: Command, files: Files): Promis
  * Reads a custom price book.
  * If the file is a vendor quote instead, the error suggests the equivalent --prices flag.
  */
-async function readCustomBook(flag: string, file: string, builtIn: PriceBook, files: Files): Promise<PriceBook> {
-  const {table, say} = files;
-  const {text, notes} = await table(file, priceBookForm);
+async function readCustomBook(
+  flag: string,
+  file: string,
+  builtIn: PriceBook,
+  files: CliEnvironment
+): Promise<PriceBook> {
+  const {readTable: table, say} = files;
+  const {text, notes} = await table(file, priceBookTableFormat);
 
-  const quote = (await import("../lists/quote.js")).readQuote(text, builtIn, files.operations);
+  const quote = (await import("../lists/quote.js")).parseVendorQuote(text, builtIn, files.operations);
   const prices = quote && formatAmounts(quote.prices);
   if (quote)
     throw new Error(
@@ -190,7 +219,7 @@ async function readCustomBook(flag: string, file: string, builtIn: PriceBook, fi
         (prices && ` --prices ${prices}. If these prices are correct, use that flag instead of ${flag}.`)
     );
 
-  const {book, unread: ignoredColumns} = openPriceBook(text, builtIn, {name: file});
+  const {book, unread: ignoredColumns} = loadCustomPriceBook(text, builtIn, {name: file});
   const columns = formatList(ignoredColumns.map((column) => JSON.stringify(column)));
   for (const note of notes) say(`${flag} ${file}: ${note}`);
   if (columns) say(`${flag} ${file}: ignored unknown ${ignoredColumns.length === 1 ? "column" : "columns"} ${columns}`);
@@ -202,10 +231,17 @@ async function readCustomBook(flag: string, file: string, builtIn: PriceBook, fi
  *
  * @throws Error if --uncertain names an unknown parameter or gives an invalid range for it.
  */
-export function uncertaintyOf(command: Command, parameters: readonly Parameter[]): Uncertainty {
-  const {uncertain: marks = {}, draws = certainAsData.draws, seed = certainAsData.seed} = command;
+export function resolveSimulationSettings(
+  command: ParsedCommand,
+  parameters: readonly SimulationParameter[]
+): SimulationSettings {
+  const {
+    uncertain: marks = {},
+    draws = defaultSimulationSettings.draws,
+    seed = defaultSimulationSettings.seed
+  } = command;
   for (const [id, distribution] of Object.entries(marks)) {
-    const problem = spreadProblemIn(id, distribution, parameters);
+    const problem = findOverrideProblem(id, distribution, parameters);
     if (problem) throw new Error(`--uncertain ${id} ${problem}`);
   }
   return {marks, draws, seed};

@@ -1,17 +1,23 @@
 // Formats the output of `headroom layouts`.
 
 import type {Catalog} from "../catalog/tables.js";
-import {mostDown} from "../failure/messages.js";
-import {adviceFor} from "../layout/advice.js";
-import {costDifferences, layoutWords, spreadWords} from "../layout/compare.js";
-import {layoutsOf, rejectionReason} from "../layout/layouts.js";
-import {upgradeOrder} from "../rollout/upgrade-order.js";
+import {countMaxClustersDown} from "../failure/messages.js";
+import {recommendLayout} from "../layout/advice.js";
+import {buildLayoutCostTable, getLayoutLabel, describeAmortizationGap} from "../layout/compare.js";
+import {planAllLayouts, describeLayoutRejection} from "../layout/layouts.js";
+import {scheduleUpgradeStages} from "../rollout/upgrade-order.js";
 import type {FieldKey, ScenarioInput} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
-import {fieldText} from "../scenario/link.js";
-import {formatCents, formatCount, formatList, formatNumber, paragraphs, upperFirst} from "../text/format.js";
-import {bulletList, formatTable, keepTogether, section, wrap} from "../text/terminal.js";
-import {json} from "./files.js";
+import {serializeFieldValue} from "../scenario/link.js";
+import {formatTwoDecimals, formatCount, formatList, formatNumber, joinParagraphs, upperFirst} from "../text/format.js";
+import {
+  formatBulletList,
+  formatTerminalTable,
+  preventLineBreaks,
+  formatTitledSection,
+  wrapText
+} from "../text/terminal.js";
+import {formatJsonOutput} from "./files.js";
 
 const layoutNames = {
   single: "Single",
@@ -22,37 +28,40 @@ const layoutNames = {
 } as const;
 
 /** Formats the layout recommendation, the upgrade order and the cost of every layout, as JSON or a terminal report. */
-export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: string | undefined): string {
-  const options = layoutsOf(input, catalog);
+export function formatLayoutsReport(input: ScenarioInput, catalog: Catalog, format: string | undefined): string {
+  const options = planAllLayouts(input, catalog);
   const current = options.find(({isCurrent}) => isCurrent)?.plan;
-  const advice = adviceFor(input, catalog);
-  const upgrades = current ? upgradeOrder(current, catalog) : [];
-  const costs = costDifferences(options, catalog);
+  const advice = recommendLayout(input, catalog);
+  const upgrades = current ? scheduleUpgradeStages(current, catalog) : [];
+  const costs = buildLayoutCostTable(options, catalog);
 
   const layouts = options.map(({id, isCurrent, hypothetical, plan, losses}) => ({
     id,
     isCurrent,
     hypothetical,
-    name: layoutWords(plan, catalog).name,
-    fault: rejectionReason(plan),
+    name: getLayoutLabel(plan, catalog).name,
+    fault: describeLayoutRejection(plan),
     managementClusters: plan.management.clusters,
     usdPerMonth: plan.cost?.month.plan ?? 0,
     apiServersLost: {
-      managementCluster: mostDown(losses, "management-cluster"),
-      region: mostDown(losses, "region")
+      managementCluster: countMaxClustersDown(losses, "management-cluster"),
+      region: countMaxClustersDown(losses, "region")
     }
   }));
-  if (format === "json") return json({schema: "headroom.layouts/1", advice, upgrades, layouts, costs});
+  if (format === "json") return formatJsonOutput({schema: "headroom.layouts/1", advice, upgrades, layouts, costs});
 
   const questions = advice.questions.map(({question, reason, answers}) => {
     const currentAnswers = answers.flatMap(({answer, instead}) => (instead ? [] : answer));
     const alternatives = answers.flatMap(({answer, instead}) =>
-      instead ? wrap(`Alternative: ${answer} (${formatAsFlags(instead.changes)}). ${instead.outcome}.`, "  - ") : []
+      instead ? wrapText(`Alternative: ${answer} (${formatAsFlags(instead.changes)}). ${instead.outcome}.`, "  - ") : []
     );
-    return [wrap(`${question} ${currentAnswers.join("; ")}.`), wrap(reason, "  "), ...alternatives].join("\n");
+    return [wrapText(`${question} ${currentAnswers.join("; ")}.`), wrapText(reason, "  "), ...alternatives].join("\n");
   });
   const sites = advice.sites.map(({name, pull, reach}) =>
-    section(name, bulletList([`Without a management cluster: ${pull}`, `With a management cluster: ${reach}`]))
+    formatTitledSection(
+      name,
+      formatBulletList([`Without a management cluster: ${pull}`, `With a management cluster: ${reach}`])
+    )
   );
 
   const upgradeRows = upgrades.map(({who, managementClusters, from, days}) => [
@@ -63,7 +72,7 @@ export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: st
   ]);
 
   const row = (name: string, cell: (layout: (typeof layouts)[number]) => string) => [name, ...layouts.map(cell)];
-  const comparison = formatTable(
+  const comparison = formatTerminalTable(
     row("METRIC", ({id, isCurrent}) => `${isCurrent ? "(this plan)\n" : ""}${layoutNames[id].toUpperCase()}`),
     [
       row("Management clusters", ({managementClusters}) => formatNumber(managementClusters)),
@@ -71,26 +80,29 @@ export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: st
       row("Management cluster failure", ({apiServersLost}) => formatNumber(apiServersLost.managementCluster)),
       row("Region failure", ({apiServersLost}) => formatNumber(apiServersLost.region)),
       "Amortized monthly:",
-      ...costs.map(({name, cells}) => [name, ...cells.map(({usd}) => `$${formatCents(usd)}`)]),
-      row("Total", ({usdPerMonth}) => `$${formatCents(usdPerMonth)}`)
+      ...costs.map(({name, cells}) => [name, ...cells.map(({usd}) => `$${formatTwoDecimals(usd)}`)]),
+      row("Total", ({usdPerMonth}) => `$${formatTwoDecimals(usdPerMonth)}`)
     ]
   );
   const notes = [
-    ...(current ? [spreadWords(current, catalog)] : []),
+    ...(current ? [describeAmortizationGap(current, catalog)] : []),
     ...layouts
       .filter(({fault, hypothetical}) => fault || hypothetical)
       .map(({id, fault}) => `${layoutNames[id]}: ${fault || "assumes a second region."}`)
   ];
 
-  const text = paragraphs(
-    wrap(advice.sentence),
+  const text = joinParagraphs(
+    wrapText(advice.sentence),
     ...sites,
     ...questions,
-    advice.rule && wrap(advice.rule),
-    advice.fleetController && wrap(advice.fleetController),
-    section("Upgrade order", formatTable(["STAGE", "MANAGEMENT CLUSTERS", "START DAY", "DURATION"], upgradeRows)),
-    section("Layout comparison", comparison),
-    section("Notes", bulletList(notes.filter(Boolean)))
+    advice.rule && wrapText(advice.rule),
+    advice.fleetController && wrapText(advice.fleetController),
+    formatTitledSection(
+      "Upgrade order",
+      formatTerminalTable(["STAGE", "MANAGEMENT CLUSTERS", "START DAY", "DURATION"], upgradeRows)
+    ),
+    formatTitledSection("Layout comparison", comparison),
+    formatTitledSection("Notes", formatBulletList(notes.filter(Boolean)))
   );
   return `${text}\n`;
 }
@@ -99,6 +111,6 @@ export function layoutsOutput(input: ScenarioInput, catalog: Catalog, format: st
 function formatAsFlags({layout: _, managementClusters: __, ...changes}: ScenarioInput): string {
   const shellQuote = (text: string) => (/^[\w%:,.@/=+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
   return (Object.keys(changes) as FieldKey[])
-    .map((key) => keepTogether(formatFlag(key, shellQuote(fieldText(key, changes)))))
+    .map((key) => preventLineBreaks(formatFlag(key, shellQuote(serializeFieldValue(key, changes)))))
     .join(" ");
 }

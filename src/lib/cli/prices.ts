@@ -6,18 +6,18 @@ import type {PriceRow} from "../catalog/price-schemas.js";
 import {formatPriceBook} from "../cost/custom-price-book.js";
 import {formatCount, formatList, formatPercent} from "../text/format.js";
 import {throwInvalidValue} from "../text/parse.js";
-import type {Command} from "./arguments.js";
-import type {Answer, Files, ListedPrice} from "./files.js";
+import type {ParsedCommand} from "./arguments.js";
+import type {PartialCommandResult, CliEnvironment, CloudListPrice} from "./files.js";
 
 /**
  * Downloads a cloud's instance prices as a custom price book. Nothing is written until every region has been read.
  *
  * @throws Error with a one-line message that names the region or URL and the problem.
  */
-export async function fetchPrices(
-  command: Command,
-  {book, priceList, read, say, today}: Pick<Files, "book" | "priceList" | "read" | "say" | "today">
-): Promise<Answer> {
+export async function runPricesCommand(
+  command: ParsedCommand,
+  {book, priceList, read, say, today}: Pick<CliEnvironment, "book" | "priceList" | "read" | "say" | "today">
+): Promise<PartialCommandResult> {
   const {cloud = "aws", region: regions = [], out, from, keyFile} = command;
   const builtIn = await book(cloud);
   const knownRegions = builtIn.regions.map(({region}) => region);
@@ -57,7 +57,7 @@ const roundPrice = (usd: number) => Math.round(usd * 1e6) / 1e6;
  * Updates a region's built-in prices from the downloaded list.
  * Returns the rows, and notes on changed or missing prices.
  */
-function updateRegionPrices({instances}: PriceBook, region: string, listed: readonly ListedPrice[], source: string) {
+function updateRegionPrices({instances}: PriceBook, region: string, listed: readonly CloudListPrice[], source: string) {
   const listedByKey = new Map(listed.map((price) => [`${price.instance} ${price.term}`, price]));
   const regionRows = instances.filter((row) => row.region === region);
   const pairs = regionRows.map((row) => ({

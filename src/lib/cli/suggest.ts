@@ -5,7 +5,7 @@ import {closestMatch} from "leven";
 const MIN_PREFIX_LENGTH = 3;
 
 /** Returns the name that `typed` misspells or abbreviates, or undefined if no name is close enough. */
-export function suggestName(typed: string, names: readonly string[]): string | undefined {
+export function suggestClosestName(typed: string, names: readonly string[]): string | undefined {
   const word = typed.toLowerCase();
 
   // Short words are within two edits of many unrelated names, so two edits count only if the first letter matches.

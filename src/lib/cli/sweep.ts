@@ -1,38 +1,39 @@
 // Implements `headroom sweep`, which plans every combination of inputs, either locally or as a Kubernetes Job.
 
-import {configRule} from "../catalog/flags.js";
+import {getConfigRuleValue} from "../catalog/flags.js";
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {ConfigTables} from "../catalog/tables.js";
-import {objectsOf, toYaml} from "../operations/config/yaml.js";
-import {flagOf, type ScenarioInput} from "../scenario/fields.js";
-import {fieldText} from "../scenario/link.js";
-import {bookOfScenario} from "../scenario/scenario.js";
-import {type Grid, gridOf, gridSize} from "../sweep/grid.js";
-import {fixedFields, type SweepFormat, whole} from "../sweep/rows.js";
+import {renderNamedObjects, toYaml} from "../operations/config/yaml.js";
+import {toFlagName, type ScenarioInput} from "../scenario/fields.js";
+import {serializeFieldValue} from "../scenario/link.js";
+import {resolvePriceBookId} from "../scenario/scenario.js";
+import {type SweepGrid, createSweepGrid, countSweepScenarios} from "../sweep/grid.js";
+import {listFixedSweepFields, type SweepFormat, FULL_SWEEP_SHARD} from "../sweep/rows.js";
 import {formatCount} from "../text/format.js";
-import {readNumber} from "../text/numbers.js";
+import {parseLocalizedNumber} from "../text/numbers.js";
 import {throwInvalidValue, valueOrThrow, withErrorPrefix} from "../text/parse.js";
-import type {Command} from "./arguments.js";
-import type {Answer} from "./files.js";
-import {type Call, savedScenario} from "./inputs.js";
+import type {ParsedCommand} from "./arguments.js";
+import type {PartialCommandResult} from "./files.js";
+import {type CommandContext, readScenarioFlagFile} from "./inputs.js";
 
 /** Runs `headroom sweep` and streams one row per scenario. With --job, it returns a Kubernetes Job manifest instead. */
-export async function sweep(call: Call): Promise<Answer> {
+export async function runSweepCommand(call: CommandContext): Promise<PartialCommandResult> {
   const {command, catalog, files} = call;
-  const {axes, job, shard = whole, input} = command;
+  const {axes, job, shard = FULL_SWEEP_SHARD, input} = command;
   const format = command.format === "ndjson" ? "ndjson" : "csv";
-  const fixed = {...(await savedScenario(call)), ...input};
+  const fixed = {...(await readScenarioFlagFile(call)), ...input};
   // A Job's pods receive the scenario file's prices as flags, so those prices must be valid too.
   await call.rejectUnknownPrice(job === undefined ? input : fixed);
-  const grid = gridOf(axes, fixed);
-  if (job !== undefined) return {output: formatJobYaml({grid, format, ...parseJobSettings(command)}, files.tables())};
+  const grid = createSweepGrid(axes, fixed);
+  if (job !== undefined)
+    return {output: formatJobYaml({grid, format, ...parseJobSettings(command)}, files.loadConfigTables())};
 
-  const {lines, rows, errors} = files.lines({grid, shard, catalog, books: await loadSweepBooks(grid, call)}, format);
+  const {lines, rows, errors} = files.runSweep({grid, shard, catalog, books: await loadSweepBooks(grid, call)}, format);
   const notes = () => [
     ...axes
-      .filter(({points, asked: requested}) => points.length < requested)
+      .filter(({points, requestedCount: requested}) => points.length < requested)
       .map(
-        ({flag, text, points, asked: requested}) =>
+        ({flag, text, points, requestedCount: requested}) =>
           `--${flag} ${text} has only ${formatCount(points.length, "distinct values")} out of the ${requested} requested`
       ),
     ...(errors() ? [`${formatCount(errors(), "rows")} could not be planned. See the "error" column.`] : [])
@@ -41,12 +42,15 @@ export async function sweep(call: Call): Promise<Answer> {
 }
 
 /** Loads every price book that a sweep uses. Unless a book is named, each provider uses its default book. */
-async function loadSweepBooks({axes, fixed}: Grid, {book}: Call): Promise<Map<PriceBookId, PriceBook>> {
+async function loadSweepBooks(
+  {axes, fixed}: SweepGrid,
+  {loadPriceBook: book}: CommandContext
+): Promise<Map<PriceBookId, PriceBook>> {
   const listValues = <K extends "priceBook" | "provider">(key: K) =>
     axes.find((axis) => axis.key === key)?.points.map(({value}) => value as ScenarioInput[K]) ?? [fixed[key]];
   const ids = listValues("provider").flatMap((provider) =>
     listValues("priceBook").map((priceBook) =>
-      bookOfScenario({...(provider && {provider}), ...(priceBook && {priceBook})})
+      resolvePriceBookId({...(provider && {provider}), ...(priceBook && {priceBook})})
     )
   );
   return new Map(await Promise.all([...new Set(ids)].map(async (id) => [id, await book(id)] as const)));
@@ -64,18 +68,24 @@ interface JobSettings {
   readonly claim: string;
 }
 
-function parseJobSettings({axes, job = "", parallelism = job, image, claim = "headroom-sweep"}: Command): JobSettings {
+function parseJobSettings({
+  axes,
+  job = "",
+  parallelism = job,
+  image,
+  claim = "headroom-sweep"
+}: ParsedCommand): JobSettings {
   const parseCount = (flag: string, text: string, bound: string, max: number) => {
     const expectation = `must be a whole number from 1 to ${max} (${bound})`;
     return withErrorPrefix(flag, () =>
-      valueOrThrow(readNumber(text, {whole: true, min: 1, max, written: "program", takes: expectation}))
+      valueOrThrow(parseLocalizedNumber(text, {whole: true, min: 1, max, written: "program", takes: expectation}))
     );
   };
   const shards = parseCount(
     "--job",
     job,
     "at most one shard per scenario",
-    Math.min(MAX_COMPLETIONS, gridSize({axes}))
+    Math.min(MAX_COMPLETIONS, countSweepScenarios({axes}))
   );
   const pods = parseCount("--parallelism", parallelism, "at most one pod per shard", shards);
 
@@ -90,7 +100,7 @@ function parseJobSettings({axes, job = "", parallelism = job, image, claim = "he
   );
 }
 
-type JobInput = JobSettings & {readonly grid: Grid; readonly format: SweepFormat};
+type JobInput = JobSettings & {readonly grid: SweepGrid; readonly format: SweepFormat};
 
 /**
  * Formats the Job as YAML with instructions.
@@ -102,21 +112,23 @@ function formatJobYaml(job: JobInput, tables: ConfigTables): string {
 # When the Job completes, combine the shards by running this command in the volume's directory:
 #   cat part-*.${job.format} > sweep.${job.format}
 # backoffLimitPerIndex requires Kubernetes v1.29 or later.
-${toYaml(sweepJob(job, tables))}`;
+${toYaml(buildSweepJobManifest(job, tables))}`;
 }
 
 /** Builds the manifest of a Kubernetes Indexed Job that runs one shard of a sweep in each pod. */
-export function sweepJob({grid, ...job}: JobInput, tables: ConfigTables): object {
-  const [retries, cpu, memory] = ["retries", "cpu", "memory"].map((name) => configRule({tables}, `sweep-${name}`));
+export function buildSweepJobManifest({grid, ...job}: JobInput, tables: ConfigTables): object {
+  const [retries, cpu, memory] = ["retries", "cpu", "memory"].map((name) =>
+    getConfigRuleValue({tables}, `sweep-${name}`)
+  );
   // Kubernetes expands $(NAME) in arguments, so escape each dollar sign by doubling it.
-  const args = [...sweepFlagsOf(grid), `--format=${job.format}`].map((flag) => flag.replaceAll("$", "$$$$"));
+  const args = [...formatSweepFlags(grid), `--format=${job.format}`].map((flag) => flag.replaceAll("$", "$$$$"));
   const digits = String(job.shards).length;
-  return objectsOf(tables, "sweep-job", {...job, retries, cpu, memory, args, digits})[0] ?? {};
+  return renderNamedObjects(tables, "sweep-job", {...job, retries, cpu, memory, args, digits})[0] ?? {};
 }
 
 /** Returns the flags that reproduce a sweep without reading any file. */
-export function sweepFlagsOf(grid: Grid): string[] {
+export function formatSweepFlags(grid: SweepGrid): string[] {
   const axes = grid.axes.map(({flag, text}) => `--${flag}=${text}`);
-  const fixed = fixedFields(grid).map((key) => `--${flagOf(key)}=${fieldText(key, grid.fixed)}`);
+  const fixed = listFixedSweepFields(grid).map((key) => `--${toFlagName(key)}=${serializeFieldValue(key, grid.fixed)}`);
   return [...axes, ...fixed];
 }

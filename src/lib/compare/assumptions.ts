@@ -1,14 +1,14 @@
 // Lists the inputs and assumptions of a scenario for a printout, including the defaults that the user never changed.
 
 import type {Catalog} from "../catalog/tables.js";
-import {dateText} from "../growth/dates.js";
-import {fleetAtMonth, type Growth, resolveGrowthSettings} from "../growth/fleet.js";
-import {type FieldKey, fieldKeys, fields, groups, type Scenario} from "../scenario/fields.js";
-import {isOfMode} from "../scenario/growth-fields.js";
-import {optionText, shownValue} from "../scenario/link.js";
-import {changedFields} from "../scenario/scenario.js";
-import {platformIdOf} from "../sizing/demand/platform.js";
-import {formatCount, formatNumber, formatPercent, formatShort, upperFirst} from "../text/format.js";
+import {formatForecastDate} from "../growth/dates.js";
+import {fleetAtMonth, type ResolvedGrowth, resolveGrowthSettings} from "../growth/fleet.js";
+import {type FieldKey, fieldKeys, fields, fieldGroupNames, type Scenario} from "../scenario/fields.js";
+import {isGrowthModeSpecific} from "../scenario/growth-fields.js";
+import {getOptionLabel, formatFieldForDisplay} from "../scenario/link.js";
+import {pickNonDefaultFields} from "../scenario/scenario.js";
+import {resolvePlatformId} from "../sizing/demand/platform.js";
+import {formatCount, formatNumber, formatPercent, formatRoundedNumber, upperFirst} from "../text/format.js";
 
 /** One scenario setting, formatted for a printout. */
 export interface Assumption {
@@ -31,7 +31,7 @@ const isOnPremises = ({priceBook}: Scenario) => priceBook === "onprem";
 const isInCloud = (scenario: Scenario) => !isOnPremises(scenario);
 const hasThanos = ({centraliseMetrics}: Scenario) => centraliseMetrics;
 const hasOneProfile = ({classes}: Scenario) => classes.length === 0;
-const hasGitOps = (scenario: Scenario) => platformIdOf(scenario) !== "cluster-api";
+const hasGitOps = (scenario: Scenario) => resolvePlatformId(scenario) !== "cluster-api";
 
 /** Settings that affect only some plans. Where such a setting has no effect, its default is not listed. */
 const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
@@ -62,12 +62,13 @@ const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
  * out.
  */
 export function listAssumptions(scenario: Scenario, catalog: Catalog, today: string): AssumptionGroup[] {
-  const changed = changedFields(scenario, catalog);
+  const changed = pickNonDefaultFields(scenario, catalog);
 
   const isListed = (key: FieldKey): boolean => {
-    if (growthKeys.includes(key) || isOfMode(key)) return false;
+    if (growthKeys.includes(key) || isGrowthModeSpecific(key)) return false;
     if (key in changed || key === "platform") return true;
-    const hasValue = scenario[key] !== "auto" && scenario[key] !== "none" && shownValue(key, scenario) !== "";
+    const hasValue =
+      scenario[key] !== "auto" && scenario[key] !== "none" && formatFieldForDisplay(key, scenario) !== "";
     return hasValue && (conditions[key]?.(scenario) ?? true);
   };
   const toAssumption = (key: FieldKey): Assumption => ({
@@ -76,7 +77,7 @@ export function listAssumptions(scenario: Scenario, catalog: Catalog, today: str
     isDefault: !(key in changed)
   });
 
-  return groups.flatMap((name) => {
+  return fieldGroupNames.flatMap((name) => {
     const settings = fieldKeys.filter((key) => fields[key].group === name && isListed(key)).map(toAssumption);
     const growth = name === "Growth" ? growthAssumptions(resolveGrowthSettings(scenario, today)) : [];
     const assumptions = [...growth, ...settings];
@@ -86,12 +87,12 @@ export function listAssumptions(scenario: Scenario, catalog: Catalog, today: str
 
 /** Formats the value of a setting for a reader, with regions as a list and the platform that Auto selects. */
 export function formatSetting(key: FieldKey, scenario: Scenario): string {
-  if (key === "platform") return optionText(fields.platform, platformIdOf(scenario));
+  if (key === "platform") return getOptionLabel(fields.platform, resolvePlatformId(scenario));
   if (key === "regions") return formatRegions(scenario);
   if (key === "currency")
     return Object.entries(scenario.currency).map(([code, rate]) => `1 USD = ${rate} ${code}`)[0] ?? "None";
 
-  const text = shownValue(key, scenario) || "none";
+  const text = formatFieldForDisplay(key, scenario) || "none";
   return /^(yes|no|none|auto|newest|on-premises)$/.test(text) ? upperFirst(text) : text.replace(/,(?=[a-z])/gi, ", ");
 }
 
@@ -104,32 +105,32 @@ function formatRegions({regions}: Scenario): string {
   return names.join(", ");
 }
 
-function growthAssumptions(growth: Growth): Assumption[] {
+function growthAssumptions(growth: ResolvedGrowth): Assumption[] {
   const {scenario, settings, start, isAssumed} = growth;
   const end = fleetAtMonth(settings.horizon, growth);
   return [
     {label: "Growth", value: describeGrowthModel(growth), isDefault: isAssumed},
-    {label: fields.start.label, value: dateText(start), isDefault: scenario.start === "auto"},
+    {label: fields.start.label, value: formatForecastDate(start), isDefault: scenario.start === "auto"},
     {
       label: fields.horizon.label,
       value: formatCount(settings.horizon, "months"),
       isDefault: settings.horizon === fields.horizon.default
     },
     {
-      label: `Fleet in ${dateText(end.date)}`,
+      label: `Fleet in ${formatForecastDate(end.date)}`,
       value: `${formatCount(end.clusters, "clusters")}, ${formatCount(end.machines, "machines")}`,
       isDefault: true
     }
   ];
 }
 
-function describeGrowthModel({scenario, settings}: Growth): string {
+function describeGrowthModel({scenario, settings}: ResolvedGrowth): string {
   if (scenario.to !== "none") return `Linear, to ${formatCount(scenario.to, "clusters")}`;
-  if (settings.mode === "milestones") return shownValue("milestones", scenario) || "None";
+  if (settings.mode === "milestones") return formatFieldForDisplay("milestones", scenario) || "None";
 
   const isCompound = settings.mode === "compound";
   const clusters = isCompound
-    ? `${formatShort(settings.clustersPercent)}%`
+    ? `${formatRoundedNumber(settings.clustersPercent)}%`
     : `${formatNumber(settings.clustersNumber)} clusters`;
   const machines = isCompound ? settings.machinesPercent : settings.machinesNumber;
   const machineGrowth = machines === "auto" ? "" : ` (machines: ${formatNumber(machines)}${isCompound ? "%" : ""})`;

@@ -1,48 +1,48 @@
 // Compares several plans figure by figure: their totals, roles, BOM lines and worst failures.
 
-import {commitmentWords} from "../catalog/price-books.js";
+import {commitmentLabels} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {roles} from "../catalog/vocabulary.js";
-import {type Cost, FLEET, inWholeUsd} from "../cost/cost.js";
-import {priceDates} from "../cost/notices.js";
-import {fleetKinds} from "../cost/pricing.js";
-import {hardwareNames} from "../cost/purchase-summary.js";
+import {billRoles} from "../catalog/vocabulary.js";
+import {type Cost, FLEET_WIDE_COST_ID, roundPreservingTotal} from "../cost/cost.js";
+import {formatPriceDateRange} from "../cost/notices.js";
+import {fleetWideCostKinds} from "../cost/pricing.js";
+import {hardwareTotalLabels} from "../cost/purchase-summary.js";
 import {fixedRange, type Range} from "../engine/estimates.js";
-import {failureOf} from "../failure/failure.js";
+import {analyzeFailures} from "../failure/failure.js";
 import {failureScopes} from "../failure/losses.js";
-import {type FailureRow, minutesWithoutManagement, worstFailure} from "../failure/messages.js";
-import type {Ahead} from "../growth/actions.js";
-import {type Amount, amounts} from "../growth/inventory.js";
-import {type Money, roundDepreciation, tcoLabel} from "../growth/money.js";
-import {isDominatedBy, type LayoutOption, layoutsOf, rejectionReason} from "../layout/layouts.js";
+import {type FailureRow, getUnmanagedMinutes, findWorstFailure} from "../failure/messages.js";
+import type {GrowthSummary} from "../growth/actions.js";
+import {type InventoryResource, inventoryResources} from "../growth/inventory.js";
+import {type CostSummary, roundDepreciation, tcoLabel} from "../growth/money.js";
+import {isLayoutDominatedBy, type LayoutOption, planAllLayouts, describeLayoutRejection} from "../layout/layouts.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
-import {purchaseRegions} from "../plan/headline.js";
-import {hostsOf, type Plan} from "../plan/plan.js";
-import {rollUpOfRole} from "../plan/roll-up.js";
+import {listPurchaseRegions} from "../plan/headline.js";
+import {getPurchasedServerCount, type Plan} from "../plan/plan.js";
+import {rollUpSingleRole} from "../plan/roll-up.js";
 import {fields, type ScenarioInput} from "../scenario/fields.js";
-import {optionText} from "../scenario/link.js";
+import {getOptionLabel} from "../scenario/link.js";
 import {formatNumber, formatPercent, formatUsd} from "../text/format.js";
-import {listed} from "../text/message-template.js";
+import {formatTruncatedList} from "../text/message-template.js";
 
 /** A named plan to compare, with its forecast if it has one. */
-export interface Compared {
+export interface ComparedPlan {
   readonly name: string;
   readonly plan: Plan;
   /** The catalog that the plan was made with, including its price book. */
   readonly catalog: Catalog;
   /** The plan's growth forecast. It is missing if the scenario does not specify growth. */
-  readonly ahead?: Ahead;
-  readonly money?: Money | undefined;
+  readonly ahead?: GrowthSummary;
+  readonly money?: CostSummary | undefined;
 }
 
 /** The label and unit of each figure that can be compared, in display order. */
 export const comparedFigures = {
   managementClusters: {label: "Management clusters", unit: ""},
-  hosts: {label: hardwareNames.hosts, unit: ""},
-  virtualMachines: {label: hardwareNames.nodes, unit: ""},
-  virtualVcpu: {label: hardwareNames.vcpu, unit: ""},
-  virtualMemory: {label: hardwareNames.memoryGiB, unit: "GiB"},
+  hosts: {label: hardwareTotalLabels.hosts, unit: ""},
+  virtualMachines: {label: hardwareTotalLabels.nodes, unit: ""},
+  virtualVcpu: {label: hardwareTotalLabels.vcpu, unit: ""},
+  virtualMemory: {label: hardwareTotalLabels.memoryGiB, unit: "GiB"},
   nodes: {label: "Kubernetes nodes", unit: ""},
   vcpu: {label: "Raw vCPU requirement", unit: ""},
   memoryGiB: {label: "Raw RAM requirement", unit: "GiB"},
@@ -69,7 +69,7 @@ type FigureReaders<Source> = {readonly [Figure in ComparedFigure]?: (source: Sou
 
 const totalFigures: FigureReaders<Plan> = {
   managementClusters: ({management}) => management.clusters,
-  hosts: ({bought}) => hostsOf(bought),
+  hosts: ({bought}) => getPurchasedServerCount(bought),
   virtualMachines: ({bought}) => bought?.totals.instances,
   virtualVcpu: ({bought}) => bought?.totals.vcpu,
   virtualMemory: ({bought}) => bought?.totals.memoryGiB,
@@ -79,7 +79,7 @@ const totalFigures: FigureReaders<Plan> = {
   usdEachMonth: ({cost}) => cost?.eachMonth
 };
 
-const horizonFigures: FigureReaders<Compared> = {
+const horizonFigures: FigureReaders<ComparedPlan> = {
   usdInAll: ({money}) => money?.total,
   usdAhead: ({ahead: forecast}) => forecast?.outlook.total,
   usdTco: ({money}) => money?.tco,
@@ -90,7 +90,7 @@ const failureFigures: FigureReaders<FailureRow> = {
   clustersDown: ({down}) => down.clusters,
   clustersUnmanaged: ({unmanaged}) => unmanaged.clusters,
   recoveryMinutes(row) {
-    const minutes = minutesWithoutManagement(row);
+    const minutes = getUnmanagedMinutes(row);
     return minutes && {low: minutes.low, plan: minutes.likely, high: minutes.high};
   },
   missingVcpu: ({missing}) => missing.vcpu,
@@ -98,9 +98,11 @@ const failureFigures: FigureReaders<FailureRow> = {
 };
 
 function amountFigures<Source>(
-  getAmounts: (source: Source) => {readonly [key in Amount]?: Range | undefined} | undefined
+  getAmounts: (source: Source) => {readonly [key in InventoryResource]?: Range | undefined} | undefined
 ): FigureReaders<Source> {
-  return Object.fromEntries(amounts.map((amount) => [amount, (source: Source) => getAmounts(source)?.[amount]]));
+  return Object.fromEntries(
+    inventoryResources.map((amount) => [amount, (source: Source) => getAmounts(source)?.[amount]])
+  );
 }
 
 /** One figure across all compared plans, with each plan's value and its difference from the first plan. */
@@ -114,23 +116,27 @@ export interface ComparedRow {
 }
 
 /** Returns every comparison row: totals, roles, BOM lines, costs over the planning horizon, and failures. */
-export function compareAll(compared: readonly Compared[]): ComparedRow[] {
+export function comparePlansInFull(compared: readonly ComparedPlan[]): ComparedRow[] {
   const plans = compared.map(({plan}) => plan);
-  return [...compare(plans), ...buildRows("total", "", horizonFigures, compared), ...compareFailures(compared)];
+  return [
+    ...comparePlanHardwareAndCost(plans),
+    ...buildRows("total", "", horizonFigures, compared),
+    ...compareFailures(compared)
+  ];
 }
 
 /** Compares the hardware and cost totals of several plans. */
 export const compareTotals = (plans: readonly Plan[]): ComparedRow[] => buildRows("total", "", totalFigures, plans);
 
 /** Compares the hardware and cost of several plans in total, by role and by BOM line. */
-export function compare(plans: readonly Plan[]): ComparedRow[] {
-  const roleRows = [...roles, ...fleetKinds].flatMap((id) => {
-    const role = roles.find((candidate) => candidate === id);
-    const sums = plans.map((plan) => ({...(role && rollUpOfRole(plan, role)), paid: plan.cost?.byRole}));
+export function comparePlanHardwareAndCost(plans: readonly Plan[]): ComparedRow[] {
+  const roleRows = [...billRoles, ...fleetWideCostKinds].flatMap((id) => {
+    const role = billRoles.find((candidate) => candidate === id);
+    const sums = plans.map((plan) => ({...(role && rollUpSingleRole(plan, role)), paid: plan.cost?.byRole}));
     return buildComponentRows("role", id, sums);
   });
 
-  const ids = new Set([...plans.flatMap(({bill}) => bill.map(({id}) => id)), FLEET]);
+  const ids = new Set([...plans.flatMap(({bill}) => bill.map(({id}) => id)), FLEET_WIDE_COST_ID]);
   const lineRows = [...ids].flatMap((id) => {
     const lines = plans.map(({bill, cost}) => {
       const {total, nodes, objectTB} = bill.find((line) => line.id === id) ?? {};
@@ -142,7 +148,7 @@ export function compare(plans: readonly Plan[]): ComparedRow[] {
   return [...compareTotals(plans), ...roleRows, ...lineRows];
 }
 
-type PlanComponent = {readonly [key in Amount]?: Range | undefined} & {
+type PlanComponent = {readonly [key in InventoryResource]?: Range | undefined} & {
   readonly paid: readonly {readonly id: string; readonly month: Range}[] | undefined;
 };
 
@@ -152,10 +158,10 @@ function buildComponentRows(level: "role" | "line", id: string, components: read
 }
 
 /** Compares the effect of each plan's worst site, management cluster and region failure. */
-export function compareFailures(compared: readonly Compared[]): ComparedRow[] {
-  const failures = compared.map(({plan, catalog}) => failureOf(plan, catalog));
+export function compareFailures(compared: readonly ComparedPlan[]): ComparedRow[] {
+  const failures = compared.map(({plan, catalog}) => analyzeFailures(plan, catalog));
   return failureScopes.flatMap((scope) => {
-    const worst = failures.map((failure) => worstFailure(failure, scope));
+    const worst = failures.map((failure) => findWorstFailure(failure, scope));
     return buildRows("failure", scope, failureFigures, worst);
   });
 }
@@ -181,7 +187,7 @@ function withDeltas(row: Omit<ComparedRow, "deltas">): ComparedRow {
 }
 
 /** Rounds costs to whole USD for display, so that the costs of the roles still add up to their total. */
-export function withoutCents(rows: readonly ComparedRow[]): ComparedRow[] {
+export function roundCostRows(rows: readonly ComparedRow[]): ComparedRow[] {
   const parts = rows.filter(({level, figure}) => level === "role" && figure === "usdPerMonth");
   const exact = (figure: ComparedFigure, index: number) =>
     rows.find((row) => row.figure === figure)?.values[index]?.plan ?? 0;
@@ -190,7 +196,10 @@ export function withoutCents(rows: readonly ComparedRow[]): ComparedRow[] {
     if (row.figure === "usdDepreciation")
       return roundDepreciation({total: exact("usdInAll", index), tco: exact("usdTco", index)});
     const roundedTogether = parts.includes(row) ? parts : [row];
-    return inWholeUsd(roundedTogether.map(({values}) => values[index]?.plan ?? 0))[roundedTogether.indexOf(row)] ?? 0;
+    return (
+      roundPreservingTotal(roundedTogether.map(({values}) => values[index]?.plan ?? 0))[roundedTogether.indexOf(row)] ??
+      0
+    );
   };
 
   return rows.map((row) => {
@@ -205,38 +214,45 @@ const isUsd = (figure: ComparedFigure): boolean => comparedFigures[figure].unit.
  * Returns the totals for display, in whole USD and with the costs in their standard order. The TCO is the only total
  * over the horizon, and is split into depreciation and payments if a plan uses existing hosts.
  */
-export function summarizeTotals(compared: readonly Compared[]): ComparedRow[] {
+export function summarizeTotals(compared: readonly ComparedPlan[]): ComparedRow[] {
   const rows = [...compareTotals(compared.map(({plan}) => plan)), ...buildRows("total", "", horizonFigures, compared)];
   const hasDepreciation = rows.some(({figure}) => figure === "usdDepreciation");
   const shown = rows.filter(({figure}) => figure !== "usdAhead" && (figure !== "usdInAll" || hasDepreciation));
 
   const order = Object.keys(comparedFigures);
-  return withoutCents(shown).sort((a, b) => order.indexOf(a.figure) - order.indexOf(b.figure));
+  return roundCostRows(shown).sort((a, b) => order.indexOf(a.figure) - order.indexOf(b.figure));
 }
 
 /** Returns the name of the plans' TCO: "3-year TCO", or "TCO (36 / 60 months)" if their horizons differ. */
-export function sharedTcoLabel(compared: readonly Pick<Compared, "money">[]): string {
+export function formatSharedTcoLabel(compared: readonly Pick<ComparedPlan, "money">[]): string {
   const horizons = compared.flatMap(({money}) => money?.months ?? []);
   const [first = 0] = horizons;
   return horizons.every((months) => months === first) ? tcoLabel(first) : `TCO (${horizons.join(" / ")} months)`;
 }
 
 /** Returns the heading of a row. It includes the unit, except for costs, whose values have a dollar sign. */
-export function figureName(figure: ComparedFigure, compared: readonly Pick<Compared, "money">[]): string {
-  if (figure === "usdTco") return sharedTcoLabel(compared);
+export function formatComparedFigureName(
+  figure: ComparedFigure,
+  compared: readonly Pick<ComparedPlan, "money">[]
+): string {
+  if (figure === "usdTco") return formatSharedTcoLabel(compared);
   const {label, unit} = comparedFigures[figure];
   return unit && !isUsd(figure) ? `${label} (${unit})` : label;
 }
 
 /** Formats a value of a row: "$1,234" for costs and "1,234" for everything else. */
-export function formatFigure(figure: ComparedFigure, value: number): string {
+export function formatComparedValue(figure: ComparedFigure, value: number): string {
   return isUsd(figure) ? formatUsd(value) : formatNumber(value);
 }
 
 /**
  * Formats a change with its sign and as a percentage of the baseline: "+12 (+4%)". Returns "" if there is no change.
  */
-export function deltaText(delta: number, base: number, write: (value: number) => string = formatNumber): string {
+export function formatDeltaWithPercent(
+  delta: number,
+  base: number,
+  write: (value: number) => string = formatNumber
+): string {
   if (write(Math.abs(delta)) === write(0)) return "";
   const sign = delta > 0 ? "+" : "−";
   const share = base > 0 ? ` (${sign}${formatPercent(Math.abs(delta) / base)})` : "";
@@ -244,19 +260,21 @@ export function deltaText(delta: number, base: number, write: (value: number) =>
 }
 
 /** Returns a notice if the plans use different price books or versions, since price dates could explain a cost gap. */
-export function mixedDates(compared: readonly Compared[], catalog: Catalog): Notice | undefined {
+export function findMixedPricesNotice(compared: readonly ComparedPlan[], catalog: Catalog): Notice | undefined {
   const priced = compared.flatMap(({name, plan: {cost}}) => (cost ? {name, cost} : []));
   if (new Set(priced.map(({cost}) => `${bookName(cost)} ${cost.bookVersion}`)).size < 2) return undefined;
-  const books = priced.map(({name, cost}) => `${name}: ${bookName(cost)}, ${priceDates(cost.lines)}`).join("; ");
+  const books = priced
+    .map(({name, cost}) => `${name}: ${bookName(cost)}, ${formatPriceDateRange(cost.lines)}`)
+    .join("; ");
   return createNotice(catalog, "mixed-dates/plans", {books});
 }
 
-const bookName = ({ownBook, priceBook}: Cost) => ownBook || optionText(fields.priceBook, priceBook);
+const bookName = ({ownBook, priceBook}: Cost) => ownBook || getOptionLabel(fields.priceBook, priceBook);
 
 /** Names the prices behind a cost: the price book and, for a cloud, its regions and commitment. */
-export function pricedBy(cost: Cost): string {
+export function describePriceSource(cost: Cost): string {
   if (cost.priceBook === "onprem") return bookName(cost);
-  return `${bookName(cost)} (${listed(purchaseRegions(cost))}), ${commitmentWords[cost.commitment]}`;
+  return `${bookName(cost)} (${formatTruncatedList(listPurchaseRegions(cost))}), ${commitmentLabels[cost.commitment]}`;
 }
 
 /** A decision memo starts with at most this many layouts, because more would make the choice harder. */
@@ -266,23 +284,25 @@ const MAX_LAYOUT_OPTIONS = 3;
  * Returns the current scenario and its best alternative layouts, skipping any that is worse in both cost and blast
  * radius.
  */
-export function layoutsToDecide(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
-  const options = layoutsOf(input, catalog);
+export function shortlistLayouts(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
+  const options = planAllLayouts(input, catalog);
   const others = options.filter(
-    ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !rejectionReason(plan)
+    ({isCurrent, hypothetical, plan}) => !isCurrent && !hypothetical && !describeLayoutRejection(plan)
   );
   const current = options.find(({isCurrent}) => isCurrent);
   const undominated = others.filter((option, index) => {
     const isBeaten = (other: LayoutOption, otherIndex: number) =>
-      other !== option && isDominatedBy(option, other) && (otherIndex < index || !isDominatedBy(other, option));
-    return !others.some(isBeaten) && !(current && isDominatedBy(option, current));
+      other !== option &&
+      isLayoutDominatedBy(option, other) &&
+      (otherIndex < index || !isLayoutDominatedBy(other, option));
+    return !others.some(isBeaten) && !(current && isLayoutDominatedBy(option, current));
   });
-  const better = undominated.filter((option) => current && isDominatedBy(current, option));
+  const better = undominated.filter((option) => current && isLayoutDominatedBy(current, option));
   const chosen = [...new Set([...better, ...undominated])].slice(0, MAX_LAYOUT_OPTIONS - 1);
   return [input, ...chosen.map((option) => withLayoutInName(input, option))];
 }
 
 function withLayoutInName({name}: ScenarioInput, {id, input}: LayoutOption): ScenarioInput {
-  const suffix = `, ${optionText(fields.layout, id)}`;
+  const suffix = `, ${getOptionLabel(fields.layout, id)}`;
   return name ? {...input, name: name.slice(0, fields.name.most - suffix.length) + suffix} : input;
 }

@@ -2,11 +2,11 @@
 
 import type {Plan} from "../plan/plan.js";
 import {fields, type ScenarioInput} from "../scenario/fields.js";
-import {optionText} from "../scenario/link.js";
+import {getOptionLabel} from "../scenario/link.js";
 import {formatCount} from "../text/format.js";
 
 /** A set of scenarios to compare, with the user's selection and the reason for it. */
-export interface Comparison {
+export interface ScenarioComparison {
   readonly scenarios: readonly ScenarioInput[];
   /** The index of the selected scenario, or `undefined` if none is selected. */
   readonly pick?: number | undefined;
@@ -14,16 +14,17 @@ export interface Comparison {
 }
 
 /** The letters that identify the compared scenarios in links and tables. */
-export const letters = ["a", "b", "c", "d", "e"] as const;
+export const comparisonLetters = ["a", "b", "c", "d", "e"] as const;
 /** The maximum number of scenarios in a comparison. */
-export const MOST_COMPARED = letters.length;
+export const MAX_COMPARED_SCENARIOS = comparisonLetters.length;
 
 /** The maximum length, in characters, of the reason for a selection. */
-export const MOST_REASON = 600;
+export const MAX_REASON_LENGTH = 600;
 
 /** Returns the name under which a scenario is saved: its own name, or else its size and layout. */
-export function scenarioName({scenario, management}: Pick<Plan, "scenario" | "management">): string {
+export function formatScenarioName({scenario, management}: Pick<Plan, "scenario" | "management">): string {
   return (
-    scenario.name || `${formatCount(scenario.clusters, "clusters")} (${optionText(fields.layout, management.layout)})`
+    scenario.name ||
+    `${formatCount(scenario.clusters, "clusters")} (${getOptionLabel(fields.layout, management.layout)})`
   );
 }

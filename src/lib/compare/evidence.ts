@@ -5,7 +5,7 @@ import type {Estimate} from "../engine/estimates.js";
 import {formatMessage} from "../model/messages.js";
 
 /** A measurement of a real system, together with the model's prediction for it. */
-export interface Evidence extends Estimate {
+export interface MeasuredEvidence extends Estimate {
   readonly id: string;
   readonly system: string;
   readonly what: string;
@@ -27,17 +27,17 @@ export interface Evidence extends Estimate {
 }
 
 /** Formats a prediction error as a signed percentage, such as "+12%" or "−0.4%". */
-export function errorText(percent: number): string {
+export function formatPredictionError(percent: number): string {
   const rounded = Math.abs(percent) < 10 ? Math.round(10 * percent) / 10 : Math.round(percent);
   return `${rounded > 0 ? "+" : rounded < 0 ? "−" : ""}${Math.abs(rounded)}%`;
 }
 
 /** Returns a sentence that counts how many measurements are within their predicted range, fitted or only shown. */
-export function tallySentence(
-  rows: readonly Pick<Evidence, "checks" | "within">[],
+export function summarizeEvidenceCounts(
+  rows: readonly Pick<MeasuredEvidence, "checks" | "within">[],
   catalog: Pick<Catalog, "sentences">
 ): string {
-  const count = (role: Evidence["checks"]) => rows.filter(({checks}) => checks === role).length;
+  const count = (role: MeasuredEvidence["checks"]) => rows.filter(({checks}) => checks === role).length;
   const ranges = rows.filter(({checks, within}) => checks === "checked" && within !== null);
   const within = ranges.filter((row) => row.within).length;
   return formatMessage(catalog, "tally", {

@@ -4,43 +4,50 @@ import {greatest, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
 import {describeSwitch, optionalTierIds} from "../bom/switches.js";
 import type {Catalog} from "../catalog/tables.js";
-import {hardwareOf} from "../plan/plan.js";
+import {getPlannedHardware} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {limitUsed} from "../sizing/base/limits.js";
-import {formatAmount} from "../text/currency.js";
-import {formatList, formatNumber, formatPercent, tierName as scaleTierName} from "../text/format.js";
-import type {Evidence} from "./evidence.js";
-import {type ByMethod, buildDesigns, type Design, pairTiers, sizingMethods, type TierPair} from "./guide-designs.js";
+import {formatLimitUsage} from "../sizing/base/limits.js";
+import {formatCurrencyAmount} from "../text/currency.js";
+import {formatList, formatNumber, formatPercent, formatScaleTierName as scaleTierName} from "../text/format.js";
+import type {MeasuredEvidence} from "./evidence.js";
+import {
+  type BySizingMethod,
+  buildGuideAndCalculatedDesigns,
+  type SizedDesign,
+  pairTiers,
+  sizingMethods,
+  type TierPair
+} from "./guide-designs.js";
 import {
   countEtcdMembers,
   explainClusterCount,
-  explainTier,
-  isCapability,
-  nameCapability,
-  namePlatform,
-  type Reason
+  explainTierDifference,
+  isCapabilityTier,
+  describeTierCapability,
+  shortenPlatformLabel,
+  type DifferenceReason
 } from "./guide-reasons.js";
 
 /** One BOM tier in both designs, with the reasons why they differ. */
-export interface ComparisonRow extends TierPair {
-  readonly reasons: readonly Reason[];
+export interface GuideComparisonRow extends TierPair {
+  readonly reasons: readonly DifferenceReason[];
 }
 
 /** A difference in what the two designs deliver, which keeps the comparison from being like for like. */
-export interface Mismatch {
+export interface DesignMismatch {
   readonly kind: "components" | "etcd-members" | "limit" | "platform";
   readonly text: string;
 }
 
 /** The guide's design and the calculated sizing for one fleet, with their differences explained. */
-export interface GuideComparison extends ByMethod<Design> {
+export interface GuideComparison extends BySizingMethod<SizedDesign> {
   /** The name of the fleet's scale tier, such as "XL". */
   readonly scaleTier: string;
   /** The result, and then the sentences that support it. */
   readonly summary: readonly string[];
-  readonly clusterCountReasons: readonly Reason[];
-  readonly rows: readonly ComparisonRow[];
-  readonly mismatches: readonly Mismatch[];
+  readonly clusterCountReasons: readonly DifferenceReason[];
+  readonly rows: readonly GuideComparisonRow[];
+  readonly mismatches: readonly DesignMismatch[];
   /** The settings that give the calculated sizing the guide's components and etcd members; empty if it has them. */
   readonly matchingChanges: ScenarioInput;
 }
@@ -53,12 +60,12 @@ export interface GuideComparison extends ByMethod<Design> {
 export function compareWithGuide(
   input: ScenarioInput,
   catalog: Catalog,
-  evidence: readonly Evidence[] = []
+  evidence: readonly MeasuredEvidence[] = []
 ): GuideComparison {
-  const designs = buildDesigns(input, catalog);
+  const designs = buildGuideAndCalculatedDesigns(input, catalog);
   const scaleTier = scaleTierName(designs.guide.plan.tier.id);
 
-  const rows = pairTiers(designs).map((row) => ({...row, reasons: explainTier(row, designs, evidence)}));
+  const rows = pairTiers(designs).map((row) => ({...row, reasons: explainTierDifference(row, designs, evidence)}));
   return {
     ...designs,
     scaleTier,
@@ -70,15 +77,19 @@ export function compareWithGuide(
   };
 }
 
-function summarize(scaleTier: string, designs: ByMethod<Design>, rows: readonly ComparisonRow[]): string[] {
+function summarize(
+  scaleTier: string,
+  designs: BySizingMethod<SizedDesign>,
+  rows: readonly GuideComparisonRow[]
+): string[] {
   const {guide, calculated} = designs;
   const result = `The NKP scaling guide's ${scaleTier} design ${describeGap(designs)}.`;
   const cause = "The guide uses standard sizes per scale tier, while Headroom sizes for this fleet's load.";
   if (guide.totals.vcpu <= calculated.totals.vcpu) return [result, cause];
 
-  const vcpuGap = (row: ComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
-  const largest = greatest(rows, vcpuGap) as ComparisonRow;
-  const highVcpu = hardwareOf(calculated.plan).vcpu.high;
+  const vcpuGap = (row: GuideComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
+  const largest = greatest(rows, vcpuGap) as GuideComparisonRow;
+  const highVcpu = getPlannedHardware(calculated.plan).vcpu.high;
   const relation = highVcpu < guide.totals.vcpu ? "still less than" : "at least";
   return [
     result,
@@ -89,29 +100,29 @@ function summarize(scaleTier: string, designs: ByMethod<Design>, rows: readonly 
   ];
 }
 
-function describeGap({guide, calculated}: ByMethod<Design>): string {
+function describeGap({guide, calculated}: BySizingMethod<SizedDesign>): string {
   const ratio = guide.totals.vcpu / calculated.totals.vcpu;
   const share = ratio < 1 ? `${formatPercent(ratio)} of` : `${formatNumber(Number(ratio.toFixed(1)))}×`;
   const compute = `has ${share} the vCPU of the calculated sizing`;
 
   const extra = guide.totals.monthly - calculated.totals.monthly;
   if (!extra) return compute;
-  return `${compute}, and costs ${formatAmount(Math.abs(extra), guide.bom.currency)} ${extra > 0 ? "more" : "less"} per month`;
+  return `${compute}, and costs ${formatCurrencyAmount(Math.abs(extra), guide.bom.currency)} ${extra > 0 ? "more" : "less"} per month`;
 }
 
-function findMismatches(designs: ByMethod<Design>, rows: readonly ComparisonRow[]): Mismatch[] {
+function findMismatches(designs: BySizingMethod<SizedDesign>, rows: readonly GuideComparisonRow[]): DesignMismatch[] {
   const {guide, calculated} = designs;
-  const mismatches: Mismatch[] = [];
+  const mismatches: DesignMismatch[] = [];
 
   for (const method of sizingMethods) {
     const subject = method === "guide" ? "the guide's design" : "the calculated sizing";
     const only = rows.filter(
-      (row) => row[method] && !(row.guide && row.calculated) && row.tier && isCapability(row.tier)
+      (row) => row[method] && !(row.guide && row.calculated) && row.tier && isCapabilityTier(row.tier)
     );
     if (!only.length) continue;
-    const names = formatList(only.map(({tier}) => nameCapability(tier as TierId)));
+    const names = formatList(only.map(({tier}) => describeTierCapability(tier as TierId)));
     const monthly = sum(only, (row) => row[method]?.monthly);
-    const cost = monthly ? ` (${formatAmount(monthly, guide.bom.currency)}/month)` : "";
+    const cost = monthly ? ` (${formatCurrencyAmount(monthly, guide.bom.currency)}/month)` : "";
     mismatches.push({kind: "components", text: `Only ${subject} includes ${names}${cost}.`});
   }
 
@@ -126,19 +137,22 @@ function findMismatches(designs: ByMethod<Design>, rows: readonly ComparisonRow[
   for (const method of sizingMethods) {
     const subject = method === "guide" ? "The guide's design" : "The calculated sizing";
     const exceeded = designs[method].plan.limits.find(({status}) => status === "over");
-    if (exceeded) mismatches.push({kind: "limit", text: `${subject} exceeds a limit: ${limitUsed(exceeded)}.`});
+    if (exceeded) mismatches.push({kind: "limit", text: `${subject} exceeds a limit: ${formatLimitUsage(exceeded)}.`});
   }
 
   const {platform} = calculated.plan;
   if (platform && !platform.id.startsWith("nkp"))
     mismatches.push({
       kind: "platform",
-      text: `The guide assumes that the management clusters run NKP. In this plan, they run ${namePlatform(platform.name)}.`
+      text: `The guide assumes that the management clusters run NKP. In this plan, they run ${shortenPlatformLabel(platform.name)}.`
     });
   return mismatches;
 }
 
-function findMatchingChanges({guide, calculated}: ByMethod<Design>, rows: readonly ComparisonRow[]): ScenarioInput {
+function findMatchingChanges(
+  {guide, calculated}: BySizingMethod<SizedDesign>,
+  rows: readonly GuideComparisonRow[]
+): ScenarioInput {
   const missing = optionalTierIds.filter((id) => rows.some((row) => row.tier === id && row.guide && !row.calculated));
   const switches = missing.map((id) => describeSwitch(id, calculated.plan, calculated.bom));
   const changes = switches.flatMap(({changes, lockedBecause}) => (lockedBecause ? [] : Object.entries(changes)));

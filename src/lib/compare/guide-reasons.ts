@@ -4,23 +4,23 @@ import {greatest, max, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
 import {type BomGroup, sumLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
-import {ruleRow} from "../model/catalog-lookup.js";
+import {getRuleRow} from "../model/catalog-lookup.js";
 import {isRunByCloud, type Plan} from "../plan/plan.js";
 import {describeConstraint} from "../plan/summary.js";
-import {isBeyondLarge} from "../sizing/base/guide.js";
-import {formatCount, formatList, formatNumber, formatPercent, formatShort} from "../text/format.js";
-import type {Evidence} from "./evidence.js";
-import type {ByMethod, Design, TierPair} from "./guide-designs.js";
+import {isAboveLargeTier} from "../sizing/base/guide.js";
+import {formatCount, formatList, formatNumber, formatPercent, formatRoundedNumber} from "../text/format.js";
+import type {MeasuredEvidence} from "./evidence.js";
+import type {BySizingMethod, SizedDesign, TierPair} from "./guide-designs.js";
 
 /** One explanation for a difference between the guide's design and the calculated sizing. */
-export interface Reason {
+export interface DifferenceReason {
   readonly kind: "count" | "scope" | "placement" | "redundancy" | "load" | "measurement" | "estimate";
   readonly text: string;
   /** The id of the measurement that the reason cites. */
   readonly evidenceId?: string;
 }
 
-type Designs = ByMethod<Design>;
+type Designs = BySizingMethod<SizedDesign>;
 type PlatformPart = NonNullable<Plan["platform"]>["parts"][number];
 
 /** What a design lacks without each of these tiers. Without any other tier, its pods run on other nodes. */
@@ -32,35 +32,35 @@ const capabilities: Readonly<Partial<Record<TierId, string>>> = {
 };
 
 /** Returns whether a tier adds a feature, as opposed to giving dedicated nodes to pods that would run anyway. */
-export const isCapability = (tier: TierId): boolean => tier in capabilities;
+export const isCapabilityTier = (tier: TierId): boolean => tier in capabilities;
 
 /** Returns what a tier provides, as a noun phrase for use in a sentence. */
-export function nameCapability(tier: TierId): string {
+export function describeTierCapability(tier: TierId): string {
   return tier === "fleet" ? "a fleet controller" : (capabilities[tier] ?? tier);
 }
 
 /** Shortens a platform's menu label, such as "GitOps with Argo CD", to the product name. */
-export function namePlatform(label: string): string {
+export function shortenPlatformLabel(label: string): string {
   return label.replace(/^GitOps with /, "");
 }
 
 /** Returns the etcd members of the largest management cluster, or 0 if a cloud provider runs etcd. */
-export function countEtcdMembers({plan}: Design): number {
+export function countEtcdMembers({plan}: SizedDesign): number {
   const lines = plan.bill.filter((line) => line.hostsEtcd && line.managementCluster && !isRunByCloud(line, plan));
   return max(lines, ({nodes}) => nodes.plan) ?? 0;
 }
 
 /** Explains how each design arrives at its number of management clusters. */
-export function explainClusterCount({guide, calculated}: Designs, catalog: Catalog): Reason[] {
-  const reason = (text: string): Reason => ({kind: "count", text});
+export function explainClusterCount({guide, calculated}: Designs, catalog: Catalog): DifferenceReason[] {
+  const reason = (text: string): DifferenceReason => ({kind: "count", text});
   if (guide.plan.scenario.managementClusters !== "auto")
     return [reason("Both designs use the number of management clusters that you set.")];
   if (guide.plan.management.clusters === calculated.plan.management.clusters)
     return [reason("Both designs have the same number of management clusters.")];
 
   const {id} = guide.plan.tier;
-  const rule = (name: string) => formatNumber(ruleRow(catalog, `${name}-per-management-cluster`).value);
-  const guideRule = isBeyondLarge(id)
+  const rule = (name: string) => formatNumber(getRuleRow(catalog, `${name}-per-management-cluster`).value);
+  const guideRule = isAboveLargeTier(id)
     ? `The guide puts up to ${rule(`${id}-clusters`)} clusters and ${rule("xl-machines")} machines on each management cluster.`
     : "In the guide, the scale tier determines the number of management clusters.";
   const {regions} = calculated.plan.management;
@@ -72,7 +72,11 @@ export function explainClusterCount({guide, calculated}: Designs, catalog: Catal
 }
 
 /** Explains why one BOM tier differs between the designs, citing a measurement if there is one. */
-export function explainTier(row: TierPair, designs: Designs, evidence: readonly Evidence[]): Reason[] {
+export function explainTierDifference(
+  row: TierPair,
+  designs: Designs,
+  evidence: readonly MeasuredEvidence[]
+): DifferenceReason[] {
   const {tier, guide, calculated} = row;
   if (!tier) return [];
   if ([guide, calculated].every((group) => !group || group.lines.every(({item}) => item === "Managed service")))
@@ -81,19 +85,19 @@ export function explainTier(row: TierPair, designs: Designs, evidence: readonly 
   const reasons = [
     guide && calculated ? explainRedundancy(guide, calculated, designs) : explainAbsence(tier, !guide, designs),
     calculated &&
-      (isCapability(tier) ? explainGlobalTier(tier, guide, designs) : explainLoad(calculated, guide, designs)),
+      (isCapabilityTier(tier) ? explainGlobalTier(tier, guide, designs) : explainLoad(calculated, guide, designs)),
     calculated && citeEvidence(tier, designs.calculated.plan, evidence)
   ];
   return reasons.filter((reason) => reason !== undefined);
 }
 
-function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Designs): Reason {
+function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Designs): DifferenceReason {
   const subject = isMissingFromGuide ? "The guide's design" : "The calculated sizing";
   const capability = capabilities[tier];
   if (capability) return {kind: "scope", text: `${subject} has no ${capability}.`};
 
   const {lines} = (isMissingFromGuide ? designs.guide : designs.calculated).bom;
-  const placement = (text: string): Reason => ({kind: "placement", text: `${subject} ${text}.`});
+  const placement = (text: string): DifferenceReason => ({kind: "placement", text: `${subject} ${text}.`});
   if (tier === "etcd") return placement("runs etcd on the control plane nodes");
   const prometheus = sumLines(lines.filter(({role}) => role === "prometheus"));
   if (tier === "observability" && prometheus.vcpu) {
@@ -107,7 +111,7 @@ function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Desi
   return placement(`runs ${pods} on ${hasPlatformWorkers ? "the platform workers" : "its other nodes"}`);
 }
 
-function explainRedundancy(guide: BomGroup, calculated: BomGroup, designs: Designs): Reason | undefined {
+function explainRedundancy(guide: BomGroup, calculated: BomGroup, designs: Designs): DifferenceReason | undefined {
   if (guide.tier !== "control-plane" && guide.tier !== "etcd") return undefined;
   const countNodes = ({lines}: BomGroup) => max(lines, ({quantity}) => quantity) ?? 0;
   const guideNodes = countNodes(guide);
@@ -124,7 +128,11 @@ function explainRedundancy(guide: BomGroup, calculated: BomGroup, designs: Desig
 }
 
 /** States what the calculated sizing runs on a tier, and how much of the guide's nodes that would use. */
-function explainLoad(calculated: BomGroup, guide: BomGroup | undefined, designs: Designs): Reason | undefined {
+function explainLoad(
+  calculated: BomGroup,
+  guide: BomGroup | undefined,
+  designs: Designs
+): DifferenceReason | undefined {
   const {platform} = designs.calculated.plan;
   const parts = platform?.parts.filter(({role}) => calculated.lines.some((line) => line.role === role)) ?? [];
   if (!platform || !parts.length) return undefined;
@@ -132,7 +140,7 @@ function explainLoad(calculated: BomGroup, guide: BomGroup | undefined, designs:
   const cores = sum(parts, ({vcpu}) => vcpu.plan);
   const memoryGiB = sum(parts, ({memoryGiB}) => memoryGiB.plan);
   const names = formatList([...new Set(parts.map((part) => namePart(part, platform.name)))]);
-  const load = `Calculated load: ${formatShort(cores)} cores and ${formatShort(memoryGiB)} GiB for ${names}`;
+  const load = `Calculated load: ${formatRoundedNumber(cores)} cores and ${formatRoundedNumber(memoryGiB)} GiB for ${names}`;
   if (!guide?.vcpu) return {kind: "load", text: `${load}.`};
 
   const share = `${formatPercent(cores / guide.vcpu)} of the guide's vCPU and ${formatPercent(memoryGiB / guide.memoryGiB)} of its RAM`;
@@ -142,13 +150,17 @@ function explainLoad(calculated: BomGroup, guide: BomGroup | undefined, designs:
 function namePart({id, group}: PlatformPart, platformName: string): string {
   if (group === "control-plane") return id === "etcd" ? "etcd" : "the Kubernetes control plane";
   if (group === "cluster-api") return "the Cluster API controllers";
-  return group === "monitoring" ? "Prometheus" : namePlatform(platformName);
+  return group === "monitoring" ? "Prometheus" : shortenPlatformLabel(platformName);
 }
 
-function explainGlobalTier(tier: TierId, guide: BomGroup | undefined, {calculated}: Designs): Reason | undefined {
+function explainGlobalTier(
+  tier: TierId,
+  guide: BomGroup | undefined,
+  {calculated}: Designs
+): DifferenceReason | undefined {
   const {demand, scenario} = calculated.plan;
-  const series = `an estimated ${formatShort(demand.fleet.series.likely / 1e6)} million series`;
-  const estimate = (text: string): Reason => ({kind: "estimate", text});
+  const series = `an estimated ${formatRoundedNumber(demand.fleet.series.likely / 1e6)} million series`;
+  const estimate = (text: string): DifferenceReason => ({kind: "estimate", text});
 
   if (tier === "fleet")
     return estimate("Calculated sizing uses the smallest standard nodes. This is an estimate, with no benchmark.");
@@ -173,10 +185,14 @@ const benchmarks: Readonly<Partial<Record<TierId, {readonly subject: string; rea
 };
 
 /** Cites the highest memory use that was measured for a tier, or says that the tier has no benchmark. */
-function citeEvidence(tier: TierId, {platform}: Plan, evidence: readonly Evidence[]): Reason | undefined {
+function citeEvidence(
+  tier: TierId,
+  {platform}: Plan,
+  evidence: readonly MeasuredEvidence[]
+): DifferenceReason | undefined {
   if (tier === "platform" && platform) {
     const minimum = platform.minimum
-      ? ` ${namePlatform(platform.name)} requires at least ${formatNumber(platform.minimum.vcpu)} vCPU per management cluster.`
+      ? ` ${shortenPlatformLabel(platform.name)} requires at least ${formatNumber(platform.minimum.vcpu)} vCPU per management cluster.`
       : "";
     return {
       kind: "estimate",
@@ -189,6 +205,6 @@ function citeEvidence(tier: TierId, {platform}: Plan, evidence: readonly Evidenc
   const highest = greatest(candidates, ({measured}) => measured);
   if (!benchmark || !highest) return undefined;
   const memoryGB = highest.unit === "MB" ? highest.measured / 1_000 : highest.measured;
-  const text = `Measured: ${benchmark.subject} used ${formatShort(memoryGB)} GB of RAM (${highest.at}).`;
+  const text = `Measured: ${benchmark.subject} used ${formatRoundedNumber(memoryGB)} GB of RAM (${highest.at}).`;
   return {kind: "measurement", text, evidenceId: highest.id};
 }

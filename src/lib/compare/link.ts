@@ -1,18 +1,20 @@
 // Writes a comparison of scenarios as a URL query, and parses it back.
 
 import type {Catalog} from "../catalog/tables.js";
-import type {Reading} from "../scenario/link.js";
-import {formatLink, namesBasis, parseStoredLink} from "../scenario/link.js";
-import {quoted} from "../text/parse.js";
-import {type Comparison, letters, MOST_COMPARED, MOST_REASON} from "./comparison.js";
+import type {ScenarioInterpretation} from "../scenario/link.js";
+import {formatLink, hasBasisParameter, parseStoredLink} from "../scenario/link.js";
+import {quoteForMessage} from "../text/parse.js";
+import {type ScenarioComparison, comparisonLetters, MAX_COMPARED_SCENARIOS, MAX_REASON_LENGTH} from "./comparison.js";
 
 /**
  * Formats a comparison as a URL query, such as "?a=clusters=300&b=clusters=300;layout=multi". Each scenario is written
  * as in its own link, with semicolons in place of ampersands.
  */
-export function formatComparison({scenarios, pick, reason}: Comparison, catalog: Catalog): string {
-  const parts = scenarios.map((input, index) => `${letters[index]}=${escapeLink(formatLink(input, catalog))}`);
-  if (pick !== undefined) parts.push(`pick=${letters[pick]}`);
+export function formatComparison({scenarios, pick, reason}: ScenarioComparison, catalog: Catalog): string {
+  const parts = scenarios.map(
+    (input, index) => `${comparisonLetters[index]}=${escapeLink(formatLink(input, catalog))}`
+  );
+  if (pick !== undefined) parts.push(`pick=${comparisonLetters[pick]}`);
   if (reason) parts.push(`reason=${encodeURIComponent(reason).replace(/%20/g, "+")}`);
   return parts.length ? `?${parts.join("&")}` : "";
 }
@@ -26,11 +28,11 @@ function escapeLink(link: string): string {
 
 /** The result of parsing a comparison link. */
 export interface ParsedComparison {
-  readonly comparison: Comparison;
+  readonly comparison: ScenarioComparison;
   /** A message for each part of the query that was ignored or changed. */
   readonly problems: readonly string[];
   /** The alternative interpretations of ambiguous values, with one list per scenario. */
-  readonly readings: readonly (readonly Reading[])[];
+  readonly readings: readonly (readonly ScenarioInterpretation[])[];
 }
 
 /** Parses a comparison from a URL query, and never throws. A query without lettered parameters has no scenarios. */
@@ -41,10 +43,10 @@ export function parseComparison(query: string, catalog: Catalog): ParsedComparis
   const scenarioLetters = [...new Set(names)].filter((name) => /^[a-j]$/.test(name)).sort();
   const isRecognized = (name: string) => [...scenarioLetters, "pick", "reason"].includes(name);
 
-  const used = scenarioLetters.slice(0, MOST_COMPARED);
+  const used = scenarioLetters.slice(0, MAX_COMPARED_SCENARIOS);
   const queries = used.map((letter) => toScenarioQuery(getParameter(letter) ?? ""));
   // If any scenario uses the first link format, an empty scenario means the defaults of that format.
-  const isVersion1 = queries.some((query) => query && !namesBasis(query));
+  const isVersion1 = queries.some((query) => query && !hasBasisParameter(query));
   const parsed = queries.map((query) => parseStoredLink(query || (isVersion1 ? "v=1" : ""), catalog));
 
   const reason = getParameter("reason") ?? "";
@@ -57,17 +59,19 @@ export function parseComparison(query: string, catalog: Catalog): ParsedComparis
     ...duplicates.map((name) => `${name} appears twice; using the first value`),
     ...parsed.flatMap(({problems}, index) => problems.map((problem) => `scenario ${used[index]}: ${problem}`)),
     ...scenarioLetters
-      .slice(MOST_COMPARED)
-      .map((extra) => `scenario ${extra} was ignored: at most ${MOST_COMPARED} scenarios can be compared`),
-    ...unknown.map((name) => `${quoted(name, 40)} is not part of a comparison and was ignored`)
+      .slice(MAX_COMPARED_SCENARIOS)
+      .map((extra) => `scenario ${extra} was ignored: at most ${MAX_COMPARED_SCENARIOS} scenarios can be compared`),
+    ...unknown.map((name) => `${quoteForMessage(name, 40)} is not part of a comparison and was ignored`)
   ];
-  if (reason.length > MOST_REASON)
+  if (reason.length > MAX_REASON_LENGTH)
     problems.push(
-      `reason must be at most ${MOST_REASON} characters long, got ${reason.length}; the text was truncated`
+      `reason must be at most ${MAX_REASON_LENGTH} characters long, got ${reason.length}; the text was truncated`
     );
   if (letter !== undefined && pick === undefined)
-    problems.push(`pick must be one of ${used.join(", ")}, got ${quoted(letter, 40)}; no scenario is selected`);
-  const comparison = {scenarios: parsed.map(({input}) => input), pick, reason: reason.slice(0, MOST_REASON)};
+    problems.push(
+      `pick must be one of ${used.join(", ")}, got ${quoteForMessage(letter, 40)}; no scenario is selected`
+    );
+  const comparison = {scenarios: parsed.map(({input}) => input), pick, reason: reason.slice(0, MAX_REASON_LENGTH)};
   return {comparison, problems, readings: parsed.map(({readings = []}) => readings)};
 }
 

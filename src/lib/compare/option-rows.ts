@@ -5,22 +5,22 @@ import {diskPath} from "../bom/explain.js";
 import {type BomTotals, groupBom, sumLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {failureScopes} from "../failure/losses.js";
-import {scopeWords} from "../failure/messages.js";
-import {dateText} from "../growth/dates.js";
+import {failureScopeLabels} from "../failure/messages.js";
+import {formatForecastDate} from "../growth/dates.js";
 import {findAddedPurchase, roundDepreciation} from "../growth/money.js";
-import {describeReserveNow} from "../growth/reserve.js";
-import {layoutWords} from "../layout/compare.js";
-import {hostsOf} from "../plan/plan.js";
+import {describeInitialReservation} from "../growth/reserve.js";
+import {getLayoutLabel} from "../layout/compare.js";
+import {getPurchasedServerCount} from "../plan/plan.js";
 import {fields} from "../scenario/fields.js";
 import type {Currency} from "../text/currency.js";
 import {formatPercent, upperFirst} from "../text/format.js";
 import {formatSetting} from "./assumptions.js";
-import {sharedTcoLabel} from "./compare.js";
+import {formatSharedTcoLabel} from "./compare.js";
 import type {MemoOption} from "./memo.js";
 import {findDifferingSettings} from "./options.js";
 
 /** One row of the table that compares the options of a decision memo. */
-export interface OptionRow {
+export interface MemoOptionRow {
   readonly name: string;
   /** One value per option, the baseline first. */
   readonly values: readonly (number | string)[];
@@ -31,26 +31,30 @@ export interface OptionRow {
 }
 
 /** A titled group of rows in the option comparison table. */
-export interface OptionSection {
+export interface MemoOptionSection {
   readonly name: string;
-  readonly rows: readonly OptionRow[];
+  readonly rows: readonly MemoOptionRow[];
 }
 
 /** Builds the table that compares options by their inputs, hardware, cost, capacity and failures. */
-export function compareOptions(options: readonly MemoOption[], currency: Currency, catalog: Catalog): OptionSection[] {
+export function compareMemoOptions(
+  options: readonly MemoOption[],
+  currency: Currency,
+  catalog: Catalog
+): MemoOptionSection[] {
   const totals = options.map((option) => sumLines(buildOptionBom(option, currency).lines));
   const sections = [
     {name: "Inputs that differ", rows: settingRows(options, catalog)},
     {name: "Required today", rows: hardwareRows(options, totals)},
     {name: "Cost", rows: costRows(options, totals, currency)},
     {name: "Growth and limits", rows: capacityRows(options)},
-    {name: "Failures", rows: failureRows(options)}
+    {name: "Failures", rows: buildOptionFailureRows(options)}
   ];
   return sections.filter(({rows}) => rows.length > 0);
 }
 
 /** Returns the amortized monthly cost of each BOM tier that any option has. */
-export function compareTiers(options: readonly MemoOption[], currency: Currency): OptionRow[] {
+export function compareTierCosts(options: readonly MemoOption[], currency: Currency): MemoOptionRow[] {
   const tiers = options.map((option) => groupBom(buildOptionBom(option, currency), "tier"));
   const names = new Set(tiers.flat().flatMap(({name, amortized}) => (amortized ? name : [])));
   return Array.from(names, (name) => ({
@@ -64,10 +68,10 @@ function buildOptionBom({plan, money}: MemoOption, currency: Currency): Bom {
   return buildBom(plan, {currency, addedPurchase: findAddedPurchase(plan, money)});
 }
 
-const hasValue = ({values}: OptionRow) => values.some(Boolean);
+const hasValue = ({values}: MemoOptionRow) => values.some(Boolean);
 
 /** The layout and the management cluster count have rows of their own, which show what Auto results in. */
-function settingRows(options: readonly MemoOption[], catalog: Catalog): OptionRow[] {
+function settingRows(options: readonly MemoOption[], catalog: Catalog): MemoOptionRow[] {
   const plans = options.map(({plan}) => plan);
   const keys = findDifferingSettings(plans, catalog).filter((key) => key !== "layout" && key !== "managementClusters");
   return keys.map((key) => ({
@@ -78,20 +82,20 @@ function settingRows(options: readonly MemoOption[], catalog: Catalog): OptionRo
   }));
 }
 
-function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals[]): OptionRow[] {
-  const total = (name: string, key: keyof BomTotals, path: string): OptionRow => ({
+function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals[]): MemoOptionRow[] {
+  const total = (name: string, key: keyof BomTotals, path: string): MemoOptionRow => ({
     name,
     values: totals.map((optionTotals) => optionTotals[key]),
     path
   });
-  const rows: OptionRow[] = [
-    {name: "Layout", values: options.map(({plan, catalog}) => layoutWords(plan, catalog).name)},
+  const rows: MemoOptionRow[] = [
+    {name: "Layout", values: options.map(({plan, catalog}) => getLayoutLabel(plan, catalog).name)},
     {
       name: "Management clusters",
       values: options.map(({plan}) => plan.management.clusters),
       path: "management.clusters"
     },
-    {name: "New servers", values: options.map(({plan}) => hostsOf(plan.bought)?.plan ?? 0)},
+    {name: "New servers", values: options.map(({plan}) => getPurchasedServerCount(plan.bought)?.plan ?? 0)},
     total("VMs", "vms", "bought.totals.instances.plan"),
     total("vCPU", "vcpu", "bought.totals.vcpu.plan"),
     total("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
@@ -102,8 +106,8 @@ function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals
 }
 
 /** Returns the standard costs in their standard order, followed by the figures that explain the TCO. */
-function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], {rate}: Currency): OptionRow[] {
-  const row = (name: string, values: readonly number[], path?: string): OptionRow => ({
+function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], {rate}: Currency): MemoOptionRow[] {
+  const row = (name: string, values: readonly number[], path?: string): MemoOptionRow => ({
     name,
     values,
     isMoney: true,
@@ -116,7 +120,7 @@ function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], 
   const hasAddedPurchase = options.some(({plan, money}) => findAddedPurchase(plan, money));
   const [end, ...otherEnds] = new Set(options.map(({money}) => money?.until));
   const lastMonthName =
-    end && !otherEnds.length ? `Monthly OpEx in ${dateText(end)}` : "Monthly OpEx in the final month";
+    end && !otherEnds.length ? `Monthly OpEx in ${formatForecastDate(end)}` : "Monthly OpEx in the final month";
 
   return [
     row(
@@ -131,7 +135,7 @@ function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], 
       "cost.month.plan"
     ),
     row(
-      sharedTcoLabel(options),
+      formatSharedTcoLabel(options),
       options.map(({money}) => convert(money?.tco))
     ),
     ...(depreciation.some(Boolean) ? [row("Depreciation in the TCO", depreciation)] : []),
@@ -139,8 +143,8 @@ function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], 
   ];
 }
 
-function capacityRows(options: readonly MemoOption[]): OptionRow[] {
-  const reserves = options.map(({years}) => describeReserveNow(years));
+function capacityRows(options: readonly MemoOption[]): MemoOptionRow[] {
+  const reserves = options.map(({forecast: years}) => describeInitialReservation(years));
   const reserveRow = {
     name: "Reserve now",
     values: reserves.map((reserve) =>
@@ -153,25 +157,25 @@ function capacityRows(options: readonly MemoOption[]): OptionRow[] {
   });
   return [
     ...(reserves.some(Boolean) ? [reserveRow] : []),
-    outgrownRow(options),
+    buildOutgrownRow(options),
     {name: "Closest limit", values: closestLimits}
   ];
 }
 
 /** Returns the fleet size at which each option is outgrown, under the name of what happens then. */
-export function outgrownRow(options: readonly MemoOption[]): OptionRow {
+export function buildOutgrownRow(options: readonly MemoOption[]): MemoOptionRow {
   const [name = "", ...others] = new Set(options.map(({next}) => next));
   return {name: others.length ? "Next management cluster" : name, values: options.map(({lasts}) => upperFirst(lasts))};
 }
 
 /** Builds the rows that compare the options' feasibility, N+1 redundancy and worst failures. */
-export function failureRows(options: readonly MemoOption[]): OptionRow[] {
+export function buildOptionFailureRows(options: readonly MemoOption[]): MemoOptionRow[] {
   const feasibility = {name: "Feasible", values: options.map(({obstacle}) => obstacle || "Yes")};
   return [
     ...(options.length > 1 && options.some(({obstacle}) => obstacle) ? [feasibility] : []),
     {name: "N+1 management clusters", values: options.map(({redundancyGap}) => (redundancyGap ? "No" : "Yes"))},
     ...failureScopes.map((scope) => ({
-      name: `If ${scopeWords[scope]} fails`,
+      name: `If ${failureScopeLabels[scope]} fails`,
       values: options.map(({losses}) => upperFirst(losses[scope] ?? ""))
     }))
   ];

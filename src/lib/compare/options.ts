@@ -2,19 +2,19 @@
 
 import {group} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {withStartPinned} from "../growth/fleet.js";
-import {layoutWords} from "../layout/compare.js";
+import {pinStartDate} from "../growth/fleet.js";
+import {getLayoutLabel} from "../layout/compare.js";
 import type {Plan} from "../plan/plan.js";
 import {findChangedSettings} from "../scenario/describe-changes.js";
-import {type FieldKey, fieldKeys, fields, fieldsOf, type ScenarioInput} from "../scenario/fields.js";
+import {type FieldKey, fieldKeys, fields, listFieldsInGroup, type ScenarioInput} from "../scenario/fields.js";
 import {formatLink} from "../scenario/link.js";
 import {openingScenario} from "../scenario/scale-tiers.js";
 import {formatCount, upperFirst} from "../text/format.js";
 import {formatSetting} from "./assumptions.js";
-import {MOST_COMPARED} from "./comparison.js";
+import {MAX_COMPARED_SCENARIOS} from "./comparison.js";
 
 /** The scenarios that a decision memo can include. */
-export interface Candidates {
+export interface MemoCandidates {
   readonly baseline: ScenarioInput;
   /** The scenarios that were saved for comparison or came with the link, the oldest first. */
   readonly alternatives: readonly ScenarioInput[];
@@ -33,7 +33,7 @@ export interface ArrangedOptions {
 
 /** Returns a text that identifies a scenario's plan and forecast. The name and the display currency change neither. */
 function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
-  return formatLink({...withStartPinned(input, catalog, today), name: "", currency: {}}, catalog);
+  return formatLink({...pinStartDate(input, catalog, today), name: "", currency: {}}, catalog);
 }
 
 /**
@@ -41,8 +41,8 @@ function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): str
  * once, at its first position, so saving or selecting an option does not move it. The oldest alternatives give way if
  * there are too many.
  */
-export function arrangeOptions(
-  {baseline, alternatives, current}: Candidates,
+export function arrangeMemoOptions(
+  {baseline, alternatives, current}: MemoCandidates,
   catalog: Catalog,
   today: string
 ): ArrangedOptions {
@@ -56,7 +56,7 @@ export function arrangeOptions(
   const distinct = Array.from(group(all, toKey), ([key, [first = {}]]) => (key === toKey(current) ? current : first));
 
   const removable = distinct.slice(1).filter((input) => input !== current);
-  const omitted = removable.slice(0, Math.max(0, distinct.length - MOST_COMPARED));
+  const omitted = removable.slice(0, Math.max(0, distinct.length - MAX_COMPARED_SCENARIOS));
   const inputs = distinct.filter((input) => !omitted.includes(input));
   return {inputs, selected: inputs.indexOf(current), omitted: omitted.length};
 }
@@ -67,7 +67,7 @@ export function arrangeOptions(
  */
 function inheritGrowthSettings(current: ScenarioInput, alternative: ScenarioInput): ScenarioInput {
   if (alternative.start) return alternative;
-  const growth = fieldsOf("Growth").flatMap((key) => (key in current ? [[key, current[key]]] : []));
+  const growth = listFieldsInGroup("Growth").flatMap((key) => (key in current ? [[key, current[key]]] : []));
   return {...Object.fromEntries(growth), ...alternative};
 }
 
@@ -93,7 +93,7 @@ const namingOrder: readonly FieldKey[] = ["clusters", "regions", "provider", "ba
  * Names each plan by the fewest settings that tell it from the others: "350 clusters, 2 regions" and "600 clusters, 3
  * regions". A name that the user gave to only one plan is used as it is.
  */
-export function nameOptions(plans: readonly Plan[], catalog: Catalog): string[] {
+export function nameMemoOptions(plans: readonly Plan[], catalog: Catalog): string[] {
   const differing = findDifferingSettings(plans, catalog);
   const keys = new Set([...namingOrder.filter((key) => differing.includes(key)), ...differing]);
   const userNames = plans.map(({scenario}) => scenario.name);
@@ -119,7 +119,7 @@ function describeSetting(key: FieldKey, plans: readonly Plan[], catalog: Catalog
     const {scenario} = plan;
     if (key === "clusters" || key === "machines") return formatCount(scenario[key], key);
     if (key === "regions" && regionCounts.size > 1) return formatCount(scenario.regions.length, "regions");
-    if (key === "layout") return `${layoutWords(plan, catalog).name} layout`;
+    if (key === "layout") return `${getLayoutLabel(plan, catalog).name} layout`;
     if (key === "basis" && scenario.basis !== "larger") return `${formatSetting(key, scenario)} sizing`;
     if (key === "provider" || key === "platform") return formatSetting(key, scenario);
     return `${fields[key].label}: ${formatSetting(key, scenario)}`;

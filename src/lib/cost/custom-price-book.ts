@@ -1,33 +1,33 @@
 // Exports a price book as CSV and applies the user's edited CSV over a built-in book. It also builds and filters the
 // entries of the price table, and flags prices that are probably typos.
 
-import {invalidTiers, isStale, type PriceBook} from "../catalog/price-books.js";
+import {findInvalidPriceTiers, isPriceStale, type PriceBook} from "../catalog/price-books.js";
 import type {CostInputRow, PriceRow} from "../catalog/price-schemas.js";
-import {confidences} from "../catalog/vocabulary.js";
-import type {Amounts} from "../scenario/field-kinds.js";
+import {confidenceLevels} from "../catalog/vocabulary.js";
+import type {NamedAmounts} from "../scenario/field-kinds.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {amountBounds, GLOBAL} from "../scenario/parse.js";
-import {type Cell, firstTen, formatCsv, formatExact, formatNumber} from "../text/format.js";
-import {checksum} from "../text/parse.js";
+import {getAmountBounds, GLOBAL_REGION} from "../scenario/parse.js";
+import {type CsvCell, truncateProblemList, formatCsv, formatExact, formatNumber} from "../text/format.js";
+import {computeChecksum} from "../text/parse.js";
 import type {Cost} from "./cost.js";
 import {
-  isFarOff,
-  isInstance,
-  newPrice,
-  type OwnColumn,
-  type OwnRow,
-  ownColumns,
-  type Parts,
-  partsOf,
-  readOwnRows
+  isPriceSuspicious,
+  isInstancePrice,
+  addCustomPrice,
+  type CustomPriceColumn,
+  type CustomPriceRow,
+  customPriceColumns,
+  type PriceBookDraft,
+  createPriceBookDraft,
+  parseCustomPriceRows
 } from "./custom-price-rows.js";
-import {ownPrice, ownSource, priceRegionOf} from "./pricing.js";
+import {customPriceProvenance, customPriceSource, findPriceRegion} from "./pricing.js";
 
 /** Formats a price book as CSV that the user can edit and load again. */
 export function formatPriceBook(book: PriceBook): string {
-  const {shapes, regions} = partsOf(book);
+  const {shapes, regions} = createPriceBookDraft(book);
   const prices = [...book.instances, ...book.services].map((price) => {
-    const shape = isInstance(price) ? shapes.get(price.item) : undefined;
+    const shape = isInstancePrice(price) ? shapes.get(price.item) : undefined;
     const region = regions.get(price.region);
     return {
       ...price,
@@ -43,10 +43,10 @@ export function formatPriceBook(book: PriceBook): string {
       longitude: region?.longitude
     };
   });
-  return formatCsv(ownColumns, [...prices, ...[...book.host, ...book.traffic].map(toParameterCells)]);
+  return formatCsv(customPriceColumns, [...prices, ...[...book.host, ...book.traffic].map(toParameterCells)]);
 }
 
-function toParameterCells(input: CostInputRow): Partial<Record<OwnColumn, Cell>> {
+function toParameterCells(input: CostInputRow): Partial<Record<CustomPriceColumn, CsvCell>> {
   const {id, label, low, likely, high, unit, date, confidence, source, why} = input;
   return {id, item: label, unit, low, likely, high, as_of: date, confidence, source, note: why};
 }
@@ -65,10 +65,14 @@ export interface LoadedCustomPriceBook {
  *
  * @throws Error that lists up to ten problems, each with its row and column
  */
-export function openPriceBook(text: string, base: PriceBook, {name = "custom prices"} = {}): LoadedCustomPriceBook {
+export function loadCustomPriceBook(
+  text: string,
+  base: PriceBook,
+  {name = "custom prices"} = {}
+): LoadedCustomPriceBook {
   const problems: string[] = [];
-  const draft = partsOf(base);
-  const {rows, unread} = readOwnRows(text, problems);
+  const draft = createPriceBookDraft(base);
+  const {rows, unread} = parseCustomPriceRows(text, problems);
 
   const seen = new Set<string>();
   for (const row of rows) {
@@ -81,27 +85,27 @@ export function openPriceBook(text: string, base: PriceBook, {name = "custom pri
 
   const book = buildPriceBook(draft);
   if (!problems.length)
-    for (const {id, upTo, due} of invalidTiers(book.services))
+    for (const {id, upTo, due} of findInvalidPriceTiers(book.services))
       problems.push(`${id}, column up_to: must be ${due ?? "empty"}, got ${upTo ?? "nothing"}`);
-  if (problems.length) throw new Error(firstTen(problems).join("\n"));
+  if (problems.length) throw new Error(truncateProblemList(problems).join("\n"));
 
-  return {book: {...book, own: name, version: `${base.version}+${checksum(text)}`}, unread};
+  return {book: {...book, own: name, version: `${base.version}+${computeChecksum(text)}`}, unread};
 }
 
 /** Applies the user's CSV to a price book and returns only the resulting book. Throws if the CSV is invalid. */
-export function parsePriceBook(...args: Parameters<typeof openPriceBook>): PriceBook {
-  return openPriceBook(...args).book;
+export function parseCustomPriceBook(...args: Parameters<typeof loadCustomPriceBook>): PriceBook {
+  return loadCustomPriceBook(...args).book;
 }
 
-function applyRow(row: OwnRow, id: string, draft: Parts): void {
+function applyRow(row: CustomPriceRow, id: string, draft: PriceBookDraft): void {
   const input = draft.inputs.get(id);
   const price = draft.prices.get(id);
   if (input) draft.inputs.set(id, overrideParameter(row, input));
   else if (price) draft.prices.set(id, overridePrice(row, price));
-  else newPrice(row, id, draft);
+  else addCustomPrice(row, id, draft);
 }
 
-function overridePrice(row: OwnRow, price: PriceRow): PriceRow {
+function overridePrice(row: CustomPriceRow, price: PriceRow): PriceRow {
   const {region, item, term, unit, above} = price;
   row.agree({region, item, term, unit, above, up_to: price.upTo});
   const usd = row.requiredQuantity("usd", {unit}, price.usd);
@@ -110,13 +114,13 @@ function overridePrice(row: OwnRow, price: PriceRow): PriceRow {
   return usd === price.usd ? changed : {...changed, ratio: null, ratioOf: ""};
 }
 
-function overrideParameter(row: OwnRow, input: CostInputRow): CostInputRow {
+function overrideParameter(row: CustomPriceRow, input: CostInputRow): CostInputRow {
   row.agree({unit: input.unit});
   const value = row.text("likely") ? "likely" : "usd"; // A two-column file has only id and usd.
   if (value === "likely" && row.text("usd"))
     row.report("usd", "must be empty for a parameter; put the value in the likely column");
 
-  const {min, max, percent} = amountBounds(fields.prices, input.id);
+  const {min, max, percent} = getAmountBounds(fields.prices, input.id);
   const bounds = {min, percent, unit: input.unit, ...(percent && {max})};
   const likely = row.requiredQuantity(value, bounds, input.likely);
   const low = row.quantity("low", bounds, input.low) ?? likely;
@@ -135,24 +139,24 @@ function overrideParameter(row: OwnRow, input: CostInputRow): CostInputRow {
 
 /** Reads the date, confidence, source and note of a row. A changed price does not inherit them from the old price. */
 function readProvenance(
-  row: OwnRow,
+  row: CustomPriceRow,
   known: Pick<PriceRow, "asOf" | "confidence" | "source" | "note">,
   isSame: boolean
 ) {
-  const before = isSame ? known : ownPrice;
+  const before = isSame ? known : customPriceProvenance;
   const source = row.text("source") || known.source;
   const note = row.text("note") ?? known.note;
   return {
-    ...(!isSame && ownSource),
+    ...(!isSame && customPriceSource),
     asOf: row.text("as_of") === undefined ? before.asOf : row.date("as_of"),
-    confidence: row.oneOf("confidence", confidences) ?? before.confidence,
-    source: isSame || source !== known.source ? source : ownSource.source,
+    confidence: row.oneOf("confidence", confidenceLevels) ?? before.confidence,
+    source: isSame || source !== known.source ? source : customPriceSource.source,
     note: isSame || note !== known.note ? note : ""
   };
 }
 
 /** Builds the final price book. A derived price keeps its value but loses its ratio if its base price changed. */
-function buildPriceBook({base, prices, inputs, shapes, regions}: Parts): PriceBook {
+function buildPriceBook({base, prices, inputs, shapes, regions}: PriceBookDraft): PriceBook {
   const before = new Map([...base.instances, ...base.services].map(({id, usd}) => [id, usd]));
   const rows = [...prices.values()].map((price) => {
     const isRatioValid = price.ratio === null || prices.get(price.ratioOf)?.usd === before.get(price.ratioOf);
@@ -162,24 +166,24 @@ function buildPriceBook({base, prices, inputs, shapes, regions}: Parts): PriceBo
     ...base,
     regions: [...regions.values()],
     shapes: [...shapes.values()],
-    instances: rows.filter(isInstance),
-    services: rows.filter((price) => !isInstance(price)),
+    instances: rows.filter(isInstancePrice),
+    services: rows.filter((price) => !isInstancePrice(price)),
     host: base.host.map((input) => inputs.get(input.id) ?? input),
     traffic: base.traffic.map((input) => inputs.get(input.id) ?? input)
   };
 }
 
 /** Applies the user's CSV to a built-in price book. Returns the built-in book if the CSV is invalid for it. */
-export function withOwnBook(text: string, base: PriceBook, name: string): PriceBook {
+export function applyCustomPriceBookIfValid(text: string, base: PriceBook, name: string): PriceBook {
   try {
-    return {...parsePriceBook(text, base), own: name};
+    return {...parseCustomPriceBook(text, base), own: name};
   } catch {
     return base;
   }
 }
 
 /** One row of the price table: a price or a cost parameter, with its provenance. */
-export interface PriceEntry extends Pick<PriceRow, "id" | "asOf" | "confidence" | "kind" | "source" | "note"> {
+export interface PriceTableEntry extends Pick<PriceRow, "id" | "asOf" | "confidence" | "kind" | "source" | "note"> {
   /** The name of the priced item or of the parameter. */
   readonly what: string;
   /** The region, term and price tier as display text. It is "" for a parameter. */
@@ -196,14 +200,14 @@ export interface PriceEntry extends Pick<PriceRow, "id" | "asOf" | "confidence" 
 }
 
 /** Lists all cost parameters and prices of a price book as table entries, with the parameters first. */
-export function priceEntries(book: PriceBook, today: string): PriceEntry[] {
+export function listPriceTableEntries(book: PriceBook, today: string): PriceTableEntry[] {
   return [
-    ...[...book.host, ...book.traffic].map((row) => toParameterEntry(row, isStale(row.date, today))),
-    ...[...book.instances, ...book.services].map((row) => toPriceEntry(row, isStale(row.asOf, today)))
+    ...[...book.host, ...book.traffic].map((row) => toParameterEntry(row, isPriceStale(row.date, today))),
+    ...[...book.instances, ...book.services].map((row) => toPriceEntry(row, isPriceStale(row.asOf, today)))
   ];
 }
 
-function toPriceEntry(row: PriceRow, stale: boolean): PriceEntry {
+function toPriceEntry(row: PriceRow, stale: boolean): PriceTableEntry {
   const {id, item, region, usd, unit, asOf, confidence, kind, source, note, ratio, ratioOf} = row;
   const derived = ratio === null ? "" : `${ratio} × ${ratioOf}`;
   const notes = [note, derived].filter(Boolean).join("; ");
@@ -218,7 +222,7 @@ function formatPriceTier({above, upTo, allUpfront}: PriceRow): string {
   return [tier, allUpfront ? "paid upfront" : ""].filter(Boolean).join(", ");
 }
 
-function toParameterEntry(row: CostInputRow, stale: boolean): PriceEntry {
+function toParameterEntry(row: CostInputRow, stale: boolean): PriceTableEntry {
   const {id, label, low, likely, high, unit, date, confidence, kind, source, why} = row;
   const known = {id, what: label, where: "", region: "all", usd: likely, span: {low, high}, unit};
   return {...known, asOf: date, stale, confidence, kind, source, note: why};
@@ -230,12 +234,12 @@ function toParameterEntry(row: CostInputRow, stale: boolean): PriceEntry {
  *
  * @param owner the possessive that introduces the known price in the warning, such as "Headroom's"
  */
-export function priceDoubt(
-  {what, where, usd: known, unit}: PriceEntry,
+export function describeSuspiciousPrice(
+  {what, where, usd: known, unit}: PriceTableEntry,
   usd: number,
   owner: string
 ): string | undefined {
-  if (!isFarOff(usd, known)) return undefined;
+  if (!isPriceSuspicious(usd, known)) return undefined;
   const [times, direction] = usd < known ? [known / usd, "lower"] : [usd / known, "higher"];
   const name = [what, where].filter(Boolean).join(", ");
   const amount = (value: number) => [formatExact(value), unit].filter(Boolean).join(" ");
@@ -243,9 +247,13 @@ export function priceDoubt(
 }
 
 /** Returns a warning, by price ID, for each custom or overridden price that is far from the built-in price. */
-export function priceDoubts(book: PriceBook, changed: Amounts, shipped: PriceBook): ReadonlyMap<string, string> {
-  const known = new Map(priceEntries(shipped, "").map((entry) => [entry.id, entry]));
-  const warnings = priceEntries(book, "").flatMap(({id, usd, span}) => {
+export function findSuspiciousPrices(
+  book: PriceBook,
+  changed: NamedAmounts,
+  shipped: PriceBook
+): ReadonlyMap<string, string> {
+  const known = new Map(listPriceTableEntries(shipped, "").map((entry) => [entry.id, entry]));
+  const warnings = listPriceTableEntries(book, "").flatMap(({id, usd, span}) => {
     const before = known.get(id);
     const warning = before && checkEntry(before, Object.hasOwn(changed, id) ? {usd: changed[id] ?? 0} : {usd, ...span});
     return warning === undefined ? [] : [[id, warning] as const];
@@ -253,23 +261,23 @@ export function priceDoubts(book: PriceBook, changed: Amounts, shipped: PriceBoo
   return new Map(warnings);
 }
 
-function checkEntry(known: PriceEntry, {usd, low, high}: {readonly usd: number; low?: number; high?: number}) {
+function checkEntry(known: PriceTableEntry, {usd, low, high}: {readonly usd: number; low?: number; high?: number}) {
   const checkBound = (name: "low" | "high", value: number | undefined) =>
     known.span && value !== undefined
-      ? priceDoubt({...known, what: `${known.what}, ${name}`, usd: known.span[name]}, value, "Headroom's")
+      ? describeSuspiciousPrice({...known, what: `${known.what}, ${name}`, usd: known.span[name]}, value, "Headroom's")
       : undefined;
-  return priceDoubt(known, usd, "Headroom's") ?? checkBound("low", low) ?? checkBound("high", high);
+  return describeSuspiciousPrice(known, usd, "Headroom's") ?? checkBound("low", low) ?? checkBound("high", high);
 }
 
 /** The filters of the price table, with their labels. */
-export const priceFilters = {
+export const priceFilterLabels = {
   regions: "In this plan's regions",
   used: "Used by this plan",
   changed: "Overridden",
   stale: "Over a year old or undated",
   all: "All"
 } as const;
-type PriceFilter = keyof typeof priceFilters;
+type PriceFilter = keyof typeof priceFilterLabels;
 
 /** The parts of a price book that a plan uses. */
 export interface PriceBookUsage {
@@ -282,32 +290,32 @@ export interface PriceBookUsage {
 }
 
 /** Collects the price regions and price IDs that a plan uses or overrides. */
-export function priceUse(scenario: Scenario, book: PriceBook, cost: Cost | undefined): PriceBookUsage {
-  const names = [GLOBAL, ...scenario.regions.map(({name}) => name)];
+export function collectPriceBookUsage(scenario: Scenario, book: PriceBook, cost: Cost | undefined): PriceBookUsage {
+  const names = [GLOBAL_REGION, ...scenario.regions.map(({name}) => name)];
   return {
-    regions: new Set(names.flatMap((name) => priceRegionOf(name, {book, scenario}) ?? [])),
+    regions: new Set(names.flatMap((name) => findPriceRegion(name, {book, scenario}) ?? [])),
     used: new Set(cost?.lines.map(({priceId}) => priceId).filter(Boolean)),
     changed: new Set(Object.keys(scenario.prices))
   };
 }
 
 /** Returns the price entries that match the filter and every search term. Used and overridden prices come first. */
-export function filterPrices(
-  entries: readonly PriceEntry[],
+export function filterPriceTableEntries(
+  entries: readonly PriceTableEntry[],
   {search, filter, use}: {readonly search: string; readonly filter: PriceFilter; readonly use: PriceBookUsage}
-): PriceEntry[] {
+): PriceTableEntry[] {
   const terms = search.toLowerCase().split(/\s+/).filter(Boolean);
   const hits = entries.filter((entry) => matchesFilter(entry, filter, use) && matchesTerms(entry, terms));
-  const isFirst = ({id}: PriceEntry) => use.used.has(id) || use.changed.has(id);
+  const isFirst = ({id}: PriceTableEntry) => use.used.has(id) || use.changed.has(id);
   return [...hits.filter(isFirst), ...hits.filter((entry) => !isFirst(entry))];
 }
 
-function matchesFilter({id, region, stale}: PriceEntry, filter: PriceFilter, use: PriceBookUsage): boolean {
+function matchesFilter({id, region, stale}: PriceTableEntry, filter: PriceFilter, use: PriceBookUsage): boolean {
   if (filter === "regions") return region === "all" || use.regions.has(region);
   return filter === "stale" ? stale : filter === "all" || use[filter].has(id);
 }
 
-function matchesTerms({id, what, where, unit, source, note}: PriceEntry, terms: readonly string[]): boolean {
+function matchesTerms({id, what, where, unit, source, note}: PriceTableEntry, terms: readonly string[]): boolean {
   const text = `${id} ${what} ${where} ${unit} ${source} ${note}`.toLowerCase();
   return terms.every((word) => text.includes(word));
 }

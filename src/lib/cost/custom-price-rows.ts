@@ -1,14 +1,14 @@
 // Parses and validates the rows of a custom price book CSV, and adds new prices, instance types and regions to a book.
 
 import {type CloudProvider, cloudProviders, type PriceBook} from "../catalog/price-books.js";
-import type {CostInputRow, PriceRegionRow, PriceRow, ShapeRow} from "../catalog/price-schemas.js";
-import {architectures, commitments, confidences, continents, priceUnits} from "../catalog/vocabulary.js";
-import {dateReader, type ReadDate} from "../text/dates.js";
+import type {CostInputRow, PriceRegionRow, PriceRow, InstanceTypeRow} from "../catalog/price-schemas.js";
+import {cpuArchitectures, commitmentTerms, confidenceLevels, continents, priceUnits} from "../catalog/vocabulary.js";
+import {createDateColumnParser, type DateParseResult} from "../text/dates.js";
 import type {DelimitedRow} from "../text/delimited.js";
-import {type NumberOptions, readNumber} from "../text/numbers.js";
-import {optionNamed} from "../text/parse.js";
-import {columnName, numbersIn, readTextTable, type TableForm} from "../text/tables.js";
-import {ownSource} from "./pricing.js";
+import {type NumberParseOptions, parseLocalizedNumber} from "../text/numbers.js";
+import {findOptionByName} from "../text/parse.js";
+import {normalizeColumnName, detectNumberFormat, readTextTable, type TableImportSpec} from "../text/tables.js";
+import {customPriceSource} from "./pricing.js";
 
 /**
  * The columns of a price book CSV. `low`, `likely` and `high` apply to cost parameters, and the columns after them
@@ -39,14 +39,14 @@ const columnKinds = {
   latitude: "number",
   longitude: "number"
 } as const;
-export type OwnColumn = keyof typeof columnKinds;
-export const ownColumns = Object.keys(columnKinds) as OwnColumn[];
+export type CustomPriceColumn = keyof typeof columnKinds;
+export const customPriceColumns = Object.keys(columnKinds) as CustomPriceColumn[];
 
 /** The numeric columns, whose cells are examined together to detect the file's decimal separator. */
-const numberColumns = ownColumns.filter((column) => columnKinds[column] === "number");
+const numberColumns = customPriceColumns.filter((column) => columnKinds[column] === "number");
 
 /** The rules that recognize the header row of a price book CSV. */
-export const priceBookForm: TableForm = {
+export const priceBookTableFormat: TableImportSpec = {
   columns: "id and usd, or id and likely",
   isHeader: (names) => names.includes("id") && (names.includes("usd") || names.includes("likely")),
   dates: "as_of"
@@ -58,8 +58,8 @@ function describeMissingHeader([first]: readonly DelimitedRow[], separator: stri
 }
 
 /** Maps each header cell to a price book column, or to `undefined` if the heading is unknown. */
-function matchColumns(header: readonly string[], row: number): (OwnColumn | undefined)[] {
-  const columns = header.map((cell) => ownColumns.find((known) => known === columnName(cell)));
+function matchColumns(header: readonly string[], row: number): (CustomPriceColumn | undefined)[] {
+  const columns = header.map((cell) => customPriceColumns.find((known) => known === normalizeColumnName(cell)));
   const duplicate = columns.find((column, index) => column && columns.indexOf(column) < index);
   if (duplicate) throw new Error(`row ${row}: column ${duplicate} appears twice`);
   return columns;
@@ -72,24 +72,24 @@ const MAX_ROWS = 20_000;
 const SUSPICIOUS_PRICE_RATIO = 100;
 
 /** Returns whether a price is at least 100 times higher or lower than a known price. */
-export function isFarOff(usd: number, known: number): boolean {
+export function isPriceSuspicious(usd: number, known: number): boolean {
   const ratio = Math.max(usd / known, known / usd);
   return usd > 0 && known > 0 && ratio > SUSPICIOUS_PRICE_RATIO - 1e-9;
 }
 
 /** The number and date conventions detected in a file. */
 interface FileFormat {
-  readonly numbers: Pick<NumberOptions, "decimal" | "written">;
+  readonly numbers: Pick<NumberParseOptions, "decimal" | "written">;
   /** The decimal separator that usually goes with the file's field separator. The file may use the other one. */
   readonly defaultDecimal: "." | ",";
-  readonly parseDate: (text: string) => ReadDate;
+  readonly parseDate: (text: string) => DateParseResult;
 }
 
 /** One row of a custom price book CSV. Its methods parse cells and record problems instead of throwing. */
-export class OwnRow {
+export class CustomPriceRow {
   constructor(
     readonly number: number,
-    private readonly cells: ReadonlyMap<OwnColumn, string>,
+    private readonly cells: ReadonlyMap<CustomPriceColumn, string>,
     private readonly problems: string[],
     private readonly format: FileFormat
   ) {}
@@ -97,18 +97,18 @@ export class OwnRow {
   /** Whether this row already has a reported problem, so that follow-on problems can be skipped. */
   isWrong = false;
 
-  report(column: OwnColumn, problem: string): null {
+  report(column: CustomPriceColumn, problem: string): null {
     this.isWrong = true;
     this.problems.push(`row ${this.number}, column ${column}: ${problem}`);
     return null;
   }
 
   /** Returns a cell's text, or `undefined` if the file has no such column. */
-  text(column: OwnColumn): string | undefined {
+  text(column: CustomPriceColumn): string | undefined {
     return this.cells.get(column);
   }
 
-  required(column: OwnColumn): string {
+  required(column: CustomPriceColumn): string {
     const text = this.text(column);
     if (!text) this.report(column, "is missing");
     return text ?? "";
@@ -119,25 +119,26 @@ export class OwnRow {
    *
    * @param known the built-in value; an ambiguous number uses the default decimal separator if the result is near it
    */
-  quantity(column: OwnColumn, options: NumberOptions = {}, known = 0): number | null {
+  quantity(column: CustomPriceColumn, options: NumberParseOptions = {}, known = 0): number | null {
     const text = this.text(column);
     if (!text) return null;
 
     const {numbers, defaultDecimal} = this.format;
     const numberOptions = {min: 0, ...options, ...numbers};
-    const parsed = readNumber(text, numberOptions);
+    const parsed = parseLocalizedNumber(text, numberOptions);
     if ("value" in parsed) return parsed.value;
 
-    const fallback = readNumber(text, {...numberOptions, decimal: defaultDecimal});
-    const isPlausible = !numbers.decimal && "value" in fallback && known > 0 && !isFarOff(fallback.value, known);
+    const fallback = parseLocalizedNumber(text, {...numberOptions, decimal: defaultDecimal});
+    const isPlausible =
+      !numbers.decimal && "value" in fallback && known > 0 && !isPriceSuspicious(fallback.value, known);
     return isPlausible ? fallback.value : this.report(column, parsed.problem);
   }
 
-  requiredQuantity(column: OwnColumn, options: NumberOptions = {}, known = 0): number {
+  requiredQuantity(column: CustomPriceColumn, options: NumberParseOptions = {}, known = 0): number {
     return this.required(column) ? (this.quantity(column, options, known) ?? 0) : 0;
   }
 
-  requiredPositive(column: OwnColumn): number {
+  requiredPositive(column: CustomPriceColumn): number {
     const problems = this.problems.length;
     const value = this.requiredQuantity(column);
     if (value === 0 && this.problems.length === problems)
@@ -146,7 +147,7 @@ export class OwnRow {
   }
 
   /** Parses a cell as a boolean. German values are accepted because spreadsheets localize TRUE and FALSE. */
-  yesNo(column: OwnColumn): boolean | null {
+  yesNo(column: CustomPriceColumn): boolean | null {
     const text = this.text(column)?.toLowerCase();
     if (!text) return null;
     if (["true", "yes", "wahr", "ja"].includes(text)) return true;
@@ -154,23 +155,23 @@ export class OwnRow {
     return this.report(column, `must be true or false, got ${JSON.stringify(this.text(column))}`);
   }
 
-  date(column: OwnColumn): string | null {
+  date(column: CustomPriceColumn): string | null {
     const text = this.text(column);
     if (!text) return null;
     const parsed = this.format.parseDate(text);
     return "date" in parsed ? parsed.date : this.report(column, parsed.problem);
   }
 
-  oneOf<const T extends string>(column: OwnColumn, values: readonly T[]): T | null {
+  oneOf<const T extends string>(column: CustomPriceColumn, values: readonly T[]): T | null {
     const text = this.text(column);
-    const value = text ? optionNamed(text, values) : null;
+    const value = text ? findOptionByName(text, values) : null;
     if (value !== undefined) return value;
     return this.report(column, `must be one of ${values.join(", ")}, got ${JSON.stringify(text)}`);
   }
 
   /** Reports every non-empty cell that differs from its expected value. */
-  agree(known: Partial<Record<OwnColumn, string | number | null>>): void {
-    for (const [column, value] of Object.entries(known) as [OwnColumn, string | number | null][]) {
+  agree(known: Partial<Record<CustomPriceColumn, string | number | null>>): void {
+    for (const [column, value] of Object.entries(known) as [CustomPriceColumn, string | number | null][]) {
       const text = this.text(column);
       if (!text || (typeof value === "number" ? this.canParseAs(text, value) : text === value)) continue;
       this.report(column, `must be ${JSON.stringify(String(value ?? ""))} for this id, got ${JSON.stringify(text)}`);
@@ -179,14 +180,16 @@ export class OwnRow {
 
   private canParseAs(text: string, value: number): boolean {
     const {decimal} = this.format.numbers;
-    const readings = (decimal ? [decimal] : ([".", ","] as const)).map((mark) => readNumber(text, {decimal: mark}));
+    const readings = (decimal ? [decimal] : ([".", ","] as const)).map((mark) =>
+      parseLocalizedNumber(text, {decimal: mark})
+    );
     return readings.some((parsed) => "value" in parsed && parsed.value === value);
   }
 }
 
 /** The data rows of a custom price book CSV. */
 export interface ParsedCustomPriceRows {
-  readonly rows: OwnRow[];
+  readonly rows: CustomPriceRow[];
   /** The headings of non-empty columns that are not price book columns. */
   readonly unread: string[];
 }
@@ -196,22 +199,22 @@ export interface ParsedCustomPriceRows {
  *
  * @throws Error if the text is too large or is not a table with a price book header
  */
-export function readOwnRows(text: string, problems: string[]): ParsedCustomPriceRows {
+export function parseCustomPriceRows(text: string, problems: string[]): ParsedCustomPriceRows {
   if (text.length > MAX_CHARACTERS)
     throw new Error(`must be at most ${MAX_CHARACTERS} characters long, got ${text.length}`);
 
-  const {rows, header, filled: dataRows, separator} = readTextTable(text, priceBookForm);
+  const {rows, header, bodyRows: dataRows, separator} = readTextTable(text, priceBookTableFormat);
   if (!header) throw new Error(describeMissingHeader(rows, separator));
   const names = header.cells;
   const columns = matchColumns(names, header.number);
   if (dataRows.length > MAX_ROWS) throw new Error(`must have at most ${MAX_ROWS} rows, got ${dataRows.length}`);
 
-  const collectCells = (wanted: readonly OwnColumn[]) =>
+  const collectCells = (wanted: readonly CustomPriceColumn[]) =>
     dataRows.flatMap(({cells}) => cells.filter((_, index) => wanted.some((column) => column === columns[index])));
   const format: FileFormat = {
-    numbers: numbersIn(collectCells(numberColumns), separator),
+    numbers: detectNumberFormat(collectCells(numberColumns), separator),
     defaultDecimal: separator === "," ? "." : ",",
-    parseDate: dateReader(collectCells(["as_of"]), {months: true})
+    parseDate: createDateColumnParser(collectCells(["as_of"]), {months: true})
   };
 
   const priceRows = dataRows.map(({number, cells, width}) => {
@@ -220,7 +223,7 @@ export function readOwnRows(text: string, problems: string[]): ParsedCustomPrice
     const named = columns.flatMap((column, i) =>
       column ? [[column, removeFormulaGuard(cells[i] ?? "")] as const] : []
     );
-    return new OwnRow(number, new Map(named), problems, format);
+    return new CustomPriceRow(number, new Map(named), problems, format);
   });
 
   const isUnread = (name: string, index: number) => name && !columns[index] && dataRows.some(({cells}) => cells[index]);
@@ -231,18 +234,18 @@ export function readOwnRows(text: string, problems: string[]): ParsedCustomPrice
 const removeFormulaGuard = (cell: string) => cell.replace(/^'(?=[=+\-@])/, "");
 
 /** A mutable, indexed copy of a price book, to which the rows of a custom CSV are applied. */
-export interface Parts {
+export interface PriceBookDraft {
   readonly base: PriceBook;
   readonly prices: Map<string, PriceRow>;
   /** The ID of the price for each combination of region, item, term and tier. */
   readonly subjects: Map<string, string>;
   readonly inputs: Map<string, CostInputRow>;
-  readonly shapes: Map<string, ShapeRow>;
+  readonly shapes: Map<string, InstanceTypeRow>;
   readonly regions: Map<string, PriceRegionRow>;
 }
 
 /** Copies a price book's prices, parameters, instance types and regions into mutable maps. */
-export function partsOf(base: PriceBook): Parts {
+export function createPriceBookDraft(base: PriceBook): PriceBookDraft {
   const prices = [...base.instances, ...base.services];
   return {
     base,
@@ -255,11 +258,11 @@ export function partsOf(base: PriceBook): Parts {
 }
 
 /** Returns whether a price is for an instance. Hourly services, such as control-plane/standard, contain a slash. */
-export const isInstance = ({unit, item}: {readonly unit: string; readonly item: string}): boolean =>
+export const isInstancePrice = ({unit, item}: {readonly unit: string; readonly item: string}): boolean =>
   unit === "USD/h" && !item.includes("/");
 
 /** Adds a price with a new ID to a price book draft, along with its instance type and region if they are new. */
-export function newPrice(row: OwnRow, id: string, draft: Parts): void {
+export function addCustomPrice(row: CustomPriceRow, id: string, draft: PriceBookDraft): void {
   const provider = cloudProviders.find((known) => known === draft.base.id);
   if (!provider)
     return void row.report(
@@ -271,7 +274,7 @@ export function newPrice(row: OwnRow, id: string, draft: Parts): void {
 
   const price = readPrice(row, id);
   if (price.region && price.region !== "all") addRegion(row, price.region, provider, draft);
-  if (isInstance(price)) addShape(row, price.item, provider, draft);
+  if (isInstancePrice(price)) addShape(row, price.item, provider, draft);
 
   const duplicateId = draft.subjects.get(getPriceKey(price));
   if (duplicateId) row.report("id", `duplicates ${duplicateId}, which has the same region, item, term and price tier`);
@@ -282,11 +285,11 @@ export function newPrice(row: OwnRow, id: string, draft: Parts): void {
 /** Returns the key that must be unique among prices: the region, item, term and tier. */
 const getPriceKey = ({region, item, term, above}: PriceRow) => `${region} ${item} ${term} ${above}`;
 
-function readPrice(row: OwnRow, id: string): PriceRow {
+function readPrice(row: CustomPriceRow, id: string): PriceRow {
   const unit = row.required("unit") ? row.oneOf("unit", priceUnits) : null;
   const item = row.required("item");
-  const term = row.oneOf("term", commitments);
-  if (unit && isInstance({unit, item}) && !row.text("term")) row.report("term", "is missing");
+  const term = row.oneOf("term", commitmentTerms);
+  if (unit && isInstancePrice({unit, item}) && !row.text("term")) row.report("term", "is missing");
   return {
     id,
     region: row.required("region"),
@@ -298,16 +301,21 @@ function readPrice(row: OwnRow, id: string): PriceRow {
     upTo: row.quantity("up_to"),
     allUpfront: row.yesNo("all_upfront") ?? false,
     asOf: row.date("as_of"),
-    confidence: row.oneOf("confidence", confidences) ?? "high",
+    confidence: row.oneOf("confidence", confidenceLevels) ?? "high",
     ratio: null,
     ratioOf: "",
-    ...ownSource,
-    source: row.text("source") || ownSource.source,
+    ...customPriceSource,
+    source: row.text("source") || customPriceSource.source,
     note: row.text("note") ?? ""
   };
 }
 
-function addShape(row: OwnRow, instance: string, provider: CloudProvider, {base, shapes}: Parts): void {
+function addShape(
+  row: CustomPriceRow,
+  instance: string,
+  provider: CloudProvider,
+  {base, shapes}: PriceBookDraft
+): void {
   const known = shapes.get(instance);
   if (known) {
     const {vcpu, memoryGiB, architecture, localDiskGB} = known;
@@ -322,7 +330,7 @@ function addShape(row: OwnRow, instance: string, provider: CloudProvider, {base,
     id: `${provider}/${instance}`,
     instance,
     family,
-    architecture: row.oneOf("architecture", architectures) ?? "x86",
+    architecture: row.oneOf("architecture", cpuArchitectures) ?? "x86",
     vcpu: row.requiredPositive("vcpu"),
     memoryGiB: row.requiredPositive("memory_gib"),
     localDiskGB: localDiskGB || null,
@@ -332,12 +340,12 @@ function addShape(row: OwnRow, instance: string, provider: CloudProvider, {base,
     sustainedUse: sameFamily?.sustainedUse ?? 0,
     volumes: sameFamily?.volumes ?? base.volumes.map(({id}) => id.slice(provider.length + 1)),
     volumeIops: null,
-    ...ownSource,
+    ...customPriceSource,
     note: ""
   });
 }
 
-function addRegion(row: OwnRow, region: string, provider: CloudProvider, {regions}: Parts): void {
+function addRegion(row: CustomPriceRow, region: string, provider: CloudProvider, {regions}: PriceBookDraft): void {
   const known = regions.get(region);
   if (known) return void row.agree({continent: known.continent, latitude: known.latitude, longitude: known.longitude});
   row.required("continent");
@@ -350,6 +358,6 @@ function addRegion(row: OwnRow, region: string, provider: CloudProvider, {region
     latitude: row.requiredQuantity("latitude", signed),
     longitude: row.requiredQuantity("longitude", signed),
     isDefault: false,
-    ...ownSource
+    ...customPriceSource
   });
 }

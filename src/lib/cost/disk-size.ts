@@ -1,23 +1,23 @@
 // Rounds disks up to the sizes that people order. Only displayed sizes are rounded; costs use the required size.
 
 import {sum} from "d3-array";
-import type {BoughtLine} from "./purchase-summary.js";
+import type {ProvisionedLine} from "./purchase-summary.js";
 
 export const DISK_STEP_GIB = 10;
 
 /**
  * Rounds a disk up to a multiple of 10 GiB. A power of two stays as it is, because some clouds sell it as a fixed size.
  */
-export function orderableDiskGiB(sizeGiB: number): number {
+export function roundUpToOrderableDiskGiB(sizeGiB: number): number {
   return Number.isInteger(Math.log2(sizeGiB)) ? sizeGiB : DISK_STEP_GIB * Math.ceil(sizeGiB / DISK_STEP_GIB);
 }
 
 /** Returns the disk space to order for one VM in GiB: its data disk plus its boot disk. */
-export function diskPerVmGiB({disk, systemDisk}: BoughtLine): number {
-  return sum([disk?.sizeGiB.plan ?? 0, systemDisk?.sizeGiB ?? 0], orderableDiskGiB);
+export function computeDiskPerVmGiB({disk, systemDisk}: ProvisionedLine): number {
+  return sum([disk?.sizeGiB.plan ?? 0, systemDisk?.sizeGiB ?? 0], roundUpToOrderableDiskGiB);
 }
 
 /** Returns the disk space to order for all VMs of some lines, in GiB. */
-export function totalDiskGiB(lines: readonly BoughtLine[]): number {
-  return sum(lines, (line) => line.count.plan * diskPerVmGiB(line));
+export function computeTotalDiskGiB(lines: readonly ProvisionedLine[]): number {
+  return sum(lines, (line) => line.count.plan * computeDiskPerVmGiB(line));
 }

@@ -5,40 +5,40 @@ import type {Catalog} from "../catalog/tables.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {type Evaluated, evaluateAsNumbers, type Value} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
-import {type Amounts, sizesIn} from "../scenario/field-kinds.js";
+import {type NamedAmounts, splitAmountsByHostSize} from "../scenario/field-kinds.js";
 import type {Scenario} from "../scenario/fields.js";
-import {GLOBAL} from "../scenario/parse.js";
-import {type HostedStoragePlan, objectsCarried} from "./cost.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
+import {type HostedStoragePlan, sumObjectStorageOnHostsTB} from "./cost.js";
 import {
-  coresOf,
-  fitOn,
-  type HostSize,
-  type Hosts,
-  isCritical,
-  loadOf,
-  misfit,
-  overcommitOf,
-  type Vm
+  convertVcpuToCores,
+  canFitVmsOnHosts,
+  type HostResources,
+  type HostPool,
+  isControlPlaneOrEtcdRole,
+  sumVmResource,
+  findOversizedVmResource,
+  getCpuOvercommitRatios,
+  type VmGroup
 } from "./host-packing.js";
-import {costInput, type Pricing, pricingFor} from "./pricing.js";
-import type {Bought} from "./purchase-summary.js";
-import {type Host, hostOf, serverInput, serverSizes} from "./servers.js";
+import {getCostParameter, type PricingContext, createPricingContext} from "./pricing.js";
+import type {ProvisionedHardware} from "./purchase-summary.js";
+import {type HostSpec, computeHostSpec, getServerParameter, listServerModels} from "./servers.js";
 
 /** A resource that hosts can run out of. "hosts" means the separate hosts that etcd anti-affinity requires. */
 export type HostResource = "vcpu" | "memoryGiB" | "storageGB" | "objectTB" | "hosts";
 
 /** The VMs' use of one host resource, and the capacity that remains for them with one host down. */
-export interface HostUse {
+export interface HostResourceUsage {
   readonly of: HostResource;
   readonly used: number;
   readonly capacity: number;
 }
 
 /** Returns the use of a host resource as a fraction of its capacity. */
-export const filled = ({used, capacity}: HostUse): number => used / (capacity || 1e-9);
+export const computeHostUtilization = ({used, capacity}: HostResourceUsage): number => used / (capacity || 1e-9);
 
 /** The result of fitting a plan's VMs on existing hosts. For a whole plan, it describes the region that fits worst. */
-export interface OwnHosts {
+export interface ExistingHostFit {
   readonly region: string;
   /** The number of hosts in the region, or 0 if the scenario gives only their free capacity. */
   readonly hosts: number;
@@ -49,7 +49,7 @@ export interface OwnHosts {
    */
   readonly free: {readonly vcpu: number; readonly memoryGiB: number; readonly storageGB: number | null};
   /** The use and capacity of each resource whose size the scenario gives. */
-  readonly uses: readonly HostUse[];
+  readonly uses: readonly HostResourceUsage[];
   readonly fits: boolean;
   /** Whether all VMs still fit with one host down. */
   readonly fitsWithOneLost: boolean;
@@ -65,16 +65,16 @@ export interface OwnHosts {
   readonly usd: number;
 }
 
-type HostedPlan = HostedStoragePlan & {readonly bought?: Bought};
+type HostedPlan = HostedStoragePlan & {readonly bought?: ProvisionedHardware};
 
 /** Returns whether the scenario uses existing hosts and gives their sizes or free capacity. */
-export function hasKnownHosts({priceBook, hosts, ownHosts, free}: Scenario): boolean {
+export function hasExistingHostInventory({priceBook, hosts, ownHosts, free}: Scenario): boolean {
   return priceBook === "onprem" && hosts === "existing" && Object.keys({...ownHosts, ...free}).length > 0;
 }
 
 /** Checks whether a plan fits on the existing hosts. Returns `undefined` if the scenario describes or uses none. */
-export function checkExistingHostFit(plan: HostedPlan, catalog: Catalog): OwnHosts | undefined {
-  const regionFits = ownHostsIn(plan, catalog);
+export function checkExistingHostFit(plan: HostedPlan, catalog: Catalog): ExistingHostFit | undefined {
+  const regionFits = checkExistingHostFitByRegion(plan, catalog);
   const worst = greatest(regionFits, ({more, fitsWithOneLost}) => more + Number(!fitsWithOneLost));
   if (!worst) return undefined;
   return {
@@ -91,29 +91,31 @@ export function checkExistingHostFit(plan: HostedPlan, catalog: Catalog): OwnHos
 }
 
 /** Checks each region's VMs against its existing hosts, plus the number of hosts that `added` gives for the region. */
-export function ownHostsIn(
+export function checkExistingHostFitByRegion(
   plan: HostedPlan,
   catalog: Catalog,
   added: ReadonlyMap<string, number> = new Map()
-): OwnHosts[] {
+): ExistingHostFit[] {
   const {scenario} = plan;
-  const pricing = pricingFor(scenario, catalog);
-  if (!hasKnownHosts(scenario) || !pricing) return [];
+  const pricing = createPricingContext(scenario, catalog);
+  if (!hasExistingHostInventory(scenario) || !pricing) return [];
 
-  const [largest = evaluateAsNumbers(() => describeHostGroup({}, pricing)), ...smaller] = sizesIn(scenario.ownHosts)
+  const [largest = evaluateAsNumbers(() => describeHostGroup({}, pricing)), ...smaller] = splitAmountsByHostSize(
+    scenario.ownHosts
+  )
     .map((size) => evaluateAsNumbers(() => describeHostGroup(size, pricing)))
     .sort((a, b) => b.installed.memoryGiB - a.installed.memoryGiB || b.installed.cores - a.installed.cores);
   const checkFit = Object.keys(scenario.free).length ? checkFreeCapacity : checkPacking;
 
   return scenario.regions.flatMap(({name: region}) => {
-    const load = loadIn(region, plan, pricing);
+    const load = computeRegionVmLoad(region, plan, pricing);
     if (!load.vms.length) return [];
 
     const {count, uses, ...verdict} = checkFit(load, added.get(region) ?? 0, [largest, ...smaller], scenario);
     const capacity = (resource: HostResource) => uses.find(({of}) => of === resource)?.capacity;
     const storageGB = capacity("storageGB") ?? null;
     const antiAffinityShortage = uses.find(({of, used, capacity}) => of === "hosts" && used > capacity);
-    const shortage = !verdict.fitsWithOneLost && (antiAffinityShortage ?? greatest(uses, filled));
+    const shortage = !verdict.fitsWithOneLost && (antiAffinityShortage ?? greatest(uses, computeHostUtilization));
 
     return {
       region,
@@ -132,10 +134,10 @@ export function ownHostsIn(
 
 /** The VMs that run on one region's hosts, and their total resource use. */
 export interface RegionVmLoad {
-  readonly vms: Vm[];
+  readonly vms: VmGroup[];
   readonly vcpu: number;
   /** The average number of vCPU per physical core, after overcommit. */
-  readonly vcpuOfCore: number;
+  readonly vcpuPerCore: number;
   readonly memoryGiB: number;
   readonly storageGB: number;
   readonly objectTB: number;
@@ -144,16 +146,16 @@ export interface RegionVmLoad {
 }
 
 /** Collects and totals the VMs that run on a region's hosts. The global tier runs in the first region. */
-export function loadIn(region: string, plan: HostedPlan, pricing: Pricing): RegionVmLoad {
-  const places = region === plan.scenario.regions[0]?.name ? [region, GLOBAL] : [region];
+export function computeRegionVmLoad(region: string, plan: HostedPlan, pricing: PricingContext): RegionVmLoad {
+  const places = region === plan.scenario.regions[0]?.name ? [region, GLOBAL_REGION] : [region];
   const lines = plan.bought?.lines.filter((line) => places.includes(line.region)) ?? [];
-  const overcommit = evaluateAsNumbers(() => overcommitOf(pricing));
+  const overcommit = evaluateAsNumbers(() => getCpuOvercommitRatios(pricing));
   const vms = lines.map(
-    (line): Vm => ({
+    (line): VmGroup => ({
       id: line.lineId,
-      group: isCritical(line.role) ? line.lineId : null,
+      group: isControlPlaneOrEtcdRole(line.role) ? line.lineId : null,
       count: line.count.plan,
-      cores: coresOf(line, line.vcpu.plan, overcommit),
+      cores: convertVcpuToCores(line, line.vcpu.plan, overcommit),
       memoryGiB: line.memoryGiB.plan,
       diskGB: GB_PER_GIB * ((line.disk?.sizeGiB.plan ?? 0) + (line.systemDisk?.sizeGiB ?? 0)),
       drivesGB: 0,
@@ -164,10 +166,10 @@ export function loadIn(region: string, plan: HostedPlan, pricing: Pricing): Regi
   return {
     vms,
     vcpu,
-    vcpuOfCore: vcpu / loadOf(vms, "cores"),
-    memoryGiB: loadOf(vms, "memoryGiB"),
-    storageGB: Math.round(loadOf(vms, "diskGB")),
-    objectTB: objectsCarried(region, plan),
+    vcpuPerCore: vcpu / sumVmResource(vms, "cores"),
+    memoryGiB: sumVmResource(vms, "memoryGiB"),
+    storageGB: Math.round(sumVmResource(vms, "diskGB")),
+    objectTB: sumObjectStorageOnHostsTB(region, plan),
     members: max(vms, ({group, count}) => (group === null ? 0 : count)) ?? 0
   };
 }
@@ -182,7 +184,7 @@ interface HostGroupValues {
   /** The size of one host, including the cores and memory that the hypervisor and storage controller reserve. */
   readonly installed: Readonly<Record<HostDimension, Value>>;
   /** The capacity of one host that is available to VMs. */
-  readonly allocatable: Host;
+  readonly allocatable: HostSpec;
   /** The price of one additional host in USD. */
   readonly usd: number;
 }
@@ -197,26 +199,26 @@ type HostGroups = readonly [HostGroup, ...HostGroup[]];
  * as much as the cheapest server that is at least as large.
  */
 function describeHostGroup(
-  {hosts = 0, usedPercent = 0, cpuPercent = usedPercent, cores, memoryGiB, diskTB}: Amounts,
-  pricing: Pricing
+  {hosts = 0, usedPercent = 0, cpuPercent = usedPercent, cores, memoryGiB, diskTB}: NamedAmounts,
+  pricing: PricingContext
 ): HostGroupValues {
   const sizes = {"onprem/cores": cores, "onprem/memory-gib": memoryGiB, "onprem/disk-tb": diskTB};
   const given = Object.fromEntries(Object.entries(sizes).filter(([, size]) => size !== undefined));
   const prices = {...pricing.scenario.prices, ...given} as Scenario["prices"];
   const customPricing = {...pricing, scenario: {...pricing.scenario, prices}};
-  const allocatable = hostOf(customPricing);
+  const allocatable = computeHostSpec(customPricing);
   const installed = {
-    cores: costInput("onprem/cores", customPricing),
-    memoryGiB: costInput("onprem/memory-gib", customPricing),
+    cores: getCostParameter("onprem/cores", customPricing),
+    memoryGiB: getCostParameter("onprem/memory-gib", customPricing),
     diskGB: allocatable.diskGB
   };
 
-  const input = (name: string, size: string) => Number(serverInput(name, size, pricing));
+  const input = (name: string, size: string) => Number(getServerParameter(name, size, pricing));
   const isAsLarge = (size: string) =>
     input("cores", size) >= Number(installed.cores) && input("memory-gib", size) >= Number(installed.memoryGiB);
   const size =
     given["onprem/cores"] &&
-    least(serverSizes(pricing).filter(isAsLarge), (serverSize) => input("server-usd", serverSize));
+    least(listServerModels(pricing).filter(isAsLarge), (serverSize) => input("server-usd", serverSize));
 
   return {
     hosts,
@@ -231,7 +233,7 @@ function describeHostGroup(
 /** Compares the load with the free capacity that the user entered. Each added host adds its allocatable capacity. */
 function checkFreeCapacity(load: RegionVmLoad, added: number, [{allocatable}]: HostGroups, {free}: Scenario) {
   const given = [
-    {of: "vcpu", used: load.vcpu, free: free.vcpu, each: Math.floor(allocatable.cores * load.vcpuOfCore)},
+    {of: "vcpu", used: load.vcpu, free: free.vcpu, each: Math.floor(allocatable.cores * load.vcpuPerCore)},
     {of: "memoryGiB", used: load.memoryGiB, free: free.memoryGiB, each: allocatable.memoryGiB},
     {
       of: "storageGB",
@@ -249,7 +251,7 @@ function checkFreeCapacity(load: RegionVmLoad, added: number, [{allocatable}]: H
   const missing = known.map(({used, capacity, each}) => (used > capacity ? Math.ceil((used - capacity) / each) : 0));
   const count = (free.hosts ?? 0) + added;
   const extraHosts = Math.max(0, ...missing);
-  const uses = known.map(({of, used, capacity}): HostUse => ({of, used, capacity}));
+  const uses = known.map(({of, used, capacity}): HostResourceUsage => ({of, used, capacity}));
   return {
     count,
     uses,
@@ -268,7 +270,7 @@ const MAX_HOSTS = 5_000;
  * @param added the number of additional hosts of the largest size
  * @param lost the group in which one host is down
  */
-function computeAvailableCapacity(sizes: HostGroups, added: number, lost?: HostGroup): Hosts[] {
+function computeAvailableCapacity(sizes: HostGroups, added: number, lost?: HostGroup): HostPool[] {
   const countRunning = (size: HostGroup) => size.hosts + (size === sizes[0] ? added : 0) - Number(size === lost);
   const freeFraction = (dimension: HostDimension) => {
     const weight = ({installed}: HostGroup) => installed[dimension] / (sizes[0].installed[dimension] || 1);
@@ -299,8 +301,8 @@ function checkPacking(load: RegionVmLoad, added: number, sizes: HostGroups) {
   // etcd members may share a host until the failed host is back.
   const withoutAntiAffinity = vms.map((vm) => ({...vm, group: null}));
   const isEnough = (extraHosts: number) =>
-    fitOn(vms, computeAvailableCapacity(sizes, extraHosts)) &&
-    sizes.every((lost) => fitOn(withoutAntiAffinity, computeAvailableCapacity(sizes, extraHosts, lost)));
+    canFitVmsOnHosts(vms, computeAvailableCapacity(sizes, extraHosts)) &&
+    sizes.every((lost) => canFitVmsOnHosts(withoutAntiAffinity, computeAvailableCapacity(sizes, extraHosts, lost)));
 
   // Find the smallest number of additional hosts that gives N+1.
   const count = sum(sizes, ({hosts}) => hosts) + added;
@@ -311,35 +313,38 @@ function checkPacking(load: RegionVmLoad, added: number, sizes: HostGroups) {
     extraCounts[bisector((extraHosts: number) => Number(isEnough(added + extraHosts))).left(extraCounts, 1)] ?? 0;
 
   // Report each resource after the host failure that reduces it the most.
-  const usesAfterFailure = sizes.flatMap((lost) => usesOn(computeAvailableCapacity(sizes, added, lost), load));
+  const usesAfterFailure = sizes.flatMap((lost) =>
+    computeHostResourceUsage(computeAvailableCapacity(sizes, added, lost), load)
+  );
   const worst = rollup(
     usesAfterFailure,
     (uses) => least(uses, ({capacity}) => capacity) ?? [],
     ({of}) => of
   );
-  const antiAffinityShortages = vms.flatMap((vm): HostUse | [] => {
+  const antiAffinityShortages = vms.flatMap((vm): HostResourceUsage | [] => {
     // If no host is large enough for the VM, the shortage is in host size, not in the number of hosts.
-    const capacity = sum(available, (hostGroup) => (misfit(vm, hostGroup) ? 0 : hostGroup.hosts)) || count;
+    const capacity =
+      sum(available, (hostGroup) => (findOversizedVmResource(vm, hostGroup) ? 0 : hostGroup.hosts)) || count;
     return vm.group !== null && vm.count > capacity ? {of: "hosts", used: vm.count, capacity} : [];
   });
-  const uses = [...worst.values(), greatest(antiAffinityShortages, filled) ?? []]
+  const uses = [...worst.values(), greatest(antiAffinityShortages, computeHostUtilization) ?? []]
     .flat()
     .filter(({of}) => hasDisk || of !== "storageGB");
-  return {count, uses, fits: fitOn(vms, available), fitsWithOneLost, needed: count + missing};
+  return {count, uses, fits: canFitVmsOnHosts(vms, available), fitsWithOneLost, needed: count + missing};
 }
 
 /** Compares a region's VM load with the total vCPU, memory and storage of a set of hosts. */
-export function usesOn(sizes: readonly Hosts[], load: RegionVmLoad): HostUse[] {
-  const total = (dimension: keyof HostSize) => sum(sizes, (size) => size.hosts * size[dimension]);
+export function computeHostResourceUsage(sizes: readonly HostPool[], load: RegionVmLoad): HostResourceUsage[] {
+  const total = (dimension: keyof HostResources) => sum(sizes, (size) => size.hosts * size[dimension]);
   return [
-    {of: "vcpu", used: load.vcpu, capacity: Math.floor(total("cores") * load.vcpuOfCore + 1e-9)},
+    {of: "vcpu", used: load.vcpu, capacity: Math.floor(total("cores") * load.vcpuPerCore + 1e-9)},
     {of: "memoryGiB", used: load.memoryGiB, capacity: Math.floor(total("memoryGiB"))},
     {of: "storageGB", used: load.storageGB, capacity: Math.floor(total("diskGB"))}
   ];
 }
 
 /** Describes in a sentence or two whether the plan fits on the existing hosts, and what is missing if it does not. */
-export function ownHostsWords(fit: OwnHosts, catalog: Catalog): string {
+export function describeExistingHostFit(fit: ExistingHostFit, catalog: Catalog): string {
   const {hosts, hostsInAll, fits, fitsWithOneLost, more, lack, objectsFit, free, usd} = fit;
   const verdict = fitsWithOneLost ? "safe" : fits ? "full" : "short";
   const inAll = hostsInAll > hosts && hostsInAll;

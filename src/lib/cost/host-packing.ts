@@ -1,9 +1,9 @@
 // Converts BOM lines to VMs and bin-packs them onto on-premises hosts, respecting CPU overcommit and anti-affinity.
 
 import {max, sum} from "d3-array";
-import type {Role} from "../catalog/vocabulary.js";
-import {product} from "../engine/common-formulas.js";
-import {type Bound, fixedRange, type Range} from "../engine/estimates.js";
+import type {BillRole} from "../catalog/vocabulary.js";
+import {productFormula} from "../engine/common-formulas.js";
+import {type RangeBound, fixedRange, type Range} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {
   branchOn,
@@ -11,46 +11,46 @@ import {
   type Evaluated,
   figure,
   fromScenario,
-  shownNumbers,
+  toRepresentativeNumbers,
   type Value
 } from "../engine/value.js";
-import {type BillLineValues, unitsOfLine} from "../model/bill.js";
+import {type BillLineValues, getNodeOrInstanceCount} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
-import {GLOBAL} from "../scenario/parse.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
 import type {MessageParams} from "../text/message-template.js";
-import {systemStorage} from "./instances.js";
+import {getBootDiskGB} from "./instances.js";
 import {
-  costInput,
+  getCostParameter,
   memoizeByLineSize,
-  type Pricing,
-  type SizedLine,
-  sizeAt,
-  sizedLine,
-  type Unpriced
+  type PricingContext,
+  type LineSizing,
+  getLineSizeAtBound,
+  pickLineSizing,
+  type UnpricedItem
 } from "./pricing.js";
-import type {Host} from "./servers.js";
+import type {HostSpec} from "./servers.js";
 
 const MAX_PARTS = 100;
 
-const criticalRoles: readonly Role[] = ["control-plane", "etcd", "fleet-control-plane", "federation-controller"];
+const criticalRoles: readonly BillRole[] = ["control-plane", "etcd", "fleet-control-plane", "federation-controller"];
 
 /** Returns whether a role runs a control plane or etcd, and so needs dedicated cores and host anti-affinity. */
-export function isCritical(role: Role): boolean {
+export function isControlPlaneOrEtcdRole(role: BillRole): boolean {
   return criticalRoles.includes(role);
 }
 
 /** Returns whether a role's VM can be split into smaller VMs. The guide sizes these roles as a whole cluster. */
-export function isDivisible(role: Role): boolean {
+export function canSplitRoleAcrossVms(role: BillRole): boolean {
   return role === "central-observability" || role === "regional-observability";
 }
 
-export function isObjectStorage({role}: Pick<BillLineValues, "role">): boolean {
+export function isObjectStorageLine({role}: Pick<BillLineValues, "role">): boolean {
   return role === "object-storage";
 }
 
 /** Returns whether object storage is bought separately by the TB. Without a price per TB, it runs on the hosts. */
-export function isObjectStorageElsewhere(pricing: Pricing): boolean {
-  return branchOn((usd) => usd > 0, costInput("onprem/object-usd-per-tb-month", pricing));
+export function isObjectStorageExternal(pricing: PricingContext): boolean {
+  return branchOn((usd) => usd > 0, getCostParameter("onprem/object-usd-per-tb-month", pricing));
 }
 
 /** The number of vCPU that share one physical core. */
@@ -62,33 +62,40 @@ export interface CpuOvercommitRatios {
 }
 
 /** Looks up the CPU overcommit ratios in the price book and the scenario's overrides. */
-export function overcommitOf(pricing: Pricing): CpuOvercommitRatios {
-  return {critical: costInput("onprem/overcommit-etcd", pricing), other: costInput("onprem/overcommit", pricing)};
+export function getCpuOvercommitRatios(pricing: PricingContext): CpuOvercommitRatios {
+  return {
+    critical: getCostParameter("onprem/overcommit-etcd", pricing),
+    other: getCostParameter("onprem/overcommit", pricing)
+  };
 }
 
 /**
  * Converts a VM's vCPU to physical cores. etcd and control planes have their own overcommit ratio; other pods do not.
  */
-export function coresOf(
-  {role, unsharedVcpu}: {readonly role: Role; readonly unsharedVcpu?: number | undefined},
+export function convertVcpuToCores(
+  {role, unsharedVcpu}: {readonly role: BillRole; readonly unsharedVcpu?: number | undefined},
   vcpu: number,
-  {critical, other}: Evaluated<HostSetting>["overcommit"]
+  {critical, other}: Evaluated<HostPackingSettings>["overcommit"]
 ): number {
-  const dedicatedVcpu = isCritical(role) ? Math.min(vcpu, unsharedVcpu ?? vcpu) : 0;
+  const dedicatedVcpu = isControlPlaneOrEtcdRole(role) ? Math.min(vcpu, unsharedVcpu ?? vcpu) : 0;
   return dedicatedVcpu / critical + (vcpu - dedicatedVcpu) / other;
 }
 
 /** Builds the VMs of a BOM line at one bound. A divisible VM that is too large for a host is split into equal parts. */
-export function machineOn(line: SizedLine, bound: Bound, {host, overcommit}: Evaluated<HostSetting>): Vm {
+export function buildVmGroup(
+  line: LineSizing,
+  bound: RangeBound,
+  {host, overcommit}: Evaluated<HostPackingSettings>
+): VmGroup {
   const {id, role} = line;
-  const {vcpu, memoryGiB, storageGB, nodes, count, iops} = sizeAt(line, bound);
-  const isObjects = isObjectStorage({role});
-  const cores = isObjects ? 0 : coresOf(line, vcpu, overcommit);
+  const {vcpu, memoryGiB, storageGB, nodes, count, iops} = getLineSizeAtBound(line, bound);
+  const isObjects = isObjectStorageLine({role});
+  const cores = isObjects ? 0 : convertVcpuToCores(line, vcpu, overcommit);
   const isOnDrives = host.drivesGB > 0 && isObjects;
-  const parts = isDivisible(role) ? countParts(cores, memoryGiB, host) : 1;
+  const parts = canSplitRoleAcrossVms(role) ? countParts(cores, memoryGiB, host) : 1;
   return {
     id,
-    group: isCritical(role) ? id : null,
+    group: isControlPlaneOrEtcdRole(role) ? id : null,
     count: Math.max(nodes, count) * parts,
     cores: cores / parts,
     memoryGiB: memoryGiB / parts,
@@ -99,28 +106,32 @@ export function machineOn(line: SizedLine, bound: Bound, {host, overcommit}: Eva
 }
 
 /** Returns the fewest equal parts that each fit on a host, or 1 if that would take an unreasonable number. */
-function countParts(cores: number, memoryGiB: number, host: HostSize): number {
+function countParts(cores: number, memoryGiB: number, host: HostResources): number {
   const parts = Math.max(1, countHostsForLoad(cores, host.cores), countHostsForLoad(memoryGiB, host.memoryGiB));
   return parts <= MAX_PARTS ? parts : 1;
 }
 
 /** The BOM lines that run on one region's hosts. */
-export interface Hosted {
+export interface RegionHostedLines {
   readonly region: string;
   readonly lines: BillLineValues[];
   /** The lines whose VMs are too large for a host, and so have no price. */
-  readonly unpriced: Unpriced[];
+  readonly unpriced: UnpricedItem[];
 }
 
 /** Groups BOM lines by the region whose hosts run them, in the fleet's region order. */
-export function hostedLines(bill: readonly BillLineValues[], host: Host, pricing: Pricing): Hosted[] {
-  const setting = hostSettingOf(host, pricing);
+export function groupHostedLinesByRegion(
+  bill: readonly BillLineValues[],
+  host: HostSpec,
+  pricing: PricingContext
+): RegionHostedLines[] {
+  const setting = getHostPackingSettings(host, pricing);
   return pricing.scenario.regions.map(({name: region}, index) => {
-    const unpriced = (lineId: string, oversize: MessageParams): Unpriced => {
+    const unpriced = (lineId: string, oversize: MessageParams): UnpricedItem => {
       const message = formatMessage(pricing.catalog, "unpriced/host", {line: lineId, end: "", ...oversize});
       return {lineId, region, message, field: "prices"};
     };
-    const regionLines = linesIn(bill, region, index === 0, pricing);
+    const regionLines = filterLinesHostedInRegion(bill, region, index === 0, pricing);
     // A simulated VM that outgrows the plan's server still counts with its load: a larger server would be bought for
     // it.
     if (pricing.book.packing) return {region, lines: regionLines, unpriced: []};
@@ -137,36 +148,39 @@ export function hostedLines(bill: readonly BillLineValues[], host: Host, pricing
 }
 
 /** The host properties that determine which VMs fit: its capacity and the CPU overcommit ratios. */
-export interface HostSetting {
-  readonly host: Omit<Host, "watts">;
+export interface HostPackingSettings {
+  readonly host: Omit<HostSpec, "watts">;
   readonly overcommit: CpuOvercommitRatios;
 }
 
 /** Combines a host's capacity with the CPU overcommit ratios. */
-export function hostSettingOf({cores, memoryGiB, diskGB, drivesGB, iops}: Host, pricing: Pricing): HostSetting {
-  return {host: {cores, memoryGiB, diskGB, drivesGB, iops}, overcommit: overcommitOf(pricing)};
+export function getHostPackingSettings(
+  {cores, memoryGiB, diskGB, drivesGB, iops}: HostSpec,
+  pricing: PricingContext
+): HostPackingSettings {
+  return {host: {cores, memoryGiB, diskGB, drivesGB, iops}, overcommit: getCpuOvercommitRatios(pricing)};
 }
 
 /** Describes why a line's VMs are too large for a host. Returns `undefined` if they fit even at the high bound. */
-const findOversize = memoizeByLineSize((billLine, setting: HostSetting): MessageParams | undefined => {
-  const numbers = {line: sizedLine(billLine), setting};
-  const oversizeAt = ({line, setting}: Evaluated<typeof numbers>, bound: Bound) =>
-    misfit(machineOn(line, bound, setting), setting.host);
+const findOversize = memoizeByLineSize((billLine, setting: HostPackingSettings): MessageParams | undefined => {
+  const numbers = {line: pickLineSizing(billLine), setting};
+  const oversizeAt = ({line, setting}: Evaluated<typeof numbers>, bound: RangeBound) =>
+    findOversizedVmResource(buildVmGroup(line, bound, setting), setting.host);
   if (branchOnFields(numbers, (all) => !oversizeAt(all, "high"))) return undefined;
-  const shown = shownNumbers(numbers);
+  const shown = toRepresentativeNumbers(numbers);
   return oversizeAt(shown, "plan") ?? {...oversizeAt(shown, "high"), end: "high"};
 });
 
 /** Returns the BOM lines that run on a region's hosts. The global tier runs in the first region. */
-export function linesIn(
+export function filterLinesHostedInRegion(
   bill: readonly BillLineValues[],
   region: string,
   isFirst: boolean,
-  pricing: Pricing
+  pricing: PricingContext
 ): BillLineValues[] {
-  const regionLines = bill.filter((line) => line.region === region || (isFirst && line.region === GLOBAL));
-  const isExternal = regionLines.some(isObjectStorage) && isObjectStorageElsewhere(pricing);
-  return isExternal ? regionLines.filter((line) => !isObjectStorage(line)) : regionLines;
+  const regionLines = bill.filter((line) => line.region === region || (isFirst && line.region === GLOBAL_REGION));
+  const isExternal = regionLines.some(isObjectStorageLine) && isObjectStorageExternal(pricing);
+  return isExternal ? regionLines.filter((line) => !isObjectStorageLine(line)) : regionLines;
 }
 
 /** VMs get vCPU in pairs, because a core has two threads. */
@@ -178,16 +192,16 @@ const GIB_STEP = 4;
  * Rounds a BOM line up to realistic on-premises VM sizes. Stateless VMs get a boot disk, while the data disks of other
  * VMs already include space for the operating system.
  */
-export function createdMachines(line: BillLineValues, pricing: Pricing): BillLineValues {
-  return isObjectStorage(line) ? withObjectDisk(line) : {...line, ...computeVmSizes(line, pricing)};
+export function roundUpToVmSizes(line: BillLineValues, pricing: PricingContext): BillLineValues {
+  return isObjectStorageLine(line) ? withObjectStorageDisk(line) : {...line, ...computeVmSizes(line, pricing)};
 }
 
-const computeVmSizes = memoizeByLineSize((line, {catalog}: Pricing) => {
+const computeVmSizes = memoizeByLineSize((line, {catalog}: PricingContext) => {
   const total = (label: string, unit: string, each: Range<Value>) =>
-    figure(label, unit, product, unitsOfLine(line), each);
-  const vcpu = figure("vCPU per VM", "vCPU", vcpuOfPart(1), line.vcpu);
-  const memoryGiB = figure("RAM per VM", "GiB", memoryOfPart(1), line.memoryGiB);
-  const system = keepsData(line) ? undefined : fixedRange(systemStorage(catalog));
+    figure(label, unit, productFormula, getNodeOrInstanceCount(line), each);
+  const vcpu = figure("vCPU per VM", "vCPU", vcpuPerVmFormula(1), line.vcpu);
+  const memoryGiB = figure("RAM per VM", "GiB", memoryPerVmFormula(1), line.memoryGiB);
+  const system = needsDataDisk(line) ? undefined : fixedRange(getBootDiskGB(catalog));
   return {
     vcpu,
     memoryGiB,
@@ -201,7 +215,7 @@ const computeVmSizes = memoizeByLineSize((line, {catalog}: Pricing) => {
 });
 
 /** Gives an object storage line the host disk space that it occupies. Other lines are returned unchanged. */
-export function withObjectDisk(line: BillLineValues): BillLineValues {
+export function withObjectStorageDisk(line: BillLineValues): BillLineValues {
   const {objectTB, total} = line;
   if (!objectTB) return line;
   const disk = figure("Disk for object storage", "GB");
@@ -211,7 +225,7 @@ export function withObjectDisk(line: BillLineValues): BillLineValues {
 }
 
 /** Returns whether a BOM line needs a data disk. */
-export function keepsData({storageGB}: Pick<BillLineValues, "storageGB">): boolean {
+export function needsDataDisk({storageGB}: Pick<BillLineValues, "storageGB">): boolean {
   return branchOn((gb) => gb > 0, storageGB.high);
 }
 
@@ -221,14 +235,14 @@ function roundUpToStep(step: number, parts: number) {
 }
 
 /** Builds the formula for the vCPU of each VM when a node is split into `parts` VMs, rounded up to an even number. */
-export const vcpuOfPart = (parts: number): Formula => roundUpToStep(VCPU_STEP, parts);
+export const vcpuPerVmFormula = (parts: number): Formula => roundUpToStep(VCPU_STEP, parts);
 
 /** Builds the formula for the memory of each VM when a node is split into `parts` VMs, in multiples of 4 GiB. */
-export const memoryOfPart = (parts: number): Formula => roundUpToStep(GIB_STEP, parts);
+export const memoryPerVmFormula = (parts: number): Formula => roundUpToStep(GIB_STEP, parts);
 
 /** The constraints that can determine the host count, in tie-breaking order. "disk" covers both capacity and IOPS. */
 const hostReasons = ["cpu", "memory", "disk", "anti-affinity"] as const;
-export type HostReason = (typeof hostReasons)[number];
+export type HostCountConstraint = (typeof hostReasons)[number];
 
 /** Above this many hosts, spreading VMs is slow, and saving one host changes the total by only a few percent. */
 const MAX_SPREAD_HOSTS = 30;
@@ -236,7 +250,7 @@ const MAX_SPREAD_HOSTS = 30;
 const MAX_SPREAD_VMS = 5_000;
 
 /** The result of packing VMs onto identical hosts. */
-export interface HostPacking extends HostsByLoad {
+export interface HostPacking extends HostCountLowerBound {
   /** The number of hosts, excluding spares. */
   readonly hosts: number;
   /** The number of hosts that fragmentation adds to the largest single requirement. */
@@ -251,8 +265,8 @@ export interface HostPacking extends HostsByLoad {
  *
  * @throws Error if a VM does not fit on an empty host, which callers can check first with `misfit`
  */
-export function packHosts(vms: readonly Vm[], host: HostSize): HostPacking {
-  const {needs, reason} = hostsByLoad(vms, host);
+export function packVmsOntoHosts(vms: readonly VmGroup[], host: HostResources): HostPacking {
+  const {needs, reason} = countHostsByLoad(vms, host);
   const lowerBound = needs[reason];
   const sorted = sortLargestFirst(vms, host);
   const machines = vms.reduce((total, {count}) => total + count, 0);
@@ -273,40 +287,43 @@ export function packHosts(vms: readonly Vm[], host: HostSize): HostPacking {
 }
 
 /** A lower bound on the host count, derived from the total load. */
-export interface HostsByLoad {
+export interface HostCountLowerBound {
   /** The number of hosts that each constraint requires by itself. */
-  readonly needs: Readonly<Record<HostReason, number>>;
+  readonly needs: Readonly<Record<HostCountConstraint, number>>;
   /** The constraint that requires the most hosts. Ties go to the first in `hostReasons`. */
-  readonly reason: HostReason;
+  readonly reason: HostCountConstraint;
 }
 
 /** Counts the hosts that the total load requires, without packing the VMs. */
-export function hostsByLoad(vms: readonly Vm[], host: HostSize): HostsByLoad {
+export function countHostsByLoad(vms: readonly VmGroup[], host: HostResources): HostCountLowerBound {
   const needs = countHostsByConstraint(vms, host);
   const maxHosts = Math.max(...hostReasons.map((reason) => needs[reason]));
   return {needs, reason: hostReasons.find((candidate) => needs[candidate] === maxHosts) ?? "cpu"};
 }
 
 /** A number of hosts that all have the same size. */
-export type Hosts = HostSize & {readonly hosts: number};
+export type HostPool = HostResources & {readonly hosts: number};
 
 /**
  * Returns whether VMs fit on hosts of mixed sizes. `sizes` lists the largest first, but small hosts are filled first.
  */
-export function fitOn(vms: readonly Vm[], sizes: readonly Hosts[]): boolean {
+export function canFitVmsOnHosts(vms: readonly VmGroup[], sizes: readonly HostPool[]): boolean {
   const [largest] = sizes;
-  const hasDisk = loadOf(vms, "diskGB") <= sum(sizes, ({hosts, diskGB}) => (hosts + ROUNDING_ERROR) * diskGB);
+  const hasDisk = sumVmResource(vms, "diskGB") <= sum(sizes, ({hosts, diskGB}) => (hosts + ROUNDING_ERROR) * diskGB);
   return Boolean(largest && hasDisk && placeWithFallback(sortLargestFirst(vms, largest), largest, sizes.toReversed()));
 }
 
-function placeWithFallback(vms: readonly Vm[], largest: HostSize, sizes: readonly Hosts[]) {
+function placeWithFallback(vms: readonly VmGroup[], largest: HostResources, sizes: readonly HostPool[]) {
   const canSpread =
     sum(sizes, ({hosts}) => hosts) <= MAX_SPREAD_HOSTS && sum(vms, ({count}) => count) <= MAX_SPREAD_VMS;
   return placeVms(vms, largest, sizes) ?? (canSpread ? placeVms(vms, largest, sizes, true) : undefined);
 }
 
 /** Returns the resource in which a VM exceeds an empty host, with the host's maximum, or `undefined` if the VM fits. */
-export function misfit({cores, memoryGiB, diskGB, iops}: Vm, host: HostSize): MessageParams | undefined {
+export function findOversizedVmResource(
+  {cores, memoryGiB, diskGB, iops}: VmGroup,
+  host: HostResources
+): MessageParams | undefined {
   if (memoryGiB > host.memoryGiB + ROUNDING_ERROR) return {memoryGiB, most: host.memoryGiB};
   if (cores > host.cores + ROUNDING_ERROR) return {cores, most: host.cores};
   if (diskGB > 0 && host.diskGB <= 0) return {diskGB, most: 0};
@@ -317,7 +334,7 @@ function countHostsForLoad(load: number, capacity: number): number {
   return load > 0 ? Math.ceil(load / capacity - ROUNDING_ERROR) : 0;
 }
 
-function countHostsByConstraint(vms: readonly Vm[], host: HostSize): Record<HostReason, number> {
+function countHostsByConstraint(vms: readonly VmGroup[], host: HostResources): Record<HostCountConstraint, number> {
   const load = {cores: 0, memoryGiB: 0, diskGB: 0, drivesGB: 0, iops: 0};
   const groupSizes = new Map<string, number>();
   for (const {count, group, cores, memoryGiB, diskGB, drivesGB, iops} of vms) {
@@ -329,7 +346,7 @@ function countHostsByConstraint(vms: readonly Vm[], host: HostSize): Record<Host
     if (group !== null) groupSizes.set(group, (groupSizes.get(group) ?? 0) + count);
   }
 
-  const hostsFor = (size: keyof HostSize) => countHostsForLoad(load[size], host[size]);
+  const hostsFor = (size: keyof HostResources) => countHostsForLoad(load[size], host[size]);
   return {
     cpu: hostsFor("cores"),
     memory: hostsFor("memoryGiB"),
@@ -339,37 +356,41 @@ function countHostsByConstraint(vms: readonly Vm[], host: HostSize): Record<Host
 }
 
 /** Sums one resource over all VMs. */
-export const loadOf = (vms: readonly Vm[], size: keyof HostSize): number =>
+export const sumVmResource = (vms: readonly VmGroup[], size: keyof HostResources): number =>
   vms.reduce((total, vm) => total + vm.count * vm[size], 0);
 
 /** Returns a number of hosts that no packing of the machines can go below. It is much cheaper than a packing. */
-export function fewestHosts(vms: readonly Vm[], host: HostSize): number {
+export function computeMinHostCount(vms: readonly VmGroup[], host: HostResources): number {
   return Math.max(...Object.values(countHostsByConstraint(vms, host)));
 }
 
 const MAX_RECENT_PACKINGS = 32;
-const recentPackings: {readonly vms: readonly Vm[]; readonly host: HostSize; readonly packing: HostPacking}[] = [];
+const recentPackings: {
+  readonly vms: readonly VmGroup[];
+  readonly host: HostResources;
+  readonly packing: HostPacking;
+}[] = [];
 
-/** Packs VMs like `packHosts`, but caches recent results, because regions and bounds often have the same VMs. */
-export function packedOnce(vms: readonly Vm[], host: HostSize): Omit<HostPacking, "rooms"> {
+/** Packs VMs like `packVmsOntoHosts`, but caches recent results, because regions and bounds often have the same VMs. */
+export function packVmsCached(vms: readonly VmGroup[], host: HostResources): Omit<HostPacking, "rooms"> {
   const recent = recentPackings.find((other) => isSameSize(other.host, host) && areSameVms(other.vms, vms));
   if (recent) return recent.packing;
 
-  const packing = packHosts(vms, host);
+  const packing = packVmsOntoHosts(vms, host);
   // A simulation reuses its host object, so the cache keeps a copy.
   if (recentPackings.unshift({vms, host: {...host}, packing}) > MAX_RECENT_PACKINGS) recentPackings.pop();
   return packing;
 }
 
-function areSameVms(a: readonly Vm[], b: readonly Vm[]): boolean {
+function areSameVms(a: readonly VmGroup[], b: readonly VmGroup[]): boolean {
   if (a.length !== b.length) return false;
   return a.every((vm, index) => {
-    const other = b[index] as Vm;
+    const other = b[index] as VmGroup;
     return vm.count === other.count && (vm.group === null) === (other.group === null) && isSameSize(vm, other);
   });
 }
 
-function isSameSize(a: HostSize, b: HostSize): boolean {
+function isSameSize(a: HostResources, b: HostResources): boolean {
   return (
     a.cores === b.cores &&
     a.memoryGiB === b.memoryGiB &&
@@ -380,14 +401,14 @@ function isSameSize(a: HostSize, b: HostSize): boolean {
 }
 
 /** A number of identical VMs. VMs with the same anti-affinity `group` must run on different hosts. */
-export interface Vm extends HostSize {
+export interface VmGroup extends HostResources {
   readonly id: string;
   readonly group: string | null;
   readonly count: number;
 }
 
 /** The resources that a host offers or a VM uses. Disks are pooled, so a VM can also use those of other hosts. */
-export interface HostSize {
+export interface HostResources {
   readonly cores: number;
   readonly memoryGiB: number;
   readonly diskGB: number;
@@ -399,9 +420,9 @@ export interface HostSize {
 /** The tolerance for floating-point error in sums such as 0.1 + 0.2. */
 const ROUNDING_ERROR = 1e-9;
 
-function sortLargestFirst(vms: readonly Vm[], host: HostSize): Vm[] {
-  const relativeSize = ({cores, memoryGiB}: Vm) => Math.max(cores / host.cores, memoryGiB / host.memoryGiB);
-  const hasAntiAffinity = ({group}: Vm) => Number(group !== null); // Among equal sizes, VMs with anti-affinity go first.
+function sortLargestFirst(vms: readonly VmGroup[], host: HostResources): VmGroup[] {
+  const relativeSize = ({cores, memoryGiB}: VmGroup) => Math.max(cores / host.cores, memoryGiB / host.memoryGiB);
+  const hasAntiAffinity = ({group}: VmGroup) => Number(group !== null); // Among equal sizes, VMs with anti-affinity go first.
   return vms.toSorted(
     (a, b) =>
       relativeSize(b) - relativeSize(a) ||
@@ -418,11 +439,11 @@ interface HostBin {
   cores: number;
   memoryGiB: number;
   /** The number of VMs of each size on each host. */
-  readonly machines: {readonly vm: Vm; readonly each: number}[];
+  readonly machines: {readonly vm: VmGroup; readonly each: number}[];
 }
 
 /** Returns how many more copies of a VM fit on one host of a group. */
-function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: Vm): number {
+function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: VmGroup): number {
   const maxCopies = Math.floor(
     Math.min((cores + ROUNDING_ERROR) / vm.cores, (memoryGiB + ROUNDING_ERROR) / vm.memoryGiB)
   );
@@ -432,7 +453,7 @@ function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: Vm): 
 }
 
 /** Returns the index of the first of the emptiest hosts that can take a machine, or -1. */
-function findEmptiest(bins: readonly HostBin[], vm: Vm, host: HostSize): number {
+function findEmptiest(bins: readonly HostBin[], vm: VmGroup, host: HostResources): number {
   let emptiest = -1;
   let maxFree = Number.NEGATIVE_INFINITY;
   for (let index = 0; index < bins.length; index++) {
@@ -451,9 +472,9 @@ function findEmptiest(bins: readonly HostBin[], vm: Vm, host: HostSize): number 
  * Spreading can need fewer hosts: three large VMs and three with anti-affinity then take three hosts instead of four.
  */
 function placeVms(
-  vms: readonly Vm[],
-  host: HostSize,
-  sizes: readonly Hosts[],
+  vms: readonly VmGroup[],
+  host: HostResources,
+  sizes: readonly HostPool[],
   shouldSpread = false
 ): readonly HostBin[] | undefined {
   const bins = sizes.map(({hosts, cores, memoryGiB}): HostBin => ({hosts, cores, memoryGiB, machines: []}));

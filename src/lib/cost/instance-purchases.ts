@@ -1,37 +1,44 @@
 // Breaks a chosen cloud instance into billable items (compute hours, volume capacity, IOPS and boot disk) and prices
 // them.
 
-import {priceFile} from "../catalog/price-books.js";
+import {getPriceTablePath} from "../catalog/price-books.js";
 import type {PriceRow} from "../catalog/price-schemas.js";
 import {HOURS_PER_MONTH, MONTHS_PER_YEAR} from "../engine/common-formulas.js";
-import {type Bound, eachBound, type Range} from "../engine/estimates.js";
+import {type RangeBound, buildRange, type Range} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
 import {figure, fromTable, type Value} from "../engine/value.js";
-import {type BillLineValues, unitsOfLine} from "../model/bill.js";
+import {type BillLineValues, getNodeOrInstanceCount} from "../model/bill.js";
 import {
-  type Candidate,
+  type InstanceCandidate,
   type DiskChoice,
-  inTier,
-  leastGiB,
-  type Market,
-  type Need,
-  type Offer,
+  computeQuantityInTier,
+  computeMinVolumeGiBForIops,
+  type InstanceMarket,
+  type InstanceRequirements,
+  type InstanceOffer,
   type PricedVolume,
-  systemStorage
+  getBootDiskGB
 } from "./instances.js";
-import {type CostKind, type CostLineValues, onLine, type Pricing, pricedLine, priceOf} from "./pricing.js";
+import {
+  type CostKind,
+  type CostLineValues,
+  createBomLineCostOwner,
+  type PricingContext,
+  createCostLine,
+  getEffectivePriceValue
+} from "./pricing.js";
 
 /** One billable item of a cloud instance, with the formula for its quantity. */
-export interface Purchase {
+export interface BillableInstanceItem {
   /**
    * The item's name, such as "compute", "capacity" or "iops". It is unique per BOM line and ends the cost line's ID.
    */
   readonly part: string;
   readonly kind: CostKind;
   readonly row: PriceRow;
-  readonly offer?: Offer;
+  readonly offer?: InstanceOffer;
   /** The quantity per node. */
   readonly each: number;
   /** The formula for the total quantity. Its first operand is the node count. */
@@ -41,7 +48,7 @@ export interface Purchase {
 }
 
 /** Lists the billable items of an instance candidate: its hours and its volumes by price tier. The result is cached. */
-export const purchasesOf = memoize(findPurchases, (candidate) => [candidate]);
+export const listBillableInstanceItems = memoize(findPurchases, (candidate) => [candidate]);
 
 type Tier = Pick<PriceRow, "above" | "upTo">;
 
@@ -56,12 +63,18 @@ const perMachineFormula = (parts: number, ...quantity: string[]) =>
   formula(["{instances}", ...(parts === 1 ? [] : [`${parts} parts`]), ...quantity].join(" × "));
 
 /** Returns the formula text for an operand divided into equal parts, such as "{IOPS} / 2". */
-export const partText = (name: string, parts: number): string => (parts === 1 ? `{${name}}` : `{${name}} / ${parts}`);
+export const formatDividedOperand = (name: string, parts: number): string =>
+  parts === 1 ? `{${name}}` : `{${name}} / ${parts}`;
 
 /** Returns the formula text that converts GB to whole GiB and applies a minimum volume size. */
-export const wholeGiB = (minGiB: number, gb: string): string => `max(${minGiB}, ceil(${gb} / ${GB_PER_GIB}))`;
+export const formatVolumeSizeExpression = (minGiB: number, gb: string): string =>
+  `max(${minGiB}, ceil(${gb} / ${GB_PER_GIB}))`;
 
-function findPurchases(candidate: Candidate, need: Need, market: Market): Purchase[] {
+function findPurchases(
+  candidate: InstanceCandidate,
+  need: InstanceRequirements,
+  market: InstanceMarket
+): BillableInstanceItem[] {
   const offer = market.offers.find(({shape}) => shape.instance === candidate.instance);
   if (!offer) return [];
 
@@ -78,31 +91,38 @@ function findPurchases(candidate: Candidate, need: Need, market: Market): Purcha
   ];
 }
 
-function listBootDiskPurchases(volume: PricedVolume, {sizeGiB}: DiskChoice, parts: number): Purchase[] {
+function listBootDiskPurchases(volume: PricedVolume, {sizeGiB}: DiskChoice, parts: number): BillableInstanceItem[] {
   if (volume.disk.length)
     return buildTierPurchases("system", volume.disk, () => ({each: parts, rule: perMachineFormula(parts), terms: []}));
-  const size = wholeGiB(volume.volume.minGiB, "{boot disk GB}");
+  const size = formatVolumeSizeExpression(volume.volume.minGiB, "{boot disk GB}");
   return buildTierPurchases("system", volume.capacity, (row) => ({
-    each: parts * inTier(sizeGiB, row),
+    each: parts * computeQuantityInTier(sizeGiB, row),
     rule: perMachineFormula(parts, formatTierOperand(size, row)),
     terms: ["systemGB"]
   }));
 }
 
-function listDataDiskPurchases(volume: PricedVolume, {parts, disk}: Candidate, need: Need): Purchase[] {
+function listDataDiskPurchases(
+  volume: PricedVolume,
+  {parts, disk}: InstanceCandidate,
+  need: InstanceRequirements
+): BillableInstanceItem[] {
   if (volume.disk.length)
     return buildTierPurchases("disk", volume.disk, () => ({each: parts, rule: perMachineFormula(parts), terms: []}));
-  const size = wholeGiB(leastGiB((need.iops ?? 0) / parts, volume) ?? 0, partText("storage in GB", parts));
+  const size = formatVolumeSizeExpression(
+    computeMinVolumeGiBForIops((need.iops ?? 0) / parts, volume) ?? 0,
+    formatDividedOperand("storage in GB", parts)
+  );
   const capacity = buildTierPurchases("capacity", volume.capacity, (row) => ({
-    each: parts * inTier(disk.sizeGiB, row),
+    each: parts * computeQuantityInTier(disk.sizeGiB, row),
     rule: perMachineFormula(parts, formatTierOperand(size, row)),
     terms: ["storageGB"]
   }));
   if (disk.extraIops === 0) return capacity;
 
   const iops = buildTierPurchases("iops", volume.iops, (row) => ({
-    each: parts * inTier((need.iops ?? 0) / parts, row),
-    rule: perMachineFormula(parts, formatTierOperand(partText("IOPS per instance", parts), row)),
+    each: parts * computeQuantityInTier((need.iops ?? 0) / parts, row),
+    rule: perMachineFormula(parts, formatTierOperand(formatDividedOperand("IOPS per instance", parts), row)),
     terms: ["iops"]
   }));
   return [...capacity, ...iops];
@@ -112,11 +132,11 @@ function listDataDiskPurchases(volume: PricedVolume, {parts, disk}: Candidate, n
 function buildTierPurchases(
   itemName: string,
   rows: readonly PriceRow[],
-  purchase: (row: PriceRow) => Omit<Purchase, "part" | "kind" | "row">
-): Purchase[] {
+  purchase: (row: PriceRow) => Omit<BillableInstanceItem, "part" | "kind" | "row">
+): BillableInstanceItem[] {
   return rows
     .map(
-      (row, tier): Purchase => ({
+      (row, tier): BillableInstanceItem => ({
         part: tier ? `${itemName}-tier-${tier}` : itemName,
         kind: "block",
         row,
@@ -127,8 +147,8 @@ function buildTierPurchases(
 }
 
 /** Returns the number of nodes or workload instances in a BOM line at one bound. */
-export function machinesOf(line: BillLineValues, bound: Bound): Value {
-  return unitsOfLine(line)[bound];
+export function getLineNodeCount(line: BillLineValues, bound: RangeBound): Value {
+  return getNodeOrInstanceCount(line)[bound];
 }
 
 /**
@@ -136,59 +156,63 @@ export function machinesOf(line: BillLineValues, bound: Bound): Value {
  * same payment option. An item that only the high bound buys, such as an extra volume or a higher price tier, has a
  * quantity of 0 at the other bounds.
  */
-export function purchaseLines(
+export function priceBillableInstanceItems(
   line: BillLineValues,
-  bought: Range<readonly Purchase[]>,
-  pricing: Pricing
+  bought: Range<readonly BillableInstanceItem[]>,
+  pricing: PricingContext
 ): CostLineValues[] {
   const parts = new Set([...bought.plan, ...bought.high, ...bought.low].map(({part: itemName}) => itemName));
   return Array.from(parts, (itemName) => {
-    const at = (bound: Bound) => bought[bound].find((purchase) => purchase.part === itemName);
-    const template = (at("plan") ?? at("high") ?? at("low")) as Purchase;
+    const at = (bound: RangeBound) => bought[bound].find((purchase) => purchase.part === itemName);
+    const template = (at("plan") ?? at("high") ?? at("low")) as BillableInstanceItem;
     const fallback = at("plan") ?? withZeroQuantity(template);
-    const purchases = eachBound((bound) => at(bound) ?? fallback);
+    const purchases = buildRange((bound) => at(bound) ?? fallback);
     return pricePurchase(line, purchases, pricing);
   });
 }
 
 const zeroQuantity = formula("{machines} × 0");
 
-function withZeroQuantity(purchase: Purchase): Purchase {
+function withZeroQuantity(purchase: BillableInstanceItem): BillableInstanceItem {
   return {...purchase, each: 0, rule: zeroQuantity, terms: []};
 }
 
-function pricePurchase(line: BillLineValues, bought: Range<Purchase>, pricing: Pricing): CostLineValues {
+function pricePurchase(
+  line: BillLineValues,
+  bought: Range<BillableInstanceItem>,
+  pricing: PricingContext
+): CostLineValues {
   const {part: itemName, kind, row} = bought.plan;
   const identity = {
-    ...onLine(line, itemName, kind),
+    ...createBomLineCostOwner(line, itemName, kind),
     item: row.item,
     priceId: row.id,
     unit: row.unit.replace("USD/", "")
   };
   const price = computeUnitPrice(bought.plan, pricing);
-  const unitPrice = eachBound((bound) =>
+  const unitPrice = buildRange((bound) =>
     bought[bound].row === row ? price : computeUnitPrice(bought[bound], pricing)
   );
-  const quantity = eachBound((bound) => {
+  const quantity = buildRange((bound) => {
     const {row, rule, terms} = bought[bound];
-    const operands = {systemGB: systemStorage(pricing.catalog), iops: line.iops, storageGB: line.storageGB[bound]};
+    const operands = {systemGB: getBootDiskGB(pricing.catalog), iops: line.iops, storageGB: line.storageGB[bound]};
     return figure(
       row.item,
       identity.unit,
       rule,
-      machinesOf(line, bound),
+      getLineNodeCount(line, bound),
       ...terms.flatMap((term) => operands[term] ?? [])
     );
   });
-  return pricedLine(identity, unitPrice, quantity, row, pricing, computeUpfront(bought, unitPrice, quantity));
+  return createCostLine(identity, unitPrice, quantity, row, pricing, computeUpfront(bought, unitPrice, quantity));
 }
 
-function computeUnitPrice({row, offer}: Purchase, pricing: Pricing): Value {
-  const price = priceOf(row, pricing);
+function computeUnitPrice({row, offer}: BillableInstanceItem, pricing: PricingContext): Value {
+  const price = getEffectivePriceValue(row, pricing);
   if (!offer?.discounted) return price;
   const {book} = pricing;
   const label = `Price of ${row.item} in ${row.region} with sustained use discount`;
-  const discount = fromTable(priceFile(book.id, "shapes"), offer.shape, "sustainedUse");
+  const discount = fromTable(getPriceTablePath(book.id, "shapes"), offer.shape, "sustainedUse");
   return figure(label, row.unit)`{price}${price} × (1 − {discount}${discount})`;
 }
 
@@ -196,9 +220,13 @@ function computeUnitPrice({row, offer}: Purchase, pricing: Pricing): Value {
  * Returns the USD due at the start of the term, or `null` if the plan pays monthly. A monthly bound uses the plan's
  * amount.
  */
-function computeUpfront(bought: Range<Purchase>, unitPrice: Range<Value>, quantity: Range<Value>): Range<Value> | null {
+function computeUpfront(
+  bought: Range<BillableInstanceItem>,
+  unitPrice: Range<Value>,
+  quantity: Range<Value>
+): Range<Value> | null {
   if (!bought.plan.row.allUpfront) return null;
-  return eachBound((end) => {
+  return buildRange((end) => {
     const bound = bought[end].row.allUpfront ? end : "plan";
     const months = bought[bound].row.term === "3yr" ? 3 * MONTHS_PER_YEAR : MONTHS_PER_YEAR;
     const rule = formula(`{hourly price} × {hours per month} × ${months} months, to the cent`);

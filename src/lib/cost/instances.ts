@@ -2,22 +2,22 @@
 
 import {sum} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
-import type {PriceRow, ShapeRow, VolumeRow} from "../catalog/price-schemas.js";
+import type {PriceRow, InstanceTypeRow, VolumeTypeRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type Commitment, commitments} from "../catalog/vocabulary.js";
+import {type Commitment, commitmentTerms} from "../catalog/vocabulary.js";
 import {HOURS_PER_MONTH} from "../engine/common-formulas.js";
-import type {bounds} from "../engine/estimates.js";
+import type {rangeBounds} from "../engine/estimates.js";
 import {gbToGib} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
 import type {Value} from "../engine/value.js";
-import {ruleValue} from "../model/catalog-lookup.js";
+import {getRuleValue} from "../model/catalog-lookup.js";
 import type {Scenario} from "../scenario/fields.js";
 import {formatList, formatNumber} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
-import {pricesOf, usdOf} from "./pricing.js";
+import {findPriceTiers, getEffectivePriceUsd} from "./pricing.js";
 
 /** The requirements that one node places on a cloud instance and its disks. */
-export interface Need {
+export interface InstanceRequirements {
   readonly vcpu: number;
   readonly memoryGiB: number;
   /** The required data disk size in GB (10^9 bytes), or 0 if the node is stateless. */
@@ -49,7 +49,7 @@ export interface DiskChoice {
 }
 
 /** An instance type and its disks that meet a node's requirements. One node takes `parts` such instances. */
-export interface Candidate {
+export interface InstanceCandidate {
   readonly instance: string;
   readonly parts: number;
   readonly vcpu: number;
@@ -73,13 +73,13 @@ interface Rejection {
 }
 
 /** The instance type chosen for a BOM line at each bound, with the alternatives that were considered. */
-export interface FitOf {
+export interface BomLineInstanceFit {
   readonly lineId: string;
   readonly region: string;
   readonly priceRegion: string;
-  readonly chosen: Readonly<Record<(typeof bounds)[number], Candidate>>;
+  readonly chosen: Readonly<Record<(typeof rangeBounds)[number], InstanceCandidate>>;
   /** The next cheapest instance types that also meet the requirements. */
-  readonly runnersUp: readonly Candidate[];
+  readonly runnersUp: readonly InstanceCandidate[];
   /** Up to five instance types that do not meet the requirements, with the nearest miss first. */
   readonly rejected: readonly Rejection[];
   /** The vCPU and memory per node that are paid for but not required. */
@@ -91,12 +91,16 @@ const MAX_PARTS = 64;
 const RUNNERS_UP = 3;
 
 /** The result of an instance search: the cheapest match and its runners-up, or the reason why nothing matches. */
-export type Fitted =
-  | {readonly chosen: Candidate; readonly runnersUp: readonly Candidate[]; readonly rejected: readonly Rejection[]}
-  | ({readonly chosen: null; readonly rejected: readonly Rejection[]} & NoFit);
+export type InstanceSearchResult =
+  | {
+      readonly chosen: InstanceCandidate;
+      readonly runnersUp: readonly InstanceCandidate[];
+      readonly rejected: readonly Rejection[];
+    }
+  | ({readonly chosen: null; readonly rejected: readonly Rejection[]} & NoInstanceReason);
 
 /** Finds the cheapest instance that meets a node's requirements. Ties go to fewer vCPU, then less memory, then ID. */
-export const fitLine = memoize(searchMarket, (need, market) => [market, getRequirementsKey(need)]);
+export const findCheapestInstance = memoize(searchMarket, (need, market) => [market, getRequirementsKey(need)]);
 
 function getRequirementsKey({
   vcpu,
@@ -108,12 +112,12 @@ function getRequirementsKey({
   latencyMs,
   critical,
   divisible
-}: Need): string {
+}: InstanceRequirements): string {
   return `${vcpu} ${memoryGiB} ${storageGB} ${systemGB} ${iops} ${writeMBps} ${latencyMs} ${critical} ${divisible}`;
 }
 
 /** Searches the market. A divisible node that exceeds every instance is split into the fewest equal parts that fit. */
-function searchMarket(need: Need, market: Market): Fitted {
+function searchMarket(need: InstanceRequirements, market: InstanceMarket): InstanceSearchResult {
   for (let parts = 1; parts <= (need.divisible ? MAX_PARTS : 1); parts++) {
     const perInstance = divideRequirements(need, parts);
     const [chosen, ...runnersUp] = findCandidates(perInstance, market, parts);
@@ -122,14 +126,19 @@ function searchMarket(need: Need, market: Market): Fitted {
   return {chosen: null, ...diagnoseNoFit(need, market), rejected: listRejections(need, market)};
 }
 
-function divideRequirements(need: Need, parts: number): Need {
+function divideRequirements(need: InstanceRequirements, parts: number): InstanceRequirements {
   const {vcpu, memoryGiB, storageGB, iops, writeMBps = 0} = need;
   const share = {vcpu: vcpu / parts, memoryGiB: memoryGiB / parts, storageGB: storageGB / parts};
   return {...need, ...share, writeMBps: writeMBps / parts, iops: iops === null ? null : iops / parts};
 }
 
 /** Returns the cheapest candidates. Offers are sorted by price, so the search stops once no offer can rank. */
-function findCandidates(need: Need, market: Market, parts: number, similarTo?: Candidate): Candidate[] {
+function findCandidates(
+  need: InstanceRequirements,
+  market: InstanceMarket,
+  parts: number,
+  similarTo?: InstanceCandidate
+): InstanceCandidate[] {
   const suitable = listDisks(need, market.volumes);
   const data = similarTo
     ? suitable.filter(({volume}) => getVolumeFamily(volume, market) === getVolumeFamily(similarTo.disk.volume, market))
@@ -140,7 +149,7 @@ function findCandidates(need: Need, market: Market, parts: number, similarTo?: C
     local: (similarTo?.disk.volume ?? "local") === "local"
   };
 
-  const best: {offer: Offer; disks: Disks; usd: number}[] = [];
+  const best: {offer: InstanceOffer; disks: Disks; usd: number}[] = [];
   for (const offer of market.offers) {
     const lastRanked = best[RUNNERS_UP];
     if (lastRanked && offer.usdPerMonth > lastRanked.usd) break;
@@ -160,16 +169,16 @@ function findCandidates(need: Need, market: Market, parts: number, similarTo?: C
 }
 
 /** Returns whether an instance has enough vCPU and memory, and dedicated cores if the node is critical. */
-function isLargeEnough({vcpu, memoryGiB, critical}: Need, shape: ShapeRow): boolean {
+function isLargeEnough({vcpu, memoryGiB, critical}: InstanceRequirements, shape: InstanceTypeRow): boolean {
   return shape.vcpu >= vcpu && shape.memoryGiB >= memoryGiB && !(critical && shape.sharedCores);
 }
 
-function isSimilar({shape, row}: Offer, {vcpu, memoryGiB, allUpfront}: Candidate): boolean {
+function isSimilar({shape, row}: InstanceOffer, {vcpu, memoryGiB, allUpfront}: InstanceCandidate): boolean {
   return shape.vcpu >= vcpu && shape.memoryGiB >= memoryGiB && row.allUpfront === allUpfront;
 }
 
 /** Returns the family of a volume type. All fixed-size disks belong to one family. */
-function getVolumeFamily(name: string, {volumes}: Market): string {
+function getVolumeFamily(name: string, {volumes}: InstanceMarket): string {
   return volumes.some((priced) => priced.name === name && priced.disk.length) ? "fixed" : name;
 }
 
@@ -177,13 +186,21 @@ function getVolumeFamily(name: string, {volumes}: Market): string {
  * Finds the cheapest instance for larger requirements that resembles a candidate: at least as large, with the same
  * split, disk family and payment option. Returns `undefined` if there is none.
  */
-export function fitLike(candidate: Candidate, need: Need, market: Market): Candidate | undefined {
+export function findSimilarLargerInstance(
+  candidate: InstanceCandidate,
+  need: InstanceRequirements,
+  market: InstanceMarket
+): InstanceCandidate | undefined {
   const {parts} = candidate;
   return findCandidates(divideRequirements(need, parts), market, parts, candidate)[0];
 }
 
 /** Resizes a candidate's data disk for smaller requirements, keeping its instance type, split and volume type. */
-export function refit(candidate: Candidate, need: Need, {volumes}: Market): Candidate {
+export function resizeCandidateDisk(
+  candidate: InstanceCandidate,
+  need: InstanceRequirements,
+  {volumes}: InstanceMarket
+): InstanceCandidate {
   const {disk, parts, usdPerMonth} = candidate;
   const volume = volumes.find(({name}) => name === disk.volume);
   const smaller = volume && sizeDisk(divideRequirements(need, parts), volume);
@@ -192,8 +209,8 @@ export function refit(candidate: Candidate, need: Need, {volumes}: Market): Cand
 }
 
 /** An instance type with its price under the scenario's commitment. */
-export interface Offer {
-  readonly shape: ShapeRow;
+export interface InstanceOffer {
+  readonly shape: InstanceTypeRow;
   readonly row: PriceRow;
   /** Whether the price is for a shorter commitment than the scenario requests. */
   readonly shorterTerm: boolean;
@@ -203,21 +220,21 @@ export interface Offer {
 }
 
 /** The instances and volumes on sale in one price region under the scenario's terms. */
-export interface Market {
+export interface InstanceMarket {
   readonly book: PriceBook;
   readonly region: string;
   readonly scenario: Scenario;
   /** The instance types on sale, with the cheapest first. */
-  readonly offers: readonly Offer[];
+  readonly offers: readonly InstanceOffer[];
   readonly volumes: readonly PricedVolume[];
   /** The volume types that have no price in the region. */
-  readonly unpricedVolumes: readonly VolumeRow[];
+  readonly unpricedVolumes: readonly VolumeTypeRow[];
 }
 
 /**
  * Returns the instances and volumes on sale in a price region. It is cached because each slider step needs it again.
  */
-export const marketOf = memoize(
+export const getInstanceMarket = memoize(
   buildMarket,
   (book, region, {commitment, architecture, discountPercent, prices}) => [
     book,
@@ -226,7 +243,7 @@ export const marketOf = memoize(
   64
 );
 
-function buildMarket(book: PriceBook, region: string, scenario: Scenario): Market {
+function buildMarket(book: PriceBook, region: string, scenario: Scenario): InstanceMarket {
   const volumes = listPricedVolumes(book, region, scenario);
   return {
     book,
@@ -240,23 +257,23 @@ function buildMarket(book: PriceBook, region: string, scenario: Scenario): Marke
   };
 }
 
-function buildOffers(shape: ShapeRow, book: PriceBook, region: string, scenario: Scenario): Offer[] {
+function buildOffers(shape: InstanceTypeRow, book: PriceBook, region: string, scenario: Scenario): InstanceOffer[] {
   if (scenario.architecture !== "any" && shape.architecture !== scenario.architecture) return [];
   const price = findInstancePrice(book, region, shape.instance, scenario.commitment);
   if (!price) return [];
   const discounted = price.row.term === "on-demand" && shape.sustainedUse > 0;
-  const usd = usdOf(price.row, scenario) * (discounted ? 1 - shape.sustainedUse : 1);
+  const usd = getEffectivePriceUsd(price.row, scenario) * (discounted ? 1 - shape.sustainedUse : 1);
   return [{shape, ...price, discounted, usdPerMonth: usd * HOURS_PER_MONTH}];
 }
 
-function compareShapes(a: ShapeRow, b: ShapeRow): number {
+function compareShapes(a: InstanceTypeRow, b: InstanceTypeRow): number {
   return a.vcpu - b.vcpu || a.memoryGiB - b.memoryGiB || (a.id < b.id ? -1 : 1);
 }
 
 /** Finds an instance's price for a term, falling back to shorter terms so that a longer commitment never costs more. */
 function findInstancePrice(book: PriceBook, region: string, instance: string, term: Commitment) {
-  for (let length = commitments.indexOf(term); length >= 0; length--) {
-    const row = pricesOf(book, region, instance, commitments[length])[0];
+  for (let length = commitmentTerms.indexOf(term); length >= 0; length--) {
+    const row = findPriceTiers(book, region, instance, commitmentTerms[length])[0];
     if (row) return {row, shorterTerm: row.term !== term};
   }
   return undefined;
@@ -265,18 +282,18 @@ function findInstancePrice(book: PriceBook, region: string, instance: string, te
 const noDisk: DiskChoice = {volume: "none", sizeGiB: 0, extraIops: 0, usdPerMonth: 0};
 
 /** Lists the bootable volumes that are large enough for the operating system, with the cheapest first. */
-function listBootDisks(need: Need, volumes: readonly PricedVolume[]): DiskChoice[] {
+function listBootDisks(need: InstanceRequirements, volumes: readonly PricedVolume[]): DiskChoice[] {
   const system = {...need, storageGB: need.systemGB, iops: null, writeMBps: 0, latencyMs: null};
   const bootable = volumes.filter(({volume}) => volume.boots);
   return listDisks(system, bootable);
 }
 
-function listDisks(need: Need, volumes: readonly PricedVolume[]): DiskChoice[] {
+function listDisks(need: InstanceRequirements, volumes: readonly PricedVolume[]): DiskChoice[] {
   return volumes.flatMap((priced) => sizeDisk(need, priced) ?? []).sort((a, b) => a.usdPerMonth - b.usdPerMonth);
 }
 
 /** Sizes and prices a disk of one volume type. Returns `undefined` if the type cannot meet the requirements. */
-function sizeDisk(need: Need, priced: PricedVolume): DiskChoice | undefined {
+function sizeDisk(need: InstanceRequirements, priced: PricedVolume): DiskChoice | undefined {
   const {volume, name} = priced;
   const iops = need.iops ?? 0;
   if (!volume.solidState || isTooSlow(need, priced) || !hasEnoughThroughput(need, priced) || iops > volume.maxIops)
@@ -286,14 +303,19 @@ function sizeDisk(need: Need, priced: PricedVolume): DiskChoice | undefined {
   if (sizeGiB === undefined || sizeGiB > volume.maxGiB) return undefined;
   const extra = volume.iopsBy === "provisioned" ? Math.max(0, iops - volume.includedIops) : 0;
   if (extra > 0 && !priced.iops.length) return undefined;
-  return {volume: name, sizeGiB, extraIops: extra, usdPerMonth: volumeCost(priced, sizeGiB, extra ? iops : 0)};
+  return {
+    volume: name,
+    sizeGiB,
+    extraIops: extra,
+    usdPerMonth: computeVolumeMonthlyCost(priced, sizeGiB, extra ? iops : 0)
+  };
 }
 
 /**
  * Returns whether a volume misses the p99 latency target, judged by the high end of its published write latency. A
  * volume with no published latency is accepted with a warning, but one without guaranteed IOPS is rejected.
  */
-function isTooSlow({latencyMs}: Need, {volume}: PricedVolume): boolean {
+function isTooSlow({latencyMs}: InstanceRequirements, {volume}: PricedVolume): boolean {
   if (latencyMs === null) return false;
   return !volume.steady || (volume.writeMsHigh !== null && volume.writeMsHigh > latencyMs);
 }
@@ -302,13 +324,16 @@ function isTooSlow({latencyMs}: Need, {volume}: PricedVolume): boolean {
  * Returns whether a volume's included throughput is sufficient; extra throughput is never bought. If none is included,
  * throughput scales with IOPS up to the volume's maximum.
  */
-function hasEnoughThroughput({writeMBps = 0}: Need, {volume: {includedMiBps, maxMiBps}}: PricedVolume): boolean {
+function hasEnoughThroughput(
+  {writeMBps = 0}: InstanceRequirements,
+  {volume: {includedMiBps, maxMiBps}}: PricedVolume
+): boolean {
   return 1_024 * gbToGib(writeMBps / 1_000) <= (includedMiBps || maxMiBps || Number.POSITIVE_INFINITY);
 }
 
-function computeVolumeGiB(need: Need, priced: PricedVolume): number | undefined {
+function computeVolumeGiB(need: InstanceRequirements, priced: PricedVolume): number | undefined {
   const {volume, disk} = priced;
-  const minGiB = leastGiB(need.iops ?? 0, priced);
+  const minGiB = computeMinVolumeGiBForIops(need.iops ?? 0, priced);
   if (minGiB === undefined) return undefined;
   const sizeGiB = Math.max(Math.ceil(gbToGib(need.storageGB)), minGiB);
   return disk.length && sizeGiB <= volume.maxGiB ? volume.maxGiB : sizeGiB;
@@ -318,7 +343,7 @@ function computeVolumeGiB(need: Need, priced: PricedVolume): number | undefined 
  * Returns the smallest size in GiB at which a volume type delivers the IOPS, or `undefined` if its fixed IOPS are too
  * low.
  */
-export function leastGiB(iops: number, {volume}: Pick<PricedVolume, "volume">): number | undefined {
+export function computeMinVolumeGiBForIops(iops: number, {volume}: Pick<PricedVolume, "volume">): number | undefined {
   const {iopsBy, includedIops, iopsPerGiB, minGiB} = volume;
   if (iops <= includedIops) return minGiB;
   if (iopsBy === "fixed") return undefined;
@@ -327,17 +352,17 @@ export function leastGiB(iops: number, {volume}: Pick<PricedVolume, "volume">): 
 }
 
 /** Returns whether an instance's limit on volume IOPS is high enough. An unpublished limit is assumed to be. */
-function supportsVolumeIops({iops}: Need, {volumeIops}: ShapeRow): boolean {
+function supportsVolumeIops({iops}: InstanceRequirements, {volumeIops}: InstanceTypeRow): boolean {
   return iops === null || volumeIops === null || volumeIops >= iops;
 }
 
 /** Returns whether an instance's local NVMe can hold the data. Temporary disks and unpublished IOPS do not qualify. */
-function localDiskFits({storageGB, iops}: Need, shape: ShapeRow): boolean {
+function localDiskFits({storageGB, iops}: InstanceRequirements, shape: InstanceTypeRow): boolean {
   if (shape.localDisk !== "nvme" || (shape.localDiskGB ?? 0) < storageGB) return false;
   return iops === null || (shape.localIops ?? -1) >= iops;
 }
 
-type Disks = Pick<Candidate, "disk" | "system" | "usdPerMonth">;
+type Disks = Pick<InstanceCandidate, "disk" | "system" | "usdPerMonth">;
 
 /** The data disks and boot disks to choose from, and whether local disks are allowed. */
 interface DiskOptions {
@@ -347,7 +372,11 @@ interface DiskOptions {
 }
 
 /** Finds the cheapest suitable data and boot disks for an instance, or `undefined` if it supports none. */
-function findCheapestDisks(need: Need, shape: ShapeRow, {data, system, local}: DiskOptions): Disks | undefined {
+function findCheapestDisks(
+  need: InstanceRequirements,
+  shape: InstanceTypeRow,
+  {data, system, local}: DiskOptions
+): Disks | undefined {
   const boot = system.find(({volume}) => shape.volumes.includes(volume));
   if (!boot) return undefined;
   const withBoot = (disk: DiskChoice) => ({disk, system: boot, usdPerMonth: disk.usdPerMonth + boot.usdPerMonth});
@@ -370,7 +399,7 @@ function findCheapestDisks(need: Need, shape: ShapeRow, {data, system, local}: D
 /** A volume type with its price tiers in one region. */
 export interface PricedVolume {
   readonly name: string;
-  readonly volume: VolumeRow;
+  readonly volume: VolumeTypeRow;
   /** The prices per GiB. */
   readonly capacity: readonly PriceRow[];
   /** The prices per disk, if the type has a fixed size. */
@@ -383,7 +412,7 @@ export interface PricedVolume {
 function listPricedVolumes(book: PriceBook, region: string, scenario: Scenario): PricedVolume[] {
   return book.volumes.flatMap((volume) => {
     const name = volume.id.slice(volume.id.indexOf("/") + 1);
-    const rows = (unit: string) => pricesOf(book, region, `${name}/${unit}`);
+    const rows = (unit: string) => findPriceTiers(book, region, `${name}/${unit}`);
     const capacity = rows("capacity");
     const disk = rows("disk");
     if (!capacity.length && !disk.length) return [];
@@ -392,19 +421,23 @@ function listPricedVolumes(book: PriceBook, region: string, scenario: Scenario):
 }
 
 /** Returns a volume's cost in USD per month. Each price tier is billed separately, and included IOPS are free. */
-export function volumeCost({capacity, disk, iops, scenario}: PricedVolume, sizeGiB: number, allIops: number): number {
+export function computeVolumeMonthlyCost(
+  {capacity, disk, iops, scenario}: PricedVolume,
+  sizeGiB: number,
+  allIops: number
+): number {
   const usd = (rows: readonly PriceRow[], quantity: number) =>
-    rows.map((row) => usdOf(row, scenario) * inTier(quantity, row));
+    rows.map((row) => getEffectivePriceUsd(row, scenario) * computeQuantityInTier(quantity, row));
   return sum([...(disk.length ? usd(disk, 1) : usd(capacity, sizeGiB)), ...usd(iops, allIops)]);
 }
 
 /** Returns the GB that every VM needs for its operating system, container images and logs. */
-export function systemStorage(catalog: Catalog): Value {
-  return ruleValue(catalog, "node-system-storage");
+export function getBootDiskGB(catalog: Catalog): Value {
+  return getRuleValue(catalog, "node-system-storage");
 }
 
 /** Returns how much of a quantity falls within one price tier. */
-export function inTier(quantity: number, {above, upTo}: Pick<PriceRow, "above" | "upTo">): number {
+export function computeQuantityInTier(quantity: number, {above, upTo}: Pick<PriceRow, "above" | "upTo">): number {
   return Math.max(0, Math.min(quantity, upTo ?? Number.POSITIVE_INFINITY) - above);
 }
 
@@ -414,7 +447,7 @@ const MAX_REJECTIONS = 5;
  * Lists the instances that miss the requirements most narrowly, with reasons. It includes instances that would have
  * been cheaper than the chosen one if their local disks had qualified.
  */
-function listRejections(need: Need, market: Market, chosen?: Candidate): Rejection[] {
+function listRejections(need: InstanceRequirements, market: InstanceMarket, chosen?: InstanceCandidate): Rejection[] {
   const suitableVolumes = market.volumes.filter((priced) => sizeDisk(need, priced)).map(({name}) => name);
   const misses = market.offers.map((offer) => ({offer, miss: scoreMiss(need, offer, suitableVolumes, chosen)}));
   const nearest = misses.filter(({miss}) => miss > 0).sort((a, b) => a.miss - b.miss);
@@ -426,10 +459,10 @@ function listRejections(need: Need, market: Market, chosen?: Candidate): Rejecti
 
 /** Scores a miss as the largest ratio of required to available resources, 1 for a missing feature, or 0 for a match. */
 function scoreMiss(
-  need: Need,
-  {shape, usdPerMonth}: Offer,
+  need: InstanceRequirements,
+  {shape, usdPerMonth}: InstanceOffer,
   suitableVolumes: readonly string[],
-  chosen?: Candidate
+  chosen?: InstanceCandidate
 ): number {
   const shortfallRatio = Math.max(need.vcpu / shape.vcpu, need.memoryGiB / shape.memoryGiB);
   if (shortfallRatio > 1) return shortfallRatio;
@@ -441,7 +474,12 @@ function scoreMiss(
   return cheaper && shape.localDisk !== "" && shape.instance !== chosen.instance ? 1 : 0;
 }
 
-function describeRejection(need: Need, shape: ShapeRow, suitableVolumes: readonly string[], market: Market): string {
+function describeRejection(
+  need: InstanceRequirements,
+  shape: InstanceTypeRow,
+  suitableVolumes: readonly string[],
+  market: InstanceMarket
+): string {
   const {vcpu, memoryGiB, critical} = need;
   if (shape.memoryGiB < memoryGiB) return `${shape.memoryGiB} GiB < ${formatNumber(memoryGiB)} GiB`;
   if (shape.vcpu < vcpu) return `${shape.vcpu} vCPU < ${formatNumber(vcpu)} vCPU`;
@@ -452,7 +490,10 @@ function describeRejection(need: Need, shape: ShapeRow, suitableVolumes: readonl
   return shape.localDisk === "" ? describeMissingVolume(need, market) : describeLocalDiskRejection(need, shape);
 }
 
-function describeLocalDiskRejection({storageGB, iops}: Need, {localDisk, localDiskGB, localIops}: ShapeRow): string {
+function describeLocalDiskRejection(
+  {storageGB, iops}: InstanceRequirements,
+  {localDisk, localDiskGB, localIops}: InstanceTypeRow
+): string {
   if (localDisk === "temporary") return "local disk is temporary";
   if ((localDiskGB ?? 0) < storageGB)
     return `local disk has ${formatNumber(localDiskGB ?? 0)} GB < ${formatNumber(storageGB)} GB`;
@@ -460,7 +501,10 @@ function describeLocalDiskRejection({storageGB, iops}: Need, {localDisk, localDi
   return `local disk has ${formatNumber(localIops)} IOPS < ${formatNumber(iops ?? 0)} IOPS`;
 }
 
-function describeMissingVolume({storageGB, iops, latencyMs}: Need, {unpricedVolumes, volumes}: Market): string {
+function describeMissingVolume(
+  {storageGB, iops, latencyMs}: InstanceRequirements,
+  {unpricedVolumes, volumes}: InstanceMarket
+): string {
   const [unpriced] = unpricedVolumes;
   if (!volumes.length) return `no priced volume type${unpriced ? ` (such as ${unpriced.label})` : ""}`;
   const requirements = [
@@ -472,18 +516,18 @@ function describeMissingVolume({storageGB, iops, latencyMs}: Need, {unpricedVolu
 }
 
 /** The reason why no instance meets a node's requirements, with the parameters for its message. */
-export interface NoFit {
+export interface NoInstanceReason {
   readonly lacks: "instances" | "size" | "cores" | "disk";
-  readonly fillings: MessageParams;
+  readonly params: MessageParams;
 }
 
-function diagnoseNoFit(need: Need, market: Market): NoFit {
+function diagnoseNoFit(need: InstanceRequirements, market: InstanceMarket): NoInstanceReason {
   const {offers, scenario, region: place} = market;
   const {vcpu, memoryGiB, critical} = need;
   const architecture = scenario.architecture !== "any" && scenario.architecture;
   const fillings = {vcpu, memoryGiB, architecture, place, volume: describeMissingVolume(need, market)};
-  if (!offers.length) return {lacks: "instances", fillings};
+  if (!offers.length) return {lacks: "instances", params: fillings};
   const large = offers.filter(({shape}) => shape.vcpu >= vcpu && shape.memoryGiB >= memoryGiB);
-  if (!large.length) return {lacks: "size", fillings};
-  return {lacks: critical && large.every(({shape}) => shape.sharedCores) ? "cores" : "disk", fillings};
+  if (!large.length) return {lacks: "size", params: fillings};
+  return {lacks: critical && large.every(({shape}) => shape.sharedCores) ? "cores" : "disk", params: fillings};
 }

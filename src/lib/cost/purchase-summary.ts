@@ -2,12 +2,12 @@
 // list and the totals.
 
 import {groups, rollup, sum} from "d3-array";
-import {type PriceBook, priceFile} from "../catalog/price-books.js";
-import type {VolumeRow} from "../catalog/price-schemas.js";
+import {type PriceBook, getPriceTablePath} from "../catalog/price-books.js";
+import type {VolumeTypeRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import type {Role} from "../catalog/vocabulary.js";
-import {sumOfProducts, sumValues} from "../engine/common-formulas.js";
-import {type Bound, eachBound, fixedRange, type Range} from "../engine/estimates.js";
+import type {BillRole} from "../catalog/vocabulary.js";
+import {sumOfProductsFormula, sumValues} from "../engine/common-formulas.js";
+import {type RangeBound, buildRange, fixedRange, type Range} from "../engine/estimates.js";
 import {type Formula, formula, variadicFormula} from "../engine/formula.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {
@@ -22,48 +22,59 @@ import {
   withLocation
 } from "../engine/value.js";
 import type {BillLineValues} from "../model/bill.js";
-import {rowById} from "../model/catalog-lookup.js";
+import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {formatList, formatNumber} from "../text/format.js";
 import {
-  createdMachines,
-  type HostSetting,
-  hostSettingOf,
-  isObjectStorage,
-  keepsData,
-  machineOn,
-  memoryOfPart,
-  vcpuOfPart
+  roundUpToVmSizes,
+  type HostPackingSettings,
+  getHostPackingSettings,
+  isObjectStorageLine,
+  needsDataDisk,
+  buildVmGroup,
+  memoryPerVmFormula,
+  vcpuPerVmFormula
 } from "./host-packing.js";
-import {carriedLines, type HostsOf, weightsOf} from "./hosts.js";
-import {machinesOf, partText, wholeGiB} from "./instance-purchases.js";
-import {type FitOf, leastGiB, systemStorage} from "./instances.js";
+import {groupPricedLinesByRegion, type RegionServerPurchase, computeLineAllocationWeights} from "./hosts.js";
+import {getLineNodeCount, formatDividedOperand, formatVolumeSizeExpression} from "./instance-purchases.js";
+import {type BomLineInstanceFit, computeMinVolumeGiBForIops, getBootDiskGB} from "./instances.js";
 import {
   type CostablePlan,
   memoizeByLineSize,
   type PricedLines,
-  type Pricing,
-  type SizedLine,
-  sizeAt,
-  sizedLine
+  type PricingContext,
+  type LineSizing,
+  getLineSizeAtBound,
+  pickLineSizing
 } from "./pricing.js";
-import {hostOf, serverInput} from "./servers.js";
+import {computeHostSpec, getServerParameter} from "./servers.js";
 
 /** Cost lines together with the cloud instances or on-premises servers that they pay for. */
-export type Priced = PricedLines & {readonly fits: readonly FitOf[]; readonly hosts: readonly HostsOf[]};
+export type PricedInfrastructure = PricedLines & {
+  readonly fits: readonly BomLineInstanceFit[];
+  readonly hosts: readonly RegionServerPurchase[];
+};
 
 /** Summarizes the instances or VMs that a priced plan provisions. Orders and totals are computed on first access. */
-export function summarizePurchases(plan: CostablePlan, cost: Priced, pricing: Pricing): BoughtValues {
+export function summarizePurchases(
+  plan: CostablePlan,
+  cost: PricedInfrastructure,
+  pricing: PricingContext
+): ProvisionedHardwareValues {
   const onHosts = pricing.book.id === "onprem";
   const lines = onHosts ? listOnPremVms(plan, cost, pricing) : listCloudInstances(plan, cost, pricing);
   const orders = () =>
     onHosts && pricing.scenario.hosts === "new" ? listServerOrders(cost, pricing) : listInstanceOrders(lines);
-  return defineLazyProperties({lines}, {orders, totals: () => boughtTotals(lines)});
+  return defineLazyProperties({lines}, {orders, totals: () => sumProvisionedHardware(lines)});
 }
 
-function listCloudInstances({bill}: CostablePlan, {fits}: Priced, pricing: Pricing): BoughtLineValues[] {
+function listCloudInstances(
+  {bill}: CostablePlan,
+  {fits}: PricedInfrastructure,
+  pricing: PricingContext
+): BoughtLineValues[] {
   return fits.map((fit) => {
-    const line = rowById(bill, fit.lineId, "bill");
+    const line = getRowById(bill, fit.lineId, "bill");
     return {...getLineIdentity(line), ...describeInstances(line, fit, pricing), hosts: null};
   });
 }
@@ -72,14 +83,14 @@ function getLineIdentity({id: lineId, role, region, managementCluster}: BillLine
   return {lineId, role, region, managementCluster};
 }
 
-function listServerOrders({lines, hosts}: Priced, pricing: Pricing): HardwareOrder[] {
+function listServerOrders({lines, hosts}: PricedInfrastructure, pricing: PricingContext): HardwareOrder[] {
   const server = hosts[0]?.server ?? "";
   const servers = lines.filter(({kind}) => kind === "server");
   if (!servers.length) return [];
   const counts = servers.map(({id, quantity}) => withLocation(id, quantity));
   const count = sumValues("Hosts", "hosts", counts);
-  const cores = serverInput("cores", server, pricing);
-  const memoryGiB = serverInput("memory-gib", server, pricing);
+  const cores = getServerParameter("cores", server, pricing);
+  const memoryGiB = getServerParameter("memory-gib", server, pricing);
   return [{id: "host", count, cores, memoryGiB}];
 }
 
@@ -102,15 +113,15 @@ function listInstanceOrders(lines: readonly BoughtLineValues[]): HardwareOrder[]
   return orders.sort((a, b) => size(b) - size(a) || (a.id < b.id ? -1 : 1));
 }
 
-const storageOfDisks = variadicFormula((...terms) => `${GB_PER_GIB} × (${sumOfProducts.write(...terms)})`);
+const storageOfDisks = variadicFormula((...terms) => `${GB_PER_GIB} × (${sumOfProductsFormula.format(...terms)})`);
 
 /** Totals the VM count, vCPU, memory and disk space of provisioned lines. */
-export function boughtTotals(lines: readonly BoughtLineValues[]): BoughtValues["totals"] {
+export function sumProvisionedHardware(lines: readonly BoughtLineValues[]): ProvisionedHardwareValues["totals"] {
   if (!lines.length) return createEmptyTotals();
 
   const products = (label: string, unit: string, size: "vcpu" | "memoryGiB") => {
     const terms = lines.flatMap((line) => [withLocation(line.lineId, line.count), line[size]]);
-    return figure(label, unit, sumOfProducts, ...terms);
+    return figure(label, unit, sumOfProductsFormula, ...terms);
   };
   const disks = lines.flatMap(({lineId, count, disk, systemDisk}) => [
     ...(disk ? [withLocation(lineId, count), disk.sizeGiB] : []),
@@ -118,14 +129,14 @@ export function boughtTotals(lines: readonly BoughtLineValues[]): BoughtValues["
   ]);
 
   return {
-    instances: sumOfCounts(hardwareNames.nodes, "machines", lines),
-    vcpu: products(hardwareNames.vcpu, "vCPU", "vcpu"),
-    memoryGiB: products(hardwareNames.memoryGiB, "GiB", "memoryGiB"),
-    storageGB: figure(hardwareNames.storageGB, "GB", storageOfDisks, ...disks)
+    instances: sumOfCounts(hardwareTotalLabels.nodes, "machines", lines),
+    vcpu: products(hardwareTotalLabels.vcpu, "vCPU", "vcpu"),
+    memoryGiB: products(hardwareTotalLabels.memoryGiB, "GiB", "memoryGiB"),
+    storageGB: figure(hardwareTotalLabels.storageGB, "GB", storageOfDisks, ...disks)
   };
 }
 
-function createEmptyTotals(): BoughtValues["totals"] {
+function createEmptyTotals(): ProvisionedHardwareValues["totals"] {
   const none = (unit: string) => fixedRange(fromScenario("priceBook", "No priced items", unit, 0));
   return {instances: none("machines"), vcpu: none("vCPU"), memoryGiB: none("GiB"), storageGB: none("GB")};
 }
@@ -139,17 +150,19 @@ function machineCountFormula(parts: number) {
   return formula(parts === 1 ? "{units}" : `{units} × ${parts}`);
 }
 
-function describeInstances(line: BillLineValues, fit: FitOf, pricing: Pricing) {
+function describeInstances(line: BillLineValues, fit: BomLineInstanceFit, pricing: PricingContext) {
   const {book} = pricing;
   const {chosen} = fit;
   const {system} = chosen.plan;
   const size = (column: "vcpu" | "memoryGiB") =>
-    eachBound((bound) => fromTable(priceFile(book.id, "shapes"), getShape(book, chosen[bound].instance), column));
+    buildRange((bound) =>
+      fromTable(getPriceTablePath(book.id, "shapes"), getShape(book, chosen[bound].instance), column)
+    );
   return {
     item: chosen.plan.instance,
     itemAtHigh: chosen.high.instance,
-    count: eachBound((bound) =>
-      figure("Instances", "instances", machineCountFormula(chosen[bound].parts), machinesOf(line, bound))
+    count: buildRange((bound) =>
+      figure("Instances", "instances", machineCountFormula(chosen[bound].parts), getLineNodeCount(line, bound))
     ),
     vcpu: size("vcpu"),
     memoryGiB: size("memoryGiB"),
@@ -158,24 +171,33 @@ function describeInstances(line: BillLineValues, fit: FitOf, pricing: Pricing) {
   };
 }
 
-function describeBootDisk(item: string, minGiB: number, {catalog}: Pricing): SystemDisk {
-  return {item, sizeGiB: figure("Boot disk size", "GiB", diskSizeFormula(1, minGiB), systemStorage(catalog))};
+function describeBootDisk(item: string, minGiB: number, {catalog}: PricingContext): SystemDisk {
+  return {item, sizeGiB: figure("Boot disk size", "GiB", diskSizeFormula(1, minGiB), getBootDiskGB(catalog))};
 }
 
 const findVolume = (item: string, book: PriceBook) => book.volumes.find(({id}) => id === `${book.id}/${item}`);
 
-const diskSizeFormula = (parts: number, minGiB: number) => formula(wholeGiB(minGiB, partText("storage in GB", parts)));
+const diskSizeFormula = (parts: number, minGiB: number) =>
+  formula(formatVolumeSizeExpression(minGiB, formatDividedOperand("storage in GB", parts)));
 
-function describeDataDisk(line: BillLineValues, {chosen, warnings}: FitOf, pricing: Pricing): BoughtDisk | null {
+function describeDataDisk(
+  line: BillLineValues,
+  {chosen, warnings}: BomLineInstanceFit,
+  pricing: PricingContext
+): ProvisionedDisk | null {
   const {volume: item} = chosen.plan.disk;
   if (item === "none") return null;
   const volume = findVolume(item, pricing.book);
   const requiredIops = line.iops === null ? 0 : representativeNumber(line.iops);
 
-  const sizeGiB = eachBound((bound) => {
+  const sizeGiB = buildRange((bound) => {
     const {parts, disk} = chosen[bound];
     const isFixedSize = volume?.minGiB === volume?.maxGiB;
-    const minSizeGiB = volume ? (isFixedSize ? disk.sizeGiB : (leastGiB(requiredIops / parts, {volume}) ?? 0)) : 0;
+    const minSizeGiB = volume
+      ? isFixedSize
+        ? disk.sizeGiB
+        : (computeMinVolumeGiBForIops(requiredIops / parts, {volume}) ?? 0)
+      : 0;
     return figure("Disk size", "GiB", diskSizeFormula(parts, minSizeGiB), line.storageGB[bound]);
   });
   const iops = volume
@@ -184,9 +206,14 @@ function describeDataDisk(line: BillLineValues, {chosen, warnings}: FitOf, prici
   return {item, sizeGiB, iops, targets: warnings.includes("latency-unknown") ? "unknown" : "met"};
 }
 
-function computeVolumeIops({iops}: BillLineValues, volume: VolumeRow, sizeGiB: Value, pricing: Pricing): Value {
+function computeVolumeIops(
+  {iops}: BillLineValues,
+  volume: VolumeTypeRow,
+  sizeGiB: Value,
+  pricing: PricingContext
+): Value {
   const cell = (column: "includedIops" | "iopsPerGiB" | "maxIops") =>
-    fromTable(priceFile(pricing.book.id, "volumes"), volume, column);
+    fromTable(getPriceTablePath(pricing.book.id, "volumes"), volume, column);
   const iopsFigure = figure("Disk IOPS", "IOPS");
   if (volume.iopsBy === "size")
     return iopsFigure`
@@ -196,25 +223,25 @@ function computeVolumeIops({iops}: BillLineValues, volume: VolumeRow, sizeGiB: V
   return iopsFigure`max(${cell("includedIops")}, ${iops})`;
 }
 
-function getLocalIops(instance: string, {book}: Pricing): Value | null {
+function getLocalIops(instance: string, {book}: PricingContext): Value | null {
   const shape = getShape(book, instance);
-  return shape.localIops === null ? null : fromTable(priceFile(book.id, "shapes"), shape, "localIops");
+  return shape.localIops === null ? null : fromTable(getPriceTablePath(book.id, "shapes"), shape, "localIops");
 }
 
 const getShape = ({id, shapes}: PriceBook, instance: string) =>
-  rowById(shapes, `${id}/${instance}`, priceFile(id, "shapes"));
+  getRowById(shapes, `${id}/${instance}`, getPriceTablePath(id, "shapes"));
 
-function listOnPremVms(plan: CostablePlan, cost: Priced, pricing: Pricing): BoughtLineValues[] {
-  const setting = hostSettingOf(hostOf(pricing, cost.hosts[0]?.server), pricing);
+function listOnPremVms(plan: CostablePlan, cost: PricedInfrastructure, pricing: PricingContext): BoughtLineValues[] {
+  const setting = getHostPackingSettings(computeHostSpec(pricing, cost.hosts[0]?.server), pricing);
   const shares = new Map(
     cost.lines.flatMap(({kind, lineId, quantity}) => (kind === "hosts" ? [[lineId, quantity]] : []))
   );
-  return carriedLines(plan, cost, pricing).flatMap(({region, lines}) => {
+  return groupPricedLinesByRegion(plan, cost, pricing).flatMap(({region, lines}) => {
     const hostShares =
       pricing.scenario.hosts === "existing" ? shares : allocateServerShares(region, lines, cost, pricing);
     return lines.flatMap((line) => {
       const hosts = hostShares.get(line.id);
-      return hosts && !isObjectStorage(line)
+      return hosts && !isObjectStorageLine(line)
         ? Object.assign(getLineIdentity(line), describeVms(line, setting, pricing), {hosts})
         : [];
     });
@@ -222,25 +249,30 @@ function listOnPremVms(plan: CostablePlan, cost: Priced, pricing: Pricing): Boug
 }
 
 /** Returns each BOM line's share of the servers bought for its region, as a fractional number of servers. */
-function allocateServerShares(region: string, lines: readonly BillLineValues[], cost: Priced, pricing: Pricing) {
+function allocateServerShares(
+  region: string,
+  lines: readonly BillLineValues[],
+  cost: PricedInfrastructure,
+  pricing: PricingContext
+) {
   const hosts = cost.lines.find((line) => line.kind === "server" && line.region === region)?.quantity;
   if (!hosts || !lines.length) return new Map<string, Range<Value>>();
-  const weights = weightsOf(lines, pricing);
+  const weights = computeLineAllocationWeights(lines, pricing);
   const totalWeight = sumValues("Total allocation weight", "", weights);
   const computeShare = (weight: Value) =>
     figure("Allocated share of servers", "hosts")`{hosts}${hosts} × {weight}${weight} / {total weight}${totalWeight}`;
   return new Map(lines.map(({id}, index) => [id, computeShare(weights[index] as Value)]));
 }
 
-const describeVms = memoizeByLineSize((line, setting: HostSetting, pricing: Pricing) => {
-  const rounded = createdMachines(line, pricing);
-  const numbers = {line: sizedLine(rounded), setting};
-  const parts = eachBound((bound) =>
+const describeVms = memoizeByLineSize((line, setting: HostPackingSettings, pricing: PricingContext) => {
+  const rounded = roundUpToVmSizes(line, pricing);
+  const numbers = {line: pickLineSizing(rounded), setting};
+  const parts = buildRange((bound) =>
     branchOnFields(numbers, ({line, setting}) => countVmsPerNode(line, setting, bound))
   );
   const perVm = (label: string, unit: string, buildFormula: (parts: number) => Formula, size: Range<Value>) =>
-    eachBound((bound) => figure(label, unit, buildFormula(parts[bound]), size[bound]));
-  const disk = (): BoughtDisk => ({
+    buildRange((bound) => figure(label, unit, buildFormula(parts[bound]), size[bound]));
+  const disk = (): ProvisionedDisk => ({
     item: "hosts",
     sizeGiB: perVm("Disk size", "GiB", (parts) => diskSizeFormula(parts, 0), line.storageGB),
     iops: line.iops,
@@ -250,26 +282,28 @@ const describeVms = memoizeByLineSize((line, setting: HostSetting, pricing: Pric
   return {
     item: "virtual machine",
     itemAtHigh: "virtual machine",
-    count: eachBound((bound) => figure("VMs", "machines", machineCountFormula(parts[bound]), machinesOf(line, bound))),
-    vcpu: perVm("vCPU per VM", "vCPU", vcpuOfPart, line.vcpu),
+    count: buildRange((bound) =>
+      figure("VMs", "machines", machineCountFormula(parts[bound]), getLineNodeCount(line, bound))
+    ),
+    vcpu: perVm("vCPU per VM", "vCPU", vcpuPerVmFormula, line.vcpu),
     ...(line.unsharedVcpu && {unsharedVcpu: line.unsharedVcpu}),
-    memoryGiB: perVm("RAM per VM", "GiB", memoryOfPart, line.memoryGiB),
-    disk: keepsData(line) ? disk() : null,
-    systemDisk: keepsData(line) ? null : describeBootDisk("hosts", 0, pricing)
+    memoryGiB: perVm("RAM per VM", "GiB", memoryPerVmFormula, line.memoryGiB),
+    disk: needsDataDisk(line) ? disk() : null,
+    systemDisk: needsDataDisk(line) ? null : describeBootDisk("hosts", 0, pricing)
   };
 });
 
-function countVmsPerNode(line: SizedLine, setting: Evaluated<HostSetting>, bound: Bound): number {
-  const {nodes, count} = sizeAt(line, bound);
+function countVmsPerNode(line: LineSizing, setting: Evaluated<HostPackingSettings>, bound: RangeBound): number {
+  const {nodes, count} = getLineSizeAtBound(line, bound);
   const units = Math.max(nodes, count);
-  return units > 0 ? machineOn(line, bound, setting).count / units : 1;
+  return units > 0 ? buildVmGroup(line, bound, setting).count / units : 1;
 }
 
 /** Whether a disk meets its line's performance targets. It is "unknown" if the disk's write latency is unpublished. */
 type TargetsMet = "met" | "missed" | "unknown";
 
 /** The data disk that is provisioned for each VM of a BOM line. */
-export interface BoughtDisk {
+export interface ProvisionedDisk {
   /** A volume type such as `gp3`, `local` for the instance's NVMe, or `hosts` for the disks of on-premises hosts. */
   readonly item: string;
   readonly sizeGiB: Range<Value>;
@@ -285,7 +319,7 @@ interface SystemDisk {
 
 interface BoughtLineValues {
   readonly lineId: string;
-  readonly role: Role;
+  readonly role: BillRole;
   readonly region: string;
   readonly managementCluster: string | null;
   /** The cloud instance type, or `virtual machine` on premises. */
@@ -297,7 +331,7 @@ interface BoughtLineValues {
   /** The vCPU per VM that need dedicated cores, if the VM's other vCPU are overcommitted. */
   readonly unsharedVcpu?: Value;
   readonly memoryGiB: Range<Value>;
-  readonly disk: BoughtDisk | null;
+  readonly disk: ProvisionedDisk | null;
   readonly systemDisk: SystemDisk | null;
   /** The line's share of on-premises hosts as a fractional host count, such as 0.4. It is `null` in a cloud. */
   readonly hosts: Range<Value> | null;
@@ -312,7 +346,7 @@ interface HardwareOrder {
 }
 
 /** The hardware that a plan provisions to meet its BOM. BOM lines without a price are omitted. */
-export interface BoughtValues {
+export interface ProvisionedHardwareValues {
   readonly lines: readonly BoughtLineValues[];
   /** The instance types, VM sizes or servers to order, sorted by total vCPU in descending order. */
   readonly orders: readonly HardwareOrder[];
@@ -326,12 +360,12 @@ export interface BoughtValues {
 }
 
 /** The provisioned hardware of a plan, evaluated to plain numbers. */
-export type Bought = Evaluated<BoughtValues>;
+export type ProvisionedHardware = Evaluated<ProvisionedHardwareValues>;
 /** The VMs that are provisioned for one BOM line, evaluated to plain numbers. */
-export type BoughtLine = Evaluated<BoughtLineValues>;
+export type ProvisionedLine = Evaluated<BoughtLineValues>;
 
 /** The display labels for hardware totals. Nodes are called VMs both in a cloud and on premises. */
-export const hardwareNames = {
+export const hardwareTotalLabels = {
   hosts: "New servers",
   nodes: "VMs",
   vcpu: "Total vCPU",
@@ -340,14 +374,14 @@ export const hardwareNames = {
 } as const;
 
 /** A change in the number of cloud instances of one type. `added` is negative if instances are replaced. */
-export interface MachineChange {
+export interface InstanceCountChange {
   readonly item: string;
   /** @TJS-type integer */
   readonly added: number;
 }
 
 /** Sums instance changes by type, and omits types whose net change is 0. */
-export function addChanges(changes: readonly MachineChange[]): MachineChange[] {
+export function sumInstanceChangesByType(changes: readonly InstanceCountChange[]): InstanceCountChange[] {
   const byItem = rollup(
     changes,
     (matching) => sum(matching, ({added}) => added),
@@ -357,8 +391,11 @@ export function addChanges(changes: readonly MachineChange[]): MachineChange[] {
 }
 
 /** Describes the instances to add and those they replace, such as "3 × r6i.2xlarge". Returns "" if none are added. */
-export function changeWords(changes: readonly MachineChange[], catalog: Pick<Catalog, "sentences">): string {
-  const formatTypes = (selected: readonly MachineChange[]) =>
+export function describeInstanceChanges(
+  changes: readonly InstanceCountChange[],
+  catalog: Pick<Catalog, "sentences">
+): string {
+  const formatTypes = (selected: readonly InstanceCountChange[]) =>
     formatList(selected.map(({item, added}) => `${formatNumber(Math.abs(added))} × ${item}`));
   const additions = formatTypes(changes.filter(({added}) => added > 0));
   const removals = formatTypes(changes.filter(({added}) => added < 0));

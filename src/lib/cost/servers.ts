@@ -2,24 +2,24 @@
 // licenses, electricity and rack space.
 
 import type {Catalog} from "../catalog/tables.js";
-import {cents, fractionOf, product, sum} from "../engine/common-formulas.js";
+import {roundedCostFormula, fractionOfTotalFormula, productFormula, sumFormula} from "../engine/common-formulas.js";
 import {fixedRange, type Range} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
 import {branchOn, figure, fromScenario, type Value} from "../engine/value.js";
 import {
   type CostLineValues,
-  costInput,
-  hostInput,
-  inputRow,
-  itemName,
-  ownSource,
-  type Pricing,
-  pricedLine
+  getCostParameter,
+  getOnPremParameter,
+  findCostParameterRow,
+  getCostItemLabel,
+  customPriceSource,
+  type PricingContext,
+  createCostLine
 } from "./pricing.js";
 
 /** The capacity that one on-premises host has for VMs, and its power draw. */
-export interface Host {
+export interface HostSpec {
   readonly cores: Value;
   readonly memoryGiB: Value;
   /** The usable disk space in GB, after replication and the fill limit. */
@@ -34,21 +34,22 @@ export interface Host {
 const sizedInputs = ["server-usd", "cores", "memory-gib", "disk-tb"] as const;
 
 /** Returns a cost parameter for a server model such as "one-socket". The default model is "". */
-export function serverInput(name: string, size: string, pricing: Pricing): Value {
+export function getServerParameter(name: string, size: string, pricing: PricingContext): Value {
   const isSized = size !== "" && sizedInputs.some((sizedName) => sizedName === name);
-  return costInput(`onprem/${isSized ? `${size}/` : ""}${name}`, pricing);
+  return getCostParameter(`onprem/${isSized ? `${size}/` : ""}${name}`, pricing);
 }
 
 /**
  * Lists the server models that a plan may buy. There is only one if the catalog fixes the model, or if the user
  * overrides the default server's price or size.
  */
-export function serverSizes({book, scenario}: Pricing): readonly string[] {
+export function listServerModels({book, scenario}: PricingContext): readonly string[] {
   if (book.server !== undefined) return [book.server];
   const isCustomized = sizedInputs.some((name) => {
     const id = `onprem/${name}`;
     return (
-      Object.hasOwn(scenario.prices, id) || book.host.some((row) => row.id === id && row.source === ownSource.source)
+      Object.hasOwn(scenario.prices, id) ||
+      book.host.some((row) => row.id === id && row.source === customPriceSource.source)
     );
   });
   if (isCustomized) return [""];
@@ -57,7 +58,7 @@ export function serverSizes({book, scenario}: Pricing): readonly string[] {
 }
 
 /** Returns a catalog that can only buy one server model, so that later purchases match earlier ones. It is cached. */
-export const withServer = memoize((server: string | undefined, catalog: Catalog): Catalog => {
+export const withFixedServerModel = memoize((server: string | undefined, catalog: Catalog): Catalog => {
   const {prices} = catalog;
   if (server === undefined || !prices) return catalog;
   return {...catalog, prices: {...prices, server}};
@@ -74,9 +75,9 @@ const hostWatts = formula(
 );
 
 /** Computes the VM capacity and power draw of a server model, optionally with hard drives for object storage. */
-export function hostOf(pricing: Pricing, size = "", hasDrives = false): Host {
+export function computeHostSpec(pricing: PricingContext, size = "", hasDrives = false): HostSpec {
   const fromParameters = (label: string, unit: string, rule: Formula, ...names: string[]) =>
-    figure(label, unit, rule, ...names.map((name) => serverInput(name, size, pricing)));
+    figure(label, unit, rule, ...names.map((name) => getServerParameter(name, size, pricing)));
   const allocatable = (what: string, unit: string, name: string) =>
     fromParameters(
       `${what} available to VMs per host`,
@@ -100,7 +101,7 @@ export function hostOf(pricing: Pricing, size = "", hasDrives = false): Host {
           "fill-limit"
         )
       : fromScenario("hosts", "Hard drive capacity per host", "GB", 0),
-    iops: costInput("onprem/disk-iops", pricing),
+    iops: getCostParameter("onprem/disk-iops", pricing),
     watts: fromParameters("Power draw per host", "W", hostWatts, ...processorInputs, ...otherInputs)
   };
 }
@@ -116,19 +117,20 @@ interface Equipment {
 }
 
 /** Returns the price, power draw and support rate of one server's hard drives. */
-export function drivesOf(pricing: Pricing): Equipment {
-  const input = (name: string) => hostInput(name, pricing);
+export function getHardDriveSpec(pricing: PricingContext): Equipment {
+  const input = (name: string) => getOnPremParameter(name, pricing);
   const watts = figure("Hard drive power draw per server", "W")`
     {TB}${input("drives-tb")} × {W/TB}${input("watts-per-drives-tb")}`;
   return {price: input("drives-usd"), watts, support: input("support-rate")};
 }
 
 /** Returns annual support as a fraction of a server's price. The user's rate takes precedence over the model's rate. */
-function getSupportRate(size: string, pricing: Pricing): Value {
-  const [, defaultRow] = inputRow("onprem/support-rate", pricing.book);
+function getSupportRate(size: string, pricing: PricingContext): Value {
+  const [, defaultRow] = findCostParameterRow("onprem/support-rate", pricing.book);
   const modelRateId = `onprem/${size}/support-rate`;
-  const isOverridden = Object.hasOwn(pricing.scenario.prices, defaultRow.id) || defaultRow.source === ownSource.source;
-  return costInput(
+  const isOverridden =
+    Object.hasOwn(pricing.scenario.prices, defaultRow.id) || defaultRow.source === customPriceSource.source;
+  return getCostParameter(
     !isOverridden && pricing.book.host.some(({id}) => id === modelRateId) ? modelRateId : defaultRow.id,
     pricing
   );
@@ -137,8 +139,8 @@ function getSupportRate(size: string, pricing: Pricing): Value {
 const yearlyShare = formula("{price} × {annual rate} / 12");
 
 /** Returns the amortized monthly cost of one server in USD, including support, licenses, electricity and rack space. */
-export function hostMonth(host: Host, size: string, pricing: Pricing): Value {
-  const input = (name: string) => serverInput(name, size, pricing);
+export function computeServerMonthlyCost(host: HostSpec, size: string, pricing: PricingContext): Value {
+  const input = (name: string) => getServerParameter(name, size, pricing);
   const rate = input("licence-usd-per-core");
   const licenses = figure("Licenses per month", "USD/month", yearlyShare, input("cores"), rate);
   const support = getSupportRate(size, pricing);
@@ -146,16 +148,22 @@ export function hostMonth(host: Host, size: string, pricing: Pricing): Value {
 }
 
 /** Returns the fraction of a host's amortized monthly cost that is depreciation. */
-export function priceInMonth(pricing: Pricing): Value {
-  const price = serverInput("server-usd", "", pricing);
-  const months = costInput("onprem/amortisation-months", pricing);
+export function computeDepreciationShare(pricing: PricingContext): Value {
+  const price = getServerParameter("server-usd", "", pricing);
+  const months = getCostParameter("onprem/amortisation-months", pricing);
   const share = figure("Depreciation per month", "USD/month", monthlyDepreciation, price, months);
-  return figure("Depreciation share of host cost", "ratio", fractionOf, share, hostMonth(hostOf(pricing), "", pricing));
+  return figure(
+    "Depreciation share of host cost",
+    "ratio",
+    fractionOfTotalFormula,
+    share,
+    computeServerMonthlyCost(computeHostSpec(pricing), "", pricing)
+  );
 }
 
 /** Returns the amortized monthly cost of one server's hard drives in USD, including support, power and rack space. */
-export function drivesMonth(pricing: Pricing): Value {
-  return computeMonthlyCost("Hard drive cost", drivesOf(pricing), pricing);
+export function computeHardDriveMonthlyCost(pricing: PricingContext): Value {
+  return computeMonthlyCost("Hard drive cost", getHardDriveSpec(pricing), pricing);
 }
 
 /** The straight-line depreciation per month, over a period of at least one month. */
@@ -168,10 +176,10 @@ const kilowattHours = formula("{hosts} × {W per host} / 1000 × 730 × {PUE}");
 function computeMonthlyCost(
   name: string,
   {price, watts, support}: Equipment,
-  pricing: Pricing,
+  pricing: PricingContext,
   ...extraCosts: Value[]
 ): Value {
-  const input = (id: string) => hostInput(id, pricing);
+  const input = (id: string) => getOnPremParameter(id, pricing);
   const usd = (what: string, rule: Formula, ...terms: Value[]) =>
     figure(`${what} per month`, "USD/month", rule, ...terms);
   const oneHost = fromScenario("hosts", "One host", "hosts", 1);
@@ -179,12 +187,12 @@ function computeMonthlyCost(
 
   return usd(
     name,
-    sum,
+    sumFormula,
     usd("Depreciation", monthlyDepreciation, price, input("amortisation-months")),
     usd("Support", yearlyShare, price, support),
     ...extraCosts,
-    usd("Electricity", product, energy, input("usd-per-kwh")),
-    usd("Rack space", product, figure("Power", "kW", kilowatts, oneHost, watts), input("usd-per-kw-month"))
+    usd("Electricity", productFormula, energy, input("usd-per-kwh")),
+    usd("Rack space", productFormula, figure("Power", "kW", kilowatts, oneHost, watts), input("usd-per-kw-month"))
   );
 }
 
@@ -192,13 +200,13 @@ function computeMonthlyCost(
 type Site = {readonly place: number; readonly region: string};
 
 /** Builds the cost lines for a region's servers: licenses, depreciation, support, electricity and rack space. */
-export function serverLines(
+export function buildServerCostLines(
   site: Site,
   hosts: Range<Value>,
-  {size, watts}: Host & {readonly size: string},
-  pricing: Pricing
+  {size, watts}: HostSpec & {readonly size: string},
+  pricing: PricingContext
 ): CostLineValues[] {
-  const input = (name: string) => serverInput(name, size, pricing);
+  const input = (name: string) => getServerParameter(name, size, pricing);
   const rate = input("licence-usd-per-core");
   const license = figure("Monthly license cost per server", "USD/host-month", yearlyShare, input("cores"), rate);
   const fields = {kind: "licence", item: "Licences", priced: "licence-usd-per-core", unit: "host-month"} as const;
@@ -208,33 +216,33 @@ export function serverLines(
   const priced = size ? `${size}/server-usd` : "server-usd";
   const server = {price: input("server-usd"), watts, support: getSupportRate(size, pricing)};
   const lines = priceEquipment({...site, kind: "server", item: "Server", priced}, server, hosts, pricing);
-  return hasLicense ? [lineOn(licenses, license, hosts, pricing), ...lines] : lines;
+  return hasLicense ? [createOnPremCostLine(licenses, license, hosts, pricing), ...lines] : lines;
 }
 
 /** Builds the cost lines for a region's hard drives: depreciation, support, electricity and rack space. */
-export function drivesLines(site: Site, servers: Range<Value>, pricing: Pricing): CostLineValues[] {
+export function buildHardDriveCostLines(site: Site, servers: Range<Value>, pricing: PricingContext): CostLineValues[] {
   const fields = {...site, kind: "drives", item: "Hard drives of a server", priced: "drives-usd"} as const;
-  return priceEquipment(fields, drivesOf(pricing), servers, pricing);
+  return priceEquipment(fields, getHardDriveSpec(pricing), servers, pricing);
 }
 
 function priceEquipment(
   {place, region, kind, item, priced}: Site & Pick<HostLine, "kind" | "item" | "priced">,
   {price, watts, support: rate}: Equipment,
   count: Range<Value>,
-  pricing: Pricing
+  pricing: PricingContext
 ): CostLineValues[] {
-  const input = (id: string) => hostInput(id, pricing);
+  const input = (id: string) => getOnPremParameter(id, pricing);
   const forAllUnits = (label: string, unit: string, rule: Formula, ...terms: Value[]) =>
     figure(label, unit, rule, count, ...terms);
   const line = (fields: Pick<HostLine, "kind" | "item" | "priced" | "unit">, price: Value, quantity: Range<Value>) => {
     const idSuffix = kind === "server" || fields.kind === kind ? fields.kind : `${kind}-${fields.kind}`;
-    return lineOn({...fields, id: `region${place}/${idSuffix}`, region}, price, quantity, pricing);
+    return createOnPremCostLine({...fields, id: `region${place}/${idSuffix}`, region}, price, quantity, pricing);
   };
 
   const unit = "host-month";
   const supportName = kind === "server" ? "Support" : "Support of hard drives";
   const perMonth = figure(
-    `${itemName(item)}: depreciation per month`,
+    `${getCostItemLabel(item)}: depreciation per month`,
     `USD/${unit}`,
     monthlyDepreciation,
     price,
@@ -243,7 +251,7 @@ function priceEquipment(
   const support = figure("Support per month", `USD/${unit}`, yearlyShare, price, rate);
   const energy = forAllUnits("Energy per month", "kWh", kilowattHours, watts, input("pue"));
   const power = forAllUnits(kind === "server" ? "Server power draw" : "Hard drive power draw", "kW", kilowatts, watts);
-  const upfront = figure(`${itemName(item)}: upfront cost`, "USD", cents, price, count);
+  const upfront = figure(`${getCostItemLabel(item)}: upfront cost`, "USD", roundedCostFormula, price, count);
 
   return [
     {...line({kind, item, priced, unit}, perMonth, count), upfront},
@@ -259,13 +267,13 @@ interface HostLine extends Pick<CostLineValues, "id" | "region" | "kind" | "item
 }
 
 /** Builds a regional cost line whose provenance comes from an `onprem/` parameter. */
-export function lineOn(
+export function createOnPremCostLine(
   {priced, ...fields}: HostLine,
   price: Value,
   quantity: Range<Value>,
-  pricing: Pricing
+  pricing: PricingContext
 ): CostLineValues {
-  const [, row] = inputRow(`onprem/${priced}`, pricing.book);
+  const [, row] = findCostParameterRow(`onprem/${priced}`, pricing.book);
   const identity = {...fields, priceId: row.id, lineId: null, role: null, managementCluster: null};
-  return pricedLine(identity, fixedRange(price), quantity, row, pricing);
+  return createCostLine(identity, fixedRange(price), quantity, row, pricing);
 }

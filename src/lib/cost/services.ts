@@ -1,27 +1,27 @@
 // Prices the cloud services other than instances and disks: object storage, managed control planes, networking and
 // managed Prometheus.
 
-import {sumOver} from "../engine/common-formulas.js";
+import {sumValuesBy} from "../engine/common-formulas.js";
 import type {Range} from "../engine/estimates.js";
 import {figure, fromScenario, type Operand, type Value} from "../engine/value.js";
 import type {BillLineValues} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
-import {GLOBAL} from "../scenario/parse.js";
-import {createSizingContext, fleetLoad} from "../sizing/base/context.js";
-import {sentSeries} from "../sizing/demand/demand.js";
-import {eachOf, hostedClusters} from "../sizing/demand/hosted-control-planes.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
+import {createSizingContext, computeFleetLoad} from "../sizing/base/context.js";
+import {estimateWorkloadClusterSeries} from "../sizing/demand/demand.js";
+import {getPerHostedControlPlaneValue, countHostedControlPlanes} from "../sizing/demand/hosted-control-planes.js";
 import {
   type CostablePlan,
   type CostKind,
   type CostLineValues,
-  onFleet,
-  onLine,
+  createFleetCostOwner,
+  createBomLineCostOwner,
   type PricedLines,
-  type Pricing,
-  priceRegionOf,
-  pricesOf,
-  serviceLines,
-  trafficInput
+  type PricingContext,
+  findPriceRegion,
+  findPriceTiers,
+  priceTieredUsage,
+  getTrafficParameter
 } from "./pricing.js";
 
 /** A BOM line that uses cloud services, with the price region (`place`) that it is priced in. */
@@ -29,7 +29,7 @@ interface ServiceUsage {
   readonly line: BillLineValues;
   readonly plan: CostablePlan;
   readonly place: string;
-  readonly pricing: Pricing;
+  readonly pricing: PricingContext;
 }
 
 const priceService = (
@@ -38,7 +38,13 @@ const priceService = (
   idSuffix: string,
   kind: CostKind,
   used: Operand
-) => serviceLines(pricesOf(pricing.book, place, item), onLine(line, idSuffix, kind), used, pricing);
+) =>
+  priceTieredUsage(
+    findPriceTiers(pricing.book, place, item),
+    createBomLineCostOwner(line, idSuffix, kind),
+    used,
+    pricing
+  );
 
 const monthlyHours = (what: string, count: Value) => figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
 
@@ -47,7 +53,7 @@ const monthlyHours = (what: string, count: Value) => figure(`Hours per month (${
  * Prometheus writes its own blocks, and the compactor and stores poll every block however small it is.
  * Source: Thanos, issue 2643.
  */
-export function storageLines(usage: ServiceUsage, objectTB: Range<Value>): CostLineValues[] {
+export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: Range<Value>): CostLineValues[] {
   const {line, plan, place, pricing} = usage;
   const {input, rule, constant} = createSizingContext(pricing.scenario, pricing.catalog);
   const days = figure("Block lifetime", "days")`
@@ -55,21 +61,27 @@ export function storageLines(usage: ServiceUsage, objectTB: Range<Value>): CostL
   const blocks = figure("Blocks in object storage", "blocks")`
     {management clusters}${plan.management.clusters} × {replicas}${rule("prometheus-replicas")}
     × ({resolutions}${input("resolutions")} × {days}${days} / {days per block}${rule("compactor-days")}
-    + {recent blocks}${trafficInput("recent-blocks", pricing)})`;
+    + {recent blocks}${getTrafficParameter("recent-blocks", pricing)})`;
 
   const storeLines = plan.bill.filter(({role}) => role === "thanos-store");
-  const stores = sumOver("Thanos stores", "instances", storeLines, ({instances, nodes}) => instances ?? nodes.plan);
+  const stores = sumValuesBy("Thanos stores", "instances", storeLines, ({instances, nodes}) => instances ?? nodes.plan);
   const reads = figure("Object storage reads per month", "thousand requests")`
-    {blocks}${blocks} × ({compactor reads}${trafficInput("compactor-reads", pricing)}
-    + {stores}${stores} × {reads per store}${trafficInput("store-reads", pricing)}) × 730 / 1000`;
+    {blocks}${blocks} × ({compactor reads}${getTrafficParameter("compactor-reads", pricing)}
+    + {stores}${stores} × {reads per store}${getTrafficParameter("store-reads", pricing)}) × 730 / 1000`;
   const writes = figure("Object storage write and list requests per month", "thousand requests")`
-    ({list requests per hour}${trafficInput("lists", pricing)} + {TB}${objectTB} / ({days}${days.likely} × 24)
-    × {writes per TB}${trafficInput("writes-per-tb", pricing)}) × 730 / 1000`;
+    ({list requests per hour}${getTrafficParameter("lists", pricing)} + {TB}${objectTB} / ({days}${days.likely} × 24)
+    × {writes per TB}${getTrafficParameter("writes-per-tb", pricing)}) × 730 / 1000`;
 
   const gib = figure("Object storage", "GiB-month")`1000 × {TB}${objectTB} / 1.073741824`;
-  const capacity = pricesOf(pricing.book, place, "object/capacity");
+  const capacity = findPriceTiers(pricing.book, place, "object/capacity");
   return [
-    ...serviceLines(capacity, onLine(line, "", "object"), gib, pricing, (_, tier) => `${line.id}/tier-${tier}`),
+    ...priceTieredUsage(
+      capacity,
+      createBomLineCostOwner(line, "", "object"),
+      gib,
+      pricing,
+      (_, tier) => `${line.id}/tier-${tier}`
+    ),
     ...priceService(usage, "object/read", "reads", "object", reads),
     ...priceService(usage, "object/write", "writes", "object", writes)
   ];
@@ -79,7 +91,7 @@ export function storageLines(usage: ServiceUsage, objectTB: Range<Value>): CostL
  * Prices a managed control plane. The extended support fee replaces the standard fee. The fee for a larger tier is
  * added on top, for management clusters only.
  */
-export function feeLines(usage: ServiceUsage): CostLineValues[] {
+export function priceManagedControlPlane(usage: ServiceUsage): CostLineValues[] {
   const {extendedSupport, controlPlaneTier: tier} = usage.pricing.scenario;
   const hours = monthlyHours(
     "managed control plane",
@@ -95,7 +107,7 @@ export function feeLines(usage: ServiceUsage): CostLineValues[] {
  * Prices a management cluster's load balancers, NAT gateways and their public addresses. A managed control plane
  * includes its load balancer. Hosted control planes either have one each or share one.
  */
-export function networkLines(usage: ServiceUsage): CostLineValues[] {
+export function priceCloudNetworking(usage: ServiceUsage): CostLineValues[] {
   const {role, managementCluster} = usage.line;
   if (managementCluster === null || (role !== "control-plane" && role !== "hosted-control-planes")) return [];
   const {catalog, book, scenario} = usage.pricing;
@@ -107,9 +119,10 @@ export function networkLines(usage: ServiceUsage): CostLineValues[] {
     const {managementClusters, canary} = usage.plan.demand;
     const load = managementClusters.find(({id}) => id === managementCluster) ?? canary;
     const hosted =
-      (load && hostedClusters(load, context)) ?? fromScenario("classes", "No hosted control planes", "clusters", 0);
+      (load && countHostedControlPlanes(load, context)) ??
+      fromScenario("classes", "No hosted control planes", "clusters", 0);
     const balancers = figure("Load balancers for hosted control planes", "load balancers")`
-      max(1, ceil({load balancers per control plane}${eachOf("balancers", context)} × {control planes}${hosted}))`;
+      max(1, ceil({load balancers per control plane}${getPerHostedControlPlaneValue("balancers", context)} × {control planes}${hosted}))`;
     return priceHourly("load-balancer", balancers);
   }
 
@@ -124,17 +137,20 @@ export function networkLines(usage: ServiceUsage): CostLineValues[] {
 }
 
 /** Prices the cloud's managed Prometheus. Each sample is billed once, and price tiers apply to the fleet's total. */
-export function metricsLines(pricing: Pricing): PricedLines {
+export function priceManagedMetrics(pricing: PricingContext): PricedLines {
   const {book, scenario, catalog} = pricing;
   if (!scenario.managedMetrics) return {lines: [], unpriced: []};
-  const tiers = pricesOf(book, priceRegionOf(GLOBAL, pricing) ?? "", "metrics/samples");
+  const tiers = findPriceTiers(book, findPriceRegion(GLOBAL_REGION, pricing) ?? "", "metrics/samples");
   const message = formatMessage(catalog, "unpriced/metrics");
   if (!tiers.length)
-    return {lines: [], unpriced: [{lineId: "metrics", region: GLOBAL, message, field: "managedMetrics"}]};
+    return {lines: [], unpriced: [{lineId: "metrics", region: GLOBAL_REGION, message, field: "managedMetrics"}]};
 
   const context = createSizingContext(scenario, catalog);
   const samples = figure("Samples per month", "million samples")`
-    {series}${sentSeries(fleetLoad(context), context)} / {scrape interval in s}${context.input("scrapeSeconds")}
+    {series}${estimateWorkloadClusterSeries(computeFleetLoad(context), context)} / {scrape interval in s}${context.input("scrapeSeconds")}
     × 2628000 / 1,000,000`;
-  return {lines: serviceLines(tiers, onFleet("metrics", "metrics", GLOBAL), samples, pricing), unpriced: []};
+  return {
+    lines: priceTieredUsage(tiers, createFleetCostOwner("metrics", "metrics", GLOBAL_REGION), samples, pricing),
+    unpriced: []
+  };
 }

@@ -1,27 +1,27 @@
 // Estimates and prices the data that the management plane transfers between cloud zones and regions.
 
 import {groups} from "d3-array";
-import {sumOver, sumValues} from "../engine/common-formulas.js";
+import {sumValuesBy, sumValues} from "../engine/common-formulas.js";
 import type {Range} from "../engine/estimates.js";
-import {branchOn, figure, type Operand, rangeOf, type Value} from "../engine/value.js";
-import {layoutConstant} from "../model/catalog-lookup.js";
+import {branchOn, figure, type Operand, toValueRange, type Value} from "../engine/value.js";
+import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {GLOBAL} from "../scenario/parse.js";
-import {constantOf, createSizingContext, type SizingContext} from "../sizing/base/context.js";
-import {type DemandValues, scrapedSeries} from "../sizing/demand/demand.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
+import {getDemandConstant, createSizingContext, type SizingContext} from "../sizing/base/context.js";
+import {type DemandValues, listScrapedSeriesCounts} from "../sizing/demand/demand.js";
 import {managementNodeCount} from "../sizing/nodes/node-groups.js";
-import {managedRegions} from "../sizing/placement/placement.js";
+import {listManagedRegions} from "../sizing/placement/placement.js";
 import type {MessageParams} from "../text/message-template.js";
 import {
   type CostablePlan,
-  onFleet,
+  createFleetCostOwner,
   type PricedLines,
-  type Pricing,
-  priceRegionOf,
-  pricesOf,
-  serviceLines,
-  trafficInput,
-  type Unpriced
+  type PricingContext,
+  findPriceRegion,
+  findPriceTiers,
+  priceTieredUsage,
+  getTrafficParameter,
+  type UnpricedItem
 } from "./pricing.js";
 
 /** The GiB per month that one region sends to another. If `from` equals `to`, the traffic is between zones. */
@@ -36,7 +36,7 @@ interface Flow {
 }
 
 /** A region and the management clusters that run in it. */
-interface RegionContext extends Pricing {
+interface RegionContext extends PricingContext {
   readonly plan: CostablePlan;
   readonly context: SizingContext;
   readonly region: string;
@@ -49,7 +49,7 @@ interface RegionContext extends Pricing {
 type Traffic = readonly [kind: string, gib: Operand, to?: string, from?: string];
 
 /** Lists all billable traffic flows of the plan's layout. */
-function listFlows(plan: CostablePlan, pricing: Pricing): Flow[] {
+function listFlows(plan: CostablePlan, pricing: PricingContext): Flow[] {
   const {scenario, catalog} = pricing;
   const context = createSizingContext(scenario, catalog);
   const first = scenario.regions[0]?.name ?? "";
@@ -63,7 +63,7 @@ function listFlows(plan: CostablePlan, pricing: Pricing): Flow[] {
       id: `region${index + 1}/${kind}`,
       from,
       to,
-      gib: rangeOf(gib)
+      gib: toValueRange(gib)
     }));
   });
 
@@ -81,23 +81,23 @@ function listGlobalTierTraffic(site: RegionContext): Traffic[] {
   const {plan, region, first, managers, catalog} = site;
   const traffic: Traffic[] = [];
   if (plan.bill.some(({role}) => role === "object-storage")) {
-    const stored = sumOver("Metrics stored", "GB", managers, ({prometheusDiskGB}) => prometheusDiskGB);
+    const stored = sumValuesBy("Metrics stored", "GB", managers, ({prometheusDiskGB}) => prometheusDiskGB);
     const queries = figure("Metrics queried per month", "GiB")`
-      {share queried}${trafficInput("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
+      {share queried}${getTrafficParameter("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
     if (region === first) return [["zone-queries", computeCrossZoneShare(queries, site)]];
     const blocks = computeSampleTraffic(
       "Blocks uploaded",
       sumStoredSeries(managers),
-      constantOf("bytes-per-sample", catalog),
+      getDemandConstant("bytes-per-sample", catalog),
       site
     );
     traffic.push(["upload", blocks, first], ["queries", queries, first]);
   }
 
-  if (region === first || !plan.bill.some((line) => line.region === GLOBAL)) return traffic;
+  if (region === first || !plan.bill.some((line) => line.region === GLOBAL_REGION)) return traffic;
   const clusters = plan.management.regions.find(({name}) => name === region)?.managementClusters ?? 0;
   const pulls = figure("Repositories and images pulled", "GiB")`
-    {management clusters}${clusters} × {GB per cluster}${trafficInput("sync-gb-per-management-cluster", site)} / 1.073741824`;
+    {management clusters}${clusters} × {GB per cluster}${getTrafficParameter("sync-gb-per-management-cluster", site)} / 1.073741824`;
   return [
     ...traffic,
     ["controller", computeWatchTraffic("Fleet controller traffic", clusters, site), first],
@@ -111,20 +111,20 @@ function listCrossZoneTraffic(site: RegionContext): Traffic[] {
   const scraped = computeSampleTraffic(
     "Samples scraped",
     sumScrapedSeries(managers, site),
-    trafficInput("bytes-per-scrape", site),
+    getTrafficParameter("bytes-per-scrape", site),
     site
   );
   const scrapes: Traffic = ["scrapes", computeCrossZoneShare(scraped, site)];
   if (scenario.managedControlPlane) return [scrapes];
 
-  const replication = sumOver(
+  const replication = sumValuesBy(
     "Total etcd replication traffic per month",
     "GiB",
     managers,
     ({id, steadyWritesPerSecond}) => {
       const members = plan.bill.find(({managementCluster, hostsEtcd}) => hostsEtcd && managementCluster === id)?.nodes;
       return figure("etcd replication traffic per month", "GiB")`
-      {writes/s}${steadyWritesPerSecond} × 2628000 × {kB per write}${trafficInput("kb-per-write", site)} × 1000 / 2^30
+      {writes/s}${steadyWritesPerSecond} × 2628000 × {kB per write}${getTrafficParameter("kb-per-write", site)} × 1000 / 2^30
       × max(0, {members}${members ?? 1} − 1)`;
     }
   );
@@ -134,11 +134,11 @@ function listCrossZoneTraffic(site: RegionContext): Traffic[] {
 /** Lists the watch and metrics traffic from a region's workload clusters to each region that manages some of them. */
 function listWorkloadTraffic(site: RegionContext): Traffic[] {
   const {plan, region, scenario} = site;
-  const byManagingRegion = groups(managedRegions(plan.management), ({managedFrom}) => managedFrom);
+  const byManagingRegion = groups(listManagedRegions(plan.management), ({managedFrom}) => managedFrom);
   const managingRegions = byManagingRegion.filter(([, managed]) => managed.some(({name}) => name === region));
   return managingRegions.flatMap(([to, managed], index): Traffic[] => {
     const count = (where: string, regions: typeof managed) =>
-      sumOver(`Workload clusters ${where}`, "clusters", regions, (managedRegion) => managedRegion.workloadClusters);
+      sumValuesBy(`Workload clusters ${where}`, "clusters", regions, (managedRegion) => managedRegion.workloadClusters);
     const clusters = count(
       `in ${region}`,
       managed.filter(({name}) => name === region)
@@ -155,7 +155,12 @@ function listWorkloadTraffic(site: RegionContext): Traffic[] {
     const series = figure("Series from this region's workload clusters", "series")`
       max(0, {stored}${sumStoredSeries(managers)} − {scraped}${sumScrapedSeries(managers, site)})
       × {clusters}${clusters} / max(1, {all managed clusters}${count(`managed from ${to}`, managed)})`;
-    const written = computeSampleTraffic("Samples written", series, trafficInput("bytes-per-remote-write", site), site);
+    const written = computeSampleTraffic(
+      "Samples written",
+      series,
+      getTrafficParameter("bytes-per-remote-write", site),
+      site
+    );
     return [
       ...watches,
       to === region ? ["zone-write", computeCrossZoneShare(written, site)] : [`remote-write${idSuffix}`, written, to]
@@ -164,18 +169,18 @@ function listWorkloadTraffic(site: RegionContext): Traffic[] {
 }
 
 const sumStoredSeries = (managers: readonly DemandValues[]) =>
-  sumOver("Series stored", "series", managers, ({series}) => series);
+  sumValuesBy("Series stored", "series", managers, ({series}) => series);
 
 function sumScrapedSeries(managers: readonly DemandValues[], {context}: RegionContext): Operand {
   const nodes = managementNodeCount(context);
-  return sumOver("Total series scraped", "series", managers, ({capiSeries}) =>
-    sumValues("Series scraped per management cluster", "series", scrapedSeries(capiSeries, nodes, context))
+  return sumValuesBy("Total series scraped", "series", managers, ({capiSeries}) =>
+    sumValues("Series scraped per management cluster", "series", listScrapedSeriesCounts(capiSeries, nodes, context))
   );
 }
 
 /** Returns the cross-zone share of some traffic, assuming that senders and receivers are spread evenly over zones. */
 const computeCrossZoneShare = (gib: Operand, {catalog}: RegionContext) => figure("Cross-zone traffic", "GiB")`
-  {GiB}${gib} × ({zones}${layoutConstant("sites", catalog).likely} − 1) / {zones}`;
+  {GiB}${gib} × ({zones}${getLayoutConstant("sites", catalog).likely} − 1) / {zones}`;
 
 /** Converts a number of series to GiB per month. Every Prometheus replica receives every sample. */
 const computeSampleTraffic = (label: string, series: Operand, bytes: Operand, {context}: RegionContext) => figure(
@@ -187,28 +192,28 @@ const computeSampleTraffic = (label: string, series: Operand, bytes: Operand, {c
 
 /** Returns the GiB per month that controllers exchange with the clusters they manage. */
 const computeWatchTraffic = (label: string, clusters: Value, site: RegionContext) => figure(label, "GiB")`
-  {clusters}${clusters} × {MB/h}${trafficInput("controller-mb-per-cluster-hour", site)} × 730 / 1000 / 1.073741824`;
+  {clusters}${clusters} × {MB/h}${getTrafficParameter("controller-mb-per-cluster-hour", site)} × 730 / 1000 / 1.073741824`;
 
 type TransferItem = "transfer/zone" | "transfer/region" | "transfer/continent";
 
 /** Prices a plan's cross-zone and cross-region data transfer. On-premises plans have no transfer cost. */
-export function transferLines(plan: CostablePlan, pricing: Pricing): PricedLines {
+export function priceDataTransfer(plan: CostablePlan, pricing: PricingContext): PricedLines {
   if (pricing.book.id === "onprem") return {lines: [], unpriced: []};
   const priced = listFlows(plan, pricing).map((flow) => priceFlow(flow, pricing));
   return {lines: priced.flatMap(({lines}) => lines), unpriced: priced.flatMap(({unpriced}) => unpriced)};
 }
 
-function priceFlow(flow: Flow, pricing: Pricing): PricedLines {
+function priceFlow(flow: Flow, pricing: PricingContext): PricedLines {
   const {book} = pricing;
-  const from = priceRegionOf(flow.from, pricing);
-  const to = priceRegionOf(flow.to, pricing);
+  const from = findPriceRegion(flow.from, pricing);
+  const to = findPriceRegion(flow.to, pricing);
   if (from === undefined || to === undefined) {
     const region = from === undefined ? flow.from : flow.to;
     return {lines: [], unpriced: [reportUnpricedFlow(flow, {region}, "regions", pricing)]};
   }
 
   const item = getTransferItem(from, to, pricing);
-  const tiers = pricesOf(book, from, item);
+  const tiers = findPriceTiers(book, from, item);
   if (!tiers.length) return {lines: [], unpriced: [reportUnpricedFlow(flow, {place: from, item}, "prices", pricing)]};
 
   // Some providers charge both the sender and the receiver for cross-zone traffic.
@@ -216,21 +221,24 @@ function priceFlow(flow: Flow, pricing: Pricing): PricedLines {
   const gib = isBilledTwice
     ? figure("Billed traffic", "GiB")`2 × {GiB}${flow.gib}, billed to both sender and receiver`
     : flow.gib;
-  return {lines: serviceLines(tiers, onFleet(flow.id, "transfer", flow.from), gib, pricing), unpriced: []};
+  return {
+    lines: priceTieredUsage(tiers, createFleetCostOwner(flow.id, "transfer", flow.from), gib, pricing),
+    unpriced: []
+  };
 }
 
 function reportUnpricedFlow(
   {id, from, to}: Flow,
   params: MessageParams,
-  field: Unpriced["field"],
-  {catalog}: Pricing
-): Unpriced {
+  field: UnpricedItem["field"],
+  {catalog}: PricingContext
+): UnpricedItem {
   const message = formatMessage(catalog, "unpriced/traffic", {...params, from, to, zone: from === to && from});
   return {lineId: id, region: from, message, field};
 }
 
 /** Returns the price item for traffic between two price regions. Traffic within one price region is cross-zone. */
-function getTransferItem(from: string, to: string, {book}: Pricing): TransferItem {
+function getTransferItem(from: string, to: string, {book}: PricingContext): TransferItem {
   if (from === to) return "transfer/zone";
   const findContinent = (name: string) => book.regions.find(({region}) => region === name)?.continent;
   return findContinent(from) === findContinent(to) ? "transfer/region" : "transfer/continent";

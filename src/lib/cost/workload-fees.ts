@@ -2,10 +2,10 @@
 
 import type {PriceBook} from "../catalog/price-books.js";
 import {HOURS_PER_MONTH} from "../engine/common-formulas.js";
-import {evaluateAsNumbers, numberOf} from "../engine/value.js";
+import {evaluateAsNumbers, toConcreteNumber} from "../engine/value.js";
 import type {Scenario} from "../scenario/fields.js";
-import {managedClusters} from "../sizing/placement/placement.js";
-import {priceRegionOf, pricesOf} from "./pricing.js";
+import {countCloudManagedClusters} from "../sizing/placement/placement.js";
+import {findPriceRegion, findPriceTiers} from "./pricing.js";
 
 export interface WorkloadFees {
   readonly clusters: number;
@@ -20,7 +20,7 @@ export interface WorkloadFees {
 export function estimateWorkloadFees(scenario: Scenario, book: PriceBook): WorkloadFees | undefined {
   if (scenario.provider !== book.id) return undefined;
 
-  const clusters = evaluateAsNumbers(() => numberOf(managedClusters(scenario)));
-  const [fee] = pricesOf(book, priceRegionOf("", {book, scenario}) ?? "", "control-plane/standard");
+  const clusters = evaluateAsNumbers(() => toConcreteNumber(countCloudManagedClusters(scenario)));
+  const [fee] = findPriceTiers(book, findPriceRegion("", {book, scenario}) ?? "", "control-plane/standard");
   return clusters && fee ? {clusters, monthly: clusters * fee.usd * HOURS_PER_MONTH} : undefined;
 }

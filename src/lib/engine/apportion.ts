@@ -13,7 +13,7 @@ const TIE_TOLERANCE = 1e-14;
  * @param total A nonnegative integer.
  * @param weights Positive numbers.
  */
-export function apportion(total: number, weights: readonly number[]): number[] {
+export function apportionByWeight(total: number, weights: readonly number[]): number[] {
   if (total <= weights.length) return allocateToLargestWeights(total, weights);
 
   const shares = allocateGuaranteedShares(total, weights);
@@ -49,27 +49,27 @@ function findNextRecipient(weights: readonly number[], shares: readonly number[]
 }
 
 /** Returns a formula for the share at a zero-based index. Its operands are the total, followed by all weights. */
-export function regionSeats(index: number, noun = "region"): Formula {
+export function createWeightedShareFormula(index: number, noun = "region"): Formula {
   return {
     prose: "apportioned",
     names: [],
-    write: (total, ...weights) =>
+    format: (total, ...weights) =>
       `share of ${noun} ${index + 1} when ${total} is split ${weights.join(" : ")} (each ${noun} gets one first)`,
-    apply: (total, ...weights) => seatsOf(total, ...weights)[index] ?? 0
+    apply: (total, ...weights) => apportionByWeightCached(total, ...weights)[index] ?? 0
   };
 }
 
 /** Splits a total in proportion to weights. The result is cached because each region's formula needs the same split. */
-export const seatsOf = memoize(
-  (total: number, ...weights: number[]): readonly number[] => apportion(total, weights),
+export const apportionByWeightCached = memoize(
+  (total: number, ...weights: number[]): readonly number[] => apportionByWeight(total, weights),
   (total, ...weights) => [weights.length, ...weights, total]
 );
 
 /** Returns a formula for the share at a zero-based index when a total is split evenly, with larger shares first. */
-export function evenShare(index: number): Formula {
+export function createEvenShareFormula(index: number): Formula {
   return {
     names: ["total", "management clusters"],
-    write: (total, shareCount) =>
+    format: (total, shareCount) =>
       `ceil(${index ? `(${total} − ${index})` : total} / ${shareCount}), remainder assigned in order`,
     apply: (total, shareCount) => Math.floor(total / shareCount) + (index < total % shareCount ? 1 : 0)
   };

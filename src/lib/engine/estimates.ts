@@ -7,16 +7,16 @@ export interface Estimate<V = number> {
   readonly high: V;
 }
 
-export const levels = ["low", "likely", "high"] as const;
-export type Level = (typeof levels)[number];
+export const estimateLevels = ["low", "likely", "high"] as const;
+export type EstimateLevel = (typeof estimateLevels)[number];
 
 /** Builds an estimate by calling a function for the low, likely and high levels. */
-export function eachLevel<V>(value: (level: Level) => V): Estimate<V> {
+export function buildEstimate<V>(value: (level: EstimateLevel) => V): Estimate<V> {
   return {low: value("low"), likely: value("likely"), high: value("high")};
 }
 
 /** Returns an estimate whose low, likely and high values are equal. */
-export function certain<V>(value: V): Estimate<V> {
+export function fixedEstimate<V>(value: V): Estimate<V> {
   return {low: value, likely: value, high: value};
 }
 
@@ -30,11 +30,11 @@ export interface Range<V = number> {
   readonly high: V;
 }
 
-export const bounds = ["low", "plan", "high"] as const;
-export type Bound = (typeof bounds)[number];
+export const rangeBounds = ["low", "plan", "high"] as const;
+export type RangeBound = (typeof rangeBounds)[number];
 
 /** Builds a range by calling a function for the low, plan and high bounds. */
-export function eachBound<V>(value: (bound: Bound) => V): Range<V> {
+export function buildRange<V>(value: (bound: RangeBound) => V): Range<V> {
   return {low: value("low"), plan: value("plan"), high: value("high")};
 }
 
@@ -43,4 +43,8 @@ export function fixedRange<V>(value: V): Range<V> {
   return {low: value, plan: value, high: value};
 }
 
-export const levelOf: Readonly<Record<keyof Range, Level>> = {low: "low", plan: "likely", high: "high"};
+export const estimateLevelByBound: Readonly<Record<keyof Range, EstimateLevel>> = {
+  low: "low",
+  plan: "likely",
+  high: "high"
+};

@@ -59,15 +59,15 @@ const functions: Readonly<Record<string, Operator>> = {
   ceil,
   floor: (a) => Math.floor(a + TOLERANCE),
   round: roundHalfUp,
-  "next odd": nextOdd,
-  "up to odd": (a) => nextOdd(ceil(a)),
+  "next odd": roundUpToOdd,
+  "up to odd": (a) => roundUpToOdd(ceil(a)),
   ln: Math.log,
   log2: Math.log2
 };
 
 /** A formula can end with a comma and one of these clauses, which is applied to its result. */
 const trailingClauses: Readonly<Record<string, Operator>> = {
-  "to the cent": toCents,
+  "to the cent": roundToCents,
   "or 0 if the total is 0": (a) => (Number.isFinite(a) ? a : 0)
 };
 
@@ -87,14 +87,14 @@ export function roundHalfUp(value: number): number {
  * Adds 1 to an even integer and returns an odd integer unchanged. An even number of etcd members tolerates no more
  * failures than the odd number below it.
  */
-export function nextOdd(value: number): number {
+export function roundUpToOdd(value: number): number {
   return value % 2 === 0 ? value + 1 : value;
 }
 
 const MAX_TOLERANCE_CENTS = 1e-4;
 
 /** Rounds a nonnegative USD amount half up to whole cents. 1.005 becomes 1.01 despite floating-point error. */
-export function toCents(usd: number): number {
+export function roundToCents(usd: number): number {
   const toleranceCents = Math.min(MAX_TOLERANCE_CENTS, usd * 100 * 4 * Number.EPSILON);
   return Math.floor(usd * 100 + toleranceCents + 0.5) / 100;
 }
@@ -118,7 +118,7 @@ export function evaluateFormula(
 }
 
 /** The values of one formula operand across Monte Carlo samples. */
-export interface Series {
+export interface OperandSamples {
   readonly values: Float64Array;
   /** The stride is 1 if there is a value for each sample, and 0 if all samples share the first value. */
   readonly step: 0 | 1;
@@ -131,19 +131,19 @@ const FIRST_SAMPLE_ONLY = Int32Array.of(0);
  *
  * @param samples The indexes of the samples to evaluate. Other entries of `out` are left unchanged.
  */
-export function workOutAll(
+export function evaluateFormulaOnSamples(
   out: Float64Array,
   {instructions, registers, resultRegister}: CompiledFormula,
-  inputs: readonly Series[],
+  inputs: readonly OperandSamples[],
   samples: Int32Array
 ): void {
   const columns = Array.from(
     registers,
-    (_, register): Series => inputs[register] ?? {values: registers.subarray(register), step: 0}
+    (_, register): OperandSamples => inputs[register] ?? {values: registers.subarray(register), step: 0}
   );
 
   for (const {operator, a, b, c, target} of instructions) {
-    const operands = [columns[a], columns[b], columns[c]] as [Series, Series, Series];
+    const operands = [columns[a], columns[b], columns[c]] as [OperandSamples, OperandSamples, OperandSamples];
     const isResult = target === resultRegister;
     const varies = isResult || operands.some(({step}) => step === 1);
     const values = isResult ? out : varies ? getScratchColumn(target, out.length) : new Float64Array(1);
@@ -155,7 +155,7 @@ export function workOutAll(
 function runInstructionOnSamples(
   out: Float64Array,
   operator: Operator,
-  operands: readonly [Series, Series, Series],
+  operands: readonly [OperandSamples, OperandSamples, OperandSamples],
   samples: Int32Array
 ) {
   const [{values: a, step: strideA}, {values: b, step: strideB}, {values: c, step: strideC}] = operands;

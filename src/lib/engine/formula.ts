@@ -11,7 +11,7 @@ export interface Formula {
   /** The kind of procedure, if the text describes it in words and cannot be evaluated as arithmetic. */
   readonly prose?: ProcedureKind;
   /** Returns the formula text with the given operand names or values filled in. */
-  readonly write: (...terms: string[]) => string;
+  readonly format: (...terms: string[]) => string;
   /** The operand names. A formula with any number of operands, such as a sum, has none. */
   readonly names: readonly string[];
   readonly apply: (...terms: number[]) => number;
@@ -45,7 +45,7 @@ export const formula = memoize((text: string, ...names: string[]): Formula => {
  * Defines a formula whose text depends on the number of operands. The text is compiled once per operand count. Without
  * `names`, explanations refer to each operand by its label.
  */
-export function variadicFormula(format: Formula["write"], names: readonly string[] = []): Formula {
+export function variadicFormula(format: Formula["format"], names: readonly string[] = []): Formula {
   const compiledByOperandCount: CompiledFormula[] = [];
   const compile = (operandCount: number) => {
     compiledByOperandCount[operandCount] ??= compileFormula(
@@ -56,7 +56,7 @@ export function variadicFormula(format: Formula["write"], names: readonly string
   };
   return {
     names,
-    write: format,
+    format,
     calculation: compile,
     apply: (...terms) => evaluateFormula(compile(terms.length), terms)
   };
@@ -75,7 +75,7 @@ export const formulaFromTemplate = memoize((template: readonly string[]): Formul
 });
 
 /** Splits a flat list of operands into consecutive groups of `size`, and returns the formatted text of each group. */
-export function inGroups(
+export function formatOperandGroups(
   size: number,
   terms: readonly string[],
   formatGroup: (...group: string[]) => string

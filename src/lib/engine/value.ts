@@ -1,7 +1,14 @@
 // Defines the model's value type and the operations on it. Each operation delegates to the active evaluator, which
 // yields a number, an explanation tree or a column of samples. See docs/contributing/formula-engine.md.
 
-import {type Estimate, eachBound, eachLevel, type Level, levelOf, type Range} from "./estimates.js";
+import {
+  type Estimate,
+  buildRange,
+  buildEstimate,
+  type EstimateLevel,
+  estimateLevelByBound,
+  type Range
+} from "./estimates.js";
 import {type Formula, formulaFromTemplate} from "./formula.js";
 import {evaluateFormula} from "./formula-compiler.js";
 import {memoize} from "./memoize.js";
@@ -49,14 +56,14 @@ export interface Explanation {
 export type Value = number | Explanation | SampleColumn;
 
 /** The type `T` with every nested `Value` replaced by a plain number. */
-export type Evaluated<T> = Holding<T, number>;
+export type Evaluated<T> = WithValueType<T, number>;
 
 /** The type `T` with every nested `Value` narrowed to `Kind`, the representation that one evaluator produces. */
-export type Holding<T, Kind extends Value> = [Value] extends [T]
+export type WithValueType<T, Kind extends Value> = [Value] extends [T]
   ? Kind | Exclude<T, Value>
   : T extends Leaf
     ? T
-    : {[K in keyof T]: Holding<T[K], Kind>};
+    : {[K in keyof T]: WithValueType<T[K], Kind>};
 
 type Leaf =
   | string
@@ -71,7 +78,7 @@ type Leaf =
 export type Operand = Value | Estimate<Value> | Range<Value>;
 
 /** The type of a formula's result. It is a range or an estimate if any operand is one, and otherwise a single value. */
-export type Result<Terms extends readonly Operand[]> = [Terms[number]] extends [Value]
+export type FormulaResult<Terms extends readonly Operand[]> = [Terms[number]] extends [Value]
   ? Value
   : [Operand] extends [Terms[number]]
     ? Operand
@@ -83,7 +90,7 @@ export type Result<Terms extends readonly Operand[]> = [Terms[number]] extends [
 export type FormulaTag = <Terms extends readonly Operand[]>(
   template: TemplateStringsArray,
   ...terms: Terms
-) => Result<Terms>;
+) => FormulaResult<Terms>;
 
 /**
  * Evaluates a formula with the active evaluator and gives the result a label and a unit. Pass a shared formula with its
@@ -98,7 +105,7 @@ export function figure<Terms extends readonly Operand[]>(
   unit: string,
   formula: Formula,
   ...terms: Terms
-): Result<Terms>;
+): FormulaResult<Terms>;
 export function figure(label: string, unit: string, formula?: Formula, ...terms: Operand[]): unknown {
   if (formula) return applyFormula(formula, terms, label, unit);
   return (template: TemplateStringsArray, ...operands: Operand[]) =>
@@ -125,24 +132,25 @@ function applyFormula(formula: Formula, terms: readonly Operand[], label: string
 }
 
 /** Returns each operand's value at one level. It overwrites a copy, because `push()` would over-allocate the array. */
-function selectValuesAtLevel(terms: readonly Operand[], level: Level): Value[] {
+function selectValuesAtLevel(terms: readonly Operand[], level: EstimateLevel): Value[] {
   const values = terms.slice();
   for (let index = 0; index < terms.length; index++) values[index] = selectValueAtLevel(terms[index] as Operand, level);
   return values as Value[];
 }
 
-function selectValueAtLevel(term: Operand, level: Level): Value {
+function selectValueAtLevel(term: Operand, level: EstimateLevel): Value {
   if (!hasBounds(term)) return term;
   if (level !== "likely") return level === "low" ? term.low : term.high;
   return "plan" in term ? term.plan : term.likely;
 }
 
 /** Converts an operand to a low/likely/high estimate. A single value is used for all three levels. */
-export const estimateOf = (term: Operand): Estimate<Value> =>
-  hasBounds(term) && "likely" in term ? term : eachLevel((level) => selectValueAtLevel(term, level));
+export const toEstimate = (term: Operand): Estimate<Value> =>
+  hasBounds(term) && "likely" in term ? term : buildEstimate((level) => selectValueAtLevel(term, level));
 
 /** Converts an operand to a low/plan/high range. A single value is used for all three bounds. */
-export const rangeOf = (term: Operand): Range<Value> => eachBound((bound) => selectValueAtLevel(term, levelOf[bound]));
+export const toValueRange = (term: Operand): Range<Value> =>
+  buildRange((bound) => selectValueAtLevel(term, estimateLevelByBound[bound]));
 
 function hasBounds(term: Operand): term is Estimate<Value> | Range<Value> {
   return typeof term === "object" && "low" in term;
@@ -157,7 +165,7 @@ export interface SourcedRow {
 }
 
 /** The names of the numeric columns of the row type `R`. */
-export type NumberColumn<R> = {[K in keyof R]: R[K] extends number | null ? K : never}[keyof R] & string;
+export type NumericColumnKey<R> = {[K in keyof R]: R[K] extends number | null ? K : never}[keyof R] & string;
 
 /** Wraps a scenario input as a model value, so that explanations can trace it to the scenario field. */
 export function fromScenario(field: string, label: string, unit: string, value: number): Value {
@@ -165,17 +173,17 @@ export function fromScenario(field: string, label: string, unit: string, value: 
 }
 
 /** Wraps a cell of a table in data/ as a model value. An empty cell counts as 0. */
-export function fromTable<R extends SourcedRow>(file: string, row: R, column: NumberColumn<R>): Value {
+export function fromTable<R extends SourcedRow>(file: string, row: R, column: NumericColumnKey<R>): Value {
   return activeEvaluator.fromTable(file, row, column);
 }
 
 /** Tags a value with a location, such as a BOM line, so that explanations can tell same-label values apart. */
-export function withLocation<T extends Operand>(location: string, term: T): Result<[T]>;
+export function withLocation<T extends Operand>(location: string, term: T): FormulaResult<[T]>;
 export function withLocation(location: string, term: Operand): Operand {
   if (isNumberEvaluatorActive()) return term;
-  if (!hasBounds(term)) return activeEvaluator.placedAt(location, term);
-  const located = eachLevel((level) => activeEvaluator.placedAt(location, selectValueAtLevel(term, level)));
-  return "plan" in term ? rangeOf(located) : located;
+  if (!hasBounds(term)) return activeEvaluator.withLocation(location, term);
+  const located = buildEstimate((level) => activeEvaluator.withLocation(location, selectValueAtLevel(term, level)));
+  return "plan" in term ? toValueRange(located) : located;
 }
 
 type Initializers<T> = {readonly [Key in keyof T]: () => T[Key]};
@@ -218,7 +226,7 @@ const getLazyDescriptor = memoize(
  * results are compared by identity. In a simulation, samples with the same result are evaluated together.
  */
 export function branchOn<T>(decide: (...numbers: number[]) => T, ...terms: Value[]): T {
-  return activeEvaluator.choose(decide, terms);
+  return activeEvaluator.branch(decide, terms);
 }
 
 /**
@@ -231,11 +239,11 @@ export function branchOnFields<Structure extends object, T>(
 ): T {
   if (isNumberEvaluatorActive()) return decide(structure as Evaluated<Structure>);
   const {terms, substitute} = extractValues(structure);
-  return activeEvaluator.choose((...numbers) => decide(substitute(numbers)), terms);
+  return activeEvaluator.branch((...numbers) => decide(substitute(numbers)), terms);
 }
 
 /** Returns an object with every nested model value as a plain number. In a simulation, it uses one of the samples. */
-export function shownNumbers<Structure extends object>(structure: Structure): Evaluated<Structure> {
+export function toRepresentativeNumbers<Structure extends object>(structure: Structure): Evaluated<Structure> {
   if (isNumberEvaluatorActive()) return structure as Evaluated<Structure>;
   const {terms, substitute} = extractValues(structure);
   return substitute(terms.map(representativeNumber));
@@ -275,8 +283,8 @@ function isValue(value: object): value is Explanation | SampleColumn {
 }
 
 /** Returns a value as a plain number. In a simulation this branches: each distinct number is evaluated separately. */
-export function numberOf(value: Value): number {
-  const key = cacheKey(value);
+export function toConcreteNumber(value: Value): number {
+  const key = getValueCacheKey(value);
   return typeof key === "number" ? key : branchOn((number) => number, key);
 }
 
@@ -285,7 +293,7 @@ export function numberOf(value: Value): number {
  * that gives the same result as the general case.
  */
 export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...terms: Value[]): boolean {
-  return activeEvaluator.always(test, terms);
+  return activeEvaluator.holdsForAll(test, terms);
 }
 
 /**
@@ -293,28 +301,28 @@ export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...t
  * for messages and for results that need not vary between samples.
  */
 export function representativeNumber(value: Value): number {
-  const key = cacheKey(value);
-  return typeof key === "number" ? key : activeEvaluator.shown(key);
+  const key = getValueCacheKey(value);
+  return typeof key === "number" ? key : activeEvaluator.pickRepresentative(key);
 }
 
 /** Returns the memoization key of a value: its number, or the sample column itself, which is compared by identity. */
-export function cacheKey(value: Value): number | SampleColumn {
+export function getValueCacheKey(value: Value): number | SampleColumn {
   return typeof value === "object" && "value" in value ? value.value : value;
 }
 
 /** An evaluator implements the model's primitive operations for one representation of values. */
 export interface Evaluator<V = Value> {
   readonly fromScenario: (field: string, label: string, unit: string, value: number) => V;
-  readonly fromTable: <R extends SourcedRow>(file: string, row: R, column: NumberColumn<R>) => V;
+  readonly fromTable: <R extends SourcedRow>(file: string, row: R, column: NumericColumnKey<R>) => V;
   readonly apply: (formula: Formula, terms: readonly V[], label: string, unit: string) => V;
   /** Tags a value with a location that explanations display. */
-  readonly placedAt: (location: string, value: V) => V;
+  readonly withLocation: (location: string, value: V) => V;
   /** Calls `decide` with the terms as plain numbers and returns its decision. */
-  readonly choose: <T>(decide: (...numbers: number[]) => T, terms: readonly V[]) => T;
+  readonly branch: <T>(decide: (...numbers: number[]) => T, terms: readonly V[]) => T;
   /** Returns whether the condition is certain to hold in every sample. */
-  readonly always: (test: (...numbers: number[]) => boolean, terms: readonly V[]) => boolean;
+  readonly holdsForAll: (test: (...numbers: number[]) => boolean, terms: readonly V[]) => boolean;
   /** Returns one representative sample of a column. */
-  readonly shown: (column: SampleColumn) => number;
+  readonly pickRepresentative: (column: SampleColumn) => number;
 }
 
 /** The default evaluator computes plain numbers and ignores labels and units. */
@@ -323,10 +331,10 @@ export const numberEvaluator: Evaluator<number> = {
   fromTable: (_file, row, column) => (row[column] ?? 0) as number,
   apply: ({apply, calculation}, terms) =>
     calculation ? evaluateFormula(calculation(terms.length), terms) : apply(...terms),
-  placedAt: (_location, value) => value,
-  choose: (decide, terms) => decide(...terms),
-  always: (test, terms) => test(...terms),
-  shown: ({values: [first = Number.NaN]}) => first
+  withLocation: (_location, value) => value,
+  branch: (decide, terms) => decide(...terms),
+  holdsForAll: (test, terms) => test(...terms),
+  pickRepresentative: ({values: [first = Number.NaN]}) => first
 };
 
 let activeEvaluator = numberEvaluator as unknown as Evaluator;
@@ -337,18 +345,18 @@ const isNumberEvaluatorActive = () => activeEvaluator === (numberEvaluator as un
  * Runs a synchronous function with the given evaluator active, then restores the previous one. Wrap deferred work in
  * `lazy()` so that it runs with the same evaluator.
  */
-export function withEvaluator<V extends Value, T>(evaluator: Evaluator<V>, run: () => T): Holding<T, V> {
+export function withEvaluator<V extends Value, T>(evaluator: Evaluator<V>, run: () => T): WithValueType<T, V> {
   const previous = activeEvaluator;
   activeEvaluator = evaluator as unknown as Evaluator;
   try {
-    return run() as Holding<T, V>;
+    return run() as WithValueType<T, V>;
   } finally {
     activeEvaluator = previous;
   }
 }
 
 /** Returns the active evaluator. Include it in the key of any cache of model values, which are evaluator-specific. */
-export const currentEvaluator = (): Evaluator => activeEvaluator;
+export const getActiveEvaluator = (): Evaluator => activeEvaluator;
 
 /** Runs model code with the number evaluator, so that every value in the result is a plain number. */
 export function evaluateAsNumbers<T>(run: () => T): Evaluated<T> {

@@ -43,7 +43,7 @@ interface Block {
 type Draw = (width: number) => Block;
 
 /** Returns the SVG markup of the architecture diagram, with a box per region and a square per VM. */
-export function architectureSvg(architecture: Architecture, plan: Plan, {hasTitle = true} = {}): string {
+export function renderArchitectureSvg(architecture: Architecture, plan: Plan, {hasTitle = true} = {}): string {
   const {global, regions} = architecture;
   const title = describeDesign(plan);
   const regionRows = chunk(regions.map(drawRegion), REGIONS_PER_ROW).map((zones) =>

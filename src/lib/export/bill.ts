@@ -1,56 +1,58 @@
 // Defines the columns of the detailed BOM, which the page, the CSV file and the workbook share.
 
-import {regionWords} from "../cost/pricing.js";
+import {formatBomRegion} from "../cost/pricing.js";
 import type {BillLine} from "../model/bill.js";
 import type {Plan} from "../plan/plan.js";
-import {purchaseFor, type RollUp} from "../plan/roll-up.js";
-import {type Columns, column} from "../text/columns.js";
+import {describeBillLinePurchases, type BillRollUp} from "../plan/roll-up.js";
+import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 import {formatList} from "../text/format.js";
 
 /**
  * A row of the detailed BOM is one BOM line, a group of identical lines, or a cost without hardware, such as traffic.
  */
-export interface BillRow {
+export interface DetailedBomRow {
   readonly line: Pick<BillLine, "id" | "component"> & Partial<BillLine>;
   readonly lines: readonly BillLine[];
   readonly regions: readonly string[];
-  readonly sum: Partial<RollUp>;
+  readonly sum: Partial<BillRollUp>;
 }
 
 /** Lists the names of up to three regions, or returns a count such as "5 regions" if there are more. */
-export function regionsText(regions: readonly string[], {scenario}: Plan): string {
+export function formatRegionList(regions: readonly string[], {scenario}: Plan): string {
   return regions.length > 3
     ? `${regions.length} regions`
-    : formatList(regions.map((name) => regionWords(name, scenario)));
+    : formatList(regions.map((name) => formatBomRegion(name, scenario)));
 }
 
 /** Creates a column that shows a value per node or per disk. */
 const perUnitColumn = (key: "vcpu" | "memoryGiB" | "iops" | "latencyMs", title: string) =>
-  column<BillRow>({title, path: ({line}) => `bill.${line.id}.${key}`}, ({line}) => line[key]);
+  defineColumn<DetailedBomRow>({title, path: ({line}) => `bill.${line.id}.${key}`}, ({line}) => line[key]);
 
 /** Creates a column that shows the required total of a row. */
 const requiredTotalColumn = (key: "vcpu" | "memoryGiB", title: string) =>
-  column<BillRow>({title, path: totalPath(`total.${key}`)}, ({sum}) => sum[key]);
+  defineColumn<DetailedBomRow>({title, path: totalPath(`total.${key}`)}, ({sum}) => sum[key]);
 
 /** Creates a column that shows the purchased total of a row. */
 const purchasedTotalColumn = (key: "vcpu" | "memoryGiB", title: string) =>
-  column<BillRow>({title, path: totalPath(key, "bought")}, ({sum}) => sum.bought?.[key]);
+  defineColumn<DetailedBomRow>({title, path: totalPath(key, "bought")}, ({sum}) => sum.bought?.[key]);
 
 /** Returns a function that gives the explanation path of one of a row's totals. */
 const totalPath =
   (key: string, list = "bill") =>
-  (row: BillRow) =>
+  (row: DetailedBomRow) =>
     `${list}.${row.sum.condition}.${key}`;
 
 /** Returns the columns of the detailed BOM. Disk sizes in GB have no title, so they are only in the CSV file. */
-export function billColumns(plan: Plan): Columns<BillRow> {
+export function buildDetailedBomColumns(plan: Plan): ColumnDefinitions<DetailedBomRow> {
   return {
     line: ({line}) => line.id,
-    component: column({title: "Component"}, ({line}) => line.component),
-    region: column({title: "Region"}, ({lines, regions}) => (lines.length ? regionsText(regions, plan) : regions[0])),
-    buy: column({title: "Specification"}, ({lines}) => purchaseFor(plan, lines).machines),
-    disk_of_each: column({title: "Disk per VM"}, ({lines}) => purchaseFor(plan, lines).disks),
-    nodes: column({title: "Total Kubernetes nodes", path: totalPath("nodes")}, ({sum}) => sum.nodes),
+    component: defineColumn({title: "Component"}, ({line}) => line.component),
+    region: defineColumn({title: "Region"}, ({lines, regions}) =>
+      lines.length ? formatRegionList(regions, plan) : regions[0]
+    ),
+    buy: defineColumn({title: "Specification"}, ({lines}) => describeBillLinePurchases(plan, lines).machines),
+    disk_of_each: defineColumn({title: "Disk per VM"}, ({lines}) => describeBillLinePurchases(plan, lines).disks),
+    nodes: defineColumn({title: "Total Kubernetes nodes", path: totalPath("nodes")}, ({sum}) => sum.nodes),
     instances: ({line}) => line.instances,
     vcpu_per_unit: perUnitColumn("vcpu", "vCPU per node"),
     memory_gib_per_unit: perUnitColumn("memoryGiB", "RAM per node (GiB)"),
@@ -60,7 +62,7 @@ export function billColumns(plan: Plan): Columns<BillRow> {
     bought_vcpu: purchasedTotalColumn("vcpu", "Total vCPU"),
     bought_memory_gib: purchasedTotalColumn("memoryGiB", "Total RAM (GiB)"),
     storage_gb_total: ({sum}) => sum.storageGB,
-    object_tb_total: column(
+    object_tb_total: defineColumn(
       {title: "Object storage (TB)", path: totalPath("objectTB")},
       ({line, sum}) => line.objectTB && sum.objectTB
     ),

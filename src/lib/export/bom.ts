@@ -1,7 +1,7 @@
 /** Writes the BOM as CSV: the table on screen with one row per line, and nothing else. */
 
 import {type Bom, type BomLine, tierName} from "../bom/bom.js";
-import {type Columns, renderCsv} from "../text/columns.js";
+import {type ColumnDefinitions, renderCsv} from "../text/columns.js";
 import type {Currency} from "../text/currency.js";
 
 export function bomCsv({lines, currency, scope}: Bom): string {
@@ -9,7 +9,7 @@ export function bomCsv({lines, currency, scope}: Bom): string {
 }
 
 /** Returns the columns of the CSV file, which the order workbook's BOM sheet shares. */
-export function bomColumns(currency: Currency): Columns<BomLine> {
+export function bomColumns(currency: Currency): ColumnDefinitions<BomLine> {
   return {
     Region: ({region}) => region,
     "Management cluster": ({managementCluster}) => managementCluster,

@@ -3,14 +3,20 @@
 import {groups, sum} from "d3-array";
 import {type Bom, buildBom} from "../bom/bom.js";
 import {type BomTotals, groupBom, sumLines} from "../bom/groups.js";
-import {type Compared, comparedFigures, compareFailures, sharedTcoLabel} from "../compare/compare.js";
+import {type ComparedPlan, comparedFigures, compareFailures, formatSharedTcoLabel} from "../compare/compare.js";
 import type {FailureScope} from "../failure/losses.js";
-import {findAddedPurchase, moneyRows} from "../growth/money.js";
-import {headline} from "../plan/headline.js";
-import {hardwareOf} from "../plan/plan.js";
-import {type Currency, convertAmounts, displayCurrency, formatAmount, formatMoney} from "../text/currency.js";
-import {formatNumber, paragraphs, upperFirst} from "../text/format.js";
-import {formatTable, section, type TableRow, wrap} from "../text/terminal.js";
+import {findAddedPurchase, buildHeadlineCostRows} from "../growth/money.js";
+import {formatPlanHeadline} from "../plan/headline.js";
+import {getPlannedHardware} from "../plan/plan.js";
+import {
+  type Currency,
+  convertDollarAmountsInText,
+  getDisplayCurrency,
+  formatCurrencyAmount,
+  formatMoney
+} from "../text/currency.js";
+import {formatNumber, joinParagraphs, upperFirst} from "../text/format.js";
+import {formatTerminalTable, formatTitledSection, type TerminalTableRow, wrapText} from "../text/terminal.js";
 
 /** The report puts the differences in a separate table above this many scenarios, so that it fits the terminal. */
 const MAX_SCENARIOS_IN_ONE_TABLE = 3;
@@ -38,40 +44,40 @@ interface Metric {
 }
 
 /** Formats a summary of each scenario and a table of their metrics. Letters stand in for the scenario names. */
-export function compareReport(compared: readonly Compared[]): string {
-  const currency = displayCurrency(compared[0]?.plan.scenario ?? {});
+export function formatComparisonReport(compared: readonly ComparedPlan[]): string {
+  const currency = getDisplayCurrency(compared[0]?.plan.scenario ?? {});
   const letters = compared.map((_, index) => String.fromCharCode("A".charCodeAt(0) + index));
   const differenceHeadings = letters.slice(1).map((letter) => `${letter} vs. A`);
-  const summaries = compared.map((scenario, index) => wrap(summarize(scenario, currency), `${letters[index]}: `));
+  const summaries = compared.map((scenario, index) => wrapText(summarize(scenario, currency), `${letters[index]}: `));
   const metrics = listMetrics(compared, currency);
 
   const values = (metric: Metric) => valueCells(metric, currency);
   const differences = (metric: Metric) => differenceCells(metric, currency);
   if (compared.length <= MAX_SCENARIOS_IN_ONE_TABLE) {
     const cells = (metric: Metric) => [...values(metric), ...differences(metric)];
-    return paragraphs(...summaries, formatMetricsTable([...letters, ...differenceHeadings], metrics, cells));
+    return joinParagraphs(...summaries, formatMetricsTable([...letters, ...differenceHeadings], metrics, cells));
   }
 
   const changed = metrics.filter((metric) => differences(metric).some(Boolean));
-  return paragraphs(
+  return joinParagraphs(
     ...summaries,
     formatMetricsTable(letters, metrics, values),
-    section("Differences", formatMetricsTable(differenceHeadings, changed, differences))
+    formatTitledSection("Differences", formatMetricsTable(differenceHeadings, changed, differences))
   );
 }
 
-function summarize({name, plan, catalog, money}: Compared, currency: Currency): string {
-  const lines = [name, headline(plan, catalog)];
-  const tco = money && moneyRows(money, catalog).at(-1);
+function summarize({name, plan, catalog, money}: ComparedPlan, currency: Currency): string {
+  const lines = [name, formatPlanHeadline(plan, catalog)];
+  const tco = money && buildHeadlineCostRows(money, catalog).at(-1);
   if (tco) {
-    const notes = convertAmounts(tco.notes.map(upperFirst).join(" "), currency);
+    const notes = convertDollarAmountsInText(tco.notes.map(upperFirst).join(" "), currency);
     lines.push(`${tco.name}: ${formatMoney(money.tco, currency)}. ${notes}`);
   }
   return lines.join("\n");
 }
 
 /** Returns the hardware and cost totals, then each tier, then each kind of failure. */
-function listMetrics(compared: readonly Compared[], currency: Currency): Metric[] {
+function listMetrics(compared: readonly ComparedPlan[], currency: Currency): Metric[] {
   const boms = compared.map(({plan, money}) =>
     buildBom(plan, {currency, addedPurchase: findAddedPurchase(plan, money)})
   );
@@ -86,11 +92,11 @@ function listMetrics(compared: readonly Compared[], currency: Currency): Metric[
   ];
 }
 
-function hardwareTotals(compared: readonly Compared[], totals: readonly BomTotals[]): Metric[] {
+function hardwareTotals(compared: readonly ComparedPlan[], totals: readonly BomTotals[]): Metric[] {
   const group = "Required today";
   return [
     {group, name: "Management clusters", values: compared.map(({plan}) => plan.management.clusters)},
-    {group, name: "New servers", values: compared.map(({plan}) => hardwareOf(plan).hosts?.plan)},
+    {group, name: "New servers", values: compared.map(({plan}) => getPlannedHardware(plan).hosts?.plan)},
     ...hardwareMetrics(group, totals)
   ];
 }
@@ -100,7 +106,7 @@ function hardwareMetrics(group: string, totals: readonly (BomTotals | undefined)
   return keys.map((key) => ({group, name: hardwareNames[key], values: totals.map((total) => total?.[key])}));
 }
 
-function costTotals(compared: readonly Compared[], totals: readonly BomTotals[], {rate}: Currency): Metric[] {
+function costTotals(compared: readonly ComparedPlan[], totals: readonly BomTotals[], {rate}: Currency): Metric[] {
   const metric = (name: string, values: Metric["values"]): Metric => ({group: "Cost", name, values, isMoney: true});
   const fromBom = (key: keyof BomTotals) => totals.map((total) => total[key]);
   const fromForecast = (key: "tco" | "total") => compared.map(({money}) => Math.round((money?.[key] ?? 0) * rate));
@@ -116,7 +122,7 @@ function costTotals(compared: readonly Compared[], totals: readonly BomTotals[],
     metric("Upfront (CapEx)", fromBom("upfront")),
     metric("Monthly (OpEx)", fromBom("monthly")),
     metric("Amortized monthly", fromBom("amortized")),
-    metric(sharedTcoLabel(compared), tco),
+    metric(formatSharedTcoLabel(compared), tco),
     ...(sum(depreciation) ? tcoParts : [])
   ];
 }
@@ -132,7 +138,7 @@ function tierMetrics(boms: readonly Bom[]): Metric[] {
   });
 }
 
-function failureMetrics(compared: readonly Compared[], {rate}: Currency): Metric[] {
+function failureMetrics(compared: readonly ComparedPlan[], {rate}: Currency): Metric[] {
   return compareFailures(compared).map(({id, figure, values}) => {
     const {label, unit} = comparedFigures[figure];
     const isMoney = unit.startsWith("USD");
@@ -150,15 +156,15 @@ function formatMetricsTable(
   metrics: readonly Metric[],
   getCells: (metric: Metric) => string[]
 ): string {
-  const body = groups(metrics, ({group}) => group).flatMap(([title, groupMetrics]): TableRow[] => [
+  const body = groups(metrics, ({group}) => group).flatMap(([title, groupMetrics]): TerminalTableRow[] => [
     `${title}:`,
     ...groupMetrics.map((metric) => [metric.name, ...getCells(metric)])
   ]);
-  return formatTable(["METRIC", ...headings], body);
+  return formatTerminalTable(["METRIC", ...headings], body);
 }
 
 function formatValue(value: number, {isMoney}: Metric, currency: Currency): string {
-  return isMoney ? formatAmount(value, currency) : formatNumber(value);
+  return isMoney ? formatCurrencyAmount(value, currency) : formatNumber(value);
 }
 
 function valueCells(metric: Metric, currency: Currency): string[] {

@@ -1,18 +1,18 @@
 // Defines the columns of the cost line items, which the Cost page, the CSV file and the workbook share.
 
 import type {Catalog} from "../catalog/tables.js";
-import {roleName} from "../catalog/vocabulary.js";
-import {type CostLine, termOfLine} from "../cost/cost.js";
-import {itemName, kindName, purchasePlace} from "../cost/pricing.js";
+import {getRoleDisplayName} from "../catalog/vocabulary.js";
+import {type CostLine, getCostLineTermMonths} from "../cost/cost.js";
+import {getCostItemLabel, getCostKindLabel, findPriceRegionMapping} from "../cost/pricing.js";
 import {formatMessage} from "../model/messages.js";
-import {isOnExistingHosts, isSpread} from "../plan/headline.js";
+import {isOnExistingHosts, hasAmortizedCost} from "../plan/headline.js";
 import type {Plan} from "../plan/plan.js";
-import {type Columns, column} from "../text/columns.js";
+import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 import {formatDecimal, formatPrice, formatUnitPrice} from "../text/format.js";
-import {regionsText} from "./bill.js";
+import {formatRegionList} from "./bill.js";
 
 /** A row of the cost table is either one line item or the total. All amounts are in USD. */
-export interface CostRow {
+export interface CostTableRow {
   /** The line item is undefined in the total row. */
   readonly line?: CostLine;
   /** This is the amortized monthly cost. */
@@ -34,28 +34,32 @@ interface MergedCostLines {
 }
 
 /** Returns the human-readable columns of the cost table, keyed by their CSV headings. */
-export function costColumns(plan: Plan, catalog: Catalog): Columns<CostRow> {
+export function buildCostTableColumns(plan: Plan, catalog: Catalog): ColumnDefinitions<CostTableRow> {
   const {prices} = catalog;
   const {cost, scenario} = plan;
-  const explanationPath = (key: string) => (row: CostRow) => `${row.alike?.path}.${key}`;
+  const explanationPath = (key: string) => (row: CostTableRow) => `${row.alike?.path}.${key}`;
 
   return {
-    Part: column({title: "Component"}, ({line, alike}) => (line ? describeComponent(line, alike?.count) : "Total")),
-    Region: column({title: "Region"}, ({line, alike}) =>
-      line?.kind === "own" ? line.region : line && regionsText(alike?.regions ?? [line.region], plan)
+    Part: defineColumn({title: "Component"}, ({line, alike}) =>
+      line ? describeComponent(line, alike?.count) : "Total"
     ),
-    "Kind of cost": ({line}) => line && kindName(line.kind),
-    Item: column({title: "Item"}, ({line, alike}) => {
+    Region: defineColumn({title: "Region"}, ({line, alike}) =>
+      line?.kind === "own" ? line.region : line && formatRegionList(alike?.regions ?? [line.region], plan)
+    ),
+    "Kind of cost": ({line}) => line && getCostKindLabel(line.kind),
+    Item: defineColumn({title: "Item"}, ({line, alike}) => {
       if (line)
-        return alike && alike.count > 1 ? itemName(line.item).replace("/", ", ") : describeItem(line, plan, catalog);
-      return explainAmortized(plan, catalog, ["Cost a month"]);
+        return alike && alike.count > 1
+          ? getCostItemLabel(line.item).replace("/", ", ")
+          : describeItem(line, plan, catalog);
+      return formatAmortizationNote(plan, catalog, ["Cost a month"]);
     }),
-    Quantity: column(
+    Quantity: defineColumn(
       {title: "Quantity", path: explanationPath("quantity"), write: (value) => formatDecimal(value, 0, 4)},
       ({line, alike}) => (alike ?? line)?.quantity
     ),
-    Unit: column({title: "Unit"}, ({line}) => line?.unit),
-    "Unit price (USD)": column(
+    Unit: defineColumn({title: "Unit"}, ({line}) => line?.unit),
+    "Unit price (USD)": defineColumn(
       {
         title: "Unit price (USD)",
         path: (row) => explanationPath("unitPrice")(row).replace("like=", ""),
@@ -63,23 +67,23 @@ export function costColumns(plan: Plan, catalog: Catalog): Columns<CostRow> {
       },
       ({line}) => line?.unitPrice
     ),
-    "Cost a month (USD)": column(
+    "Cost a month (USD)": defineColumn(
       {title: "Amortized monthly (USD)", path: explanationPath("month.plan")},
       ({month}) => month
     ),
     "Paid at the start (USD)": ({upfront}) => upfront,
-    "Term (months)": ({line}) => line && prices && termOfLine(line, scenario, prices),
+    "Term (months)": ({line}) => line && prices && getCostLineTermMonths(line, scenario, prices),
     "Prices from": ({line}) =>
-      line && line.kind !== "own" ? purchasePlace(cost?.places ?? [], line.region)?.priceRegion : "",
-    "Price as of": column({title: "As of"}, ({line}) => line && (line.asOf ?? "undated")),
+      line && line.kind !== "own" ? findPriceRegionMapping(cost?.places ?? [], line.region)?.priceRegion : "",
+    "Price as of": defineColumn({title: "As of"}, ({line}) => line && (line.asOf ?? "undated")),
     Confidence: ({line}) => line?.confidence,
-    Source: column({title: "Source"}, ({line}) => line?.source)
+    Source: defineColumn({title: "Source"}, ({line}) => line?.source)
   };
 }
 
 /** Returns a note that the columns named in `headings` include amortized upfront costs, or "" if there are none. */
-export function explainAmortized({cost}: Plan, catalog: Catalog, headings: readonly string[] = []): string {
-  if (!cost || !isSpread(cost)) return "";
+export function formatAmortizationNote({cost}: Plan, catalog: Catalog, headings: readonly string[] = []): string {
+  if (!cost || !hasAmortizedCost(cost)) return "";
   const columns = headings.map((heading) => `"${heading}"`);
   return formatMessage(catalog, "cost-contained", {columns, isOnExistingHosts: isOnExistingHosts(cost)});
 }
@@ -87,13 +91,13 @@ export function explainAmortized({cost}: Plan, catalog: Catalog, headings: reado
 const formatUnitPriceCell = (usd: number) => (usd < 10 ? formatUnitPrice(usd) : formatPrice(usd));
 
 function describeComponent({role, managementCluster, kind}: CostLine, count = 1): string {
-  const name = role ? roleName(role) : kindName(kind);
+  const name = role ? getRoleDisplayName(role) : getCostKindLabel(kind);
   return count > 1 ? `${name} × ${count}` : [name, role && managementCluster].filter(Boolean).join(" ");
 }
 
 /** Describes what a line item pays for, such as "3 × m6a.2xlarge", "gp3, capacity", a traffic flow or a custom cost. */
 function describeItem({id, kind, item, lineId}: CostLine, {cost, bought, scenario}: Plan, catalog: Catalog): string {
-  const name = itemName(item).replace("/", ", ");
+  const name = getCostItemLabel(item).replace("/", ", ");
   if (kind === "own") return cost?.notIncluded.find(({id}) => id === item)?.item ?? item;
   if (kind === "compute") return `${bought?.lines.find((line) => line.lineId === lineId)?.count.plan ?? 0} × ${item}`;
   if (kind !== "transfer") return name;

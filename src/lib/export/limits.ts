@@ -1,27 +1,30 @@
 // Defines the columns of the limit and quota tables.
 
-import type {QuotaLine} from "../plan/open-quotas.js";
-import type {Limit} from "../sizing/base/limits.js";
-import {type Columns, column} from "../text/columns.js";
-import {formatPercent, formatShort} from "../text/format.js";
+import type {QuotaTableRow} from "../plan/open-quotas.js";
+import type {PlanLimit} from "../sizing/base/limits.js";
+import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
+import {formatPercent, formatRoundedNumber} from "../text/format.js";
 
-const limitPath = (key: string) => (limit: Limit) => `limits.${limit.id}.${key}`;
+const limitPath = (key: string) => (limit: PlanLimit) => `limits.${limit.id}.${key}`;
 
 /** The limits table has these columns on the page and in the CSV file. Columns without a title are only in the CSV. */
-export const limitColumns: Columns<Limit> = {
+export const limitTableColumns: ColumnDefinitions<PlanLimit> = {
   limit: ({id}) => id,
-  label: column({title: "Limit"}, ({label}) => label),
+  label: defineColumn({title: "Limit"}, ({label}) => label),
   by: ({by}) => by,
   class: (limit) => limit.class,
   of: ({of}) => of,
-  demand: column({title: "Current", path: limitPath("demand"), write: formatShort}, ({demand}) => demand),
-  capacity: column({title: "Maximum", path: limitPath("capacity"), write: formatShort}, (limit) => limit.capacity),
-  unit: column({title: "Unit"}, ({unit}) => unit),
-  used: column(
+  demand: defineColumn({title: "Current", path: limitPath("demand"), write: formatRoundedNumber}, ({demand}) => demand),
+  capacity: defineColumn(
+    {title: "Maximum", path: limitPath("capacity"), write: formatRoundedNumber},
+    (limit) => limit.capacity
+  ),
+  unit: defineColumn({title: "Unit"}, ({unit}) => unit),
+  used: defineColumn(
     {title: "Utilization", path: limitPath("utilisation"), write: formatPercent},
     (limit) => limit.utilisation
   ),
-  used_without_flags: column(
+  used_without_flags: defineColumn(
     {
       title: "Utilization with default controller flags",
       path: limitPath("withoutFlags.utilisation"),
@@ -31,21 +34,27 @@ export const limitColumns: Columns<Limit> = {
   ),
   low_to_high: ({low, high}) => (low === high ? "" : `${formatPercent(low)} to ${formatPercent(high)}`),
   status: ({status}) => status,
-  needs: column({title: "Management clusters required", path: limitPath("needs")}, ({needs}) => needs)
+  needs: defineColumn({title: "Management clusters required", path: limitPath("needs")}, ({needs}) => needs)
 };
 
-const quotaPath = (key: string) => (line: QuotaLine) =>
+const quotaPath = (key: string) => (line: QuotaTableRow) =>
   `${line.status === "unchecked" ? "uncheckedQuotas" : "quotas"}.${line.id}.${key}`;
 
 /** The quota table has these columns on the page and in the CSV file. Columns without a title are only in the CSV. */
-export const quotaColumns: Columns<QuotaLine> = {
+export const quotaTableColumns: ColumnDefinitions<QuotaTableRow> = {
   quota: ({id}) => id,
-  label: column({title: "Quota"}, ({label}) => label),
+  label: defineColumn({title: "Quota"}, ({label}) => label),
   region: ({region}) => region,
-  needed: column({title: "Required", path: quotaPath("demand"), write: formatShort}, (quota) => quota.demand),
-  given: column({title: "Allowed", path: quotaPath("capacity"), write: formatShort}, (quota) => quota.capacity),
+  needed: defineColumn(
+    {title: "Required", path: quotaPath("demand"), write: formatRoundedNumber},
+    (quota) => quota.demand
+  ),
+  given: defineColumn(
+    {title: "Allowed", path: quotaPath("capacity"), write: formatRoundedNumber},
+    (quota) => quota.capacity
+  ),
   given_by: ({capacity, isEntered}) => (isEntered ? "you" : capacity && "default"),
   unit: ({noun}) => noun,
   status: ({status}) => status,
-  to_do: column({title: "Action"}, ({toDo}) => toDo)
+  to_do: defineColumn({title: "Action"}, ({toDo}) => toDo)
 };

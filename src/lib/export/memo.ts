@@ -1,11 +1,11 @@
 // Writes a decision memo as spreadsheet cells, with the same rows and the same currency as the page.
 
 import type {Catalog} from "../catalog/tables.js";
-import {type Memo, recommendation} from "../compare/memo.js";
-import {compareOptions} from "../compare/option-rows.js";
-import {moneyRows} from "../growth/money.js";
-import {convertAmounts, displayCurrency, formatMoney} from "../text/currency.js";
-import {BYTE_ORDER_MARK, type Cell, formatCsvLine} from "../text/format.js";
+import {type DecisionMemo, summarizeSelectedOption} from "../compare/memo.js";
+import {compareMemoOptions} from "../compare/option-rows.js";
+import {buildHeadlineCostRows} from "../growth/money.js";
+import {convertDollarAmountsInText, getDisplayCurrency, formatMoney} from "../text/currency.js";
+import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../text/format.js";
 
 /**
  * Lays out a decision memo as rows of spreadsheet cells.
@@ -13,18 +13,18 @@ import {BYTE_ORDER_MARK, type Cell, formatCsvLine} from "../text/format.js";
  * @param reason The user's rationale for the selected option, or "" to omit that row.
  * @param budget The P90 budget of the selected option in USD.
  */
-export function memoCells(memo: Memo, reason: string, catalog: Catalog, budget?: number): Cell[][] {
+export function buildMemoCells(memo: DecisionMemo, reason: string, catalog: Catalog, budget?: number): CsvCell[][] {
   const {title, date, options, selected, fleet, warnings, openIssues, assumptions, prices} = memo;
   const {plan, money} = options[selected] ?? {};
-  const currency = displayCurrency(plan?.scenario ?? {});
-  const convert = (text: string) => convertAmounts(text, currency);
-  const tco = money && moneyRows(money, catalog, budget).at(-1);
-  const rows = compareOptions(options, currency, catalog).flatMap((section) => section.rows);
+  const currency = getDisplayCurrency(plan?.scenario ?? {});
+  const convert = (text: string) => convertDollarAmountsInText(text, currency);
+  const tco = money && buildHeadlineCostRows(money, catalog, budget).at(-1);
+  const rows = compareMemoOptions(options, currency, catalog).flatMap((section) => section.rows);
 
   return [
     [title, date],
     ...warnings.map((text) => ["Warning", convert(text)]),
-    ["Summary", recommendation(options, fleet, catalog, selected)],
+    ["Summary", summarizeSelectedOption(options, fleet, catalog, selected)],
     ...(tco ? [[tco.name, `${formatMoney(money.tco, currency)}. ${convert(tco.notes.join(" "))}`]] : []),
     ...(reason ? [["Rationale", reason]] : []),
     [],
@@ -39,6 +39,6 @@ export function memoCells(memo: Memo, reason: string, catalog: Catalog, budget?:
 }
 
 /** Formats the cells of a decision memo as CSV, with a byte order mark so that Excel reads it as UTF-8. */
-export function memoCsv(cells: readonly (readonly Cell[])[]): string {
+export function formatMemoCsv(cells: readonly (readonly CsvCell[])[]): string {
   return `${BYTE_ORDER_MARK}${cells.map(formatCsvLine).join("")}`;
 }

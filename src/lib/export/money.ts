@@ -2,19 +2,22 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {buildCashFlow, moneyRows} from "../growth/money.js";
+import {buildCashFlow, buildHeadlineCostRows} from "../growth/money.js";
 
 /** A cost forecast holds the cost totals and payments of a growing fleet, and its P90 budget in USD if simulated. */
-export interface PaidAhead extends Pick<GrowthForecast, "money" | "payments"> {
+export interface ForecastPaymentsAndBudget extends Pick<GrowthForecast, "money" | "payments"> {
   readonly budget?: number | undefined;
 }
 
 type Cells = (string | number)[][];
 
 /** Returns the cost summary and the cash flow as two tables of cells, or no tables if the plan has no prices. */
-export function moneyTables({money, payments, budget}: PaidAhead, catalog: Pick<Catalog, "sentences">): Cells[] {
+export function buildTcoSheetTables(
+  {money, payments, budget}: ForecastPaymentsAndBudget,
+  catalog: Pick<Catalog, "sentences">
+): Cells[] {
   if (!money) return [];
-  const costs = moneyRows(money, catalog, budget).map(({name, usd, notes}) => [name, usd, notes.join(" ")]);
+  const costs = buildHeadlineCostRows(money, catalog, budget).map(({name, usd, notes}) => [name, usd, notes.join(" ")]);
   const {years, totals} = buildCashFlow(payments, money);
   const cashFlow = [...years, ...totals].map((row) => Object.values(row));
   return [

@@ -5,55 +5,69 @@ import {ADDED_PURCHASE_ID, type Bom, buildBom, costKeys} from "../bom/bom.js";
 import {requiredDiskGiB} from "../bom/disk-targets.js";
 import {type BomGroup, type BomTotals, describeSizes, groupBom, sumLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
-import {roleName} from "../catalog/vocabulary.js";
-import {withoutPrice} from "../cost/cost.js";
-import {orderableDiskGiB} from "../cost/disk-size.js";
-import {checkExistingHostFit, ownHostsWords} from "../cost/existing-hosts.js";
-import {regionWords} from "../cost/pricing.js";
-import {answerOf, fleetSentence} from "../growth/headline.js";
+import {getRoleDisplayName} from "../catalog/vocabulary.js";
+import {listUnpricedExclusions} from "../cost/cost.js";
+import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
+import {checkExistingHostFit, describeExistingHostFit} from "../cost/existing-hosts.js";
+import {formatBomRegion} from "../cost/pricing.js";
+import {buildForecastVerdict, describeFleetGrowth} from "../growth/headline.js";
 import {forecastHeadroom} from "../growth/headroom/table.js";
 import {findAddedPurchase} from "../growth/money.js";
 import type {BillLine} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
-import {describePricing, hasPrice, headline, managersWords, priceWords, spreadWords} from "../plan/headline.js";
-import {type QuotaLine, quotaLines} from "../plan/open-quotas.js";
-import {hardwareOf, isRunByCloud, type Plan} from "../plan/plan.js";
-import {purchaseFor} from "../plan/roll-up.js";
-import {canaryOffer, managedOffer, optionalTiers} from "../plan/tiers.js";
+import {
+  describePricing,
+  hasPrice,
+  formatPlanHeadline,
+  describeManagementClusters,
+  describePlanCost,
+  describeAmortizedCost
+} from "../plan/headline.js";
+import {type QuotaTableRow, buildQuotaTableRows} from "../plan/open-quotas.js";
+import {getPlannedHardware, isRunByCloud, type Plan} from "../plan/plan.js";
+import {describeBillLinePurchases} from "../plan/roll-up.js";
+import {quoteCanaryCluster, quoteManagedControlPlane, listOptionalTiers} from "../plan/tiers.js";
 import type {FieldKey} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
-import {traitsOf} from "../sizing/base/basis-traits.js";
-import type {Limit} from "../sizing/base/limits.js";
-import {type Currency, convertAmounts, formatAmount} from "../text/currency.js";
+import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
+import type {PlanLimit} from "../sizing/base/limits.js";
+import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../text/currency.js";
 import {
   formatCount,
   formatNumber,
   formatPercent,
-  formatShort,
+  formatRoundedNumber,
   formatUsdDelta,
   lowerFirst,
-  paragraphs
+  joinParagraphs
 } from "../text/format.js";
-import {bulletList, formatTable, keepTogether, section, type TableRow, wrap} from "../text/terminal.js";
-import {metricsCompared} from "../whatif/alternatives.js";
 import {
-  actionPlan,
+  formatBulletList,
+  formatTerminalTable,
+  preventLineBreaks,
+  formatTitledSection,
+  type TerminalTableRow,
+  wrapText
+} from "../text/terminal.js";
+import {describeMetricsCostOptions} from "../whatif/alternatives.js";
+import {
+  formatActionPlanSection,
   CLOSEST_LIMITS_TITLE,
-  closestLimitsNotes,
-  closestLimitsTable,
-  costTable,
-  type Forecast,
-  forecastWarnings,
-  limitName,
-  limitStatuses,
-  limitTypes,
-  noticeList,
-  paymentsByYear,
-  reserveNow
+  formatClosestLimitsNotes,
+  formatClosestLimitsTable,
+  formatCostSummaryTable,
+  type ForecastWithBudget,
+  listForecastWarnings,
+  formatLimitName,
+  terminalLimitStatusLabels,
+  terminalLimitTypeLabels,
+  formatNoticeList,
+  formatPaymentsByYear,
+  formatReserveNowLine
 } from "./terminal-parts.js";
 
 /** These options control how much the terminal report of a plan shows. */
-export interface PlanTextOptions {
+export interface PlanReportOptions {
   /** If true, the report also includes the action plan, per-node sizing, optional tiers, all limits and notes. */
   readonly details?: boolean | undefined;
 }
@@ -66,30 +80,38 @@ const FLAGS_NEEDED = "flags-needed";
  *
  * @param forecast The growth forecast. If it is omitted, the report covers only the current fleet.
  */
-export function planText(plan: Plan, catalog: Catalog, forecast?: Forecast, {details}: PlanTextOptions = {}): string {
+export function formatPlanReport(
+  plan: Plan,
+  catalog: Catalog,
+  forecast?: ForecastWithBudget,
+  {details}: PlanReportOptions = {}
+): string {
   const warnings = plan.notices.filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
   const notes = plan.notices.filter((notice) => !warnings.includes(notice));
   const bom = buildBom(plan, {addedPurchase: findAddedPurchase(plan, forecast?.money)});
 
-  return paragraphs(
-    wrap(formatSummary(plan, catalog, forecast)),
+  return joinParagraphs(
+    wrapText(formatSummary(plan, catalog, forecast)),
     bomSection(plan, bom, catalog, forecast),
     costSection(plan, catalog, forecast),
     forecast && closestLimitsSection(forecast, details),
-    section(
+    formatTitledSection(
       "Warnings",
-      noticeList([...warnings, ...(forecast ? forecastWarnings(forecast) : [])], bom.currency),
-      bulletList(forecast?.notices.map(({message}) => message) ?? [])
+      formatNoticeList([...warnings, ...(forecast ? listForecastWarnings(forecast) : [])], bom.currency),
+      formatBulletList(forecast?.notices.map(({message}) => message) ?? [])
     ),
     details
-      ? paragraphs(formatDetails(plan, bom, catalog, forecast), section("Notes", noticeList(notes, bom.currency)))
+      ? joinParagraphs(
+          formatDetails(plan, bom, catalog, forecast),
+          formatTitledSection("Notes", formatNoticeList(notes, bom.currency))
+        )
       : formatDetailsHint(notes.length)
   );
 }
 
-function formatSummary(plan: Plan, catalog: Catalog, forecast: Forecast | undefined): string {
-  if (!forecast) return headline(plan, catalog);
-  const {heading, lead} = answerOf(forecast);
+function formatSummary(plan: Plan, catalog: Catalog, forecast: ForecastWithBudget | undefined): string {
+  if (!forecast) return formatPlanHeadline(plan, catalog);
+  const {heading, lead} = buildForecastVerdict(forecast);
   return `${heading} ${lead}`;
 }
 
@@ -98,7 +120,7 @@ function formatDetailsHint(noteCount: number): string {
   return `Add --details for the action plan, per-node sizing, optional tiers, all limits and ${last}.`;
 }
 
-function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast | undefined): string {
+function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: ForecastWithBudget | undefined): string {
   const row = (name: string, sizes: readonly string[], totals: BomTotals) => [
     name,
     sizes.join("\n"),
@@ -118,13 +140,16 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast |
 
   const countHeading = plan.cost && plan.cost.priceBook !== "onprem" ? "COUNT" : "VMs";
   const hardwareHeadings = [countHeading, "vCPU", "RAM\n(GiB)", "DISK\n(GiB)"];
-  const servers = hardwareOf(plan).hosts;
-  const reserve = forecast && reserveNow(forecast);
-  return section(
-    `Bill of materials (${managersWords(plan, catalog, traitsOf(plan.scenario).byTier)})`,
-    formatTable(["TIER", "SPECIFICATION", ...hardwareHeadings, "UPFRONT", "MONTHLY", "AMORTIZED\nMONTHLY"], rows),
+  const servers = getPlannedHardware(plan).hosts;
+  const reserve = forecast && formatReserveNowLine(forecast);
+  return formatTitledSection(
+    `Bill of materials (${describeManagementClusters(plan, catalog, getSizingBasisTraits(plan.scenario).usesScaleTiers)})`,
+    formatTerminalTable(
+      ["TIER", "SPECIFICATION", ...hardwareHeadings, "UPFRONT", "MONTHLY", "AMORTIZED\nMONTHLY"],
+      rows
+    ),
     servers && `Servers required today: ${formatNumber(servers.plan)}`,
-    reserve && wrap(reserve)
+    reserve && wrapText(reserve)
   );
 }
 
@@ -135,44 +160,45 @@ function formatWhole(amount: number): string {
 
 /** Formats an amount that is already in the currency, and leaves zero blank. */
 function formatCost(amount: number, currency: Currency): string {
-  return amount ? formatAmount(amount, currency) : "";
+  return amount ? formatCurrencyAmount(amount, currency) : "";
 }
 
-function costSection(plan: Plan, catalog: Catalog, forecast: Forecast | undefined): string {
+function costSection(plan: Plan, catalog: Catalog, forecast: ForecastWithBudget | undefined): string {
   if (!plan.cost) return "";
 
   // The table already gives the amounts and says whether licenses are excluded.
-  const table = forecast && costTable(forecast);
-  const summary = table && hasPrice(plan.cost) ? describePricing(plan.cost, catalog) : priceWords(plan, catalog);
-  return section("Cost (management plane only)", table, summary && wrap(summary));
+  const table = forecast && formatCostSummaryTable(forecast);
+  const summary = table && hasPrice(plan.cost) ? describePricing(plan.cost, catalog) : describePlanCost(plan, catalog);
+  return formatTitledSection("Cost (management plane only)", table, summary && wrapText(summary));
 }
 
-function closestLimitsSection(forecast: Forecast, withNotes = false): string {
+function closestLimitsSection(forecast: ForecastWithBudget, withNotes = false): string {
   const {rows} = forecastHeadroom(forecast);
-  const table = closestLimitsTable(rows, forecast.months.at(-1)?.fleet.date);
+  const table = formatClosestLimitsTable(rows, forecast.months.at(-1)?.fleet.date);
   const hasSeveral = (forecast.months[0]?.plan.management.clusters ?? 1) > 1;
   const scope =
     hasSeveral &&
-    wrap(
+    wrapText(
       "Node CPU and memory rows cover all management clusters. Object and VM limits apply to each management cluster."
     );
-  return section(CLOSEST_LIMITS_TITLE, table, withNotes ? closestLimitsNotes(rows) : scope);
+  return formatTitledSection(CLOSEST_LIMITS_TITLE, table, withNotes ? formatClosestLimitsNotes(rows) : scope);
 }
 
-function formatDetails(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecast | undefined): string {
-  const convert = (text: string) => convertAmounts(text, bom.currency);
+function formatDetails(plan: Plan, bom: Bom, catalog: Catalog, forecast: ForecastWithBudget | undefined): string {
+  const convert = (text: string) => convertDollarAmountsInText(text, bom.currency);
   const existingHosts = checkExistingHostFit(plan, catalog);
-  return paragraphs(
-    forecast && section("Forecast", wrap(fleetSentence(forecast.growth, catalog))),
-    forecast && actionPlan(forecast),
-    existingHosts && section("Existing hosts", wrap(convert(ownHostsWords(existingHosts, catalog)))),
+  return joinParagraphs(
+    forecast && formatTitledSection("Forecast", wrapText(describeFleetGrowth(forecast.growth, catalog))),
+    forecast && formatActionPlanSection(forecast),
+    existingHosts &&
+      formatTitledSection("Existing hosts", wrapText(convert(describeExistingHostFit(existingHosts, catalog)))),
     requirementsSection(plan),
     optionalTiersSection(plan, catalog, bom.currency),
-    section("Other options", bulletList(listOtherOptions(plan, catalog).map(convert))),
+    formatTitledSection("Other options", formatBulletList(listOtherOptions(plan, catalog).map(convert))),
     costBreakdownSection(plan, bom, catalog),
-    forecast && paymentsByYear(forecast),
+    forecast && formatPaymentsByYear(forecast),
     limitsSection(plan.limits),
-    quotasSection(quotaLines(plan, catalog))
+    quotasSection(buildQuotaTableRows(plan, catalog))
   );
 }
 
@@ -183,48 +209,51 @@ function requirementsSection(plan: Plan): string {
     formatWhole(line.nodes.plan || (line.instances ?? 0)),
     line.vcpu.plan ? formatNumber(line.vcpu.plan) : "",
     withUnit(line.memoryGiB.plan, "GiB"),
-    withUnit(line.objectTB?.plan, "TB") || withUnit(orderableDiskGiB(requiredDiskGiB(plan, line.id)), "GiB"),
+    withUnit(line.objectTB?.plan, "TB") || withUnit(roundUpToOrderableDiskGiB(requiredDiskGiB(plan, line.id)), "GiB"),
     line.storageClass ?? "",
     formatWhole(line.iops ?? 0),
     withUnit(line.latencyMs, "ms")
   ];
-  const rows = groups(plan.bill, ({region}) => region).flatMap(([region, lines]): TableRow[] => [
-    `Region: ${regionWords(region, plan.scenario)}`,
+  const rows = groups(plan.bill, ({region}) => region).flatMap(([region, lines]): TerminalTableRow[] => [
+    `Region: ${formatBomRegion(region, plan.scenario)}`,
     ...lines.map(lineRow)
   ]);
 
   const {vcpu, memoryGiB} = plan.totals;
   const isManaged = plan.bill.some((line) => isRunByCloud(line, plan));
   const scope = isManaged ? ", including the managed control plane (not counted in the BOM)" : "";
-  return section(
+  return formatTitledSection(
     "Minimum requirements per node or pod",
-    formatTable(["COMPONENT", "COUNT", "vCPU", "RAM", "DISK", "DISK TYPE", "MIN. IOPS", "MAX. P99 FSYNC"], rows),
+    formatTerminalTable(
+      ["COMPONENT", "COUNT", "vCPU", "RAM", "DISK", "DISK TYPE", "MIN. IOPS", "MAX. P99 FSYNC"],
+      rows
+    ),
     `Total: ${formatNumber(vcpu.plan)} vCPU, ${formatNumber(memoryGiB.plan)} GiB RAM${scope}`
   );
 }
 
 function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency): string {
-  const tiers = optionalTiers(plan, catalog);
+  const tiers = listOptionalTiers(plan, catalog);
   const rows = tiers.map(({name, added, input}) => [
     name,
     formatMessage(catalog, "added", {...added}),
-    added.month === undefined ? "" : convertAmounts(formatUsdDelta(added.month), currency),
+    added.month === undefined ? "" : convertDollarAmountsInText(formatUsdDelta(added.month), currency),
     Object.entries(input)
-      .map(([key, value]) => keepTogether(formatFlag(key as FieldKey, String(value))))
+      .map(([key, value]) => preventLineBreaks(formatFlag(key as FieldKey, String(value))))
       .join(" ")
   ]);
-  return section(
+  return formatTitledSection(
     "Optional tiers (not included)",
-    formatTable(["TIER", "ADDS IN TOTAL", "AMORTIZED\nMONTHLY", "FLAG"], rows),
-    bulletList(tiers.map(({name, why}) => `${name}: ${why}`))
+    formatTerminalTable(["TIER", "ADDS IN TOTAL", "AMORTIZED\nMONTHLY", "FLAG"], rows),
+    formatBulletList(tiers.map(({name, why}) => `${name}: ${why}`))
   );
 }
 
 function listOtherOptions(plan: Plan, catalog: Catalog): string[] {
   if (!plan.cost) return [];
-  const managed = managedOffer(plan, catalog);
-  const metrics = metricsCompared(plan, catalog);
-  const canary = canaryOffer(plan, catalog);
+  const managed = quoteManagedControlPlane(plan, catalog);
+  const metrics = describeMetricsCostOptions(plan, catalog);
+  const canary = quoteCanaryCluster(plan, catalog);
   const change = Math.round(managed?.month ?? 0);
   return [
     managed &&
@@ -242,36 +271,36 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   const {cost} = plan;
   if (!cost) return "";
 
-  const components = groups(lines, ({role, component}) => (role ? roleName(role) : component));
+  const components = groups(lines, ({role, component}) => (role ? getRoleDisplayName(role) : component));
   const rows = components.map(([name, componentLines]) => {
     const {upfront, monthly} = sumLines(componentLines);
     const ids = new Set(componentLines.map(({id}) => id));
     const required = plan.bill.filter(({id}) => ids.has(id));
-    const {machines, disks} = purchaseFor(plan, required);
+    const {machines, disks} = describeBillLinePurchases(plan, required);
     return [name, formatCost(upfront, currency), formatCost(monthly, currency), machines, disks];
   });
 
   const notes = [
     cost.priceBook === "onprem" && components.length > 1 && formatMessage(catalog, "cost-shares"),
-    convertAmounts(spreadWords(plan, catalog), currency),
-    formatMessage(catalog, "memo-not-included", {parts: withoutPrice(cost).map(lowerFirst).join("; ")})
+    convertDollarAmountsInText(describeAmortizedCost(plan, catalog), currency),
+    formatMessage(catalog, "memo-not-included", {parts: listUnpricedExclusions(cost).map(lowerFirst).join("; ")})
   ];
-  return section(
+  return formatTitledSection(
     "Cost by component",
-    formatTable(["COMPONENT", "UPFRONT", "MONTHLY", "SPECIFICATION", "DISK PER NODE"], rows),
-    bulletList(notes.flatMap((note) => note || []))
+    formatTerminalTable(["COMPONENT", "UPFRONT", "MONTHLY", "SPECIFICATION", "DISK PER NODE"], rows),
+    formatBulletList(notes.flatMap((note) => note || []))
   );
 }
 
-function limitsSection(limits: readonly Limit[]): string {
+function limitsSection(limits: readonly PlanLimit[]): string {
   const rows = limits.map((limit) => [
-    limitName(limit),
-    limitTypes[limit.class],
-    formatShort(limit.demand),
-    `${formatShort(limit.capacity)} ${limit.unit}`,
+    formatLimitName(limit),
+    terminalLimitTypeLabels[limit.class],
+    formatRoundedNumber(limit.demand),
+    `${formatRoundedNumber(limit.capacity)} ${limit.unit}`,
     formatPercent(limit.utilisation),
     limit.low === limit.high ? "" : `${formatPercent(limit.low)}–${formatPercent(limit.high)}`,
-    limit.status === "ok" ? "" : limitStatuses[limit.status],
+    limit.status === "ok" ? "" : terminalLimitStatusLabels[limit.status],
     limit.needs === null ? "" : formatNumber(limit.needs)
   ]);
   const headings = [
@@ -284,14 +313,15 @@ function limitsSection(limits: readonly Limit[]): string {
     "STATUS",
     "MGMT CLUSTERS\nREQUIRED"
   ];
-  return section("All limits", formatTable(headings, rows));
+  return formatTitledSection("All limits", formatTerminalTable(headings, rows));
 }
 
-function quotasSection(quotas: readonly QuotaLine[]): string {
-  const formatQuota = (amount: number | null | undefined) => (typeof amount === "number" ? formatShort(amount) : "");
+function quotasSection(quotas: readonly QuotaTableRow[]): string {
+  const formatQuota = (amount: number | null | undefined) =>
+    typeof amount === "number" ? formatRoundedNumber(amount) : "";
   const rows = groups(quotas, ({region}) => region ?? "")
     .sort(([a], [b]) => Number(a !== "") - Number(b !== ""))
-    .flatMap(([region, lines]): TableRow[] => [
+    .flatMap(([region, lines]): TerminalTableRow[] => [
       ...(region ? [`Region: ${region}`] : []),
       ...lines.map(({id, label, demand, capacity, toDo}) => [
         label,
@@ -301,5 +331,8 @@ function quotasSection(quotas: readonly QuotaLine[]): string {
         toDo
       ])
     ]);
-  return section("Provider quotas", formatTable(["QUOTA", "KEY FOR --quota", "REQUIRED", "LIMIT", "ACTION"], rows));
+  return formatTitledSection(
+    "Provider quotas",
+    formatTerminalTable(["QUOTA", "KEY FOR --quota", "REQUIRED", "LIMIT", "ACTION"], rows)
+  );
 }

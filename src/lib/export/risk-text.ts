@@ -2,12 +2,20 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {formatMessage} from "../model/messages.js";
-import {type OutcomeWords, resultWords, unitBeside} from "../queries/protocol.js";
-import type {Risk} from "../risk/risk.js";
-import {type OutcomeAnswer, outcomeOf} from "../risk/sensitivity.js";
+import {type OutcomeLabel, planResultLabels, getOutcomeUnitSuffix} from "../queries/protocol.js";
+import type {RiskReport} from "../risk/risk.js";
+import {type OutcomeSensitivity, getPlanOutcome} from "../risk/sensitivity.js";
 import type {Chance, Summary} from "../risk/summary.js";
-import {formatNumber, formatPercent, formatUsd, lowerFirst, paragraphs, tierName, upperFirst} from "../text/format.js";
-import {formatTable, section, wrap} from "../text/terminal.js";
+import {
+  formatNumber,
+  formatPercent,
+  formatUsd,
+  lowerFirst,
+  joinParagraphs,
+  formatScaleTierName,
+  upperFirst
+} from "../text/format.js";
+import {formatTerminalTable, formatTitledSection, wrapText} from "../text/terminal.js";
 import {formatProbability} from "./terminal-parts.js";
 
 const MAX_PARAMETERS = 12;
@@ -20,24 +28,32 @@ type FormatValue = (value: number) => string;
  *
  * @param analyzed The name and unit of the result that the sensitivity analysis is about.
  */
-export function riskReport(risk: Risk, sensitivity: OutcomeAnswer, analyzed: OutcomeWords, catalog: Catalog): string {
+export function formatRiskReport(
+  risk: RiskReport,
+  sensitivity: OutcomeSensitivity,
+  analyzed: OutcomeLabel,
+  catalog: Catalog
+): string {
   const {draws, seed, parameters, tiers, managementClusters} = risk;
-  return paragraphs(
-    wrap(formatMessage(catalog, "drawn", {draws, seed: String(seed), figures: parameters.length})),
-    section(
+  return joinParagraphs(
+    wrapText(formatMessage(catalog, "drawn", {draws, seed: String(seed), figures: parameters.length})),
+    formatTitledSection(
       "Results",
       resultsTable(risk),
-      wrap(`Scale tier: ${listChances(tiers, (tier) => upperFirst(tierName(tier)))}`),
-      wrap(`Management clusters: ${listChances(managementClusters, formatNumber)}`)
+      wrapText(`Scale tier: ${listChances(tiers, (tier) => upperFirst(formatScaleTierName(tier)))}`),
+      wrapText(`Management clusters: ${listChances(managementClusters, formatNumber)}`)
     ),
-    section("Limit utilization", limitsTable(risk)),
-    section(`Sensitivity analysis for ${lowerFirst(formatResultName(analyzed))}`, sensitivityTable(sensitivity))
+    formatTitledSection("Limit utilization", limitsTable(risk)),
+    formatTitledSection(
+      `Sensitivity analysis for ${lowerFirst(formatResultName(analyzed))}`,
+      sensitivityTable(sensitivity)
+    )
   );
 }
 
-function formatResultName(outcomeLabel: OutcomeWords): string {
+function formatResultName(outcomeLabel: OutcomeLabel): string {
   if (outcomeLabel.outcome === "month") return "Amortized monthly cost";
-  const unit = outcomeLabel.outcome.startsWith("limit/") ? "utilization" : unitBeside(outcomeLabel);
+  const unit = outcomeLabel.outcome.startsWith("limit/") ? "utilization" : getOutcomeUnitSuffix(outcomeLabel);
   return unit ? `${outcomeLabel.name} (${unit})` : outcomeLabel.name;
 }
 
@@ -50,35 +66,35 @@ function percentileCells(planValue: number, {p10, p50, p90}: Summary, format: Fo
   return [planValue, p10, p50, p90].map((value) => (Number.isNaN(value) ? "–" : format(value)));
 }
 
-function resultsTable({plan, results}: Risk): string {
-  const rows = resultWords.flatMap((outcomeLabel) => {
+function resultsTable({plan, results}: RiskReport): string {
+  const rows = planResultLabels.flatMap((outcomeLabel) => {
     const {outcome} = outcomeLabel;
     const summary = outcome === "managementClusters" ? undefined : results[outcome];
     if (!summary) return [];
     const format: FormatValue = (value) => getFormatter(outcome)(Math.round(value));
-    return [[formatResultName(outcomeLabel), ...percentileCells(outcomeOf(outcome, plan), summary, format)]];
+    return [[formatResultName(outcomeLabel), ...percentileCells(getPlanOutcome(outcome, plan), summary, format)]];
   });
-  return formatTable(["RESULT", ...PERCENTILE_HEADINGS], rows);
+  return formatTerminalTable(["RESULT", ...PERCENTILE_HEADINGS], rows);
 }
 
 function listChances<Value>(chances: readonly Chance<Value>[], name: (value: Value) => string): string {
   return chances.map(({value, chance}) => `${name(value)} (${formatProbability(chance)} of simulations)`).join(", ");
 }
 
-function limitsTable({limits}: Risk): string {
+function limitsTable({limits}: RiskReport): string {
   const rows = limits.map(({label, plan, utilisation, over, binding}) => [
     label,
     ...percentileCells(plan, utilisation, formatPercent),
     formatProbability(over),
     formatProbability(binding)
   ]);
-  return formatTable(
+  return formatTerminalTable(
     ["LIMIT", ...PERCENTILE_HEADINGS, "CHANCE OF\nEXCEEDING", "CHANCE OF BEING\nTHE BOTTLENECK"],
     rows
   );
 }
 
-function sensitivityTable({outcome, bars, correlations}: OutcomeAnswer): string {
+function sensitivityTable({outcome, bars, correlations}: OutcomeSensitivity): string {
   const ranks = new Map(correlations.map(({parameter, rank}) => [parameter, rank]));
   const rows = bars
     .slice(0, MAX_PARAMETERS)
@@ -88,5 +104,8 @@ function sensitivityTable({outcome, bars, correlations}: OutcomeAnswer): string 
       ...[atFrom, atTo].map(getFormatter(outcome)),
       (ranks.get(parameter) ?? 0).toFixed(2)
     ]);
-  return formatTable(["PARAMETER", "LOW", "HIGH", "RESULT\nAT LOW", "RESULT\nAT HIGH", "RANK\nCORRELATION"], rows);
+  return formatTerminalTable(
+    ["PARAMETER", "LOW", "HIGH", "RESULT\nAT LOW", "RESULT\nAT HIGH", "RANK\nCORRELATION"],
+    rows
+  );
 }

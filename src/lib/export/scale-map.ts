@@ -2,15 +2,15 @@
 
 import {sort} from "d3-array";
 import type {FleetSummary} from "../sweep/fleet-summary.js";
-import {type Currency, convertAmounts} from "../text/currency.js";
-import {type Cell, formatCsv, tierName} from "../text/format.js";
+import {type Currency, convertDollarAmountsInText} from "../text/currency.js";
+import {type CsvCell, formatCsv, formatScaleTierName} from "../text/format.js";
 
 /** Formats the scale map as CSV, with one row per fleet size and costs in the given currency. */
-export function scaleMapCsv(summaries: readonly FleetSummary[], currency: Currency): string {
-  const columns: Readonly<Record<string, (summary: FleetSummary) => Cell>> = {
+export function formatScaleMapCsv(summaries: readonly FleetSummary[], currency: Currency): string {
+  const columns: Readonly<Record<string, (summary: FleetSummary) => CsvCell>> = {
     Clusters: ({clusters}) => clusters,
     Machines: ({machines}) => machines,
-    "Scale tier": ({tier}) => tierName(tier),
+    "Scale tier": ({tier}) => formatScaleTierName(tier),
     "Management clusters": ({managementClusters}) => managementClusters,
     "Closest limit": ({closestLimit}) => closestLimit,
     "Utilization (%)": ({utilization}) => Math.round(100 * utilization),
@@ -21,7 +21,7 @@ export function scaleMapCsv(summaries: readonly FleetSummary[], currency: Curren
     "Object storage (TB)": ({bom}) => bom?.objectTB,
     [`Monthly (${currency.code})`]: ({bom}) => bom?.monthly,
     [`Amortized monthly (${currency.code})`]: ({bom}) => bom?.amortized,
-    Problem: ({problem}) => convertAmounts(problem, currency)
+    Problem: ({problem}) => convertDollarAmountsInText(problem, currency)
   };
 
   const cells = Object.entries(columns);

@@ -2,14 +2,21 @@
 
 import {group} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import type {LimitClass, Role} from "../catalog/vocabulary.js";
-import {addChanges, type MachineChange} from "../cost/purchase-summary.js";
-import {cents, fractionOf, product, sumOfCents, sumOver, sumValues} from "../engine/common-formulas.js";
-import {figure, fromScenario, numberOf, type Value, withLocation} from "../engine/value.js";
+import type {LimitClass, BillRole} from "../catalog/vocabulary.js";
+import {sumInstanceChangesByType, type InstanceCountChange} from "../cost/purchase-summary.js";
+import {
+  roundedCostFormula,
+  fractionOfTotalFormula,
+  productFormula,
+  exactCostSumFormula,
+  sumValuesBy,
+  sumValues
+} from "../engine/common-formulas.js";
+import {figure, fromScenario, toConcreteNumber, type Value, withLocation} from "../engine/value.js";
 import type {BillLineValues} from "../model/bill.js";
 import {isRunByCloud, type PlanValues} from "../plan/plan.js";
-import {limitUsed, plainUse} from "../sizing/base/limits.js";
-import {sitesOf} from "./losses.js";
+import {formatLimitUsage, toNumericLimitUsage} from "../sizing/base/limits.js";
+import {getZonesPerRegion} from "./losses.js";
 
 /** An amount of management plane hardware, with its cost. */
 export interface HardwareAmounts {
@@ -21,15 +28,15 @@ export interface HardwareAmounts {
 }
 
 /** The hardware that one role lacks after a failure. */
-export interface MissingRole extends HardwareAmounts {
-  readonly role: Role;
+export interface RoleShortfall extends HardwareAmounts {
+  readonly role: BillRole;
 }
 
 /** The hardware that the management plane lacks after a failure. A surplus in one role does not offset another role. */
-export interface MissingHardware extends HardwareAmounts {
-  readonly byRole: readonly MissingRole[];
+export interface HardwareShortfall extends HardwareAmounts {
+  readonly byRole: readonly RoleShortfall[];
   /** The cloud instances to start, with negative counts for those they replace. It is empty on premises or unpriced. */
-  readonly machines: readonly MachineChange[];
+  readonly machines: readonly InstanceCountChange[];
 }
 
 const units = {nodes: "nodes", vcpu: "vCPU", memoryGiB: "GiB", month: "USD/month"} as const;
@@ -41,19 +48,19 @@ function mapAmounts(isPriced: boolean, compute: (amount: Amount, unit: string) =
 }
 
 /** Totals the hardware shortfalls of all roles. */
-export function missingInAll(
-  byRole: readonly MissingRole[],
-  changes: readonly MachineChange[],
+export function sumRoleShortfalls(
+  byRole: readonly RoleShortfall[],
+  changes: readonly InstanceCountChange[],
   isPriced: boolean
-): MissingHardware {
+): HardwareShortfall {
   const total = mapAmounts(isPriced, (amount, unit) => {
     if (!byRole.length) return fromScenario("layout", "No shortfall", unit, 0);
     const perRole = byRole.map((role) => withLocation(role.role, role[amount] ?? 0));
     return amount === "month"
-      ? figure("Total shortfall", unit, sumOfCents, ...perRole)
+      ? figure("Total shortfall", unit, exactCostSumFormula, ...perRole)
       : sumValues("Total shortfall", unit, perRole);
   });
-  return {...total, byRole, machines: addChanges(changes)};
+  return {...total, byRole, machines: sumInstanceChangesByType(changes)};
 }
 
 /**
@@ -62,42 +69,44 @@ export function missingInAll(
  *
  * @param lostRegion the failed region, or `undefined` if only a management cluster failed
  */
-export function missingAfter(
+export function computeFailoverShortfall(
   isGone: (line: BillLineValues) => boolean,
   before: PlanValues,
   after: PlanValues,
   lostRegion: string | undefined
-): MissingHardware {
+): HardwareShortfall {
   const surviving = before.bill.filter((line) => !isGone(line));
   const isPriced = before.cost !== undefined && after.cost !== undefined;
   const fitsOnRemainingServers = hostsSuffice(before, after, lostRegion);
 
   const byRole = Array.from(
     group(after.bill, ({role}) => role),
-    ([role, needed]): MissingRole => {
+    ([role, needed]): RoleShortfall => {
       const remaining = surviving.filter((line) => line.role === role);
       const shortfall = (amount: Amount, unit: string) => {
         if (amount === "month" && fitsOnRemainingServers)
           return fromScenario("priceBook", "Fits on the remaining servers", unit, 0);
         return figure(`Shortfall: ${role}`, unit)`
-        max(0, {required}${sumOver(`Required: ${role}`, unit, needed, (line) => getLineAmount(amount, line, after))}
-        − {remaining}${sumOver(`Remaining: ${role}`, unit, remaining, (line) => getLineAmount(amount, line, before))})`;
+        max(0, {required}${sumValuesBy(`Required: ${role}`, unit, needed, (line) => getLineAmount(amount, line, after))}
+        − {remaining}${sumValuesBy(`Remaining: ${role}`, unit, remaining, (line) => getLineAmount(amount, line, before))})`;
       };
       return {role, ...mapAmounts(isPriced, shortfall)};
     }
   );
 
-  const lacking = new Set(byRole.filter((role) => isShort(role)).map(({role}) => role));
+  const lacking = new Set(byRole.filter((role) => hasHardwareShortfall(role)).map(({role}) => role));
   const changes = (lines: readonly BillLineValues[], plan: PlanValues, sign: number) =>
     lines.flatMap((line) =>
-      lacking.has(line.role) ? toInstanceChanges(line, plan, sign * numberOf(getLineAmount("nodes", line, plan))) : []
+      lacking.has(line.role)
+        ? toInstanceChanges(line, plan, sign * toConcreteNumber(getLineAmount("nodes", line, plan)))
+        : []
     );
-  return missingInAll(byRole, [...changes(after.bill, after, 1), ...changes(surviving, before, -1)], isPriced);
+  return sumRoleShortfalls(byRole, [...changes(after.bill, after, 1), ...changes(surviving, before, -1)], isPriced);
 }
 
 /** Returns whether a shortfall includes any nodes, vCPU or memory, as opposed to cost alone. */
-export function isShort({nodes, vcpu, memoryGiB}: HardwareAmounts): boolean {
-  return [nodes, vcpu, memoryGiB].some((amount) => numberOf(amount) > 0);
+export function hasHardwareShortfall({nodes, vcpu, memoryGiB}: HardwareAmounts): boolean {
+  return [nodes, vcpu, memoryGiB].some((amount) => toConcreteNumber(amount) > 0);
 }
 
 /** Returns whether the remaining servers can run the post-failover plan, in which case failover adds no cost. */
@@ -111,26 +120,26 @@ function hostsSuffice(before: PlanValues, after: PlanValues, lostRegion: string 
 }
 
 /** Computes the hardware shortfall after a zone failure. Each BOM line tolerates one lost node (N+1), but no more. */
-export function missingWithSite(region: string, plan: PlanValues, catalog: Catalog): MissingHardware {
-  const machines: MachineChange[] = [];
-  const lacking = plan.bill.flatMap((line): MissingRole[] => {
+export function computeZoneFailureShortfall(region: string, plan: PlanValues, catalog: Catalog): HardwareShortfall {
+  const machines: InstanceCountChange[] = [];
+  const lacking = plan.bill.flatMap((line): RoleShortfall[] => {
     const nodes = getLineAmount("nodes", line, plan);
     const lost = figure(`Nodes lost beyond N+1: ${line.role}`, "nodes")`
-      max(0, ceil({nodes}${nodes} / {zones}${sitesOf(catalog)}) − 1)`;
-    if (line.region !== region || numberOf(lost) === 0) return [];
+      max(0, ceil({nodes}${nodes} / {zones}${getZonesPerRegion(catalog)}) − 1)`;
+    if (line.region !== region || toConcreteNumber(lost) === 0) return [];
 
-    machines.push(...toInstanceChanges(line, plan, numberOf(lost)));
+    machines.push(...toInstanceChanges(line, plan, toConcreteNumber(lost)));
     const shortfall = (amount: Amount, unit: string) => {
       if (amount === "nodes") return lost;
-      const perNode = figure("Per node", unit, fractionOf, getLineAmount(amount, line, plan), nodes);
+      const perNode = figure("Per node", unit, fractionOfTotalFormula, getLineAmount(amount, line, plan), nodes);
       const missing = `Shortfall: ${line.role}`;
       return amount === "month"
-        ? figure(missing, unit, cents, perNode, lost)
-        : figure(missing, unit, product, lost, perNode);
+        ? figure(missing, unit, roundedCostFormula, perNode, lost)
+        : figure(missing, unit, productFormula, lost, perNode);
     };
     return [{role: line.role, ...mapAmounts(plan.cost !== undefined, shortfall)}];
   });
-  return missingInAll(lacking, machines, plan.cost !== undefined);
+  return sumRoleShortfalls(lacking, machines, plan.cost !== undefined);
 }
 
 /**
@@ -148,18 +157,18 @@ function getLineAmount(amount: Amount, line: BillLineValues, plan: PlanValues): 
   const bought = plan.bought?.lines.find(({lineId}) => lineId === line.id);
   if (amount === "nodes") return (bought?.count ?? line.nodes).plan;
   return bought
-    ? figure(`Provisioned ${unit}: ${line.role}`, unit, product, bought.count.plan, bought[amount].plan)
+    ? figure(`Provisioned ${unit}: ${line.role}`, unit, productFormula, bought.count.plan, bought[amount].plan)
     : line.total[amount].plan;
 }
 
 /** Returns a change in the count of a BOM line's cloud instance type, or nothing on premises or without prices. */
-function toInstanceChanges(line: BillLineValues, plan: PlanValues, added: number): MachineChange[] {
+function toInstanceChanges(line: BillLineValues, plan: PlanValues, added: number): InstanceCountChange[] {
   const machines = plan.bought?.lines.find(({lineId}) => lineId === line.id);
   return !machines || machines.hosts || isRunByCloud(line, plan) ? [] : [{item: machines.item, added}];
 }
 
 /** A hard or soft limit that is exceeded after failover. */
-export interface OverLimit {
+export interface LimitExceededAfterFailover {
   readonly id: string;
   readonly class: LimitClass;
   /** A description of the limit and its utilization. */
@@ -169,14 +178,14 @@ export interface OverLimit {
 }
 
 /** Lists the hard and soft limits that the post-failover plan exceeds. */
-export function overLimits(after: PlanValues, before: PlanValues): OverLimit[] {
+export function listLimitsExceededAfterFailover(after: PlanValues, before: PlanValues): LimitExceededAfterFailover[] {
   const exceededBefore = new Set(before.limits.filter(({status}) => status === "over").map(({id}) => id));
   return after.limits
     .filter((limit) => limit.class !== "policy" && limit.status === "over")
     .map((limit) => ({
       id: limit.id,
       class: limit.class,
-      words: limitUsed(plainUse(limit)),
+      words: formatLimitUsage(toNumericLimitUsage(limit)),
       alreadyOver: exceededBefore.has(limit.id)
     }));
 }

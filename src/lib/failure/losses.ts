@@ -3,22 +3,22 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {fractionOf, sumOver, sumValues} from "../engine/common-formulas.js";
-import {figure, fromScenario, numberOf, type Value, withLocation} from "../engine/value.js";
-import {layoutConstant} from "../model/catalog-lookup.js";
+import {fractionOfTotalFormula, sumValuesBy, sumValues} from "../engine/common-formulas.js";
+import {figure, fromScenario, toConcreteNumber, type Value, withLocation} from "../engine/value.js";
+import {getLayoutConstant} from "../model/catalog-lookup.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
-import {createSizingContext, type PartLoad, type SizingContext} from "../sizing/base/context.js";
-import {contextOfPart, subfleetsOf} from "../sizing/base/environments.js";
+import {createSizingContext, type ClusterAndMachineCounts, type SizingContext} from "../sizing/base/context.js";
+import {findManagementClusterContext, splitIntoSubfleets} from "../sizing/base/environments.js";
 import type {DemandValues} from "../sizing/demand/demand.js";
-import {hostedClusters} from "../sizing/demand/hosted-control-planes.js";
+import {countHostedControlPlanes} from "../sizing/demand/hosted-control-planes.js";
 
 /** The failure domains, from smallest to largest. A "site" is a zone or building within a region. */
 export const failureScopes = ["site", "management-cluster", "region"] as const;
 export type FailureScope = (typeof failureScopes)[number];
 
 /** The blast radius of one failure. */
-export interface LossValues {
+export interface FailureBlastRadiusValues {
   readonly scope: FailureScope;
   /** The management cluster or region that fails. For a zone failure, it is the zone's region. */
   readonly id: string;
@@ -26,16 +26,16 @@ export interface LossValues {
   /**
    * The workload clusters and machines that go down, because they or their control planes run in the failure domain.
    */
-  readonly down: PartLoad;
+  readonly down: ClusterAndMachineCounts;
   /** The workload clusters and machines that keep running, but without scaling, upgrades or repairs. */
-  readonly unmanaged: PartLoad;
+  readonly unmanaged: ClusterAndMachineCounts;
   /** The fraction of all workload clusters that are down or unmanaged. */
   readonly clusterShare: Value;
 }
 
 /** Returns the assumed number of zones in each region. */
-export function sitesOf(catalog: Catalog): Value {
-  return layoutConstant("sites", catalog).likely;
+export function getZonesPerRegion(catalog: Catalog): Value {
+  return getLayoutConstant("sites", catalog).likely;
 }
 
 /** Returns whether a management cluster's etcd loses quorum when the zone with the most members fails. */
@@ -43,15 +43,19 @@ function losesQuorum(id: string, {bill}: PlanValues, catalog: Catalog): boolean 
   const line = bill.find(({hostsEtcd, managementCluster}) => hostsEtcd && managementCluster === id);
   if (!line) return false; // The cloud provider runs the control plane across its own zones.
 
-  const members = numberOf(line.nodes.plan);
-  const sites = numberOf(sitesOf(catalog));
+  const members = toConcreteNumber(line.nodes.plan);
+  const sites = toConcreteNumber(getZonesPerRegion(catalog));
   return members - Math.ceil(members / sites) <= members / 2;
 }
 
 /** Counts the machines in one zone, and the workload clusters whose only control plane machine is among them. */
-function countDownInZone(region: string, {management, scenario}: PlanValues, catalog: Catalog): PartLoad {
+function countDownInZone(
+  region: string,
+  {management, scenario}: PlanValues,
+  catalog: Catalog
+): ClusterAndMachineCounts {
   const regionLoad = management.regions.find(({name}) => name === region);
-  const sites = sitesOf(catalog);
+  const sites = getZonesPerRegion(catalog);
   const inZone = (what: string, unit: string, total: Value | undefined, share: number) => {
     const regionTotal = total ?? fromScenario("regions", `None in ${region}`, unit, 0);
     const lost = fromScenario("controlPlaneMachines", `Share of ${unit} exposed to a zone failure`, "", share);
@@ -74,7 +78,7 @@ function singleControlPlaneShare({classes, clusters, machines, controlPlaneMachi
 }
 
 /** Computes the blast radius of losing a zone, the largest management cluster and each region of a plan. */
-export function lossesOf(plan: PlanValues, catalog: Catalog): LossValues[] {
+export function computeBlastRadii(plan: PlanValues, catalog: Catalog): FailureBlastRadiusValues[] {
   const largest = findLargestCluster(plan.demand.managementClusters);
   const regions = plan.management.regions.map(({name}) => computeRegionLoss(name, plan, catalog));
   if (!largest) return regions;
@@ -86,7 +90,7 @@ export function lossesOf(plan: PlanValues, catalog: Catalog): LossValues[] {
 }
 
 /** Computes the blast radius of a zone failure. A management cluster survives if its etcd keeps quorum. */
-function computeZoneLoss(region: string, plan: PlanValues, catalog: Catalog): LossValues {
+function computeZoneLoss(region: string, plan: PlanValues, catalog: Catalog): FailureBlastRadiusValues {
   const managementClusters = plan.demand.managementClusters.filter((cluster) => cluster.region === region);
   const stopped = managementClusters.filter(({id}) => losesQuorum(id, plan, catalog));
   const down = countDownInZone(region, plan, catalog);
@@ -94,22 +98,26 @@ function computeZoneLoss(region: string, plan: PlanValues, catalog: Catalog): Lo
 }
 
 /** Computes the blast radius of a management cluster failure. Hosted control planes go down; the rest is unmanaged. */
-function computeManagementClusterLoss(cluster: DemandValues, plan: PlanValues, catalog: Catalog): LossValues {
+function computeManagementClusterLoss(
+  cluster: DemandValues,
+  plan: PlanValues,
+  catalog: Catalog
+): FailureBlastRadiusValues {
   const {id, region, clusters, machines} = cluster;
-  const {down, unmanaged} = withHosted(noLoad(), {clusters, machines}, [
-    {clusters, context: contextOfPart(id, plan.management, createSizingContext(plan.scenario, catalog))}
+  const {down, unmanaged} = withHosted(createEmptyClusterLoad(), {clusters, machines}, [
+    {clusters, context: findManagementClusterContext(id, plan.management, createSizingContext(plan.scenario, catalog))}
   ]);
   return buildLoss("management-cluster", id, region, down, unmanaged, plan);
 }
 
 /** Computes the blast radius of a region failure, including clusters in other regions that it manages or hosts. */
-function computeRegionLoss(region: string, plan: PlanValues, catalog: Catalog): LossValues {
+function computeRegionLoss(region: string, plan: PlanValues, catalog: Catalog): FailureBlastRadiusValues {
   const {management} = plan;
   const loadsIn = (regions: typeof management.regions, isHit: (region: (typeof regions)[number]) => boolean) =>
     regions.filter(isHit).map(({name: id, workloadClusters: clusters, machines}) => ({id, clusters, machines}));
 
   const where = `in other regions, managed from ${region}`;
-  const remote = subfleetsOf(createSizingContext(plan.scenario, catalog)).map(({context}, index) => {
+  const remote = splitIntoSubfleets(createSizingContext(plan.scenario, catalog)).map(({context}, index) => {
     const {regions} = management.environments?.[index] ?? management;
     const loads = loadsIn(regions, ({name, managedFrom}) => name !== region && managedFrom === region);
     return {loads, clusters: sumLoads(where, loads).clusters, context};
@@ -125,42 +133,55 @@ function buildLoss(
   scope: FailureScope,
   id: string,
   region: string,
-  down: PartLoad,
-  unmanaged: PartLoad,
+  down: ClusterAndMachineCounts,
+  unmanaged: ClusterAndMachineCounts,
   {scenario}: PlanValues
-): LossValues {
+): FailureBlastRadiusValues {
   const both = [withLocation("down", down.clusters), withLocation("unmanaged", unmanaged.clusters)];
   const affected = sumValues("Workload clusters down or unmanaged", "clusters", both);
   const total = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
-  const clusterShare = figure("Blast radius (share of workload clusters)", "ratio", fractionOf, affected, total);
+  const clusterShare = figure(
+    "Blast radius (share of workload clusters)",
+    "ratio",
+    fractionOfTotalFormula,
+    affected,
+    total
+  );
   return {scope, id, region, down, unmanaged, clusterShare};
 }
 
-function sumLoads(where: string, loads: readonly (PartLoad & {readonly id: string})[]): PartLoad {
+function sumLoads(
+  where: string,
+  loads: readonly (ClusterAndMachineCounts & {readonly id: string})[]
+): ClusterAndMachineCounts {
   return {
-    clusters: sumOver(`Workload clusters ${where}`, "clusters", loads, ({clusters}) => clusters),
-    machines: sumOver(`Machines ${where}`, "machines", loads, ({machines}) => machines)
+    clusters: sumValuesBy(`Workload clusters ${where}`, "clusters", loads, ({clusters}) => clusters),
+    machines: sumValuesBy(`Machines ${where}`, "machines", loads, ({machines}) => machines)
   };
 }
 
 /** Returns a load of zero clusters and zero machines. */
-export const noLoad = (): PartLoad => sumLoads("affected", []);
+export const createEmptyClusterLoad = (): ClusterAndMachineCounts => sumLoads("affected", []);
 
 /** Finds the management cluster with the most workload clusters. Ties go to the most machines, then to the first. */
 const findLargestCluster = (managementClusters: readonly DemandValues[]) =>
   greatest(
     managementClusters,
-    (a, b) => numberOf(a.clusters) - numberOf(b.clusters) || numberOf(a.machines) - numberOf(b.machines)
+    (a, b) =>
+      toConcreteNumber(a.clusters) - toConcreteNumber(b.clusters) ||
+      toConcreteNumber(a.machines) - toConcreteNumber(b.machines)
   );
 
 /** Moves clusters with hosted control planes from unmanaged to down, even though their machines keep running. */
 function withHosted(
-  down: PartLoad,
-  unmanaged: PartLoad,
+  down: ClusterAndMachineCounts,
+  unmanaged: ClusterAndMachineCounts,
   byEnvironment: readonly {readonly clusters: Value; readonly context: SizingContext}[]
-): Pick<LossValues, "down" | "unmanaged"> {
-  const shares = byEnvironment.flatMap((environment) => hostedClusters(environment, environment.context) ?? []);
-  if (!shares.length || numberOf(unmanaged.clusters) === 0) return {down, unmanaged};
+): Pick<FailureBlastRadiusValues, "down" | "unmanaged"> {
+  const shares = byEnvironment.flatMap(
+    (environment) => countHostedControlPlanes(environment, environment.context) ?? []
+  );
+  if (!shares.length || toConcreteNumber(unmanaged.clusters) === 0) return {down, unmanaged};
 
   const share = sumValues("Clusters with a hosted control plane", "clusters", shares);
   // The hosted share of each cluster profile can be fractional, so the total is rounded.
@@ -179,9 +200,12 @@ function withHosted(
 /**
  * Returns whether a failure takes down hosted control planes, which must then be restored from their own etcd backups.
  */
-export function losesHosted({scope, id, down}: LossValues, {management}: PlanValues): boolean {
+export function losesHostedControlPlanes(
+  {scope, id, down}: FailureBlastRadiusValues,
+  {management}: PlanValues
+): boolean {
   if (scope === "site") return false;
   const clustersInRegion =
     scope === "region" ? management.regions.find(({name}) => name === id)?.workloadClusters : undefined;
-  return numberOf(down.clusters) > (clustersInRegion === undefined ? 0 : numberOf(clustersInRegion));
+  return toConcreteNumber(down.clusters) > (clustersInRegion === undefined ? 0 : toConcreteNumber(clustersInRegion));
 }

@@ -1,17 +1,17 @@
 // Declares the results of the failure analysis, picks the worst failure of each scope, and describes failures in words.
 
 import type {Catalog} from "../catalog/tables.js";
-import type {Role} from "../catalog/vocabulary.js";
-import {changeWords} from "../cost/purchase-summary.js";
+import type {BillRole} from "../catalog/vocabulary.js";
+import {describeInstanceChanges} from "../cost/purchase-summary.js";
 import type {Estimate} from "../engine/estimates.js";
-import {type Evaluated, numberOf, type Value} from "../engine/value.js";
+import {type Evaluated, toConcreteNumber, type Value} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import type {PlanValues} from "../plan/plan.js";
-import {GLOBAL} from "../scenario/parse.js";
+import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatDuration, formatNumber, formatQuantity} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
-import type {MissingHardware, OverLimit} from "./capacity.js";
-import {type FailureScope, failureScopes, type LossValues, losesHosted} from "./losses.js";
+import type {HardwareShortfall, LimitExceededAfterFailover} from "./capacity.js";
+import {type FailureScope, failureScopes, type FailureBlastRadiusValues, losesHostedControlPlanes} from "./losses.js";
 
 /**
  * The possible outcomes of a failure for the management plane, from best to worst: it keeps running, it fails over on
@@ -21,27 +21,27 @@ export const failureOutcomes = ["goes-on", "taken-over", "taken-over-with-more",
 export type FailureOutcome = (typeof failureOutcomes)[number];
 
 /** The effect of one failure on the management plane. */
-export interface Consequence {
+export interface FailureConsequence {
   readonly outcome: FailureOutcome;
-  readonly missing: MissingHardware;
+  readonly missing: HardwareShortfall;
   /** The regions in which the missing hardware is bought, or `undefined` if all regions have the same prices. */
   readonly places: readonly string[] | undefined;
   readonly recoveryMinutes: Estimate<Value>;
   /** The number of management clusters that can take over. */
-  readonly takers: number;
+  readonly failoverClusters: number;
   /** The number of management clusters that rebuild the lost workload clusters. */
-  readonly makers: number;
-  readonly over: readonly OverLimit[];
+  readonly rebuildingClusters: number;
+  readonly over: readonly LimitExceededAfterFailover[];
   /** The number of workload clusters that are down and may not be rebuilt in another region. */
   readonly stranded: Value;
 }
 
 /** The analysis of one failure: its blast radius, outcome and recovery time. */
-export interface FailureRowValues extends LossValues {
+export interface FailureRowValues extends FailureBlastRadiusValues {
   readonly outcome: FailureOutcome;
   /** Whether all running clusters stay managed on the existing hardware, within hard limits and without a restore. */
   readonly survived: boolean;
-  readonly missing: MissingHardware;
+  readonly missing: HardwareShortfall;
   /**
    * The number of limits that are exceeded after failover but not before.
    * @TJS-type integer
@@ -61,41 +61,48 @@ export interface FailureRowValues extends LossValues {
 }
 
 /** The blast radius of one failure, evaluated to plain numbers. */
-export type Loss = Evaluated<LossValues>;
+export type FailureBlastRadius = Evaluated<FailureBlastRadiusValues>;
 /** The analysis of one failure, evaluated to plain numbers. */
 export type FailureRow = Evaluated<FailureRowValues>;
 
 /** A plan's failure analysis, with one row for the worst zone, the largest management cluster and each region. */
-export interface Failure {
+export interface FailureAnalysis {
   readonly rows: readonly FailureRow[];
   readonly note: string;
 }
 
 /** The noun phrase for each failure scope, for use in sentences. */
-export const scopeWords = {site: "a zone", "management-cluster": "a management cluster", region: "a region"} as const;
+export const failureScopeLabels = {
+  site: "a zone",
+  "management-cluster": "a management cluster",
+  region: "a region"
+} as const;
 
 /** The text fields of a failure row. */
 export type FailureDescription = Pick<FailureRowValues, "message" | "stops" | "takes" | "exceeds">;
 
 /** Describes a failure: what stops, what failover requires and which clusters cannot move. */
-export function failureWords(
-  loss: LossValues,
-  consequence: Consequence,
+export function describeFailure(
+  loss: FailureBlastRadiusValues,
+  consequence: FailureConsequence,
   plan: PlanValues,
   catalog: Catalog
 ): FailureDescription {
   const {scope, id, region, down, unmanaged} = loss;
-  const downCount = numberOf(down.clusters);
-  const unmanagedCount = numberOf(unmanaged.clusters);
-  const stranded = numberOf(consequence.stranded);
-  const time = unmanagedCount && formatDuration(numberOf(consequence.recoveryMinutes.likely));
+  const downCount = toConcreteNumber(down.clusters);
+  const unmanagedCount = toConcreteNumber(unmanaged.clusters);
+  const stranded = toConcreteNumber(consequence.stranded);
+  const time = unmanagedCount && formatDuration(toConcreteNumber(consequence.recoveryMinutes.likely));
   const others = scope === "region" && plan.scenario.clusters - downCount - unmanagedCount;
 
   const component = formatMessage(catalog, `failure-part/${scope}`, {id, region});
-  const sentence = lossSentence({down: downCount, unmanaged: unmanagedCount}, component, catalog, {time, others});
+  const sentence = describeAffectedClusters({down: downCount, unmanaged: unmanagedCount}, component, catalog, {
+    time,
+    others
+  });
   const alsoLost = [
     ...describeGlobalTierLoss(loss, plan, catalog),
-    ...(losesHosted(loss, plan) ? [formatMessage(catalog, "failure-hosted")] : [])
+    ...(losesHostedControlPlanes(loss, plan) ? [formatMessage(catalog, "failure-hosted")] : [])
   ];
   const staying = stranded > 0 ? [formatMessage(catalog, "failure-stranded", {clusters: stranded, region})] : [];
   const {sentences, takes, exceeds} = describeFailover(loss, consequence, plan, catalog);
@@ -116,7 +123,7 @@ export function failureWords(
 }
 
 /** Formats a sentence that states how many clusters go down or become unmanaged when the named component fails. */
-export function lossSentence(
+export function describeAffectedClusters(
   {down, unmanaged}: {readonly down: number; readonly unmanaged: number},
   component: string,
   catalog: Catalog,
@@ -127,10 +134,14 @@ export function lossSentence(
 }
 
 /** Describes the effect of a region failure on the global tier, which runs in the first region. */
-function describeGlobalTierLoss({scope, region}: LossValues, {bill, scenario}: PlanValues, catalog: Catalog): string[] {
+function describeGlobalTierLoss(
+  {scope, region}: FailureBlastRadiusValues,
+  {bill, scenario}: PlanValues,
+  catalog: Catalog
+): string[] {
   if (scope !== "region") return [];
   const first = scenario.regions[0]?.name;
-  const roles = bill.filter((line) => line.region === GLOBAL).map(({role}) => role);
+  const roles = bill.filter((line) => line.region === GLOBAL_REGION).map(({role}) => role);
   const hasMetrics = !roles.every(isFleetControllerRole);
   if (region !== first) return hasMetrics ? [formatMessage(catalog, "failure-metrics-elsewhere", {first, region})] : [];
   const isMultiRegion = scenario.regions.length > 1;
@@ -140,15 +151,21 @@ function describeGlobalTierLoss({scope, region}: LossValues, {bill, scenario}: P
   ];
 }
 
-function isFleetControllerRole(role: Role): boolean {
+function isFleetControllerRole(role: BillRole): boolean {
   return role.startsWith("fleet-") || role === "federation-controller";
 }
 
 /** Describes the failover. If a region's clusters all went down with it, failover only starts once they are rebuilt. */
-function describeFailover(loss: LossValues, consequence: Consequence, plan: PlanValues, catalog: Catalog) {
+function describeFailover(
+  loss: FailureBlastRadiusValues,
+  consequence: FailureConsequence,
+  plan: PlanValues,
+  catalog: Catalog
+) {
   const {scope, region, unmanaged} = loss;
-  const {outcome, takers, over, missing, places} = consequence;
-  const needsRebuild = scope === "region" && !numberOf(unmanaged.clusters) && !plan.scenario.residency.includes(region);
+  const {outcome, failoverClusters: takers, over, missing, places} = consequence;
+  const needsRebuild =
+    scope === "region" && !toConcreteNumber(unmanaged.clusters) && !plan.scenario.residency.includes(region);
   const exceedsHardLimit = outcome === "beyond-limits";
   const failsOver = outcome !== "goes-on" && outcome !== "restored";
   const exceeds = over
@@ -175,7 +192,7 @@ function describeFailover(loss: LossValues, consequence: Consequence, plan: Plan
  * Returns the message parameters for missing hardware and its monthly cost. Larger VMs may suffice without new nodes.
  */
 function describeMissingHardware(
-  {nodes, vcpu, memoryGiB, machines, month}: MissingHardware,
+  {nodes, vcpu, memoryGiB, machines, month}: HardwareShortfall,
   catalog: Catalog
 ): MessageParams {
   const amounts = [
@@ -183,25 +200,30 @@ function describeMissingHardware(
     [vcpu, "vCPU"],
     [memoryGiB, "GiB RAM"]
   ] as const;
-  const hardware = amounts.flatMap(([value, unit]) => (numberOf(value) ? formatQuantity(numberOf(value), unit) : []));
+  const hardware = amounts.flatMap(([value, unit]) =>
+    toConcreteNumber(value) ? formatQuantity(toConcreteNumber(value), unit) : []
+  );
   return {
-    hardware: changeWords(machines, catalog) || hardware,
-    month: month && formatNumber(Math.round(numberOf(month)))
+    hardware: describeInstanceChanges(machines, catalog) || hardware,
+    month: month && formatNumber(Math.round(toConcreteNumber(month)))
   };
 }
 
 /** Summarizes which failures the management plane tolerates, with the most serious finding first. */
-export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalog): string {
-  const worst = failureScopes.map((scope) => worstFailure(failure, scope));
+export function describeFailureTolerance(failure: Pick<FailureAnalysis, "rows">, catalog: Catalog): string {
+  const worst = failureScopes.map((scope) => findWorstFailure(failure, scope));
   const overLimit = worst
     .filter(countExceededLimits)
     .map((row) =>
-      formatMessage(catalog, "survives/beyond", {scope: scopeWords[row.scope], limits: row.exceeds.join(", and ")})
+      formatMessage(catalog, "survives/beyond", {
+        scope: failureScopeLabels[row.scope],
+        limits: row.exceeds.join(", and ")
+      })
     );
   const warning = overLimit.length ? [formatMessage(catalog, "survives/not-redundant")] : [];
 
   const verdicts = (["no", "more", "yes"] as const).flatMap((verdict) => {
-    const scopes = worst.filter((row) => judgeTolerance(row) === verdict).map(({scope}) => scopeWords[scope]);
+    const scopes = worst.filter((row) => judgeTolerance(row) === verdict).map(({scope}) => failureScopeLabels[scope]);
     return scopes.length ? formatMessage(catalog, `survives/${verdict}`, {scopes}) : [];
   });
 
@@ -212,10 +234,10 @@ export function survivedSentence(failure: Pick<Failure, "rows">, catalog: Catalo
  * Explains why the remaining management clusters cannot take over after a failure with their hardware and within their
  * limits. Returns "" if the management clusters are N+1.
  */
-export function describeRedundancyGap(failure: Pick<Failure, "rows">, catalog: Catalog): string {
-  const row = worstFailure(failure, "management-cluster");
+export function describeRedundancyGap(failure: Pick<FailureAnalysis, "rows">, catalog: Catalog): string {
+  const row = findWorstFailure(failure, "management-cluster");
   const overLimit = ({scope, exceeds}: FailureRow) =>
-    formatMessage(catalog, "redundancy/limits", {scope: scopeWords[scope], limits: exceeds.join(", and ")});
+    formatMessage(catalog, "redundancy/limits", {scope: failureScopeLabels[scope], limits: exceeds.join(", and ")});
 
   if (row.down.clusters > 0) return formatMessage(catalog, "redundancy/hosted", {down: row.down.clusters});
   if (row.outcome === "restored")
@@ -224,7 +246,7 @@ export function describeRedundancyGap(failure: Pick<Failure, "rows">, catalog: C
   if (row.outcome === "taken-over-with-more")
     return formatMessage(catalog, "redundancy/hardware", {vcpu: row.missing.vcpu});
 
-  const region = worstFailure(failure, "region");
+  const region = findWorstFailure(failure, "region");
   return countExceededLimits(region) ? overLimit(region) : "";
 }
 
@@ -233,18 +255,18 @@ export function describeRedundancyGap(failure: Pick<Failure, "rows">, catalog: C
  * undefined if the hardware is sufficient but failover exceeds a limit, which is reported separately.
  */
 function judgeTolerance(row: FailureRow): "yes" | "more" | "no" | undefined {
-  if (managementAfterFailure(row) === "taken-over-with-more") return "more";
-  if (!isManagedAgain(row)) return "no";
+  if (getEffectiveFailureOutcome(row) === "taken-over-with-more") return "more";
+  if (!recoversWithoutRestore(row)) return "no";
   return countExceededLimits(row) ? undefined : "yes";
 }
 
 const countExceededLimits = (row: FailureRow) =>
-  managementAfterFailure(row).startsWith("taken-over") ? row.limitsPassed : 0;
+  getEffectiveFailureOutcome(row).startsWith("taken-over") ? row.limitsPassed : 0;
 
 /** Summarizes a failure for a table cell: the affected clusters, the recovery time and the outcome. */
-export function shortFailure(failure: FailureRow, catalog: Catalog): string {
+export function formatFailureSummary(failure: FailureRow, catalog: Catalog): string {
   const {scope, down, unmanaged, clusterShare, recoveryMinutes} = failure;
-  const outcome = managementAfterFailure(failure);
+  const outcome = getEffectiveFailureOutcome(failure);
   const hasOthers = outcome !== "goes-on" || (scope === "region" && clusterShare < 1);
   const time = formatDuration(recoveryMinutes.likely);
   const phrases = [
@@ -258,19 +280,19 @@ export function shortFailure(failure: FailureRow, catalog: Catalog): string {
 }
 
 /** Returns the failure with the largest blast radius in a scope. Ties go to the first. */
-export function worstLoss(losses: readonly Loss[], scope: FailureScope): Loss {
+export function findLargestBlastRadius(losses: readonly FailureBlastRadius[], scope: FailureScope): FailureBlastRadius {
   return findWorstInScope(losses, scope, (a, b) => a.clusterShare - b.clusterShare);
 }
 
 /** Returns the largest number of workload clusters that a single failure in a scope takes down. */
-export const mostDown = (losses: readonly Loss[], scope: FailureScope): number =>
+export const countMaxClustersDown = (losses: readonly FailureBlastRadius[], scope: FailureScope): number =>
   findWorstInScope(losses, scope, (a, b) => a.down.clusters - b.down.clusters).down.clusters;
 
 /**
  * Returns the failure with the worst outcome in a scope. Ties go to the most exceeded limits, then the most missing
  * vCPU.
  */
-export function worstFailure({rows}: Pick<Failure, "rows">, scope: FailureScope): FailureRow {
+export function findWorstFailure({rows}: Pick<FailureAnalysis, "rows">, scope: FailureScope): FailureRow {
   const rank = ({outcome}: FailureRow) => failureOutcomes.indexOf(outcome);
   return findWorstInScope(
     rows,
@@ -279,7 +301,7 @@ export function worstFailure({rows}: Pick<Failure, "rows">, scope: FailureScope)
   );
 }
 
-function findWorstInScope<L extends Loss>(
+function findWorstInScope<L extends FailureBlastRadius>(
   losses: readonly L[],
   scope: FailureScope,
   compare: (a: L, b: L) => number
@@ -292,18 +314,18 @@ function findWorstInScope<L extends Loss>(
  * Returns the outcome that all views show for the clusters that are still running. It can differ from `outcome`: a
  * region failure may leave no clusters to fail over, and lost hosted control planes always need a restore from backup.
  */
-export function managementAfterFailure({survived, outcome, unmanaged}: FailureRow): FailureOutcome {
+export function getEffectiveFailureOutcome({survived, outcome, unmanaged}: FailureRow): FailureOutcome {
   if (survived) return unmanaged.clusters ? outcome : "goes-on";
   const isFromBackups = outcome === "taken-over" || (outcome === "taken-over-with-more" && !unmanaged.clusters);
   return isFromBackups ? "restored" : outcome;
 }
 
 /** Returns whether the running clusters can be managed again without a restore, possibly with more hardware. */
-export function isManagedAgain(row: FailureRow): boolean {
-  return !["beyond-limits", "restored"].includes(managementAfterFailure(row));
+export function recoversWithoutRestore(row: FailureRow): boolean {
+  return !["beyond-limits", "restored"].includes(getEffectiveFailureOutcome(row));
 }
 
 /** Returns the minutes until every cluster is managed again, or `undefined` if no cluster becomes unmanaged. */
-export function minutesWithoutManagement({recoveryMinutes}: Pick<FailureRow, "recoveryMinutes">): Estimate | undefined {
+export function getUnmanagedMinutes({recoveryMinutes}: Pick<FailureRow, "recoveryMinutes">): Estimate | undefined {
   return recoveryMinutes.likely ? recoveryMinutes : undefined;
 }

@@ -3,32 +3,32 @@
 
 import {ascending, least, max, rollups, sort, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {checkExistingHostFit, hasKnownHosts, type OwnHosts} from "../cost/existing-hosts.js";
+import {checkExistingHostFit, hasExistingHostInventory, type ExistingHostFit} from "../cost/existing-hosts.js";
 import {defineLazyProperties} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
-import {orderWords} from "../plan/headline.js";
-import {hardwareOf, type Plan} from "../plan/plan.js";
-import {contractEnd} from "../plan/version-notices.js";
-import {upgradeSteps} from "../rollout/upgrade-order.js";
+import {formatOrderList} from "../plan/headline.js";
+import {getPlannedHardware, type Plan} from "../plan/plan.js";
+import {findProviderContractRemoval} from "../plan/version-notices.js";
+import {describeUpgradeStages} from "../rollout/upgrade-order.js";
 import type {Scenario} from "../scenario/fields.js";
-import {limitRowOf} from "../sizing/base/context.js";
-import {limitUsed} from "../sizing/base/limits.js";
-import {ownNodesOf} from "../sizing/nodes/existing-nodes.js";
-import {dayText, monthText} from "../text/dates.js";
+import {getLimitRow} from "../sizing/base/context.js";
+import {formatLimitUsage} from "../sizing/base/limits.js";
+import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
+import {formatLongDate, formatMonthAndYear} from "../text/dates.js";
 import type {MessageParams} from "../text/message-template.js";
 import {toSentenceCase} from "../text/sentence-case.js";
-import {dateText} from "./dates.js";
-import {arrivalOf, type Deadline, isGrowing} from "./fleet.js";
+import {formatForecastDate} from "./dates.js";
+import {computeDeliveryDate, type OrderDeadline, specifiesGrowth} from "./fleet.js";
 import {forecastGrowth, type GrowthForecast} from "./forecast.js";
-import {isDueOnDelivery, purchaseWords} from "./headline.js";
-import {createHeadroomSearch, type Shortage} from "./headroom/search.js";
-import {forecastHeadroom, type Room} from "./headroom/table.js";
-import {type GrowthMonth, inCents} from "./inventory.js";
-import type {Money} from "./money.js";
-import {dueDate, type GrowthPurchase, isDueNow} from "./purchases.js";
+import {isOutgrownBeforeDelivery, describePurchase} from "./headline.js";
+import {createHeadroomSearch, type CapacityShortage} from "./headroom/search.js";
+import {forecastHeadroom, type HeadroomForecast} from "./headroom/table.js";
+import {type GrowthMonth, roundUsdToCents} from "./inventory.js";
+import type {CostSummary} from "./money.js";
+import {computePurchaseDeadline, type GrowthPurchase, isDueNow} from "./purchases.js";
 
 /** An amount of hardware in vCPU, GiB of memory and GB of disk. */
-export interface Size {
+export interface HardwareSize {
   readonly vcpu: number;
   readonly memoryGiB: number;
   readonly storageGB: number;
@@ -42,11 +42,11 @@ export interface OutlookMonth {
   readonly machines: number;
   readonly managementClusters: number;
   /** The resources that the pods request, including headroom. It is `undefined` if the guide sizes the plan. */
-  readonly needed: Omit<Size, "storageGB"> | undefined;
+  readonly needed: Omit<HardwareSize, "storageGB"> | undefined;
   /** The total size of the nodes in the month's plan. */
-  readonly planned: Size;
+  readonly planned: HardwareSize;
   /** The available capacity: free N+1 capacity on known hosts, or else the running, reserved or planned nodes. */
-  readonly has: Size;
+  readonly has: HardwareSize;
   /** The most utilized limit that no flag can raise. Its `utilisation` is a ratio. */
   readonly limit: {readonly id: string; readonly label: string; readonly utilisation: number} | undefined;
   /** The amortized cost of the month in USD, or `undefined` without prices. */
@@ -54,7 +54,7 @@ export interface OutlookMonth {
 }
 
 /** The hardware and cost of a growing fleet, month by month up to the planning horizon. */
-export interface Outlook {
+export interface GrowthOutlook {
   readonly from: string;
   readonly to: string;
   /** The months from the start up to and including the planning horizon. */
@@ -64,16 +64,16 @@ export interface Outlook {
   /** The amortized cost in USD of all months before the horizon, or `undefined` without prices. */
   readonly total: number | undefined;
   /** The payments within the horizon, or `undefined` without prices. */
-  readonly money: Money | undefined;
+  readonly money: CostSummary | undefined;
   /** How the initial fleet fits on the existing hosts and when it outgrows them, or `undefined` if none are given. */
-  readonly hosts: (OwnHosts & {readonly tooFewFrom: string | undefined}) | undefined;
+  readonly hosts: (ExistingHostFit & {readonly tooFewFrom: string | undefined}) | undefined;
 }
 
 /** Summarizes a forecast as the hardware and amortized cost of each month and year. */
-export function outlookOf(
+export function buildGrowthOutlook(
   {months, purchases, money}: Pick<GrowthForecast, "months" | "purchases" | "money">,
   catalog: Catalog
-): Outlook {
+): GrowthOutlook {
   const reservedIn = ({fleet}: GrowthMonth) => purchases.findLast(({month}) => month <= fleet.month)?.reserved?.after;
   const monthlyCosts = months
     .slice(0, -1)
@@ -85,7 +85,7 @@ export function outlookOf(
     months: months.map((month) => summarizeMonth(month, reservedIn(month), catalog)),
     years: rollups(
       monthlyCosts,
-      (yearMonths) => ({months: yearMonths.length, usd: inCents(sum(yearMonths, ({usd}) => usd))}),
+      (yearMonths) => ({months: yearMonths.length, usd: roundUsdToCents(sum(yearMonths, ({usd}) => usd))}),
       ({year}) => Number(year)
     ).map(([year, sums]) => ({year, ...sums})),
     total: months.at(-1)?.spent?.plan,
@@ -94,7 +94,7 @@ export function outlookOf(
   };
 }
 
-function forecastExistingHostFit(months: readonly GrowthMonth[], catalog: Catalog): Outlook["hosts"] {
+function forecastExistingHostFit(months: readonly GrowthMonth[], catalog: Catalog): GrowthOutlook["hosts"] {
   const now = months[0] && checkExistingHostFit(months[0].plan, catalog);
   const full = now && months.find(({plan}) => !checkExistingHostFit(plan, catalog)?.fitsWithOneLost);
   return now && {...now, tooFewFrom: full?.fleet.date};
@@ -102,13 +102,13 @@ function forecastExistingHostFit(months: readonly GrowthMonth[], catalog: Catalo
 
 function summarizeMonth(
   {fleet: {date, clusters, machines}, plan, cost}: GrowthMonth,
-  reserved: Size | undefined,
+  reserved: HardwareSize | undefined,
   catalog: Catalog
 ): OutlookMonth {
-  const {vcpu, memoryGiB, storageGB} = hardwareOf(plan);
+  const {vcpu, memoryGiB, storageGB} = getPlannedHardware(plan);
   const planned = {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: Math.round(storageGB.plan)};
   const available = checkExistingHostFit(plan, catalog)?.free ?? sumExistingNodes(plan) ?? reserved ?? planned;
-  const fullest = plan.limits.find(({id}) => limitRowOf(id, catalog).mend !== "flags");
+  const fullest = plan.limits.find(({id}) => getLimitRow(id, catalog).mend !== "flags");
 
   return {
     date,
@@ -125,7 +125,7 @@ function summarizeMonth(
 
 /** Returns the total size of a running management cluster's nodes, or `undefined` if the scenario has none. */
 function sumExistingNodes({scenario}: Plan) {
-  const pools = ownNodesOf(scenario);
+  const pools = listExistingNodeGroups(scenario);
   const total = (key: "vcpu" | "memoryGiB") => sum(pools, (pool) => pool.nodes * pool[key]);
   return pools.length ? {vcpu: total("vcpu"), memoryGiB: total("memoryGiB"), storageGB: undefined} : undefined;
 }
@@ -141,7 +141,7 @@ function sumRequestsWithHeadroom({platform, scenario: {headroomPercent}}: Plan):
 export const actionKinds = ["order", "reserve", "flags", "quota", "management-clusters", "version", "limit"] as const;
 
 /** One step of the action plan, such as ordering servers or adding a management cluster. */
-export interface Action {
+export interface GrowthAction {
   readonly kind: (typeof actionKinds)[number];
   /** The last day to act, as an ISO date that allows for lead time. An overdue action has today's date. */
   readonly date: string;
@@ -160,27 +160,27 @@ export interface Action {
 
 /** An action before its text is formatted. Its `id`, or else its `kind`, selects the messages. */
 interface Task {
-  readonly kind: Action["kind"];
+  readonly kind: GrowthAction["kind"];
   readonly id?: string;
-  readonly at: Omit<Deadline, "month">;
-  readonly words: MessageParams;
+  readonly deadline: Omit<OrderDeadline, "month">;
+  readonly params: MessageParams;
   /** The shortage that the task resolves, if any. */
-  readonly shortage?: Shortage | undefined;
+  readonly shortage?: CapacityShortage | undefined;
   readonly path?: string;
 }
 
 /** Returns the action plan for a forecast, the earliest deadline first. All pages and exports share this list. */
-export function scheduleActions(forecast: GrowthForecast, catalog: Catalog): Action[] {
+export function scheduleActions(forecast: GrowthForecast, catalog: Catalog): GrowthAction[] {
   const {scenario, start, today} = forecast.growth;
-  const {shortagesIn, supplies} = createHeadroomSearch(forecast);
+  const {shortagesIn, timelines: supplies} = createHeadroomSearch(forecast);
   // The etcd quota comes first, because a full etcd rejects every other change.
-  const sortsAfterQuota = ({kind}: Shortage) => kind !== "quota";
+  const sortsAfterQuota = ({kind}: CapacityShortage) => kind !== "quota";
   const shortages = sort(
     forecast.months.flatMap((_, month) => shortagesIn(month)),
     sortsAfterQuota
   );
 
-  const isRunning = ownNodesOf(scenario).length > 0;
+  const isRunning = listExistingNodeGroups(scenario).length > 0;
   const scaleOutMonth =
     supplies.hardware.find(({since, changes}) => since !== undefined && !changes)?.since ?? forecast.months.length;
   const purchases = forecast.purchases.filter(({month}) => !isRunning || month >= scaleOutMonth);
@@ -195,12 +195,12 @@ export function scheduleActions(forecast: GrowthForecast, catalog: Catalog): Act
     ...upgradeOrderTasks(forecast)
   ];
 
-  const actions = tasks.map(({kind, id = kind, at: {date, orderBy, late}, words: params, shortage, path = ""}) => {
-    const why = shortage ? shortageWords(shortage, catalog) : formatMessage(catalog, `reason/${id}`, params);
+  const actions = tasks.map(({kind, id = kind, deadline: {date, orderBy, late}, params, shortage, path = ""}) => {
+    const why = shortage ? describeShortage(shortage, catalog) : formatMessage(catalog, `reason/${id}`, params);
     const isFirst = date === start && !shortage;
     const isOrdered = kind === "order" && id !== "objects" && id !== "nodes" && isDueNow(orderBy, today);
-    const arrival = isOrdered && arrivalOf(scenario, today);
-    const delivery = arrival && arrival > (isFirst ? today : date) && dayText(arrival);
+    const arrival = isOrdered && computeDeliveryDate(scenario, today);
+    const delivery = arrival && arrival > (isFirst ? today : date) && formatLongDate(arrival);
     return {
       kind,
       date: max([orderBy, today]) ?? today,
@@ -216,21 +216,21 @@ export function scheduleActions(forecast: GrowthForecast, catalog: Catalog): Act
 }
 
 /** Describes a shortage in one clause, such as "memory runs out in September 2027, beyond 108 clusters". */
-export function shortageWords({lack, clusters, month, date}: Shortage, catalog: Catalog): string {
-  return formatMessage(catalog, "reason/shortage", {lack, clusters, date: month && dateText(date)});
+export function describeShortage({lack, clusters, month, date}: CapacityShortage, catalog: Catalog): string {
+  return formatMessage(catalog, "reason/shortage", {lack, clusters, date: month && formatForecastDate(date)});
 }
 
 /**
  * Formats an action and its reason on one line, without a final period: "Now: Reserve 44 vCPU. Required today for 60
  * clusters".
  */
-export function actionText({what, why, ...action}: Action, today: string): string {
-  return `${whenWords(action, today)}: ${what}. ${toSentenceCase(why).replace(/\.$/, "")}`;
+export function formatActionLine({what, why, ...action}: GrowthAction, today: string): string {
+  return `${formatActionDeadline(action, today)}: ${what}. ${toSentenceCase(why).replace(/\.$/, "")}`;
 }
 
 /** Formats an action's deadline as "Now" if it is due within a month, and otherwise like "By March 2028". */
-export function whenWords({date}: Pick<Action, "date">, today: string): string {
-  return isDueNow(date, today) ? "Now" : `By ${dateText(date)}`;
+export function formatActionDeadline({date}: Pick<GrowthAction, "date">, today: string): string {
+  return isDueNow(date, today) ? "Now" : `By ${formatForecastDate(date)}`;
 }
 
 /** Returns the deadline for an action that has no lead time. */
@@ -241,30 +241,35 @@ const vcpuPathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
 function initialOrderTasks({months: [now], purchases}: GrowthForecast): Task[] {
   if (!now?.plan.bought || purchases[0]?.month === 0) return [];
   const {date, clusters} = now.fleet;
-  const params = {what: orderWords(now.plan.bought), clusters};
-  return [{kind: "order", id: "start", at: withoutLeadTime(date), words: params, path: vcpuPathAt(0)}];
+  const params = {what: formatOrderList(now.plan.bought), clusters};
+  return [{kind: "order", id: "start", deadline: withoutLeadTime(date), params, path: vcpuPathAt(0)}];
 }
 
 /** Returns the tasks that resolve a shortage, other than the purchases that the forecast already contains. */
-function shortageTasks(shortage: Shortage, forecast: GrowthForecast, purchases: readonly GrowthPurchase[]): Task[] {
+function shortageTasks(
+  shortage: CapacityShortage,
+  forecast: GrowthForecast,
+  purchases: readonly GrowthPurchase[]
+): Task[] {
   const {kind, month, date} = shortage;
   const {growth, months, catalog} = forecast;
   const {plan, fleet} = months[month] as GrowthMonth;
-  const due = dueDate(fleet, growth);
+  const due = computePurchaseDeadline(fleet, growth);
   const path = vcpuPathAt(month);
 
-  if (kind === "quota") return [{kind: "flags", id: "etcd-quota", at: withoutLeadTime(date), words: {}, shortage}];
+  if (kind === "quota")
+    return [{kind: "flags", id: "etcd-quota", deadline: withoutLeadTime(date), params: {}, shortage}];
   if (kind === "account") return []; // A single increase request covers all provider quotas.
-  if (kind === "objects") return [{kind: "order", id: "objects", at: due, words: {}, shortage, path}];
+  if (kind === "objects") return [{kind: "order", id: "objects", deadline: due, params: {}, shortage, path}];
   if (kind === "limits") {
-    const params = {isSplit: limitRowOf(shortage.reason, catalog).mend === "clusters"};
-    return [{kind: "limit", at: withoutLeadTime(date), words: params, shortage}];
+    const params = {isSplit: getLimitRow(shortage.reason, catalog).mend === "clusters"};
+    return [{kind: "limit", deadline: withoutLeadTime(date), params, shortage}];
   }
 
   if (kind === "management") {
     const added = forecast.rises.filter((rise) => rise.month === month);
     const places = growth.scenario.regions.length > 1 && added.map(({region}) => region);
-    const isFirst = isDueOnDelivery(shortage, forecast) && forecast.rises[0]?.month === month;
+    const isFirst = isOutgrownBeforeDelivery(shortage, forecast) && forecast.rises[0]?.month === month;
     const totalClusters = plan.management.clusters;
     const params = {
       more: sum(added, ({from, to}) => to - from) || totalClusters - 1,
@@ -277,17 +282,17 @@ function shortageTasks(shortage: Shortage, forecast: GrowthForecast, purchases: 
       {
         kind: "management-clusters",
         id,
-        at: withoutLeadTime(date),
-        words: params,
+        deadline: withoutLeadTime(date),
+        params,
         shortage,
         path: `growth.${month}.management.clusters`
       }
     ];
   }
 
-  const changes = createHeadroomSearch(forecast).supplies.hardware.find(({since}) => since === month)?.changes;
+  const changes = createHeadroomSearch(forecast).timelines.hardware.find(({since}) => since === month)?.changes;
   if (changes)
-    return changes.map(({own: pool, what, of: resourceId}): Task => {
+    return changes.map(({current: pool, what, resource: resourceId}): Task => {
       const tier = pool.role === "worker" ? "platform" : pool.role;
       const params = {
         what,
@@ -298,19 +303,24 @@ function shortageTasks(shortage: Shortage, forecast: GrowthForecast, purchases: 
       return {
         kind: "order",
         id: "nodes",
-        at: withoutLeadTime(date),
-        words: params,
+        deadline: withoutLeadTime(date),
+        params,
         shortage: isFirst ? shortage : undefined
       };
     });
 
   const isTooSmall =
-    hasKnownHosts(growth.scenario) && !purchases.some((purchase) => purchase.month === month && purchase.hosts.length);
-  return isTooSmall ? [{kind: "order", id: "larger-hosts", at: due, words: {}, shortage, path}] : [];
+    hasExistingHostInventory(growth.scenario) &&
+    !purchases.some((purchase) => purchase.month === month && purchase.hosts.length);
+  return isTooSmall ? [{kind: "order", id: "larger-hosts", deadline: due, params: {}, shortage, path}] : [];
 }
 
 /** Returns the tasks for a purchase. At the start, additional hosts are ordered separately from the reservation. */
-function purchaseTasks(purchase: GrowthPurchase, forecast: GrowthForecast, shortages: readonly Shortage[]): Task[] {
+function purchaseTasks(
+  purchase: GrowthPurchase,
+  forecast: GrowthForecast,
+  shortages: readonly CapacityShortage[]
+): Task[] {
   const {month, reserved, hosts} = purchase;
   const {growth, months, catalog} = forecast;
   const {plan, fleet} = months[month] as GrowthMonth;
@@ -318,33 +328,39 @@ function purchaseTasks(purchase: GrowthPurchase, forecast: GrowthForecast, short
   const [first] = shortages;
   const hardwareShortage = shortages.find(({kind}) => kind === "hardware");
   const isForManagement = first?.kind === "management" && first.clusters >= (hardwareShortage?.clusters ?? 0);
-  const until = !month && forecast.money?.forGrowth && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
-  const params = {clusters: fleet.clusters, date: dateText(fleet.date), isKnown: hasKnownHosts(growth.scenario), until};
+  const until = !month && forecast.money?.forGrowth && formatForecastDate(months[purchase.lastsTo]?.fleet.date ?? "");
+  const params = {
+    clusters: fleet.clusters,
+    date: formatForecastDate(fleet.date),
+    isKnown: hasExistingHostInventory(growth.scenario),
+    until
+  };
 
-  const task = (kind: "order" | "reserve", what: string, shortage?: Shortage): Task => {
+  const task = (kind: "order" | "reserve", what: string, shortage?: CapacityShortage): Task => {
     const id = shortage || !month ? kind : "renewal";
-    return {kind, id, at: purchase, words: {...params, what}, shortage, path: vcpuPathAt(month)};
+    return {kind, id, deadline: purchase, params: {...params, what}, shortage, path: vcpuPathAt(month)};
   };
 
   const shortage = isForManagement ? first : hardwareShortage;
   const kind = reserved && !hosts.length ? "reserve" : "order";
-  if (month || !reserved) return [task(kind, purchaseWords(purchase, catalog), shortage)];
+  if (month || !reserved) return [task(kind, describePurchase(purchase, catalog), shortage)];
 
-  const what = purchaseWords({...purchase, hosts: []}, catalog);
-  const coveredUntil = !params.isKnown && purchase.lastsTo > 0 && dateText(months[purchase.lastsTo]?.fleet.date ?? "");
+  const what = describePurchase({...purchase, hosts: []}, catalog);
+  const coveredUntil =
+    !params.isKnown && purchase.lastsTo > 0 && formatForecastDate(months[purchase.lastsTo]?.fleet.date ?? "");
   const fits = checkExistingHostFit(plan, catalog)?.fitsWithOneLost === true;
   const growthWords = describeReservedGrowth(purchase, months);
   const reservation: Task = {
     ...task("reserve", what),
-    words: {...params, ...growthWords, what, lasts: coveredUntil, fits}
+    params: {...params, ...growthWords, what, lasts: coveredUntil, fits}
   };
-  return hosts.length ? [task("order", purchaseWords(purchase, catalog), shortage), reservation] : [reservation];
+  return hosts.length ? [task("order", describePurchase(purchase, catalog), shortage), reservation] : [reservation];
 }
 
 /** Returns the placeholders that explain why the first reservation exceeds today's hardware, or none if it does not. */
 function describeReservedGrowth({reserved, lastsTo}: GrowthPurchase, months: readonly GrowthMonth[]): MessageParams {
   const {plan} = months[0] as GrowthMonth;
-  const {vcpu, memoryGiB} = hardwareOf(plan);
+  const {vcpu, memoryGiB} = getPlannedHardware(plan);
   if (!reserved || (reserved.after.vcpu <= vcpu.plan && reserved.after.memoryGiB <= memoryGiB.plan)) return {};
 
   const added = (months[lastsTo] as GrowthMonth).plan.management.clusters - plan.management.clusters;
@@ -359,11 +375,18 @@ function flagTasks({limits, growth}: GrowthForecast): Task[] {
   );
   if (!first?.limit.withoutFlags) return [];
   const path = `growth.${first.month}.limits.${first.id}.withoutFlags.utilisation`;
-  return [{kind: "flags", at: withoutLeadTime(first.date), words: {use: limitUsed(first.limit.withoutFlags)}, path}];
+  return [
+    {
+      kind: "flags",
+      deadline: withoutLeadTime(first.date),
+      params: {use: formatLimitUsage(first.limit.withoutFlags)},
+      path
+    }
+  ];
 }
 
 function quotaTasks({code, date, message}: GrowthForecast["warnings"][number]): Task[] {
-  return code === "quotas" ? [{kind: "quota", at: withoutLeadTime(date), words: {request: message}}] : [];
+  return code === "quotas" ? [{kind: "quota", deadline: withoutLeadTime(date), params: {request: message}}] : [];
 }
 
 /** Returns the task to add the first workers to a small management cluster that began with only control plane nodes. */
@@ -372,40 +395,53 @@ function firstWorkerTasks({months}: GrowthForecast): Task[] {
   if (!firstMonth?.fleet.month) return [];
   const {month, date, clusters} = firstMonth.fleet;
   return [
-    {kind: "management-clusters", id: "workers", at: withoutLeadTime(date), words: {clusters}, path: vcpuPathAt(month)}
+    {
+      kind: "management-clusters",
+      id: "workers",
+      deadline: withoutLeadTime(date),
+      params: {clusters},
+      path: vcpuPathAt(month)
+    }
   ];
 }
 
 /** Returns the task that states the upgrade order, if the user chose one or the environments imply one. */
 function upgradeOrderTasks({months: [now], catalog}: GrowthForecast): Task[] {
   const hasUpgradeOrder = now && (now.plan.management.environments || now.plan.scenario.upgradeFirst !== "auto");
-  const steps = hasUpgradeOrder && upgradeSteps(now.plan, catalog).join(", then ");
-  return steps ? [{kind: "version", id: "upgrade-order", at: withoutLeadTime(now.fleet.date), words: {steps}}] : [];
+  const steps = hasUpgradeOrder && describeUpgradeStages(now.plan, catalog).join(", then ");
+  return steps
+    ? [{kind: "version", id: "upgrade-order", deadline: withoutLeadTime(now.fleet.date), params: {steps}}]
+    : [];
 }
 
 function contractEndTasks({growth, months}: GrowthForecast, catalog: Catalog): Task[] {
-  const contract = contractEnd(growth.scenario, catalog);
+  const contract = findProviderContractRemoval(growth.scenario, catalog);
   if (!contract?.endsOn || contract.endsOn > (months.at(-1)?.fleet.date ?? "")) return [];
   const date = `${contract.endsOn}-01`;
-  const params = {provider: contract.name, release: contract.endsWith, month: monthText(date), contract: contract.id};
-  return [{kind: "version", at: withoutLeadTime(date), words: params}];
+  const params = {
+    provider: contract.name,
+    release: contract.endsWith,
+    month: formatMonthAndYear(date),
+    contract: contract.id
+  };
+  return [{kind: "version", deadline: withoutLeadTime(date), params}];
 }
 
 /** The parts of a growth forecast that are included in an exported plan. */
-export interface Ahead {
-  readonly outlook: Outlook;
-  readonly actions: readonly Action[];
-  readonly room: Room;
+export interface GrowthSummary {
+  readonly outlook: GrowthOutlook;
+  readonly actions: readonly GrowthAction[];
+  readonly room: HeadroomForecast;
 }
 
 /** Returns the outlook, action plan and headroom of a scenario, or `undefined` if it does not specify any growth. */
-export function summarizeGrowth(scenario: Scenario, catalog: Catalog, today: string): Ahead | undefined {
-  if (!isGrowing(scenario)) return undefined;
+export function summarizeGrowth(scenario: Scenario, catalog: Catalog, today: string): GrowthSummary | undefined {
+  if (!specifiesGrowth(scenario)) return undefined;
   const forecast = forecastGrowth(scenario, catalog, today);
   return defineLazyProperties(
     {},
     {
-      outlook: () => outlookOf(forecast, catalog),
+      outlook: () => buildGrowthOutlook(forecast, catalog),
       actions: () => scheduleActions(forecast, catalog),
       room: () => forecastHeadroom(forecast)
     }

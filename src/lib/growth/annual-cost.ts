@@ -2,13 +2,13 @@
 
 import {groups, sum} from "d3-array";
 import type {AddedPurchase} from "../bom/bom.js";
-import {inWholeUsd} from "../cost/cost.js";
+import {roundPreservingTotal} from "../cost/cost.js";
 import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import type {Currency} from "../text/currency.js";
 import {monthlyDepreciation} from "./depreciation.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthMonth} from "./inventory.js";
-import {findAddedPurchase, type Money, roundDepreciation} from "./money.js";
+import {findAddedPurchase, type CostSummary, roundDepreciation} from "./money.js";
 import {describePaymentPeriod} from "./purchases.js";
 
 /** The parts of the TCO. `later` is for servers and commitments that are paid for after the start. */
@@ -26,7 +26,7 @@ export interface CostYear extends Readonly<Record<TcoPart, number>> {
 
 /** The cost of a forecast by calendar year. All amounts are in USD. */
 export interface CostForecast {
-  readonly money: Money;
+  readonly money: CostSummary;
   readonly years: readonly CostYear[];
   readonly addedPurchase: AddedPurchase | undefined;
   /** The part of the TCO that pays for server life or commitment terms beyond the planning horizon. */
@@ -36,7 +36,7 @@ export interface CostForecast {
 /**
  * Returns the cost of each calendar year, or `undefined` without prices. The first year includes the upfront payment.
  */
-export function forecastCost({months, payments, money, catalog}: GrowthForecast): CostForecast | undefined {
+export function forecastAnnualCosts({months, payments, money, catalog}: GrowthForecast): CostForecast | undefined {
   if (!money) return undefined;
 
   const paidMonths = new Map(groups(months.slice(0, -1), ({fleet}) => getYear(fleet.date)));
@@ -97,7 +97,7 @@ export function roundAnnualCosts({money, years}: CostForecast, {rate}: Currency)
 function roundToTotal(amounts: readonly number[], total: number): number[] {
   const indexes = [...amounts.keys()];
   const used = amounts.some(Boolean) ? indexes.filter((index) => amounts[index]) : indexes;
-  const rounded = inWholeUsd(
+  const rounded = roundPreservingTotal(
     used.map((index) => amounts[index] ?? 0),
     total
   );

@@ -1,7 +1,7 @@
 // Adds, compares and formats the ISO dates of a forecast. All dates are in UTC.
 
 import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
-import {dayText, monthText} from "../text/dates.js";
+import {formatLongDate, formatMonthAndYear} from "../text/dates.js";
 
 const DAY_MS = 86_400_000;
 
@@ -32,8 +32,8 @@ export function firstOfNextMonth(date: string): string {
 }
 
 /** Formats a date as "March 2027" if it is the first of a month, and otherwise as "March 15, 2027". */
-export function dateText(date: string): string {
-  return date.endsWith("-01") ? monthText(date) : dayText(date);
+export function formatForecastDate(date: string): string {
+  return date.endsWith("-01") ? formatMonthAndYear(date) : formatLongDate(date);
 }
 
 function toEpochMs(date: string): number {
@@ -41,6 +41,6 @@ function toEpochMs(date: string): number {
 }
 
 /** Formats the month of an ISO date where space is tight: "Feb 2028". */
-export function shortMonthText(date: string): string {
-  return dateText(date.slice(0, "2028-02-01".length)).replace(/^(\w{3})\w*/, "$1");
+export function formatShortMonth(date: string): string {
+  return formatForecastDate(date.slice(0, "2028-02-01".length)).replace(/^(\w{3})\w*/, "$1");
 }

@@ -2,7 +2,7 @@
 
 import {mean, min, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {ownHostsIn} from "../cost/existing-hosts.js";
+import {checkExistingHostFitByRegion} from "../cost/existing-hosts.js";
 import type {Plan} from "../plan/plan.js";
 
 /**
@@ -24,7 +24,7 @@ export function monthlyDepreciation(plan: Plan, catalog: Catalog): number {
  * full.
  */
 function shareOnExistingHosts(plan: Plan, catalog: Catalog): number {
-  const shares = ownHostsIn(plan, catalog).map(({uses}) => {
+  const shares = checkExistingHostFitByRegion(plan, catalog).map(({uses}) => {
     const fitting = uses.filter(({used}) => used > 0).map(({used, capacity}) => Math.max(0, capacity) / used);
     return min([1, ...fitting]);
   });

@@ -2,19 +2,19 @@
 
 import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {ruleRow} from "../model/catalog-lookup.js";
+import {getRuleRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {lacks, type NodeUpgrade, nodesNeeded, nodesWords} from "../plan/capacity.js";
+import {nodeResourceLimits, type NodeUpgrade, findRequiredNodeUpgrades, describeNodeUpgrade} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {type Limit, limitUsed, tightFrom} from "../sizing/base/limits.js";
-import {ownNodesOf} from "../sizing/nodes/existing-nodes.js";
+import {type PlanLimit, formatLimitUsage, getTightUtilizationThreshold} from "../sizing/base/limits.js";
+import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
 import {formatPercent} from "../text/format.js";
-import {dateText} from "./dates.js";
-import {type Room, type RoomRow, roomNow} from "./headroom/table.js";
+import {formatForecastDate} from "./dates.js";
+import {type HeadroomForecast, type HeadroomRow, computeCurrentHeadroom} from "./headroom/table.js";
 
 /** Describes two node configurations for comparison, leaving out a role if it is the same in both. */
-export function nodesApart(
+export function describeNodeDifference(
   a: Scenario["ownNodes"],
   b: Scenario["ownNodes"],
   texts: Pick<Catalog, "sentences">
@@ -28,7 +28,7 @@ export function nodesApart(
 }
 
 /** Returns the usage of the running etcd's quota if the plan would raise it, or else `undefined`. */
-function findRaisableEtcdQuota({limits}: Plan): Limit["withoutFlags"] {
+function findRaisableEtcdQuota({limits}: Plan): PlanLimit["withoutFlags"] {
   const {capacity = 0, withoutFlags} = limits.find(({id}) => id === "etcd-db") ?? {};
   return withoutFlags && withoutFlags.capacity < capacity ? withoutFlags : undefined;
 }
@@ -36,10 +36,10 @@ function findRaisableEtcdQuota({limits}: Plan): Limit["withoutFlags"] {
 /**
  * Returns a warning, with a trailing space, if etcd exceeds the alarm level of a quota that can be raised, or else "".
  */
-export function quotaWords(plan: Plan, catalog: Catalog): string {
+export function describeEtcdQuotaAlarm(plan: Plan, catalog: Catalog): string {
   const quota = findRaisableEtcdQuota(plan);
   if (quota?.status !== "over") return "";
-  const share = (quota.utilisation * ruleRow(catalog, "quota-alarm").value) / 100;
+  const share = (quota.utilisation * getRuleRow(catalog, "quota-alarm").value) / 100;
   return `${formatMessage(catalog, "nodes/quota", {share: formatPercent(share)})} `;
 }
 
@@ -51,7 +51,7 @@ export interface ExistingNodeVerdict {
   /** The date on which the nodes run out, or `undefined` if they are already too small or last through the forecast. */
   readonly until: string | undefined;
   readonly sentence: string;
-  readonly room: readonly RoomRow[];
+  readonly room: readonly HeadroomRow[];
 }
 
 /**
@@ -59,10 +59,10 @@ export interface ExistingNodeVerdict {
  * depend on the nodes, so it is reported separately. Pass a forecast's headroom to also get the date on which they run
  * out.
  */
-export function nodesVerdict(
+export function checkExistingNodeCapacity(
   plan: Plan,
   catalog: Catalog,
-  {rows}: Room = roomNow(plan.scenario, catalog)
+  {rows}: HeadroomForecast = computeCurrentHeadroom(plan.scenario, catalog)
 ): ExistingNodeVerdict {
   const quota = findRaisableEtcdQuota(plan) && rows.find(({id}) => id === "etcd-db");
   const bottleneck = rows.find((row) => row !== quota && row.clusters !== null);
@@ -71,53 +71,59 @@ export function nodesVerdict(
   const enough = clusters >= required;
   const until = (enough && bottleneck?.runsOut) || undefined;
 
-  const nodes = sum(ownNodesOf(plan.scenario), (pool) => pool.nodes);
+  const nodes = sum(listExistingNodeGroups(plan.scenario), (pool) => pool.nodes);
   const quotaCapacity = quota?.clusters ?? clusters;
   const sentence = formatMessage(catalog, `nodes/${enough ? "enough" : "short"}`, {
     nodes,
     clusters,
     wanted: required,
-    until: until && dateText(until),
+    until: until && formatForecastDate(until),
     first: bottleneck?.name,
     isSeveral: nodes > 1,
     free: plan.scenario.headroomPercent,
     quota: quotaCapacity >= required && quotaCapacity < clusters && quotaCapacity
   });
-  return {enough, clusters, until, sentence: quotaWords(plan, catalog) + sentence, room: rows};
+  return {enough, clusters, until, sentence: describeEtcdQuotaAlarm(plan, catalog) + sentence, room: rows};
 }
 
 /**
  * Recommends node changes so that a running cluster supports its fleet and no measured limit is near. It adds workers,
  * or enlarges the control plane nodes in steps of half their current size.
  */
-export function nodeChanges(
+export function recommendNodeUpgrades(
   plan: Plan,
-  limits: readonly Limit[],
+  limits: readonly PlanLimit[],
   catalog: Catalog
 ): Pick<NodeUpgrade, "needed" | "what" | "why">[] {
-  const nodes = ownNodesOf(plan.scenario);
+  const nodes = listExistingNodeGroups(plan.scenario);
   const changes = new Map(
-    nodesNeeded(nodes, plan, catalog).map(({needed, why, own: pool}) => [pool.role, {own: pool, needed, why}])
+    findRequiredNodeUpgrades(nodes, plan, catalog).map(({needed, why, current: pool}) => [
+      pool.role,
+      {own: pool, needed, why}
+    ])
   );
 
-  for (const {nodes: poolName, of: resource, limit: id} of lacks) {
+  for (const {nodes: poolName, resource, limit: id} of nodeResourceLimits) {
     const limit = limits.find((candidate) => candidate.id === id && candidate.status !== "ok");
     const pool = nodes.find(({role}) => (role === "worker") === (poolName === "others"));
     if (!limit || !pool) continue;
 
-    const scaleFactor = limit.utilisation / tightFrom(plan.scenario, catalog);
+    const scaleFactor = limit.utilisation / getTightUtilizationThreshold(plan.scenario, catalog);
     const [key, minimum] =
       pool.role === "worker"
         ? (["nodes", Math.floor(Math.max(1, pool.nodes - 1) * scaleFactor) + 2] as const)
         : ([resource, Math.ceil((pool[resource] * (Math.floor(2 * scaleFactor) + 1)) / 2)] as const);
     const needed = changes.get(pool.role)?.needed ?? pool;
-    const why = formatMessage(catalog, "nodes/tight", {use: limitUsed(limit), share: formatPercent(limit.utilisation)});
+    const why = formatMessage(catalog, "nodes/tight", {
+      use: formatLimitUsage(limit),
+      share: formatPercent(limit.utilisation)
+    });
     if (minimum > needed[key]) changes.set(pool.role, {own: pool, needed: {...needed, [key]: minimum}, why});
   }
 
   return Array.from(changes.values(), ({own: pool, needed, why}) => ({
     needed,
-    what: nodesWords(pool, needed, catalog),
+    what: describeNodeUpgrade(pool, needed, catalog),
     why
   }));
 }

@@ -2,9 +2,9 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
-import type {ClusterClass, Milestone} from "../scenario/field-kinds.js";
+import type {ClusterProfile, Milestone} from "../scenario/field-kinds.js";
 import {fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
-import {ASSUMED_PERCENT, type GrowthKey} from "../scenario/growth-fields.js";
+import {DEFAULT_GROWTH_PERCENT, type GrowthFieldKey} from "../scenario/growth-fields.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {scaleScenario} from "../sizing/placement/placement.js";
 import {addDays, addMonths, daysBetween, firstOfNextMonth, monthsUntil} from "./dates.js";
@@ -12,13 +12,13 @@ import {addDays, addMonths, daysBetween, firstOfNextMonth, monthsUntil} from "./
 /**
  * A scenario's growth fields with defaults and shortcuts resolved. `step` is the number of months a purchase covers.
  */
-export type GrowthSettings = Pick<Scenario, Exclude<GrowthKey, "startsOnDelivery">> & {
+export type GrowthSettings = Pick<Scenario, Exclude<GrowthFieldKey, "startsOnDelivery">> & {
   readonly clustersPercent: number;
   readonly step: number;
 };
 
 /** Everything that is needed to project a fleet: the scenario, its resolved growth settings and the dates. */
-export interface Growth {
+export interface ResolvedGrowth {
   readonly scenario: Scenario;
   /** The ISO date of month 0, in UTC. */
   readonly start: string;
@@ -34,11 +34,11 @@ export interface Growth {
  *
  * @param today the current ISO date, which the caller supplies because the model has no clock
  */
-export function resolveGrowthSettings(scenario: Scenario, today: string): Growth {
+export function resolveGrowthSettings(scenario: Scenario, today: string): ResolvedGrowth {
   const start = scenario.start === "auto" ? firstOfNextMonth(findEarliestStart(scenario, today)) : scenario.start;
   const {clusters, to, by, growthPercent, mode, per, machinesPercent, clustersNumber, machinesNumber} = scenario;
   const {milestones, leadMonths, leadDays, purchaseMonths: step} = scenario;
-  const clustersPercent = scenario.clustersPercent === "auto" ? ASSUMED_PERCENT : scenario.clustersPercent;
+  const clustersPercent = scenario.clustersPercent === "auto" ? DEFAULT_GROWTH_PERCENT : scenario.clustersPercent;
   const months = by === "none" ? scenario.horizon : Math.max(1, monthsUntil(by, start));
 
   const settings: GrowthSettings = {
@@ -50,7 +50,7 @@ export function resolveGrowthSettings(scenario: Scenario, today: string): Growth
     clustersNumber,
     machinesNumber,
     milestones,
-    horizon: Math.min(MOST_MONTHS, months),
+    horizon: Math.min(MAX_HORIZON_MONTHS, months),
     leadMonths,
     leadDays,
     step,
@@ -58,16 +58,16 @@ export function resolveGrowthSettings(scenario: Scenario, today: string): Growth
       ? {mode: "linear", per: "month", clustersNumber: (to - clusters) / months, machinesNumber: "auto"}
       : growthPercent !== "auto" && {mode: "compound", per: "year", clustersPercent: growthPercent})
   };
-  return {scenario, start, today, isAssumed: !isGrowing(scenario), settings};
+  return {scenario, start, today, isAssumed: !specifiesGrowth(scenario), settings};
 }
 
 /** Returns a scenario that names its start month, so that its deadlines stay the same whenever it is opened. */
-export function withStartPinned(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
+export function pinStartDate(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
   return {...input, start: resolveGrowthSettings(completeScenario(input, catalog), today).start};
 }
 
 /** Returns the ISO date on which hardware arrives if it is ordered today. Cloud instances have no lead time. */
-export function arrivalOf({priceBook, leadMonths, leadDays}: Scenario, today: string): string {
+export function computeDeliveryDate({priceBook, leadMonths, leadDays}: Scenario, today: string): string {
   return priceBook === "onprem" ? addDays(addMonths(today, leadMonths), leadDays) : today;
 }
 
@@ -79,25 +79,27 @@ function findEarliestStart(scenario: Scenario, today: string): string {
   const {startsOnDelivery, hosts, ownNodes, to, mode} = scenario;
   const hasTargetDates = to !== "none" || mode === "milestones";
   const waitsForDelivery = startsOnDelivery && hosts === "new" && !hasTargetDates && !Object.keys(ownNodes).length;
-  return waitsForDelivery ? arrivalOf(scenario, today) : today;
+  return waitsForDelivery ? computeDeliveryDate(scenario, today) : today;
 }
 
 /** The longest planning horizon, in months. */
-export const MOST_MONTHS = fields.horizon.max;
+export const MAX_HORIZON_MONTHS = fields.horizon.max;
 
 /** Returns the field with which a scenario specifies its growth, or `undefined` if the default growth is assumed. */
-export const grownBy = (input: ScenarioInput): "to" | "growthPercent" | "mode" | "clustersPercent" | undefined =>
+export const findGrowthField = (
+  input: ScenarioInput
+): "to" | "growthPercent" | "mode" | "clustersPercent" | undefined =>
   (["to", "growthPercent", "mode", "clustersPercent"] as const).find(
     (key) => input[key] !== undefined && input[key] !== fields[key].default
   );
 
 /** Returns whether a scenario specifies its own growth instead of relying on the default rate. */
-export const isGrowing = (input: ScenarioInput): boolean => grownBy(input) !== undefined;
+export const specifiesGrowth = (input: ScenarioInput): boolean => findGrowthField(input) !== undefined;
 
 /**
  * Gives a scenario without a fleet size the size of its first milestone, and starts it there if that is in the future.
  */
-export function fromFirstMilestone(input: ScenarioInput, today: string): ScenarioInput {
+export function defaultToFirstMilestone(input: ScenarioInput, today: string): ScenarioInput {
   const {mode, start = "auto", milestones: [first] = []} = input;
   if (mode !== "milestones" || !first || input.clusters !== undefined || input.classes?.length) return input;
   const {date, clusters, machines} = first;
@@ -112,7 +114,7 @@ export interface MonthlyFleet {
   readonly clusters: number;
   readonly machines: number;
   /** The fleet's cluster profiles. The list is empty if all clusters have the same size. */
-  readonly classes: readonly ClusterClass[];
+  readonly classes: readonly ClusterProfile[];
   /** Whether the projection was outside the supported fleet sizes and was clamped to the nearest one. */
   readonly bounded: boolean;
 }
@@ -130,7 +132,7 @@ interface Projection {
  * interpolated by day, because months differ in length. The scenario's own fleet is the first point, unless a milestone
  * is on or before the start date. After the last milestone, the fleet stays the same.
  */
-export function fleetAtMonth(month: number, growth: Growth): MonthlyFleet {
+export function fleetAtMonth(month: number, growth: ResolvedGrowth): MonthlyFleet {
   const date = addMonths(growth.start, month);
   const projection = projectFleet(month, date, growth);
   const clusters = clamp(fields.clusters, Math.round(projection.clusters));
@@ -152,7 +154,7 @@ export function fleetAtMonth(month: number, growth: Growth): MonthlyFleet {
 }
 
 /** Returns whether a fleet has no more clusters and no more machines than another. */
-export function isNoLarger(fleet: Pick<MonthlyFleet, "clusters" | "machines">, other: typeof fleet): boolean {
+export function isFleetNoLarger(fleet: Pick<MonthlyFleet, "clusters" | "machines">, other: typeof fleet): boolean {
   return fleet.clusters <= other.clusters && fleet.machines <= other.machines;
 }
 
@@ -160,7 +162,7 @@ export function isNoLarger(fleet: Pick<MonthlyFleet, "clusters" | "machines">, o
 export type FleetSize = Pick<MonthlyFleet, "clusters" | "machines" | "classes">;
 
 /** Returns a copy of a scenario with another fleet size. */
-export function scenarioAt(scenario: Scenario, {clusters, machines, classes}: FleetSize): Scenario {
+export function withFleetSize(scenario: Scenario, {clusters, machines, classes}: FleetSize): Scenario {
   return {...scenario, clusters, machines, classes};
 }
 
@@ -169,18 +171,18 @@ function selectProfiles(
   scenario: Scenario,
   proportional: Scenario,
   {clusters, machines}: Pick<MonthlyFleet, "clusters" | "machines">
-): readonly ClusterClass[] {
+): readonly ClusterProfile[] {
   if (clusters === scenario.clusters && machines === scenario.machines) return scenario.classes;
   return machines === proportional.machines ? proportional.classes : [];
 }
 
 /** Returns whether machines that grow in proportion to clusters would exceed the supported maximum. */
-function exceedsMaxMachines({scenario}: Growth, {machines}: Projection, proportional: Scenario): boolean {
+function exceedsMaxMachines({scenario}: ResolvedGrowth, {machines}: Projection, proportional: Scenario): boolean {
   const density = scenario.machines / scenario.clusters;
   return machines === undefined && Math.round(density * proportional.clusters) > fields.machines.max;
 }
 
-function projectFleet(month: number, date: string, {scenario, start, settings}: Growth): Projection {
+function projectFleet(month: number, date: string, {scenario, start, settings}: ResolvedGrowth): Projection {
   const {mode, per, clustersPercent, machinesPercent, clustersNumber, machinesNumber, milestones} = settings;
   const {clusters, machines} = scenario;
   const periods = month / (per === "year" ? MONTHS_PER_YEAR : 1);
@@ -224,12 +226,15 @@ function clamp({min, max}: {readonly min: number; readonly max: number}, value: 
 }
 
 /** Returns the last day to order something that is needed on a date, subtracting first the months and then the days. */
-export function orderDate(date: string, {months, days}: {readonly months: number; readonly days: number}): string {
+export function subtractLeadTime(
+  date: string,
+  {months, days}: {readonly months: number; readonly days: number}
+): string {
   return addDays(addMonths(date, -months), -days);
 }
 
 /** The date on which something is needed, and the last day to order hardware for it. */
-export interface Deadline {
+export interface OrderDeadline {
   readonly month: number;
   readonly date: string;
   /** The date minus the hardware lead time. */
@@ -238,12 +243,12 @@ export interface Deadline {
 }
 
 /** Returns the order deadline for hardware that is needed in a month. Cloud instances have no lead time. */
-export function deadlineOf(
+export function computeOrderDeadline(
   {month, date}: Pick<MonthlyFleet, "month" | "date">,
-  {settings, scenario, today}: Growth
-): Deadline {
+  {settings, scenario, today}: ResolvedGrowth
+): OrderDeadline {
   const lead =
     scenario.priceBook === "onprem" ? {months: settings.leadMonths, days: settings.leadDays} : {months: 0, days: 0};
-  const orderBy = orderDate(date, lead);
+  const orderBy = subtractLeadTime(date, lead);
   return {month, date, orderBy, late: orderBy < today};
 }

@@ -3,73 +3,73 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import type {TierId} from "../catalog/vocabulary.js";
-import {type Cost, paidOnce} from "../cost/cost.js";
-import {withServer} from "../cost/servers.js";
-import {sumOfCents} from "../engine/common-formulas.js";
-import {bounds, eachBound} from "../engine/estimates.js";
+import type {GuideTierId} from "../catalog/vocabulary.js";
+import {type Cost, sumOneTimeCosts} from "../cost/cost.js";
+import {withFixedServerModel} from "../cost/servers.js";
+import {exactCostSumFormula} from "../engine/common-formulas.js";
+import {rangeBounds, buildRange} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {defineLazyProperties, evaluateAsNumbers} from "../engine/value.js";
-import {ruleRow} from "../model/catalog-lookup.js";
+import {getRuleRow} from "../model/catalog-lookup.js";
 import type {Explanation} from "../model/explanation.js";
 import {formatMessage} from "../model/messages.js";
 import {explain} from "../plan/explain.js";
-import {quotaNotice} from "../plan/open-quotas.js";
+import {buildQuotaNotice} from "../plan/open-quotas.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
-import type {GrowthKey} from "../scenario/growth-fields.js";
+import type {GrowthFieldKey} from "../scenario/growth-fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import {traitsOf} from "../sizing/base/basis-traits.js";
-import {limitRowOf} from "../sizing/base/context.js";
+import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
+import {getLimitRow} from "../sizing/base/context.js";
 import {sizeFleet} from "../sizing/fleet/size-fleet.js";
-import {dateText} from "./dates.js";
+import {formatForecastDate} from "./dates.js";
 import {
-  type Deadline,
-  deadlineOf,
+  type OrderDeadline,
+  computeOrderDeadline,
   type FleetSize,
   fleetAtMonth,
-  type Growth,
+  type ResolvedGrowth,
   type MonthlyFleet,
   resolveGrowthSettings,
-  scenarioAt
+  withFleetSize
 } from "./fleet.js";
 import {
-  addedHosts,
+  listAddedHostAssets,
   type GrowthMonth,
-  type Held,
-  type OwnedMonth,
-  ownedBy,
-  ownedCosts,
+  type MonthlyAssetCost,
+  type MonthlyAssetRequirement,
+  listCommittedAssets,
+  computeAssetCosts,
   requiredInventory
 } from "./inventory.js";
-import {type LimitAhead, limitsAhead} from "./limits.js";
-import {type Money, moneyOf} from "./money.js";
+import {type LimitTimeline, buildLimitTimelines} from "./limits.js";
+import {type CostSummary, summarizeForecastCosts} from "./money.js";
 import {
-  cashPlan,
+  groupPaymentsByYear,
   type GrowthPurchase,
-  monthsAhead,
-  type Order,
-  ordersOf,
-  type Payment,
-  purchasesOf
+  countMonthsCoveredByOrder,
+  type InventoryOrder,
+  scheduleOrders,
+  type PeriodPayments,
+  buildPurchases
 } from "./purchases.js";
 
 /** The plans, purchases and payments of a growing fleet. The properties from `limits` on are computed on first use. */
 export interface GrowthForecast {
-  readonly growth: Growth;
+  readonly growth: ResolvedGrowth;
   readonly catalog: Catalog;
   /** The months from the start up to and including the planning horizon. */
   readonly months: readonly GrowthMonth[];
   /** Plans a fleet of any size with the forecast's settings and server model, and caches the result. */
   readonly planFleet: FleetPlanner;
-  readonly orders: readonly Order[];
+  readonly orders: readonly InventoryOrder[];
   /** The additions of management clusters, one per month and region. */
   readonly rises: readonly RegionScaleOut[];
   readonly purchases: readonly GrowthPurchase[];
-  readonly payments: readonly Payment[];
+  readonly payments: readonly PeriodPayments[];
   /** The headline costs, or `undefined` without prices. */
-  readonly money: Money | undefined;
-  readonly limits: readonly LimitAhead[];
+  readonly money: CostSummary | undefined;
+  readonly limits: readonly LimitTimeline[];
   readonly tiers: readonly ScaleTierChange[];
   /** The first addition of management clusters, or `undefined` if there is none within the horizon. */
   readonly moreManagers: FirstScaleOut | undefined;
@@ -81,7 +81,7 @@ export interface GrowthForecast {
 type FleetPlanner = (fleet: FleetSize) => Plan;
 
 /** The deadline of a change whose hardware may have been ordered with an earlier purchase. */
-interface PurchaseDeadline extends Deadline {
+interface PurchaseDeadline extends OrderDeadline {
   /** The number of the purchase that provides the hardware, or `null` if existing capacity is enough. */
   readonly purchase: number | null;
 }
@@ -97,12 +97,12 @@ interface RegionScaleOut extends PurchaseDeadline {
 
 /** A month in which the fleet enters another scale tier. */
 interface ScaleTierChange extends PurchaseDeadline {
-  readonly from: TierId;
-  readonly to: TierId;
+  readonly from: GuideTierId;
+  readonly to: GuideTierId;
 }
 
 /** The first increase in the number of management clusters, and its causes. */
-interface FirstScaleOut extends Deadline {
+interface FirstScaleOut extends OrderDeadline {
   readonly from: number;
   readonly to: number;
   /** The IDs of the limits that would be exceeded without the increase. */
@@ -130,19 +130,19 @@ export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today:
 }
 
 /** Forecasts the months up to and including `last`, as if the planning horizon ended there. */
-export function forecastThroughMonth(last: number, growth: Growth, catalog: Catalog): GrowthForecast {
+export function forecastThroughMonth(last: number, growth: ResolvedGrowth, catalog: Catalog): GrowthForecast {
   const fleets = Array.from({length: last + 1}, (_, month) => fleetAtMonth(month, growth));
   const planFleet = createFleetPlanner(growth.scenario, catalog);
   const plans = fleets.map((fleet) => planFleet(fleet));
 
-  const orders = ordersOf(
+  const orders = scheduleOrders(
     fleets,
     plans.map((monthPlan) => requiredInventory(monthPlan, catalog)),
     growth
   );
   const months = buildMonths(fleets, plans, orders, growth, catalog);
-  const purchases = purchasesOf(months, orders, growth, catalog);
-  const payments = cashPlan(months);
+  const purchases = buildPurchases(months, orders, growth, catalog);
+  const payments = groupPaymentsByYear(months);
   const rises = findRegionScaleOuts(months, purchases, growth);
 
   const eagerResults = {
@@ -154,10 +154,10 @@ export function forecastThroughMonth(last: number, growth: Growth, catalog: Cata
     rises,
     purchases,
     payments,
-    money: moneyOf(months, payments, catalog)
+    money: summarizeForecastCosts(months, payments, catalog)
   };
   return defineLazyProperties(eagerResults, {
-    limits: () => limitsAhead(months, growth, catalog),
+    limits: () => buildLimitTimelines(months, growth, catalog),
     tiers: () => findScaleTierChanges(months, purchases, growth),
     moreManagers: () => firstScaleOut(months, rises, growth, catalog),
     warnings: () => collectWarnings(months, catalog),
@@ -171,17 +171,22 @@ export function forecastThroughMonth(last: number, growth: Growth, catalog: Cata
 function buildMonths(
   fleets: readonly MonthlyFleet[],
   plans: readonly Plan[],
-  orders: readonly Order[],
-  growth: Growth,
+  orders: readonly InventoryOrder[],
+  growth: ResolvedGrowth,
   catalog: Catalog
 ): GrowthMonth[] {
-  const monthsCovered = new Map(orders.map(({month, months = monthsAhead(month, growth, false)}) => [month, months]));
-  const commitmentCosts = ownedCosts(
+  const monthsCovered = new Map(
+    orders.map(({month, months = countMonthsCoveredByOrder(month, growth, false)}) => [month, months])
+  );
+  const commitmentCosts = computeAssetCosts(
     plans.map(
-      (planned, month): OwnedMonth => ({
+      (planned, month): MonthlyAssetRequirement => ({
         fleet: planned.scenario,
-        kept: [...ownedBy(planned.cost, growth.scenario, catalog.prices), ...addedHosts(planned, catalog)],
-        ahead: monthsCovered.get(month) ?? 1
+        assets: [
+          ...listCommittedAssets(planned.cost, growth.scenario, catalog.prices),
+          ...listAddedHostAssets(planned, catalog)
+        ],
+        monthsCovered: monthsCovered.get(month) ?? 1
       })
     )
   );
@@ -194,22 +199,22 @@ function buildMonths(
 
     const cost =
       plan.cost &&
-      eachBound((bound) => addUsd(plan.cost?.month[bound] ?? 0, addUsd(commitments.idle, commitments.rounding)));
-    const spent = cost && eachBound((bound) => cents[bound] / 100);
-    for (const bound of bounds) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
+      buildRange((bound) => addUsd(plan.cost?.month[bound] ?? 0, addUsd(commitments.idle, commitments.rounding)));
+    const spent = cost && buildRange((bound) => cents[bound] / 100);
+    for (const bound of rangeBounds) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
     const paid = plan.cost && cost && computePayments(plan.cost, cost.plan, commitments, index === 0);
     return [{fleet, plan, cost, idle: cost ? commitments.idle : 0, spent, paid, begun: commitments.begun}];
   });
 }
 
 /** Returns a month's payments. Depreciation of existing hosts is part of the month's cost, but it is not a payment. */
-function computePayments(planned: Cost, cost: number, {bought, renewed, share}: Held, isStart: boolean) {
-  const oneTimeCosts = paidOnce(planned);
+function computePayments(planned: Cost, cost: number, {bought, renewed, share}: MonthlyAssetCost, isStart: boolean) {
+  const oneTimeCosts = sumOneTimeCosts(planned);
   const depreciation = planned.upfront.plan > oneTimeCosts ? 0 : planned.month.plan - planned.eachMonth.plan;
   return {
     bought: addUsd(bought, isStart ? oneTimeCosts : 0),
     renewed,
-    byMonth: sumOfCents.apply(cost, -share, -depreciation)
+    byMonth: exactCostSumFormula.apply(cost, -share, -depreciation)
   };
 }
 
@@ -221,7 +226,7 @@ const getServerModel = ({cost}: Plan) => cost?.hosts[0]?.server;
 
 /** Plans a scenario on the given server model, or on a freely chosen model if a VM does not fit on it. */
 function planOnServerModel(server: string | undefined, scenario: Scenario, catalog: Catalog): Plan {
-  const planned = plan(scenario, withServer(server, catalog));
+  const planned = plan(scenario, withFixedServerModel(server, catalog));
   return server !== undefined && planned.cost?.unpriced.length ? plan(scenario, catalog) : planned;
 }
 
@@ -239,7 +244,7 @@ function buildFleetPlanner(scenario: Scenario, catalog: Catalog): FleetPlanner {
   const isBuying = scenario.hosts === "new" && catalog.prices?.id === "onprem";
   const server = isBuying ? getServerModel(plan(scenario, catalog)) : undefined;
   return memoize(
-    (fleet: FleetSize) => planOnServerModel(server, scenarioAt(scenario, fleet), catalog),
+    (fleet: FleetSize) => planOnServerModel(server, withFleetSize(scenario, fleet), catalog),
     ({clusters, machines, classes}) => [JSON.stringify([clusters, machines, classes])]
   );
 }
@@ -251,7 +256,7 @@ function buildFleetPlanner(scenario: Scenario, catalog: Catalog): FleetPlanner {
 function firstScaleOut(
   months: readonly GrowthMonth[],
   rises: readonly RegionScaleOut[],
-  growth: Growth,
+  growth: ResolvedGrowth,
   catalog: Catalog
 ): FirstScaleOut | undefined {
   const countAt = (index: number) => months[index]?.plan.management.clusters ?? 0;
@@ -266,12 +271,12 @@ function firstScaleOut(
     sizeFleet({...after.plan.scenario, layout, managementClusters: from}, catalog)
   );
   const requiresScaleOut = ({id, demand, usable}: (typeof figures.limits)[number]) =>
-    demand > usable && limitRowOf(id, catalog).mend === "clusters";
-  const hubClusters = ruleRow(catalog, "hub-clusters").value;
-  const isTooLarge = traitsOf(figures.scenario).nodesGrow && sized.some(({grown}) => grown > 1);
+    demand > usable && getLimitRow(id, catalog).mend === "clusters";
+  const hubClusters = getRuleRow(catalog, "hub-clusters").value;
+  const isTooLarge = getSizingBasisTraits(figures.scenario).nodesGrow && sized.some(({grown}) => grown > 1);
 
   return {
-    ...deadlineOf(after.fleet, growth),
+    ...computeOrderDeadline(after.fleet, growth),
     ...(rise && {orderBy: rise.orderBy, late: rise.late}), // Use the deadline of the purchase that provides the hardware.
     from,
     to: countAt(index),
@@ -283,7 +288,7 @@ function firstScaleOut(
 function findScaleTierChanges(
   months: readonly GrowthMonth[],
   purchases: readonly GrowthPurchase[],
-  growth: Growth
+  growth: ResolvedGrowth
 ): ScaleTierChange[] {
   return months.flatMap(({fleet, plan}, index) => {
     const from = months[index - 1]?.plan.tier.id ?? plan.tier.id;
@@ -295,7 +300,7 @@ function findScaleTierChanges(
 function findRegionScaleOuts(
   months: readonly GrowthMonth[],
   purchases: readonly GrowthPurchase[],
-  growth: Growth
+  growth: ResolvedGrowth
 ): RegionScaleOut[] {
   const highestCounts = new Map<string, number>();
   return months.flatMap(({fleet, plan: {management}}) =>
@@ -314,16 +319,17 @@ function findRegionScaleOuts(
 function findPurchaseDeadline(
   fleet: MonthlyFleet,
   purchases: readonly GrowthPurchase[],
-  growth: Growth
+  growth: ResolvedGrowth
 ): PurchaseDeadline {
   const last = purchases.findLast(
     ({month, onHosts, reserved, hosts}) =>
       month > 0 && month <= fleet.month && (!onHosts || reserved || hosts.length > 0)
   );
-  const deadline = deadlineOf(fleet, growth);
+  const deadline = computeOrderDeadline(fleet, growth);
   if (
     !last ||
-    last.month + monthsAhead(last.month, growth, last.reserved !== null && !last.hosts.length) <= fleet.month
+    last.month + countMonthsCoveredByOrder(last.month, growth, last.reserved !== null && !last.hosts.length) <=
+      fleet.month
   )
     return {...deadline, late: false, purchase: null};
   return {...deadline, orderBy: last.orderBy, late: last.late, purchase: last.number};
@@ -350,7 +356,7 @@ const QUOTA_WARNING_CODE = "quotas";
  */
 function collectQuotaRequests(months: readonly GrowthMonth[], catalog: Catalog): ForecastWarning[] {
   const requests = months.flatMap(({fleet, plan}) => {
-    const notice = quotaNotice(plan, catalog, months[0]?.plan);
+    const notice = buildQuotaNotice(plan, catalog, months[0]?.plan);
     return notice ? {fleet, message: notice.message} : [];
   });
   const first = requests[0];
@@ -360,7 +366,7 @@ function collectQuotaRequests(months: readonly GrowthMonth[], catalog: Catalog):
   const message = formatMessage(catalog, "reason/quota-ahead", {
     message: largest.message,
     clusters,
-    date: month && dateText(date)
+    date: month && formatForecastDate(date)
   });
   return [{code: QUOTA_WARNING_CODE, message, month: first.fleet.month, date: first.fleet.date}];
 }
@@ -371,7 +377,7 @@ function collectQuotaRequests(months: readonly GrowthMonth[], catalog: Catalog):
  *
  * @throws Error if the path does not exist. The message names the invalid segment.
  */
-export function explainGrowth(
+export function explainForecastValue(
   months: readonly GrowthMonth[],
   current: Plan,
   catalog: Catalog,
@@ -384,21 +390,21 @@ export function explainGrowth(
     throw new Error(
       `growth.${month}: is not a forecast month; use a month from 0 to ${months.length - 1}, such as growth.0.totals.nodes.plan`
     );
-  return explain(forecastMonth.plan, withServer(getServerModel(forecastMonth.plan), catalog), rest.join("."));
+  return explain(forecastMonth.plan, withFixedServerModel(getServerModel(forecastMonth.plan), catalog), rest.join("."));
 }
 
 /** A caveat about the forecast. `field` is the scenario input that the user can change to resolve it. */
 interface GrowthNotice {
   readonly code: "bounded" | "classes-dropped" | "milestones-missing" | "milestones-ended" | "start-past";
   readonly message: string;
-  readonly field: GrowthKey;
+  readonly field: GrowthFieldKey;
 }
 
-function growthNotices(months: readonly GrowthMonth[], growth: Growth, catalog: Catalog): GrowthNotice[] {
+function growthNotices(months: readonly GrowthMonth[], growth: ResolvedGrowth, catalog: Catalog): GrowthNotice[] {
   const {settings, scenario, start, today} = growth;
   const isClamped = ({fleet}: GrowthMonth) => fleet.bounded;
   const hasNoProfiles = ({fleet}: GrowthMonth) => !fleet.classes.length;
-  const formatMonth = (month: GrowthMonth | undefined) => month && dateText(month.fleet.date);
+  const formatMonth = (month: GrowthMonth | undefined) => month && formatForecastDate(month.fleet.date);
   const last = settings.milestones.at(-1)?.date;
   const end = months.at(-1)?.fleet.date ?? "";
 
@@ -410,12 +416,12 @@ function growthNotices(months: readonly GrowthMonth[], growth: Growth, catalog: 
       "machinesPercent",
       scenario.classes.length ? formatMonth(months.find(hasNoProfiles)) : undefined
     ],
-    ["milestones-missing", "milestones", byMilestones && !last ? dateText(start) : undefined],
-    ["milestones-ended", "milestones", byMilestones && last && last < end ? dateText(last) : undefined],
-    ["start-past", "start", start < today ? dateText(start) : undefined]
+    ["milestones-missing", "milestones", byMilestones && !last ? formatForecastDate(start) : undefined],
+    ["milestones-ended", "milestones", byMilestones && last && last < end ? formatForecastDate(last) : undefined],
+    ["start-past", "start", start < today ? formatForecastDate(start) : undefined]
   ] as const;
 
-  const params = {clusters: fields.clusters.max, machines: fields.machines.max, end: dateText(end)};
+  const params = {clusters: fields.clusters.max, machines: fields.machines.max, end: formatForecastDate(end)};
   return candidates.flatMap(([code, field, date]) =>
     date ? [{code, message: formatMessage(catalog, `growth-notice/${code}`, {...params, date}), field}] : []
   );

@@ -1,10 +1,10 @@
 // Traces a fleet's growth month by month, and finds the months in which its design or its scale tier changes.
 
 import {range} from "d3-array";
-import type {TierId} from "../catalog/vocabulary.js";
+import type {GuideTierId} from "../catalog/vocabulary.js";
 import type {Scenario} from "../scenario/fields.js";
-import {formatCount, tierName} from "../text/format.js";
-import {dateText} from "./dates.js";
+import {formatCount, formatScaleTierName} from "../text/format.js";
+import {formatForecastDate} from "./dates.js";
 import {fleetAtMonth, type MonthlyFleet, resolveGrowthSettings} from "./fleet.js";
 
 /** The fleet size and the resulting design in one month of a forecast. */
@@ -12,34 +12,34 @@ export interface PlannedMonth {
   readonly date: string;
   readonly clusters: number;
   readonly machines: number;
-  readonly tier: TierId;
+  readonly tier: GuideTierId;
   readonly managementClusters: number;
   /** Why the plan cannot be built or exceeds a limit; "" if it can be built. */
   readonly problem: string;
 }
 
 /** A notable month of a forecast, with a short description of what changes in it. */
-export interface PathEvent extends PlannedMonth {
+export interface GrowthEvent extends PlannedMonth {
   readonly text: string;
 }
 
 /**
  * Returns the fleet of each month up to the planning horizon. It plans nothing, so it is fast enough for every frame.
  */
-export function growthPath(scenario: Scenario, today: string): MonthlyFleet[] {
+export function projectMonthlyFleets(scenario: Scenario, today: string): MonthlyFleet[] {
   const growth = resolveGrowthSettings(scenario, today);
   return range(growth.settings.horizon + 1).map((month) => fleetAtMonth(month, growth));
 }
 
 /** Returns the first month, the last month, and each month between them in which something changes. */
-export function findPathEvents(months: readonly PlannedMonth[]): PathEvent[] {
+export function findGrowthEvents(months: readonly PlannedMonth[]): GrowthEvent[] {
   return months.flatMap((month, index) => {
     const before = months[index - 1];
     const design = formatCount(month.managementClusters, "management clusters");
-    if (!before) return {...month, text: `${tierName(month.tier)} tier, ${design}`};
+    if (!before) return {...month, text: `${formatScaleTierName(month.tier)} tier, ${design}`};
 
     const changes = [
-      month.tier !== before.tier && `Enters the ${tierName(month.tier)} tier`,
+      month.tier !== before.tier && `Enters the ${formatScaleTierName(month.tier)} tier`,
       month.managementClusters !== before.managementClusters && `${before.managementClusters} → ${design}`,
       month.problem && !before.problem && "Exceeds a limit"
     ].filter(Boolean);
@@ -59,9 +59,9 @@ export function describeNextChange(months: readonly PlannedMonth[]): string {
   if (first.problem) return "exceeds a limit today";
 
   const next = months.find(({problem, managementClusters}) => problem || managementClusters > first.managementClusters);
-  if (!next) return `needs no additional management clusters through ${dateText(last.date)}`;
-  if (next.problem) return `exceeds a limit in ${dateText(next.date)}`;
+  if (!next) return `needs no additional management clusters through ${formatForecastDate(last.date)}`;
+  if (next.problem) return `exceeds a limit in ${formatForecastDate(next.date)}`;
 
   const added = next.managementClusters - first.managementClusters;
-  return `needs ${added} more management ${added === 1 ? "cluster" : "clusters"} in ${dateText(next.date)}`;
+  return `needs ${added} more management ${added === 1 ? "cluster" : "clusters"} in ${formatForecastDate(next.date)}`;
 }

@@ -1,14 +1,14 @@
 // Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker.
 
-import {hardwareOf} from "../plan/plan.js";
-import {type Action, scheduleActions} from "./actions.js";
+import {getPlannedHardware} from "../plan/plan.js";
+import {type GrowthAction, scheduleActions} from "./actions.js";
 import type {GrowthForecast} from "./forecast.js";
-import {fleetSentence} from "./headline.js";
-import {forecastHeadroom, type RoomRow} from "./headroom/table.js";
-import type {LimitAhead} from "./limits.js";
+import {describeFleetGrowth} from "./headline.js";
+import {forecastHeadroom, type HeadroomRow} from "./headroom/table.js";
+import type {LimitTimeline} from "./limits.js";
 
 /** The fleet, hardware, payment and limit utilization of one month on the Limits page. */
-export interface ForecastMonth {
+export interface LimitsPageMonth {
   /** The number of months since the start. */
   readonly month: number;
   readonly date: string;
@@ -24,7 +24,7 @@ export interface ForecastMonth {
 }
 
 /** The months in which one limit is approached and exceeded. */
-export interface LimitForecast extends Pick<LimitAhead, "id" | "label" | "last" | "mend"> {
+export interface LimitCrossingDates extends Pick<LimitTimeline, "id" | "label" | "last" | "mend"> {
   /**
    * The first month in which the limit is near, and the first in which it is exceeded; `undefined` if there is none.
    */
@@ -33,23 +33,23 @@ export interface LimitForecast extends Pick<LimitAhead, "id" | "label" | "last" 
 }
 
 /** The forecast data that the Limits page shows. */
-export interface LimitsForecast {
+export interface LimitsPageForecast {
   /** How the fleet grows, in one sentence. */
   readonly growth: string;
-  readonly months: readonly ForecastMonth[];
+  readonly months: readonly LimitsPageMonth[];
   /** The limits over time, including the effect of the management clusters that the plan adds. */
-  readonly limits: readonly LimitForecast[];
+  readonly limits: readonly LimitCrossingDates[];
   /** The capacity of each resource, assuming that nothing is added after the first order. */
-  readonly resources: readonly RoomRow[];
-  readonly orders: readonly Action[];
+  readonly resources: readonly HeadroomRow[];
+  readonly orders: readonly GrowthAction[];
 }
 
-const orderKinds: readonly Action["kind"][] = ["order", "reserve", "management-clusters"];
+const orderKinds: readonly GrowthAction["kind"][] = ["order", "reserve", "management-clusters"];
 
 /** Extracts the monthly utilization, limit crossings and orders that the Limits page shows. */
-export function forecastLimits(forecast: GrowthForecast): LimitsForecast {
-  const months = forecast.months.map(({fleet, plan, paid}): ForecastMonth => {
-    const {vcpu, memoryGiB} = hardwareOf(plan);
+export function buildLimitsPageForecast(forecast: GrowthForecast): LimitsPageForecast {
+  const months = forecast.months.map(({fleet, plan, paid}): LimitsPageMonth => {
+    const {vcpu, memoryGiB} = getPlannedHardware(plan);
     return {
       month: fleet.month,
       date: fleet.date,
@@ -63,7 +63,7 @@ export function forecastLimits(forecast: GrowthForecast): LimitsForecast {
     };
   });
   const limits = forecast.limits.map(
-    ({id, label, last, mend, tight, over}): LimitForecast => ({
+    ({id, label, last, mend, tight, over}): LimitCrossingDates => ({
       id,
       label,
       last,
@@ -74,7 +74,7 @@ export function forecastLimits(forecast: GrowthForecast): LimitsForecast {
   );
 
   return {
-    growth: fleetSentence(forecast.growth, forecast.catalog),
+    growth: describeFleetGrowth(forecast.growth, forecast.catalog),
     months,
     limits,
     resources: forecastHeadroom(forecast).rows,

@@ -3,24 +3,24 @@
 import {sum} from "d3-array";
 import type {AddedPurchase} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
-import {inWholeUsd, lacksLicences, paidOnce, tcoLabel} from "../cost/cost.js";
-import {sumOfCents} from "../engine/common-formulas.js";
+import {roundPreservingTotal, lacksLicenseCosts, sumOneTimeCosts, formatTcoLabel} from "../cost/cost.js";
+import {exactCostSumFormula} from "../engine/common-formulas.js";
 import {formatMessage} from "../model/messages.js";
 import type {Plan} from "../plan/plan.js";
 import {formatCount} from "../text/format.js";
-import {dateText} from "./dates.js";
+import {formatForecastDate} from "./dates.js";
 import {monthlyDepreciation} from "./depreciation.js";
-import {type GrowthMonth, inCents, type Owned} from "./inventory.js";
-import {type Payment, paymentRows} from "./purchases.js";
+import {type GrowthMonth, roundUsdToCents, type CommittedAsset} from "./inventory.js";
+import {type PeriodPayments, buildPaymentRows} from "./purchases.js";
 
 // The label is defined one layer down because the plan's cost headline uses it too.
-export {tcoLabel};
+export {formatTcoLabel as tcoLabel};
 
 /**
  * The payments for a growing fleet from its start to the planning horizon, in USD. `atStart + allMonths + later` equals
  * `total` to the cent. Unlike a plan's monthly cost, payments are not amortized.
  */
-export interface Money {
+export interface CostSummary {
   /** The upfront payment for servers, prepaid commitments and one-time costs. */
   readonly atStart: number;
   /** The part of the upfront payment that is for one-time costs entered in the scenario. */
@@ -67,22 +67,23 @@ export interface Money {
  *
  * @param payments the upfront payment, followed by the payments of each calendar year
  */
-export function moneyOf(
+export function summarizeForecastCosts(
   months: readonly GrowthMonth[],
-  payments: readonly Payment[],
+  payments: readonly PeriodPayments[],
   catalog: Catalog
-): Money | undefined {
+): CostSummary | undefined {
   const [start, ...years] = payments;
   const first = months[0];
   const last = months.at(-1);
   if (!start || !first?.paid || !first.plan.cost || !last?.paid) return undefined;
 
-  const sumUsd = (paid: readonly Payment[], getAmount: (payment: Payment) => number) => inCents(sum(paid, getAmount));
+  const sumUsd = (paid: readonly PeriodPayments[], getAmount: (payment: PeriodPayments) => number) =>
+    roundUsdToCents(sum(paid, getAmount));
   const total = sumUsd(payments, (payment) => payment.total);
-  const depreciation = inCents(sum(months.slice(0, -1), ({plan}) => monthlyDepreciation(plan, catalog)));
+  const depreciation = roundUsdToCents(sum(months.slice(0, -1), ({plan}) => monthlyDepreciation(plan, catalog)));
   return {
     atStart: start.total,
-    ownAtStart: paidOnce(first.plan.cost),
+    ownAtStart: sumOneTimeCosts(first.plan.cost),
     eachMonth: first.paid.byMonth,
     lastMonth: last.paid.byMonth,
     amortizedMonthly: first.plan.cost.month.plan,
@@ -91,22 +92,23 @@ export function moneyOf(
     later: sumUsd(years, ({bought, renewed}) => bought + renewed),
     total,
     depreciation,
-    tco: inCents(total + depreciation),
+    tco: roundUsdToCents(total + depreciation),
     until: last.fleet.date,
     months: months.length - 1,
     toClusters: last.fleet.clusters === first.fleet.clusters ? null : last.fleet.clusters,
     servers: countServers(first.begun),
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
-    lacksLicences: lacksLicences(first.plan.cost),
-    forGrowth: first.plan.cost.hosts.length && countServers(addedTo(first))
+    lacksLicences: lacksLicenseCosts(first.plan.cost),
+    forGrowth: first.plan.cost.hosts.length && countServers(listAssetsBeyondPlan(first))
   };
 }
 
-const countServers = (assets: readonly Owned[]) => sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
+const countServers = (assets: readonly CommittedAsset[]) =>
+  sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
 
 /** Returns the servers and drives that a month buys in addition to those in the cost of its plan. */
-export function addedTo({begun, plan: {cost}}: GrowthMonth): Owned[] {
+export function listAssetsBeyondPlan({begun, plan: {cost}}: GrowthMonth): CommittedAsset[] {
   return (cost?.priceBook === "onprem" ? begun : []).flatMap((asset) => {
     const planned = cost?.hosts.find(({region}) => region === asset.region);
     const units = asset.units - (planned?.[asset.family === "hosts" ? "hosts" : "drives"].plan ?? 0);
@@ -115,12 +117,12 @@ export function addedTo({begun, plan: {cost}}: GrowthMonth): Owned[] {
 }
 
 /** Returns the depreciation in whole USD, rounded so that the rounded payments and it add up to the rounded TCO. */
-export function roundDepreciation({total, tco}: Pick<Money, "total" | "tco">): number {
+export function roundDepreciation({total, tco}: Pick<CostSummary, "total" | "tco">): number {
   return Math.round(tco) - Math.round(total);
 }
 
 /** One headline cost in whole USD. Each note is one or more complete sentences. */
-export interface MoneyRow {
+export interface HeadlineCostRow {
   readonly id: "start" | "month" | "amortized" | "total";
   readonly name: string;
   readonly usd: number;
@@ -131,7 +133,11 @@ export interface MoneyRow {
  * Returns the upfront, monthly and amortized monthly cost and the TCO, in that order. The P90 budget is a note on the
  * TCO.
  */
-export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, budget?: number): MoneyRow[] {
+export function buildHeadlineCostRows(
+  money: CostSummary,
+  catalog: Pick<Catalog, "sentences">,
+  budget?: number
+): HeadlineCostRow[] {
   const upfront = Math.round(money.atStart);
   const monthly = Math.round(money.eachMonth);
   const amortized = Math.round(money.amortizedMonthly);
@@ -146,7 +152,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
   });
   const params = {
     ...money,
-    until: dateText(money.until),
+    until: formatForecastDate(money.until),
     isPaid: upfront > 0,
     own: buysUpfront && Math.round(money.ownAtStart),
     ownEachMonth: Math.round(money.ownEachMonth),
@@ -165,7 +171,7 @@ export function moneyRows(money: Money, catalog: Pick<Catalog, "sentences">, bud
     {id: "start", name: text("start"), usd: upfront, notes: [text("start-note")]},
     {id: "month", name: text("month"), usd: monthly, notes: [text("month-note")]},
     {id: "amortized", name: text("amortized"), usd: amortized, notes: [text("amortized-note")]},
-    {id: "total", name: tcoLabel(money.months), usd: Math.round(money.tco), notes: tcoNotes}
+    {id: "total", name: formatTcoLabel(money.months), usd: Math.round(money.tco), notes: tcoNotes}
   ];
 }
 
@@ -181,15 +187,18 @@ export type CashFlowRow = {
  * Returns the payments by year, then their total. Rows and columns add up because recurring payments absorb the
  * rounding.
  */
-export function paidByYear(payments: readonly Payment[]): CashFlowRow[] {
-  const [start, ...rows] = paymentRows(payments);
+export function buildYearlyPaymentRows(payments: readonly PeriodPayments[]): CashFlowRow[] {
+  const [start, ...rows] = buildPaymentRows(payments);
   const years = rows.slice(0, -1);
   const totalRow = rows.at(-1);
   if (!start || !totalRow) return [];
 
-  const oneTimeAmounts = [Math.round(start.total), ...inWholeUsd(years.map(({bought, renewed}) => bought + renewed))];
+  const oneTimeAmounts = [
+    Math.round(start.total),
+    ...roundPreservingTotal(years.map(({bought, renewed}) => bought + renewed))
+  ];
   const monthly = years.map(({byMonth}) => byMonth);
-  const byMonth = [0, ...inWholeUsd(monthly, Math.round(totalRow.total) - sum(oneTimeAmounts))];
+  const byMonth = [0, ...roundPreservingTotal(monthly, Math.round(totalRow.total) - sum(oneTimeAmounts))];
   return [start, ...rows].map(({name}, index) => {
     // The last row is the total.
     const oneTime = oneTimeAmounts[index] ?? sum(oneTimeAmounts);
@@ -200,10 +209,10 @@ export function paidByYear(payments: readonly Payment[]): CashFlowRow[] {
 
 /** Returns the cash flow table: the payments by year, and the totals that lead from all payments to the TCO. */
 export function buildCashFlow(
-  payments: readonly Payment[],
-  money: Money
+  payments: readonly PeriodPayments[],
+  money: CostSummary
 ): {readonly years: CashFlowRow[]; readonly totals: CashFlowRow[]} {
-  const paid = paidByYear(payments);
+  const paid = buildYearlyPaymentRows(payments);
   const depreciation = roundDepreciation(money);
   const totalRow = (name: string, usd: number): CashFlowRow => ({
     Period: name,
@@ -217,7 +226,7 @@ export function buildCashFlow(
     totals: [
       ...paid.slice(-1),
       ...(depreciation ? [totalRow("Depreciation of existing hosts", depreciation)] : []),
-      totalRow(tcoLabel(money.months), Math.round(money.tco))
+      totalRow(formatTcoLabel(money.months), Math.round(money.tco))
     ]
   };
 }
@@ -225,13 +234,13 @@ export function buildCashFlow(
 /**
  * Returns the upfront USD for hosts that the plan's own cost omits: additions to existing hosts, or servers for growth.
  */
-export function forAddedHosts({cost}: Pick<Plan, "cost">, money: Money | undefined): number {
-  return money && cost?.priceBook === "onprem" ? sumOfCents.apply(money.atStart, -cost.upfront.plan) : 0;
+export function computeAddedHostCost({cost}: Pick<Plan, "cost">, money: CostSummary | undefined): number {
+  return money && cost?.priceBook === "onprem" ? exactCostSumFormula.apply(money.atStart, -cost.upfront.plan) : 0;
 }
 
 /** Returns the hardware that the first order has in addition to today's plan, or `undefined` if there is none. */
-export function findAddedPurchase(plan: Pick<Plan, "cost">, money: Money | undefined): AddedPurchase | undefined {
-  const usd = forAddedHosts(plan, money);
+export function findAddedPurchase(plan: Pick<Plan, "cost">, money: CostSummary | undefined): AddedPurchase | undefined {
+  const usd = computeAddedHostCost(plan, money);
   if (!usd) return undefined;
   return {name: money?.forGrowth ? `${formatCount(money.forGrowth, "servers")} for growth` : "Additional hosts", usd};
 }

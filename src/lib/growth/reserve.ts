@@ -3,12 +3,12 @@
 import {greatest} from "d3-array";
 import {formatMessage} from "../model/messages.js";
 import type {Plan} from "../plan/plan.js";
-import {ownNodesOf} from "../sizing/nodes/existing-nodes.js";
-import {dateText} from "./dates.js";
+import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
+import {formatForecastDate} from "./dates.js";
 import type {GrowthForecast} from "./forecast.js";
 
 /** The hardware to reserve or order now, which also covers growth up to a stated month. */
-export type ReserveNow = {
+export type InitialReservation = {
   /** The last month that the hardware covers, such as "July 2028". */
   readonly until: string;
   /** The hardware as text, such as "196 vCPU, 872 GiB RAM" or "20 servers". */
@@ -19,11 +19,17 @@ export type ReserveNow = {
 };
 
 /** Returns the first purchase or reservation, or `undefined` if it is no larger than what is required today. */
-export function describeReserveNow({purchases, months, money, catalog}: GrowthForecast): ReserveNow | undefined {
+export function describeInitialReservation({
+  purchases,
+  months,
+  money,
+  catalog
+}: GrowthForecast): InitialReservation | undefined {
   const [first] = purchases;
   const plan = months[0]?.plan;
   const lastCovered = first && months[first.lastsTo];
-  if (first?.month !== 0 || !lastCovered || !plan?.bought || ownNodesOf(plan.scenario).length > 0) return undefined;
+  if (first?.month !== 0 || !lastCovered || !plan?.bought || listExistingNodeGroups(plan.scenario).length > 0)
+    return undefined;
 
   const {vcpu = 0, memoryGiB = 0} = first.reserved?.after ?? {};
   const today = plan.bought.totals;
@@ -31,7 +37,7 @@ export function describeReserveNow({purchases, months, money, catalog}: GrowthFo
   if (!servers && vcpu <= today.vcpu.plan && memoryGiB <= today.memoryGiB.plan) return undefined;
 
   return {
-    until: dateText(lastCovered.fleet.date),
+    until: formatForecastDate(lastCovered.fleet.date),
     hardware: formatMessage(catalog, "reserve-now/hardware", {servers, vcpu, memoryGiB}),
     vcpu,
     memoryGiB
@@ -43,7 +49,7 @@ export function describeReserveNow({purchases, months, money, catalog}: GrowthFo
  * growth.
  */
 export function findReservedPlan(forecast: GrowthForecast): Plan | undefined {
-  if (!describeReserveNow(forecast)) return undefined;
+  if (!describeInitialReservation(forecast)) return undefined;
 
   // Among plans of the same size, the latest has the most disk and object storage.
   const covered = forecast.months.slice(0, (forecast.purchases[0]?.lastsTo ?? 0) + 1).reverse();

@@ -2,24 +2,24 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {countedWords} from "../failure/failure.js";
-import {layoutConstant, rowById, ruleRow} from "../model/catalog-lookup.js";
+import {describeRecoveryTimeScope} from "../failure/failure.js";
+import {getLayoutConstant, getRowById, getRuleRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {managersWords, paidWords} from "../plan/headline.js";
-import {shouldPull} from "../plan/layout-notices.js";
+import {describeManagementClusters, formatInitialPayments} from "../plan/headline.js";
+import {shouldUsePullBasedGitOps} from "../plan/layout-notices.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {diffPlans} from "../plan/tiers.js";
 import type {Environment} from "../scenario/field-kinds.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
-import {traitsOf} from "../sizing/base/basis-traits.js";
+import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
 import {createSizingContext} from "../sizing/base/context.js";
-import {areSeparate, hasCanary, subfleetsOf} from "../sizing/base/environments.js";
-import {layerOf} from "../sizing/cluster/shared-services.js";
+import {hasSeparatelyManagedEnvironments, hasCanaryCluster, splitIntoSubfleets} from "../sizing/base/environments.js";
+import {classifyGlobalTier} from "../sizing/cluster/shared-services.js";
 import {hostsControlPlanes} from "../sizing/placement/placement.js";
-import {recoveryOfOne} from "../sizing/placement/recovery-time.js";
+import {estimateSingleClusterRecoveryMinutes} from "../sizing/placement/recovery-time.js";
 import {formatDuration, upperFirst} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
-import {layoutWords} from "./compare.js";
+import {getLayoutLabel} from "./compare.js";
 
 /** One possible answer to a layout question. */
 interface Choice {
@@ -74,12 +74,12 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
   outage(scenario, catalog) {
     const recovery = evaluateAsNumbers(() => {
       const fleetContext = createSizingContext(scenario, catalog);
-      return recoveryOfOne(subfleetsOf(fleetContext)[0]?.context ?? fleetContext);
+      return estimateSingleClusterRecoveryMinutes(splitIntoSubfleets(fleetContext)[0]?.context ?? fleetContext);
     });
     const recoveryParams = {
       likely: formatDuration(recovery.likely),
       high: formatDuration(recovery.high),
-      counted: countedWords(scenario, catalog)
+      counted: describeRecoveryTimeScope(scenario, catalog)
     };
     return [...new Set([...DEFAULT_OUTAGE_MINUTES, scenario.outageMinutes])].map((outageMinutes) => {
       const minutes = outageMinutes === "none" ? Infinity : outageMinutes;
@@ -107,8 +107,8 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
   },
   upgrades(scenario) {
     // Separate environments or customers already let one management cluster upgrade first.
-    const isStaged = areSeparate(scenario) || scenario.customers !== "none";
-    const given = hasCanary(scenario) ? "canary" : isStaged || scenario.upgradeFirst === "part" ? "part" : "all";
+    const isStaged = hasSeparatelyManagedEnvironments(scenario) || scenario.customers !== "none";
+    const given = hasCanaryCluster(scenario) ? "canary" : isStaged || scenario.upgradeFirst === "part" ? "part" : "all";
     return (["all", "part", "canary"] as const).slice(isStaged ? 1 : 0).map((id) => ({
       id,
       isGiven: id === given,
@@ -157,7 +157,7 @@ export interface EdgeSiteComparisonRow {
 }
 
 /** A recommended layout, with the questions and the rule that lead to it. */
-export interface Advice {
+export interface LayoutAdvice {
   /** The recommended layout, or "none" if the sites should pull their configuration instead. */
   readonly layout: string;
   readonly management: Plan["management"];
@@ -174,7 +174,7 @@ export interface Advice {
 }
 
 /** Recommends a layout from the scenario's five answers, and prices every alternative answer. */
-export function adviceFor(input: ScenarioInput, catalog: Catalog): Advice {
+export function recommendLayout(input: ScenarioInput, catalog: Catalog): LayoutAdvice {
   const planWithChanges = (changes: ScenarioInput) => plan({...input, ...automaticLayout, ...changes}, catalog);
   const advised = planWithChanges({});
   const {scenario} = advised;
@@ -182,8 +182,8 @@ export function adviceFor(input: ScenarioInput, catalog: Catalog): Advice {
   const describeAlternative = (changes: ScenarioInput) => {
     const other = planWithChanges(changes);
     const {price, month} = diffPlans(advised, other, catalog);
-    const managers = managersWords(other, catalog);
-    const isSame = !month && managers === managersWords(advised, catalog);
+    const managers = describeManagementClusters(other, catalog);
+    const isSame = !month && managers === describeManagementClusters(advised, catalog);
     const outcome = upperFirst(
       formatMessage(catalog, `layout-advice/${isSame ? "same" : "instead"}`, {managers, price})
     );
@@ -203,13 +203,13 @@ export function adviceFor(input: ScenarioInput, catalog: Catalog): Advice {
     return {id, question: formatMessage(catalog, `layout-question/${id}`), reason: reasons.join(" "), answers};
   });
 
-  const isPulling = shouldPull({scenario, catalog});
+  const isPulling = shouldUsePullBasedGitOps({scenario, catalog});
   const adviceParams = {
-    managers: managersWords(advised, catalog),
-    name: layoutWords(advised, catalog).name,
-    paid: paidWords(advised, catalog)
+    managers: describeManagementClusters(advised, catalog),
+    name: getLayoutLabel(advised, catalog).name,
+    paid: formatInitialPayments(advised, catalog)
   };
-  const canAddFleetController = advised.management.clusters > 1 && layerOf(advised) === "none";
+  const canAddFleetController = advised.management.clusters > 1 && classifyGlobalTier(advised) === "none";
   const isSet = (input.layout ?? "auto") !== "auto" || (input.managementClusters ?? "auto") !== "auto";
 
   return {
@@ -229,7 +229,7 @@ export function adviceFor(input: ScenarioInput, catalog: Catalog): Advice {
 }
 
 /** Whether another answer to a question would change the plan's management clusters or its cost. */
-export function affectsPlan({answers}: LayoutQuestion, catalog: Catalog): boolean {
+export function doesQuestionAffectPlan({answers}: LayoutQuestion, catalog: Catalog): boolean {
   const unchanged = formatMessage(catalog, "layout-advice/same");
   return answers.some(
     ({instead: describeAlternative}) => describeAlternative && describeAlternative.outcome !== unchanged
@@ -239,9 +239,9 @@ export function affectsPlan({answers}: LayoutQuestion, catalog: Catalog): boolea
 /** Describes the rule that determines the number of management clusters, and its result for this plan. */
 function describeCountRule({scenario, management, room}: Plan, catalog: Catalog): string {
   const {clusters, raised, environments = []} = management;
-  return formatMessage(catalog, `layout-rule/${traitsOf(scenario).byTier ? "guide" : "demand"}`, {
+  return formatMessage(catalog, `layout-rule/${getSizingBasisTraits(scenario).usesScaleTiers ? "guide" : "demand"}`, {
     percent: 100 - scenario.headroomPercent,
-    most: ruleRow(catalog, "hub-clusters").value,
+    most: getRuleRow(catalog, "hub-clusters").value,
     isSplit: environments.length > 1,
     raised: raised && clusters,
     clusters,
@@ -251,13 +251,13 @@ function describeCountRule({scenario, management, room}: Plan, catalog: Catalog)
 
 /** Builds the table that compares pull-based GitOps at edge sites with central management. */
 function compareEdgeSiteOptions(advised: Plan, catalog: Catalog): EdgeSiteComparisonRow[] {
-  const {cores, memoryGiB} = rowById(catalog.components, "flux", "platform/components.csv");
-  const likely = (id: string) => evaluateAsNumbers(() => layoutConstant(id, catalog)).likely;
+  const {cores, memoryGiB} = getRowById(catalog.components, "flux", "platform/components.csv");
+  const likely = (id: string) => evaluateAsNumbers(() => getLayoutConstant(id, catalog)).likely;
   const params = {
     cores,
     memoryGiB,
-    managers: upperFirst(managersWords(advised, catalog)),
-    paid: paidWords(advised, catalog),
+    managers: upperFirst(describeManagementClusters(advised, catalog)),
+    paid: formatInitialPayments(advised, catalog),
     advised: likely("workload-rtt-advised"),
     tested: likely("workload-rtt-validated"),
     mbit: likely("workload-mbit-validated")

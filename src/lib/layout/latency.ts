@@ -1,22 +1,22 @@
 // Estimates round-trip times (RTT) between regions, and checks the cross-region links that a layout depends on.
 
 import {greatest, groups} from "d3-array";
-import {type PriceBook, priceFile} from "../catalog/price-books.js";
+import {type PriceBook, getPriceTablePath} from "../catalog/price-books.js";
 import type {PriceRegionRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {greatCircle, pricePlace} from "../cost/pricing.js";
-import {certain, type Estimate} from "../engine/estimates.js";
-import {figure, fromScenario, fromTable, numberOf, type Value} from "../engine/value.js";
-import {layoutConstant} from "../model/catalog-lookup.js";
+import {greatCircleDistanceFormula, mapToPriceRegion} from "../cost/pricing.js";
+import {fixedEstimate, type Estimate} from "../engine/estimates.js";
+import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../engine/value.js";
+import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
-import {layerOf} from "../sizing/cluster/shared-services.js";
-import {managedRegions} from "../sizing/placement/placement.js";
-import {formatShort} from "../text/format.js";
+import {classifyGlobalTier} from "../sizing/cluster/shared-services.js";
+import {listManagedRegions} from "../sizing/placement/placement.js";
+import {formatRoundedNumber} from "../text/format.js";
 
 /** The round-trip time between two regions, and whether it is set, estimated from their places, or not known at all. */
-export interface RttValues {
+export interface RegionRttValues {
   readonly a: string;
   readonly b: string;
   readonly ms: Estimate<Value>;
@@ -30,45 +30,45 @@ type Place = Pick<PriceRegionRow, "id" | "latitude" | "longitude" | "source" | "
  * distance between their price regions, and otherwise a default. Regions that share a price region get the default,
  * because their distance is unknown.
  */
-export function rttBetween(a: string, b: string, scenario: Scenario, catalog: Catalog): RttValues {
+export function getRttBetweenRegions(a: string, b: string, scenario: Scenario, catalog: Catalog): RegionRttValues {
   const enteredMs = scenario.regionRtt[`${a}/${b}`] ?? scenario.regionRtt[`${b}/${a}`];
   if (enteredMs !== undefined) {
     const ms = fromScenario("regionRtt", `RTT between ${a} and ${b} (entered)`, "ms", enteredMs);
-    return {a, b, ms: certain(ms), origin: "set"};
+    return {a, b, ms: fixedEstimate(ms), origin: "set"};
   }
 
   const {prices} = catalog;
   const from = locateRegion(a, scenario, prices);
   const to = locateRegion(b, scenario, prices);
   if (!prices || !from || !to || from === to) {
-    return {a, b, ms: layoutConstant("rtt-unknown", catalog), origin: "unknown"};
+    return {a, b, ms: getLayoutConstant("rtt-unknown", catalog), origin: "unknown"};
   }
-  return {a, b, ms: estimateRtt(measureDistance([from, to], prices), catalog), origin: "estimated"};
+  return {a, b, ms: estimateRttFromDistance(measureDistance([from, to], prices), catalog), origin: "estimated"};
 }
 
 function measureDistance(places: readonly [Place, Place], book: PriceBook): Value {
-  const file = priceFile(book.id, "regions");
+  const file = getPriceTablePath(book.id, "regions");
   const cells = places.flatMap((place) => [fromTable(file, place, "latitude"), fromTable(file, place, "longitude")]);
-  return figure("Great-circle distance", "km", greatCircle, ...cells);
+  return figure("Great-circle distance", "km", greatCircleDistanceFormula, ...cells);
 }
 
 /** Returns the RTT for every pair of the scenario's regions. */
-export function rttMatrix(scenario: Scenario, catalog: Catalog): RttValues[] {
+export function listRegionPairRtts(scenario: Scenario, catalog: Catalog): RegionRttValues[] {
   const names = scenario.regions.map(({name}) => name);
-  return names.flatMap((a, index) => names.slice(index + 1).map((b) => rttBetween(a, b, scenario, catalog)));
+  return names.flatMap((a, index) => names.slice(index + 1).map((b) => getRttBetweenRegions(a, b, scenario, catalog)));
 }
 
 /** Finds a region's location. Returns `undefined` if it uses the default price region, which implies no location. */
 function locateRegion(name: string, {regions}: Scenario, prices: PriceBook | undefined): Place | undefined {
   const region = regions.find((region) => region.name === name);
-  const found = region && prices && pricePlace(region, prices);
+  const found = region && prices && mapToPriceRegion(region, prices);
   if (!found || found.origin === "default") return undefined;
   return prices.regions.find(({region}) => region === found.priceRegion);
 }
 
 /** Estimates the RTT in ms over a distance in km, from the speed of light in fiber and a factor for indirect routes. */
-export function estimateRtt(distance: Value, catalog: Catalog): Estimate<Value> {
-  const constant = (id: string) => layoutConstant(id, catalog);
+export function estimateRttFromDistance(distance: Value, catalog: Catalog): Estimate<Value> {
+  const constant = (id: string) => getLayoutConstant(id, catalog);
   const factor = constant("rtt-path-factor");
   const speed = constant("rtt-km-per-ms");
   const fixed = constant("rtt-fixed");
@@ -80,33 +80,37 @@ export function estimateRtt(distance: Value, catalog: Catalog): Estimate<Value> 
 export interface ManagementLink {
   readonly from: string;
   readonly to: string;
-  readonly rtt: RttValues;
+  readonly rtt: RegionRttValues;
   /** Whether the RTT exceeds the recommended maximum. No maximum is published for links from the global tier. */
   readonly tooLong: boolean;
 }
 
 /** Lists the cross-region links from the global tier to management clusters, and from those to workload clusters. */
-export function fleetRttOf(plan: PlanValues, rtts: readonly RttValues[], catalog: Catalog): ManagementLink[] {
-  const advised = numberOf(layoutConstant("workload-rtt-advised", catalog).likely);
+export function listManagementLinks(
+  plan: PlanValues,
+  rtts: readonly RegionRttValues[],
+  catalog: Catalog
+): ManagementLink[] {
+  const advised = toConcreteNumber(getLayoutConstant("workload-rtt-advised", catalog).likely);
   const toLinks = (pairs: readonly [string, string][], maxMs: number) =>
     pairs.flatMap(([from, to]) => {
       const rtt = rtts.find(({a, b}) => (a === from && b === to) || (a === to && b === from));
-      return rtt ? [{from, to, rtt, tooLong: rtt.origin !== "unknown" && numberOf(rtt.ms.likely) > maxMs}] : [];
+      return rtt ? [{from, to, rtt, tooLong: rtt.origin !== "unknown" && toConcreteNumber(rtt.ms.likely) > maxMs}] : [];
     });
   return [...toLinks(listGlobalTierPairs(plan), Infinity), ...toLinks(listRemoteManagementPairs(plan), advised)];
 }
 
 /** Lists the region pairs from the global tier, which runs in the first region, to remote management clusters. */
 function listGlobalTierPairs({management, scenario, bill}: PlanValues): [string, string][] {
-  if (layerOf({bill}) === "none") return [];
+  if (classifyGlobalTier({bill}) === "none") return [];
   const home = scenario.regions[0]?.name ?? "";
   return management.regions
-    .filter(({name, managementClusters}) => name !== home && numberOf(managementClusters) > 0)
+    .filter(({name, managementClusters}) => name !== home && toConcreteNumber(managementClusters) > 0)
     .map(({name}) => [home, name]);
 }
 
 function listRemoteManagementPairs({management}: PlanValues): [string, string][] {
-  const remote = managedRegions(management).filter(({name, managedFrom}) => name !== managedFrom);
+  const remote = listManagedRegions(management).filter(({name, managedFrom}) => name !== managedFrom);
   const byManager = groups(remote, ({managedFrom}) => managedFrom);
   return byManager.flatMap(([from, managed]) =>
     Array.from(new Set(managed.map(({name}) => name)), (to): [string, string] => [from, to])
@@ -114,10 +118,14 @@ function listRemoteManagementPairs({management}: PlanValues): [string, string][]
 }
 
 /** Explains why etcd should not span regions, which no vendor recommends. Returns "" for a single-region fleet. */
-export function stretchedSentence(rtts: readonly RttValues[], {regions}: Scenario, catalog: Catalog): string {
-  const longest = greatest(rtts, (a, b) => numberOf(a.ms.likely) - numberOf(b.ms.likely));
+export function describeStretchedEtcdRisk(
+  rtts: readonly RegionRttValues[],
+  {regions}: Scenario,
+  catalog: Catalog
+): string {
+  const longest = greatest(rtts, (a, b) => toConcreteNumber(a.ms.likely) - toConcreteNumber(b.ms.likely));
   if (!longest) return "";
   const {a, b, ms} = longest;
   const id = regions.length === 2 ? "stretched/two" : "stretched/more";
-  return formatMessage(catalog, id, {a, b, ms: formatShort(numberOf(ms.likely))});
+  return formatMessage(catalog, id, {a, b, ms: formatRoundedNumber(toConcreteNumber(ms.likely))});
 }

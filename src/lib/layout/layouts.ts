@@ -2,31 +2,37 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
-import {type LossValues, lossesOf} from "../failure/losses.js";
-import {worstLoss} from "../failure/messages.js";
+import {type FailureBlastRadiusValues, computeBlastRadii} from "../failure/losses.js";
+import {findLargestBlastRadius} from "../failure/messages.js";
 import {type Plan, type PlanValues, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
-import {fields, layouts, type ScenarioInput} from "../scenario/fields.js";
-import {limitUsed} from "../sizing/base/limits.js";
-import {inOneRegion, type Layout} from "../sizing/placement/placement.js";
-import {sentences} from "../text/format.js";
-import {fleetRttOf, type ManagementLink, type RttValues, rttMatrix, stretchedSentence} from "./latency.js";
+import {fields, layoutIds, type ScenarioInput} from "../scenario/fields.js";
+import {formatLimitUsage} from "../sizing/base/limits.js";
+import {isSingleRegionLayout, type ManagementLayout} from "../sizing/placement/placement.js";
+import {splitSentences} from "../text/format.js";
+import {
+  listManagementLinks,
+  type ManagementLink,
+  type RegionRttValues,
+  listRegionPairRtts,
+  describeStretchedEtcdRisk
+} from "./latency.js";
 
 /** One layout in the comparison, with its plan, blast radius and latency. */
 export interface LayoutOption extends LayoutInput, Evaluated<LayoutFigures> {
-  readonly id: Layout;
+  readonly id: ManagementLayout;
   readonly isCurrent: boolean;
 }
 
 /** The layouts that the comparison shows: all except "auto". */
-export const comparedLayouts = layouts.filter((layout): layout is Layout => layout !== "auto");
+export const comparedLayouts = layoutIds.filter((layout): layout is ManagementLayout => layout !== "auto");
 
 /** Plans a fleet in every layout, and computes the blast radius and latency of each. */
-export function layoutsOf(input: ScenarioInput, catalog: Catalog): LayoutOption[] {
+export function planAllLayouts(input: ScenarioInput, catalog: Catalog): LayoutOption[] {
   const current = plan(input, catalog);
   return comparedLayouts.map((id) => {
-    const planned = layoutInput(id, current, input, catalog);
-    const figures = evaluateAsNumbers(() => layoutFigures(planned.plan, catalog));
+    const planned = planInLayout(id, current, input, catalog);
+    const figures = evaluateAsNumbers(() => computeLayoutFigures(planned.plan, catalog));
     return {id, isCurrent: planned.plan === current, ...planned, ...figures};
   });
 }
@@ -50,7 +56,12 @@ interface LayoutInput {
  * - Regional and hierarchical split a single-region fleet across two equal regions.
  * - Centralized gets at least two management clusters.
  */
-export function layoutInput(layout: Layout, current: Plan, input: ScenarioInput, catalog: Catalog): LayoutInput {
+export function planInLayout(
+  layout: ManagementLayout,
+  current: Plan,
+  input: ScenarioInput,
+  catalog: Catalog
+): LayoutInput {
   if (layout === current.management.layout) return {input: {...input, layout}, plan: current, hypothetical: false};
 
   const automaticInput = {...input, layout: "auto", managementClusters: "auto"} as const;
@@ -59,7 +70,7 @@ export function layoutInput(layout: Layout, current: Plan, input: ScenarioInput,
     return {input: automaticInput, plan: automaticPlan, hypothetical: false};
 
   const regions = input.regions ?? fields.regions.default;
-  const hypothetical = !inOneRegion(layout) && regions.length === 1;
+  const hypothetical = !isSingleRegionLayout(layout) && regions.length === 1;
   const {managementClusters: fixedCount = "auto"} = input;
   const environmentCount = current.management.environments?.length ?? 1;
   const managementClusters =
@@ -84,21 +95,21 @@ const splitRegion = (first: Region): Region[] =>
 
 /** The figures that the layout comparison shows in addition to each layout's plan. */
 export interface LayoutFigures {
-  /** The blast radius of each failure. The slower failover analysis is in `failureOf`. */
-  readonly losses: LossValues[];
+  /** The blast radius of each failure. The slower failover analysis is in `analyzeFailures`. */
+  readonly losses: FailureBlastRadiusValues[];
   /** The explanation of why etcd should not span regions, or "" for a single region. */
   readonly stretched: string;
   readonly fleetRtt: ManagementLink[];
-  readonly rtt: RttValues[];
+  readonly rtt: RegionRttValues[];
 }
 
 /** Computes the blast radius and cross-region latency of a plan's layout. */
-export function layoutFigures(plan: PlanValues, catalog: Catalog): LayoutFigures {
-  const rtt = rttMatrix(plan.scenario, catalog);
+export function computeLayoutFigures(plan: PlanValues, catalog: Catalog): LayoutFigures {
+  const rtt = listRegionPairRtts(plan.scenario, catalog);
   return {
-    losses: lossesOf(plan, catalog),
-    stretched: stretchedSentence(rtt, plan.scenario, catalog),
-    fleetRtt: fleetRttOf(plan, rtt, catalog),
+    losses: computeBlastRadii(plan, catalog),
+    stretched: describeStretchedEtcdRisk(rtt, plan.scenario, catalog),
+    fleetRtt: listManagementLinks(plan, rtt, catalog),
     rtt
   };
 }
@@ -111,11 +122,11 @@ const disqualifyingWarnings = ["edition-limit", "edition-fleet-management", "hos
 /**
  * Returns one sentence on why a plan is infeasible or not recommended, or "" if it works. User-set limits are ignored.
  */
-export function rejectionReason(plan: Plan): string {
+export function describeLayoutRejection(plan: Plan): string {
   const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
   const obstacle = plan.notices.find(({obstacle}) => obstacle)?.obstacle;
   const edition = plan.notices.find(({code, level}) => level === "warning" && disqualifyingWarnings.includes(code));
-  const [why = ""] = sentences(obstacle ?? (over ? `${limitUsed(over)}.` : (edition?.message ?? "")));
+  const [why = ""] = splitSentences(obstacle ?? (over ? `${formatLimitUsage(over)}.` : (edition?.message ?? "")));
   return why; // The remedy is omitted, because the other layouts are shown alongside.
 }
 
@@ -124,7 +135,7 @@ type ScoredLayout = Pick<LayoutOption, "plan" | "losses">;
 /**
  * Returns whether a layout is no better than another in cost, management cluster blast radius and region blast radius.
  */
-export function isDominatedBy(option: ScoredLayout, other: ScoredLayout): boolean {
+export function isLayoutDominatedBy(option: ScoredLayout, other: ScoredLayout): boolean {
   const priced = option.plan.cost !== undefined && other.plan.cost !== undefined;
   const otherScores = scoreLayout(other, priced);
   return scoreLayout(option, priced).every((value, index) => value >= (otherScores[index] ?? 0));
@@ -133,7 +144,7 @@ export function isDominatedBy(option: ScoredLayout, other: ScoredLayout): boolea
 function scoreLayout({plan, losses}: ScoredLayout, priced: boolean): number[] {
   return [
     priced && plan.cost ? plan.cost.month.plan : plan.totals.vcpu.plan,
-    worstLoss(losses, "management-cluster").clusterShare,
-    worstLoss(losses, "region").clusterShare
+    findLargestBlastRadius(losses, "management-cluster").clusterShare,
+    findLargestBlastRadius(losses, "region").clusterShare
   ];
 }

@@ -1,27 +1,27 @@
 // Merges a long list of clusters into a limited number of cluster profiles without changing the fleet's totals.
 
 import {group as byKey, leastIndex, pairs, sort, sum} from "d3-array";
-import type {ClusterClass} from "../scenario/field-kinds.js";
-import type {Count} from "../scenario/parse.js";
+import type {ClusterProfile} from "../scenario/field-kinds.js";
+import type {ProfileCountKey} from "../scenario/parse.js";
 
 /** Several rows merged into one profile, with their mean number of workers and MachineDeployments. */
-type Group = ClusterClass & {readonly rows: readonly ClusterClass[]};
+type Group = ClusterProfile & {readonly rows: readonly ClusterProfile[]};
 
 const perClusterCounts = ["controlPlaneMachines", "workers", "machineDeployments"] as const;
 
 /** The result of merging cluster profiles. */
 export interface MergedClusterProfiles {
-  readonly classes: ClusterClass[];
+  readonly classes: ClusterProfile[];
   /** The original rows of each merged group. */
-  readonly members: (readonly ClusterClass[])[];
+  readonly members: (readonly ClusterProfile[])[];
 }
 
 /**
  * Merges cluster profiles until at most `maxProfiles` remain, preserving the total number of clusters, machines and
  * MachineDeployments. Profiles with the closest size ratio merge first, so a single large cluster stays separate.
  */
-export function grouped(rows: readonly ClusterClass[], maxProfiles: number): MergedClusterProfiles {
-  const sorted = sort(rows, ...perClusterCounts.map((key) => (row: ClusterClass) => row[key]));
+export function mergeClusterProfiles(rows: readonly ClusterProfile[], maxProfiles: number): MergedClusterProfiles {
+  const sorted = sort(rows, ...perClusterCounts.map((key) => (row: ClusterProfile) => row[key]));
   const bySize = byKey(sorted, (row) => perClusterCounts.map((key) => row[key]).join());
   const groups = [...bySize.values()].map(mergeRows);
   const classes = () => roundMeans("machineDeployments", roundMeans("workers", groups));
@@ -32,14 +32,14 @@ export function grouped(rows: readonly ClusterClass[], maxProfiles: number): Mer
   }
 
   return {
-    classes: classes().map(({rows: _, ...profile}): ClusterClass => profile),
+    classes: classes().map(({rows: _, ...profile}): ClusterProfile => profile),
     members: groups.map(({rows}) => rows)
   };
 }
 
-function mergeRows(rows: readonly ClusterClass[]): Group {
+function mergeRows(rows: readonly ClusterProfile[]): Group {
   const clusters = sum(rows, (row) => row.clusters);
-  const mean = (key: Count) => sum(rows, (row) => row.clusters * row[key]) / clusters;
+  const mean = (key: ProfileCountKey) => sum(rows, (row) => row.clusters * row[key]) / clusters;
   const [controlPlaneMachines = 0, workers = 0, machineDeployments = 0] = perClusterCounts.map(mean);
   const name = `${rows.length > 1 ? "like " : ""}${rows[0]?.name}`;
   return {name, clusters, controlPlaneMachines, workers, machineDeployments, rows};

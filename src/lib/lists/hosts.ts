@@ -1,10 +1,10 @@
 // Imports the user's list of existing hosts and groups the hosts by size.
 
 import {groups, sum} from "d3-array";
-import {type Amounts, nameInSize} from "../scenario/field-kinds.js";
+import {type NamedAmounts, getHostSizeKey} from "../scenario/field-kinds.js";
 import {fields} from "../scenario/fields.js";
-import {typedText} from "../scenario/link.js";
-import {type ImportedList, type ListTables, readList, said} from "./list.js";
+import {formatFieldForInput} from "../scenario/link.js";
+import {type ImportedList, type ListImportTables, parseInventoryTable, formatListImportMessage} from "./list.js";
 
 /** The largest plausible host memory in GiB. A larger value suggests that the list is in MiB. */
 const MAX_HOST_MEMORY_GIB = 30_000;
@@ -14,8 +14,8 @@ const MAX_HOST_MEMORY_GIB = 30_000;
  *
  * @throws Error whose message is meant to follow the file name
  */
-export function readHosts(text: string, tables: ListTables): ImportedList<Amounts> {
-  const {rows, notes, has} = readList(text, "ownHosts", tables);
+export function parseHostList(text: string, tables: ListImportTables): ImportedList<NamedAmounts> {
+  const {rows, notes, has} = parseInventoryTable(text, "ownHosts", tables);
   const percent = {max: 100, unit: "%", percents: true};
   const listed = rows.map(({number}) => ({
     hosts: number("hosts", {whole: true, min: 1}) ?? 1,
@@ -28,7 +28,8 @@ export function readHosts(text: string, tables: ListTables): ImportedList<Amount
 
   const sizes = groups(listed, ({cores, memoryGiB, diskTB}) => [cores, memoryGiB, diskTB].join());
   const maxSizes = fields.ownHosts.sizes;
-  if (sizes.length > maxSizes) throw new Error(said(tables, "hosts/sizes", {most: maxSizes, sizes: sizes.length}));
+  if (sizes.length > maxSizes)
+    throw new Error(formatListImportMessage(tables, "hosts/sizes", {most: maxSizes, sizes: sizes.length}));
 
   const entries = sizes.flatMap(([, sameSize], size) => {
     const hosts = sum(sameSize, (row) => row.hosts);
@@ -41,15 +42,18 @@ export function readHosts(text: string, tables: ListTables): ImportedList<Amount
       cpuPercent: mean("cpuPercent")
     });
     return amounts.flatMap(([name, amount]) =>
-      name === "hosts" || has(name) ? [[nameInSize(name, size), amount]] : []
+      name === "hosts" || has(name) ? [[getHostSizeKey(name, size), amount]] : []
     );
   });
-  const value: Amounts = Object.fromEntries(entries);
+  const value: NamedAmounts = Object.fromEntries(entries);
 
   const pools = [...new Set(rows.map(({cell}) => cell("pool")).filter(Boolean))];
   notes.push(
-    said(tables, "hosts/read", {sizes: typedText("ownHosts", {ownHosts: value}), isEmpty: !has("usedPercent")})
+    formatListImportMessage(tables, "hosts/read", {
+      sizes: formatFieldForInput("ownHosts", {ownHosts: value}),
+      isEmpty: !has("usedPercent")
+    })
   );
-  if (pools.length > 1) notes.push(said(tables, "hosts/pools", {pools}));
+  if (pools.length > 1) notes.push(formatListImportMessage(tables, "hosts/pools", {pools}));
   return {value, notes};
 }

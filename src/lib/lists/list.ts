@@ -1,15 +1,21 @@
 // Reads the tables that users export from other tools: cluster lists, host lists and vendor quotes. It recognizes
 // columns by their common headings, and skips total rows and rows that should not count.
 
-import type {Operations} from "../catalog/tables.js";
+import type {OperationsTables} from "../catalog/tables.js";
 import {formatMessage} from "../model/messages.js";
 import type {MessageParams} from "../text/message-template.js";
-import {type NumberOptions, readNumber} from "../text/numbers.js";
-import {quoted} from "../text/parse.js";
-import {numbersIn, readTextTable, type TableForm, type TableRow, withoutTotals} from "../text/tables.js";
+import {type NumberParseOptions, parseLocalizedNumber} from "../text/numbers.js";
+import {quoteForMessage} from "../text/parse.js";
+import {
+  detectNumberFormat,
+  readTextTable,
+  type TableImportSpec,
+  type ImportedTableRow,
+  removeTotalRows
+} from "../text/tables.js";
 
 /** The tables in data/lists, which are only loaded when the user imports a file. */
-export type ListTables = Pick<Operations, "headings" | "quoted" | "listSentences">;
+export type ListImportTables = Pick<OperationsTables, "headings" | "quoted" | "listSentences">;
 
 /** A scenario value that was imported from a file, with notes that tell the user how the file was interpreted. */
 export interface ImportedList<T> {
@@ -27,7 +33,7 @@ export interface InventoryRow {
   /**
    * Parses a cell as a number. Returns `undefined` if the table has no such column, and throws if the cell is invalid.
    */
-  readonly number: (column: string, options: NumberOptions) => number | undefined;
+  readonly number: (column: string, options: NumberParseOptions) => number | undefined;
 }
 
 /** The data rows of an imported table. */
@@ -40,10 +46,10 @@ export interface InventoryTable {
 }
 
 /** A recognized column, with its index (`at`) in the header row. */
-type MatchedColumn = ListTables["headings"][number] & {readonly at: number};
+type MatchedColumn = ListImportTables["headings"][number] & {readonly at: number};
 
 /** The rules that recognize the header row and the columns of an imported table. */
-export interface InventoryTableForm extends TableForm {
+export interface InventoryTableForm extends TableImportSpec {
   readonly most: number;
   /** Matches header cells to columns. If two headings name one column, the first in headings.csv wins. */
   readonly columnsIn: (cells: readonly string[]) => Map<string, MatchedColumn>;
@@ -60,13 +66,16 @@ type ListKind = keyof typeof requiredColumns;
 const MAX_ROWS = 50_000;
 
 /** Formats one of the messages about imported lists. */
-export const said = ({listSentences}: ListTables, id: string, params?: MessageParams): string =>
-  formatMessage({sentences: listSentences}, id, params);
+export const formatListImportMessage = (
+  {listSentences}: ListImportTables,
+  id: string,
+  params?: MessageParams
+): string => formatMessage({sentences: listSentences}, id, params);
 
 const normalizeHeading = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%]/gu, "");
 
 /** Builds the rules that recognize the header row and the columns of a cluster list, host list or quote. */
-export function listForm(list: ListKind, tables: ListTables): InventoryTableForm {
+export function buildInventoryTableForm(list: ListKind, tables: ListImportTables): InventoryTableForm {
   const known = tables.headings.flatMap((row) =>
     row.headings.map((heading) => ({...row, heading: normalizeHeading(heading)}))
   );
@@ -81,8 +90,8 @@ export function listForm(list: ListKind, tables: ListTables): InventoryTableForm
 
   const hasRequiredColumns = (columns: ReadonlyMap<string, unknown>) =>
     columns.has("name") && requiredColumns[list].some((set) => set.every((column) => columns.has(column)));
-  const isHeader: TableForm["isHeader"] = (names) => hasRequiredColumns(columnsIn(names));
-  return {columns: said(tables, `columns/${list}`), isHeader, most: MAX_ROWS + 1, columnsIn};
+  const isHeader: TableImportSpec["isHeader"] = (names) => hasRequiredColumns(columnsIn(names));
+  return {columns: formatListImportMessage(tables, `columns/${list}`), isHeader, most: MAX_ROWS + 1, columnsIn};
 }
 
 /**
@@ -91,33 +100,35 @@ export function listForm(list: ListKind, tables: ListTables): InventoryTableForm
  *
  * @throws Error whose message is meant to follow the file name
  */
-export function readList(text: string, list: ListKind, tables: ListTables): InventoryTable {
-  const form = listForm(list, tables);
-  const {rows, header, filled: nonEmptyRows, separator, problem} = readTextTable(text, form);
+export function parseInventoryTable(text: string, list: ListKind, tables: ListImportTables): InventoryTable {
+  const form = buildInventoryTableForm(list, tables);
+  const {rows, header, bodyRows: nonEmptyRows, separator, problem} = readTextTable(text, form);
   if (problem) throw new Error(problem);
   const names = header?.cells;
-  const got = quoted(nonEmptyRows[0]?.cells.join(", ").replace(/\s+/g, " ") ?? "", 100);
+  const got = quoteForMessage(nonEmptyRows[0]?.cells.join(", ").replace(/\s+/g, " ") ?? "", 100);
   if (!names)
-    throw new Error(said(tables, nonEmptyRows.length ? `unnamed/${list}` : "nothing", {columns: form.columns, got}));
-  if (rows.length > form.most) throw new Error(said(tables, "long", {most: MAX_ROWS}));
+    throw new Error(
+      formatListImportMessage(tables, nonEmptyRows.length ? `unnamed/${list}` : "nothing", {columns: form.columns, got})
+    );
+  if (rows.length > form.most) throw new Error(formatListImportMessage(tables, "long", {most: MAX_ROWS}));
 
   const columns = form.columnsIn(names);
   const numberIndexes = [...columns.values()].flatMap(({column, at}) => (column === "name" ? [] : at));
-  const {parts: dataRows, notes} = withoutTotals(nonEmptyRows, columns.get("name")?.at ?? 0, numberIndexes);
+  const {dataRows, notes} = removeTotalRows(nonEmptyRows, columns.get("name")?.at ?? 0, numberIndexes);
   const numbers = nonEmptyRows.flatMap(({cells}) => numberIndexes.map((at) => cells[at] ?? ""));
-  const numberFormat = numbersIn(numbers, separator);
+  const numberFormat = detectNumberFormat(numbers, separator);
 
-  const toInventoryRow = ({place, cells}: TableRow): InventoryRow => {
+  const toInventoryRow = ({place, cells}: ImportedTableRow): InventoryRow => {
     const cell = (column: string) => cells[columns.get(column)?.at ?? -1] ?? "";
     // "2/3" machines means that three are desired. CLIs print zero as an empty cell or "<none>".
-    const number = (column: string, options: NumberOptions) => {
+    const number = (column: string, options: NumberParseOptions) => {
       const {at, times = 1} = columns.get(column) ?? {};
       if (at === undefined) return undefined;
       const amount =
         cell(column)
           .replace(/^\d+ ?\/ ?|^<none>$/, "")
           .replace(/GB$/, "GiB") || (separator === " " ? "0" : "");
-      const parsed = readNumber(amount, {
+      const parsed = parseLocalizedNumber(amount, {
         min: 0,
         ...numberFormat,
         ...options,
@@ -135,14 +146,19 @@ export function readList(text: string, list: ListKind, tables: ListTables): Inve
     const excluded = included.filter(isExcluded);
     if (excluded[0])
       notes.push(
-        said(tables, "left-out", {names: namesOf(excluded), heading: names[at], value: excluded[0].cell(column)})
+        formatListImportMessage(tables, "left-out", {
+          names: quoteRowNames(excluded),
+          heading: names[at],
+          value: excluded[0].cell(column)
+        })
       );
     included = included.filter((row) => !isExcluded(row));
   }
 
-  if (!included.length) throw new Error(said(tables, "empty"));
+  if (!included.length) throw new Error(formatListImportMessage(tables, "empty"));
   return {rows: included, notes, has: (column: string) => columns.has(column)};
 }
 
 /** Returns the name of each row in quotation marks, for use in a message. */
-export const namesOf = (rows: readonly {readonly name: string}[]): string[] => rows.map(({name}) => quoted(name));
+export const quoteRowNames = (rows: readonly {readonly name: string}[]): string[] =>
+  rows.map(({name}) => quoteForMessage(name));

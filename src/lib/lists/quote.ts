@@ -2,10 +2,16 @@
 
 import {greatest, rollup, sum} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
-import {priceBookForm} from "../cost/custom-price-rows.js";
-import {plainText, quoted} from "../text/parse.js";
-import {readTextTable, type TableForm} from "../text/tables.js";
-import {type InventoryRow, type ListTables, listForm, readList, said} from "./list.js";
+import {priceBookTableFormat} from "../cost/custom-price-rows.js";
+import {normalizePastedText, quoteForMessage} from "../text/parse.js";
+import {readTextTable, type TableImportSpec} from "../text/tables.js";
+import {
+  type InventoryRow,
+  type ListImportTables,
+  buildInventoryTableForm,
+  parseInventoryTable,
+  formatListImportMessage
+} from "./list.js";
 
 const SERVER_PRICE_ID = "onprem/server-usd";
 const CORES_ID = "onprem/cores";
@@ -36,12 +42,17 @@ interface QuoteItem {
  *
  * @throws Error that names the row and column of an invalid number
  */
-export function readQuote(text: string, book: PriceBook, tables: ListTables): QuoteSuggestions | undefined {
-  const hasHeader = ({isHeader}: TableForm) => readTextTable(text, {isHeader, most: MAX_LINES}).header !== undefined;
-  if (hasHeader(priceBookForm) || !hasHeader(listForm("quote", tables))) return undefined;
+export function parseVendorQuote(
+  text: string,
+  book: PriceBook,
+  tables: ListImportTables
+): QuoteSuggestions | undefined {
+  const hasHeader = ({isHeader}: TableImportSpec) =>
+    readTextTable(text, {isHeader, most: MAX_LINES}).header !== undefined;
+  if (hasHeader(priceBookTableFormat) || !hasHeader(buildInventoryTableForm("quote", tables))) return undefined;
 
   // Rows without a name are subtotals.
-  const pricedRows = readList(text, "quote", tables).rows.filter(({cell}) => cell("price") && cell("name"));
+  const pricedRows = parseInventoryTable(text, "quote", tables).rows.filter(({cell}) => cell("price") && cell("name"));
   const items = pricedRows.map((row) => parseQuoteItem(row, tables));
 
   const servers = items.filter(({amounts}) => amounts.has(SERVER_PRICE_ID));
@@ -59,19 +70,19 @@ export function readQuote(text: string, book: PriceBook, tables: ListTables): Qu
     const ids = serverItems.includes(item)
       ? [...new Set([SERVER_PRICE_ID, ...item.amounts.keys()])]
       : mentioned.map(({id}) => id);
-    return said(tables, "quote/fits", {row: `${item.place}, ${quoted(item.name)}`, ids});
+    return formatListImportMessage(tables, "quote/fits", {row: `${item.place}, ${quoteForMessage(item.name)}`, ids});
   });
-  const offer = server ? [said(tables, "quote/server", {servers: server.count})] : [];
+  const offer = server ? [formatListImportMessage(tables, "quote/server", {servers: server.count})] : [];
   const prices = Object.fromEntries(rollup(entries, sumPerServer, ([id]) => id));
-  return {lines: [said(tables, "quote/asked"), ...lines, ...offer], prices};
+  return {lines: [formatListImportMessage(tables, "quote/asked"), ...lines, ...offer], prices};
 }
 
-function parseQuoteItem({place, name, number}: InventoryRow, tables: ListTables): QuoteItem {
+function parseQuoteItem({place, name, number}: InventoryRow, tables: ListImportTables): QuoteItem {
   const count = number("quantity", {whole: true, min: 1}) ?? 1;
   const usd = number("price", {unit: "USD", min: -1e9}) ?? 0;
   const amounts = tables.quoted.flatMap(({id, pattern}) => {
     const [match, times = 1, size = "1"] =
-      new RegExp(pattern, "i").exec(plainText(name.slice(0, MAX_NAME_LENGTH))) ?? [];
+      new RegExp(pattern, "i").exec(normalizePastedText(name.slice(0, MAX_NAME_LENGTH))) ?? [];
     return match ? [[id, count * Number(times) * Number(size.replace(",", "."))] as const] : [];
   });
   return {place, name, count, usd, amounts: new Map(amounts)};

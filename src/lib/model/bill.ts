@@ -1,15 +1,15 @@
 // Defines the lines of the bill of materials (BOM), the selectors that filter them, and the notices of a plan.
 
-import type {BillRow} from "../catalog/schemas.js";
-import type {Role} from "../catalog/vocabulary.js";
-import {product} from "../engine/common-formulas.js";
+import type {GuideBillRow} from "../catalog/schemas.js";
+import type {BillRole} from "../catalog/vocabulary.js";
+import {productFormula} from "../engine/common-formulas.js";
 import {fixedRange, type Range} from "../engine/estimates.js";
 import {type Evaluated, figure, type Value} from "../engine/value.js";
 import type {FieldKey} from "../scenario/fields.js";
 
 /** The hardware of a BOM line, regardless of its region or cluster. Sizes are per node or per instance. */
 export interface BillLineSpec {
-  readonly role: Role;
+  readonly role: BillRole;
   readonly component: string;
   readonly hostsEtcd: boolean;
   readonly nodes: Range<Value>;
@@ -48,25 +48,25 @@ export interface BillLineValues extends BillLineSpec {
 /** A BOM line with plain numbers, as it appears in a plan. */
 export type BillLine = Evaluated<BillLineValues>;
 
-export const BILL = "guide/bill.csv";
+export const GUIDE_BILL_FILE = "guide/bill.csv";
 
 type LineSizes = Pick<BillLineValues, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
 
 /** Builds the hardware specification for a row of the guide's BOM, with totals for `count` nodes or instances. */
-export function sizedRow(row: BillRow, sizes: LineSizes, count: Range<Value>): BillLineSpec {
+export function createLineSpecFromGuideRow(row: GuideBillRow, sizes: LineSizes, count: Range<Value>): BillLineSpec {
   const {component, hostsEtcd, storageClass, source} = row;
-  const role = row.role as Role;
-  return withTotals({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
+  const role = row.role as BillRole;
+  return createLineSpecWithTotals({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
 }
 
 /** Builds a BOM line specification whose totals are the per-unit sizes multiplied by `count`. */
-export function withTotals(
+export function createLineSpecWithTotals(
   row: Omit<BillLineSpec, keyof LineSizes | "total">,
   sizes: LineSizes,
   count: Range<Value>
 ): BillLineSpec {
   const total = (resource: string, unit: string, size: Range<Value>) =>
-    figure(`${row.component}: total ${resource}`, unit, product, count, size);
+    figure(`${row.component}: total ${resource}`, unit, productFormula, count, size);
   const vcpu = total("vCPU", "vCPU", sizes.vcpu);
   const memoryGiB = total("memory", "GiB", sizes.memoryGiB);
   const storageGB = total("disk", "GB", sizes.storageGB);
@@ -76,7 +76,7 @@ export function withTotals(
 }
 
 /** Returns the instance count of a BOM line, or its node count if it has no instances. */
-export const unitsOfLine = <V>(line: {
+export const getNodeOrInstanceCount = <V>(line: {
   nodes: Range<V>;
   instances?: V | undefined;
   instanceRange?: Range<V> | undefined;
@@ -107,7 +107,7 @@ export function buildLineSelector(conditions: Readonly<Record<string, string | r
 }
 
 /** Returns a key that is equal for BOM lines with the same role, component and sizes, regardless of their location. */
-export function sizeKey(line: BillLine): string {
+export function getBillLineSizeKey(line: BillLine): string {
   const {role, component, instances, nodes, vcpu, memoryGiB, storageGB, objectTB, iops, latencyMs} = line;
   const ranges = [nodes, vcpu, memoryGiB, storageGB, objectTB].map(
     (range) => range && [range.low, range.plan, range.high]
@@ -117,7 +117,7 @@ export function sizeKey(line: BillLine): string {
 
 function isSizedLikeAny(bill: readonly BillLine[], line: BillLine, ids: readonly string[]): boolean {
   const referenceLines = bill.filter(({id}) => ids.includes(id));
-  return referenceLines.some((reference) => sizeKey(reference) === sizeKey(line));
+  return referenceLines.some((reference) => getBillLineSizeKey(reference) === getBillLineSizeKey(line));
 }
 
 function getPropertyText(line: BillLine, key: string): string {

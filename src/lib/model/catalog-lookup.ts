@@ -2,23 +2,23 @@
 
 import type {RuleRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type Estimate, eachLevel} from "../engine/estimates.js";
+import {type Estimate, buildEstimate} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {fromTable, type SourcedRow, type Value} from "../engine/value.js";
 
 /** Returns the low, likely and high cells of the table row with the given ID as an estimate. */
-export function estimateIn<R extends SourcedRow & Estimate>(
+export function lookUpEstimate<R extends SourcedRow & Estimate>(
   file: string,
   rows: readonly R[],
   id: string
 ): Estimate<Value> {
-  const row = rowById(rows, id, file);
-  return eachLevel((level) => fromTable<SourcedRow & Estimate>(file, row, level));
+  const row = getRowById(rows, id, file);
+  return buildEstimate((level) => fromTable<SourcedRow & Estimate>(file, row, level));
 }
 
 /** Returns a parameter from data/layouts/constants.csv as an estimate. */
-export function layoutConstant(id: string, {layoutConstants}: Catalog): Estimate<Value> {
-  return estimateIn("layouts/constants.csv", layoutConstants, id);
+export function getLayoutConstant(id: string, {layoutConstants}: Catalog): Estimate<Value> {
+  return lookUpEstimate("layouts/constants.csv", layoutConstants, id);
 }
 
 const indexRowsById = memoize((rows: readonly {readonly id: string}[]) => new Map(rows.map((row) => [row.id, row])));
@@ -28,17 +28,17 @@ const indexRowsById = memoize((rows: readonly {readonly id: string}[]) => new Ma
  *
  * @throws Error that names `file` if there is no such row
  */
-export function rowById<R extends {readonly id: string}>(rows: readonly R[], id: string, file: string): R {
+export function getRowById<R extends {readonly id: string}>(rows: readonly R[], id: string, file: string): R {
   const row = indexRowsById(rows).get(id) as R | undefined;
   if (!row) throw new Error(`${file}: row ${id} is missing`);
   return row;
 }
 
-export function ruleRow(catalog: Catalog, id: string): RuleRow {
-  return rowById(catalog.rules, id, "rules.csv");
+export function getRuleRow(catalog: Catalog, id: string): RuleRow {
+  return getRowById(catalog.rules, id, "rules.csv");
 }
 
 /** Returns a parameter from data/rules.csv as a model value. */
-export function ruleValue(catalog: Catalog, id: string): Value {
-  return fromTable("rules.csv", ruleRow(catalog, id), "value");
+export function getRuleValue(catalog: Catalog, id: string): Value {
+  return fromTable("rules.csv", getRuleRow(catalog, id), "value");
 }

@@ -4,11 +4,11 @@ import type {Catalog} from "../catalog/tables.js";
 import type {FieldKey} from "../scenario/fields.js";
 import {type MessageParams, renderMessage} from "../text/message-template.js";
 import type {Notice} from "./bill.js";
-import {rowById} from "./catalog-lookup.js";
+import {getRowById} from "./catalog-lookup.js";
 
 /** Returns a message from data/text/messages with its placeholders filled in. */
 export function formatMessage(catalog: Pick<Catalog, "sentences">, id: string, params: MessageParams = {}): string {
-  return renderMessage(rowById(catalog.sentences, id, "text/messages").text, params);
+  return renderMessage(getRowById(catalog.sentences, id, "text/messages").text, params);
 }
 
 /** Builds a notice from its template in data/text/notices.csv. `overrides` replaces its level, field or source. */
@@ -18,7 +18,7 @@ export function createNotice(
   params: MessageParams = {},
   overrides: Partial<Pick<Notice, "level" | "field" | "source">> = {}
 ): Notice {
-  const row = rowById(noticeTexts, id, "text/notices.csv");
+  const row = getRowById(noticeTexts, id, "text/notices.csv");
   const [code = id] = id.split("/");
   const {level = row.level, field = row.field as FieldKey | "", source = row.source} = overrides;
 

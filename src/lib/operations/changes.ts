@@ -2,19 +2,31 @@
 
 import {greatest, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {nodesApart, nodesVerdict} from "../growth/existing-node-check.js";
+import {describeNodeDifference, checkExistingNodeCapacity} from "../growth/existing-node-check.js";
 import {formatMessage} from "../model/messages.js";
 import {plan} from "../plan/plan.js";
-import {formatPercent, toThreeDigits} from "../text/format.js";
+import {formatPercent, roundToThreeDigits} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
-import {GIB, nodeFigures, type OwnCluster, quotaOf, scenarioOf} from "./health-check/cluster.js";
-import type {VerifyTables} from "./health-check/tables.js";
-import {figureOf} from "./pace.js";
+import {
+  BYTES_PER_GIBIBYTE,
+  summarizeExistingNodes,
+  type ClusterSnapshot,
+  getEtcdQuotaBytes,
+  inferScenarioFromSnapshot
+} from "./health-check/cluster.js";
+import type {HealthCheckData} from "./health-check/tables.js";
+import {getSnapshotMetric} from "./pace.js";
 
 /** Returns one sentence for each change between two snapshots in fleet size, etcd, nodes, versions or flags. */
-export function changesSince(before: OwnCluster, now: OwnCluster, catalog: Catalog, tables: VerifyTables): string[] {
-  const compare = <T>(read: (snapshot: OwnCluster) => T) => ({from: read(before), to: read(now)});
-  const compareMetric = (id: string) => compare((snapshot) => toThreeDigits(figureOf(snapshot, id, tables)));
+export function describeSnapshotChanges(
+  before: ClusterSnapshot,
+  now: ClusterSnapshot,
+  catalog: Catalog,
+  tables: HealthCheckData
+): string[] {
+  const compare = <T>(read: (snapshot: ClusterSnapshot) => T) => ({from: read(before), to: read(now)});
+  const compareMetric = (id: string) =>
+    compare((snapshot) => roundToThreeDigits(getSnapshotMetric(snapshot, id, tables)));
   const describeIf = (condition: unknown, id: string, params: MessageParams) =>
     condition ? formatMessage(tables, `change/${id}`, params) : [];
 
@@ -36,8 +48,8 @@ export function changesSince(before: OwnCluster, now: OwnCluster, catalog: Catal
   const objects = sum(before.objects.values());
   const type = sum(added, ({more}) => more) / objects > fleetGrowth + noise && greatest(suspects, ({more}) => more);
 
-  const quota = compare((snapshot) => (quotaOf(snapshot) ?? Number.NaN) / GIB);
-  const quotaUsage = compare((snapshot) => (snapshot.databaseBytes ?? 0) / (quotaOf(snapshot) ?? Number.NaN));
+  const quota = compare((snapshot) => (getEtcdQuotaBytes(snapshot) ?? Number.NaN) / BYTES_PER_GIBIBYTE);
+  const quotaUsage = compare((snapshot) => (snapshot.databaseBytes ?? 0) / (getEtcdQuotaBytes(snapshot) ?? Number.NaN));
   const shares = quotaUsage.from > 0 &&
     quotaUsage.to > 0 && {was: formatPercent(quotaUsage.from), is: formatPercent(quotaUsage.to)};
 
@@ -55,11 +67,16 @@ export function changesSince(before: OwnCluster, now: OwnCluster, catalog: Catal
     describeIf(quota.to - quota.from, "quota", {...quota, ...shares, isRaised: quota.to > quota.from})
   ];
 
-  const [from, to] = nodesApart(nodeFigures(before.nodes, catalog), nodeFigures(now.nodes, catalog), tables);
+  const [from, to] = describeNodeDifference(
+    summarizeExistingNodes(before.nodes, catalog),
+    summarizeExistingNodes(now.nodes, catalog),
+    tables
+  );
   const isResized = from && to && from !== to;
-  const scenario = isResized ? scenarioOf(now, tables.queries, catalog) : undefined;
-  const clusterCapacity = ({nodes}: OwnCluster) =>
-    nodesVerdict(plan({...scenario, ownNodes: nodeFigures(nodes, catalog)}, catalog), catalog).clusters;
+  const scenario = isResized ? inferScenarioFromSnapshot(now, tables.queries, catalog) : undefined;
+  const clusterCapacity = ({nodes}: ClusterSnapshot) =>
+    checkExistingNodeCapacity(plan({...scenario, ownNodes: summarizeExistingNodes(nodes, catalog)}, catalog), catalog)
+      .clusters;
   const capacity = scenario && compare(clusterCapacity);
 
   const trend = ({from, to}: typeof database) => ({isSame: from === to, isMore: to > from});

@@ -1,36 +1,47 @@
 // Assesses whether a running management cluster is large enough for a plan, and lists the changes that it needs.
 
 import {sort} from "d3-array";
-import {configRule, fileIn} from "../catalog/flags.js";
+import {getConfigRuleValue, getBundledFile} from "../catalog/flags.js";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
-import {compareVersions, minorOf} from "../catalog/versions.js";
+import {compareVersions, toMinorVersion} from "../catalog/versions.js";
 import type {CapiComponent} from "../catalog/vocabulary.js";
-import {nodeChanges, nodesVerdict, quotaWords} from "../growth/existing-node-check.js";
-import type {RoomRow} from "../growth/headroom/table.js";
-import {rowById} from "../model/catalog-lookup.js";
+import {
+  recommendNodeUpgrades,
+  checkExistingNodeCapacity,
+  describeEtcdQuotaAlarm
+} from "../growth/existing-node-check.js";
+import type {HeadroomRow} from "../growth/headroom/table.js";
+import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {lacks} from "../plan/capacity.js";
+import {nodeResourceLimits} from "../plan/capacity.js";
 import {type Plan, plan as planOf} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
-import {type Limit, limitUsed} from "../sizing/base/limits.js";
-import {componentOf} from "../sizing/demand/controllers.js";
-import {PLATFORMS} from "../sizing/demand/platform.js";
-import {targetValue} from "../sizing/demand/targets.js";
-import {type OwnNodes, ownNodesOf} from "../sizing/nodes/existing-nodes.js";
-import {dayText} from "../text/dates.js";
+import {type PlanLimit, formatLimitUsage} from "../sizing/base/limits.js";
+import {resolveManagerComponent} from "../sizing/demand/controllers.js";
+import {PLATFORMS_FILE} from "../sizing/demand/platform.js";
+import {findNumericTarget} from "../sizing/demand/targets.js";
+import {type ExistingNodeGroup, listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
+import {formatLongDate} from "../text/dates.js";
 import {formatPercent} from "../text/format.js";
-import {secondsOf} from "./config/check/values.js";
-import type {ConfigValue} from "./config/config-file.js";
-import {withPlanned} from "./config/config-file.js";
+import {parseDurationSeconds} from "./config/check/values.js";
+import type {ConfigSetting} from "./config/config-file.js";
+import {setScriptVariables} from "./config/config-file.js";
 import type {ConfigContext} from "./config/context.js";
-import {type TunedManager, tunedManagers} from "./config/controllers/settings.js";
-import {defaultOf} from "./config/flags.js";
-import {supportOf, versionsFor} from "./config/versions.js";
-import {CORE, GIB, nodeFigures, type OwnCluster, type OwnManager, quotaOf} from "./health-check/cluster.js";
-import type {VerifyTexts} from "./health-check/tables.js";
+import {type TunedController, tuneControllers} from "./config/controllers/settings.js";
+import {findFlagDefault} from "./config/flags.js";
+import {getClusterApiSupport, resolveConfigVersions} from "./config/versions.js";
+import {
+  CLUSTER_API_GROUP,
+  BYTES_PER_GIBIBYTE,
+  summarizeExistingNodes,
+  type ClusterSnapshot,
+  type SnapshotController,
+  getEtcdQuotaBytes
+} from "./health-check/cluster.js";
+import type {HealthCheckMessages} from "./health-check/tables.js";
 
 /** A change that a running management cluster needs, with the setting to change and the command that does it. */
-export interface Mend {
+export interface ClusterRemediation {
   /**
    * The category of a change that the growth forecast also schedules. A change without a category is due immediately.
    */
@@ -46,7 +57,7 @@ export interface Mend {
 }
 
 /** The configuration tables provide the target settings, and the health check tables provide the messages. */
-type Tables = ConfigTables & VerifyTexts;
+type Tables = ConfigTables & HealthCheckMessages;
 
 const QUOTA_FLAG = "--quota-backend-bytes";
 
@@ -61,33 +72,49 @@ const raiseQuota = (quota: number) =>
  * Returns the steps for an etcd that is at least half full: defragment it, raise its quota, and make the quota survive
  * upgrades.
  */
-function remediateEtcd(snapshot: OwnCluster, {targets}: Plan, tables: ConfigTables & VerifyTexts): Mend[] {
+function remediateEtcd(
+  snapshot: ClusterSnapshot,
+  {targets}: Plan,
+  tables: ConfigTables & HealthCheckMessages
+): ClusterRemediation[] {
   const size = snapshot.databaseBytes ?? 0;
-  const currentQuota = quotaOf(snapshot);
-  const quota = (targetValue(targets, "quota") ?? 0) * GIB;
+  const currentQuota = getEtcdQuotaBytes(snapshot);
+  const quota = (findNumericTarget(targets, "quota") ?? 0) * BYTES_PER_GIBIBYTE;
   if (!currentQuota || size < currentQuota / 2) return [];
 
   const defragment = {
     problem: formatMessage(tables, "mend/defragment", {
       share: formatPercent(size / currentQuota),
-      quota: currentQuota / GIB
+      quota: currentQuota / BYTES_PER_GIBIBYTE
     }),
     setting: "etcd",
     value: "defragmented",
-    command: fileIn(tables.scripts, "etcd/defragment.sh").trimEnd()
+    command: getBundledFile(tables.scripts, "etcd/defragment.sh").trimEnd()
   };
   if (currentQuota >= quota) return [defragment];
 
   const quotaChange = {kind: "quota", setting: QUOTA_FLAG, value: String(quota)} as const;
-  const keepQuota = withPlanned(fileIn(tables.scripts, "etcd/keep-quota.sh"), {quota}).trimEnd();
+  const keepQuota = setScriptVariables(getBundledFile(tables.scripts, "etcd/keep-quota.sh"), {quota}).trimEnd();
   return [
     defragment,
-    {problem: formatMessage(tables, "mend/quota", {quota: quota / GIB}), ...quotaChange, command: raiseQuota(quota)},
+    {
+      problem: formatMessage(tables, "mend/quota", {quota: quota / BYTES_PER_GIBIBYTE}),
+      ...quotaChange,
+      command: raiseQuota(quota)
+    },
     {problem: formatMessage(tables, "mend/keep-quota"), ...quotaChange, command: keepQuota}
   ];
 }
 
-const toNodeRemediation = ({needed, what, why}: {needed: OwnNodes; what: string; why: string}): Mend => ({
+const toNodeRemediation = ({
+  needed,
+  what,
+  why
+}: {
+  needed: ExistingNodeGroup;
+  what: string;
+  why: string;
+}): ClusterRemediation => ({
   kind: "nodes",
   problem: `${what} ${why}`,
   setting: needed.role,
@@ -99,16 +126,16 @@ const toNodeRemediation = ({needed, what, why}: {needed: OwnNodes; what: string;
  * Returns remediations for tight or exceeded limits that larger nodes, controller flags or a higher quota cannot fix.
  */
 function remediateLimits(
-  limits: readonly Limit[],
-  exceeded: RoomRow | undefined,
+  limits: readonly PlanLimit[],
+  exceeded: HeadroomRow | undefined,
   catalog: Catalog,
   texts: Tables
-): Mend[] {
-  const needsOtherRemedy = (id: string) => id !== "etcd-db" && lacks.every(({limit}) => limit !== id);
+): ClusterRemediation[] {
+  const needsOtherRemedy = (id: string) => id !== "etcd-db" && nodeResourceLimits.every(({limit}) => limit !== id);
   const uses = [
     ...limits
       .filter(({id, status}) => status !== "ok" && needsOtherRemedy(id))
-      .map((limit) => ({id: limit.id, use: limitUsed(limit)})),
+      .map((limit) => ({id: limit.id, use: formatLimitUsage(limit)})),
     ...(exceeded
       ? [
           {
@@ -144,20 +171,20 @@ function providerLabel(component: CapiComponent, {scenario}: Pick<Plan, "scenari
 /**
  * Builds a configuration context for the running versions, and uses the planned version for any that the catalog lacks.
  */
-function buildRunningContext({managers}: OwnCluster, plan: Plan, catalog: Catalog, tables: Tables): ConfigContext {
+function buildRunningContext({managers}: ClusterSnapshot, plan: Plan, catalog: Catalog, tables: Tables): ConfigContext {
   const {scenario} = plan;
   const findRunningVersion = (component: CapiComponent, product: string = component) =>
     managers.find(
       ({provider, version}) =>
         provider === providerLabel(component, plan) &&
-        catalog.capiVersions.some((row) => row.component === product && row.version === minorOf(version))
+        catalog.capiVersions.some((row) => row.component === product && row.version === toMinorVersion(version))
     )?.version;
   const capi = findRunningVersion("core", "capi") ?? scenario.capiVersion;
-  const infrastructure = componentOf("infrastructure", {...scenario, capiVersion: capi});
+  const infrastructure = resolveManagerComponent("infrastructure", {...scenario, capiVersion: capi});
   const provider = infrastructure && findRunningVersion(infrastructure);
 
   const versions = {
-    ...versionsFor(scenario, {}, tables),
+    ...resolveConfigVersions(scenario, {}, tables),
     capi,
     ...(infrastructure && {infrastructure}),
     ...(provider && {provider})
@@ -166,19 +193,19 @@ function buildRunningContext({managers}: OwnCluster, plan: Plan, catalog: Catalo
 }
 
 interface RunningController {
-  readonly own: OwnManager;
-  readonly tuned: TunedManager;
+  readonly own: SnapshotController;
+  readonly tuned: TunedController;
 }
 
 /**
  * Returns the running controllers whose version matches the context, because flags for another version can prevent
  * startup.
  */
-function runningManagers(managers: readonly OwnManager[], context: ConfigContext): RunningController[] {
-  return tunedManagers(context).flatMap((tuned) => {
+function runningManagers(managers: readonly SnapshotController[], context: ConfigContext): RunningController[] {
+  return tuneControllers(context).flatMap((tuned) => {
     const label = providerLabel(tuned.component, context.plan);
-    const matches = ({provider, version}: OwnManager) =>
-      provider === label && minorOf(version) === minorOf(tuned.version);
+    const matches = ({provider, version}: SnapshotController) =>
+      provider === label && toMinorVersion(version) === toMinorVersion(tuned.version);
     return managers.filter(matches).map((controller) => ({own: controller, tuned}));
   });
 }
@@ -191,21 +218,25 @@ function remediateLeaderElection(
   {own: {copies: replicas, flags}, tuned}: RunningController,
   context: ConfigContext,
   texts: Tables
-): Mend[] {
+): ClusterRemediation[] {
   const name = [...flags.keys()].find((flag) => /leader-elect/.test(flag)) ?? "--leader-elect";
-  const elects = flags.get(name) ?? String(defaultOf(context, tuned.component, name, tuned.version) ?? "false");
+  const elects = flags.get(name) ?? String(findFlagDefault(context, tuned.component, name, tuned.version) ?? "false");
   if (replicas < 2 || elects === "true") return [];
   const problem = formatMessage(texts, "mend/leader", {copies: replicas, deployment: tuned.row.deployment});
   return [{problem, ...withFlags(tuned, [{name, value: true}])}];
 }
 
 /** Raises the QPS, concurrency and sync period flags that are lower than the fleet requires. */
-function remediateFlags({own: controller, tuned}: RunningController, context: ConfigContext, texts: Tables): Mend[] {
+function remediateFlags(
+  {own: controller, tuned}: RunningController,
+  context: ConfigContext,
+  texts: Tables
+): ClusterRemediation[] {
   const {component, version, row, settings} = tuned;
   const valueNow = (name: string) =>
-    controller.flags.get(name) ?? String(defaultOf(context, component, name, version) ?? "");
-  const isLower = ({name, value, isDefault}: ConfigValue) => {
-    const amount = name === "--sync-period" ? secondsOf : Number;
+    controller.flags.get(name) ?? String(findFlagDefault(context, component, name, version) ?? "");
+  const isLower = ({name, value, isDefault}: ConfigSetting) => {
+    const amount = name === "--sync-period" ? parseDurationSeconds : Number;
     return !isDefault && valueNow(name) !== "" && amount(valueNow(name)) < amount(String(value));
   };
 
@@ -216,13 +247,13 @@ function remediateFlags({own: controller, tuned}: RunningController, context: Co
   const problem = formatMessage(texts, "mend/flags", {
     ...params,
     deployment: row.deployment,
-    version: minorOf(version)
+    version: toMinorVersion(version)
   });
   return [{kind: "flags", problem, ...withFlags(tuned, low)}];
 }
 
 /** Builds the kubectl command that appends flags to a controller. An appended flag overrides an earlier occurrence. */
-function withFlags({row}: TunedManager, flags: readonly Pick<ConfigValue, "name" | "value">[]) {
+function withFlags({row}: TunedController, flags: readonly Pick<ConfigSetting, "name" | "value">[]) {
   const path = `/spec/template/spec/containers/${row.containerIndex}/args/-`;
   const patch = JSON.stringify(flags.map(({name, value}) => ({op: "add", path, value: `${name}=${value}`})));
   const command = `kubectl -n ${row.namespace} patch deployment ${row.deployment} --type json -p '${patch}'`;
@@ -238,14 +269,16 @@ const CORE_PROVIDER_ARGUMENTS: Readonly<Record<string, string>> = {
 };
 
 /** On these platforms, the user installs Cluster API. Other platforms bundle it. */
-const SELF_INSTALLED_PLATFORMS: readonly OwnCluster["platform"][] = ["cluster-api", "flux", "argo-cd"];
+const SELF_INSTALLED_PLATFORMS: readonly ClusterSnapshot["platform"][] = ["cluster-api", "flux", "argo-cd"];
 
 /** Returns the upgrade path to the newest Cluster API version that supports a Kubernetes version. */
 function findUpgradePath(capi: string, kubernetes: string, context: ConfigContext): string[] {
   const next = capiVersions
     .filter((version) => compareVersions(version, capi) > 0)
-    .slice(0, configRule(context, "capi-skip"))
-    .findLast((version) => compareVersions(supportOf(context.tables, version).managementFrom, kubernetes) <= 0);
+    .slice(0, getConfigRuleValue(context, "capi-skip"))
+    .findLast(
+      (version) => compareVersions(getClusterApiSupport(context.tables, version).managementFrom, kubernetes) <= 0
+    );
   return next ? [next, ...findUpgradePath(next, kubernetes, context)] : [];
 }
 
@@ -253,16 +286,21 @@ function findUpgradePath(capi: string, kubernetes: string, context: ConfigContex
  * Returns the flag changes, and an upgrade if Cluster API has reached end of life. An upgrade resets manually set
  * flags, so it comes first and the flags target the new version. If the upgrade is blocked, it comes last.
  */
-function remediateVersion(snapshot: OwnCluster, context: ConfigContext, texts: Tables, today: string): Mend[] {
+function remediateVersion(
+  snapshot: ClusterSnapshot,
+  context: ConfigContext,
+  texts: Tables,
+  today: string
+): ClusterRemediation[] {
   const {tables, versions, catalog} = context;
-  const remediateFlagsAt = (managers: readonly OwnManager[], targetContext: ConfigContext) =>
+  const remediateFlagsAt = (managers: readonly SnapshotController[], targetContext: ConfigContext) =>
     runningManagers(managers, targetContext).flatMap((running) => remediateFlags(running, targetContext, texts));
-  const capi = minorOf(versions.capi);
+  const capi = toMinorVersion(versions.capi);
   const supported = tables.capiSupport.filter(({ended}) => ended === null || ended > today);
   if (supported.some((row) => row.capi === capi)) return remediateFlagsAt(snapshot.managers, context);
 
-  const endOfLife = supportOf(tables, capi).ended;
-  const ended = endOfLife && dayText(endOfLife);
+  const endOfLife = getClusterApiSupport(tables, capi).ended;
+  const ended = endOfLife && formatLongDate(endOfLife);
   const isSelfInstalled = SELF_INSTALLED_PLATFORMS.includes(snapshot.platform);
   const path = isSelfInstalled && snapshot.kubernetes ? findUpgradePath(capi, snapshot.kubernetes, context) : [];
   const next = path.at(-1);
@@ -270,7 +308,7 @@ function remediateVersion(snapshot: OwnCluster, context: ConfigContext, texts: T
 
   if (!supported.some((row) => row.capi === next)) {
     const platform =
-      !isSelfInstalled && snapshot.platform && rowById(catalog.platforms, snapshot.platform, PLATFORMS).label;
+      !isSelfInstalled && snapshot.platform && getRowById(catalog.platforms, snapshot.platform, PLATFORMS_FILE).label;
     const params = {version: capi, ended, platform, kubernetes: supported[0]?.managementFrom};
     const problem = formatMessage(texts, "mend/version", params);
     return [
@@ -279,13 +317,13 @@ function remediateVersion(snapshot: OwnCluster, context: ConfigContext, texts: T
     ];
   }
 
-  const patches = path.map((version) => rowById(catalog.capiVersions, `capi-${version}`, "capi/versions.csv").patch);
+  const patches = path.map((version) => getRowById(catalog.capiVersions, `capi-${version}`, "capi/versions.csv").patch);
   const [patch = ""] = patches.slice(-1);
   const names = Object.keys(CORE_PROVIDER_ARGUMENTS).filter((label) =>
     snapshot.managers.some(({provider}) => provider === label)
   );
   const commandTo = (version: string) =>
-    `${snapshot.objects.get(`clusterclasses.${CORE}`) ? "CLUSTER_TOPOLOGY=true " : ""}clusterctl upgrade apply --wait-providers ${names.map((label) => `${CORE_PROVIDER_ARGUMENTS[label]}:${version}`).join(" ")}`;
+    `${snapshot.objects.get(`clusterclasses.${CLUSTER_API_GROUP}`) ? "CLUSTER_TOPOLOGY=true " : ""}clusterctl upgrade apply --wait-providers ${names.map((label) => `${CORE_PROVIDER_ARGUMENTS[label]}:${version}`).join(" ")}`;
   const upgraded = snapshot.managers.map((manager) =>
     names.includes(manager.provider) ? {...manager, version: patch, flags: new Map<string, string>()} : manager
   );
@@ -310,9 +348,9 @@ export interface ClusterAssessment {
   until?: string | undefined;
   sentence: string;
   /** The usage and capacity of each resource and limit. */
-  room: readonly RoomRow[];
+  room: readonly HeadroomRow[];
   /** The changes to make, in order. */
-  mends: Mend[];
+  mends: ClusterRemediation[];
 }
 
 /**
@@ -322,28 +360,28 @@ export interface ClusterAssessment {
  * @param today the ISO date that determines which versions have reached end of life
  * @param limits the limits as measured on the cluster
  */
-export function judgeCluster(
-  snapshot: OwnCluster,
+export function assessRunningCluster(
+  snapshot: ClusterSnapshot,
   plan: Plan,
   catalog: Catalog,
   tables: Tables,
   today: string,
-  limits: readonly Limit[] = []
+  limits: readonly PlanLimit[] = []
 ): ClusterAssessment {
-  const ownNodes = nodeFigures(snapshot.nodes, catalog);
+  const ownNodes = summarizeExistingNodes(snapshot.nodes, catalog);
   const planOnCurrentNodes =
-    ownNodesOf({ownNodes}).length > 0 &&
+    listExistingNodeGroups({ownNodes}).length > 0 &&
     planOf({...plan.scenario, ownNodes: {...plan.scenario.ownNodes, ...ownNodes}}, catalog);
   const verdict = planOnCurrentNodes
-    ? nodesVerdict(planOnCurrentNodes, catalog)
+    ? checkExistingNodeCapacity(planOnCurrentNodes, catalog)
     : {
         enough: null,
         clusters: null,
-        sentence: quotaWords(plan, catalog) + formatMessage(catalog, "nodes/unread"),
+        sentence: describeEtcdQuotaAlarm(plan, catalog) + formatMessage(catalog, "nodes/unread"),
         room: []
       };
 
-  const urgencyRank = ({needed: {role}}: {needed: OwnNodes}) =>
+  const urgencyRank = ({needed: {role}}: {needed: ExistingNodeGroup}) =>
     verdict.room.findIndex(({id}) => id === `machines/${role === "worker" ? "platform" : role}`);
   const exceeded = verdict.room.find(({id, used, capacity}) => used > capacity && !/^machines|^etcd-db/.test(id));
   const context = buildRunningContext(snapshot, plan, catalog, tables);
@@ -352,7 +390,7 @@ export function judgeCluster(
     ...runningManagers(snapshot.managers, context).flatMap((running) =>
       remediateLeaderElection(running, context, tables)
     ),
-    ...sort(planOnCurrentNodes ? nodeChanges(planOnCurrentNodes, limits, catalog) : [], urgencyRank).map(
+    ...sort(planOnCurrentNodes ? recommendNodeUpgrades(planOnCurrentNodes, limits, catalog) : [], urgencyRank).map(
       toNodeRemediation
     ),
     ...remediateLimits(limits, exceeded, catalog, tables),

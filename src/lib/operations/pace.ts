@@ -3,39 +3,47 @@
 import {median, pairs, sum} from "d3-array";
 import type {Estimate} from "../engine/estimates.js";
 import {addMonths} from "../growth/dates.js";
-import {rowById} from "../model/catalog-lookup.js";
+import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {dayText} from "../text/dates.js";
-import {toThreeDigits} from "../text/format.js";
-import type {OwnCluster} from "./health-check/cluster.js";
-import {measured, measuredValues} from "./health-check/limits.js";
-import type {VerifyTables} from "./health-check/tables.js";
+import {formatLongDate} from "../text/dates.js";
+import {roundToThreeDigits} from "../text/format.js";
+import type {ClusterSnapshot} from "./health-check/cluster.js";
+import {findMeasuredValue, resolveMeasuredValues} from "./health-check/limits.js";
+import type {HealthCheckData} from "./health-check/tables.js";
 
 const MS_PER_DAY = 86_400_000;
 const DAYS_PER_MONTH = 365.25 / 12;
 
-export const ruleOf = ({reviewRules}: VerifyTables, id: string): number =>
-  rowById(reviewRules, id, "verify/rules.csv").value;
-export const daysApart = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
-export const dayOf = ({taken}: OwnCluster): string => dayText(taken.slice(0, 10));
+export const getReviewRuleValue = ({reviewRules}: HealthCheckData, id: string): number =>
+  getRowById(reviewRules, id, "verify/rules.csv").value;
+export const countDaysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
+export const formatSnapshotDate = ({taken}: ClusterSnapshot): string => formatLongDate(taken.slice(0, 10));
 
 /** Returns a snapshot's value for a health check query, in the query's unit, or NaN if the snapshot lacks it. */
-export const figureOf = ({answers}: OwnCluster, id: string, {queries}: VerifyTables): number =>
-  measured(measuredValues([rowById(queries, id, "verify/queries.csv")], [answers]), id) ?? Number.NaN;
+export const getSnapshotMetric = ({answers}: ClusterSnapshot, id: string, {queries}: HealthCheckData): number =>
+  findMeasuredValue(resolveMeasuredValues([getRowById(queries, id, "verify/queries.csv")], [answers]), id) ??
+  Number.NaN;
 
-function listIntervals(snapshots: readonly OwnCluster[], id: string, tables: VerifyTables): Interval[] {
+function listIntervals(snapshots: readonly ClusterSnapshot[], id: string, tables: HealthCheckData): Interval[] {
   const known = snapshots
-    .map((snapshot) => ({look: snapshot, value: figureOf(snapshot, id, tables)}))
+    .map((snapshot) => ({look: snapshot, value: getSnapshotMetric(snapshot, id, tables)}))
     .filter(({value}) => value >= 0);
   return pairs(known, ({look: from, value: before}, {look: to, value: after}) => {
-    return {from, to, before, after, change: after - before, months: daysApart(from.taken, to.taken) / DAYS_PER_MONTH};
+    return {
+      from,
+      to,
+      before,
+      after,
+      change: after - before,
+      months: countDaysBetween(from.taken, to.taken) / DAYS_PER_MONTH
+    };
   });
 }
 
 /** The change in one metric between two consecutive snapshots. */
 interface Interval {
-  readonly from: OwnCluster;
-  readonly to: OwnCluster;
+  readonly from: ClusterSnapshot;
+  readonly to: ClusterSnapshot;
   readonly before: number;
   readonly after: number;
   readonly change: number;
@@ -46,17 +54,21 @@ interface Interval {
  * Returns the intervals in which many clusters were added or removed at once, as in a merger or migration. At least
  * three intervals are needed to tell a jump from typical growth.
  */
-function findJumps(intervals: readonly Interval[], tables: VerifyTables): Interval[] {
+function findJumps(intervals: readonly Interval[], tables: HealthCheckData): Interval[] {
   const typicalRate = intervals.length > 2 ? (median(intervals, ({change, months}) => change / months) ?? 0) : 0;
   const outliers = intervals.filter(({change, months, before}) => {
-    const minJump = Math.max(ruleOf(tables, "jump-clusters"), (before * ruleOf(tables, "jump-share")) / 100);
+    const minJump = Math.max(
+      getReviewRuleValue(tables, "jump-clusters"),
+      (before * getReviewRuleValue(tables, "jump-share")) / 100
+    );
     return (
       Math.abs(change - typicalRate * months) >=
-      Math.max(minJump, ruleOf(tables, "jump-times") * Math.abs(typicalRate * months))
+      Math.max(minJump, getReviewRuleValue(tables, "jump-times") * Math.abs(typicalRate * months))
     );
   });
   const rises = outliers.filter(({change}) => change > 0);
-  const areRare = intervals.length > 2 && rises.length <= Math.min(ruleOf(tables, "most-jumps"), intervals.length / 3);
+  const areRare =
+    intervals.length > 2 && rises.length <= Math.min(getReviewRuleValue(tables, "most-jumps"), intervals.length / 3);
   return outliers.filter(({change}) => change < 0 || (change > 0 && areRare));
 }
 
@@ -68,10 +80,10 @@ const t90 = (degrees: number) => 1.2816 + 0.8466 / degrees + 0.5709 / degrees **
  * interval gives no variance, so the uncertainty is then assumed to equal the growth rate.
  */
 function fitTrend(
-  {id, label, unit, noisePercent}: VerifyTables["trends"][number],
+  {id, label, unit, noisePercent}: HealthCheckData["trends"][number],
   intervals: readonly Interval[],
   now: number
-): Trend {
+): MetricTrend {
   const months = sum(intervals, (interval) => interval.months);
   const rate = sum(intervals, ({change}) => change) / months;
   const degrees = intervals.length - 1;
@@ -91,7 +103,7 @@ function fitTrend(
 }
 
 /** The observed growth of one metric, such as the cluster count or etcd size. Ranges are P10 to P90. */
-export interface Trend {
+export interface MetricTrend {
   id: string;
   label: string;
   /** The metric's unit, or "" for a count. */
@@ -107,10 +119,10 @@ export interface Trend {
 }
 
 /** The growth of a management cluster, as observed across its snapshots. */
-export interface Pace {
+export interface ObservedGrowth {
   /** The period that the snapshots cover, formatted in weeks or months. */
   span: string;
-  trends: Trend[];
+  trends: MetricTrend[];
   /** Sentences about jumps, drops and gaps in the snapshots. */
   notes: string[];
 }
@@ -119,12 +131,15 @@ export interface Pace {
  * Estimates each metric's growth from the last year of snapshots, given oldest first. A metric has no trend if its
  * snapshots cover too short a period.
  */
-export function paceOf(history: readonly OwnCluster[], tables: VerifyTables): Pace {
-  const last = history.at(-1) as OwnCluster;
-  const since = last.taken && addMonths(last.taken.slice(0, 10), -ruleOf(tables, "window"));
-  const snapshots: OwnCluster[] = [];
+export function estimateObservedGrowth(history: readonly ClusterSnapshot[], tables: HealthCheckData): ObservedGrowth {
+  const last = history.at(-1) as ClusterSnapshot;
+  const since = last.taken && addMonths(last.taken.slice(0, 10), -getReviewRuleValue(tables, "window"));
+  const snapshots: ClusterSnapshot[] = [];
   for (const snapshot of history.filter(({taken}, index) => taken >= since || index === history.length - 2).reverse())
-    if (!snapshots[0] || daysApart(snapshot.taken, snapshots[0].taken) >= ruleOf(tables, "least-step"))
+    if (
+      !snapshots[0] ||
+      countDaysBetween(snapshot.taken, snapshots[0].taken) >= getReviewRuleValue(tables, "least-step")
+    )
       snapshots.unshift(snapshot);
 
   const clusterIntervals = listIntervals(snapshots, "clusters", tables);
@@ -134,57 +149,68 @@ export function paceOf(history: readonly OwnCluster[], tables: VerifyTables): Pa
       !jumps.some(({from, to}) => interval.from.taken <= from.taken && to.taken <= interval.to.taken) &&
       !(row.id === "etcd-size" && interval.change < (-interval.before * row.noisePercent) / 100); // etcd was defragmented
     const intervals = listIntervals(snapshots, row.id, tables).filter(isTypical);
-    const now = figureOf(last, row.id, tables);
-    const isKnown = now >= 0 && sum(intervals, ({months}) => months * DAYS_PER_MONTH) >= ruleOf(tables, "least-span");
+    const now = getSnapshotMetric(last, row.id, tables);
+    const isKnown =
+      now >= 0 && sum(intervals, ({months}) => months * DAYS_PER_MONTH) >= getReviewRuleValue(tables, "least-span");
     return isKnown ? fitTrend(row, intervals, now) : [];
   });
 
   const notes = clusterIntervals.flatMap((interval) => {
-    const isGap = interval.months * DAYS_PER_MONTH > ruleOf(tables, "gap");
+    const isGap = interval.months * DAYS_PER_MONTH > getReviewRuleValue(tables, "gap");
     const kind = jumps.includes(interval) ? (interval.change > 0 ? "jump" : "drop") : isGap && "gap";
     const {before, after, change} = interval;
-    const params = {from: dayOf(interval.from), to: dayOf(interval.to), before, after, change: Math.abs(change)};
+    const params = {
+      from: formatSnapshotDate(interval.from),
+      to: formatSnapshotDate(interval.to),
+      before,
+      after,
+      change: Math.abs(change)
+    };
     return kind ? formatMessage(tables, `pace/${kind}`, params) : [];
   });
 
-  const days = daysApart(snapshots[0]?.taken ?? "", last.taken);
+  const days = countDaysBetween(snapshots[0]?.taken ?? "", last.taken);
   const span = formatMessage(tables, "pace/span", {
     months: days > 45 && Math.round(days / DAYS_PER_MONTH),
     weeks: Math.round(days / 7)
   });
   const none =
     history.length > 1 && !trends.length
-      ? [formatMessage(tables, "pace/none", {days: ruleOf(tables, "least-span") + 1})]
+      ? [formatMessage(tables, "pace/none", {days: getReviewRuleValue(tables, "least-span") + 1})]
       : [];
   return {span, trends, notes: [...notes, ...none]};
 }
 
 /** Returns a metric's monthly growth as a fraction of its current value. */
-export const shareOf = ({perMonth, now}: Trend, end: keyof Estimate = "likely"): number => perMonth[end] / now || 0;
+export const computeRelativeMonthlyGrowth = ({perMonth, now}: MetricTrend, end: keyof Estimate = "likely"): number =>
+  perMonth[end] / now || 0;
 
 /** Returns whether one metric's relative growth exceeds another's, even at the least favorable ends of their ranges. */
-export const outgrows = (trend: Trend, other: Trend): boolean => shareOf(trend, "low") > shareOf(other, "high");
+export const growsFasterThan = (trend: MetricTrend, other: MetricTrend): boolean =>
+  computeRelativeMonthlyGrowth(trend, "low") > computeRelativeMonthlyGrowth(other, "high");
 
-export const fleetTrends = ({trends}: Pace): (Trend | undefined)[] =>
+export const getClusterAndMachineTrends = ({trends}: ObservedGrowth): (MetricTrend | undefined)[] =>
   ["clusters", "machines"].map((name) => trends.find(({id}) => id === name));
 
 /**
  * Returns the machine count trend if it clearly grows faster than the cluster count, and otherwise the cluster count
  * trend.
  */
-export function leadingTrend(growth: Pace): Trend | undefined {
-  const [clusters, machines] = fleetTrends(growth);
-  return clusters && machines && outgrows(machines, clusters) ? machines : clusters;
+export function findLeadingFleetTrend(growth: ObservedGrowth): MetricTrend | undefined {
+  const [clusters, machines] = getClusterAndMachineTrends(growth);
+  return clusters && machines && growsFasterThan(machines, clusters) ? machines : clusters;
 }
 
 /** Returns the etcd size and memory trends that are clearly growing faster than the fleet. */
-export function outgrowing(growth: Pace): Trend[] {
-  const leading = leadingTrend(growth);
-  return growth.trends.filter((trend) => leading && trend.unit && trend.perMonth.low > 0 && outgrows(trend, leading));
+export function findTrendsOutgrowingFleet(growth: ObservedGrowth): MetricTrend[] {
+  const leading = findLeadingFleetTrend(growth);
+  return growth.trends.filter(
+    (trend) => leading && trend.unit && trend.perMonth.low > 0 && growsFasterThan(trend, leading)
+  );
 }
 
-export const fasterWords = ({id, unit, perMonth}: Trend, tables: VerifyTables): string =>
-  formatMessage(tables, `faster-what/${id}`, {unit, more: toThreeDigits(perMonth.likely)});
+export const describeExcessGrowth = ({id, unit, perMonth}: MetricTrend, tables: HealthCheckData): string =>
+  formatMessage(tables, `faster-what/${id}`, {unit, more: roundToThreeDigits(perMonth.likely)});
 
 /** The scenario's growth settings for a fixed number of new clusters and machines per month. */
 interface LinearGrowthSettings {
@@ -198,11 +224,11 @@ interface LinearGrowthSettings {
  * Converts observed growth to a scenario's growth settings, or returns `undefined` if the cluster count has no trend.
  * Machines grow in proportion to clusters unless their rate is clearly different.
  */
-export function pacedGrowth(growth: Pace): LinearGrowthSettings | undefined {
-  const [clusters, machines] = fleetTrends(growth);
+export function toLinearGrowthSettings(growth: ObservedGrowth): LinearGrowthSettings | undefined {
+  const [clusters, machines] = getClusterAndMachineTrends(growth);
   if (!clusters) return undefined;
-  const hasDifferentRate = machines && (outgrows(machines, clusters) || outgrows(clusters, machines));
-  const monthlyRate = ({perMonth}: Trend) => Number(toThreeDigits(perMonth.likely).toFixed(2));
+  const hasDifferentRate = machines && (growsFasterThan(machines, clusters) || growsFasterThan(clusters, machines));
+  const monthlyRate = ({perMonth}: MetricTrend) => Number(roundToThreeDigits(perMonth.likely).toFixed(2));
   return {
     mode: "linear",
     per: "month",

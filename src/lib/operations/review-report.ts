@@ -1,14 +1,14 @@
 // Formats the review of a running management cluster as text or Markdown.
 
-import {roomText} from "../export/growth.js";
-import {escapeMarkdown, paragraphs, textTable} from "../text/format.js";
-import {formatReason, type Review, trendCells} from "./review.js";
+import {formatClosestLimitsWithNotes} from "../export/growth.js";
+import {escapeMarkdown, joinParagraphs, formatAlignedTable} from "../text/format.js";
+import {formatStepReason, type ClusterReview, formatTrendRow} from "./review.js";
 
 /** A pull request comment lists at most this many steps. */
 const MAX_MARKDOWN_STEPS = 3;
 
 /** Formats a cluster review as full text for a terminal, or as shorter Markdown for a pull request comment. */
-export function reviewText(review: Review, format: "text" | "markdown"): string {
+export function formatClusterReview(review: ClusterReview, format: "text" | "markdown"): string {
   const {since, changes, heading, lead, room: headroomRows, steps, pace: growth, differences} = review;
   const isText = format === "text";
   const escapeText = (text: string) => (isText ? text : escapeMarkdown(text));
@@ -21,15 +21,15 @@ export function reviewText(review: Review, format: "text" | "markdown"): string 
     .slice(0, isText ? undefined : MAX_MARKDOWN_STEPS)
     .map(({when, problem, why, command}, index) => {
       const commands = isText && command ? `\n${command}`.replaceAll("\n", "\n   ") : "";
-      return `${index + 1}. ${escapeText(`${when}: ${problem}.${why && ` ${formatReason(why)}`}`)}${commands}`;
+      return `${index + 1}. ${escapeText(`${when}: ${problem}.${why && ` ${formatStepReason(why)}`}`)}${commands}`;
     });
-  const cells = growth.trends.map(trendCells);
-  const trends = isText && cells[0] ? [textTable([Object.keys(cells[0]), ...cells.map(Object.values)])] : [];
+  const cells = growth.trends.map(formatTrendRow);
+  const trends = isText && cells[0] ? [formatAlignedTable([Object.keys(cells[0]), ...cells.map(Object.values)])] : [];
 
-  return paragraphs(
+  return joinParagraphs(
     section(since, list(changes)),
     escapeText(`${heading} ${lead}`.trim()),
-    headroomRows.length ? code(roomText({rows: headroomRows})) : "",
+    headroomRows.length ? code(formatClosestLimitsWithNotes({rows: headroomRows})) : "",
     section("Recommended actions, in order", numbered),
     section(`Growth rate${trends.length ? ` over the last ${growth.span} (P10 to P90 in parentheses)` : ""}`, [
       ...trends,

@@ -4,42 +4,42 @@
 import {sort} from "d3-array";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import type {Estimate} from "../engine/estimates.js";
-import {type Action, scheduleActions, whenWords} from "../growth/actions.js";
-import {addMonths, dateText, firstOfNextMonth, monthsUntil} from "../growth/dates.js";
+import {type GrowthAction, scheduleActions, formatActionDeadline} from "../growth/actions.js";
+import {addMonths, formatForecastDate, firstOfNextMonth, monthsUntil} from "../growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {createHeadroomSearch} from "../growth/headroom/search.js";
-import type {RoomRow} from "../growth/headroom/table.js";
+import type {HeadroomRow} from "../growth/headroom/table.js";
 import {forecastHeadroom} from "../growth/headroom/table.js";
 import {formatMessage} from "../model/messages.js";
 import type {Plan} from "../plan/plan.js";
-import type {Limit} from "../sizing/base/limits.js";
-import {ownNodesOf} from "../sizing/nodes/existing-nodes.js";
-import {formatShort, upperFirst} from "../text/format.js";
-import {changesSince} from "./changes.js";
-import {differences} from "./differences.js";
-import type {OwnCluster} from "./health-check/cluster.js";
-import type {VerifyTables} from "./health-check/tables.js";
-import {type ClusterAssessment, judgeCluster, type Mend} from "./own-cluster.js";
+import type {PlanLimit} from "../sizing/base/limits.js";
+import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
+import {formatRoundedNumber, upperFirst} from "../text/format.js";
+import {describeSnapshotChanges} from "./changes.js";
+import {describeBaselineDifferences} from "./differences.js";
+import type {ClusterSnapshot} from "./health-check/cluster.js";
+import type {HealthCheckData} from "./health-check/tables.js";
+import {type ClusterAssessment, assessRunningCluster, type ClusterRemediation} from "./own-cluster.js";
 import {
-  dayOf,
-  daysApart,
-  fasterWords,
-  leadingTrend,
-  outgrowing,
-  type Pace,
-  pacedGrowth,
-  paceOf,
-  ruleOf,
-  shareOf,
-  type Trend
+  formatSnapshotDate,
+  countDaysBetween,
+  describeExcessGrowth,
+  findLeadingFleetTrend,
+  findTrendsOutgrowingFleet,
+  type ObservedGrowth,
+  toLinearGrowthSettings,
+  estimateObservedGrowth,
+  getReviewRuleValue,
+  computeRelativeMonthlyGrowth,
+  type MetricTrend
 } from "./pace.js";
 
-interface Reviewing {
+interface ReviewContext {
   readonly catalog: Catalog;
-  readonly tables: ConfigTables & VerifyTables;
+  readonly tables: ConfigTables & HealthCheckData;
   readonly today: string;
   /** The limits as measured in the newest snapshot. */
-  readonly limits?: readonly Limit[] | undefined;
+  readonly limits?: readonly PlanLimit[] | undefined;
   /** The baseline plan that the cluster was deployed from. */
   readonly madeBy?: Plan | undefined;
 }
@@ -56,7 +56,7 @@ interface ReviewStep {
 }
 
 /** The assessment of a running management cluster, with its recent changes, growth outlook and recommended actions. */
-export interface Review extends ClusterAssessment {
+export interface ClusterReview extends ClusterAssessment {
   /** The most important finding. A current shortage takes precedence over the growth outlook. */
   heading: string;
   /** The sentences that follow the heading. */
@@ -67,30 +67,37 @@ export interface Review extends ClusterAssessment {
   since: string | undefined;
   /** Sentences that describe the changes since the previous snapshot. */
   changes: string[];
-  pace: Pace;
+  pace: ObservedGrowth;
   steps: ReviewStep[];
   /** Sentences that describe the differences from the baseline plan, if one was given. */
   differences: string[];
 }
 
 /** Reviews a running management cluster against a plan, from its snapshots in chronological order. */
-export function review(snapshots: readonly OwnCluster[], plan: Plan, context: Reviewing): Review {
+export function reviewRunningCluster(
+  snapshots: readonly ClusterSnapshot[],
+  plan: Plan,
+  context: ReviewContext
+): ClusterReview {
   const {catalog, tables, today, limits = [], madeBy: baseline} = context;
-  const latest = snapshots.at(-1) as OwnCluster;
+  const latest = snapshots.at(-1) as ClusterSnapshot;
   const previous = snapshots.at(-2);
-  const assessment = judgeCluster(latest, plan, catalog, tables, today, limits);
+  const assessment = assessRunningCluster(latest, plan, catalog, tables, today, limits);
   const forecast = forecastGrowth(plan.scenario, catalog, today);
 
-  const observed = paceOf(snapshots, tables);
-  const observedSettings = pacedGrowth(observed);
+  const observed = estimateObservedGrowth(snapshots, tables);
+  const observedSettings = toLinearGrowthSettings(observed);
   const {settings} = forecast.growth;
   const usesObservedGrowth =
     observedSettings &&
     (Object.keys(observedSettings) as (keyof typeof observedSettings)[]).every(
       (key) => settings[key] === observedSettings[key]
     );
-  const isStale = previous && daysApart(latest.taken, today) > ruleOf(tables, "gap");
-  const notes = [...observed.notes, ...(isStale ? [formatMessage(tables, "pace/old", {day: dayOf(latest)})] : [])];
+  const isStale = previous && countDaysBetween(latest.taken, today) > getReviewRuleValue(tables, "gap");
+  const notes = [
+    ...observed.notes,
+    ...(isStale ? [formatMessage(tables, "pace/old", {day: formatSnapshotDate(latest)})] : [])
+  ];
 
   const outliers = findGrowthOutliers(
     observed,
@@ -109,7 +116,7 @@ export function review(snapshots: readonly OwnCluster[], plan: Plan, context: Re
         formatMessage(tables, "outlook", {
           span: observed.span,
           lack: urgentOutlier.lack,
-          date: dateText(urgentOutlier.date)
+          date: formatForecastDate(urgentOutlier.date)
         }),
         urgentOutlier.range
       ]
@@ -118,7 +125,7 @@ export function review(snapshots: readonly OwnCluster[], plan: Plan, context: Re
     formatMessage(
       tables,
       "faster/cause",
-      outlier === urgentOutlier ? {what: outlier.what} : {...outlier, date: dateText(outlier.date)}
+      outlier === urgentOutlier ? {what: outlier.what} : {...outlier, date: formatForecastDate(outlier.date)}
     )
   );
 
@@ -134,11 +141,11 @@ export function review(snapshots: readonly OwnCluster[], plan: Plan, context: Re
     lead: lead.filter(Boolean).join(" "),
     room: assessment.room.length ? applyObservedGrowth(forecastHeadroom(forecast).rows, outliers) : [],
     end: forecast.months.at(-1)?.fleet.date,
-    since: previous && formatMessage(tables, "since", {day: dayOf(previous)}),
-    changes: previous ? changesSince(previous, latest, catalog, tables) : [],
+    since: previous && formatMessage(tables, "since", {day: formatSnapshotDate(previous)}),
+    changes: previous ? describeSnapshotChanges(previous, latest, catalog, tables) : [],
     pace: {...observed, notes},
     steps: scheduleSteps(assessment.mends, forecast, outliers, tables),
-    differences: baseline ? differences(latest, baseline, catalog, tables) : []
+    differences: baseline ? describeBaselineDifferences(latest, baseline, catalog, tables) : []
   };
 }
 
@@ -146,22 +153,26 @@ const nextShortage = (forecast: GrowthForecast) =>
   forecast.months.slice(1).flatMap(({fleet}) => createHeadroomSearch(forecast).shortagesIn(fleet.month))[0];
 
 /** Describes the next resource to run out as the fleet grows, and the growth rate that this assumes. */
-function describeOutlook(forecast: GrowthForecast, observed: Pace | undefined, tables: VerifyTables): string[] {
+function describeOutlook(
+  forecast: GrowthForecast,
+  observed: ObservedGrowth | undefined,
+  tables: HealthCheckData
+): string[] {
   const {growth, months} = forecast;
   const {mode, clustersPercent, per} = growth.settings;
   const next = nextShortage(forecast);
   const last = months.at(-1)?.fleet;
-  const trend = observed && leadingTrend(observed);
+  const trend = observed && findLeadingFleetTrend(observed);
 
   const dateAt = (end: "low" | "high") => {
     const times = trend ? trend.perMonth.likely / trend.perMonth[end] : 0;
     const month = next && times > 0 && months[Math.max(1, Math.round(next.month * times))];
-    return month ? dateText(month.fleet.date) : "";
+    return month ? formatForecastDate(month.fleet.date) : "";
   };
   const early = dateAt("high");
   const late = dateAt("low");
   const growing = {span: observed?.span, percent: mode === "compound" && clustersPercent, per, to: last?.clusters};
-  const date = dateText(next?.date ?? last?.date ?? "");
+  const date = formatForecastDate(next?.date ?? last?.date ?? "");
   const isMore = createHeadroomSearch(forecast).shortagesIn(0).length > 0;
 
   const outlook = formatMessage(tables, "outlook", {...growing, lack: next?.lack, date, isMore});
@@ -190,29 +201,30 @@ interface GrowthOutlier {
  * hardware.
  */
 function findGrowthOutliers(
-  observed: Pace,
+  observed: ObservedGrowth,
   taken: string,
   until: string,
-  limits: readonly Limit[],
-  tables: VerifyTables
+  limits: readonly PlanLimit[],
+  tables: HealthCheckData
 ): GrowthOutlier[] {
-  const found = outgrowing(observed).flatMap((trend) => {
+  const found = findTrendsOutgrowingFleet(observed).flatMap((trend) => {
     const {id} = trend;
     const limit = limits.find((candidate) => candidate.id === tables.queries.find((query) => query.id === id)?.limit);
     if (!limit || limit.utilisation >= 1) return [];
     const first = firstOfNextMonth(taken);
 
     const months = monthsUntil(until, first) + 1;
-    const share = shareOf(trend);
-    const monthsUntilFull = (end: keyof Estimate) => Math.ceil((1 / limit.utilisation - 1) / shareOf(trend, end));
+    const share = computeRelativeMonthlyGrowth(trend);
+    const monthsUntilFull = (end: keyof Estimate) =>
+      Math.ceil((1 / limit.utilisation - 1) / computeRelativeMonthlyGrowth(trend, end));
     if (monthsUntilFull("likely") > months) return [];
     const [early, late] = (["high", "low"] as const).map(
-      (end) => monthsUntilFull(end) <= months && dateText(addMonths(first, monthsUntilFull(end) - 1))
+      (end) => monthsUntilFull(end) <= months && formatForecastDate(addMonths(first, monthsUntilFull(end) - 1))
     );
     return {
       id,
       date: addMonths(first, monthsUntilFull("likely") - 1),
-      what: fasterWords(trend, tables),
+      what: describeExcessGrowth(trend, tables),
       lack: formatMessage(tables, `faster-lack/${id}`),
       range: formatMessage(tables, "outlook-range", early === late ? {} : {early, late}),
       note: formatMessage(tables, "faster/note"),
@@ -225,7 +237,7 @@ function findGrowthOutliers(
 /**
  * Updates the headroom rows of resources that outgrow the fleet with their observed growth, and sorts by run-out date.
  */
-function applyObservedGrowth(rows: readonly RoomRow[], outliers: readonly GrowthOutlier[]): RoomRow[] {
+function applyObservedGrowth(rows: readonly HeadroomRow[], outliers: readonly GrowthOutlier[]): HeadroomRow[] {
   const updated = rows.map((row) => {
     const isMemory = row.id === "machines/control-plane" && row.unit === "GiB";
     const resource = outliers.find(({id}) => (id === "etcd-size" ? row.id === "etcd-db" : isMemory));
@@ -236,26 +248,26 @@ function applyObservedGrowth(rows: readonly RoomRow[], outliers: readonly Growth
 }
 
 /** Returns the reason for a step as a full sentence. The name etcd stays lowercase. */
-export function formatReason(why: string): string {
+export function formatStepReason(why: string): string {
   const sentence = why.startsWith("etcd") ? why : upperFirst(why);
   return sentence.endsWith(".") ? sentence : `${sentence}.`;
 }
 
 /** Formats a metric's trend as table cells, keyed by column heading. */
-export function trendCells({
+export function formatTrendRow({
   label,
   unit,
   now,
   perMonth,
   inYear
-}: Trend): Record<"Metric" | "Current" | "Growth per month" | "In 12 months", string> {
-  const range = ({low, likely, high}: Trend["inYear"], write = formatShort) =>
+}: MetricTrend): Record<"Metric" | "Current" | "Growth per month" | "In 12 months", string> {
+  const range = ({low, likely, high}: MetricTrend["inYear"], write = formatRoundedNumber) =>
     `${write(likely)} (${write(low)} to ${write(high)})`;
   return {
     Metric: unit ? `${label} (${unit})` : label,
-    Current: formatShort(now),
+    Current: formatRoundedNumber(now),
     "Growth per month": range(perMonth),
-    "In 12 months": range(inYear, (value) => formatShort(unit ? value : Math.round(value)))
+    "In 12 months": range(inYear, (value) => formatRoundedNumber(unit ? value : Math.round(value)))
   };
 }
 
@@ -265,29 +277,35 @@ export function trendCells({
  * today's fleet and versions, so they are omitted if the change is due later.
  */
 function scheduleSteps(
-  remediations: readonly Mend[],
+  remediations: readonly ClusterRemediation[],
   forecast: GrowthForecast,
   outliers: readonly GrowthOutlier[],
-  tables: VerifyTables
+  tables: HealthCheckData
 ): ReviewStep[] {
   const {today, start} = forecast.growth;
   // Without known nodes, the forecast's hardware orders would be for a new cluster.
-  const hasNodes = ownNodesOf(forecast.growth.scenario).length > 0;
+  const hasNodes = listExistingNodeGroups(forecast.growth.scenario).length > 0;
   const actions = scheduleActions(forecast, forecast.catalog).filter(
     ({kind}) => hasNodes || !["order", "reserve"].includes(kind)
   );
-  const changes = createHeadroomSearch(forecast).supplies.hardware.flatMap(({changes = []}) => changes);
+  const changes = createHeadroomSearch(forecast).timelines.hardware.flatMap(({changes = []}) => changes);
   const flags = actions.find(({kind, reason}) => kind === "flags" && !reason);
-  const areFlagsDue = !flags || whenWords(flags, today) === whenWords({date: today}, today);
-  const findAction = ({kind, setting}: Mend) =>
+  const areFlagsDue = !flags || formatActionDeadline(flags, today) === formatActionDeadline({date: today}, today);
+  const findAction = ({kind, setting}: ClusterRemediation) =>
     kind === "nodes"
-      ? actions.find(({what}) => what === changes.find(({own: existing}) => existing.role === setting)?.what)
+      ? actions.find(({what}) => what === changes.find(({current: existing}) => existing.role === setting)?.what)
       : actions.find(({reason}) => reason === (kind === "quota" ? "etcd-db" : setting));
 
   const step = (date: string | null, problem: string, why = "", command = "") => {
-    return {when: date ? whenWords({date}, today) : formatMessage(tables, "undated"), date, problem, why, command};
+    return {
+      when: date ? formatActionDeadline({date}, today) : formatMessage(tables, "undated"),
+      date,
+      problem,
+      why,
+      command
+    };
   };
-  const actionToStep = ({date, what, why}: Action) => step(date, what, why);
+  const actionToStep = ({date, what, why}: GrowthAction) => step(date, what, why);
 
   const remediationSteps = remediations.flatMap((remediation) => {
     const {kind, problem, command} = remediation;
@@ -302,7 +320,7 @@ function scheduleSteps(
   const covered = [...remediations.map(findAction), areFlagsDue && flags];
   const others = actions.filter((action) => !covered.includes(action)).map(actionToStep);
   const investigations = outliers.map(({id, lack, date}) =>
-    step(start, formatMessage(tables, `faster-step/${id}`), `${lack} in ${dateText(date)}`)
+    step(start, formatMessage(tables, `faster-step/${id}`), `${lack} in ${formatForecastDate(date)}`)
   );
   return sort([...remediationSteps, ...investigations, ...others], ({date}) => (date && date < start ? start : date));
 }

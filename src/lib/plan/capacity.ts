@@ -7,24 +7,24 @@ import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import {memoize} from "../engine/memoize.js";
 import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
 import type {BillLineSpec} from "../model/bill.js";
-import {ruleRow} from "../model/catalog-lookup.js";
+import {getRuleRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {Scenario} from "../scenario/fields.js";
 import {createSizingContext, type FleetShare} from "../sizing/base/context.js";
-import {contextOfPart, isSplit} from "../sizing/base/environments.js";
-import {tierOf} from "../sizing/base/guide.js";
-import {type Limit, limitsOf, withFixedNodes} from "../sizing/base/limits.js";
-import {limitUsage} from "../sizing/cluster/limit-usage.js";
-import {demandOf} from "../sizing/demand/demand.js";
+import {findManagementClusterContext, hasEnvironmentsOrCustomers} from "../sizing/base/environments.js";
+import {classifyFleetScaleTier} from "../sizing/base/guide.js";
+import {type PlanLimit, summarizeFleetLimits, withFixedNodeSizes} from "../sizing/base/limits.js";
+import {computeLimitUsage} from "../sizing/cluster/limit-usage.js";
+import {estimateClusterDemand} from "../sizing/demand/demand.js";
 import {findCapacityByBisection} from "../sizing/fleet/capacity-search.js";
-import {managedFleet} from "../sizing/fleet/subfleets.js";
-import {type OwnNodes, rowOf} from "../sizing/nodes/existing-nodes.js";
+import {sizeAllSubfleets} from "../sizing/fleet/subfleets.js";
+import {type ExistingNodeGroup, existingNodeGroupToBillLine} from "../sizing/nodes/existing-nodes.js";
 import {managementNodeCount} from "../sizing/nodes/node-groups.js";
 import {placeManagementClusters, scaleScenario, splitFleet} from "../sizing/placement/placement.js";
-import {hardwareOf, type Plan, type PlannedHardware, plan} from "./plan.js";
+import {getPlannedHardware, type Plan, type PlannedHardware, plan} from "./plan.js";
 
 /** Returns whether a limit is in the given class or a stricter one, which is how --fail-on selects limits. */
-export function isInClass(limit: Pick<Limit, "class">, upTo: LimitClass): boolean {
+export function isLimitInClassOrStricter(limit: Pick<PlanLimit, "class">, upTo: LimitClass): boolean {
   return limitClasses.indexOf(limit.class) <= limitClasses.indexOf(upTo);
 }
 
@@ -34,40 +34,43 @@ interface Hardware {
 }
 
 /** Returns the utilization of every limit if a fleet of the given size runs on fixed nodes and management clusters. */
-export function limitsOnHardware(
+export function evaluateLimitsOnHardware(
   scenario: Scenario,
   {managementClusters, rows}: Hardware,
   clusters: number,
   catalog: Catalog
-): Limit[] {
+): PlanLimit[] {
   const multiLayout = scenario.regions.length > 1 ? "regional" : "multi";
   const singleLayout = scenario.layout === "sharded" ? "sharded" : "single";
   const layout = managementClusters > 1 ? multiLayout : singleLayout;
-  const fixedScenario = withFixedNodes({...scaleScenario(scenario, clusters), managementClusters, layout});
+  const fixedScenario = withFixedNodeSizes({...scaleScenario(scenario, clusters), managementClusters, layout});
 
   return evaluateAsNumbers(() => {
     const fleetContext = createSizingContext(fixedScenario, catalog);
-    const management = isSplit(fixedScenario)
-      ? managedFleet(fleetContext).management
+    const management = hasEnvironmentsOrCustomers(fixedScenario)
+      ? sizeAllSubfleets(fleetContext).management
       : placeManagementClusters(fleetContext);
 
     // Only the fullest management cluster counts, so clusters with the same share of the fleet are evaluated once.
     const uses = groups(splitFleet(management), (fleetShare) => `${fleetShare.clusters} ${fleetShare.machines}`).map(
       ([, [first]]) => {
         const share = first as FleetShare;
-        const context = contextOfPart(share.id, management, fleetContext);
-        const demand = demandOf(share, managementNodeCount(context), context);
-        return {...share, uses: limitUsage({...management, demand, rows, fleetTier: tierOf(context).id, context})};
+        const context = findManagementClusterContext(share.id, management, fleetContext);
+        const demand = estimateClusterDemand(share, managementNodeCount(context), context);
+        return {
+          ...share,
+          uses: computeLimitUsage({...management, demand, rows, fleetTier: classifyFleetScaleTier(context).id, context})
+        };
       }
     );
-    return limitsOf(uses, fleetContext);
+    return summarizeFleetLimits(uses, fleetContext);
   });
 }
 
 /** A resource of a node pool, and the limit that is exceeded if the pool has too little of it. */
 interface NodeResourceLimit {
   readonly nodes: "control plane" | "others";
-  readonly of: "vcpu" | "memoryGiB";
+  readonly resource: "vcpu" | "memoryGiB";
   readonly limit: string;
 }
 
@@ -81,8 +84,8 @@ function createRequirementEstimator(
   resource: NodeResourceLimit,
   baseCatalog: Catalog
 ): (clusters: number) => number {
-  const workerSize = rows.find(({role}) => role === "platform")?.[resource.of].plan;
-  const catalog = withExistingWorkerSize(resource.of, workerSize, baseCatalog);
+  const workerSize = rows.find(({role}) => role === "platform")?.[resource.resource].plan;
+  const catalog = withExistingWorkerSize(resource.resource, workerSize, baseCatalog);
 
   return (clusters) => {
     const {bill, ladder} = plan({...scaleScenario(scenario, clusters), basis: "demand", managementClusters}, catalog);
@@ -97,11 +100,11 @@ function createRequirementEstimator(
 /** A change that a node pool of a running management cluster needs in order to support the fleet. */
 export interface NodeUpgrade {
   /** The node pool as it is now. */
-  readonly own: OwnNodes;
+  readonly current: ExistingNodeGroup;
   /** The node pool after the change. */
-  readonly needed: OwnNodes;
+  readonly needed: ExistingNodeGroup;
   /** The resource that the pool lacks most. */
-  readonly of: NodeResourceLimit["of"] | undefined;
+  readonly resource: NodeResourceLimit["resource"] | undefined;
   /** The change, as an instruction for the user. */
   readonly what: string;
   /** The reason for the change. */
@@ -112,28 +115,37 @@ export interface NodeUpgrade {
  * Returns an upgrade for each node pool that is too small for a plan's fleet: more workers, or larger control plane
  * nodes.
  */
-export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalog: Catalog): NodeUpgrade[] {
-  const hardware = {managementClusters: 1, rows: nodes.map(rowOf)};
+export function findRequiredNodeUpgrades(
+  nodes: readonly ExistingNodeGroup[],
+  {scenario}: Plan,
+  catalog: Catalog
+): NodeUpgrade[] {
+  const hardware = {managementClusters: 1, rows: nodes.map(existingNodeGroupToBillLine)};
   const {clusters} = scenario;
-  const exceeded = limitsOnHardware(scenario, hardware, clusters, catalog).filter(({status}) => status === "over");
+  const exceeded = evaluateLimitsOnHardware(scenario, hardware, clusters, catalog).filter(
+    ({status}) => status === "over"
+  );
 
   // A cluster without workers gets an empty pool of default workers, to which nodes can be added.
-  const defaultSize = {vcpu: ruleRow(catalog, "worker-vcpu").value, memoryGiB: ruleRow(catalog, "worker-memory").value};
+  const defaultSize = {
+    vcpu: getRuleRow(catalog, "worker-vcpu").value,
+    memoryGiB: getRuleRow(catalog, "worker-memory").value
+  };
   const emptyPools = nodes.some(({role}) => role === "worker")
     ? []
     : [{...defaultSize, role: "worker", nodes: 0, storageGB: 0} as const];
 
   return [...nodes, ...emptyPools].flatMap((pool): NodeUpgrade | [] => {
     const isWorker = pool.role === "worker";
-    const resources = lacks.filter((resource) => (resource.nodes === "others") === isWorker);
+    const resources = nodeResourceLimits.filter((resource) => (resource.nodes === "others") === isWorker);
     const requirements = resources.map((resource) => {
       const requiredFor = createRequirementEstimator(scenario, hardware, resource, catalog);
       const required = requiredFor(clusters);
       // Every plan has at least the hardware for one cluster, so that minimum counts only if a limit is exceeded.
       const isBinding = required > requiredFor(1) || exceeded.some(({id}) => id === resource.limit);
       return {
-        size: growInHalfSteps(pool[resource.of], required / pool.nodes),
-        count: isBinding ? required / pool[resource.of] : 0
+        size: growInHalfSteps(pool[resource.resource], required / pool.nodes),
+        count: isBinding ? required / pool[resource.resource] : 0
       };
     });
 
@@ -143,10 +155,10 @@ export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalo
     const [vcpu = 0, memoryGiB = 0] = requirements.map(({size}) => size);
     const needed = {...pool, ...(isWorker ? {nodes: count} : {vcpu, memoryGiB})};
     return {
-      own: pool,
+      current: pool,
       needed,
-      of: resources[maxIndex(requirements, ({count}) => count)]?.of,
-      what: nodesWords(pool, needed, catalog),
+      resource: resources[maxIndex(requirements, ({count}) => count)]?.resource,
+      what: describeNodeUpgrade(pool, needed, catalog),
       why: formatMessage(catalog, "nodes/needed", {clusters})
     };
   });
@@ -155,7 +167,7 @@ export function nodesNeeded(nodes: readonly OwnNodes[], {scenario}: Plan, catalo
 /**
  * Describes how to get from a current node pool to the required one, by adding workers or resizing the control plane.
  */
-export function nodesWords(current: OwnNodes, needed: OwnNodes, catalog: Catalog): string {
+export function describeNodeUpgrade(current: ExistingNodeGroup, needed: ExistingNodeGroup, catalog: Catalog): string {
   const from = `${current.vcpu} vCPU and ${current.memoryGiB} GiB`;
   return formatMessage(catalog, `nodes/${current.role}`, {
     ...needed,
@@ -178,7 +190,7 @@ const workerSizeRuleIds = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as c
  * that nothing else runs on them. The API server CPU limit already leaves capacity for etcd.
  */
 const withExistingWorkerSize = memoize(
-  (resource: NodeResourceLimit["of"], size: number | undefined, catalog: Catalog): Catalog => {
+  (resource: NodeResourceLimit["resource"], size: number | undefined, catalog: Catalog): Catalog => {
     const overrideRule = (id: string, defaultValue: number) => {
       // If workers exist, even a small fleet uses them.
       if (id === "usual-fleet-clusters" && size) return 0;
@@ -193,14 +205,14 @@ const withExistingWorkerSize = memoize(
 );
 
 /** The limit that depends on each resource of the control plane nodes and of the workers. */
-export const lacks: readonly NodeResourceLimit[] = [
-  {nodes: "control plane", of: "vcpu", limit: "api-cpu"},
-  {nodes: "control plane", of: "memoryGiB", limit: "api-memory"},
-  {nodes: "others", of: "vcpu", limit: "controller-cpu"},
-  {nodes: "others", of: "memoryGiB", limit: "controller-memory"}
+export const nodeResourceLimits: readonly NodeResourceLimit[] = [
+  {nodes: "control plane", resource: "vcpu", limit: "api-cpu"},
+  {nodes: "control plane", resource: "memoryGiB", limit: "api-memory"},
+  {nodes: "others", resource: "vcpu", limit: "controller-cpu"},
+  {nodes: "others", resource: "memoryGiB", limit: "controller-memory"}
 ];
 
-function sumPoolResource(rows: readonly Evaluated<BillLineSpec>[], {nodes, of: resource}: NodeResourceLimit): number {
+function sumPoolResource(rows: readonly Evaluated<BillLineSpec>[], {nodes, resource}: NodeResourceLimit): number {
   const poolRows = rows.filter(
     ({role}) => (role === "control-plane" || role === "etcd") === (nodes === "control plane")
   );
@@ -212,7 +224,7 @@ export interface OutgrownFleet {
   readonly clusters: number;
   readonly machines: number;
   /** The limit that is exceeded. It is set only if no management cluster is added to resolve it. */
-  readonly by?: Limit;
+  readonly by?: PlanLimit;
   /** The number of management clusters that this fleet requires. */
   readonly takes: number;
 }
@@ -220,14 +232,14 @@ export interface OutgrownFleet {
 /**
  * Returns the label for what happens when a plan is outgrown: a management cluster is added, or capacity is exceeded.
  */
-export function outgrownName(outgrown: OutgrownFleet | null, {management}: Pick<Plan, "management">): string {
+export function labelOutgrownEvent(outgrown: OutgrownFleet | null, {management}: Pick<Plan, "management">): string {
   return outgrown && outgrown.takes <= management.clusters ? "Capacity exceeded" : "Next management cluster";
 }
 
 /**
  * Returns the smallest fleet that a plan's management clusters cannot support, or `null` if every plannable fleet fits.
  */
-export function capacityReached({room: headroom, scenario, management, limits}: Plan): OutgrownFleet | null {
+export function findOutgrownFleet({room: headroom, scenario, management, limits}: Plan): OutgrownFleet | null {
   const {next} = headroom;
   if (!next) return null;
 
@@ -238,7 +250,7 @@ export function capacityReached({room: headroom, scenario, management, limits}: 
 }
 
 /** The fleet sizes that a plan's hardware and its layout support. */
-export interface Lasting {
+export interface PlanGrowthCapacity {
   /** The largest number of workload clusters that needs no more hardware than the plan has. */
   readonly bought: number;
   /** The largest number of workload clusters that the plan's management clusters support. */
@@ -248,9 +260,12 @@ export interface Lasting {
 }
 
 /** Finds how far a fleet can grow on a plan's hardware, and how far on its management clusters with more hardware. */
-export function lastingOf({scenario, room: headroom, ...currentPlan}: Plan, catalog: Catalog): Lasting {
-  const current = hardwareOf(currentPlan);
-  const hardwareAt = (clusters: number) => hardwareOf(plan(scaleScenario(scenario, clusters), catalog));
+export function findPlanGrowthCapacity(
+  {scenario, room: headroom, ...currentPlan}: Plan,
+  catalog: Catalog
+): PlanGrowthCapacity {
+  const current = getPlannedHardware(currentPlan);
+  const hardwareAt = (clusters: number) => getPlannedHardware(plan(scaleScenario(scenario, clusters), catalog));
   const exceedsCurrent = ({vcpu, memoryGiB, hosts}: PlannedHardware) =>
     hosts && current.hosts
       ? hosts.plan > current.hosts.plan

@@ -2,53 +2,59 @@
 
 import {extent, greatest, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {factsOf, limitSubjectName, type Role} from "../catalog/vocabulary.js";
-import {numberOf} from "../engine/value.js";
+import {getProviderFacts, formatLimitSubject, type BillRole} from "../catalog/vocabulary.js";
+import {toConcreteNumber} from "../engine/value.js";
 import type {BillLineValues, Notice} from "../model/bill.js";
-import {ruleRow} from "../model/catalog-lookup.js";
+import {getRuleRow} from "../model/catalog-lookup.js";
 import {createNotice, formatMessage} from "../model/messages.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
-import {optionText} from "../scenario/link.js";
-import {limitRowOf} from "../sizing/base/context.js";
-import {isFatal, type Limit, type LimitValues, limitUsed, plainUse} from "../sizing/base/limits.js";
-import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
-import {measuredRanges} from "../sizing/demand/demand.js";
+import {getOptionLabel} from "../scenario/link.js";
+import {getLimitRow} from "../sizing/base/context.js";
 import {
-  flavourOf,
-  hostedClusters,
-  hostedLoads,
-  hostedNodes,
-  sizeIfAlike
+  isFatalLimitBreach,
+  type PlanLimit,
+  type LimitValues,
+  formatLimitUsage,
+  toNumericLimitUsage
+} from "../sizing/base/limits.js";
+import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
+import {compareWithMeasuredRanges} from "../sizing/demand/demand.js";
+import {
+  getHostedControlPlaneRow,
+  countHostedControlPlanes,
+  computeHostedResourceLoads,
+  countHostedControlPlaneNodes,
+  findUnderestimatedHostedSize
 } from "../sizing/demand/hosted-control-planes.js";
 import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
-import {formatMinutes, formatQuantity, formatShort, lowerFirst} from "../text/format.js";
+import {formatMinutes, formatQuantity, formatRoundedNumber, lowerFirst} from "../text/format.js";
 import {toSentenceCase} from "../text/sentence-case.js";
-import {quotaNotice, quotaProblem} from "./open-quotas.js";
-import {platformNotices} from "./platform-notices.js";
+import {buildQuotaNotice, findUnknownQuotaName} from "./open-quotas.js";
+import {buildPlatformNotices} from "./platform-notices.js";
 import type {PlanValues} from "./values.js";
-import {versionNotices} from "./version-notices.js";
+import {buildVersionNotices} from "./version-notices.js";
 
 type PlanWithoutNotices = Omit<PlanValues, "notices">;
 
-export function demandNotices(plan: PlanWithoutNotices, {sized, bills, context}: FleetSizing): Notice[] {
+export function buildDemandNotices(plan: PlanWithoutNotices, {sized, bills, context}: FleetSizing): Notice[] {
   const {catalog} = context;
   const notices = [
-    limitsOver(plan, catalog),
+    buildExceededLimitNotices(plan, catalog),
     checkRequiredFlags(plan, catalog),
     checkRecommendedObjectCount(plan, catalog),
-    quotaNotice(plan, catalog),
+    buildQuotaNotice(plan, catalog),
     checkQuotaNames(plan, catalog),
     explainAddedClusters(plan, sized, catalog),
     checkSharedProviderLimit(plan, catalog),
     compareGuideWithDemand(plan, bills, catalog),
     checkExtrapolation(plan, sized, catalog),
-    plan.platform && platformNotices(sized, context),
+    plan.platform && buildPlatformNotices(sized, context),
     checkGitOpsSync(plan, catalog),
     checkNodeMemory(plan, catalog),
     checkCustomOperatorQueue(plan, sized, catalog),
     checkSmallFleet(plan, catalog),
     checkSeriesEstimate(plan, catalog),
-    versionNotices(plan.scenario, catalog),
+    buildVersionNotices(plan.scenario, catalog),
     checkProviderMeasurements(plan, catalog),
     checkMachinePools(plan, catalog),
     checkExternalControlPlanes(plan, catalog),
@@ -59,19 +65,27 @@ export function demandNotices(plan: PlanWithoutNotices, {sized, bills, context}:
   return notices.flatMap((notice) => notice || []);
 }
 
-export function limitsOver({limits, scenario}: PlanWithoutNotices, catalog: Catalog): Notice[] {
+export function buildExceededLimitNotices({limits, scenario}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits
     .filter(({status}) => status === "over")
     .map((limit) => {
       const {id, managementCluster, source} = limit;
-      const remedy = remedyFor({...limit, needs: limit.needs && numberOf(limit.needs)}, scenario, catalog);
-      const use = limitUsed(plainUse(limit));
+      const remedy = describeLimitRemedy(
+        {...limit, needs: limit.needs && toConcreteNumber(limit.needs)},
+        scenario,
+        catalog
+      );
+      const use = formatLimitUsage(toNumericLimitUsage(limit));
       const params = {managementCluster, limit: lowerFirst(limit.label), use, detail: toSentenceCase(use), remedy};
       const {obstacle, ...notice} = createNotice(catalog, "limit-over", params, {
         field: getLimitField(id, catalog),
         source
       });
-      return {...notice, code: `limit-${limit.class}`, ...(obstacle && isFatal(limit, catalog) && {obstacle})};
+      return {
+        ...notice,
+        code: `limit-${limit.class}`,
+        ...(obstacle && isFatalLimitBreach(limit, catalog) && {obstacle})
+      };
     });
 }
 
@@ -79,7 +93,7 @@ export function limitsOver({limits, scenario}: PlanWithoutNotices, catalog: Cata
 function checkRequiredFlags({limits}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, withoutFlags, source}) => {
     if (withoutFlags?.status !== "over") return [];
-    const use = limitUsed(plainUse(withoutFlags));
+    const use = formatLimitUsage(toNumericLimitUsage(withoutFlags));
     return createNotice(catalog, "flags-needed", {use}, {field: getLimitField(id, catalog), source});
   });
 }
@@ -87,21 +101,21 @@ function checkRequiredFlags({limits}: PlanWithoutNotices, catalog: Catalog): Not
 /** Reports an object count that exceeds the published recommendation but is within what a benchmark has run. */
 function checkRecommendedObjectCount({limits}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, noun, demand, status, managementCluster, capacity, source}) => {
-    const advised = limitRowOf(id, catalog).value;
-    if (id !== "objects-per-type" || status === "over" || numberOf(demand) <= advised) return [];
-    const measured = numberOf(capacity);
-    const params = {managementCluster, demand: formatShort(numberOf(demand)), noun, advised, measured};
+    const advised = getLimitRow(id, catalog).value;
+    if (id !== "objects-per-type" || status === "over" || toConcreteNumber(demand) <= advised) return [];
+    const measured = toConcreteNumber(capacity);
+    const params = {managementCluster, demand: formatRoundedNumber(toConcreteNumber(demand)), noun, advised, measured};
     return createNotice(catalog, `advice-passed/${id}`, params, {field: getLimitField(id, catalog), source});
   });
 }
 
 function checkQuotaNames({scenario}: PlanWithoutNotices, catalog: Catalog) {
-  const problem = quotaProblem(scenario, catalog);
+  const problem = findUnknownQuotaName(scenario, catalog);
   return problem && createNotice(catalog, "quota-unknown", problem, {field: problem.field});
 }
 
 function getLimitField(limit: string, catalog: Catalog): FieldKey {
-  return limitRowOf(limit, catalog).field as FieldKey;
+  return getLimitRow(limit, catalog).field as FieldKey;
 }
 
 /**
@@ -115,15 +129,15 @@ function explainAddedClusters(
 ) {
   if (scenario.managementClusters !== "auto" || !management.raised) return undefined;
 
-  const clusters = numberOf(management.clusters);
+  const clusters = toConcreteNumber(management.clusters);
   const regions = new Set(sized.map(({part: fleetShare}) => fleetShare.region)).size;
   const isOnePerRegion = regions > 1 && regions === clusters;
   const needs = ({id, needs}: LimitValues) => {
     if (isOnePerRegion) return sumLimitUsage(id, sized);
-    return needs === null ? 0 : numberOf(needs);
+    return needs === null ? 0 : toConcreteNumber(needs);
   };
   const [strictest] = limits
-    .filter(({id}) => limitRowOf(id, catalog).mend === "clusters")
+    .filter(({id}) => getLimitRow(id, catalog).mend === "clusters")
     .sort((a, b) => needs(b) - needs(a));
   const isByLimit = strictest && (isOnePerRegion ? needs(strictest) > 1 : needs(strictest) >= clusters);
 
@@ -133,14 +147,14 @@ function explainAddedClusters(
     clusters,
     regions: isOnePerRegion && regions,
     limit: strictest && lowerFirst(strictest.label),
-    most: ruleRow(catalog, "hub-clusters").value
+    most: getRuleRow(catalog, "hub-clusters").value
   });
 }
 
 /** Returns the total usage of a limit over all management clusters, as a multiple of one cluster's usable capacity. */
 function sumLimitUsage(limit: string, sized: readonly SizedManagementCluster[]): number {
-  const usages = sized.flatMap(({uses: limitUsages}) => limitUsages().filter(({row}) => row.id === limit));
-  return usages.reduce((sum, {filled: usableShare}) => sum + numberOf(usableShare), 0);
+  const usages = sized.flatMap(({limitUsages}) => limitUsages().filter(({row}) => row.id === limit));
+  return usages.reduce((sum, {filled: usableShare}) => sum + toConcreteNumber(usableShare), 0);
 }
 
 const MAX_NAMED_CONSTANTS = 3;
@@ -154,9 +168,9 @@ function checkExtrapolation(
   sized: readonly SizedManagementCluster[],
   catalog: Catalog
 ): Notice[] {
-  const maxClusters = Math.max(...sized.map(({part: fleetShare}) => numberOf(fleetShare.clusters)));
-  const {value: known, source} = ruleRow(catalog, "measured-clusters");
-  const exceeded = measuredRanges(plan, catalog).flatMap(({constant, here, beyond}) =>
+  const maxClusters = Math.max(...sized.map(({part: fleetShare}) => toConcreteNumber(fleetShare.clusters)));
+  const {value: known, source} = getRuleRow(catalog, "measured-clusters");
+  const exceeded = compareWithMeasuredRanges(plan, catalog).flatMap(({constant, here, beyond}) =>
     beyond && constant.kind !== "estimate" ? {...constant, ...here} : []
   );
 
@@ -183,11 +197,11 @@ function checkExtrapolation(
 
 /** Reports how many times more hardware the guide recommends than calculated sizing, and which nodes cause the gap. */
 function compareGuideWithDemand({bases}: PlanWithoutNotices, bills: FleetSizing["bills"], catalog: Catalog) {
-  const {value: threshold} = ruleRow(catalog, "guide-above-demand");
-  const vcpu = numberOf(bases.guide.vcpu.plan);
-  const calculatedVcpu = numberOf(bases.demand.vcpu.plan);
-  const memory = numberOf(bases.guide.memoryGiB.plan);
-  const calculatedMemory = numberOf(bases.demand.memoryGiB.plan);
+  const {value: threshold} = getRuleRow(catalog, "guide-above-demand");
+  const vcpu = toConcreteNumber(bases.guide.vcpu.plan);
+  const calculatedVcpu = toConcreteNumber(bases.demand.vcpu.plan);
+  const memory = toConcreteNumber(bases.guide.memoryGiB.plan);
+  const calculatedMemory = toConcreteNumber(bases.demand.memoryGiB.plan);
   const times = Math.max(vcpu / calculatedVcpu, memory / calculatedMemory);
   if (times <= threshold) return undefined;
 
@@ -212,7 +226,7 @@ function countManagementClusters(bill: readonly BillLineValues[]): number {
 }
 
 /** The node groups that are compared with the guide. The global tier and hosted control plane workers are excluded. */
-const comparedNodeGroups: readonly {readonly name: string; readonly roles: readonly Role[]}[] = [
+const comparedNodeGroups: readonly {readonly name: string; readonly roles: readonly BillRole[]}[] = [
   {name: "the control plane and etcd", roles: ["control-plane", "etcd"]},
   {name: "the workers", roles: ["observability", "controllers", "platform"]}
 ];
@@ -221,16 +235,21 @@ const comparedNodeGroups: readonly {readonly name: string; readonly roles: reado
 function sumVcpuByNodeGroup(bills: FleetSizing["bills"]) {
   return comparedNodeGroups.map(({name, roles}) => {
     const sum = (bill: readonly BillLineValues[]) =>
-      bill.reduce((vcpuSum, {role, total}) => vcpuSum + (roles.includes(role) ? numberOf(total.vcpu.plan) : 0), 0);
+      bill.reduce(
+        (vcpuSum, {role, total}) => vcpuSum + (roles.includes(role) ? toConcreteNumber(total.vcpu.plan) : 0),
+        0
+      );
     return {name, guide: sum(bills.guide()), calculated: sum(bills.demand())};
   });
 }
 
 function checkProviderMeasurements({scenario: {provider}}: PlanWithoutNotices, catalog: Catalog) {
-  const {measured = "nothing", isUnknown} = factsOf(provider);
+  const {measured = "nothing", isUnknown} = getProviderFacts(provider);
   if (isUnknown) return createNotice(catalog, "provider-not-counted/unknown");
   if (measured === "objects") return undefined;
-  return createNotice(catalog, `provider-not-counted/${measured}-measured`, {provider: factsOf(provider).name});
+  return createNotice(catalog, `provider-not-counted/${measured}-measured`, {
+    provider: getProviderFacts(provider).name
+  });
 }
 
 function checkMachinePools({scenario, demand}: PlanWithoutNotices, catalog: Catalog) {
@@ -239,10 +258,10 @@ function checkMachinePools({scenario, demand}: PlanWithoutNotices, catalog: Cata
 
   const pools = demand.managementClusters.flatMap(({pools}) => pools ?? []);
   if (!pools.length)
-    return createNotice(catalog, "no-machine-pools", {provider: optionText(fields.provider, provider)});
+    return createNotice(catalog, "no-machine-pools", {provider: getOptionLabel(fields.provider, provider)});
   if (workersIn === "managed-pools" && listControlPlaneSizes(scenario).every((machines) => machines > 0))
     return createNotice(catalog, "pools-not-managed");
-  const hasMachineObjects = pools.some(({machineObjects}) => numberOf(machineObjects) > 0);
+  const hasMachineObjects = pools.some(({machineObjects}) => toConcreteNumber(machineObjects) > 0);
   return createNotice(catalog, `machine-pools/${hasMachineObjects ? "each" : "others"}`);
 }
 
@@ -263,20 +282,20 @@ function checkHostedControlPlanes(
   catalog: Catalog
 ) {
   const countHosted = ({part: fleetShare, context}: SizedManagementCluster) =>
-    Math.round(numberOf(hostedClusters(fleetShare, context) ?? -1));
+    Math.round(toConcreteNumber(countHostedControlPlanes(fleetShare, context) ?? -1));
   const busiest = greatest(sized, countHosted);
   if (!busiest || countHosted(busiest) < 0) return [];
 
   const {part: fleetShare, context} = busiest;
-  const {flavour: flavor, atOnce, surgePercent, volumes} = flavourOf(context);
-  const loads = hostedLoads(fleetShare, context);
-  const allAtOnce = hostedLoads(fleetShare, context, "plan", true);
-  const extraNodes = numberOf(hostedNodes(allAtOnce)) - numberOf(hostedNodes(loads));
-  const pods = Math.round((numberOf(loads[0]?.used ?? 0) * surgePercent) / 100);
-  const isOpen =
-    (scenario.hostedFigures.volumes ?? volumes) > 0 && loads.every(({of: resource}) => resource !== "volumes");
-  const nodes = sum(bill, ({role, nodes}) => (role === "hosted-control-planes" ? numberOf(nodes.plan) : 0));
-  const fullest = greatest(loads, ({nodes}) => numberOf(nodes))?.name;
+  const {flavour: flavor, atOnce, surgePercent, volumes} = getHostedControlPlaneRow(context);
+  const loads = computeHostedResourceLoads(fleetShare, context);
+  const allAtOnce = computeHostedResourceLoads(fleetShare, context, "plan", true);
+  const extraNodes =
+    toConcreteNumber(countHostedControlPlaneNodes(allAtOnce)) - toConcreteNumber(countHostedControlPlaneNodes(loads));
+  const pods = Math.round((toConcreteNumber(loads[0]?.used ?? 0) * surgePercent) / 100);
+  const isOpen = (scenario.hostedFigures.volumes ?? volumes) > 0 && loads.every(({resource}) => resource !== "volumes");
+  const nodes = sum(bill, ({role, nodes}) => (role === "hosted-control-planes" ? toConcreteNumber(nodes.plan) : 0));
+  const fullest = greatest(loads, ({nodes}) => toConcreteNumber(nodes))?.name;
 
   const params = {
     nodes,
@@ -296,7 +315,8 @@ function checkHostedControlPlanes(
 
 /** Warns that hosted control planes need more than planned if every cluster is just above one of the vendor's sizes. */
 function checkHostedSize({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
-  const size = bill.some(({role}) => role === "hosted-control-planes") && sizeIfAlike({scenario, catalog});
+  const size =
+    bill.some(({role}) => role === "hosted-control-planes") && findUnderestimatedHostedSize({scenario, catalog});
   if (!size) return undefined;
   const {label, cores, memoryGiB, source} = size;
   const workers = Math.round(scenario.machines / scenario.clusters);
@@ -307,7 +327,7 @@ function checkHostedSize({scenario, bill}: PlanWithoutNotices, catalog: Catalog)
 function checkSmallFleet({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
   const [only, ...others] = bill;
   const isAllInOne = only?.role === "control-plane" && !others.length && scenario.hosts === "existing";
-  const isSmall = isAllInOne && scenario.clusters <= ruleRow(catalog, "small-fleet-clusters").value;
+  const isSmall = isAllInOne && scenario.clusters <= getRuleRow(catalog, "small-fleet-clusters").value;
   return isSmall && createNotice(catalog, "small-fleet");
 }
 
@@ -319,8 +339,8 @@ function checkNodeMemory({platform, bill}: PlanWithoutNotices, catalog: Catalog)
   const managementLines = bill.filter(
     ({managementCluster, role}) => managementCluster && role !== "hosted-control-planes"
   );
-  const requestedGiB = sum(platform?.parts ?? [], ({memoryGiB}) => numberOf(memoryGiB.plan));
-  const availableGiB = sum(managementLines, ({total}) => numberOf(total.memoryGiB.plan));
+  const requestedGiB = sum(platform?.parts ?? [], ({memoryGiB}) => toConcreteNumber(memoryGiB.plan));
+  const availableGiB = sum(managementLines, ({total}) => toConcreteNumber(total.memoryGiB.plan));
   return (
     managementLines.length > 0 &&
     requestedGiB > availableGiB &&
@@ -331,7 +351,9 @@ function checkNodeMemory({platform, bill}: PlanWithoutNotices, catalog: Catalog)
 /** Warns that the series per cluster are estimated, because fleets of equal size can differ by a factor of ten. */
 function checkSeriesEstimate({scenario, totals}: PlanWithoutNotices, catalog: Catalog) {
   if (!scenario.centraliseMetrics || scenario.seriesPerCluster !== "auto") return undefined;
-  return createNotice(catalog, "series-not-measured", {stored: formatShort(numberOf(totals.objectTB.plan))});
+  return createNotice(catalog, "series-not-measured", {
+    stored: formatRoundedNumber(toConcreteNumber(totals.objectTB.plan))
+  });
 }
 
 /** Warns if Argo CD cannot sync all applications within its reconciliation interval, or reports Flux's peak memory. */
@@ -339,11 +361,13 @@ function checkGitOpsSync({platform}: PlanWithoutNotices, catalog: Catalog) {
   const sync = platform?.syncMinutes;
   if (!sync) {
     const flux = platform?.id === "flux" && platform.parts.find(({id}) => id === "flux");
-    return flux && createNotice(catalog, "flux-at-once", {most: formatShort(numberOf(flux.memoryGiB.high))});
+    return (
+      flux && createNotice(catalog, "flux-at-once", {most: formatRoundedNumber(toConcreteNumber(flux.memoryGiB.high))})
+    );
   }
 
-  if (numberOf(sync.byDefault.likely) <= ruleRow(catalog, "argo-reconciliation").value) return undefined;
-  const [byDefault, tuned] = [sync.byDefault, sync.tuned].map(({likely}) => formatMinutes(numberOf(likely)));
+  if (toConcreteNumber(sync.byDefault.likely) <= getRuleRow(catalog, "argo-reconciliation").value) return undefined;
+  const [byDefault, tuned] = [sync.byDefault, sync.tuned].map(({likely}) => formatMinutes(toConcreteNumber(likely)));
   return createNotice(catalog, "gitops-sync", {byDefault, tuned});
 }
 
@@ -353,10 +377,10 @@ function checkCustomOperatorQueue(
   sized: readonly SizedManagementCluster[],
   catalog: Catalog
 ) {
-  const {seconds, workers = ruleRow(catalog, "own-operator-workers").value} = scenario.ownTenant;
-  const clusters = Math.max(...sized.map(({part: fleetShare}) => numberOf(fleetShare.clusters)));
+  const {seconds, workers = getRuleRow(catalog, "own-operator-workers").value} = scenario.ownTenant;
+  const clusters = Math.max(...sized.map(({part: fleetShare}) => toConcreteNumber(fleetShare.clusters)));
   const objects = Math.round((scenario.tenants.own ?? 0) * clusters);
-  const secondsPerReconcile = seconds ?? ruleRow(catalog, "own-operator-seconds").value;
+  const secondsPerReconcile = seconds ?? getRuleRow(catalog, "own-operator-seconds").value;
   const periodMinutes = scenario.syncPeriodMin;
   const work = (secondsPerReconcile * objects) / 60;
   if (work <= periodMinutes * workers) return undefined;
@@ -364,7 +388,7 @@ function checkCustomOperatorQueue(
   if (seconds === undefined)
     return createNotice(catalog, "own-pace-unknown", {
       objects,
-      seconds: formatShort((60 * periodMinutes * workers) / objects)
+      seconds: formatRoundedNumber((60 * periodMinutes * workers) / objects)
     });
   const duration = formatMinutes(work / Math.max(1, workers));
   return createNotice(catalog, "own-queue", {
@@ -384,9 +408,9 @@ function checkIgnoredShards({scenario: {shards}, management: {layout}}: PlanWith
  * limit. The plan's limit checks assume separate ones.
  */
 function checkSharedProviderLimit({scenario: {provider, machines}, management}: PlanWithoutNotices, catalog: Catalog) {
-  const infrastructureManager = factsOf(provider).maker;
-  if (!infrastructureManager || numberOf(management.clusters) < 2) return undefined;
-  const {value: maxMachines, source} = limitRowOf(infrastructureManager.limit, catalog);
+  const infrastructureManager = getProviderFacts(provider).maker;
+  if (!infrastructureManager || toConcreteNumber(management.clusters) < 2) return undefined;
+  const {value: maxMachines, source} = getLimitRow(infrastructureManager.limit, catalog);
   return (
     machines > maxMachines &&
     createNotice(catalog, "maker-each", {maker: infrastructureManager.name, machines, most: maxMachines}, {source})
@@ -394,14 +418,14 @@ function checkSharedProviderLimit({scenario: {provider, machines}, management}: 
 }
 
 /** Describes how to resolve a limit that is exceeded even with tuned flags. Returns `undefined` if nothing helps. */
-export function remedyFor(
-  {id, of: subject, needs}: Pick<Limit, "id" | "of" | "needs">,
+export function describeLimitRemedy(
+  {id, of: subject, needs}: Pick<PlanLimit, "id" | "of" | "needs">,
   scenario: Pick<Scenario, "clusters">,
   catalog: Catalog
 ): string | undefined {
   // Each management cluster must manage at least one workload cluster.
   const clusters = needs !== null && needs > 1 && needs <= scenario.clusters ? needs : undefined;
   if (id === "client-wave")
-    return formatMessage(catalog, "remedy-sync-period", {of: limitSubjectName(subject), clusters});
+    return formatMessage(catalog, "remedy-sync-period", {of: formatLimitSubject(subject), clusters});
   return clusters === undefined ? undefined : formatMessage(catalog, "remedy-clusters", {clusters});
 }

@@ -1,18 +1,18 @@
 // Resolves a path into a plan and explains the number at that path as a tree of formulas.
 
-import type {BillRow, StatedTotal} from "../catalog/schemas.js";
+import type {GuideBillRow, GuideStatedTotal} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {linesAlike} from "../cost/cost.js";
-import {boughtTotals} from "../cost/purchase-summary.js";
-import {product, sumOfCents, sumValues} from "../engine/common-formulas.js";
+import {findIdenticalCostLines} from "../cost/cost.js";
+import {sumProvisionedHardware} from "../cost/purchase-summary.js";
+import {productFormula, exactCostSumFormula, sumValues} from "../engine/common-formulas.js";
 import {memoize} from "../engine/memoize.js";
 import {figure, fromScenario, fromTable, type Value, withLocation} from "../engine/value.js";
-import {BILL, filterBillLines} from "../model/bill.js";
-import {ruleValue} from "../model/catalog-lookup.js";
-import {type Explanation, explaining} from "../model/explanation.js";
-import {rolloutWith} from "../rollout/rollout.js";
+import {GUIDE_BILL_FILE, filterBillLines} from "../model/bill.js";
+import {getRuleValue} from "../model/catalog-lookup.js";
+import {type Explanation, evaluateWithExplanations} from "../model/explanation.js";
+import {buildRolloutValues} from "../rollout/rollout.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
-import {unescaped} from "../text/format.js";
+import {unescapePathSegment} from "../text/format.js";
 import {buildPlan, type Plan, type PlanValues, plan} from "./plan.js";
 
 /**
@@ -37,11 +37,14 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
 
   if (keys[0] === "costInterval")
     throw new Error(`${path}: comes from simulations, not from a formula; run headroom risk to see what drives it`);
-  if (keys[0] === "stated") return explainStated(catalog, keys[1] ?? "", keys[2] ?? "");
+  if (keys[0] === "stated") return explainGuideTotal(catalog, keys[1] ?? "", keys[2] ?? "");
   if (keys[0] === "scenario") return explainInput(scenario, keys.slice(1), path);
   if (keys[0]?.startsWith("with:")) return explainChanged(scenario, catalog, keys, path);
   if (keys[0] === "cost" && keys[1] === "lines" && keys[2]?.startsWith("like=")) {
-    const matchingLines = linesAlike(explained.cost?.lines ?? [], unescaped(keys[2].slice("like=".length)));
+    const matchingLines = findIdenticalCostLines(
+      explained.cost?.lines ?? [],
+      unescapePathSegment(keys[2].slice("like=".length))
+    );
     return sumOver(
       matchingLines,
       keys.slice(3),
@@ -61,18 +64,21 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
     return sumOver(matching, rest, missing, getLabel);
   };
 
-  const explainAt = (from: unknown, rest = keys) => requireExplanation(walk(from, rest, path), path);
-  if (list === "rollout") return explainAt({rollout: explaining(() => rolloutWith(explained, catalog))});
+  const explainAt = (from: unknown, rest = keys) => requireExplanation(resolvePlanPath(from, rest, path), path);
+  if (list === "rollout")
+    return explainAt({rollout: evaluateWithExplanations(() => buildRolloutValues(explained, catalog))});
   if (list === "bill" && secondKey.includes("=")) return sumMatching(secondKey, keys.slice(2), explained.bill);
   if (list === "cost" && secondKey === "byLine" && thirdKey.includes("="))
     return sumMatching(thirdKey, keys.slice(3), explained.cost?.byLine);
   if (list !== "bought" || !secondKey.includes("=")) return explainAt(explained);
-  const totals = explaining(() => boughtTotals(filterLines(explained.bought?.lines, ({lineId}) => lineId, secondKey)));
+  const totals = evaluateWithExplanations(() =>
+    sumProvisionedHardware(filterLines(explained.bought?.lines, ({lineId}) => lineId, secondKey))
+  );
   return explainAt(totals, keys.slice(2));
 }
 
 const buildExplainedPlan = memoize(
-  ({scenario}: Plan, catalog: Catalog): PlanValues => explaining(() => buildPlan(scenario, catalog))
+  ({scenario}: Plan, catalog: Catalog): PlanValues => evaluateWithExplanations(() => buildPlan(scenario, catalog))
 );
 
 function sumOver(
@@ -83,15 +89,15 @@ function sumOver(
 ): Explanation {
   const terms = lines.flatMap((line) => {
     const value = keys.reduce<unknown>(lookUpKey, line);
-    return isExplanation(value) ? [explaining(() => withLocation(line.id, value))] : [];
+    return isExplanation(value) ? [evaluateWithExplanations(() => withLocation(line.id, value))] : [];
   });
   const [first] = terms;
   if (!first) throw new Error(missing);
 
   const label = getLabel(first);
   const unit = first.unit;
-  return explaining(() =>
-    unit.startsWith("USD") ? figure(label, unit, sumOfCents, ...terms) : sumValues(label, unit, terms)
+  return evaluateWithExplanations(() =>
+    unit.startsWith("USD") ? figure(label, unit, exactCostSumFormula, ...terms) : sumValues(label, unit, terms)
   );
 }
 
@@ -107,10 +113,10 @@ function explainChanged(scenario: Scenario, catalog: Catalog, keys: readonly str
 }
 
 function explainInput(scenario: Plan["scenario"], keys: readonly string[], path: string): Explanation {
-  const value = walk(scenario, keys, path);
+  const value = resolvePlanPath(scenario, keys, path);
   if (typeof value !== "number")
     throw new Error(`${path}: is not a numeric setting; try a path such as scenario.clusters`);
-  return explaining(() => fromScenario(keys[0] ?? "", keys.join("."), "", value));
+  return evaluateWithExplanations(() => fromScenario(keys[0] ?? "", keys.join("."), "", value));
 }
 
 function requireExplanation(target: unknown, path: string): Explanation {
@@ -126,7 +132,7 @@ function requireExplanation(target: unknown, path: string): Explanation {
  *
  * @throws Error if the total or the bound does not exist.
  */
-export function explainStated(catalog: Catalog, id: string, bound: string): Explanation {
+export function explainGuideTotal(catalog: Catalog, id: string, bound: string): Explanation {
   const stated = catalog.stated.find((row) => row.id === id);
   if (!stated || (bound !== "low" && bound !== "high"))
     throw new Error(
@@ -140,20 +146,20 @@ export function explainStated(catalog: Catalog, id: string, bound: string): Expl
   );
   const label = `Sum of ${stated.quantity} in the guide's ${table} table (${bound})`;
 
-  return explaining(() => {
+  return evaluateWithExplanations(() => {
     const terms = rows.map((row) => computeRowTotal(row, stated, end) as Explanation);
     const unit = terms[0]?.unit ?? "";
     const sum = sumValues(label, unit, terms);
     if (stated.table === table) return sum;
-    return figure(`${label}, all regions`, unit, product, ruleValue(catalog, "regions-in-the-guide"), sum);
+    return figure(`${label}, all regions`, unit, productFormula, getRuleValue(catalog, "regions-in-the-guide"), sum);
   });
 }
 
-function computeRowTotal(row: BillRow, {quantity}: StatedTotal, end: "Low" | "High"): Value {
-  const size = fromTable(BILL, row, `${quantity}${end}`) as Explanation;
+function computeRowTotal(row: GuideBillRow, {quantity}: GuideStatedTotal, end: "Low" | "High"): Value {
+  const size = fromTable(GUIDE_BILL_FILE, row, `${quantity}${end}`) as Explanation;
   if (quantity === "nodes") return size;
-  const count = fromTable(BILL, row, `${row.instancesLow === null ? "nodes" : "instances"}${end}`);
-  return figure(`${row.component}: total`, size.unit, product, count, size);
+  const count = fromTable(GUIDE_BILL_FILE, row, `${row.instancesLow === null ? "nodes" : "instances"}${end}`);
+  return figure(`${row.component}: total`, size.unit, productFormula, count, size);
 }
 
 /**
@@ -161,7 +167,7 @@ function computeRowTotal(row: BillRow, {quantity}: StatedTotal, end: "Low" | "Hi
  *
  * @throws Error if a key does not exist. The message names the key.
  */
-export function walk(from: unknown, keys: readonly string[], path: string): unknown {
+export function resolvePlanPath(from: unknown, keys: readonly string[], path: string): unknown {
   let value = from;
   for (let index = 0; index < keys.length; ) {
     const [next, consumed] = resolveNextKey(value, keys, index);
@@ -192,7 +198,7 @@ function resolveNextKey(
 
 /** Looks up one key: an object's property, a list entry's ID or index, or a target's role or metric. */
 function lookUpKey(value: unknown, segment: string): unknown {
-  const key = unescaped(segment);
+  const key = unescapePathSegment(segment);
   if (Array.isArray(value)) return indexByName(value).get(key) ?? (/^\d+$/.test(key) ? value[Number(key)] : undefined);
   if (typeof value !== "object" || value === null || isExplanation(value)) return undefined;
   return Object.hasOwn(value, key) ? (value as Record<string, unknown>)[key] : undefined;

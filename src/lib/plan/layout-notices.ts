@@ -1,27 +1,27 @@
 // Builds the notices about the layout: why there are several management clusters, and which requirements it violates.
 
 import {sum} from "d3-array";
-import {numberOf} from "../engine/value.js";
+import {toConcreteNumber} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import {layoutConstant} from "../model/catalog-lookup.js";
+import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {SizingContext} from "../sizing/base/context.js";
-import {isBeyondLarge} from "../sizing/base/guide.js";
-import type {FiguresValues, FleetSizing} from "../sizing/fleet/size-fleet.js";
+import {isAboveLargeTier} from "../sizing/base/guide.js";
+import type {FleetFigureValues, FleetSizing} from "../sizing/fleet/size-fleet.js";
 import {
-  hasResidencyElsewhere,
+  hasResidencyOutsideFirstRegion,
   hostsControlPlanes,
-  inOneRegion,
+  isSingleRegionLayout,
   type ManagedRegion,
-  managedRegions,
+  listManagedRegions,
   needsSecondManagementCluster,
-  type Placement
+  type ManagementPlacement
 } from "../sizing/placement/placement.js";
 
-type PlanLayout = Pick<FiguresValues, "scenario" | "management" | "tier">;
+type PlanLayout = Pick<FleetFigureValues, "scenario" | "management" | "tier">;
 type Check = (plan: PlanLayout, sizing: FleetSizing) => Notice | false | undefined;
 
-export const layoutNotices = (plan: PlanLayout, sizing: FleetSizing): Notice[] =>
+export const buildLayoutNotices = (plan: PlanLayout, sizing: FleetSizing): Notice[] =>
   checks.flatMap((check) => check(plan, sizing) || []);
 
 const checks: readonly Check[] = [
@@ -36,9 +36,9 @@ const checks: readonly Check[] = [
   checkUnreliableConnections
 ];
 
-const listRemoteRegions = ({management}: {readonly management: Placement}) =>
-  managedRegions(management).filter(
-    ({name, managedFrom, workloadClusters}) => name !== managedFrom && numberOf(workloadClusters) > 0
+const listRemoteRegions = ({management}: {readonly management: ManagementPlacement}) =>
+  listManagedRegions(management).filter(
+    ({name, managedFrom, workloadClusters}) => name !== managedFrom && toConcreteNumber(workloadClusters) > 0
   );
 
 const collectRegionNames = (regions: readonly ManagedRegion[]) => ({
@@ -50,18 +50,18 @@ function checkRemoteRegions(plan: PlanLayout, {context: {catalog}}: FleetSizing)
   const {layout, regions, environments} = plan.management;
   const remoteRegions = environments
     ? listRemoteRegions(plan)
-    : regions.filter(({managementClusters}) => !numberOf(managementClusters));
+    : regions.filter(({managementClusters}) => !toConcreteNumber(managementClusters));
   if (!remoteRegions.length) return undefined;
 
   const names = collectRegionNames(remoteRegions);
   if (environments) return createNotice(catalog, "regions-ignored/environments", names);
-  if (!inOneRegion(layout)) return createNotice(catalog, "regions-without-management-cluster", names);
+  if (!isSingleRegionLayout(layout)) return createNotice(catalog, "regions-without-management-cluster", names);
   return createNotice(catalog, "regions-ignored", {first: names.managers, others: names.regions});
 }
 
 function checkResidency(plan: PlanLayout, {context: {catalog, scenario}}: FleetSizing) {
   const violations = listRemoteRegions(plan).filter(({name}) => scenario.residency.includes(name));
-  const id = inOneRegion(plan.management.layout) ? "residency/layout" : "residency/too-few";
+  const id = isSingleRegionLayout(plan.management.layout) ? "residency/layout" : "residency/too-few";
   return violations.length > 0 && createNotice(catalog, id, collectRegionNames(violations));
 }
 
@@ -78,7 +78,7 @@ function checkRemoteHostedControlPlanes(_: PlanLayout, {subfleets, context: {cat
 
 function checkIgnoredClusterCount({management, scenario}: PlanLayout, {context: {catalog}}: FleetSizing) {
   const {clusters, managementClusters: requested} = scenario;
-  const planned = numberOf(management.clusters);
+  const planned = toConcreteNumber(management.clusters);
   if (requested === "auto" || requested === planned) return undefined;
 
   const hasOne = planned === 1 && (management.layout === "single" || management.layout === "sharded");
@@ -94,16 +94,16 @@ function explainMultipleClusters(
   {management, scenario, tier}: PlanLayout,
   {subfleets, context: {catalog}}: FleetSizing
 ) {
-  const managementClusters = numberOf(management.clusters);
+  const managementClusters = toConcreteNumber(management.clusters);
   if (managementClusters === 1)
     return scenario.layout === "multi" && scenario.clusters > 1 && createNotice(catalog, "several-not-needed");
   if (scenario.layout !== "auto" || management.raised || managementClusters === subfleets.length) return undefined;
 
-  const hasResidencyRule = hasResidencyElsewhere(scenario);
+  const hasResidencyRule = hasResidencyOutsideFirstRegion(scenario);
   if (scenario.managementClusters !== "auto")
     return (
       !hasResidencyRule &&
-      !isBeyondLarge(tier.id) &&
+      !isAboveLargeTier(tier.id) &&
       subfleets.length < 2 &&
       createNotice(catalog, "several-as-set", {managementClusters})
     );
@@ -133,7 +133,7 @@ function checkEnvironmentSizes(
   const isByClasses = scenario.environments.some(({classes, share, clusters}) => classes && (share ?? clusters));
   if (!isByClasses && (!entered || entered === scenario.clusters)) return undefined;
 
-  const sizes = environments.map(({name, workloadClusters}) => `${numberOf(workloadClusters)} in ${name}`);
+  const sizes = environments.map(({name, workloadClusters}) => `${toConcreteNumber(workloadClusters)} in ${name}`);
   return createNotice(catalog, `environment-sizes/${isByClasses ? "classes" : "fleet"}`, {
     given: entered,
     clusters: scenario.clusters,
@@ -144,13 +144,13 @@ function checkEnvironmentSizes(
 /**
  * Returns whether many sites on unreliable links should pull their state from Git instead of being managed centrally.
  */
-export const shouldPull = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
+export const shouldUsePullBasedGitOps = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
   scenario.connection === "unsteady" &&
   !hostsControlPlanes(scenario) &&
-  scenario.clusters >= numberOf(layoutConstant("pulling-sites", catalog).likely);
+  scenario.clusters >= toConcreteNumber(getLayoutConstant("pulling-sites", catalog).likely);
 
 function checkUnreliableConnections({scenario}: PlanLayout, {context}: FleetSizing) {
   if (scenario.connection === "steady") return undefined;
-  const id = shouldPull(context) ? "pull" : hostsControlPlanes(scenario) ? "hosted" : "few";
+  const id = shouldUsePullBasedGitOps(context) ? "pull" : hostsControlPlanes(scenario) ? "hosted" : "few";
   return createNotice(context.catalog, `unsteady/${id}`, {clusters: scenario.clusters});
 }

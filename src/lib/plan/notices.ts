@@ -1,26 +1,26 @@
 // Collects all notices of a plan, and builds those about the guide, NKP editions and upgrades.
 
 import type {Catalog} from "../catalog/tables.js";
-import {factsOf} from "../catalog/vocabulary.js";
-import {type Evaluated, evaluateAsNumbers, numberOf, shownNumbers} from "../engine/value.js";
+import {getProviderFacts} from "../catalog/vocabulary.js";
+import {type Evaluated, evaluateAsNumbers, toConcreteNumber, toRepresentativeNumbers} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import {ruleRow} from "../model/catalog-lookup.js";
+import {getRuleRow} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
-import {upgradeMisfit, upgradeOf} from "../rollout/upgrade.js";
+import {describeUpgradeOverrun, estimateUpgrade} from "../rollout/upgrade.js";
 import {fields} from "../scenario/fields.js";
-import {traitsOf} from "../sizing/base/basis-traits.js";
+import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
 import {createSizingContext, type FleetShare} from "../sizing/base/context.js";
-import {contextOfPart} from "../sizing/base/environments.js";
-import {editionRow} from "../sizing/base/guide.js";
-import {layerOf} from "../sizing/cluster/shared-services.js";
+import {findManagementClusterContext} from "../sizing/base/environments.js";
+import {findNkpEditionRow} from "../sizing/base/guide.js";
+import {classifyGlobalTier} from "../sizing/cluster/shared-services.js";
 import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
-import {tierName} from "../text/format.js";
-import {demandNotices, limitsOver} from "./demand-notices.js";
-import {layoutNotices} from "./layout-notices.js";
+import {formatScaleTierName} from "../text/format.js";
+import {buildDemandNotices, buildExceededLimitNotices} from "./demand-notices.js";
+import {buildLayoutNotices} from "./layout-notices.js";
 import type {PlanValues} from "./values.js";
 
 /** The codes of the notices whose content also appears in the growth forecast's list of actions. */
-export const saidByActions: readonly string[] = ["quotas", "contract-ends", "flags-needed"];
+export const noticeCodesCoveredByActions: readonly string[] = ["quotas", "contract-ends", "flags-needed"];
 
 interface NoticeInput {
   readonly plan: Omit<PlanValues, "notices">;
@@ -30,26 +30,30 @@ interface NoticeInput {
 }
 
 /** Returns a plan's sizing, layout and demand notices, warnings first. Cost notices are added separately. */
-export function noticesOf(plan: NoticeInput["plan"], sizing: FleetSizing): Notice[] {
+export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing): Notice[] {
   const {catalog} = sizing.context;
-  const parts = sizing.sized.map(({part: fleetShare}) => shownNumbers(fleetShare));
-  const facts: NoticeInput = {plan, managementClusters: numberOf(plan.management.clusters), parts, catalog};
-  const applicableChecks = traitsOf(plan.scenario).byTier ? [...guideChecks, ...checks] : checks;
+  const parts = sizing.sized.map(({part: fleetShare}) => toRepresentativeNumbers(fleetShare));
+  const facts: NoticeInput = {plan, managementClusters: toConcreteNumber(plan.management.clusters), parts, catalog};
+  const applicableChecks = getSizingBasisTraits(plan.scenario).usesScaleTiers ? [...guideChecks, ...checks] : checks;
 
-  return warningsFirst([
+  return sortWarningsFirst([
     ...applicableChecks.flatMap((check) => check(facts) || []),
-    ...layoutNotices(plan, sizing),
-    ...demandNotices(plan, sizing)
+    ...buildLayoutNotices(plan, sizing),
+    ...buildDemandNotices(plan, sizing)
   ]);
 }
 
 /** Returns only the notices that can make a plan infeasible, which is faster than building all notices. */
-export function blockingNotices(plan: NoticeInput["plan"], sizing: FleetSizing): Notice[] {
+export function buildBlockingNotices(plan: NoticeInput["plan"], sizing: FleetSizing): Notice[] {
   const {catalog} = sizing.context;
-  return [checkProviderSharding({plan, catalog}) ?? [], layoutNotices(plan, sizing), limitsOver(plan, catalog)].flat();
+  return [
+    checkProviderSharding({plan, catalog}) ?? [],
+    buildLayoutNotices(plan, sizing),
+    buildExceededLimitNotices(plan, catalog)
+  ].flat();
 }
 
-export function warningsFirst(notices: readonly Notice[]): Notice[] {
+export function sortWarningsFirst(notices: readonly Notice[]): Notice[] {
   return [...notices].sort((a, b) => Number(a.level === "info") - Number(b.level === "info"));
 }
 
@@ -70,8 +74,8 @@ const checks: readonly Check[] = [
 
 function checkTierConflict({plan: {tier, scenario}, catalog}: NoticeInput) {
   const {clusters, machines} = scenario;
-  const byClusters = tierName(tier.byClusters);
-  const byMachines = tierName(tier.byMachines);
+  const byClusters = formatScaleTierName(tier.byClusters);
+  const byMachines = formatScaleTierName(tier.byMachines);
   const field = tier.id === tier.byMachines ? "machines" : "clusters";
   return (
     tier.conflict && createNotice(catalog, "dimension-conflict", {clusters, machines, byClusters, byMachines}, {field})
@@ -79,8 +83,8 @@ function checkTierConflict({plan: {tier, scenario}, catalog}: NoticeInput) {
 }
 
 function checkGuideRange({parts, catalog, plan: {management}}: NoticeInput) {
-  const {value: maxClusters, source} = ruleRow(catalog, "xl-clusters-per-management-cluster");
-  const {value: maxMachines} = ruleRow(catalog, "xl-machines-per-management-cluster");
+  const {value: maxClusters, source} = getRuleRow(catalog, "xl-clusters-per-management-cluster");
+  const {value: maxMachines} = getRuleRow(catalog, "xl-machines-per-management-cluster");
   const load = (fleetShare: Evaluated<FleetShare>) =>
     Math.max(fleetShare.clusters / maxClusters, fleetShare.machines / maxMachines);
   const beyond = parts.filter((fleetShare) => load(fleetShare) > 1).sort((a, b) => load(b) - load(a));
@@ -96,19 +100,19 @@ function checkGuideRange({parts, catalog, plan: {management}}: NoticeInput) {
 
 function checkMachineDensity({plan: {scenario}, catalog}: NoticeInput) {
   const machines = scenario.machines / scenario.clusters;
-  const low = ruleRow(catalog, "density-low").value;
-  const high = ruleRow(catalog, "density-high").value;
+  const low = getRuleRow(catalog, "density-low").value;
+  const high = getRuleRow(catalog, "density-high").value;
   return (machines < low || machines > high) && createNotice(catalog, "density", {machines, low, high});
 }
 
 function checkProviderSharding({plan: {management, scenario}, catalog}: Pick<NoticeInput, "plan" | "catalog">) {
-  const {name, manager = "", cannotShard} = factsOf(scenario.provider);
+  const {name, manager = "", cannotShard} = getProviderFacts(scenario.provider);
   if (management.layout !== "sharded" || !cannotShard) return undefined;
   return createNotice(catalog, "sharding-capx", {name, manager: manager.toUpperCase()}, {source: manager});
 }
 
 function checkEditionLimit({plan: {scenario}, parts, catalog}: NoticeInput) {
-  const row = editionRow(scenario.edition, catalog);
+  const row = findNkpEditionRow(scenario.edition, catalog);
   if (!row) return undefined;
   const clusters =
     row.per === "fleet" ? scenario.clusters : Math.max(...parts.map((fleetShare) => fleetShare.clusters));
@@ -125,12 +129,15 @@ function checkEditionLimit({plan: {scenario}, parts, catalog}: NoticeInput) {
  * Reports that vendor support for the NKP edition may require the guide's sizes, which calculated sizing does not use.
  */
 function checkEditionSizing({plan: {scenario}, catalog}: NoticeInput) {
-  const row = !traitsOf(scenario).byTier && scenario.edition !== "none" && editionRow(scenario.edition, catalog);
+  const row =
+    !getSizingBasisTraits(scenario).usesScaleTiers &&
+    scenario.edition !== "none" &&
+    findNkpEditionRow(scenario.edition, catalog);
   return row && createNotice(catalog, "edition-by-guide", {edition: row.label}, {source: row.source});
 }
 
 function checkEditionFleetManagement({plan: {scenario}, managementClusters, catalog}: NoticeInput) {
-  const row = editionRow(scenario.edition, catalog);
+  const row = findNkpEditionRow(scenario.edition, catalog);
   if (row?.fleetManagement !== "No" || managementClusters < 2) return undefined;
   return createNotice(
     catalog,
@@ -141,20 +148,23 @@ function checkEditionFleetManagement({plan: {scenario}, managementClusters, cata
 }
 
 function checkStretchedEtcd({plan: {scenario}, catalog}: NoticeInput) {
-  const {value, source} = ruleRow(catalog, "stretched-rtt");
+  const {value, source} = getRuleRow(catalog, "stretched-rtt");
   return scenario.rttMs > value && createNotice(catalog, "stretched-etcd", {ms: scenario.rttMs}, {source});
 }
 
 function checkHierarchicalLayout({plan: {management, bill, tier}, managementClusters, catalog}: NoticeInput) {
-  if (management.layout !== "hierarchical" || layerOf({bill}) === "hierarchical") return undefined;
+  if (management.layout !== "hierarchical" || classifyGlobalTier({bill}) === "hierarchical") return undefined;
   const id = `hierarchical-as-regional/${managementClusters < 2 ? "one" : "tier"}`;
-  return createNotice(catalog, id, {tier: tierName(tier.id)});
+  return createNotice(catalog, id, {tier: formatScaleTierName(tier.id)});
 }
 
 function checkTierBoundary({plan: {tier, scenario}, catalog}: NoticeInput) {
   const {clusters, machines} = scenario;
   const field = tier.byClusters === tier.id ? "clusters" : "machines";
-  return tier.boundary && createNotice(catalog, "boundary", {clusters, machines, tier: tierName(tier.id)}, {field});
+  return (
+    tier.boundary &&
+    createNotice(catalog, "boundary", {clusters, machines, tier: formatScaleTierName(tier.id)}, {field})
+  );
 }
 
 function checkSharedPlatformNodes({plan: {bill}, catalog}: NoticeInput) {
@@ -167,11 +177,14 @@ function checkUpgrades({plan: {scenario, ladder, management}, parts, catalog}: N
   if (!largest) return [];
 
   const upgrade = evaluateAsNumbers(() =>
-    upgradeOf(largest, contextOfPart(largest.id, management, createSizingContext(scenario, catalog)))
+    estimateUpgrade(
+      largest,
+      findManagementClusterContext(largest.id, management, createSizingContext(scenario, catalog))
+    )
   );
   const {clusterHours, providerHours, providerAtOnce, windowHours, surgeOfAll} = upgrade;
   const params = {
-    misfit: upgradeMisfit(upgrade, catalog),
+    misfit: describeUpgradeOverrun(upgrade, catalog),
     machines: providerHours > windowHours && providerAtOnce,
     deployments: clusterHours.likely > windowHours && "MachineDeployments"
   };

@@ -1,11 +1,17 @@
 // Turns the results of the provider quota check into a notice and a table, and validates the quota names entered.
 
 import type {Catalog} from "../catalog/tables.js";
-import {type Evaluated, numberOf, type Value} from "../engine/value.js";
+import {type Evaluated, toConcreteNumber, type Value} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice, formatMessage} from "../model/messages.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {type Needed, quotaRows, quotasOver, quotasText, type UncheckedQuotaValues} from "../sizing/fleet/quotas.js";
+import {
+  type QuotaShortfall,
+  listProviderQuotaRows,
+  filterExceededQuotas,
+  formatQuotaShortfalls,
+  type UncheckedQuotaValues
+} from "../sizing/fleet/quotas.js";
 import type {Plan, PlanValues} from "./values.js";
 
 type Quotas = Pick<PlanValues, "scenario" | "quotas" | "uncheckedQuotas">;
@@ -18,29 +24,37 @@ const countRunningClusters = ({clusters, ownNodes, measured}: Scenario) =>
   ownNodes.workloadClusters ?? (Object.keys({...ownNodes, ...measured}).length ? clusters : 0);
 
 /** Returns whether the running fleet already exceeds a default quota, which implies that the quota has been raised. */
-export const isRaised = ({demand, capacity, isEntered}: QuotaUsage, scenario: Scenario): boolean =>
-  !isEntered && (numberOf(demand) * countRunningClusters(scenario)) / scenario.clusters > numberOf(capacity);
+export const isQuotaAlreadyRaised = ({demand, capacity, isEntered}: QuotaUsage, scenario: Scenario): boolean =>
+  !isEntered &&
+  (toConcreteNumber(demand) * countRunningClusters(scenario)) / scenario.clusters > toConcreteNumber(capacity);
 
-const toLookupShortfall = ({noun, region, demand}: UncheckedQuotaValues): Needed[] =>
-  demand === null ? [] : [{noun, region, demand: numberOf(demand), capacity: 0, isEntered: false, remedy: "look"}];
+const toLookupShortfall = ({noun, region, demand}: UncheckedQuotaValues): QuotaShortfall[] =>
+  demand === null
+    ? []
+    : [{noun, region, demand: toConcreteNumber(demand), capacity: 0, isEntered: false, remedy: "look"}];
 
 /**
  * Returns one notice that lists the quotas to raise or look up, or `undefined` if there are none. Quotas that the
  * running fleet in `start` already exceeds are assumed to have been raised.
  */
-export function quotaNotice(plan: Quotas, catalog: Catalog, start = plan): Notice | undefined {
-  const isOpen = (id: string) => !start.quotas.some((quota) => quota.id === id && isRaised(quota, start.scenario));
-  const over = quotasOver(plan.quotas).filter(({id}) => isOpen(id));
+export function buildQuotaNotice(plan: Quotas, catalog: Catalog, start = plan): Notice | undefined {
+  const isOpen = (id: string) =>
+    !start.quotas.some((quota) => quota.id === id && isQuotaAlreadyRaised(quota, start.scenario));
+  const over = filterExceededQuotas(plan.quotas).filter(({id}) => isOpen(id));
   const isRunning = countRunningClusters(start.scenario) >= plan.scenario.clusters;
   const unknown = plan.uncheckedQuotas.filter(({demand}) => demand !== null && !isRunning);
   const [first] = [...over, ...unknown];
   if (!first) return undefined;
 
-  const needed = over.map((quota) => ({...quota, capacity: numberOf(quota.capacity), demand: numberOf(quota.demand)}));
+  const needed = over.map((quota) => ({
+    ...quota,
+    capacity: toConcreteNumber(quota.capacity),
+    demand: toConcreteNumber(quota.demand)
+  }));
   const [request, lookups] = [needed, unknown.flatMap(toLookupShortfall)].map((shortfalls) =>
-    quotasText(shortfalls, plan.scenario, catalog)
+    formatQuotaShortfalls(shortfalls, plan.scenario, catalog)
   );
-  const inOthers = over.some(({places}) => quotasOver(places).length > 1);
+  const inOthers = over.some(({places}) => filterExceededQuotas(places).length > 1);
   const isDefault = over.some(({isEntered}) => !isEntered);
   return createNotice(
     catalog,
@@ -62,12 +76,12 @@ export type UnknownQuotaName = {
  * Reports the first entered quota name that the provider does not have, or returns `undefined` if all are valid.
  * Names that belong to other providers are ignored unless `isStrict` is set.
  */
-export function quotaProblem(
+export function findUnknownQuotaName(
   {provider, regions, quota, quotaEach}: Scenario,
   catalog: Catalog,
   isStrict = false
 ): UnknownQuotaName | undefined {
-  const rows = quotaRows(catalog.providerLimits, provider).filter(({against}) => against);
+  const rows = listProviderQuotaRows(catalog.providerLimits, provider).filter(({against}) => against);
   const ids = rows.map(({id}) => id);
   const places = regions.map(({name}) => name);
   const regionalIds = rows.flatMap(({id, against}) =>
@@ -96,20 +110,21 @@ export function quotaProblem(
  * A row of the quota table. The status "unchecked" means that the quota or its usage is unknown. "raised" means that
  * the running fleet exceeds the default, so the actual quota is unknown.
  */
-export interface QuotaLine extends Evaluated<UncheckedQuotaValues> {
+export interface QuotaTableRow extends Evaluated<UncheckedQuotaValues> {
   readonly capacity?: number;
   readonly isEntered?: boolean;
   readonly status: Plan["quotas"][number]["status"] | "unchecked" | "raised";
   readonly toDo: string;
 }
 
-export function quotaLines({quotas, uncheckedQuotas, scenario}: Plan, catalog: Catalog): QuotaLine[] {
-  const checked = quotas.map((quota): QuotaLine => {
-    if (isRaised(quota, scenario)) return {...quota, status: "raised", toDo: formatMessage(catalog, "quota/raised")};
+export function buildQuotaTableRows({quotas, uncheckedQuotas, scenario}: Plan, catalog: Catalog): QuotaTableRow[] {
+  const checked = quotas.map((quota): QuotaTableRow => {
+    if (isQuotaAlreadyRaised(quota, scenario))
+      return {...quota, status: "raised", toDo: formatMessage(catalog, "quota/raised")};
     const endsAt = quota.endsAt <= fields.clusters.max && quota.endsAt;
     const toDo =
       quota.status === "over"
-        ? quotasText([quota], scenario, catalog)
+        ? formatQuotaShortfalls([quota], scenario, catalog)
         : formatMessage(catalog, "quota/enough", {endsAt});
     return {...quota, toDo};
   });

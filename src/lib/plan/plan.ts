@@ -3,23 +3,23 @@
 import type {Catalog} from "../catalog/tables.js";
 import {isCloudManagedRole} from "../cost/cloud.js";
 import {computeCost} from "../cost/cost.js";
-import {costNotices} from "../cost/notices.js";
-import {pricingFor} from "../cost/pricing.js";
+import {buildCostNotices} from "../cost/notices.js";
+import {createPricingContext} from "../cost/pricing.js";
 import {summarizePurchases} from "../cost/purchase-summary.js";
 import type {Range} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
-import {defineLazyProperties, evaluateAsNumbers, lazy, numberOf} from "../engine/value.js";
+import {defineLazyProperties, evaluateAsNumbers, lazy, toConcreteNumber} from "../engine/value.js";
 import type {BillLineValues, Notice} from "../model/bill.js";
-import {rowById} from "../model/catalog-lookup.js";
+import {getRowById} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario} from "../scenario/scenario.js";
 import type {FleetShare, SizingContext} from "../sizing/base/context.js";
-import {eachColumn, rungAt, type SizeDimension} from "../sizing/base/guide.js";
-import type {Demand} from "../sizing/demand/demand.js";
-import {managersIn, quotasOf} from "../sizing/fleet/quotas.js";
-import {largestPart, sizeFleet} from "../sizing/fleet/size-fleet.js";
-import {blockingNotices, noticesOf, warningsFirst} from "./notices.js";
+import {mapSizeDimensions, interpolateControlPlaneLadder, type SizeDimension} from "../sizing/base/guide.js";
+import type {ManagementClusterDemand} from "../sizing/demand/demand.js";
+import {sumManagementPlaneByRegion, checkProviderQuotas} from "../sizing/fleet/quotas.js";
+import {findLargestManagementCluster, sizeFleet} from "../sizing/fleet/size-fleet.js";
+import {buildBlockingNotices, buildPlanNotices, sortWarningsFirst} from "./notices.js";
 import type {Plan, PlanValues} from "./values.js";
 
 export type {Plan, PlanValues};
@@ -40,12 +40,12 @@ export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
   const {figures, sized, context} = sizing;
   const {management} = figures;
 
-  const notices = lazy(() => noticesOf(plan, sizing));
+  const notices = lazy(() => buildPlanNotices(plan, sizing));
   const quotaReport = lazy(() =>
-    quotasOf({scenario, regions: management.regions, managers: managersIn(figures)}, catalog)
+    checkProviderQuotas({scenario, regions: management.regions, managers: sumManagementPlaneByRegion(figures)}, catalog)
   );
   const plan: PlanValues = defineLazyProperties(figures, {
-    ladder: () => buildLadder(largestPart(sized)?.part, context),
+    ladder: () => buildLadder(findLargestManagementCluster(sized)?.part, context),
     quotas: () => quotaReport().quotas,
     uncheckedQuotas: () => quotaReport().unchecked,
     notices
@@ -53,7 +53,7 @@ export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
 
   blockingNoticesByPlan.set(
     plan,
-    lazy(() => warningsFirst(blockingNotices(plan, sizing)))
+    lazy(() => sortWarningsFirst(buildBlockingNotices(plan, sizing)))
   );
   return addCost(plan, notices, catalog);
 }
@@ -62,19 +62,19 @@ export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
 const blockingNoticesByPlan = new WeakMap<object, () => readonly Notice[]>();
 
 /** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
-export const infeasibilityReasons = (plan: Pick<Plan, "notices">): string[] =>
+export const listInfeasibilityReasons = (plan: Pick<Plan, "notices">): string[] =>
   (blockingNoticesByPlan.get(plan)?.() ?? plan.notices).flatMap(({obstacle}) => obstacle ?? []);
 
 /**
  * Returns a priced copy of a plan that was built without prices. `scenario` may differ only in fields that affect cost.
  */
-export function withCost(plan: PlanValues, scenario: Scenario, catalog: Catalog): PlanValues {
+export function addPricesToPlan(plan: PlanValues, scenario: Scenario, catalog: Catalog): PlanValues {
   const copy: PlanValues = Object.defineProperties({} as PlanValues, Object.getOwnPropertyDescriptors(plan));
   return addCost(Object.assign(copy, {scenario}), () => plan.notices, catalog);
 }
 
 function addCost(plan: PlanValues, notices: () => PlanValues["notices"], catalog: Catalog): PlanValues {
-  const pricing = pricingFor(plan.scenario, catalog);
+  const pricing = createPricingContext(plan.scenario, catalog);
   const sizingNotices = () => addMeasurementLimitNotices(notices(), plan, catalog);
   if (pricing === undefined) return defineLazyProperties(plan, {notices: sizingNotices});
 
@@ -82,7 +82,7 @@ function addCost(plan: PlanValues, notices: () => PlanValues["notices"], catalog
   return defineLazyProperties(plan, {
     cost,
     bought: () => summarizePurchases(plan, cost(), pricing),
-    notices: () => warningsFirst([...sizingNotices(), ...costNotices(plan, cost(), pricing.book, catalog)])
+    notices: () => sortWarningsFirst([...sizingNotices(), ...buildCostNotices(plan, cost(), pricing.book, catalog)])
   });
 }
 
@@ -103,16 +103,16 @@ function addMeasurementLimitNotices(notices: readonly Notice[], current: PlanVal
     // Drop this notice if an unpriced plan already added it, because it is rebuilt below with the cost.
     if (notice.code !== "raised-by-limit") return notice.code === "not-measured-further" ? [] : notice;
 
-    const clusters = numberOf(current.management.clusters);
+    const clusters = toConcreteNumber(current.management.clusters);
     const unrestricted = plan(current.scenario, liftMachineBenchmarkLimit(catalog));
     const extraClusters = clusters - unrestricted.management.clusters;
     if (extraClusters <= 0) return notice;
 
     const usd =
       current.cost && unrestricted.cost
-        ? Math.max(0, Math.round(numberOf(current.cost.month.plan) - unrestricted.cost.month.plan))
+        ? Math.max(0, Math.round(toConcreteNumber(current.cost.month.plan) - unrestricted.cost.month.plan))
         : 0;
-    const maxMachines = rowById(catalog.largestRuns, "machine", "demand/largest-runs.csv").objects;
+    const maxMachines = getRowById(catalog.largestRuns, "machine", "demand/largest-runs.csv").objects;
     return [
       notice,
       createNotice(catalog, "not-measured-further", {clusters, more: extraClusters, most: maxMachines, usd})
@@ -121,10 +121,10 @@ function addMeasurementLimitNotices(notices: readonly Notice[], current: PlanVal
 }
 
 function buildLadder(largest: FleetShare | undefined, {input, catalog}: SizingContext): PlanValues["ladder"] {
-  const fleet = rungAt(input("clusters"), input("machines"), catalog);
+  const fleet = interpolateControlPlaneLadder(input("clusters"), input("machines"), catalog);
   return {
     fleet,
-    largest: largest ? rungAt(largest.clusters, largest.machines, catalog) : fleet,
+    largest: largest ? interpolateControlPlaneLadder(largest.clusters, largest.machines, catalog) : fleet,
     largestManagementCluster: largest?.id ?? ""
   };
 }
@@ -141,9 +141,9 @@ export interface PlannedHardware extends Readonly<Record<SizeDimension, Range>> 
  * Returns a plan's purchased hardware totals, or its required totals if it has no prices. Purchased totals are higher,
  * because instances come in fixed sizes and BOM lines that are pods also need machines to run on.
  */
-export function hardwareOf({bought, totals}: Pick<Plan, "bought" | "totals">): PlannedHardware {
+export function getPlannedHardware({bought, totals}: Pick<Plan, "bought" | "totals">): PlannedHardware {
   if (!bought) return {...totals, paths: buildTotalPaths("totals", "nodes")};
-  const hosts = hostsOf(bought);
+  const hosts = getPurchasedServerCount(bought);
   const machines = {
     ...bought.totals,
     nodes: bought.totals.instances,
@@ -153,12 +153,12 @@ export function hardwareOf({bought, totals}: Pick<Plan, "bought" | "totals">): P
 }
 
 /** Returns the number of physical servers that a plan buys, or `undefined` if it buys none. */
-export function hostsOf(bought: Plan["bought"]): Range | undefined {
+export function getPurchasedServerCount(bought: Plan["bought"]): Range | undefined {
   return bought?.orders.find(({id}) => id === "host")?.count;
 }
 
 function buildTotalPaths(prefix: string, nodes: string): PlannedHardware["paths"] {
-  return eachColumn((column) => `${prefix}.${column === "nodes" ? nodes : column}`);
+  return mapSizeDimensions((column) => `${prefix}.${column === "nodes" ? nodes : column}`);
 }
 
 /** Returns whether a managed Kubernetes service provides a BOM line, so that no machines are purchased for it. */
@@ -170,12 +170,12 @@ export function isRunByCloud(
 }
 
 /** Returns the demand of the plan's reference management cluster, which is the largest unless another was selected. */
-export function largestClusterDemand(plan: Pick<Plan, "demand" | "ladder">): Demand | undefined {
-  return allManaged(plan).find(({id}) => id === plan.ladder.largestManagementCluster);
+export function findLargestClusterDemand(plan: Pick<Plan, "demand" | "ladder">): ManagementClusterDemand | undefined {
+  return listAllClusterDemands(plan).find(({id}) => id === plan.ladder.largestManagementCluster);
 }
 
 /** Returns the demand of every management cluster, with the canary last. */
-export const allManaged = ({demand}: Pick<Plan, "demand">): Demand[] =>
+export const listAllClusterDemands = ({demand}: Pick<Plan, "demand">): ManagementClusterDemand[] =>
   demand.managementClusters.concat(demand.canary ?? []);
 
 /**

@@ -1,24 +1,29 @@
 // Builds the notices about the platform, such as where a plan goes beyond the vendor's sizes or the benchmarks.
 
-import type {ComponentRow, PlatformRow} from "../catalog/platform-schemas.js";
+import type {PlatformComponentRow, PlatformRow} from "../catalog/platform-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import type {Level} from "../engine/estimates.js";
-import {estimateOf, numberOf} from "../engine/value.js";
+import type {EstimateLevel} from "../engine/estimates.js";
+import {toEstimate, toConcreteNumber} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import {ruleRow} from "../model/catalog-lookup.js";
+import {getRuleRow} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {SizingContext} from "../sizing/base/context.js";
 import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
-import {type Component, objectsOn, requestRange, resolvePlatform} from "../sizing/demand/platform.js";
-import {restoresItself} from "../sizing/placement/recovery-time.js";
-import {formatQuantity, formatShort} from "../text/format.js";
+import {
+  type PlatformComponent,
+  countComponentObjects,
+  estimateComponentRequestRange,
+  resolvePlatform
+} from "../sizing/demand/platform.js";
+import {platformHasSeparateBackup} from "../sizing/placement/recovery-time.js";
+import {formatQuantity, formatRoundedNumber} from "../text/format.js";
 
 /** Returns notices where the largest management cluster exceeds the published or measured range of the platform. */
-export function platformNotices(sized: readonly SizedManagementCluster[], context: SizingContext): Notice[] {
+export function buildPlatformNotices(sized: readonly SizedManagementCluster[], context: SizingContext): Notice[] {
   const {catalog} = context;
   const {row, components} = resolvePlatform(context);
   const findMax = (key: "clusters" | "machines") =>
-    Math.max(...sized.map(({part: fleetShare}) => numberOf(fleetShare[key])));
+    Math.max(...sized.map(({part: fleetShare}) => toConcreteNumber(fleetShare[key])));
   const clusters = findMax("clusters");
   const machines = findMax("machines");
 
@@ -41,9 +46,9 @@ export function platformNotices(sized: readonly SizedManagementCluster[], contex
     checkNextVendorSize(row, clusters, machines, catalog),
     use && checkMeasuredRange({label: platform, source: use.source}, use.clusters, "clusters", clusters, catalog),
     isGrowthUnknown &&
-      clusters > ruleRow(catalog, "platform-growth-unknown").value &&
+      clusters > getRuleRow(catalog, "platform-growth-unknown").value &&
       createNotice(catalog, "platform-growth-unknown", {platform, clusters}, {source}),
-    restoresItself(context) && createNotice(catalog, "restore-stalls", {platform}),
+    platformHasSeparateBackup(context) && createNotice(catalog, "restore-stalls", {platform}),
     ...components.map(
       (component) =>
         component.row.warnsFromGiB !== null &&
@@ -51,7 +56,9 @@ export function platformNotices(sized: readonly SizedManagementCluster[], contex
     ),
     ...components.map(({row}) => {
       const planned =
-        row.measuredUnit === "objects" ? Math.round(numberOf(objectsOn(row, clusters, context))) : clusters;
+        row.measuredUnit === "objects"
+          ? Math.round(toConcreteNumber(countComponentObjects(row, clusters, context)))
+          : clusters;
       return checkMeasuredRange(row, row.measuredTo ?? Infinity, row.measuredUnit ?? "", planned, catalog);
     })
   ];
@@ -76,20 +83,22 @@ function checkNextVendorSize({id, label: platform}: PlatformRow, clusters: numbe
 
 /** Warns if a component's high memory estimate is well above the likely estimate, which the BOM is sized for. */
 function checkMemoryUncertainty(
-  component: Component,
+  component: PlatformComponent,
   fromGiB: number,
   sized: readonly SizedManagementCluster[],
   catalog: Catalog
 ) {
-  const ranges = sized.map(({demand, context}) => estimateOf(requestRange(component, demand(), context).memoryGiB));
-  const findMax = (level: Level) => Math.max(...ranges.map((range) => numberOf(range[level])));
-  const params = {likely: formatShort(findMax("likely")), high: formatShort(findMax("high"))};
+  const ranges = sized.map(({demand, context}) =>
+    toEstimate(estimateComponentRequestRange(component, demand(), context).memoryGiB)
+  );
+  const findMax = (level: EstimateLevel) => Math.max(...ranges.map((range) => toConcreteNumber(range[level])));
+  const params = {likely: formatRoundedNumber(findMax("likely")), high: formatRoundedNumber(findMax("high"))};
   return (
     findMax("high") - findMax("likely") > fromGiB && createNotice(catalog, `part-memory/${component.row.id}`, params)
   );
 }
 
-type Measured = Pick<ComponentRow, "label" | "source">;
+type Measured = Pick<PlatformComponentRow, "label" | "source">;
 
 function checkMeasuredRange(
   {label: name, source}: Measured,

@@ -3,10 +3,10 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {limitUsed} from "../sizing/base/limits.js";
+import {formatLimitUsage} from "../sizing/base/limits.js";
 import {formatCount, formatNumber, formatPercent, lowerFirst, upperFirst} from "../text/format.js";
-import {infeasibleText} from "./headline.js";
-import {hardwareOf, type Plan, plan} from "./plan.js";
+import {describeInfeasibility} from "./headline.js";
+import {getPlannedHardware, type Plan, plan} from "./plan.js";
 
 /** Describes a plan's design, such as "1,800 clusters need 6 management clusters in 3 regions". */
 export function describeDesign({scenario, management}: Plan): string {
@@ -23,7 +23,9 @@ export function describeDesign({scenario, management}: Plan): string {
 /** Returns the reason why the plan cannot be built or exceeds a limit, or "" if there is none. */
 export function describeProblem(planned: Plan, catalog: Catalog): string {
   const exceeded = planned.limits.find(({status}) => status === "over");
-  return infeasibleText(planned, catalog) || (exceeded ? `A limit is exceeded: ${limitUsed(exceeded)}.` : "");
+  return (
+    describeInfeasibility(planned, catalog) || (exceeded ? `A limit is exceeded: ${formatLimitUsage(exceeded)}.` : "")
+  );
 }
 
 /** Describes the limit that sets the number of management clusters, or else the closest limit. */
@@ -50,7 +52,7 @@ export function describeOtherSizing(planned: Plan, catalog: Catalog): string {
     ? "For comparison, calculated sizing"
     : `For comparison, the unofficial NKP scaling guide's ${tier} design`;
   const clusters = formatCount(other.management.clusters, "management clusters");
-  const vcpu = formatNumber(hardwareOf(other).vcpu.plan);
+  const vcpu = formatNumber(getPlannedHardware(other).vcpu.plan);
   const exceeded = other.limits.find(({status}) => status === "over");
   const problem = exceeded ? `, but exceeds the limit on ${lowerFirst(exceeded.label)}` : "";
   return `${subject} uses ${clusters} and ${vcpu} vCPU${problem}.`;

@@ -2,23 +2,23 @@
 
 import {greatest, min} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {factsNamed, tierGroups} from "../catalog/vocabulary.js";
-import {toCents} from "../engine/formula-compiler.js";
+import {findProviderFacts, billTierGroups} from "../catalog/vocabulary.js";
+import {roundToCents} from "../engine/formula-compiler.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {ruleRow} from "../model/catalog-lookup.js";
+import {getRuleRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {traitsOf} from "../sizing/base/basis-traits.js";
+import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
 import {createSizingContext} from "../sizing/base/context.js";
-import {demandOf} from "../sizing/demand/demand.js";
+import {estimateClusterDemand} from "../sizing/demand/demand.js";
 import {managementNodeCount} from "../sizing/nodes/node-groups.js";
-import {type DedicatedTier, dedicatedFields, workerFillRatio} from "../sizing/nodes/node-sizes.js";
+import {type DedicatedTier, dedicatedTierFields, workerFillRatio} from "../sizing/nodes/node-sizes.js";
 import {formatPercent, formatUsdDelta} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
-import {hardwareOf, isRunByCloud, largestClusterDemand, type Plan, plan} from "./plan.js";
-import {type RollUp, rollUpByGroup} from "./roll-up.js";
+import {getPlannedHardware, isRunByCloud, findLargestClusterDemand, type Plan, plan} from "./plan.js";
+import {type BillRollUp, rollUpByGroup} from "./roll-up.js";
 
-type Tier = (typeof tierGroups)[number]["id"];
+type Tier = (typeof billTierGroups)[number]["id"];
 
 /** The change in hardware and cost from one plan to another. Negative numbers are savings. */
 export interface PlanDifference {
@@ -33,7 +33,7 @@ export interface PlanDifference {
 }
 
 /** The totals of one BOM tier, with whether it is enabled and what enabling it would add. */
-export interface BomTierRow extends RollUp {
+export interface BomTierRow extends BillRollUp {
   readonly id: Tier;
   readonly isOn: boolean;
   /** A sentence that explains why the tier is enabled or disabled. */
@@ -57,11 +57,11 @@ export interface OptionalTier extends BomTierRow {
  * Returns one row per BOM tier. A disabled tier has zero totals and a quote for enabling it. Each quote builds another
  * plan, so do not call this on every step of a slider.
  */
-export function tierRows(planned: Plan, catalog: Catalog): BomTierRow[] {
+export function buildTierRows(planned: Plan, catalog: Catalog): BomTierRow[] {
   const rolledUp = rollUpByGroup(planned);
   const metrics = quoteCentralizedMetrics(planned, catalog);
-  return tierGroups.flatMap(({id, roles}, index) => {
-    const row = rolledUp[index] as RollUp;
+  return billTierGroups.flatMap(({id, roles}, index) => {
+    const row = rolledUp[index] as BillRollUp;
     const lines = planned.bill.filter(({role}) => roles.some((tierRole) => tierRole === role));
     const {iops = null, writeMBps = null} = greatest(lines, ({iops}) => iops ?? -1) ?? {};
     const latencyMs = min(lines, ({latencyMs}) => latencyMs) ?? null;
@@ -84,20 +84,20 @@ function quoteCentralizedMetrics(planned: Plan, catalog: Catalog): Partial<Recor
 
   const withMetrics = plan({...planned.scenario, centraliseMetrics: true}, catalog);
   const difference = diffPlans(planned, withMetrics, catalog);
-  const storage = rollUpByGroup(withMetrics).at(-1) as RollUp;
+  const storage = rollUpByGroup(withMetrics).at(-1) as BillRollUp;
   const month = storage.month && Math.max(0, Math.min(storage.month.plan, difference.month ?? 0));
   const stored = {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month, price: ""};
   const rest = {
     ...difference,
     objectTB: 0,
-    month: difference.month === undefined ? undefined : toCents(difference.month - (month ?? 0))
+    month: difference.month === undefined ? undefined : roundToCents(difference.month - (month ?? 0))
   };
   return {thanos: rest, "object-storage": stored};
 }
 
 /** Returns the disabled tiers that the user can enable, each with the hardware and cost that it would add. */
-export const optionalTiers = (planned: Plan, catalog: Catalog): OptionalTier[] =>
-  tierRows(planned, catalog).flatMap(({added, input, ...row}) => (added && input ? [{...row, added, input}] : []));
+export const listOptionalTiers = (planned: Plan, catalog: Catalog): OptionalTier[] =>
+  buildTierRows(planned, catalog).flatMap(({added, input, ...row}) => (added && input ? [{...row, added, input}] : []));
 
 /** The cost of moving the management clusters to a cloud's managed Kubernetes service. */
 export interface ManagedControlPlaneQuote extends Pick<PlanDifference, "price"> {
@@ -112,9 +112,9 @@ export interface ManagedControlPlaneQuote extends Pick<PlanDifference, "price"> 
  * Quotes running the management clusters on the managed Kubernetes service of the plan's cloud. Returns `undefined` if
  * they already do, the cloud has no such service, or the plan has no prices.
  */
-export function managedOffer(planned: Plan, catalog: Catalog): ManagedControlPlaneQuote | undefined {
+export function quoteManagedControlPlane(planned: Plan, catalog: Catalog): ManagedControlPlaneQuote | undefined {
   const {scenario, cost} = planned;
-  const name = cost && factsNamed(cost.priceBook)?.managedService;
+  const name = cost && findProviderFacts(cost.priceBook)?.managedService;
   if (!name || scenario.managedControlPlane) return undefined;
 
   const input = {managedControlPlane: true} satisfies ScenarioInput;
@@ -129,7 +129,7 @@ export interface CanaryQuote {
 }
 
 /** Quotes a canary. Returns `undefined` if the plan has one, has no prices, or the user has chosen an upgrade order. */
-export function canaryOffer(planned: Plan, catalog: Catalog): CanaryQuote | undefined {
+export function quoteCanaryCluster(planned: Plan, catalog: Catalog): CanaryQuote | undefined {
   if (!planned.cost || planned.management.canary !== undefined || planned.scenario.upgradeFirst !== "auto")
     return undefined;
 
@@ -142,7 +142,7 @@ export function canaryOffer(planned: Plan, catalog: Catalog): CanaryQuote | unde
  * Describes the default platform and its share of the cost. Returns `undefined` if the user chose one or there is no
  * cost.
  */
-export function platformShare(planned: Plan, catalog: Catalog): string | undefined {
+export function describeAssumedPlatformCost(planned: Plan, catalog: Catalog): string | undefined {
   const {scenario, platform, cost} = planned;
   if (scenario.platform !== "auto" || !platform || !cost) return undefined;
 
@@ -163,14 +163,14 @@ export function diffPlans(before: Plan, after: Plan, catalog: Catalog): PlanDiff
     isBought: paid("upfront") !== 0 && before.scenario.priceBook === "onprem"
   };
 
-  const hardwareBefore = hardwareOf(before);
-  const hardwareAfter = hardwareOf(after);
+  const hardwareBefore = getPlannedHardware(before);
+  const hardwareAfter = getPlannedHardware(after);
   return {
     nodes: hardwareAfter.nodes.plan - hardwareBefore.nodes.plan,
     vcpu: hardwareAfter.vcpu.plan - hardwareBefore.vcpu.plan,
     memoryGiB: hardwareAfter.memoryGiB.plan - hardwareBefore.memoryGiB.plan,
     objectTB: after.totals.objectTB.plan - before.totals.objectTB.plan,
-    month: after.cost && before.cost && toCents(after.cost.month.plan - before.cost.month.plan),
+    month: after.cost && before.cost && roundToCents(after.cost.month.plan - before.cost.month.plan),
     price: formatMessage(catalog, "added-price", params) || formatMessage(catalog, "added-nothing")
   };
 }
@@ -184,8 +184,8 @@ function explainTierStatus(id: Tier, isOn: boolean, planned: Plan, catalog: Cata
 
   if (id === "etcd" || id === "observability" || id === "controllers") {
     if (isRunByCloud({role: id}, planned)) return status("managed");
-    if (traitsOf(scenario).byTier) return status("guide");
-    const field = dedicatedFields[id];
+    if (getSizingBasisTraits(scenario).usesScaleTiers) return status("guide");
+    const field = dedicatedTierFields[id];
     const input = isOn ? null : {[field]: "own"};
     if (scenario[field] !== "auto") return status("chosen", input);
     return status(isOn ? "separate" : "shared", input, describeTierLoad(id, planned, catalog));
@@ -207,8 +207,8 @@ function describeTierLoad(tier: DedicatedTier, planned: Plan, catalog: Catalog):
   const fillRatioAt = createFillRatioEstimator(tier, planned, catalog);
   const currentRatio = fillRatioAt(1);
   const slope = fillRatioAt(2) - currentRatio; // The load grows linearly with the cluster count.
-  const threshold = ruleRow(catalog, "own-nodes-from").value / 100;
-  const clusters = largestClusterDemand(planned)?.clusters ?? 0;
+  const threshold = getRuleRow(catalog, "own-nodes-from").value / 100;
+  const clusters = findLargestClusterDemand(planned)?.clusters ?? 0;
   const from = clusters * (1 + (threshold - currentRatio) / slope);
 
   const hasWorkers = planned.bill.some(({role}) => role === "platform");
@@ -222,7 +222,7 @@ function describeTierLoad(tier: DedicatedTier, planned: Plan, catalog: Catalog):
 
 /** Returns a function that gives a tier's worker fill ratio if the largest management cluster's load is multiplied. */
 function createFillRatioEstimator(tier: DedicatedTier, planned: Plan, catalog: Catalog) {
-  const {id, region, clusters, machines} = largestClusterDemand(planned) ?? {
+  const {id, region, clusters, machines} = findLargestClusterDemand(planned) ?? {
     id: "",
     region: "",
     clusters: 1,
@@ -232,6 +232,10 @@ function createFillRatioEstimator(tier: DedicatedTier, planned: Plan, catalog: C
     evaluateAsNumbers(() => {
       const context = createSizingContext(planned.scenario, catalog);
       const fleetShare = {id, region, clusters: multiplier * clusters, machines: multiplier * machines};
-      return workerFillRatio(tier, demandOf(fleetShare as never, managementNodeCount(context), context), context);
+      return workerFillRatio(
+        tier,
+        estimateClusterDemand(fleetShare as never, managementNodeCount(context), context),
+        context
+      );
     });
 }

@@ -1,22 +1,22 @@
 // Declares the type of a plan, which the pages, the CLI and the library all read.
 
 import type {CostValues} from "../cost/cost.js";
-import type {BoughtValues} from "../cost/purchase-summary.js";
+import type {ProvisionedHardwareValues} from "../cost/purchase-summary.js";
 import type {Evaluated} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import type {LadderRung} from "../sizing/base/guide.js";
+import type {ControlPlaneLadderSizing} from "../sizing/base/guide.js";
 import type {QuotaValues, UncheckedQuotaValues} from "../sizing/fleet/quotas.js";
-import type {FiguresValues} from "../sizing/fleet/size-fleet.js";
+import type {FleetFigureValues} from "../sizing/fleet/size-fleet.js";
 
 /** A complete plan: sizing, quotas, cost and notices. Its JSON follows the schema headroom.plan/2. */
-export interface PlanValues extends FiguresValues {
+export interface PlanValues extends FleetFigureValues {
   /**
    * Reference sizes from source S000's tables, for the whole fleet and the largest management cluster. The BOM ignores
    * them.
    */
   readonly ladder: {
-    readonly fleet: LadderRung;
-    readonly largest: LadderRung;
+    readonly fleet: ControlPlaneLadderSizing;
+    readonly largest: ControlPlaneLadderSizing;
     readonly largestManagementCluster: string;
   };
   /** The fleet's usage of its provider's quotas. The quota that a growing fleet would exhaust first is listed first. */
@@ -26,7 +26,7 @@ export interface PlanValues extends FiguresValues {
   /** The cost of the plan. It is absent if the scenario's price book is not loaded. */
   readonly cost?: CostValues;
   /** The instances, servers and disks that the plan buys. It is absent if the scenario's price book is not loaded. */
-  readonly bought?: BoughtValues;
+  readonly bought?: ProvisionedHardwareValues;
   readonly notices: readonly Notice[];
 }
 

@@ -3,9 +3,13 @@
 import type {Catalog} from "../catalog/tables.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
-import {capiFor} from "../scenario/scenario.js";
-import {componentOf, type Versions, versionOf} from "../sizing/demand/controllers.js";
-import {monthText} from "../text/dates.js";
+import {getDefaultCapiVersion} from "../scenario/scenario.js";
+import {
+  resolveManagerComponent,
+  type CapiVersionSelection,
+  resolveComponentVersion
+} from "../sizing/demand/controllers.js";
+import {formatMonthAndYear} from "../text/dates.js";
 
 /** An infrastructure provider's release from the catalog, with a display name such as "CAPA v2.9". */
 export type ProviderRelease = Catalog["capiVersions"][number] & {readonly name: string};
@@ -16,9 +20,12 @@ export type ProviderContractRemoval = Catalog["capiContracts"][number] & {readon
 /**
  * Returns the scenario's provider release, or `undefined` if the provider is not versioned separately from Cluster API.
  */
-export function providerRelease(scenario: Versions, {capiVersions}: Catalog): ProviderRelease | undefined {
-  const component = componentOf("infrastructure", scenario);
-  const version = component && versionOf(component, scenario);
+export function findProviderRelease(
+  scenario: CapiVersionSelection,
+  {capiVersions}: Catalog
+): ProviderRelease | undefined {
+  const component = resolveManagerComponent("infrastructure", scenario);
+  const version = component && resolveComponentVersion(component, scenario);
   const row = capiVersions.find((candidate) => candidate.component === component && candidate.version === version);
   return row?.builtWith ? {...row, name: `${row.component.toUpperCase()} ${row.version}`} : undefined;
 }
@@ -27,21 +34,24 @@ export function providerRelease(scenario: Versions, {capiVersions}: Catalog): Pr
  * Returns the contract that the provider implements and the Cluster API release that drops it, or `undefined` if none
  * does.
  */
-export function contractEnd(scenario: Versions, catalog: Catalog): ProviderContractRemoval | undefined {
-  const release = providerRelease(scenario, catalog);
+export function findProviderContractRemoval(
+  scenario: CapiVersionSelection,
+  catalog: Catalog
+): ProviderContractRemoval | undefined {
+  const release = findProviderRelease(scenario, catalog);
   const row = catalog.capiContracts.find(({id}) => id === release?.contract);
   return release && row?.endsWith ? {...row, name: release.name} : undefined;
 }
 
-export function versionNotices(scenario: Versions, catalog: Catalog): Notice[] {
-  const release = providerRelease(scenario, catalog);
+export function buildVersionNotices(scenario: CapiVersionSelection, catalog: Catalog): Notice[] {
+  const release = findProviderRelease(scenario, catalog);
   if (!release) return [];
 
   const {name: provider, builtWith, needs, contract, source} = release;
   const {capiVersion: capi} = scenario;
-  const removal = contractEnd(scenario, catalog);
-  const end = removal && {release: removal.endsWith, month: monthText(removal.endsOn ?? "")};
-  const chosen = capi === capiFor(scenario.provider, scenario.providerVersion) ? "by-plan" : "chosen";
+  const removal = findProviderContractRemoval(scenario, catalog);
+  const end = removal && {release: removal.endsWith, month: formatMonthAndYear(removal.endsOn ?? "")};
+  const chosen = capi === getDefaultCapiVersion(scenario.provider, scenario.providerVersion) ? "by-plan" : "chosen";
   const params = {provider, builtWith, capi, contract};
 
   return [

@@ -2,20 +2,20 @@
 
 import {group, least, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {tcoLabel} from "../cost/cost.js";
+import {formatTcoLabel} from "../cost/cost.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {failureRow} from "../failure/failure.js";
-import {type FailureScope, lossesOf} from "../failure/losses.js";
-import {type FailureRow, worstLoss} from "../failure/messages.js";
-import {dateText} from "../growth/dates.js";
+import {analyzeSingleFailure} from "../failure/failure.js";
+import {type FailureScope, computeBlastRadii} from "../failure/losses.js";
+import {type FailureRow, findLargestBlastRadius} from "../failure/messages.js";
+import {formatForecastDate} from "../growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
-import {layoutWords} from "../layout/compare.js";
-import {type LayoutOption, layoutsOf, rejectionReason} from "../layout/layouts.js";
+import {getLayoutLabel} from "../layout/compare.js";
+import {type LayoutOption, planAllLayouts, describeLayoutRejection} from "../layout/layouts.js";
 import {formatMessage} from "../model/messages.js";
 import {isOnExistingHosts} from "../plan/headline.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {type Currency, displayCurrency, formatMoney} from "../text/currency.js";
+import {type Currency, getDisplayCurrency, formatMoney} from "../text/currency.js";
 import {formatList, formatPercent} from "../text/format.js";
 
 /** The cost and blast radius of one layout, as a column of the comparison table. */
@@ -42,7 +42,7 @@ export interface LayoutColumn extends Pick<LayoutOption, "id" | "isCurrent" | "h
 }
 
 /** The comparison of a fleet's layouts up to the planning horizon. */
-export interface LayoutsAhead {
+export interface LayoutForecasts {
   /** The current layout, followed by the other layouts that work. */
   readonly columns: readonly LayoutColumn[];
   /** The design of the other sizing method: the guide's, or the calculated one if the plan follows the guide. */
@@ -59,19 +59,19 @@ export interface LayoutsAhead {
 }
 
 /** Compares the current layout with every other layout that works up to the planning horizon. */
-export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: string): LayoutsAhead {
+export function forecastLayouts(input: ScenarioInput, catalog: Catalog, today: string): LayoutForecasts {
   const forecastScenario = (scenario: ScenarioInput) => forecastGrowth(scenario, catalog, today);
   const currentForecast = forecastScenario(input); // If the layout is on Auto, it may change during this forecast.
   const {clusters, date} = getLastMonth(currentForecast).fleet;
 
-  const candidates = layoutsOf(input, catalog).flatMap((option) => {
+  const candidates = planAllLayouts(input, catalog).flatMap((option) => {
     const {clusters, environments} = option.plan.management;
     const duplicatesSingleLayout =
       clusters === (environments?.length ?? 1) && !["single", "sharded"].includes(option.id);
     if (duplicatesSingleLayout && !option.isCurrent) return [];
     const forecast = option.isCurrent
       ? currentForecast
-      : rejectionReason(option.plan)
+      : describeLayoutRejection(option.plan)
         ? undefined
         : forecastScenario(option.input);
     return buildColumn(option, forecast, catalog);
@@ -83,7 +83,7 @@ export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: stri
   const months = currentForecast.months.length - 1;
   const params = {
     clusters,
-    date: dateText(date),
+    date: formatForecastDate(date),
     names: formatList(columns.flatMap(({name, fault}) => (fault ? [] : name))),
     isSeveral: viable.length > 1,
     unviable: otherSizing.fault && otherSizing.name
@@ -103,7 +103,7 @@ export function layoutsAhead(input: ScenarioInput, catalog: Catalog, today: stri
     caption: formatMessage(catalog, `layouts/${viable.length ? "work" : "none"}`, params),
     faults: faults.filter(Boolean).join(" "),
     sentence: viable.length
-      ? compareWithBestAlternative(columns, months, displayCurrency(input), catalog)
+      ? compareWithBestAlternative(columns, months, getDisplayCurrency(input), catalog)
       : formatMessage(catalog, "layouts/none", params)
   };
 }
@@ -116,7 +116,7 @@ function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string
   } as const;
   const other = {...input, ...changes};
   const planned = plan(other, catalog);
-  const losses = evaluateAsNumbers(() => lossesOf(planned, catalog));
+  const losses = evaluateAsNumbers(() => computeBlastRadii(planned, catalog));
   const option = {
     id: planned.management.layout,
     isCurrent: false,
@@ -143,10 +143,10 @@ function buildColumn(
   const finalCount =
     lastMonth && lastMonth.plan.management.clusters > plan.management.clusters && lastMonth.plan.management.clusters;
   const describeWorstFailure = (scope: FailureScope) =>
-    evaluateAsNumbers(() => failureRow(worstLoss(losses, scope), plan, catalog));
+    evaluateAsNumbers(() => analyzeSingleFailure(findLargestBlastRadius(losses, scope), plan, catalog));
   const clusterFailure = describeWorstFailure("management-cluster");
   const regionFailure = describeWorstFailure("region");
-  const {name, what} = layoutWords(plan, catalog);
+  const {name, what} = getLayoutLabel(plan, catalog);
   const {layout = "auto", managementClusters = "auto", regions} = input;
   const changes: ScenarioInput = {layout, managementClusters, ...(regions && {regions})};
 
@@ -159,17 +159,17 @@ function buildColumn(
       what,
       hypothetical,
       more: finalCount,
-      date: lastMonth && dateText(lastMonth.fleet.date)
+      date: lastMonth && formatForecastDate(lastMonth.fleet.date)
     }),
     regions: plan.management.regions.map(({managementClusters}) => managementClusters),
     changes,
-    fault: rejectionReason(plan) || (lastMonth ? rejectionReason(lastMonth.plan) : ""),
+    fault: describeLayoutRejection(plan) || (lastMonth ? describeLayoutRejection(lastMonth.plan) : ""),
     buy: forecast ? describePurchases(forecast, plan, catalog) : "",
     usd: forecast?.money?.tco,
     monthlyUsd: plan.cost?.eachMonth.plan,
     clusterFailure: summarizeFailure(clusterFailure),
     regionFailure: summarizeFailure(regionFailure),
-    regionShare: worstLoss(losses, "region").clusterShare
+    regionShare: findLargestBlastRadius(losses, "region").clusterShare
   };
 }
 
@@ -204,7 +204,7 @@ function describePurchases(forecast: GrowthForecast, plan: Plan, catalog: Catalo
   return formatMessage(catalog, `layouts-buy/${kind}`, {
     now,
     later: atHorizon > now && atHorizon,
-    date: dateText(fleet.date)
+    date: formatForecastDate(fleet.date)
   });
 }
 
@@ -222,7 +222,7 @@ function compareWithBestAlternative(
   const cheaper = real.filter(({usd = 0}) => current.fault || usd < (current.usd ?? 0));
   const safer = real.filter(({regionShare}) => regionShare < current.regionShare);
   const other = least(cheaper.length ? cheaper : safer, ({usd}) => usd);
-  const params = {label: tcoLabel(months), tco: formatMoney(current.usd ?? 0, currency)};
+  const params = {label: formatTcoLabel(months), tco: formatMoney(current.usd ?? 0, currency)};
   const first = formatMessage(catalog, `layouts/${cheaper.length ? "own" : "cheapest"}`, params);
   if (!other) return first;
   const share = other.regionShare !== current.regionShare && formatPercent(other.regionShare);

@@ -3,21 +3,21 @@
 import type {PriceBookId} from "../catalog/price-books.js";
 import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import type {LimitsForecast} from "../growth/limits-forecast.js";
-import type {ReserveNow} from "../growth/reserve.js";
+import type {LimitsPageForecast} from "../growth/limits-forecast.js";
+import type {InitialReservation} from "../growth/reserve.js";
 import type {DesignZone, SliderKind} from "../plan/design-zones.js";
 import type {GrowthRisk} from "../risk/growth-risk.js";
-import type {Risk} from "../risk/risk.js";
-import type {Outcome, OutcomeAnswer} from "../risk/sensitivity.js";
+import type {RiskReport} from "../risk/risk.js";
+import type {SimulationOutcome, OutcomeSensitivity} from "../risk/sensitivity.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {SliderRange} from "../scenario/slider-range.js";
 import type {FleetInput, FleetSummary} from "../sweep/fleet-summary.js";
 import type {MarginalCost} from "../whatif/marginal-cost.js";
-import type {LayoutsAhead} from "./layout-forecast.js";
-import type {Forecast, OverviewDetails} from "./overview.js";
+import type {LayoutForecasts} from "./layout-forecast.js";
+import type {OverviewForecast, OverviewDetails} from "./overview.js";
 
 /** The scenario, uncertainty and prices that a query applies to. It is plain data, because it is sent to a worker. */
-export interface RiskSetting {
+export interface QueryContext {
   readonly input: ScenarioInput;
   /** A URL query with the simulation settings. Any other parameters in it are ignored. */
   readonly uncertainty: string;
@@ -26,12 +26,12 @@ export interface RiskSetting {
 }
 
 /** A request to the planning worker. `about` selects the calculation. */
-export type Question =
+export type PlannerQuery =
   | {readonly about: "fleets"; readonly fleets: readonly FleetInput[]; readonly isPriced: boolean}
   | {readonly about: "risk"}
   | {readonly about: "marginal"}
   | ({readonly about: "cost" | "limits"} & DatedQuery)
-  | {readonly about: "outcome"; readonly outcome: Outcome}
+  | {readonly about: "outcome"; readonly outcome: SimulationOutcome}
   | ({readonly about: "growth"} & DatedQuery)
   | {readonly about: "zones"; readonly kind: SliderKind; readonly range: SliderRange}
   | ({readonly about: "forecast" | "overview" | "layouts" | "money" | "budget"} & DatedQuery);
@@ -41,38 +41,38 @@ interface DatedQuery {
 }
 
 /** The name of a calculation that the planning worker can run. */
-export type Subject = Question["about"];
+export type PlannerQueryKind = PlannerQuery["about"];
 
 /** The simulation results that the worker returns, without the plan and parameters that a page already has. */
-export type RiskSummary = Omit<Risk, "plan" | "parameters">;
+export type RiskSummary = Omit<RiskReport, "plan" | "parameters">;
 
 /** The result type of each kind of worker query. */
-export interface Answers {
+export interface PlannerQueryResults {
   /** The simulation results, with a message for each of the user's ranges that does not apply to the plan. */
   readonly risk: {readonly risk: RiskSummary; readonly problems: readonly string[]};
-  readonly outcome: OutcomeAnswer;
+  readonly outcome: OutcomeSensitivity;
   readonly growth: GrowthRisk;
   readonly zones: readonly DesignZone[];
   readonly fleets: readonly FleetSummary[];
-  readonly forecast: Forecast;
+  readonly forecast: OverviewForecast;
   readonly overview: OverviewDetails;
-  readonly layouts: LayoutsAhead;
-  readonly money: Pick<GrowthForecast, "money" | "payments"> & {readonly reserve: ReserveNow | undefined};
+  readonly layouts: LayoutForecasts;
+  readonly money: Pick<GrowthForecast, "money" | "payments"> & {readonly reserve: InitialReservation | undefined};
   readonly budget: number | undefined;
   readonly cost: CostForecast | undefined;
   readonly marginal: MarginalCost | undefined;
-  readonly limits: LimitsForecast;
+  readonly limits: LimitsPageForecast;
 }
 
 /** The display name and unit of a simulation outcome. */
-export interface OutcomeWords {
-  readonly outcome: Outcome;
+export interface OutcomeLabel {
+  readonly outcome: SimulationOutcome;
   readonly name: string;
   readonly unit: string;
 }
 
 /** The display names and units of the plan results that can be analyzed. */
-export const resultWords = [
+export const planResultLabels = [
   {outcome: "month", name: "Amortized monthly", unit: "USD a month"},
   {outcome: "nodes", name: "Nodes required", unit: "nodes"},
   {outcome: "vcpu", name: "vCPU required", unit: "vCPU"},
@@ -80,21 +80,21 @@ export const resultWords = [
   {outcome: "storageGB", name: "Disk required", unit: "GB"},
   {outcome: "objectTB", name: "Object storage", unit: "TB"},
   {outcome: "managementClusters", name: "Management clusters", unit: "management clusters"}
-] as const satisfies readonly OutcomeWords[];
+] as const satisfies readonly OutcomeLabel[];
 
 /** Lists the outcomes that a simulation has values for: the plan's results, followed by its limits. */
-export function outcomesOf({results, limits}: Pick<RiskSummary, "results" | "limits">): OutcomeWords[] {
-  const available = resultWords.filter(
+export function listAvailableOutcomes({results, limits}: Pick<RiskSummary, "results" | "limits">): OutcomeLabel[] {
+  const available = planResultLabels.filter(
     ({outcome}) => outcome === "managementClusters" || results[outcome] !== undefined
   );
   const limitOutcomes = limits.map(
-    ({id, label}): OutcomeWords => ({outcome: `limit/${id}`, name: label, unit: "used"})
+    ({id, label}): OutcomeLabel => ({outcome: `limit/${id}`, name: label, unit: "used"})
   );
   return [...available, ...limitOutcomes];
 }
 
 /** Returns the unit to show after an outcome's name, or `undefined` if the name already begins with it. */
-export function unitBeside({name, unit}: Pick<OutcomeWords, "name" | "unit">): string | undefined {
+export function getOutcomeUnitSuffix({name, unit}: Pick<OutcomeLabel, "name" | "unit">): string | undefined {
   if (unit.startsWith("USD")) return "USD";
   return name.toLowerCase().startsWith(unit.toLowerCase()) ? undefined : unit;
 }

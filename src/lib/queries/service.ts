@@ -4,12 +4,12 @@ import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {memoize} from "../engine/memoize.js";
 import {forecastGrowth} from "../growth/forecast.js";
-import {describeReserveNow} from "../growth/reserve.js";
+import {describeInitialReservation} from "../growth/reserve.js";
 import {findDesignZones} from "../plan/design-zones.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {summarizeFleets} from "../sweep/fleet-summary.js";
-import type {Answers, Question, RiskSetting, Subject} from "./protocol.js";
-import type {Drawn} from "./simulation.js";
+import type {PlannerQueryResults, PlannerQuery, QueryContext, PlannerQueryKind} from "./protocol.js";
+import type {ScenarioSimulation} from "./simulation.js";
 
 interface CatalogLoaders {
   readonly catalog: () => Promise<Catalog>;
@@ -17,38 +17,41 @@ interface CatalogLoaders {
 }
 
 /** The service that runs slow calculations for the pages, normally inside a worker. */
-export interface RiskService {
+export interface PlannerQueryService {
   /**
    * Runs one query against a scenario.
    *
    * @throws Error if the catalog or a price book cannot be loaded
    */
-  answer<S extends Subject>(setting: RiskSetting, query: Question & {readonly about: S}): Promise<Answers[S]>;
+  answer<S extends PlannerQueryKind>(
+    setting: QueryContext,
+    query: PlannerQuery & {readonly about: S}
+  ): Promise<PlannerQueryResults[S]>;
 }
 
 /** Creates the query service. It caches the latest simulation, so only the first query about a scenario is slow. */
-export function riskService(tables: CatalogLoaders): RiskService {
+export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryService {
   const catalogFor = createCatalogCache(tables);
   let simulationKey: string | undefined;
-  let simulation: Drawn | undefined;
+  let simulation: ScenarioSimulation | undefined;
 
-  async function getSimulation(setting: RiskSetting): Promise<Drawn> {
+  async function getSimulation(setting: QueryContext): Promise<ScenarioSimulation> {
     const key = JSON.stringify(setting);
     if (key !== simulationKey || !simulation) {
-      simulation = (await import("./simulation.js")).draw(setting, await catalogFor(setting));
+      simulation = (await import("./simulation.js")).simulateScenario(setting, await catalogFor(setting));
       simulationKey = key;
     }
     return simulation;
   }
 
-  async function answer(setting: RiskSetting, query: Question): Promise<Answers[Subject]> {
+  async function answer(setting: QueryContext, query: PlannerQuery): Promise<PlannerQueryResults[PlannerQueryKind]> {
     if (query.about === "risk" || query.about === "outcome" || query.about === "growth")
-      return (await import("./simulation.js")).answerFrom(await getSimulation(setting), query);
+      return (await import("./simulation.js")).answerSimulationQuery(await getSimulation(setting), query);
 
     const {input, uncertainty} = setting;
     const catalog = await catalogFor(setting);
     if (query.about === "layouts")
-      return (await import("./layout-forecast.js")).layoutsAhead(input, catalog, query.today);
+      return (await import("./layout-forecast.js")).forecastLayouts(input, catalog, query.today);
     if (query.about === "zones")
       return findDesignZones(completeScenario(input, catalog), query.kind, query.range, catalog);
     if (query.about === "fleets") return summarizeFleets(input, query.fleets, catalog, query.isPriced);
@@ -56,32 +59,33 @@ export function riskService(tables: CatalogLoaders): RiskService {
       return (await import("../whatif/marginal-cost.js")).computeMarginalCost(input, catalog);
 
     const forecast = forecastCached(input, catalog, query.today);
-    if (query.about === "cost") return (await import("../growth/annual-cost.js")).forecastCost(forecast);
-    if (query.about === "limits") return (await import("../growth/limits-forecast.js")).forecastLimits(forecast);
-    if (query.about === "forecast") return (await import("./overview.js")).summarizeForecast(forecast);
+    if (query.about === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
+    if (query.about === "limits")
+      return (await import("../growth/limits-forecast.js")).buildLimitsPageForecast(forecast);
+    if (query.about === "forecast") return (await import("./overview.js")).buildOverviewForecast(forecast);
     if (query.about === "overview") return (await import("./overview.js")).computeOverviewDetails(forecast);
     if (query.about === "money")
-      return {money: forecast.money, payments: forecast.payments, reserve: describeReserveNow(forecast)};
-    return (await import("../risk/budget.js")).budgetFor(forecast, uncertainty);
+      return {money: forecast.money, payments: forecast.payments, reserve: describeInitialReservation(forecast)};
+    return (await import("../risk/budget.js")).simulateP90BudgetFromQuery(forecast, uncertainty);
   }
 
-  return {answer: answer as RiskService["answer"]};
+  return {answer: answer as PlannerQueryService["answer"]};
 }
 
 /** The latest forecast is cached, because a page sends several queries about the same scenario. */
 const forecastCached = memoize(
-  (input: RiskSetting["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
+  (input: QueryContext["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
   (input, catalog, today) => [catalog, JSON.stringify([input, today])],
   1
 );
 
-function createCatalogCache({catalog, book}: CatalogLoaders): (setting: RiskSetting) => Promise<Catalog> {
+function createCatalogCache({catalog, book}: CatalogLoaders): (setting: QueryContext) => Promise<Catalog> {
   const cache = new Map<string, Promise<Catalog>>();
-  const load = async ({book: requested}: RiskSetting): Promise<Catalog> => {
+  const load = async ({book: requested}: QueryContext): Promise<Catalog> => {
     if (!requested) return catalog();
     const [tables, shipped] = await Promise.all([catalog(), book(requested.id)]);
     if (!requested.own) return {...tables, prices: shipped};
-    const {withOwnBook} = await import("../cost/custom-price-book.js");
+    const {applyCustomPriceBookIfValid: withOwnBook} = await import("../cost/custom-price-book.js");
     return {...tables, prices: withOwnBook(requested.own.text, shipped, requested.own.name)};
   };
   return (setting) => {

@@ -5,44 +5,44 @@ import {memoize} from "../engine/memoize.js";
 import {resolveGrowthSettings} from "../growth/fleet.js";
 import {plan} from "../plan/plan.js";
 import type {GrowthRisk} from "../risk/growth-risk.js";
-import {growthRisk} from "../risk/growth-risk.js";
+import {simulateGrowthRisk} from "../risk/growth-risk.js";
 import {parseUncertainty} from "../risk/link.js";
-import {validSpreads} from "../risk/marks.js";
-import {parametersOf, type UserSpreads} from "../risk/parameters.js";
-import {type RiskRun, riskOf} from "../risk/risk.js";
-import {type Ends, endsOf, outcomeAnswer} from "../risk/sensitivity.js";
-import type {Answers, Question, RiskSetting, Subject} from "./protocol.js";
+import {filterValidDistributions} from "../risk/marks.js";
+import {listSimulationParameters, type DistributionOverrides} from "../risk/parameters.js";
+import {type RiskSimulation, simulatePlanRisk} from "../risk/risk.js";
+import {type RangeEndPlans, planRangeEnds, analyzeSensitivity} from "../risk/sensitivity.js";
+import type {PlannerQueryResults, PlannerQuery, QueryContext, PlannerQueryKind} from "./protocol.js";
 
 /** A completed simulation of one scenario, from which several queries can be answered. */
-export interface Drawn {
+export interface ScenarioSimulation {
   readonly catalog: Catalog;
-  readonly run: RiskRun;
+  readonly run: RiskSimulation;
   /** Returns the plans at both ends of each parameter's range, computing them on first use. */
-  readonly ends: () => Ends;
+  readonly ends: () => RangeEndPlans;
   /** The user's distributions that apply to the plan. */
-  readonly marks: UserSpreads;
+  readonly marks: DistributionOverrides;
   /** A message for each of the user's distributions that was ignored. */
   readonly problems: readonly string[];
 }
 
-type GrowthQuery = Question & {readonly about: "growth"};
+type GrowthQuery = PlannerQuery & {readonly about: "growth"};
 
 /** Simulates a scenario with the uncertainty settings of its link. */
-export function draw({input, uncertainty}: RiskSetting, catalog: Catalog): Drawn {
+export function simulateScenario({input, uncertainty}: QueryContext, catalog: Catalog): ScenarioSimulation {
   const {uncertainty: requested} = parseUncertainty(uncertainty);
   const planned = plan(input, catalog);
-  const {marks, problems} = validSpreads(requested.marks, parametersOf(planned, catalog, {}));
-  const run = riskOf(input, catalog, {marks, seed: requested.seed, draws: requested.draws});
-  return {catalog, run, ends: memoize(() => endsOf(input, catalog, run.risk.parameters)), marks, problems};
+  const {marks, problems} = filterValidDistributions(requested.marks, listSimulationParameters(planned, catalog, {}));
+  const run = simulatePlanRisk(input, catalog, {marks, seed: requested.seed, draws: requested.draws});
+  return {catalog, run, ends: memoize(() => planRangeEnds(input, catalog, run.risk.parameters)), marks, problems};
 }
 
 /** Answers a risk, sensitivity or growth query from a completed simulation. */
-export function answerFrom(
-  simulation: Drawn,
-  query: Extract<Question, {about: "risk" | "outcome" | "growth"}>
-): Answers[Subject] {
+export function answerSimulationQuery(
+  simulation: ScenarioSimulation,
+  query: Extract<PlannerQuery, {about: "risk" | "outcome" | "growth"}>
+): PlannerQueryResults[PlannerQueryKind] {
   const {run, problems} = simulation;
-  if (query.about === "outcome") return outcomeAnswer(query.outcome, run, simulation.ends());
+  if (query.about === "outcome") return analyzeSensitivity(query.outcome, run, simulation.ends());
   if (query.about === "growth") return answerGrowthQuery(query, simulation);
   const {plan: _plan, parameters: _parameters, ...risk} = run.risk;
   return {risk, problems};
@@ -51,8 +51,8 @@ export function answerFrom(
 /** A forecast needs fewer simulations than a single plan, because every month reuses the same samples. */
 const MAX_GROWTH_SIMULATIONS = 500;
 
-function answerGrowthQuery({today}: GrowthQuery, {catalog, run, marks}: Drawn): GrowthRisk {
+function answerGrowthQuery({today}: GrowthQuery, {catalog, run, marks}: ScenarioSimulation): GrowthRisk {
   const growth = resolveGrowthSettings(run.risk.plan.scenario, today);
   const {draws, seed} = run.risk;
-  return growthRisk(growth, catalog, {marks, seed, draws: Math.min(draws, MAX_GROWTH_SIMULATIONS)});
+  return simulateGrowthRisk(growth, catalog, {marks, seed, draws: Math.min(draws, MAX_GROWTH_SIMULATIONS)});
 }

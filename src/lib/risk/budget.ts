@@ -7,12 +7,12 @@ import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import type {GrowthMonth} from "../growth/inventory.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import type {DrawnPlans} from "./draws.js";
-import {drawnPlansAt} from "./growth-risk.js";
+import type {SimulatedPlans} from "./draws.js";
+import {simulateForecastMonths} from "./growth-risk.js";
 import {parseUncertainty} from "./link.js";
-import {validSpreads} from "./marks.js";
-import {certainAsData, parametersOf, type Uncertainty} from "./parameters.js";
-import {roundDrawn, summaryOf} from "./summary.js";
+import {filterValidDistributions} from "./marks.js";
+import {defaultSimulationSettings, listSimulationParameters, type SimulationSettings} from "./parameters.js";
+import {roundSimulatedValue, summarizeSamples} from "./summary.js";
 
 /**
  * Returns the P90 budget in USD: the TCO that 90% of simulations stay below, to three digits and never below the plan's
@@ -20,16 +20,16 @@ import {roundDrawn, summaryOf} from "./summary.js";
  * plan's purchases, monthly payments and depreciation by how much those two months differ from the plan. New servers
  * keep the plan's model and packing gaps.
  */
-export function budgetOf(
+export function simulateP90Budget(
   {growth, months, money, catalog}: GrowthForecast,
-  uncertainty: Uncertainty = certainAsData
+  uncertainty: SimulationSettings = defaultSimulationSettings
 ): number | undefined {
   if (!money) return undefined;
 
   const ends = [0, money.months].map((month) => {
     const {scenario, cost} = (months[month] as GrowthMonth).plan;
     const fixedCatalog = withFixedPacking(cost?.hosts, catalog);
-    const [plans] = drawnPlansAt([month], growth, fixedCatalog, uncertainty) as [DrawnPlans];
+    const [plans] = simulateForecastMonths([month], growth, fixedCatalog, uncertainty) as [SimulatedPlans];
     return {results: plans.results, cost: plan(scenario, fixedCatalog).cost};
   });
 
@@ -53,17 +53,17 @@ export function budgetOf(
       (money.atStart + money.later) * purchases + money.allMonths * (costRatio("eachMonth", draw, sum) || 1);
     return payments + (money.depreciation && money.depreciation * hardwareRatio(draw));
   });
-  return Math.max(Math.round(money.tco), roundDrawn(summaryOf(totals)?.p90 ?? 0));
+  return Math.max(Math.round(money.tco), roundSimulatedValue(summarizeSamples(totals)?.p90 ?? 0));
 }
 
 /** Returns the P90 budget in USD using the uncertainty settings of a URL query. Invalid ranges are ignored. */
-export function budgetFor(forecast: GrowthForecast, query: string): number | undefined {
+export function simulateP90BudgetFromQuery(forecast: GrowthForecast, query: string): number | undefined {
   const {uncertainty} = parseUncertainty(query);
-  const {marks} = validSpreads(
+  const {marks} = filterValidDistributions(
     uncertainty.marks,
-    parametersOf(plan(forecast.growth.scenario, forecast.catalog), forecast.catalog, {})
+    listSimulationParameters(plan(forecast.growth.scenario, forecast.catalog), forecast.catalog, {})
   );
-  return budgetOf(forecast, {...uncertainty, marks});
+  return simulateP90Budget(forecast, {...uncertainty, marks});
 }
 
 /** A growth forecast together with its P90 budget. */
@@ -73,7 +73,7 @@ export interface BudgetedForecast extends GrowthForecast {
 }
 
 /** Forecasts a scenario and adds its P90 budget. Passing a known budget skips the simulation. */
-export function budgeted(
+export function forecastWithBudget(
   input: ScenarioInput,
   catalog: Catalog,
   today: string,
@@ -81,5 +81,5 @@ export function budgeted(
   knownBudget?: number
 ): BudgetedForecast {
   const forecast = forecastGrowth(input, catalog, today);
-  return Object.assign(forecast, {budget: knownBudget ?? budgetFor(forecast, query)});
+  return Object.assign(forecast, {budget: knownBudget ?? simulateP90BudgetFromQuery(forecast, query)});
 }

@@ -1,24 +1,24 @@
 // Evaluates the model for many simulations at once. Each uncertain number is a column with one value per simulation,
 // and simulations that take a different branch are set aside for a later run.
 
-import {largest, product, smallest} from "../engine/common-formulas.js";
+import {maxFormula, productFormula, minFormula} from "../engine/common-formulas.js";
 import type {Formula} from "../engine/formula.js";
-import {type Series, workOutAll} from "../engine/formula-compiler.js";
+import {type OperandSamples, evaluateFormulaOnSamples} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
 import {type Evaluator, numberEvaluator, type SampleColumn, type SourcedRow} from "../engine/value.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {interpolated, unrounded} from "../sizing/base/guide.js";
-import type {Parameter, UncertainField} from "./parameters.js";
+import {roundedInterpolationFormula, linearInterpolationFormula} from "../sizing/base/guide.js";
+import type {SimulationParameter, UncertainField} from "./parameters.js";
 
 /** A model value across simulations: one number if it is the same in all of them, or else a column of values. */
-export type Drawn = number | SampleColumn;
+export type SampledValue = number | SampleColumn;
 
 /** A choice with more operands than this selects instances or packs hosts, which is slow enough to be worth caching. */
 const MAX_UNCACHED_OPERANDS = 6;
 
 /** One evaluation of the model over a batch of simulations. */
 export interface ColumnRun {
-  readonly way: Evaluator<Drawn>;
+  readonly evaluator: Evaluator<SampledValue>;
   /** Returns the positions of the simulations that have taken the majority branch at every choice so far. */
   readonly active: () => Int32Array;
   /** Returns the positions of the simulations that must be run again, grouped by the branch that they took. */
@@ -32,7 +32,7 @@ export interface ColumnRun {
  * @param leaves creates the readers for scenario inputs and table cells, which return sampled values as columns
  * @param draws the number of simulations in the run
  */
-export function startRun(
+export function startColumnRun(
   leaves: (apply: ApplyFormula) => ModelInputs,
   draws: number,
   nextColumn: () => SampleColumn
@@ -41,7 +41,7 @@ export function startRun(
   const deferred: Int32Array[] = [];
 
   const first = ({values}: SampleColumn) => values[active[0] ?? 0] ?? 0;
-  const compute = (formula: Formula, operands: readonly Drawn[]): Drawn => {
+  const compute = (formula: Formula, operands: readonly SampledValue[]): SampledValue => {
     const column = nextColumn();
     fillColumn(column.values, formula, operands, active);
     return isConstant(column.values, active) ? first(column) : column;
@@ -70,25 +70,25 @@ export function startRun(
     return choice;
   };
 
-  const evaluator: Evaluator<Drawn> = {
+  const evaluator: Evaluator<SampledValue> = {
     ...leaves(apply),
     apply,
-    choose: (pick, operands) =>
+    branch: (pick, operands) =>
       operands.every(isNumber) ? pick(...operands) : followMajority(createChoiceReader(pick, operands, active)),
-    always: (test, operands) => {
+    holdsForAll: (test, operands) => {
       if (operands.every(isNumber)) return test(...operands);
       const numbers = createOperandReader(operands);
       return active.every((draw) => test(...numbers(draw)));
     },
-    placedAt: (_place, value) => value,
-    shown: first
+    withLocation: (_place, value) => value,
+    pickRepresentative: first
   };
-  return {way: evaluator, active: () => active, deferred: () => deferred};
+  return {evaluator, active: () => active, deferred: () => deferred};
 }
 
-const isNumber = (value: Drawn) => typeof value === "number";
+const isNumber = (value: SampledValue) => typeof value === "number";
 
-const toCacheKey = (value: Drawn) => (isNumber(value) ? value : `#${value.id}`);
+const toCacheKey = (value: SampledValue) => (isNumber(value) ? value : `#${value.id}`);
 
 function isConstant(values: Float64Array, active: Int32Array): boolean {
   const first = values[active[0] ?? 0];
@@ -96,23 +96,23 @@ function isConstant(values: Float64Array, active: Int32Array): boolean {
   return true;
 }
 
-function toSeries(operand: Drawn): Series {
+function toSeries(operand: SampledValue): OperandSamples {
   return isNumber(operand) ? {values: Float64Array.of(operand), step: 0} : {values: operand.values, step: 1};
 }
 
 function fillColumn(
   out: Float64Array,
   {apply, calculation}: Formula,
-  operands: readonly Drawn[],
+  operands: readonly SampledValue[],
   active: Int32Array
 ): void {
   const numbers = createOperandReader(operands);
-  if (calculation) workOutAll(out, calculation(operands.length), operands.map(toSeries), active);
+  if (calculation) evaluateFormulaOnSamples(out, calculation(operands.length), operands.map(toSeries), active);
   else for (const draw of active) out[draw] = apply(...numbers(draw));
 }
 
 /** Returns a reader for the operands of one simulation. It reuses a single array to avoid allocations. */
-function createOperandReader(operands: readonly Drawn[]): (draw: number) => number[] {
+function createOperandReader(operands: readonly SampledValue[]): (draw: number) => number[] {
   const numbers = operands.map((operand) => (isNumber(operand) ? operand : 0));
   const columns = operands.flatMap((operand, position) =>
     isNumber(operand) ? [] : [{place: position, values: operand.values}]
@@ -125,7 +125,7 @@ function createOperandReader(operands: readonly Drawn[]): (draw: number) => numb
 
 function createChoiceReader<T>(
   pick: (...numbers: number[]) => T,
-  operands: readonly Drawn[],
+  operands: readonly SampledValue[],
   active: Int32Array
 ): (draw: number) => T {
   const numbers = createOperandReader(operands);
@@ -144,9 +144,9 @@ function hasRepeats(values: Float64Array, active: Int32Array): boolean {
   return new Set(Array.from(sample, (draw) => values[draw])).size < sample.length;
 }
 
-type ApplyFormula = (formula: Formula, operands: readonly Drawn[]) => Drawn;
+type ApplyFormula = (formula: Formula, operands: readonly SampledValue[]) => SampledValue;
 
-type ModelInputs = Pick<Evaluator<Drawn>, "fromScenario" | "fromTable">;
+type ModelInputs = Pick<Evaluator<SampledValue>, "fromScenario" | "fromTable">;
 
 const levels: readonly string[] = ["low", "likely", "high"];
 const rangeColumn = /^(nodes|vcpu|memoryGiB|storageGB|objectTB|overhead)(Low|High)$/;
@@ -157,28 +157,28 @@ const rangeColumn = /^(nodes|vcpu|memoryGiB|storageGB|objectTB|overhead)(Low|Hig
  * @param density the machines per cluster, or `undefined` if the scenario sets its own machine count
  * @param value returns the sampled value of the parameter at an index
  */
-export function modelInputsFrom(
+export function createSampledInputReaders(
   scenario: Scenario,
   density: number | undefined,
-  parameters: readonly Parameter[],
-  value: (parameter: number) => Drawn,
+  parameters: readonly SimulationParameter[],
+  value: (parameter: number) => SampledValue,
   apply: ApplyFormula
 ): ModelInputs {
   const {rows, drawn: sampledFields, factor} = indexParameters(parameters);
-  const readField = (field: UncertainField): Drawn => {
+  const readField = (field: UncertainField): SampledValue => {
     const parameter = sampledFields.get(field);
     return parameter === undefined ? Number(scenario[field]) : value(parameter);
   };
-  const machines = (): Drawn => {
+  const machines = (): SampledValue => {
     if (density === undefined || sampledFields.has("machines"))
-      return apply(largest, [readField("clusters"), readField("machines")]);
-    return apply(smallest, [apply(product, [readField("clusters"), density]), fields.machines.max]);
+      return apply(maxFormula, [readField("clusters"), readField("machines")]);
+    return apply(minFormula, [apply(productFormula, [readField("clusters"), density]), fields.machines.max]);
   };
-  const inRange = (parameter: number, file: string, row: SourcedRow, column: string): Drawn | undefined => {
+  const inRange = (parameter: number, file: string, row: SourcedRow, column: string): SampledValue | undefined => {
     const [, stem] = rangeColumn.exec(column) ?? [];
     if (stem === undefined) return undefined;
     const end = (name: "Low" | "High") => numberEvaluator.fromTable(file, row, `${stem}${name}` as never);
-    const between = stem === "overhead" ? unrounded : interpolated;
+    const between = stem === "overhead" ? linearInterpolationFormula : roundedInterpolationFormula;
     return apply(between, [value(parameter), end("Low"), end("High")]);
   };
 
@@ -193,12 +193,12 @@ export function modelInputsFrom(
       const entry = rows.get(row);
       if (entry?.way === "value" && levels.includes(column)) return value(entry.parameter);
       if (entry?.way === "share") return inRange(entry.parameter, file, row, column) ?? baseValue;
-      return factor !== undefined && column === "usd" ? apply(product, [baseValue, value(factor)]) : baseValue;
+      return factor !== undefined && column === "usd" ? apply(productFormula, [baseValue, value(factor)]) : baseValue;
     }
   };
 }
 
-function indexParameters(parameters: readonly Parameter[]) {
+function indexParameters(parameters: readonly SimulationParameter[]) {
   const rows = new Map<SourcedRow, {parameter: number; way: "value" | "share"}>();
   const sampledFields = new Map<string, number>();
   let factor: number | undefined;

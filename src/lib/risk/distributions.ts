@@ -3,10 +3,10 @@
 import type {Estimate} from "../engine/estimates.js";
 
 /** The uncertainty of a parameter, as a PERT distribution or as three known percentiles. */
-export type Distribution = PertSpread | PercentileDistribution;
+export type Distribution = PertDistribution | PercentileDistribution;
 
 /** A PERT distribution, defined by its lowest, most likely and highest value. */
-export type PertSpread = {readonly kind: "pert"} & Estimate;
+export type PertDistribution = {readonly kind: "pert"} & Estimate;
 
 /** A distribution that is defined by its 10th, 50th and 90th percentiles. */
 type PercentileDistribution = {readonly kind: "quantiles"} & Readonly<Record<"p10" | "p50" | "p90", number>>;
@@ -20,25 +20,25 @@ const CELLS = 400;
 const LOGIT_OF_P90 = Math.log(9);
 
 /** Returns the central value of a distribution: the mode for PERT, or else the median. */
-export const middleOf = (distribution: Distribution): number => pointsOf(distribution)[1];
+export const getCentralValue = (distribution: Distribution): number => getDistributionPoints(distribution)[1];
 
 /** Returns whether a distribution has only one possible value. */
-export function isFixed(distribution: Distribution): boolean {
-  const [from, , to] = pointsOf(distribution);
+export function isSingleValued(distribution: Distribution): boolean {
+  const [from, , to] = getDistributionPoints(distribution);
   return from === to;
 }
 
 /** Returns the three values that define a distribution, in ascending order. */
-export function pointsOf(distribution: Distribution): [number, number, number] {
+export function getDistributionPoints(distribution: Distribution): [number, number, number] {
   return distribution.kind === "pert"
     ? [distribution.low, distribution.likely, distribution.high]
     : [distribution.p10, distribution.p50, distribution.p90];
 }
 
 /** Returns an error message if a distribution's points are missing or unordered, or else `undefined`. */
-export function spreadProblem(distribution: Distribution): string | undefined {
+export function findDistributionProblem(distribution: Distribution): string | undefined {
   const names = distribution.kind === "pert" ? ["low", "likely", "high"] : ["P10", "P50", "P90"];
-  const points = pointsOf(distribution);
+  const points = getDistributionPoints(distribution);
   const missing = points.findIndex((point) => !Number.isFinite(point));
   if (missing >= 0) return `must have a number for ${names[missing]}, got ${points[missing]}`;
   const unordered = points.findIndex((point, index) => index > 0 && point < (points[index - 1] ?? point));
@@ -55,8 +55,8 @@ export function spreadProblem(distribution: Distribution): string | undefined {
  *
  * @param probabilities probabilities between 0 and 1, in ascending order
  */
-export function quantilesOf(distribution: Distribution, probabilities: Float64Array): Float64Array {
-  if (isFixed(distribution)) return new Float64Array(probabilities.length).fill(middleOf(distribution));
+export function computeQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
+  if (isSingleValued(distribution)) return new Float64Array(probabilities.length).fill(getCentralValue(distribution));
   return distribution.kind === "pert"
     ? pertQuantiles(distribution, probabilities)
     : logisticQuantiles(distribution, probabilities);
@@ -66,25 +66,27 @@ export function quantilesOf(distribution: Distribution, probabilities: Float64Ar
  * Returns the quantiles of a model constant. If its range spans orders of magnitude, PERT applies to the logarithm.
  * Otherwise the high end, which is often a single old measurement, would outweigh the most likely value.
  */
-export function quantilesOfFigure(distribution: Distribution, probabilities: Float64Array): Float64Array {
+export function computeConstantQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
   if (
     distribution.kind === "quantiles" ||
     distribution.low <= 0 ||
     distribution.high <= LOG_SCALE_RATIO * distribution.low
   )
-    return quantilesOf(distribution, probabilities);
+    return computeQuantiles(distribution, probabilities);
   const {kind, low, likely, high} = distribution;
-  return quantilesOf({kind, low: Math.log(low), likely: Math.log(likely), high: Math.log(high)}, probabilities).map(
-    Math.exp
-  );
+  return computeQuantiles(
+    {kind, low: Math.log(low), likely: Math.log(likely), high: Math.log(high)},
+    probabilities
+  ).map(Math.exp);
 }
 
 /**
  * Returns the quantiles of a price, with the most likely price as the median. A price can rise further than it can
  * fall, but most buyers pay the likely price, so a plan at likely prices should be in the middle of its simulations.
  */
-export function quantilesOfPrice(distribution: Distribution, probabilities: Float64Array): Float64Array {
-  if (distribution.kind === "quantiles" || isFixed(distribution)) return quantilesOf(distribution, probabilities);
+export function computePriceQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
+  if (distribution.kind === "quantiles" || isSingleValued(distribution))
+    return computeQuantiles(distribution, probabilities);
   const below = probabilityBelowMode(distribution);
   const recentered = probabilities.map((probability) =>
     probability < 0.5 ? 2 * probability * below : below + (2 * probability - 1) * (1 - below)
@@ -92,7 +94,7 @@ export function quantilesOfPrice(distribution: Distribution, probabilities: Floa
   return pertQuantiles(distribution, recentered);
 }
 
-function probabilityBelowMode({low, likely, high}: PertSpread): number {
+function probabilityBelowMode({low, likely, high}: PertDistribution): number {
   const mode = (likely - low) / (high - low);
   const {density, cumulative} = tabulatePert(mode);
   let cell = 0;
@@ -110,7 +112,7 @@ function logisticQuantiles({p10, p50, p90}: PercentileDistribution, probabilitie
   });
 }
 
-function pertQuantiles({low, likely, high}: PertSpread, probabilities: Float64Array): Float64Array {
+function pertQuantiles({low, likely, high}: PertDistribution, probabilities: Float64Array): Float64Array {
   const span = high - low;
   const {density, cumulative} = tabulatePert((likely - low) / span);
   const values = new Float64Array(probabilities.length);

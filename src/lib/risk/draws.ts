@@ -5,49 +5,59 @@ import {uniformFloat64} from "pure-rand/distribution/uniformFloat64";
 import {uniformInt} from "pure-rand/distribution/uniformInt";
 import {xoroshiro128plus} from "pure-rand/generator/xoroshiro128plus";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitClass, limitClasses, tierIds} from "../catalog/vocabulary.js";
-import {monthlyCost} from "../cost/cost.js";
-import {pricingFor} from "../cost/pricing.js";
+import {type LimitClass, limitClasses, guideTierIds} from "../catalog/vocabulary.js";
+import {computeCostTotals} from "../cost/cost.js";
+import {createPricingContext} from "../cost/pricing.js";
 import type {Formula} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
 import {
   type Evaluator,
-  type Holding,
+  type WithValueType,
   numberEvaluator,
   type SampleColumn,
   type Value,
   withEvaluator
 } from "../engine/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
-import {completeScenario, defaultMachines} from "../scenario/scenario.js";
-import {type FiguresValues, sizeFleet} from "../sizing/fleet/size-fleet.js";
-import {checksum} from "../text/parse.js";
-import {type Drawn, modelInputsFrom, startRun} from "./columns.js";
-import {pointsOf, quantilesOf, quantilesOfFigure, quantilesOfPrice} from "./distributions.js";
-import {boundsOf, type Parameter} from "./parameters.js";
+import {completeScenario, getDefaultMachineCount} from "../scenario/scenario.js";
+import {type FleetFigureValues, sizeFleet} from "../sizing/fleet/size-fleet.js";
+import {computeChecksum} from "../text/parse.js";
+import {type SampledValue, createSampledInputReaders, startColumnRun} from "./columns.js";
+import {
+  getDistributionPoints,
+  computeQuantiles,
+  computeConstantQuantiles,
+  computePriceQuantiles
+} from "./distributions.js";
+import {getParameterBounds, type SimulationParameter} from "./parameters.js";
 
 /** The hardware totals that are recorded for each simulation. */
-export const hardwareKeys = ["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
+export const simulatedHardwareKeys = ["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
 /** The costs that are recorded for each simulation: amortized monthly, upfront and recurring. */
-export const costKeys = ["month", "upfront", "eachMonth"] as const;
+export const simulatedCostKeys = ["month", "upfront", "eachMonth"] as const;
 /** All plan results that are recorded for each simulation. */
-export const resultKeys = [...hardwareKeys, "managementClusters", ...costKeys, "tier"] as const;
+export const simulatedResultKeys = [
+  ...simulatedHardwareKeys,
+  "managementClusters",
+  ...simulatedCostKeys,
+  "tier"
+] as const;
 /** The name of one recorded simulation result. */
-export type ResultKey = (typeof resultKeys)[number];
+export type SimulatedResultKey = (typeof simulatedResultKeys)[number];
 
 /** The parameter values for a set of simulations. */
-export interface Draws {
+export interface SimulationInputs {
   readonly count: number;
-  readonly parameters: readonly Parameter[];
+  readonly parameters: readonly SimulationParameter[];
   /** Returns the value in each simulation of the parameter at an index. */
-  readonly valuesOf: (parameter: number) => Float64Array;
+  readonly getValues: (parameter: number) => Float64Array;
 }
 
 /** The results of a set of simulations. Each array has one value per simulation. */
-export interface DrawnPlans {
+export interface SimulatedPlans {
   readonly count: number;
   /** The values of each result. Costs are in USD, and are NaN without a price book. */
-  readonly results: Readonly<Record<ResultKey, Float64Array>>;
+  readonly results: Readonly<Record<SimulatedResultKey, Float64Array>>;
   /** The utilization of each limit by its ID. It is NaN in simulations to which the limit does not apply. */
   readonly utilisation: ReadonlyMap<string, Float64Array>;
   /** The number of management clusters that the limits of each class require. */
@@ -65,14 +75,14 @@ export interface DrawnPlans {
 const MIN_BATCH_SIZE = 3;
 
 /** Plans every simulation. Each result equals what `plan()` returns for the same parameter values. */
-export function drawPlans(input: ScenarioInput, catalog: Catalog, draws: Draws): DrawnPlans {
+export function simulatePlans(input: ScenarioInput, catalog: Catalog, draws: SimulationInputs): SimulatedPlans {
   const recorder = createRecorder(draws.count, catalog);
   const used = runSimulations(input, catalog, draws, recorder.record);
   return {...recorder.plans(), used};
 }
 
 /** Returns the amortized monthly cost of every simulation in USD. The values are NaN without a price book. */
-export function drawMonths(input: ScenarioInput, catalog: Catalog, draws: Draws): Float64Array {
+export function simulateMonthlyCosts(input: ScenarioInput, catalog: Catalog, draws: SimulationInputs): Float64Array {
   const months = new Float64Array(draws.count).fill(Number.NaN);
   runSimulations(input, catalog, draws, ({month}, group, positions) => {
     if (month !== undefined) copyResults(months, month, group, positions);
@@ -80,7 +90,11 @@ export function drawMonths(input: ScenarioInput, catalog: Catalog, draws: Draws)
   return months;
 }
 
-type RecordResults = (run: Holding<FigureRun, Drawn>, group: Int32Array, positions: Int32Array) => void;
+type RecordResults = (
+  run: WithValueType<SizingAndCost, SampledValue>,
+  group: Int32Array,
+  positions: Int32Array
+) => void;
 
 /**
  * Plans all simulations together, one formula at a time. Simulations that take another branch, such as a different
@@ -91,11 +105,12 @@ type RecordResults = (run: Holding<FigureRun, Drawn>, group: Int32Array, positio
 function runSimulations(
   input: ScenarioInput,
   catalog: Catalog,
-  draws: Draws,
+  draws: SimulationInputs,
   record: RecordResults
 ): ReadonlySet<number> {
   const scenario = completeScenario(input, catalog);
-  const density = input.machines === undefined && !input.classes?.length ? defaultMachines(1, catalog) : undefined;
+  const density =
+    input.machines === undefined && !input.classes?.length ? getDefaultMachineCount(1, catalog) : undefined;
 
   // A run creates hundreds of columns, so later runs reuse them.
   const columnAt = memoize(
@@ -106,13 +121,13 @@ function runSimulations(
   const used = new Set<number>();
   const readParameter = (parameter: number) => {
     used.add(parameter);
-    return draws.valuesOf(parameter);
+    return draws.getValues(parameter);
   };
 
   const planOne = (draw: number) => {
     const value = (parameter: number) => readParameter(parameter)[draw] as number;
-    const leaves = modelInputsFrom(scenario, density, draws.parameters, value, applyInNumbers);
-    const run = withEvaluator({...singleSimulationEvaluator, ...leaves}, () => figureRun(scenario, catalog));
+    const leaves = createSampledInputReaders(scenario, density, draws.parameters, value, applyInNumbers);
+    const run = withEvaluator({...singleSimulationEvaluator, ...leaves}, () => computeSizingAndCost(scenario, catalog));
     record(run, Int32Array.of(draw), Int32Array.of(0));
   };
 
@@ -120,12 +135,12 @@ function runSimulations(
     let columns = 0;
     const next = () => columnAt(columns++);
     const value = memoize((parameter: number) => gatherColumn(readParameter(parameter), group, next()));
-    const run = startRun(
-      (apply) => modelInputsFrom(scenario, density, draws.parameters, value, apply),
+    const run = startColumnRun(
+      (apply) => createSampledInputReaders(scenario, density, draws.parameters, value, apply),
       group.length,
       next
     );
-    const planned = withEvaluator(run.way, () => figureRun(scenario, catalog));
+    const planned = withEvaluator(run.evaluator, () => computeSizingAndCost(scenario, catalog));
     record(planned, group, run.active());
     return run.deferred().map((positions) => positions.map((position) => group[position] as number));
   };
@@ -139,26 +154,29 @@ function runSimulations(
 }
 
 /** The number evaluator also works on sampled values, because in a single simulation all of them are plain numbers. */
-const singleSimulationEvaluator = numberEvaluator as unknown as Evaluator<Drawn>;
-const applyInNumbers = (formula: Formula, operands: readonly Drawn[]) =>
+const singleSimulationEvaluator = numberEvaluator as unknown as Evaluator<SampledValue>;
+const applyInNumbers = (formula: Formula, operands: readonly SampledValue[]) =>
   formula.apply(...(operands as readonly number[]));
 
 /** Copies the values of a group of simulations into a column, or returns one number if they are all equal. */
-function gatherColumn(values: Float64Array, group: Int32Array, target: SampleColumn): Drawn {
+function gatherColumn(values: Float64Array, group: Int32Array, target: SampleColumn): SampledValue {
   for (let position = 0; position < group.length; position++)
     target.values[position] = values[group[position] as number] as number;
   const [first = Number.NaN] = target.values;
   return target.values.subarray(0, group.length).every((value) => value === first) ? first : target;
 }
 
-function copyResults(target: Float64Array, value: Drawn, group: Int32Array, positions: Int32Array): void {
+function copyResults(target: Float64Array, value: SampledValue, group: Int32Array, positions: Int32Array): void {
   for (const position of positions)
     target[group[position] as number] = typeof value === "number" ? value : (value.values[position] as number);
 }
 
 function createRecorder(count: number, {limits}: Catalog) {
   const empty = () => new Float64Array(count).fill(Number.NaN);
-  const results = Object.fromEntries(resultKeys.map((key) => [key, empty()])) as Record<ResultKey, Float64Array>;
+  const results = Object.fromEntries(simulatedResultKeys.map((key) => [key, empty()])) as Record<
+    SimulatedResultKey,
+    Float64Array
+  >;
   const needed = Object.fromEntries(limitClasses.map((name) => [name, empty()])) as Record<LimitClass, Float64Array>;
   const limitIds = limits.map(({id}) => id);
   const utilisation = new Map<string, Float64Array>();
@@ -167,12 +185,12 @@ function createRecorder(count: number, {limits}: Catalog) {
   let incomplete = 0;
 
   const record: RecordResults = ({figures, incomplete: isIncomplete, ...usd}, group, positions) => {
-    const store = (target: Float64Array, value: Drawn) => copyResults(target, value, group, positions);
+    const store = (target: Float64Array, value: SampledValue) => copyResults(target, value, group, positions);
     const {totals, management, tier} = figures;
-    for (const key of hardwareKeys) store(results[key], totals[key].plan);
+    for (const key of simulatedHardwareKeys) store(results[key], totals[key].plan);
     store(results.managementClusters, management.clusters);
-    store(results.tier, tierIds.indexOf(tier.id));
-    for (const key of costKeys) store(results[key], usd[key] ?? Number.NaN);
+    store(results.tier, guideTierIds.indexOf(tier.id));
+    for (const key of simulatedCostKeys) store(results[key], usd[key] ?? Number.NaN);
     for (const name of limitClasses) store(needed[name], figures.needed[name].managementClusters);
     for (const limit of figures.limits) {
       const column = utilisation.get(limit.id) ?? empty();
@@ -198,8 +216,8 @@ function createRecorder(count: number, {limits}: Catalog) {
 }
 
 /** The sizing and cost of one plan, without its text. Costs are in USD, and are `undefined` without a price book. */
-export interface FigureRun {
-  readonly figures: Pick<FiguresValues, "tier" | "management" | "totals" | "limits" | "needed">;
+export interface SizingAndCost {
+  readonly figures: Pick<FleetFigureValues, "tier" | "management" | "totals" | "limits" | "needed">;
   readonly month: Value | undefined;
   readonly upfront: Value | undefined;
   readonly eachMonth: Value | undefined;
@@ -208,12 +226,12 @@ export interface FigureRun {
 }
 
 /** Sizes and prices a scenario without formatting any text, for callers that evaluate many plans. */
-export function figureRun(scenario: Scenario, catalog: Catalog): FigureRun {
+export function computeSizingAndCost(scenario: Scenario, catalog: Catalog): SizingAndCost {
   const {figures} = sizeFleet(scenario, catalog);
   // Read the lazy properties now, while the evaluator can still defer simulations that branch differently.
   const {tier, management, totals, limits, needed} = figures;
-  const pricing = pricingFor(scenario, catalog);
-  const cost = pricing && monthlyCost(figures, pricing);
+  const pricing = createPricingContext(scenario, catalog);
+  const cost = pricing && computeCostTotals(figures, pricing);
   return {
     figures: {tier, management, totals, limits, needed},
     month: cost?.month.plan,
@@ -224,41 +242,45 @@ export function figureRun(scenario: Scenario, catalog: Catalog): FigureRun {
 }
 
 /** Parameter values that were sampled at random from a seed. */
-export interface Sample extends Draws {
+export interface ParameterSample extends SimulationInputs {
   readonly seed: number;
   /** Returns the rank, starting at 0, of each simulation's value of the parameter at an index. */
-  readonly ranksOf: (parameter: number) => Uint32Array;
+  readonly getRanks: (parameter: number) => Uint32Array;
 }
 
 /** Samples the parameters. Each is sampled on first use, because a plan depends on only some of them. */
-export function sampleOf(parameters: readonly Parameter[], count: number, seed: number): Sample {
-  const draw = (index: number) => sampleParameterCached(parameters[index] as Parameter, seed, count);
-  return {count, seed, parameters, valuesOf: (index) => draw(index).values, ranksOf: (index) => draw(index).ranks};
+export function sampleParameters(
+  parameters: readonly SimulationParameter[],
+  count: number,
+  seed: number
+): ParameterSample {
+  const draw = (index: number) => sampleParameterCached(parameters[index] as SimulationParameter, seed, count);
+  return {count, seed, parameters, getValues: (index) => draw(index).values, getRanks: (index) => draw(index).ranks};
 }
 
 /** Samples are cached, because moving a slider changes the distribution of only a few parameters. */
 const sampleParameterCached = memoize(
-  (parameter: Parameter, seed: number, count: number) =>
-    sampleParameter(parameter, strataOf(parameter.id, seed, count)),
-  ({id, spread}, seed, count) => [[count, seed, id, spread.kind, ...pointsOf(spread)].join("/")],
+  (parameter: SimulationParameter, seed: number, count: number) =>
+    sampleParameter(parameter, sampleLatinHypercube(parameter.id, seed, count)),
+  ({id, spread}, seed, count) => [[count, seed, id, spread.kind, ...getDistributionPoints(spread)].join("/")],
   200
 );
 
-function sampleParameter(parameter: Parameter, {ranks, shares}: LatinHypercubeSample) {
+function sampleParameter(parameter: SimulationParameter, {ranks, shares}: LatinHypercubeSample) {
   const quantiles = clampToBounds(selectQuantileFunction(parameter)(parameter.spread, shares), parameter);
   const values = new Float64Array(ranks.length);
   for (let draw = 0; draw < ranks.length; draw++) values[draw] = quantiles[ranks[draw] as number] as number;
   return {ranks, values};
 }
 
-function selectQuantileFunction({kind}: Parameter): typeof quantilesOf {
-  if (kind === "price") return quantilesOfPrice;
-  return kind === "constant" ? quantilesOfFigure : quantilesOf;
+function selectQuantileFunction({kind}: SimulationParameter): typeof computeQuantiles {
+  if (kind === "price") return computePriceQuantiles;
+  return kind === "constant" ? computeConstantQuantiles : computeQuantiles;
 }
 
 /** Clamps sorted quantiles to the parameter's bounds and rounds them if it is a whole number. */
-function clampToBounds(quantiles: Float64Array, parameter: Parameter): Float64Array {
-  const {min, max} = boundsOf(parameter);
+function clampToBounds(quantiles: Float64Array, parameter: SimulationParameter): Float64Array {
+  const {min, max} = getParameterBounds(parameter);
   const first = quantiles[0] ?? min;
   const last = quantiles.at(-1) ?? max;
   if (first >= min && last <= max && !parameter.whole) return quantiles;
@@ -280,8 +302,8 @@ export interface LatinHypercubeSample {
  * Draws a Latin hypercube sample for one parameter, using each stratum once. The random stream is seeded with the
  * parameter's name, so adding or removing a parameter does not change the samples of the others.
  */
-export function strataOf(name: string, seed: number, draws: number): LatinHypercubeSample {
-  const random = xoroshiro128plus(Number.parseInt(checksum(`${seed}/${name}`), 16) | 0);
+export function sampleLatinHypercube(name: string, seed: number, draws: number): LatinHypercubeSample {
+  const random = xoroshiro128plus(Number.parseInt(computeChecksum(`${seed}/${name}`), 16) | 0);
 
   // Shuffle the strata with the Fisher–Yates algorithm.
   const ranks = new Uint32Array(draws);

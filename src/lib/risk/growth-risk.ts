@@ -2,22 +2,28 @@
 
 import {range, sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {fleetAtMonth, type Growth, scenarioAt} from "../growth/fleet.js";
-import type {Band, GrowthBands} from "../growth/limits.js";
+import {fleetAtMonth, type ResolvedGrowth, withFleetSize} from "../growth/fleet.js";
+import type {PercentileBand, ForecastPercentileBands} from "../growth/limits.js";
 import {plan} from "../plan/plan.js";
-import {fieldsOfMode} from "../scenario/growth-fields.js";
-import {type DrawnPlans, type Draws, drawPlans, type Sample, sampleOf} from "./draws.js";
-import type {UserSpreads} from "./parameters.js";
+import {fieldsByGrowthMode} from "../scenario/growth-fields.js";
 import {
-  givenParameter,
-  growthRates,
-  type Parameter,
-  parametersOf,
-  type Uncertainty,
-  uncertainOnes
+  type SimulatedPlans,
+  type SimulationInputs,
+  simulatePlans,
+  type ParameterSample,
+  sampleParameters
+} from "./draws.js";
+import type {DistributionOverrides} from "./parameters.js";
+import {
+  createFieldParameter,
+  growthRateFields,
+  type SimulationParameter,
+  listSimulationParameters,
+  type SimulationSettings,
+  selectParametersToSample
 } from "./parameters.js";
-import type {LimitChance} from "./summary.js";
-import {chanceOf, summaryOf} from "./summary.js";
+import type {LimitBreachProbability} from "./summary.js";
+import {computeProbability, summarizeSamples} from "./summary.js";
 
 /** At most this many months are simulated, because the months between them are close to their neighbors. */
 const MAX_SIMULATED_MONTHS = 25;
@@ -25,19 +31,19 @@ const MAX_SIMULATED_MONTHS = 25;
 /**
  * Simulates the given forecast months. Each simulation keeps its parameter values, so a high growth rate stays high.
  */
-export function drawnPlansAt(
+export function simulateForecastMonths(
   months: readonly number[],
-  growth: Growth,
+  growth: ResolvedGrowth,
   catalog: Catalog,
-  {marks, draws, seed}: Uncertainty
-): DrawnPlans[] {
+  {marks, draws, seed}: SimulationSettings
+): SimulatedPlans[] {
   const fleets = createFleetSampler(growth, catalog, {marks, draws, seed});
   return months.map((month) => {
-    const scenario = scenarioAt(growth.scenario, fleetAtMonth(month, growth));
-    const parameters = parametersOf(plan(scenario, catalog), catalog, marks);
-    const others = uncertainOnes(parameters.filter((parameter) => !isFleetSize(parameter)));
-    const sample = sampleOf(others, draws, seed);
-    return drawPlans(scenario, catalog, fleets ? withFleet(sample, parameters, fleets(month)) : sample);
+    const scenario = withFleetSize(growth.scenario, fleetAtMonth(month, growth));
+    const parameters = listSimulationParameters(plan(scenario, catalog), catalog, marks);
+    const others = selectParametersToSample(parameters.filter((parameter) => !isFleetSize(parameter)));
+    const sample = sampleParameters(others, draws, seed);
+    return simulatePlans(scenario, catalog, fleets ? withFleet(sample, parameters, fleets(month)) : sample);
   });
 }
 
@@ -47,18 +53,22 @@ export interface GrowthRisk {
   readonly seed: number;
   /** The months that were simulated, always including the first and the last. */
   readonly months: readonly number[];
-  readonly bands: GrowthBands;
+  readonly bands: ForecastPercentileBands;
   /** The limits that any simulation exceeds, starting with the most likely to be exceeded by the planning horizon. */
-  readonly over: readonly LimitChance[];
+  readonly over: readonly LimitBreachProbability[];
   /** The probability that the fleet is in another scale tier at the planning horizon. */
   readonly otherTier: number;
 }
 
 /** Simulates a forecast at evenly spaced months and summarizes its cost, utilization and exceeded limits. */
-export function growthRisk(growth: Growth, catalog: Catalog, uncertainty: Uncertainty): GrowthRisk {
+export function simulateGrowthRisk(
+  growth: ResolvedGrowth,
+  catalog: Catalog,
+  uncertainty: SimulationSettings
+): GrowthRisk {
   const {draws, seed} = uncertainty;
   const months = selectMonths(growth.settings.horizon);
-  const plans = drawnPlansAt(months, growth, catalog, uncertainty);
+  const plans = simulateForecastMonths(months, growth, catalog, uncertainty);
   const tierChanges = plans.at(-1)?.results.tier.map((tier, draw) => (tier === plans[0]?.results.tier[draw] ? 0 : 1));
   return {
     draws,
@@ -66,24 +76,24 @@ export function growthRisk(growth: Growth, catalog: Catalog, uncertainty: Uncert
     months,
     bands: computeBands(months, plans),
     over: sort(computeLimitChances(months, plans, catalog), ({by}) => -(by.at(-1)?.chance ?? 0)),
-    otherTier: tierChanges ? chanceOf(tierChanges, Boolean) : 0
+    otherTier: tierChanges ? computeProbability(tierChanges, Boolean) : 0
   };
 }
 
 /** Returns a forecast's growth rates as simulation parameters, with the user's distributions applied. */
-export function growthParameters(growth: Growth, marks: UserSpreads): Parameter[] {
+export function listGrowthRateParameters(growth: ResolvedGrowth, marks: DistributionOverrides): SimulationParameter[] {
   return listGrowthRates(growth).map((field) => {
-    const parameter = givenParameter({way: "growth", field}, Number(growth.settings[field]));
+    const parameter = createFieldParameter({way: "growth", field}, Number(growth.settings[field]));
     return {...parameter, spread: marks[parameter.id] ?? parameter.spread};
   });
 }
 
 /** Lists the growth rates that the growth model uses, except those that follow another rate. */
-function listGrowthRates({settings}: Growth) {
-  return growthRates.filter((key) => fieldsOfMode[settings.mode].includes(key) && settings[key] !== "auto");
+function listGrowthRates({settings}: ResolvedGrowth) {
+  return growthRateFields.filter((key) => fieldsByGrowthMode[settings.mode].includes(key) && settings[key] !== "auto");
 }
 
-const isFleetSize = ({id}: Parameter) => id === "input/clusters" || id === "input/machines";
+const isFleetSize = ({id}: SimulationParameter) => id === "input/clusters" || id === "input/machines";
 
 function selectMonths(horizon: number): number[] {
   const count = Math.min(horizon, MAX_SIMULATED_MONTHS - 1);
@@ -102,15 +112,15 @@ type FleetSampler = (month: number) => SampledFleet;
  * Samples the initial fleet and its growth rates. Returns `undefined` if both are certain or the fleet has profiles.
  */
 function createFleetSampler(
-  growth: Growth,
+  growth: ResolvedGrowth,
   catalog: Catalog,
-  {marks, draws, seed}: Uncertainty
+  {marks, draws, seed}: SimulationSettings
 ): FleetSampler | undefined {
-  const start = parametersOf(plan(growth.scenario, catalog), catalog, marks).filter(isFleetSize);
-  const uncertain = uncertainOnes([...start, ...growthParameters(growth, marks)]);
+  const start = listSimulationParameters(plan(growth.scenario, catalog), catalog, marks).filter(isFleetSize);
+  const uncertain = selectParametersToSample([...start, ...listGrowthRateParameters(growth, marks)]);
   if (!uncertain.length || growth.scenario.classes.length) return undefined;
 
-  const sample = sampleOf(uncertain, draws, seed);
+  const sample = sampleParameters(uncertain, draws, seed);
   const density = growth.scenario.machines / growth.scenario.clusters;
 
   return (month) => {
@@ -119,7 +129,7 @@ function createFleetSampler(
     for (let draw = 0; draw < draws; draw++) {
       const value = (id: string, baseValue: number) => {
         const index = uncertain.findIndex((parameter) => parameter.id === id);
-        return index < 0 ? baseValue : (sample.valuesOf(index)[draw] as number);
+        return index < 0 ? baseValue : (sample.getValues(index)[draw] as number);
       };
       const clustersNow = value("input/clusters", growth.scenario.clusters);
       const machinesNow = Math.max(clustersNow, value("input/machines", Math.round(density * clustersNow)));
@@ -137,23 +147,27 @@ function createFleetSampler(
   };
 }
 
-function withFleet(sample: Sample, allParameters: readonly Parameter[], fleet: SampledFleet): Draws {
+function withFleet(
+  sample: ParameterSample,
+  allParameters: readonly SimulationParameter[],
+  fleet: SampledFleet
+): SimulationInputs {
   const inputs = allParameters.filter(isFleetSize);
   const {length} = sample.parameters;
   return {
     count: sample.count,
     parameters: [...sample.parameters, ...inputs],
-    valuesOf: (index) => {
-      if (index < length) return sample.valuesOf(index);
+    getValues: (index) => {
+      if (index < length) return sample.getValues(index);
       return inputs[index - length]?.id === "input/clusters" ? fleet.clusters : fleet.machines;
     }
   };
 }
 
-function computeBands(months: readonly number[], plans: readonly DrawnPlans[]): GrowthBands {
-  const band = (values: (plans: DrawnPlans) => Float64Array | undefined): Band[] =>
+function computeBands(months: readonly number[], plans: readonly SimulatedPlans[]): ForecastPercentileBands {
+  const band = (values: (plans: SimulatedPlans) => Float64Array | undefined): PercentileBand[] =>
     plans.flatMap((monthPlans, index) => {
-      const summary = summaryOf(values(monthPlans) ?? new Float64Array(0));
+      const summary = summarizeSamples(values(monthPlans) ?? new Float64Array(0));
       return summary ? {month: months[index] as number, p10: summary.p10, p50: summary.p50, p90: summary.p90} : [];
     });
   const spent = accumulateCosts(months, plans);
@@ -166,7 +180,10 @@ function computeBands(months: readonly number[], plans: readonly DrawnPlans[]): 
 }
 
 /** Returns each simulation's cumulative cost before each month. Costs between simulated months are interpolated. */
-function accumulateCosts(months: readonly number[], plans: readonly DrawnPlans[]): Map<DrawnPlans, Float64Array> {
+function accumulateCosts(
+  months: readonly number[],
+  plans: readonly SimulatedPlans[]
+): Map<SimulatedPlans, Float64Array> {
   let total = new Float64Array(plans[0]?.count ?? 0);
   return new Map(
     plans.map((monthPlans, index) => {
@@ -188,15 +205,15 @@ function accumulateCosts(months: readonly number[], plans: readonly DrawnPlans[]
 
 function computeLimitChances(
   months: readonly number[],
-  plans: readonly DrawnPlans[],
+  plans: readonly SimulatedPlans[],
   {limits}: Catalog
-): LimitChance[] {
+): LimitBreachProbability[] {
   const count = plans[0]?.count ?? 0;
   return limits.flatMap(({id, label}) => {
     const hasExceeded = new Float64Array(count);
     const by = plans.map(({utilisation}, index) => {
       for (const [draw, used] of utilisation.get(id)?.entries() ?? []) if (used > 1) hasExceeded[draw] = 1;
-      return {month: months[index] as number, chance: chanceOf(hasExceeded, Boolean)};
+      return {month: months[index] as number, chance: computeProbability(hasExceeded, Boolean)};
     });
     return by.at(-1)?.chance ? [{id, label, by}] : [];
   });

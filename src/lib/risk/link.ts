@@ -1,9 +1,9 @@
 // Parses the uncertainty settings of a link: the number of simulations, the seed and the user's parameter ranges.
 
-import {type ReadNumber, readNumber} from "../text/numbers.js";
+import {type NumberParseResult, parseLocalizedNumber} from "../text/numbers.js";
 import type {Distribution} from "./distributions.js";
-import {parseSpread} from "./marks.js";
-import {certainAsData, type Uncertainty} from "./parameters.js";
+import {parseDistribution} from "./marks.js";
+import {defaultSimulationSettings, type SimulationSettings} from "./parameters.js";
 
 const bounds = {draws: {min: 100, max: 100_000}, seed: {min: 0, max: 999_999}};
 
@@ -11,26 +11,26 @@ type RiskField = keyof typeof bounds;
 
 /** The uncertainty settings of a link, and a message for each setting that was ignored. */
 export interface ParsedUncertainty {
-  readonly uncertainty: Uncertainty;
+  readonly uncertainty: SimulationSettings;
   readonly problems: readonly string[];
 }
 
 /** Parses the `u.*` parameters of a URL query and ignores all others. It never throws. */
 export function parseUncertainty(query: string): ParsedUncertainty {
   const overrides: Record<string, Distribution> = {};
-  const numbers = {draws: certainAsData.draws, seed: certainAsData.seed};
+  const numbers = {draws: defaultSimulationSettings.draws, seed: defaultSimulationSettings.seed};
   const problems: string[] = [];
 
   for (const [name, text] of new URLSearchParams(query)) {
     if (!name.startsWith("u.")) continue;
     const key = name.slice(2);
     if (key === "draws" || key === "seed") {
-      const parsed = readRiskField(key, text);
+      const parsed = parseSimulationSetting(key, text);
       if ("value" in parsed) numbers[key] = parsed.value;
-      else problems.push(`${name} ${parsed.problem}; using ${certainAsData[key]} instead`);
+      else problems.push(`${name} ${parsed.problem}; using ${defaultSimulationSettings[key]} instead`);
     } else if (Object.hasOwn(overrides, key)) problems.push(`${name} appears twice; using the first value`);
     else {
-      const parsed = parseSpread(text, key);
+      const parsed = parseDistribution(text, key);
       if ("problem" in parsed) problems.push(`${name} ${parsed.problem}; using the plan's default`);
       else Object.defineProperty(overrides, key, {value: parsed.spread, enumerable: true});
     }
@@ -40,6 +40,6 @@ export function parseUncertainty(query: string): ParsedUncertainty {
 }
 
 /** Parses the number of simulations or the seed, and checks that it is in range. */
-export function readRiskField(key: RiskField, text: string): ReadNumber {
-  return readNumber(text, {...bounds[key], whole: true, written: "program"});
+export function parseSimulationSetting(key: RiskField, text: string): NumberParseResult {
+  return parseLocalizedNumber(text, {...bounds[key], whole: true, written: "program"});
 }

@@ -1,17 +1,17 @@
 // Parses and validates the distributions that a user gives for uncertain parameters, overriding the catalog's ranges.
 
 import {fields} from "../scenario/fields.js";
-import {type NumberOptions, type ReadNumber, readNumber} from "../text/numbers.js";
-import {quoted} from "../text/parse.js";
-import {type Distribution, pointsOf, spreadProblem} from "./distributions.js";
+import {type NumberParseOptions, type NumberParseResult, parseLocalizedNumber} from "../text/numbers.js";
+import {quoteForMessage} from "../text/parse.js";
+import {type Distribution, getDistributionPoints, findDistributionProblem} from "./distributions.js";
 import {
-  boundsOf,
-  type Entry,
-  growthRates,
-  isShare,
-  type Parameter,
+  getParameterBounds,
+  type ParameterTarget,
+  growthRateFields,
+  isFractionParameter,
+  type SimulationParameter,
   parameterKinds,
-  type UserSpreads,
+  type DistributionOverrides,
   uncertainFields
 } from "./parameters.js";
 
@@ -19,13 +19,13 @@ import {
 type ParsedDistribution = {readonly spread: Distribution} | {readonly problem: string};
 
 /** Parses "250~300~400" (low, likely, high), "P250~300~400" (P10, P50, P90) or "300" (a fixed value). */
-export function parseSpread(text: string, id = ""): ParsedDistribution {
+export function parseDistribution(text: string, id = ""): ParsedDistribution {
   const isQuantiles = /^p/i.test(text.trim());
   const tokens = text.trim().replace(/^p/i, "").split("~");
   const formatHint =
     "must be low~likely~high (250~300~400), P10~P50~P90 with one leading P (P250~300~400) or a single number";
   if (tokens.length !== 3 && (tokens.length !== 1 || isQuantiles))
-    return {problem: `${formatHint}, got ${quoted(text, 40)}`};
+    return {problem: `${formatHint}, got ${quoteForMessage(text, 40)}`};
 
   const numbers: number[] = [];
   for (const token of tokens) {
@@ -38,33 +38,34 @@ export function parseSpread(text: string, id = ""): ParsedDistribution {
   const distribution: Distribution = isQuantiles
     ? {kind: "quantiles", p10: low, p50: likely, p90: high}
     : {kind: "pert", low, likely, high};
-  const problem = spreadProblem(distribution);
+  const problem = findDistributionProblem(distribution);
   return problem === undefined ? {spread: distribution} : {problem};
 }
 
 /**
  * Parses one value of a parameter. "10%" is 0.1 for a share but 10 for a growth rate, and "1,500" is 1500 for a count.
  */
-function parseParameterValue(text: string, id: string, options: NumberOptions): ReadNumber {
-  if (isShare(id)) return readNumber(text, {...options, percent: true, min: 0, max: 1});
+function parseParameterValue(text: string, id: string, options: NumberParseOptions): NumberParseResult {
+  if (isFractionParameter(id)) return parseLocalizedNumber(text, {...options, percent: true, min: 0, max: 1});
   const {enters} = resolveFieldParameter(id) ?? {};
   const field = enters && fields[enters.field];
-  const count = enters?.way === "input" && field?.whole ? readNumber(text, {...options, whole: true}) : undefined;
-  return count && "value" in count ? count : readNumber(text, {...options, unit: field?.unit ?? ""});
+  const count =
+    enters?.way === "input" && field?.whole ? parseLocalizedNumber(text, {...options, whole: true}) : undefined;
+  return count && "value" in count ? count : parseLocalizedNumber(text, {...options, unit: field?.unit ?? ""});
 }
 
 /** Returns an error message if a parameter is unknown or its distribution is out of bounds, or else `undefined`. */
-export function spreadProblemIn(
+export function findOverrideProblem(
   id: string,
   distribution: Distribution,
-  parameters: readonly Parameter[]
+  parameters: readonly SimulationParameter[]
 ): string | undefined {
   const parameter = parameters.find((other) => other.id === id) ?? resolveFieldParameter(id);
   if (!parameter)
     return `is not a parameter of this plan; use an ID such as input/clusters, starting with one of ${parameterKinds.join(", ")}`;
 
-  const {min, max} = boundsOf(parameter);
-  const [lowest, , highest] = pointsOf(distribution);
+  const {min, max} = getParameterBounds(parameter);
+  const [lowest, , highest] = getDistributionPoints(distribution);
   const outside = [lowest, highest].find((value) => value < min || value > max);
   if (outside === undefined) return undefined;
   return Number.isFinite(max)
@@ -75,8 +76,8 @@ export function spreadProblemIn(
 /**
  * Resolves the ID of a growth rate or scenario input, which may not be listed as a parameter until it is overridden.
  */
-function resolveFieldParameter(id: string): {readonly enters: Extract<Entry, {field: string}>} | undefined {
-  const rate = growthRates.find((field) => id === `growth/${field}`);
+function resolveFieldParameter(id: string): {readonly enters: Extract<ParameterTarget, {field: string}>} | undefined {
+  const rate = growthRateFields.find((field) => id === `growth/${field}`);
   const input = uncertainFields.find((field) => id === `input/${field}`);
   if (rate) return {enters: {way: "growth", field: rate}};
   return input && {enters: {way: "input", field: input}};
@@ -84,15 +85,18 @@ function resolveFieldParameter(id: string): {readonly enters: Extract<Entry, {fi
 
 /** The distributions that a plan can use, and a message for each one that was dropped. */
 export interface ValidatedDistributions {
-  readonly marks: UserSpreads;
+  readonly marks: DistributionOverrides;
   readonly problems: readonly string[];
 }
 
 /** Drops the user's distributions that name an unknown parameter or are out of bounds. */
-export function validSpreads(overrides: UserSpreads, parameters: readonly Parameter[]): ValidatedDistributions {
+export function filterValidDistributions(
+  overrides: DistributionOverrides,
+  parameters: readonly SimulationParameter[]
+): ValidatedDistributions {
   const problems: string[] = [];
   const valid = Object.entries(overrides).filter(([id, distribution]) => {
-    const problem = spreadProblemIn(id, distribution, parameters);
+    const problem = findOverrideProblem(id, distribution, parameters);
     if (problem) problems.push(`u.${id} ${problem}; using the plan's default`);
     return !problem;
   });

@@ -1,17 +1,22 @@
 // Lists the parameters that a simulation can vary: model constants, the guide's ranges, prices and scenario inputs.
 
 import {greatest} from "d3-array";
-import {shareInputs} from "../catalog/price-books.js";
-import type {BillRow} from "../catalog/schemas.js";
+import {fractionalCostInputIds} from "../catalog/price-books.js";
+import type {GuideBillRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {Estimate} from "../engine/estimates.js";
 import {evaluateAsNumbers, type SourcedRow} from "../engine/value.js";
-import {rowById} from "../model/catalog-lookup.js";
+import {getRowById} from "../model/catalog-lookup.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {createSizingContext} from "../sizing/base/context.js";
-import {editionRow, positionIn, tableFor, tierNamed} from "../sizing/base/guide.js";
-import type {Figures} from "../sizing/fleet/size-fleet.js";
-import {type Distribution, isFixed} from "./distributions.js";
+import {
+  findNkpEditionRow,
+  computePositionInScaleTier,
+  selectGuideTable,
+  getScaleTierRow
+} from "../sizing/base/guide.js";
+import type {FleetFigures} from "../sizing/fleet/size-fleet.js";
+import {type Distribution, isSingleValued} from "./distributions.js";
 
 /** The kinds of simulation parameter. A parameter's ID begins with its kind. */
 export const parameterKinds = ["constant", "guide", "price", "input", "growth"] as const;
@@ -21,14 +26,14 @@ type ParameterKind = (typeof parameterKinds)[number];
  * The place where a sampled parameter is substituted into the model. It replaces a table value, selects a position from
  * 0 to 1 in a range of the guide, multiplies all prices of a price book, or replaces a scenario input or growth rate.
  */
-export type Entry =
+export type ParameterTarget =
   | {readonly way: "value" | "share"; readonly row: SourcedRow}
   | {readonly way: "factor"}
   | {readonly way: "input"; readonly field: UncertainField}
-  | {readonly way: "growth"; readonly field: GrowthRate};
+  | {readonly way: "growth"; readonly field: GrowthRateField};
 
 /** A number in the model that a simulation can vary, with its distribution and source. */
-export interface Parameter {
+export interface SimulationParameter {
   readonly id: string;
   readonly kind: ParameterKind;
   readonly label: string;
@@ -39,23 +44,23 @@ export interface Parameter {
   readonly section: string;
   readonly why: string;
   readonly whole: boolean;
-  readonly enters: Entry;
+  readonly enters: ParameterTarget;
 }
 
 /** The distributions that the user has set, by parameter ID. */
-export type UserSpreads = Readonly<Record<string, Distribution>>;
+export type DistributionOverrides = Readonly<Record<string, Distribution>>;
 
 /** The settings of a Monte Carlo simulation. */
-export interface Uncertainty {
+export interface SimulationSettings {
   /** The user's distributions, which override those in the catalog. */
-  readonly marks: UserSpreads;
+  readonly marks: DistributionOverrides;
   /** The number of simulations. */
   readonly draws: number;
   readonly seed: number;
 }
 
 /** The default simulation settings. Doubling the simulations would double the time but move P10 and P90 by under 1%. */
-export const certainAsData: Uncertainty = {marks: {}, draws: 500, seed: 1};
+export const defaultSimulationSettings: SimulationSettings = {marks: {}, draws: 500, seed: 1};
 
 /** The scenario fields for which the user can give a distribution. */
 export const uncertainFields = [
@@ -79,23 +84,26 @@ export const uncertainFields = [
 export type UncertainField = (typeof uncertainFields)[number];
 
 /** The growth settings for which the user can give a distribution. */
-export const growthRates = ["clustersPercent", "machinesPercent", "clustersNumber", "machinesNumber"] as const;
+export const growthRateFields = ["clustersPercent", "machinesPercent", "clustersNumber", "machinesNumber"] as const;
 /** The name of a growth setting for which the user can give a distribution. */
-export type GrowthRate = (typeof growthRates)[number];
+export type GrowthRateField = (typeof growthRateFields)[number];
 
 /** Returns the allowed range of a parameter: its field's range, 0 to 1 for a share, or else any nonnegative number. */
-export function boundsOf({enters}: Pick<Parameter, "enters">): {readonly min: number; readonly max: number} {
+export function getParameterBounds({enters}: Pick<SimulationParameter, "enters">): {
+  readonly min: number;
+  readonly max: number;
+} {
   if (enters.way === "input" || enters.way === "growth") return fields[enters.field];
-  const isFraction = enters.way === "share" || (enters.way === "value" && isShare(enters.row.id));
+  const isFraction = enters.way === "share" || (enters.way === "value" && isFractionParameter(enters.row.id));
   return {min: 0, max: isFraction ? 1 : Number.POSITIVE_INFINITY};
 }
 
 const shareConstants: readonly string[] = ["history-share", "manager-memory-at-rest"];
 
 /** Returns whether a parameter is a fraction from 0 to 1. Constant and price IDs are accepted without their prefix. */
-export function isShare(id: string): boolean {
+export function isFractionParameter(id: string): boolean {
   const rowId = id.replace(/^(?:constant|price)\//, "");
-  return id.startsWith("guide/") || shareInputs.includes(rowId) || shareConstants.includes(rowId);
+  return id.startsWith("guide/") || fractionalCostInputIds.includes(rowId) || shareConstants.includes(rowId);
 }
 
 const PRICE_LEVEL = "price-level";
@@ -106,7 +114,11 @@ const PRICE_LEVEL = "price-level";
  *
  * @param figures the sized plan, which determines the most likely position in each range of the guide
  */
-export function parametersOf(figures: Figures, catalog: Catalog, overrides: UserSpreads): Parameter[] {
+export function listSimulationParameters(
+  figures: FleetFigures,
+  catalog: Catalog,
+  overrides: DistributionOverrides
+): SimulationParameter[] {
   const {scenario} = figures;
   const all = [
     ...catalog.constants.map((row) => createParameter(row, "constant", {way: "value", row})),
@@ -123,15 +135,20 @@ export function parametersOf(figures: Figures, catalog: Catalog, overrides: User
 }
 
 /** Selects the parameters to sample: those with a range, and those that the user has set to a fixed value. */
-export function uncertainOnes(parameters: readonly Parameter[], overrides: UserSpreads = {}): Parameter[] {
-  return parameters.filter(({id, spread: distribution}) => !isFixed(distribution) || Object.hasOwn(overrides, id));
+export function selectParametersToSample(
+  parameters: readonly SimulationParameter[],
+  overrides: DistributionOverrides = {}
+): SimulationParameter[] {
+  return parameters.filter(
+    ({id, spread: distribution}) => !isSingleValued(distribution) || Object.hasOwn(overrides, id)
+  );
 }
 
-type ParameterRow = Omit<SourcedRow, "kind"> & Estimate & Pick<Parameter, "label" | "unit" | "why">;
+type ParameterRow = Omit<SourcedRow, "kind"> & Estimate & Pick<SimulationParameter, "label" | "unit" | "why">;
 
 const wholeUnits: readonly string[] = ["hosts", "copies", "cores"];
 
-function createParameter(row: ParameterRow, kind: ParameterKind, enters: Entry): Parameter {
+function createParameter(row: ParameterRow, kind: ParameterKind, enters: ParameterTarget): SimulationParameter {
   const {id, label, unit, low, likely, high, source, section, why} = row;
   const distribution = {kind: "pert", low, likely, high} as const;
   const whole = wholeUnits.includes(unit) && [low, likely, high].every(Number.isInteger);
@@ -139,25 +156,28 @@ function createParameter(row: ParameterRow, kind: ParameterKind, enters: Entry):
 }
 
 /** Creates the parameter for a scenario input or growth rate. Its value is certain until the user gives it a range. */
-export function givenParameter(enters: Extract<Entry, {readonly field: string}>, value: number): Parameter {
+export function createFieldParameter(
+  enters: Extract<ParameterTarget, {readonly field: string}>,
+  value: number
+): SimulationParameter {
   const {label, unit, whole} = fields[enters.field];
   const source = enters.way === "input" ? "scenario" : "growth";
   const row = {id: enters.field, label, unit, low: value, likely: value, high: value, source, section: "", why: ""};
   return {...createParameter(row, enters.way, enters), whole};
 }
 
-function guideParameters(figures: Figures, catalog: Catalog): Parameter[] {
+function guideParameters(figures: FleetFigures, catalog: Catalog): SimulationParameter[] {
   const likely = positionsIn(figures, catalog);
   const rows = catalog.bill
     .filter(hasRange)
     .map((row) => guideParameter(row, row.id, row.component, likely(row.table)));
-  const edition = editionRow(figures.scenario.edition, catalog);
+  const edition = findNkpEditionRow(figures.scenario.edition, catalog);
   if (!edition?.overheadHigh) return rows;
-  const {value} = rowById(catalog.rules, "edition-plan-share", "rules.csv");
+  const {value} = getRowById(catalog.rules, "edition-plan-share", "rules.csv");
   return [...rows, guideParameter(edition, `edition/${edition.id}`, `${edition.label} overhead`, value)];
 }
 
-function guideParameter(row: SourcedRow, id: string, subject: string, likely: number): Parameter {
+function guideParameter(row: SourcedRow, id: string, subject: string, likely: number): SimulationParameter {
   const {source, section} = row;
   const label = `${subject}: position in the guide's range`;
   const why = "Can be anywhere in the range; the value that the plan uses is the most likely";
@@ -165,18 +185,20 @@ function guideParameter(row: SourcedRow, id: string, subject: string, likely: nu
   return createParameter(positionRow, "guide", {way: "share", row});
 }
 
-function hasRange(row: BillRow): boolean {
+function hasRange(row: GuideBillRow): boolean {
   return (["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const).some(
     (column) => row[`${column}Low`] !== row[`${column}High`]
   );
 }
 
-function positionsIn({scenario, tier, demand}: Figures, catalog: Catalog): (table: string) => number {
+function positionsIn({scenario, tier, demand}: FleetFigures, catalog: Catalog): (table: string) => number {
   const {clusters, machines} = scenario;
   const positionInTier = (id: "small" | "medium" | "large" | "xl", fleet = {clusters, machines}) =>
-    evaluateAsNumbers(() => positionIn(tierNamed(id, catalog), fleet.clusters, fleet.machines));
+    evaluateAsNumbers(() => computePositionInScaleTier(getScaleTierRow(id, catalog), fleet.clusters, fleet.machines));
   const largestShare = greatest(demand.managementClusters, ({clusters}) => clusters) ?? {clusters, machines};
-  const planTable = evaluateAsNumbers(() => tableFor(largestShare, tier.id, createSizingContext(scenario, catalog)));
+  const planTable = evaluateAsNumbers(() =>
+    selectGuideTable(largestShare, tier.id, createSizingContext(scenario, catalog))
+  );
   return (table) => {
     if (table === planTable.tier) return planTable.position;
     return table === "small" || table === "medium" || table === "large"
@@ -186,21 +208,21 @@ function positionsIn({scenario, tier, demand}: Figures, catalog: Catalog): (tabl
 }
 
 /** Lists the price parameters. Server and traffic prices vary separately, while a cloud's list prices move together. */
-function priceParameters({priceBook}: Scenario, {prices: book, spreads}: Catalog): Parameter[] {
+function priceParameters({priceBook}: Scenario, {prices: book, spreads}: Catalog): SimulationParameter[] {
   if (book?.id !== priceBook) return [];
   const inputs = [...(priceBook === "onprem" ? book.host : []), ...book.traffic];
   const rowParameters = inputs.map((row) => createParameter(row, "price", {way: "value", row}));
   if (priceBook === "onprem") return rowParameters;
   return [
-    createParameter(rowById(spreads, PRICE_LEVEL, "risk/spreads.csv"), "price", {way: "factor"}),
+    createParameter(getRowById(spreads, PRICE_LEVEL, "risk/spreads.csv"), "price", {way: "factor"}),
     ...rowParameters
   ];
 }
 
 /** Lists the scenario inputs as parameters. A field that is on Auto is included only if the user gave it a range. */
-function inputParameters(scenario: Scenario, overrides: UserSpreads): Parameter[] {
+function inputParameters(scenario: Scenario, overrides: DistributionOverrides): SimulationParameter[] {
   const fieldsWithValue = uncertainFields.filter(
     (field) => scenario[field] !== "auto" || Object.hasOwn(overrides, `input/${field}`)
   );
-  return fieldsWithValue.map((field) => givenParameter({way: "input", field}, Number(scenario[field])));
+  return fieldsWithValue.map((field) => createFieldParameter({way: "input", field}, Number(scenario[field])));
 }

@@ -1,18 +1,38 @@
 // Simulates one plan and summarizes the distribution of its hardware, cost and limit utilization.
 
-import type {LimitRow} from "../catalog/demand-schemas.js";
+import type {ScalingLimitRow} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitClass, limitClasses, type TierId, tierIds} from "../catalog/vocabulary.js";
+import {type LimitClass, limitClasses, type GuideTierId, guideTierIds} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {changedFields} from "../scenario/scenario.js";
-import {limitLabel} from "../sizing/base/limits.js";
-import {type DrawnPlans, drawMonths, drawPlans, hardwareKeys, type Sample, sampleOf} from "./draws.js";
-import {validSpreads} from "./marks.js";
-import {certainAsData, type Parameter, parametersOf, type Uncertainty, uncertainOnes} from "./parameters.js";
-import {type Chance, chanceOf, chancesOf, type MedianInterval, type Summary, summaryOf} from "./summary.js";
+import {pickNonDefaultFields} from "../scenario/scenario.js";
+import {formatLimitLabel} from "../sizing/base/limits.js";
+import {
+  type SimulatedPlans,
+  simulateMonthlyCosts,
+  simulatePlans,
+  simulatedHardwareKeys,
+  type ParameterSample,
+  sampleParameters
+} from "./draws.js";
+import {filterValidDistributions} from "./marks.js";
+import {
+  defaultSimulationSettings,
+  type SimulationParameter,
+  listSimulationParameters,
+  type SimulationSettings,
+  selectParametersToSample
+} from "./parameters.js";
+import {
+  type Chance,
+  computeProbability,
+  computeValueProbabilities,
+  type PercentileRange,
+  type Summary,
+  summarizeSamples
+} from "./summary.js";
 
-const summarizedKeys = [...hardwareKeys, "month"] as const;
+const summarizedKeys = [...simulatedHardwareKeys, "month"] as const;
 
 /** The utilization of one limit across all simulations. */
 export interface LimitRisk {
@@ -29,18 +49,18 @@ export interface LimitRisk {
 }
 
 /** The distribution of a plan's results across simulations. */
-export interface Risk {
+export interface RiskReport {
   readonly schema: "headroom.risk/1";
   readonly dataVersion: string;
   readonly draws: number;
   readonly seed: number;
   readonly plan: Plan;
   /** The sampled parameters that the plans depend on. */
-  readonly parameters: readonly Parameter[];
+  readonly parameters: readonly SimulationParameter[];
   /** The hardware totals and the amortized monthly cost in USD. The cost is missing without a price book. */
   readonly results: Partial<Record<(typeof summarizedKeys)[number], Summary>>;
   readonly limits: readonly LimitRisk[];
-  readonly tiers: readonly Chance<TierId>[];
+  readonly tiers: readonly Chance<GuideTierId>[];
   readonly managementClusters: readonly Chance<number>[];
   /** The probability of a scale tier other than the plan's. */
   readonly otherTier: number;
@@ -53,37 +73,49 @@ export interface Risk {
 }
 
 /** A completed simulation: its summary, the individual results and the sampled parameters. */
-export interface RiskRun {
-  readonly risk: Risk;
-  readonly plans: DrawnPlans;
-  readonly sample: Sample;
+export interface RiskSimulation {
+  readonly risk: RiskReport;
+  readonly plans: SimulatedPlans;
+  readonly sample: ParameterSample;
 }
 
 /**
  * Samples a plan's uncertain parameters and plans each sample. The same input, catalog and seed give the same result.
  */
-export function riskOf(input: ScenarioInput, catalog: Catalog, uncertainty: Uncertainty = certainAsData): RiskRun {
+export function simulatePlanRisk(
+  input: ScenarioInput,
+  catalog: Catalog,
+  uncertainty: SimulationSettings = defaultSimulationSettings
+): RiskSimulation {
   const planned = plan(input, catalog);
   const {marks} = uncertainty;
-  const parameters = uncertainOnes(parametersOf(planned, catalog, marks), marks);
-  const sample = sampleOf(parameters, uncertainty.draws, uncertainty.seed);
-  const plans = drawPlans(input, catalog, sample);
+  const parameters = selectParametersToSample(listSimulationParameters(planned, catalog, marks), marks);
+  const sample = sampleParameters(parameters, uncertainty.draws, uncertainty.seed);
+  const plans = simulatePlans(input, catalog, sample);
   return {risk: summarizeRisk(planned, plans, sample, catalog), plans, sample};
 }
 
-function summarizeRisk(planned: Plan, plans: DrawnPlans, {parameters, seed}: Sample, catalog: Catalog): Risk {
+function summarizeRisk(
+  planned: Plan,
+  plans: SimulatedPlans,
+  {parameters, seed}: ParameterSample,
+  catalog: Catalog
+): RiskReport {
   const {needed, count} = plans;
-  const tiers = chancesOf(plans.results.tier).map(({value, chance}) => ({value: tierIds[value] as TierId, chance}));
-  const managementClusters: readonly Chance<number>[] = chancesOf(plans.results.managementClusters);
+  const tiers = computeValueProbabilities(plans.results.tier).map(({value, chance}) => ({
+    value: guideTierIds[value] as GuideTierId,
+    chance
+  }));
+  const managementClusters: readonly Chance<number>[] = computeValueProbabilities(plans.results.managementClusters);
 
-  const results: Risk["results"] = {};
+  const results: RiskReport["results"] = {};
   for (const key of summarizedKeys) {
-    const summary = summaryOf(plans.results[key]);
+    const summary = summarizeSamples(plans.results[key]);
     if (summary) results[key] = summary;
   }
 
   const chanceOfMoreClusters = (name: LimitClass) =>
-    chanceOf(needed[name], (value) => value > planned.management.clusters);
+    computeProbability(needed[name], (value) => value > planned.management.clusters);
   return {
     schema: "headroom.risk/1",
     dataVersion: catalog.version,
@@ -107,37 +139,41 @@ function summarizeRisk(planned: Plan, plans: DrawnPlans, {parameters, seed}: Sam
 }
 
 /** Summarizes each limit, listing the plan's own limits before those that apply only in some simulations. */
-function summarizeLimits({limits, scenario}: Plan, plans: DrawnPlans, catalog: Catalog): LimitRisk[] {
+function summarizeLimits({limits, scenario}: Plan, plans: SimulatedPlans, catalog: Catalog): LimitRisk[] {
   const planLimitIds = limits.map(({id}) => id);
-  const bindings = chancesOf(plans.binding);
+  const bindings = computeValueProbabilities(plans.binding);
   return [...new Set([...planLimitIds, ...plans.utilisation.keys()])].flatMap((id) => {
     const values = plans.utilisation.get(id);
-    const row = catalog.limits.find((other) => other.id === id) as LimitRow;
-    const utilisation = values && summaryOf(values);
+    const row = catalog.limits.find((other) => other.id === id) as ScalingLimitRow;
+    const utilisation = values && summarizeSamples(values);
     if (!values || !utilisation) return [];
     const limitIndex = plans.limitIds.indexOf(id);
     return {
       id,
-      label: limitLabel(row, scenario),
+      label: formatLimitLabel(row, scenario),
       class: row.class,
       plan: limits.find((limit) => limit.id === id)?.utilisation ?? Number.NaN,
       utilisation,
-      over: chanceOf(values, (value) => value > 1),
+      over: computeProbability(values, (value) => value > 1),
       binding: bindings.find(({value}) => value === limitIndex)?.chance ?? 0
     };
   });
 }
 
 /** Simulates the P10, P50 and P90 of a plan's amortized monthly cost in USD. Returns `undefined` without prices. */
-export function costInterval(
+export function simulateCostPercentiles(
   plan: Plan,
   catalog: Catalog,
-  {marks: requested, draws, seed}: Uncertainty = certainAsData
-): MedianInterval | undefined {
+  {marks: requested, draws, seed}: SimulationSettings = defaultSimulationSettings
+): PercentileRange | undefined {
   if (!catalog.prices) return undefined;
-  const {marks} = validSpreads(requested, parametersOf(plan, catalog, {}));
-  const sample = sampleOf(uncertainOnes(parametersOf(plan, catalog, marks), marks), draws, seed);
+  const {marks} = filterValidDistributions(requested, listSimulationParameters(plan, catalog, {}));
+  const sample = sampleParameters(
+    selectParametersToSample(listSimulationParameters(plan, catalog, marks), marks),
+    draws,
+    seed
+  );
   // Unset fields are left out so that they follow the sampled ones, as machines follow clusters.
-  const input = changedFields(plan.scenario, catalog);
-  return summaryOf(drawMonths(input, catalog, sample));
+  const input = pickNonDefaultFields(plan.scenario, catalog);
+  return summarizeSamples(simulateMonthlyCosts(input, catalog, sample));
 }

@@ -3,23 +3,28 @@
 
 import type {CapiDefault} from "../catalog/reference-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {defaultRow} from "../catalog/versions.js";
+import {findControllerDefaultRow} from "../catalog/versions.js";
 import type {CapiComponent} from "../catalog/vocabulary.js";
-import {managerNames} from "../catalog/vocabulary.js";
-import {largest, product, smallest, sum, sumOver} from "../engine/common-formulas.js";
+import {controllerManagerNames} from "../catalog/vocabulary.js";
+import {maxFormula, productFormula, minFormula, sumFormula, sumValuesBy} from "../engine/common-formulas.js";
 import type {Estimate} from "../engine/estimates.js";
 import {formula} from "../engine/formula.js";
 import {branchOn, figure, fromScenario, fromTable, type Value, withLocation} from "../engine/value.js";
 import type {BillLineValues} from "../model/bill.js";
 import type {Scenario} from "../scenario/fields.js";
 import type {FleetShare, SizingContext} from "../sizing/base/context.js";
-import {computeClusterLoad, creationLoad} from "../sizing/base/context.js";
-import {type CreationPace, componentOf, paceOf, versionOf} from "../sizing/demand/controllers.js";
-import {hostedClusters} from "../sizing/demand/hosted-control-planes.js";
-import {deploymentsOf, groupsOf, rolloutConstant} from "./groups.js";
-import {SCALE_OUT, tunedSteps} from "./scale-out.js";
+import {computeClusterLoad, estimateCreationLoad} from "../sizing/base/context.js";
+import {
+  type ProvisioningPace,
+  resolveManagerComponent,
+  getProvisioningPace,
+  resolveComponentVersion
+} from "../sizing/demand/controllers.js";
+import {countHostedControlPlanes} from "../sizing/demand/hosted-control-planes.js";
+import {countMachineDeployments, listUpgradeGroups, getRolloutConstant} from "./groups.js";
+import {METAL3_SCALE_OUT_FILE, getTunedMetal3BenchmarkSteps} from "./scale-out.js";
 
-export const minutesAtRate = formula("{calls} / ({calls/s} × 60)");
+export const minutesAtCallRateFormula = formula("{calls} / ({calls/s} × 60)");
 
 /** The time to create all clusters at one client QPS limit. */
 interface CreationAtQpsLimit {
@@ -39,10 +44,10 @@ export interface RateLimitedCreation {
 /**
  * Estimates the creation time at the slowest client's QPS limit, both by default and as tuned in Metal3's benchmark.
  */
-export function creationOf(fleetShare: FleetShare, context: SizingContext): RateLimitedCreation {
+export function estimateRateLimitedCreation(fleetShare: FleetShare, context: SizingContext): RateLimitedCreation {
   const {scenario, catalog} = context;
-  const constant = (id: string) => rolloutConstant(id, catalog);
-  const deployments = deploymentsOf(groupsOf(fleetShare, context));
+  const constant = (id: string) => getRolloutConstant(id, catalog);
+  const deployments = countMachineDeployments(listUpgradeGroups(fleetShare, context));
   // The calls per cluster include the cluster's first machine.
   const calls = figure("API calls by the busiest controller", "calls")`
     {clusters}${fleetShare.clusters} × {calls per cluster}${constant("calls-per-cluster")}
@@ -53,9 +58,9 @@ export function creationOf(fleetShare: FleetShare, context: SizingContext): Rate
   const fixed = rows.filter((row) => !row.flag && row.value !== null);
   const limit = (id: "default" | "tuned", rates: readonly Value[]) => {
     const [only] = rates;
-    const slowest = () => figure(`Lowest client QPS limit (${id})`, "calls/s", smallest, ...rates);
+    const slowest = () => figure(`Lowest client QPS limit (${id})`, "calls/s", minFormula, ...rates);
     const qps = rates.length === 1 && only !== undefined ? only : slowest();
-    const minutes = figure(`Creation time at the ${id} QPS limit`, "min", minutesAtRate, calls, qps);
+    const minutes = figure(`Creation time at the ${id} QPS limit`, "min", minutesAtCallRateFormula, calls, qps);
     const components = fixed.map(({component}) => component);
     return {id, qps, minutes, fixed: components};
   };
@@ -65,26 +70,30 @@ export function creationOf(fleetShare: FleetShare, context: SizingContext): Rate
     calls,
     limits: [
       limit("default", rows.filter((row) => row.value !== null).map(rate)),
-      limit("tuned", [fromTable(SCALE_OUT, tunedSteps(catalog)[0], "qps"), ...fixed.map(rate)])
+      limit("tuned", [
+        fromTable(METAL3_SCALE_OUT_FILE, getTunedMetal3BenchmarkSteps(catalog)[0], "qps"),
+        ...fixed.map(rate)
+      ])
     ] as const
   };
 }
 
 function listDefaultQpsRows(scenario: Scenario, catalog: Catalog): CapiDefault[] {
-  const manager = componentOf("infrastructure", scenario);
-  const row = (component: CapiComponent) => defaultRow(catalog, component, "qps", versionOf(component, scenario));
+  const manager = resolveManagerComponent("infrastructure", scenario);
+  const row = (component: CapiComponent) =>
+    findControllerDefaultRow(catalog, component, "qps", resolveComponentVersion(component, scenario));
   return [row("core"), manager ? row(manager) : undefined].filter((found) => found !== undefined);
 }
 
-const programs = Object.entries({api: "API server", etcd: "etcd", ...managerNames});
+const programs = Object.entries({api: "API server", etcd: "etcd", ...controllerManagerNames});
 
 /** Counts the workers above the size at which a MachineDeployment's creation cost grows faster than linearly. */
-export const crowdedWorkers = formula(
+export const contendedWorkerCountFormula = formula(
   "{clusters} × max(0, {workers} − {contention threshold} × max(1, {MachineDeployments}))"
 );
 
 /** Computes the CPU-bound creation time in minutes, including the wait for the first control plane machine. */
-export const timeByCpu = formula(
+export const cpuBoundCreationMinutesFormula = formula(
   "min(1, {control plane machines}) × {minutes per machine} + {CPU seconds} / ({vCPU} × 60)"
 );
 
@@ -100,27 +109,40 @@ export interface CpuBoundCreation {
  * Estimates the creation time if one control plane node does all the work. The benchmark used one node, and each
  * manager keeps a single connection, so one API server handles all of its calls.
  */
-export function creationCpuOf(
+export function estimateCpuBoundCreation(
   fleetShare: FleetShare,
   bill: readonly BillLineValues[],
   context: SizingContext
 ): CpuBoundCreation {
   const cpuSeconds = programs.map(([id, name]) =>
-    creationLoad({label: `${name} CPU time to create all machines`, unit: "s"}, `${id}-seconds`, fleetShare, context)
+    estimateCreationLoad(
+      {label: `${name} CPU time to create all machines`, unit: "s"},
+      `${id}-seconds`,
+      fleetShare,
+      context
+    )
   );
 
   const {constant} = context;
   const label = "Workers above the MachineDeployment contention threshold";
-  const contendedWorkers = sumOver(
+  const contendedWorkers = sumValuesBy(
     label,
     "machines",
-    groupsOf(fleetShare, context),
+    listUpgradeGroups(fleetShare, context),
     ({clusters, workers, machineDeployments}) =>
-      figure(label, "machines", crowdedWorkers, clusters, workers, constant("uncrowded").likely, machineDeployments)
+      figure(
+        label,
+        "machines",
+        contendedWorkerCountFormula,
+        clusters,
+        workers,
+        constant("uncrowded").likely,
+        machineDeployments
+      )
   );
   const contentionSeconds = figure("Extra CPU time due to contention", "s")`
     (${constant("api-seconds-per-crowded")} + ${constant("core-seconds-per-crowded")}) × ${contendedWorkers}`;
-  const seconds = figure("CPU time to create all machines", "s", sum, ...cpuSeconds, contentionSeconds);
+  const seconds = figure("CPU time to create all machines", "s", sumFormula, ...cpuSeconds, contentionSeconds);
 
   const node = bill.find(
     ({managementCluster, role}) => managementCluster === fleetShare.id && role === "control-plane"
@@ -131,12 +153,19 @@ export function creationCpuOf(
     computeClusterLoad(fleetShare, context).controlPlaneMachines,
     estimateNodeJoinMinutes(context)
   ];
-  const minutes = figure("CPU-bound creation time", "min", timeByCpu, ...startupOperands, seconds, vcpu);
+  const minutes = figure(
+    "CPU-bound creation time",
+    "min",
+    cpuBoundCreationMinutesFormula,
+    ...startupOperands,
+    seconds,
+    vcpu
+  );
   return {seconds, vcpu, minutes};
 }
 
 interface CreationBottleneck {
-  readonly id: WaitId;
+  readonly id: CreationBottleneckId;
   readonly minutes: Value;
 }
 
@@ -144,58 +173,61 @@ interface CreationBottleneck {
  * A possible bottleneck of cluster creation. "clients" means client rate limits, "controllers" the throughput in
  * Metal3's benchmark, and "cluster" the machines of one cluster that must be created in sequence.
  */
-export type WaitId = "clients" | "cpu" | "controllers" | "provider" | "cluster" | "control-planes";
+export type CreationBottleneckId = "clients" | "cpu" | "controllers" | "provider" | "cluster" | "control-planes";
 
 /** The time to create all clusters, and the bottleneck that determines it. */
 export interface CreationTime {
   /** The time under each possible bottleneck. */
   readonly waits: readonly CreationBottleneck[];
   readonly minutes: Value;
-  readonly slowest: WaitId;
+  readonly slowest: CreationBottleneckId;
 }
 
 /** Returns the slowest bottleneck, which sets the creation time because all run in parallel. The first wins a tie. */
-export function creationTimeOf(waits: readonly CreationBottleneck[]): CreationTime {
+export function findCreationBottleneck(waits: readonly CreationBottleneck[]): CreationTime {
   const minutes = waits.map((wait) => wait.minutes);
   const slowest = branchOn((...durations) => waits[durations.indexOf(Math.max(...durations))]?.id, ...minutes);
   if (!slowest) throw new Error("nothing to wait for");
-  return {waits, minutes: figure("Time to create all clusters", "min", largest, ...minutes), slowest};
+  return {waits, minutes: figure("Time to create all clusters", "min", maxFormula, ...minutes), slowest};
 }
 
 function estimateNodeJoinMinutes(context: SizingContext): Estimate<Value> {
   return figure("Time for a machine to join as a node", "min")`
-    max({minutes to join}${rolloutConstant("node-add", context.catalog)},
-    {seconds to provision}${paceOf(context).seconds} / 60)`;
+    max({minutes to join}${getRolloutConstant("node-add", context.catalog)},
+    {seconds to provision}${getProvisioningPace(context).seconds} / 60)`;
 }
 
 /**
  * Estimates the minutes to create one cluster when nothing else is in progress, given that some of its machines must
  * wait for others. With several cluster profiles, the slowest one counts.
  */
-export function newClusterMinutes(fleetShare: FleetShare, context: SizingContext): Estimate<Value> {
+export function estimateNewClusterMinutes(fleetShare: FleetShare, context: SizingContext): Estimate<Value> {
   const minutesPerMachine = estimateNodeJoinMinutes(context);
-  const clusters = groupsOf(fleetShare, context).map(({id, controlPlaneMachines, workers}) => {
+  const clusters = listUpgradeGroups(fleetShare, context).map(({id, controlPlaneMachines, workers}) => {
     // Control plane machines are created one at a time. Workers start as soon as the first one is ready.
     const sequentialMachines = figure("Machines created sequentially", "machines")`
       max(ceil({control plane machines}${controlPlaneMachines}),
       min(1, ceil({control plane machines})) + min(1, ceil({workers}${workers})))`;
-    return {id, minutes: figure("Creation time per cluster", "min", product, sequentialMachines, minutesPerMachine)};
+    return {
+      id,
+      minutes: figure("Creation time per cluster", "min", productFormula, sequentialMachines, minutesPerMachine)
+    };
   });
   const minutes = clusters.map((cluster) => withLocation(cluster.id, cluster.minutes));
-  return figure("Creation time for the slowest cluster", "min", largest, ...minutes);
+  return figure("Creation time for the slowest cluster", "min", maxFormula, ...minutes);
 }
 
 /**
  * Estimates the minutes to create all hosted control planes. Returns `undefined` if there are none or they are
  * parallel.
  */
-export function controlPlaneMinutes(fleetShare: FleetShare, context: SizingContext): Value | undefined {
+export function estimateHostedCreationMinutes(fleetShare: FleetShare, context: SizingContext): Value | undefined {
   const {scenario, catalog} = context;
   const id = `${scenario.hostedControlPlanes}-seconds-per-cluster`;
-  const clusters = hostedClusters(fleetShare, context);
+  const clusters = countHostedControlPlanes(fleetShare, context);
   if (clusters === null || !catalog.rolloutConstants.some((row) => row.id === id)) return undefined;
 
-  const secondsPerControlPlane = rolloutConstant(id, catalog).likely;
+  const secondsPerControlPlane = getRolloutConstant(id, catalog).likely;
   return figure(
     "Time to create all hosted control planes",
     "min"
@@ -203,7 +235,7 @@ export function controlPlaneMinutes(fleetShare: FleetShare, context: SizingConte
 }
 
 /** The provider's speed, and the time and IP addresses needed to create all machines of a management cluster. */
-export interface ProvisioningEstimate extends CreationPace {
+export interface ProvisioningEstimate extends ProvisioningPace {
   /** The number of machines created per minute. */
   readonly perMinute: Value;
   readonly hours: Value;
@@ -213,28 +245,32 @@ export interface ProvisioningEstimate extends CreationPace {
 /**
  * Estimates the time and IP addresses to provision a management cluster's machines. Source: S001, checklist (IP pools).
  */
-export function provisioningOf({machines}: FleetShare, context: SizingContext): ProvisioningEstimate {
+export function estimateProvisioning({machines}: FleetShare, context: SizingContext): ProvisioningEstimate {
   const {constant} = context;
-  const {seconds, atOnce} = paceOf(context);
-  const {perMinute, hours} = rateOf(machines, seconds.likely, atOnce);
+  const {seconds, atOnce} = getProvisioningPace(context);
+  const {perMinute, hours} = computeProvisioningRate(machines, seconds.likely, atOnce);
   const addressesPerMachine = constant("addresses-per-machine").likely;
-  const addresses = figure("IP addresses", "addresses", product, machines, addressesPerMachine);
+  const addresses = figure("IP addresses", "addresses", productFormula, machines, addressesPerMachine);
   return {seconds, atOnce, perMinute, hours, addresses};
 }
 
 /**
  * Returns the combined provisioning pace of several management clusters, each of which runs its own provider manager.
  */
-export function paceOfAll(scenario: Scenario, managementClusters: number, catalog: Catalog): CreationPace {
-  const {seconds, atOnce} = paceOf({scenario, catalog});
+export function getCombinedProvisioningPace(
+  scenario: Scenario,
+  managementClusters: number,
+  catalog: Catalog
+): ProvisioningPace {
+  const {seconds, atOnce} = getProvisioningPace({scenario, catalog});
   if (managementClusters === 1) return {seconds, atOnce};
   const count = fromScenario("layout", "Management clusters provisioning in parallel", "clusters", managementClusters);
   const label = `Provisioning concurrency across ${managementClusters} management clusters`;
-  return {seconds, atOnce: figure(label, "machines", product, count, atOnce)};
+  return {seconds, atOnce: figure(label, "machines", productFormula, count, atOnce)};
 }
 
 /** Computes the hours to provision machines at a given concurrency. Source: S001, Prism Central table. */
-export const hoursToCreate = formula("{machines} × {seconds per machine} / ({concurrency} × 3,600)");
+export const provisioningHoursFormula = formula("{machines} × {seconds per machine} / ({concurrency} × 3,600)");
 
 /** The machines per minute and total hours that result from a provisioning time and concurrency. */
 export interface ProvisioningRate {
@@ -246,12 +282,12 @@ export interface ProvisioningRate {
   readonly hours: Value;
 }
 
-export function rateOf(machines: Value, seconds: Value, atOnce: Value): ProvisioningRate {
+export function computeProvisioningRate(machines: Value, seconds: Value, atOnce: Value): ProvisioningRate {
   return {
     seconds,
     atOnce,
     perMinute: figure("Provisioning rate", "machines/min")`
       60 × {concurrency}${atOnce} / {seconds per machine}${seconds}`,
-    hours: figure("Time to provision all machines", "h", hoursToCreate, machines, seconds, atOnce)
+    hours: figure("Time to provision all machines", "h", provisioningHoursFormula, machines, seconds, atOnce)
   };
 }

@@ -1,22 +1,22 @@
 // Divides a management cluster's workload clusters into groups of equal size for creation and upgrade estimates.
 
 import type {Catalog} from "../catalog/tables.js";
-import {difference, product, sumOver} from "../engine/common-formulas.js";
+import {differenceFormula, productFormula, sumValuesBy} from "../engine/common-formulas.js";
 import type {Estimate} from "../engine/estimates.js";
 import {formula} from "../engine/formula.js";
-import {figure, fromScenario, numberOf, type Value} from "../engine/value.js";
-import {estimateIn} from "../model/catalog-lookup.js";
-import type {ClusterClass} from "../scenario/field-kinds.js";
+import {figure, fromScenario, toConcreteNumber, type Value} from "../engine/value.js";
+import {lookUpEstimate} from "../model/catalog-lookup.js";
+import type {ClusterProfile} from "../scenario/field-kinds.js";
 import type {ClusterLoad, FleetShare, SizingContext} from "../sizing/base/context.js";
 
 /** Computes how many of a management cluster's workload clusters belong to one cluster profile. */
-export const proportion = formula("{clusters} × {profile clusters} / {fleet clusters}");
+export const profileClusterShareFormula = formula("{clusters} × {profile clusters} / {fleet clusters}");
 
 /** A group of identical workload clusters. The machine and MachineDeployment counts are per cluster. */
 export type UpgradeGroup = Omit<ClusterLoad, "region" | "machines" | "pools">;
 
 /** Returns one group per cluster profile, or a single group of average clusters if the fleet has no profiles. */
-export function groupsOf(fleetShare: FleetShare, context: SizingContext): UpgradeGroup[] {
+export function listUpgradeGroups(fleetShare: FleetShare, context: SizingContext): UpgradeGroup[] {
   const {classes} = context.scenario;
   return classes.length
     ? classes.map((profile) => buildProfileGroup(profile, fleetShare, context))
@@ -39,18 +39,18 @@ function buildAverageGroup(fleetShare: FleetShare, {scenario}: SizingContext): U
     id: "all",
     clusters: fleetShare.clusters,
     controlPlaneMachines,
-    workers: figure("Average workers per cluster", "machines", difference, machines, controlPlaneMachines),
+    workers: figure("Average workers per cluster", "machines", differenceFormula, machines, controlPlaneMachines),
     machineDeployments: input("machineDeployments", "MachineDeployments per cluster", "MachineDeployments")
   };
 }
 
 /** Returns a profile's group, assuming that every management cluster has the fleet's mix of profiles. */
-function buildProfileGroup(profile: ClusterClass, fleetShare: FleetShare, {scenario}: SizingContext): UpgradeGroup {
+function buildProfileGroup(profile: ClusterProfile, fleetShare: FleetShare, {scenario}: SizingContext): UpgradeGroup {
   const input = (label: string, unit: string, number: number) =>
     fromScenario("classes", `${label} in profile ${profile.name}`, unit, number);
   const clusters = input("Clusters", "clusters", profile.clusters);
   const fleetClusters = fromScenario("clusters", "Workload clusters", "clusters", scenario.clusters);
-  const managesWholeFleet = numberOf(fleetShare.clusters) === scenario.clusters;
+  const managesWholeFleet = toConcreteNumber(fleetShare.clusters) === scenario.clusters;
 
   return {
     id: profile.name,
@@ -59,7 +59,7 @@ function buildProfileGroup(profile: ClusterClass, fleetShare: FleetShare, {scena
       : figure(
           `Clusters in profile ${profile.name} on this management cluster`,
           "clusters",
-          proportion,
+          profileClusterShareFormula,
           fleetShare.clusters,
           clusters,
           fleetClusters
@@ -70,11 +70,11 @@ function buildProfileGroup(profile: ClusterClass, fleetShare: FleetShare, {scena
   };
 }
 
-export const deploymentsOf = (groups: readonly UpgradeGroup[]): Value =>
-  sumOver("MachineDeployments", "MachineDeployments", groups, ({clusters, machineDeployments}) =>
-    figure("MachineDeployments", "MachineDeployments", product, clusters, machineDeployments)
+export const countMachineDeployments = (groups: readonly UpgradeGroup[]): Value =>
+  sumValuesBy("MachineDeployments", "MachineDeployments", groups, ({clusters, machineDeployments}) =>
+    figure("MachineDeployments", "MachineDeployments", productFormula, clusters, machineDeployments)
   );
 
-export function rolloutConstant(id: string, {rolloutConstants}: Catalog): Estimate<Value> {
-  return estimateIn("rollout/constants.csv", rolloutConstants, id);
+export function getRolloutConstant(id: string, {rolloutConstants}: Catalog): Estimate<Value> {
+  return lookUpEstimate("rollout/constants.csv", rolloutConstants, id);
 }

@@ -2,19 +2,19 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {formatMessage} from "../model/messages.js";
-import type {Figures} from "../sizing/fleet/size-fleet.js";
+import type {FleetFigures} from "../sizing/fleet/size-fleet.js";
 import {formatDuration} from "../text/format.js";
-import {listed} from "../text/message-template.js";
-import {paceWords, type Rollout} from "./rollout.js";
-import {upgradeMisfit} from "./upgrade.js";
+import {formatTruncatedList} from "../text/message-template.js";
+import {describeProvisioningPace, type RolloutEstimate} from "./rollout.js";
+import {describeUpgradeOverrun} from "./upgrade.js";
 
 /** The number of secondary bottlenecks to name. Two still fit on a phone screen. */
 const MAX_SECONDARY_BOTTLENECKS = 2;
 
 /** Summarizes the time to create the fleet, its bottlenecks, and whether an upgrade fits in the upgrade window. */
-export function rolloutHeadline(
-  {management, scenario}: Pick<Figures, "management" | "scenario">,
-  rollout: Rollout,
+export function formatRolloutHeadline(
+  {management, scenario}: Pick<FleetFigures, "management" | "scenario">,
+  rollout: RolloutEstimate,
   catalog: Catalog
 ): string {
   const {time, upgrade, fleet, provisioning, scaleOut} = rollout;
@@ -32,16 +32,16 @@ export function rolloutHeadline(
     time: formatDuration(time.minutes),
     slowest: describeBottleneck(time.slowest),
     largest: management.clusters > 1 && rollout.clusters,
-    next: listed(next)
+    next: formatTruncatedList(next)
   };
   const atOnce = {clusters: fleet.clustersAtOnce.likely, machines: fleet.surgeMachines.likely};
 
   const sentences = [
     formatMessage(catalog, "rollout-time", params),
     // Like the first sentence, this one covers the whole fleet, because management clusters upgrade in parallel.
-    upgradeMisfit(upgrade, catalog) ??
+    describeUpgradeOverrun(upgrade, catalog) ??
       formatMessage(catalog, "rollout-upgrade", {hours: upgrade.windowHours, ...atOnce}),
-    paceWords(scenario, provisioning, catalog)
+    describeProvisioningPace(scenario, provisioning, catalog)
   ];
   return sentences.filter(Boolean).join(" ");
 }

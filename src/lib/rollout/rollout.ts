@@ -1,32 +1,32 @@
 // Estimates how long it takes to create and to upgrade a plan's workload clusters.
 
 import type {Catalog} from "../catalog/tables.js";
-import {factsOf} from "../catalog/vocabulary.js";
-import {type Estimate, levels} from "../engine/estimates.js";
+import {getProviderFacts} from "../catalog/vocabulary.js";
+import {type Estimate, estimateLevels} from "../engine/estimates.js";
 import {type Evaluated, evaluateAsNumbers, figure, fromScenario, type Value} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {optionText} from "../scenario/link.js";
+import {getOptionLabel} from "../scenario/link.js";
 import {createSizingContext, type FleetShare} from "../sizing/base/context.js";
-import {contextOfPart} from "../sizing/base/environments.js";
-import type {CreationPace} from "../sizing/demand/controllers.js";
-import type {FiguresValues} from "../sizing/fleet/size-fleet.js";
-import {hasNoControlPlaneMachines, managedClusters, splitFleet} from "../sizing/placement/placement.js";
+import {findManagementClusterContext} from "../sizing/base/environments.js";
+import type {ProvisioningPace} from "../sizing/demand/controllers.js";
+import type {FleetFigureValues} from "../sizing/fleet/size-fleet.js";
+import {hasNoControlPlaneMachines, countCloudManagedClusters, splitFleet} from "../sizing/placement/placement.js";
 import {formatDuration} from "../text/format.js";
 import {
   type CpuBoundCreation,
   type CreationTime,
-  controlPlaneMinutes,
-  creationCpuOf,
-  creationOf,
-  creationTimeOf,
-  newClusterMinutes,
+  estimateHostedCreationMinutes,
+  estimateCpuBoundCreation,
+  estimateRateLimitedCreation,
+  findCreationBottleneck,
+  estimateNewClusterMinutes,
   type ProvisioningEstimate,
-  provisioningOf,
+  estimateProvisioning,
   type RateLimitedCreation
 } from "./creation.js";
-import {batchPlanOf, type CreationBatchPlan, type ScaleOutCurve, scaleOut} from "./scale-out.js";
-import {type FleetUpgradeTotals, type Upgrade, upgradeOf, upgradeOfFleet} from "./upgrade.js";
+import {planCreationBatches, type CreationBatchPlan, type ScaleOutCurve, estimateScaleOutTime} from "./scale-out.js";
+import {type FleetUpgradeTotals, type UpgradeEstimate, estimateUpgrade, sumFleetUpgrades} from "./upgrade.js";
 
 /**
  * The time to create and upgrade workload clusters. Management clusters work in parallel, so all properties except
@@ -43,7 +43,7 @@ export interface RolloutValues {
   readonly provisioning: ProvisioningEstimate;
   /** The minutes to create one cluster when nothing else is in progress. */
   readonly newCluster: Estimate<Value>;
-  readonly upgrade: Upgrade;
+  readonly upgrade: UpgradeEstimate;
   readonly fleet: FleetUpgradeTotals;
   /** The number of clusters on a managed Kubernetes service and the nodes of the largest, for checking its quotas. */
   readonly managedService: {readonly clusters: Value; readonly nodes: Value};
@@ -51,36 +51,36 @@ export interface RolloutValues {
 }
 
 /** The time to create and upgrade a plan's workload clusters, with plain numbers. */
-export type Rollout = Evaluated<RolloutValues>;
+export type RolloutEstimate = Evaluated<RolloutValues>;
 
-type RolloutInput = Pick<FiguresValues, "scenario" | "management" | "bill"> & {
+type RolloutInput = Pick<FleetFigureValues, "scenario" | "management" | "bill"> & {
   readonly ladder: {readonly largestManagementCluster: string};
 };
 
-export function rollout(plan: Evaluated<RolloutInput>, catalog: Catalog): Rollout {
-  return evaluateAsNumbers(() => rolloutWith(plan, catalog));
+export function estimateRollout(plan: Evaluated<RolloutInput>, catalog: Catalog): RolloutEstimate {
+  return evaluateAsNumbers(() => buildRolloutValues(plan, catalog));
 }
 
 /** Estimates a plan's rollout with the current evaluator, so the results can be numbers or explanations. */
-export function rolloutWith(plan: RolloutInput, catalog: Catalog): RolloutValues {
+export function buildRolloutValues(plan: RolloutInput, catalog: Catalog): RolloutValues {
   const {scenario, management, bill, ladder} = plan;
   const fleetContext = createSizingContext(scenario, catalog);
-  const context = contextOfPart(ladder.largestManagementCluster, management, fleetContext);
+  const context = findManagementClusterContext(ladder.largestManagementCluster, management, fleetContext);
   const fleetShares = splitFleet(management);
   const canary = {id: "canary", region: "", clusters: context.input("clusters"), machines: context.input("machines")};
   // The reference cluster is the canary when configuration files are generated for it.
   const largest: FleetShare = fleetShares.find(({id}) => id === ladder.largestManagementCluster) ?? canary;
 
-  const curve = scaleOut(largest.clusters, catalog);
-  const creation = creationOf(largest, context);
-  const cpu = creationCpuOf(largest, bill, context);
-  const provisioning = provisioningOf(largest, context);
-  const newCluster = newClusterMinutes(largest, context);
+  const curve = estimateScaleOutTime(largest.clusters, catalog);
+  const creation = estimateRateLimitedCreation(largest, context);
+  const cpu = estimateCpuBoundCreation(largest, bill, context);
+  const provisioning = estimateProvisioning(largest, context);
+  const newCluster = estimateNewClusterMinutes(largest, context);
   const upgrades = fleetShares.map((fleetShare) => ({
     id: fleetShare.id,
-    ...upgradeOf(fleetShare, contextOfPart(fleetShare.id, management, fleetContext))
+    ...estimateUpgrade(fleetShare, findManagementClusterContext(fleetShare.id, management, fleetContext))
   }));
-  const controlPlanes = controlPlaneMinutes(largest, context);
+  const controlPlanes = estimateHostedCreationMinutes(largest, context);
 
   const waits = [
     {id: "clients", minutes: creation.limits[0].minutes.likely},
@@ -96,16 +96,16 @@ export function rolloutWith(plan: RolloutInput, catalog: Catalog): RolloutValues
     clusters: largest.clusters,
     machines: largest.machines,
     scaleOut: curve,
-    time: creationTimeOf(waits),
+    time: findCreationBottleneck(waits),
     creation,
     cpu,
     provisioning,
     newCluster,
-    upgrade: upgradeOf(largest, context),
-    fleet: upgradeOfFleet(upgrades),
+    upgrade: estimateUpgrade(largest, context),
+    fleet: sumFleetUpgrades(upgrades),
     /** What a cloud's managed service runs, which is what its quotas count. */
-    managedService: {clusters: managedClusters(scenario), nodes: countManagedServiceNodes(scenario)},
-    batches: batchPlanOf(largest, curve, context)
+    managedService: {clusters: countCloudManagedClusters(scenario), nodes: countManagedServiceNodes(scenario)},
+    batches: planCreationBatches(largest, curve, context)
   };
 }
 
@@ -130,15 +130,15 @@ function countManagedServiceNodes({classes, machines, clusters}: Scenario): Valu
 /**
  * Describes the assumed provisioning speed. Returns "" if the scenario sets the speed or the guide covers the provider.
  */
-export function paceWords(
+export function describeProvisioningPace(
   {provider, prismCreateSeconds}: Pick<Scenario, "provider" | "prismCreateSeconds">,
-  {seconds, atOnce}: Evaluated<CreationPace>,
+  {seconds, atOnce}: Evaluated<ProvisioningPace>,
   catalog: Catalog
 ): string {
-  if (factsOf(provider).isInGuide || prismCreateSeconds !== "auto") return "";
+  if (getProviderFacts(provider).isInGuide || prismCreateSeconds !== "auto") return "";
 
-  const [low, likely, high] = levels.map((level) => formatSeconds(seconds[level]));
-  const params = {machines: atOnce, likely, low, high, provider: optionText(fields.provider, provider)};
+  const [low, likely, high] = estimateLevels.map((level) => formatSeconds(seconds[level]));
+  const params = {machines: atOnce, likely, low, high, provider: getOptionLabel(fields.provider, provider)};
   return formatMessage(catalog, "rollout-pace", params);
 }
 

@@ -1,16 +1,16 @@
 // Fits a curve to Metal3's scale-out benchmark, and uses it to plan the creation of clusters in batches.
 
 import type {ScaleOutRow} from "../catalog/reference-schemas.js";
-import type {BatchRow} from "../catalog/schemas.js";
+import type {RolloutBatchRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {sumOver, sumValues} from "../engine/common-formulas.js";
-import {type Formula, formula, inGroups} from "../engine/formula.js";
-import {figure, fromScenario, fromTable, numberOf, type Value} from "../engine/value.js";
+import {sumValuesBy, sumValues} from "../engine/common-formulas.js";
+import {type Formula, formula, formatOperandGroups} from "../engine/formula.js";
+import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../engine/value.js";
 import type {FleetShare, SizingContext} from "../sizing/base/context.js";
-import {paceOf} from "../sizing/demand/controllers.js";
+import {getProvisioningPace} from "../sizing/demand/controllers.js";
 
 /** A phase of cluster creation in which all batches have the same size. */
-export interface BatchPhase {
+export interface CreationBatchPhase {
   readonly id: string;
   /** The number of clusters per batch. */
   readonly size: Value;
@@ -26,7 +26,7 @@ export interface BatchPhase {
 
 /** A schedule for creating a management cluster's workload clusters in batches, with its total batches and hours. */
 export interface CreationBatchPlan {
-  readonly phases: readonly BatchPhase[];
+  readonly phases: readonly CreationBatchPhase[];
   readonly batches: Value;
   readonly hours: Value;
   /** Whether the schedule goes beyond the cluster count that Metal3 measured. */
@@ -39,9 +39,13 @@ const BATCHES_FILE = "rollout/batches.csv";
  * Plans the creation of clusters in batches, with a pause for health checks after each batch.
  * Source: S001's scale tests, and Metal3's times with raised rate limits.
  */
-export function batchPlanOf(fleetShare: FleetShare, curve: ScaleOutCurve, context: SizingContext): CreationBatchPlan {
+export function planCreationBatches(
+  fleetShare: FleetShare,
+  curve: ScaleOutCurve,
+  context: SizingContext
+): CreationBatchPlan {
   const {catalog} = context;
-  const phases: BatchPhase[] = [];
+  const phases: CreationBatchPhase[] = [];
   let start = fromScenario("clusters", "Initial clusters", "clusters", 0);
   for (const row of catalog.rolloutBatches) {
     const phase = planPhase(row, start, fleetShare, curve, context);
@@ -51,8 +55,8 @@ export function batchPlanOf(fleetShare: FleetShare, curve: ScaleOutCurve, contex
 
   return {
     phases,
-    batches: sumOver("Batches", "batches", phases, ({batches}) => batches),
-    hours: sumOver("Total time for all batches", "h", phases, ({hours}) => hours),
+    batches: sumValuesBy("Batches", "batches", phases, ({batches}) => batches),
+    hours: sumValuesBy("Total time for all batches", "h", phases, ({hours}) => hours),
     extrapolated: curve.extrapolated
   };
 }
@@ -63,13 +67,13 @@ export function batchPlanOf(fleetShare: FleetShare, curve: ScaleOutCurve, contex
  * single-machine clusters.
  */
 function planPhase(
-  row: BatchRow,
+  row: RolloutBatchRow,
   from: Value,
   fleetShare: FleetShare,
   {a, b}: ScaleOutCurve,
   context: SizingContext
-): BatchPhase {
-  const {seconds, atOnce} = paceOf(context);
+): CreationBatchPhase {
+  const {seconds, atOnce} = getProvisioningPace(context);
   const cell = (column: "clustersTo" | "size" | "pauseSeconds") => fromTable(BATCHES_FILE, row, column);
   const reached = figure(`Clusters at the end of the phase (batches of ${row.size})`, "clusters");
   const clusters =
@@ -100,12 +104,12 @@ const curveBetween = formula(
   "initial clusters"
 );
 
-export const SCALE_OUT = "measurements/metal3-scale-out.csv";
+export const METAL3_SCALE_OUT_FILE = "measurements/metal3-scale-out.csv";
 
 /** Returns the consecutive steps in which Metal3 reached 1,000 clusters with raised rate limits. Source: S003. */
-export function tunedSteps({metal3ScaleOut}: Catalog): [ScaleOutRow, ...ScaleOutRow[]] {
+export function getTunedMetal3BenchmarkSteps({metal3ScaleOut}: Catalog): [ScaleOutRow, ...ScaleOutRow[]] {
   const [first, ...others] = metal3ScaleOut.filter(({setup}) => setup === "v3-tuned");
-  if (!first) throw new Error(`${SCALE_OUT}: v3-tuned is missing`);
+  if (!first) throw new Error(`${METAL3_SCALE_OUT_FILE}: v3-tuned is missing`);
   return [first, ...others];
 }
 
@@ -123,20 +127,20 @@ export interface ScaleOutCurve {
 }
 
 /** Estimates the minutes that the controllers need to create a number of clusters, from Metal3's benchmark. */
-export function scaleOut(clusters: Value, catalog: Catalog): ScaleOutCurve {
-  const steps = tunedSteps(catalog);
-  const stepMinutes = steps.map((row) => fromTable(SCALE_OUT, row, "minutes"));
+export function estimateScaleOutTime(clusters: Value, catalog: Catalog): ScaleOutCurve {
+  const steps = getTunedMetal3BenchmarkSteps(catalog);
+  const stepMinutes = steps.map((row) => fromTable(METAL3_SCALE_OUT_FILE, row, "minutes"));
   const points = steps.flatMap((row, index) => [
-    fromTable(SCALE_OUT, row, "to"),
+    fromTable(METAL3_SCALE_OUT_FILE, row, "to"),
     sumValues(`Time to reach ${row.to} clusters`, "min", stepMinutes.slice(0, index + 1))
   ]);
 
-  const a = figure("Linear coefficient a (minutes per cluster)", "min", linearPart, ...points);
-  const b = figure("Quadratic coefficient b (minutes per cluster²)", "min", quadraticPart, ...points);
+  const a = figure("Linear coefficient a (minutes per cluster)", "min", linearCoefficientFormula, ...points);
+  const b = figure("Quadratic coefficient b (minutes per cluster²)", "min", quadraticCoefficientFormula, ...points);
   const minutes = figure("Creation time fitted to Metal3's benchmark with raised rate limits", "min")`
     {a}${a} × {clusters}${clusters} + {b}${b} × {clusters}²`;
   const measuredTo = Math.max(...steps.map(({to}) => to));
-  return {a, b, minutes, measuredTo, extrapolated: numberOf(clusters) > measuredTo};
+  return {a, b, minutes, measuredTo, extrapolated: toConcreteNumber(clusters) > measuredTo};
 }
 
 type Point = readonly [clusters: number, minutes: number];
@@ -145,7 +149,7 @@ type Point = readonly [clusters: number, minutes: number];
  * Fits a × n + b × n² to the points by least squares, keeping both coefficients at or above 0. The quadratic term
  * models the controllers' ongoing work on the clusters that already exist.
  */
-export function closestCurve(points: readonly Point[]): {a: number; b: number} {
+export function fitQuadraticThroughOrigin(points: readonly Point[]): {a: number; b: number} {
   const total = (term: (n: number, t: number) => number) => points.reduce((sum, [n, t]) => sum + term(n, t), 0);
   const n2 = total((n) => n ** 2);
   const n3 = total((n) => n ** 3);
@@ -163,13 +167,15 @@ export function closestCurve(points: readonly Point[]): {a: number; b: number} {
 const createCoefficientFormula = (coefficient: "a" | "b"): Formula => ({
   prose: "fitted",
   names: [],
-  write: (...terms) => {
-    const points = inGroups(2, terms, (clusters, minutes) => `(${clusters}, ${minutes})`);
+  format: (...terms) => {
+    const points = formatOperandGroups(2, terms, (clusters, minutes) => `(${clusters}, ${minutes})`);
     return `coefficient ${coefficient} of the least-squares fit of a × n + b × n² to ${points.length} points (clusters, minutes): ${points.join(" ")}`;
   },
   apply: (...terms) =>
-    closestCurve(terms.flatMap((n, index): Point[] => (index % 2 ? [] : [[n, terms[index + 1] ?? 0]])))[coefficient]
+    fitQuadraticThroughOrigin(terms.flatMap((n, index): Point[] => (index % 2 ? [] : [[n, terms[index + 1] ?? 0]])))[
+      coefficient
+    ]
 });
 
-export const linearPart: Formula = createCoefficientFormula("a");
-export const quadraticPart: Formula = createCoefficientFormula("b");
+export const linearCoefficientFormula: Formula = createCoefficientFormula("a");
+export const quadraticCoefficientFormula: Formula = createCoefficientFormula("b");

@@ -3,11 +3,11 @@
 import {least} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {layoutConstant} from "../model/catalog-lookup.js";
+import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import type {Figures} from "../sizing/fleet/size-fleet.js";
+import type {FleetFigures} from "../sizing/fleet/size-fleet.js";
 
-type UpgradeOrderInput = Pick<Figures, "management" | "demand">;
+type UpgradeOrderInput = Pick<FleetFigures, "management" | "demand">;
 
 /** One stage of a Cluster API upgrade, in which a group of management clusters is upgraded. */
 export interface ManagementUpgradeStage {
@@ -25,7 +25,10 @@ export interface ManagementUpgradeStage {
  * Returns the stages of a Cluster API upgrade in order: the canary, the non-production environments in reverse order,
  * the smallest production region or management cluster, and then the rest of production.
  */
-export function upgradeOrder({management, demand}: UpgradeOrderInput, catalog: Catalog): ManagementUpgradeStage[] {
+export function scheduleUpgradeStages(
+  {management, demand}: UpgradeOrderInput,
+  catalog: Catalog
+): ManagementUpgradeStage[] {
   const clusters = demand.managementClusters;
   const [production = {name: "", ids: clusters.map(({id}) => id)}, ...others] = management.environments ?? [];
   const productionClusters = clusters.filter(({id}) => production.ids.includes(id));
@@ -48,7 +51,7 @@ export function upgradeOrder({management, demand}: UpgradeOrderInput, catalog: C
   return stages
     .filter(({ids}) => ids.length)
     .map(({kind, name, ids}) => {
-      const days = evaluateAsNumbers(() => layoutConstant(`upgrade-days-${kind}`, catalog)).likely;
+      const days = evaluateAsNumbers(() => getLayoutConstant(`upgrade-days-${kind}`, catalog)).likely;
       const description = formatMessage(
         catalog,
         `upgrade-stage/${kind}${kind === "rest" && !first.length ? "/all" : ""}`,
@@ -63,8 +66,8 @@ export function upgradeOrder({management, demand}: UpgradeOrderInput, catalog: C
 }
 
 /** Describes each upgrade stage, such as "the canary, days 1 to 7". The list is empty if there is only one stage. */
-export function upgradeSteps(plan: UpgradeOrderInput, catalog: Catalog): string[] {
-  const stages = upgradeOrder(plan, catalog);
+export function describeUpgradeStages(plan: UpgradeOrderInput, catalog: Catalog): string[] {
+  const stages = scheduleUpgradeStages(plan, catalog);
   const descriptions = stages.map(({managementClusters: ids, ...stage}) =>
     formatMessage(catalog, "upgrade-step", {...stage, ids: ids[0] !== "canary" && ids})
   );

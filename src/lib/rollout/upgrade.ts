@@ -1,19 +1,27 @@
 // Estimates the duration, concurrency and surge machines of a rolling upgrade of all workload clusters.
 
 import type {Catalog} from "../catalog/tables.js";
-import {ceilingOfRatio, largest, product, sum, sumOver} from "../engine/common-formulas.js";
-import {type Estimate, eachLevel, levels} from "../engine/estimates.js";
+import {ceilRatioFormula, maxFormula, productFormula, sumFormula, sumValuesBy} from "../engine/common-formulas.js";
+import {type Estimate, buildEstimate, estimateLevels} from "../engine/estimates.js";
 import type {Formula} from "../engine/formula.js";
-import {type Evaluated, estimateOf, figure, fromScenario, numberOf, type Value, withLocation} from "../engine/value.js";
+import {
+  type Evaluated,
+  toEstimate,
+  figure,
+  fromScenario,
+  toConcreteNumber,
+  type Value,
+  withLocation
+} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import type {FleetShare, SizingContext} from "../sizing/base/context.js";
-import {paceOf} from "../sizing/demand/controllers.js";
+import {getProvisioningPace} from "../sizing/demand/controllers.js";
 import {formatDuration} from "../text/format.js";
-import {hoursToCreate} from "./creation.js";
-import {groupsOf, rolloutConstant, type UpgradeGroup} from "./groups.js";
+import {provisioningHoursFormula} from "./creation.js";
+import {listUpgradeGroups, getRolloutConstant, type UpgradeGroup} from "./groups.js";
 
 /** The duration and concurrency of replacing every machine that one management cluster manages. */
-export interface Upgrade {
+export interface UpgradeEstimate {
   readonly windowHours: Value;
   readonly minutesPerMachine: Estimate<Value>;
   /** The time to upgrade the slowest cluster. */
@@ -35,22 +43,22 @@ export interface Upgrade {
 }
 
 /** The concurrent cluster upgrades and surge machines, summed over all management clusters. */
-export type FleetUpgradeTotals = Pick<Upgrade, "clustersAtOnce" | "surgeMachines" | "surgeOfAll">;
+export type FleetUpgradeTotals = Pick<UpgradeEstimate, "clustersAtOnce" | "surgeMachines" | "surgeOfAll">;
 
 /**
  * Estimates a rolling upgrade that replaces every machine in a management cluster's share of the fleet.
  * Source: S004, node scaling; Cluster API's rollout with one surge machine.
  */
-export function upgradeOf(fleetShare: FleetShare, context: SizingContext): Upgrade {
+export function estimateUpgrade(fleetShare: FleetShare, context: SizingContext): UpgradeEstimate {
   const {scenario, catalog} = context;
-  const {seconds, atOnce} = paceOf(context);
+  const {seconds, atOnce} = getProvisioningPace(context);
   const {machines} = fleetShare;
   const windowHours = fromScenario("upgradeWindowHours", "Upgrade window", "h", scenario.upgradeWindowHours);
-  const constant = (id: string) => rolloutConstant(id, catalog);
+  const constant = (id: string) => getRolloutConstant(id, catalog);
   const minutesPerMachine = figure("Replacement time per machine", "min")`
     max({minutes to join}${constant("node-add")}, {seconds to provision}${seconds} / 60)
     + {minutes to drain}${constant("node-drain")}`;
-  const groups = groupsOf(fleetShare, context).map((group) =>
+  const groups = listUpgradeGroups(fleetShare, context).map((group) =>
     estimateGroupUpgrade(group, minutesPerMachine, windowHours, constant("surge").likely)
   );
 
@@ -64,21 +72,28 @@ export function upgradeOf(fleetShare: FleetShare, context: SizingContext): Upgra
     if (only && !others.length) return getValue(only);
     return figure(label, unit, rule, ...groups.map((group) => withLocation(group.id, getValue(group))));
   };
-  const clusterHours = combineGroups("Upgrade time for the slowest cluster", "h", largest, ({hours}) => hours);
-  const surgeMachines = combineGroups("Surge machines", "machines", sum, ({surge}) => surge);
-  const providerHours = figure("Time to provision all machines", "h", hoursToCreate, machines, seconds, atOnce);
+  const clusterHours = combineGroups("Upgrade time for the slowest cluster", "h", maxFormula, ({hours}) => hours);
+  const surgeMachines = combineGroups("Surge machines", "machines", sumFormula, ({surge}) => surge);
+  const providerHours = figure(
+    "Time to provision all machines",
+    "h",
+    provisioningHoursFormula,
+    machines,
+    seconds,
+    atOnce
+  );
   const shortestHours = figure("Shortest possible upgrade window", "h")`max(${clusterHours}, ${providerHours})`;
 
   return {
     windowHours,
     minutesPerMachine,
     clusterHours,
-    clustersAtOnce: combineGroups("Concurrent cluster upgrades", "clusters", sum, (group) => group.atOnce),
+    clustersAtOnce: combineGroups("Concurrent cluster upgrades", "clusters", sumFormula, (group) => group.atOnce),
     surgeMachines,
     surgeOfAll: combineGroups(
       "Surge machines if all clusters upgrade at once",
       "machines",
-      sum,
+      sumFormula,
       ({surgeOfAll}) => surgeOfAll
     ),
     providerHours: providerHours.likely,
@@ -86,13 +101,13 @@ export function upgradeOf(fleetShare: FleetShare, context: SizingContext): Upgra
       ceil({machines}${machines} × {seconds per machine}${seconds.likely}
       / ({upgrade window in hours}${windowHours} × 3,600))`,
     shortestHours,
-    holds: eachLevel((level) => numberOf(shortestHours[level]) <= scenario.upgradeWindowHours)
+    holds: buildEstimate((level) => toConcreteNumber(shortestHours[level]) <= scenario.upgradeWindowHours)
   };
 }
 
-export function upgradeOfFleet(upgrades: readonly (Upgrade & {readonly id: string})[]): FleetUpgradeTotals {
+export function sumFleetUpgrades(upgrades: readonly (UpgradeEstimate & {readonly id: string})[]): FleetUpgradeTotals {
   const sumUpgrades = (key: "clustersAtOnce" | "surgeMachines" | "surgeOfAll", label: string, unit = "machines") =>
-    sumOver(label, unit, upgrades, (upgrade) => upgrade[key]);
+    sumValuesBy(label, unit, upgrades, (upgrade) => upgrade[key]);
   return {
     clustersAtOnce: sumUpgrades("clustersAtOnce", "Concurrent cluster upgrades (fleet)", "clusters"),
     surgeMachines: sumUpgrades("surgeMachines", "Surge machines (fleet)"),
@@ -101,9 +116,11 @@ export function upgradeOfFleet(upgrades: readonly (Upgrade & {readonly id: strin
 }
 
 /** Returns whether an upgrade fits in its window at all, some or none of the low, likely and high estimates. */
-export function verdictOf({holds}: Pick<Evaluated<Upgrade>, "holds">): "holds" | "may hold" | "does not hold" {
-  const count = levels.filter((level) => holds[level]).length;
-  return count === levels.length ? "holds" : count ? "may hold" : "does not hold";
+export function classifyUpgradeWindowFit({
+  holds
+}: Pick<Evaluated<UpgradeEstimate>, "holds">): "holds" | "may hold" | "does not hold" {
+  const count = estimateLevels.filter((level) => holds[level]).length;
+  return count === estimateLevels.length ? "holds" : count ? "may hold" : "does not hold";
 }
 
 /** Estimates a group's upgrade, using the fewest concurrent cluster upgrades that still finish within the window. */
@@ -117,12 +134,12 @@ function estimateGroupUpgrade(
   const sequentialMachines = figure("Machines replaced sequentially", "machines")`
     ceil({control plane machines}${controlPlaneMachines})
     + ceil({workers}${workers} / max(1, {MachineDeployments}${machineDeployments}))`;
-  const minutes = figure("Upgrade time per cluster", "min", product, sequentialMachines, minutesPerMachine);
+  const minutes = figure("Upgrade time per cluster", "min", productFormula, sequentialMachines, minutesPerMachine);
 
   // There is always at least one round, even if a cluster does not fit in the window.
   const rounds = figure("Sequential cluster upgrades per window", "clusters")`
     max(1, floor({upgrade window in hours}${windowHours} × 60 / {minutes per cluster}${minutes}))`;
-  const atOnce = figure("Concurrent cluster upgrades", "clusters", ceilingOfRatio, clusters, rounds);
+  const atOnce = figure("Concurrent cluster upgrades", "clusters", ceilRatioFormula, clusters, rounds);
 
   // The control plane and each MachineDeployment surge separately, if they have machines.
   const surgePerCluster = figure("Surge machines per cluster", "machines")`
@@ -133,21 +150,21 @@ function estimateGroupUpgrade(
     id,
     hours: figure("Upgrade time per cluster", "h")`{minutes}${minutes} / 60`,
     atOnce,
-    surge: figure("Surge machines", "machines", product, atOnce, surgePerCluster),
-    surgeOfAll: estimateOf(
-      figure("Surge machines if all clusters upgrade at once", "machines", product, clusters, surgePerCluster)
+    surge: figure("Surge machines", "machines", productFormula, atOnce, surgePerCluster),
+    surgeOfAll: toEstimate(
+      figure("Surge machines if all clusters upgrade at once", "machines", productFormula, clusters, surgePerCluster)
     )
   };
 }
 
 /** Describes by how much an upgrade may exceed its window. Returns `undefined` if it fits at every estimate. */
-export function upgradeMisfit(upgrade: UpgradeWindowFit, catalog: Catalog): string | undefined {
-  const verdict = verdictOf(upgrade);
+export function describeUpgradeOverrun(upgrade: UpgradeWindowFit, catalog: Catalog): string | undefined {
+  const verdict = classifyUpgradeWindowFit(upgrade);
   if (verdict === "holds") return undefined;
 
-  const [low, , high] = levels.map((level) => formatDuration(upgrade.shortestHours[level] * 60));
+  const [low, , high] = estimateLevels.map((level) => formatDuration(upgrade.shortestHours[level] * 60));
   const params = {window: upgrade.windowHours, low, high: low === high ? undefined : high};
   return formatMessage(catalog, `upgrade-misfit/${verdict}`, params);
 }
 
-type UpgradeWindowFit = Pick<Evaluated<Upgrade>, "windowHours" | "shortestHours" | "holds">;
+type UpgradeWindowFit = Pick<Evaluated<UpgradeEstimate>, "windowHours" | "shortestHours" | "holds">;

@@ -2,24 +2,26 @@
 
 import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {displayCurrency, USD} from "../text/currency.js";
+import {getDisplayCurrency, USD} from "../text/currency.js";
 import {formatCount, formatDelta, formatExact, formatPercent} from "../text/format.js";
-import {type Amounts, sizesIn} from "./field-kinds.js";
+import {type NamedAmounts, splitAmountsByHostSize} from "./field-kinds.js";
 import {type FieldKey, fieldKeys, fields, type Scenario, type ScenarioInput} from "./fields.js";
-import {amountLabel} from "./forms/amount-labels.js";
-import {fieldText, shownValue} from "./link.js";
-import {changedFields, completeScenario} from "./scenario.js";
+import {getAmountLabel} from "./forms/amount-labels.js";
+import {serializeFieldValue, formatFieldForDisplay} from "./link.js";
+import {pickNonDefaultFields, completeScenario} from "./scenario.js";
 
 /** Returns the settings that differ between two scenarios, omitting values that merely follow another setting. */
 export function findChangedSettings(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): FieldKey[] {
   const before = completeScenario(baseline, catalog);
   const after = completeScenario(input, catalog);
-  const isSet = {...changedFields(baseline, catalog), ...changedFields(input, catalog)};
-  return fieldKeys.filter((key) => (isSize(key) || key in isSet) && fieldText(key, before) !== fieldText(key, after));
+  const isSet = {...pickNonDefaultFields(baseline, catalog), ...pickNonDefaultFields(input, catalog)};
+  return fieldKeys.filter(
+    (key) => (isSize(key) || key in isSet) && serializeFieldValue(key, before) !== serializeFieldValue(key, after)
+  );
 }
 
 /** Returns one phrase per changed setting, such as "+600 clusters" or "Provider: AWS". */
-export function describeChanges(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): string[] {
+export function describeScenarioChanges(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): string[] {
   const before = completeScenario(baseline, catalog);
   const after = completeScenario(input, catalog);
   const changed = findChangedSettings(baseline, input, catalog);
@@ -30,7 +32,7 @@ export function describeChanges(baseline: ScenarioInput, input: ScenarioInput, c
   });
   const settings = changed
     .filter((key) => !isSize(key))
-    .map((key) => `${fields[key].label}: ${describeValue(key, after)}`);
+    .map((key) => `${fields[key].label}: ${describeSettingValue(key, after)}`);
   return [...sizes, ...settings];
 }
 
@@ -39,30 +41,31 @@ function isSize(key: FieldKey): key is "clusters" | "machines" {
 }
 
 /** Returns the value of a setting in words, without the syntax of links and flags. */
-export function describeValue(key: FieldKey, scenario: Scenario): string {
+export function describeSettingValue(key: FieldKey, scenario: Scenario): string {
   const value = scenario[key];
   if (typeof value === "boolean") return value ? "on" : "off";
   return (
-    describeStructured(key, scenario) || (typeof value === "object" ? "none" : shownValue(key, scenario) || "none")
+    describeStructured(key, scenario) ||
+    (typeof value === "object" ? "none" : formatFieldForDisplay(key, scenario) || "none")
   );
 }
 
 function describeStructured(key: FieldKey, scenario: Scenario): string {
-  if (key === "classes" || key === "milestones") return shownValue(key, scenario);
+  if (key === "classes" || key === "milestones") return formatFieldForDisplay(key, scenario);
   if (key === "residency") return scenario.residency.join(", ");
   if (key === "regions" || key === "environments") return describeShares(scenario[key]);
   if (key === "currency") {
-    const currency = displayCurrency(scenario);
+    const currency = getDisplayCurrency(scenario);
     return currency === USD ? USD.code : `${currency.code} (${formatExact(currency.rate)} per USD)`;
   }
   if (key === "ownHosts") {
-    const hosts = sum(sizesIn(scenario.ownHosts), (size) => size.hosts);
+    const hosts = sum(splitAmountsByHostSize(scenario.ownHosts), (size) => size.hosts);
     return hosts ? formatCount(hosts, "hosts") : "";
   }
   if (fields[key].type !== "amounts") return "";
 
-  const amounts = Object.entries(scenario[key] as Amounts);
-  return amounts.map(([name, amount]) => `${amountLabel(key, name)} ${formatExact(amount)}`).join(", ");
+  const amounts = Object.entries(scenario[key] as NamedAmounts);
+  return amounts.map(([name, amount]) => `${getAmountLabel(key, name)} ${formatExact(amount)}`).join(", ");
 }
 
 /** Lists names, with their shares unless all shares are equal. */

@@ -2,25 +2,25 @@
 
 import {sum} from "d3-array";
 import {formatNumber} from "../text/format.js";
-import {readNumber} from "../text/numbers.js";
-import type {ClusterClass, Region} from "./field-kinds.js";
+import {parseLocalizedNumber} from "../text/numbers.js";
+import type {ClusterProfile, Region} from "./field-kinds.js";
 import {fields} from "./fields.js";
 import {
-  type Count,
-  classCounts,
-  classesProblem,
-  countKeys,
-  leastOf,
-  type RegionText,
-  wholeNumber,
-  wrongCount
+  type ProfileCountKey,
+  profileCountMaximums,
+  findProfileListProblem,
+  profileCountKeys,
+  getProfileCountMinimum,
+  type RegionInput,
+  parseIntegerOrNaN,
+  findInvalidProfileCount
 } from "./parse.js";
-import {scenarioProblem} from "./scenario.js";
+import {findScenarioProblem} from "./scenario.js";
 
 /** The unvalidated text of one cluster profile in a form. */
-export type ClassDraft = Readonly<Record<keyof ClusterClass, string>>;
+export type ProfileDraft = Readonly<Record<keyof ClusterProfile, string>>;
 
-export const classLabels = {
+export const profileColumnLabels = {
   name: "Name",
   clusters: "Clusters",
   controlPlaneMachines: "Control plane machines",
@@ -28,42 +28,51 @@ export const classLabels = {
   machineDeployments: "MachineDeployments"
 } as const;
 
-const mapCounts = <T>(value: (key: Count) => T) =>
-  Object.fromEntries(countKeys.map((key) => [key, value(key)])) as Record<Count, T>;
+const mapCounts = <T>(value: (key: ProfileCountKey) => T) =>
+  Object.fromEntries(profileCountKeys.map((key) => [key, value(key)])) as Record<ProfileCountKey, T>;
 
-export function toClassDrafts(classes: readonly ClusterClass[]): ClassDraft[] {
+export function toProfileDrafts(classes: readonly ClusterProfile[]): ProfileDraft[] {
   return classes.map((row) => ({name: row.name, ...mapCounts((key) => String(row[key]))}));
 }
 
-export function fromClassDrafts(drafts: readonly ClassDraft[]): ClusterClass[] {
-  return drafts.map((draft) => ({name: draft.name.trim(), ...mapCounts((key) => wholeNumber(draft[key], "typed"))}));
+export function parseProfileDrafts(drafts: readonly ProfileDraft[]): ClusterProfile[] {
+  return drafts.map((draft) => ({
+    name: draft.name.trim(),
+    ...mapCounts((key) => parseIntegerOrNaN(draft[key], "typed"))
+  }));
 }
 
 /** Returns the first error in the cluster profile drafts as a sentence, or `undefined` if they are valid. */
-export function draftProblem(drafts: readonly ClassDraft[]): string | undefined {
-  const classes = fromClassDrafts(drafts);
+export function findProfileDraftProblem(drafts: readonly ProfileDraft[]): string | undefined {
+  const classes = parseProfileDrafts(drafts);
   for (const [row, draft] of drafts.entries()) {
-    const key = classes[row] && wrongCount(classes[row]);
+    const key = classes[row] && findInvalidProfileCount(classes[row]);
     if (key) {
-      const subject = `Row ${row + 1}: ${classLabels[key]}`;
-      const limits = `${leastOf(key)} to ${formatNumber(classCounts[key])}`;
+      const subject = `Row ${row + 1}: ${profileColumnLabels[key]}`;
+      const limits = `${getProfileCountMinimum(key)} to ${formatNumber(profileCountMaximums[key])}`;
       return `${subject} must be a whole number from ${limits}, got ${draft[key].trim() || "an empty value"}.`;
     }
-    const problem = classesProblem(classes.slice(0, row + 1), fields.classes.most);
+    const problem = findProfileListProblem(classes.slice(0, row + 1), fields.classes.most);
     if (problem) return `Row ${row + 1}: Cluster profiles ${problem}.`;
   }
-  const problem = scenarioProblem({classes});
+  const problem = findScenarioProblem({classes});
   return problem && `Cluster profiles ${problem.message}.`;
 }
 
 /** Returns an unused name for a new row, such as "region-3". */
-export function freeName(noun: string, rows: readonly {readonly name: string}[], number = rows.length + 1): string {
-  return rows.some(({name}) => name === `${noun}-${number}`) ? freeName(noun, rows, number + 1) : `${noun}-${number}`;
+export function generateRowName(
+  noun: string,
+  rows: readonly {readonly name: string}[],
+  number = rows.length + 1
+): string {
+  return rows.some(({name}) => name === `${noun}-${number}`)
+    ? generateRowName(noun, rows, number + 1)
+    : `${noun}-${number}`;
 }
 
-export function nextDraft(drafts: readonly ClassDraft[]): ClassDraft {
+export function createProfileDraft(drafts: readonly ProfileDraft[]): ProfileDraft {
   return {
-    name: freeName("profile", drafts),
+    name: generateRowName("profile", drafts),
     clusters: "1",
     controlPlaneMachines: "3",
     workers: "17",
@@ -72,7 +81,7 @@ export function nextDraft(drafts: readonly ClassDraft[]): ClassDraft {
 }
 
 /** The unvalidated text of a region or environment and its percentage share in a form. */
-export interface Draft {
+export interface ShareDraft {
   readonly name: string;
   readonly percent: string;
   readonly priceRegion?: string;
@@ -82,12 +91,12 @@ export interface Draft {
 const TOLERANCE_PERCENT = 0.05;
 const EQUAL_SHARE_TOLERANCE = 2e-4;
 
-export function toDrafts(regions: readonly Region[]): Draft[] {
+export function toRegionDrafts(regions: readonly Region[]): ShareDraft[] {
   return toPercentDrafts(regions.map(({share, ...region}) => ({...region, weight: share})));
 }
 
 /** Converts drafts to regions. Shares are omitted if they are all equal apart from rounding. */
-export function fromDrafts(drafts: readonly Draft[]): RegionText[] {
+export function parseRegionDrafts(drafts: readonly ShareDraft[]): RegionInput[] {
   const total = sum(drafts, parsePercent);
   const isEven = drafts.every(
     (draft) => Math.abs(parsePercent(draft) / total - 1 / drafts.length) < EQUAL_SHARE_TOLERANCE
@@ -100,7 +109,7 @@ export function fromDrafts(drafts: readonly Draft[]): RegionText[] {
 }
 
 /** Returns an error sentence if a share is missing or the shares do not total 100%, and otherwise `undefined`. */
-export function shareProblem(drafts: readonly Draft[]): string | undefined {
+export function findShareDraftProblem(drafts: readonly ShareDraft[]): string | undefined {
   const invalid = drafts.find((draft) => !(parsePercent(draft) > 0));
   if (invalid?.percent.trim() === "") return `Enter a share for ${invalid.name || "each region"}, such as 50%.`;
   if (invalid) return `The share for ${invalid.name || "each region"} must be greater than 0%, got ${invalid.percent}.`;
@@ -110,7 +119,7 @@ export function shareProblem(drafts: readonly Draft[]): string | undefined {
 }
 
 /** Rescales shares to 100% after a row is added or removed. A row without a share gets 1/n of the total. */
-export function withEqualShares(drafts: readonly Draft[]): Draft[] {
+export function rebalanceShares(drafts: readonly ShareDraft[]): ShareDraft[] {
   const withShare = drafts.filter((draft) => parsePercent(draft) > 0);
   const total = sum(withShare, parsePercent) || 1;
   const equalShare = 1 / drafts.length;
@@ -124,7 +133,7 @@ export function withEqualShares(drafts: readonly Draft[]): Draft[] {
 }
 
 /** Converts weights to percentages with two decimals. The first row absorbs rounding, so that they total 100. */
-function toPercentDrafts(regions: readonly (Omit<Draft, "percent"> & {readonly weight: number})[]): Draft[] {
+function toPercentDrafts(regions: readonly (Omit<ShareDraft, "percent"> & {readonly weight: number})[]): ShareDraft[] {
   const total = sum(regions, ({weight}) => weight);
   const hundredths = regions.map(({weight}) => Math.round((10_000 * weight) / total));
   const roundingError = 10_000 - sum(hundredths);
@@ -134,9 +143,9 @@ function toPercentDrafts(regions: readonly (Omit<Draft, "percent"> & {readonly w
   }));
 }
 
-function parsePercent(draft: Draft | undefined): number {
+function parsePercent(draft: ShareDraft | undefined): number {
   const text = draft?.percent ?? "";
   // A percentage never has a thousands separator, so 33,333 is a decimal number.
-  const parsed = readNumber(text, {unit: "%", decimal: text.includes(",") ? "," : "."});
+  const parsed = parseLocalizedNumber(text, {unit: "%", decimal: text.includes(",") ? "," : "."});
   return "value" in parsed ? parsed.value : Number.NaN;
 }

@@ -1,8 +1,8 @@
 // Parses, formats and validates the list of environments, such as production and test.
 
 import {sum} from "d3-array";
-import {readNumber} from "../text/numbers.js";
-import {isObject, joinList, nameProblem, splitList} from "../text/parse.js";
+import {parseLocalizedNumber} from "../text/numbers.js";
+import {isObject, joinList, findNameProblem, splitList} from "../text/parse.js";
 import type {Environment, EnvironmentsField} from "./field-kinds.js";
 
 type EnvironmentsResult = {readonly value: readonly Environment[]} | {readonly problem: string};
@@ -22,7 +22,7 @@ export function parseEnvironments(field: EnvironmentsField, text: string): Envir
       };
 
     const isShare = size !== undefined && /%$|^0?\./.test(size);
-    const number = size === undefined ? undefined : readNumber(size, {percent: isShare, written: "program"});
+    const number = size === undefined ? undefined : parseLocalizedNumber(size, {percent: isShare, written: "program"});
     if (number && "problem" in number)
       return {problem: `${SIZE_REQUIREMENT}, got ${JSON.stringify(size)} for "${name}"`};
 
@@ -88,7 +88,9 @@ function findEnvironmentProblem(
   all: readonly Environment[]
 ): string | undefined {
   const {name, share = 1, clusters = 1, regions = [], classes = [], sharesWith} = environment;
-  const invalidName = [name, ...regions, ...classes].map((text) => nameProblem(text, ", ; : @ / = +")).find(Boolean);
+  const invalidName = [name, ...regions, ...classes]
+    .map((text) => findNameProblem(text, ", ; : @ / = +"))
+    .find(Boolean);
   if (invalidName) return invalidName;
   if (all.findIndex((other) => other.name === name) < index) return `must have unique names, got "${name}" twice`;
 

@@ -1,13 +1,21 @@
 // Reads and writes scenario files, growth files and the list of scenarios that is saved in the browser.
 
 import type {Catalog} from "../catalog/tables.js";
-import {freeName, isObject, jsonInText, parseJson, tryParseJson, valueOrThrow, withErrorPrefix} from "../text/parse.js";
+import {
+  makeUniqueName,
+  isObject,
+  extractJsonDocuments,
+  parseJson,
+  tryParseJson,
+  valueOrThrow,
+  withErrorPrefix
+} from "../text/parse.js";
 import {type FieldKey, fields, type ScenarioInput} from "./fields.js";
-import {growthFieldNamed} from "./growth-fields.js";
-import {applyLegacyDefaults, retiredDefaults, VERSION} from "./legacy-defaults.js";
-import {type OpenedScenario, ofSecond, withReadings} from "./link.js";
-import {parseValue} from "./parse.js";
-import {problemText, scenarioProblem, withoutDerivedFields} from "./scenario.js";
+import {findGrowthFieldKey} from "./growth-fields.js";
+import {applyLegacyDefaults, getLegacyDefaults, CURRENT_DEFAULTS_VERSION} from "./legacy-defaults.js";
+import {type LoadedScenario, interpretAsVersion2Or3, withAlternativeInterpretations} from "./link.js";
+import {parseFieldFromJson} from "./parse.js";
+import {formatFieldProblem, findScenarioProblem, withoutDerivedFields} from "./scenario.js";
 
 export const scenarioSchemaId = "headroom.scenario/2";
 const planSchemaId = "headroom.plan/2";
@@ -21,8 +29,8 @@ const firstPlanId = "headroom.plan/1";
  * @param catalog If it is passed, plan values that equal their derived defaults are omitted, so they stay derived.
  * @throws Error that names the invalid field and its allowed values
  */
-export function parseScenarioFile(text: string, catalog?: Catalog): OpenedScenario {
-  const content = parseJson(jsonInText(text).at(-1) ?? text);
+export function parseScenarioFile(text: string, catalog?: Catalog): LoadedScenario {
+  const content = parseJson(extractJsonDocuments(text).at(-1) ?? text);
   if (!isObject(content)) throw new Error(`must contain a scenario object, such as {"clusters": 300, ...}`);
 
   const {schema, version, ...rest} = content;
@@ -32,14 +40,17 @@ export function parseScenarioFile(text: string, catalog?: Catalog): OpenedScenar
 
   const input = checkScenario(rest);
   if (schema === firstScenarioId) return {input: applyLegacyDefaults(input, 1)};
-  if (schema && version === undefined && catalog) return ofSecond(input, catalog);
-  if (version === undefined) return withReadings(input);
+  if (schema && version === undefined && catalog) return interpretAsVersion2Or3(input, catalog);
+  if (version === undefined) return withAlternativeInterpretations(input);
   return {input: applyLegacyDefaults(input, checkVersion(version))};
 }
 
 function checkVersion(version: unknown): number {
-  if (typeof version === "number" && Number.isInteger(version) && version >= 1 && version <= VERSION) return version;
-  throw new Error(`version must be a whole number from 1 to ${VERSION}, got ${JSON.stringify(version)}`);
+  if (typeof version === "number" && Number.isInteger(version) && version >= 1 && version <= CURRENT_DEFAULTS_VERSION)
+    return version;
+  throw new Error(
+    `version must be a whole number from 1 to ${CURRENT_DEFAULTS_VERSION}, got ${JSON.stringify(version)}`
+  );
 }
 
 /**
@@ -63,16 +74,16 @@ function extractPlanScenario({scenario, auto}: Readonly<Record<string, unknown>>
 export function checkScenario(object: Readonly<Record<string, unknown>>): ScenarioInput {
   const entries = Object.entries(object).map(([key, value]) => {
     if (!Object.hasOwn(fields, key)) throw new Error(`${JSON.stringify(key)} is not a valid scenario field`);
-    return [key, withErrorPrefix(key, () => valueOrThrow(parseValue(fields[key as FieldKey], value)))];
+    return [key, withErrorPrefix(key, () => valueOrThrow(parseFieldFromJson(fields[key as FieldKey], value)))];
   });
 
   const input: ScenarioInput = Object.fromEntries(entries);
-  const problem = scenarioProblem(input);
-  if (problem) throw new Error(problemText(problem));
+  const problem = findScenarioProblem(input);
+  if (problem) throw new Error(formatFieldProblem(problem));
   return input;
 }
 
-export const growthFileSchema = "headroom.growth-input/1";
+export const growthFileSchemaId = "headroom.growth-input/1";
 
 /** Growth files had no version up to this one, so a file without a version keeps its defaults. */
 const UNVERSIONED_GROWTH_FILE = 4;
@@ -90,22 +101,23 @@ export interface GrowthFile {
  * @throws Error that names the invalid field and its allowed values
  */
 export function parseGrowthFile(text: string): GrowthFile {
-  const content = parseJson(jsonInText(text).at(-1) ?? text);
+  const content = parseJson(extractJsonDocuments(text).at(-1) ?? text);
   if (!isObject(content)) throw new Error('must contain growth settings, such as {"clustersPercent": 20, ...}');
-  const {schema = growthFileSchema, version = UNVERSIONED_GROWTH_FILE, step = "auto", ...settings} = content;
-  if (schema !== growthFileSchema) throw new Error(`schema must be ${growthFileSchema}, got ${JSON.stringify(schema)}`);
-  const unknown = Object.keys(settings).find((name) => !growthFieldNamed(name));
+  const {schema = growthFileSchemaId, version = UNVERSIONED_GROWTH_FILE, step = "auto", ...settings} = content;
+  if (schema !== growthFileSchemaId)
+    throw new Error(`schema must be ${growthFileSchemaId}, got ${JSON.stringify(schema)}`);
+  const unknown = Object.keys(settings).find((name) => !findGrowthFieldKey(name));
   if (unknown !== undefined) throw new Error(`${JSON.stringify(unknown)} is not a valid growth field`);
 
-  const retired = Object.entries(retiredDefaults(checkVersion(version)));
+  const retired = Object.entries(getLegacyDefaults(checkVersion(version)));
   return {
     input: checkScenario({...settings, ...(step !== "auto" && {purchaseMonths: step})}),
-    defaults: Object.fromEntries(retired.filter(([key]) => key === "purchaseMonths" || growthFieldNamed(key)))
+    defaults: Object.fromEntries(retired.filter(([key]) => key === "purchaseMonths" || findGrowthFieldKey(key)))
   };
 }
 
 export function formatScenarioFile(input: ScenarioInput): string {
-  return `${JSON.stringify({schema: scenarioSchemaId, version: VERSION, ...input}, null, 2)}\n`;
+  return `${JSON.stringify({schema: scenarioSchemaId, version: CURRENT_DEFAULTS_VERSION, ...input}, null, 2)}\n`;
 }
 
 export interface SavedScenario {
@@ -117,31 +129,34 @@ export interface SavedScenario {
 export interface SavedScenarios {
   readonly scenarios: readonly SavedScenario[];
   /** The entries that could not be parsed. They are written back unchanged. */
-  readonly unread: readonly unknown[];
+  readonly unparsedEntries: readonly unknown[];
   /** The error message if the stored text as a whole is invalid. The list must then not be overwritten. */
   readonly problem?: string;
 }
 
 const SAVED_SCENARIOS_SCHEMA_ID = "headroom.saved/1";
-export const MOST_SAVED = 50;
+export const MAX_SAVED_SCENARIOS = 50;
 const MAX_SAVED_NAME_LENGTH = 80;
 const MAX_SAVED_QUERY_LENGTH = 20_000;
 
 /** Parses the list of scenarios in browser storage. It reports invalid text in `problem` instead of throwing. */
-export function parseSaved(text: string): SavedScenarios {
-  if (text === "") return {scenarios: [], unread: []};
+export function parseSavedScenarios(text: string): SavedScenarios {
+  if (text === "") return {scenarios: [], unparsedEntries: []};
   const content = tryParseJson(text);
   if (!isObject(content) || content.schema !== SAVED_SCENARIOS_SCHEMA_ID || !Array.isArray(content.scenarios))
     return {
       scenarios: [],
-      unread: [],
+      unparsedEntries: [],
       problem: `the saved scenarios are not in the supported format (${SAVED_SCENARIOS_SCHEMA_ID})`
     };
   const entries: unknown[] = content.scenarios;
-  return {scenarios: entries.filter(isSavedScenario), unread: entries.filter((entry) => !isSavedScenario(entry))};
+  return {
+    scenarios: entries.filter(isSavedScenario),
+    unparsedEntries: entries.filter((entry) => !isSavedScenario(entry))
+  };
 }
 
-export function formatSaved({scenarios, unread}: SavedScenarios): string {
+export function serializeSavedScenarios({scenarios, unparsedEntries: unread}: SavedScenarios): string {
   return JSON.stringify({schema: SAVED_SCENARIOS_SCHEMA_ID, scenarios: [...scenarios, ...unread]});
 }
 
@@ -150,13 +165,13 @@ export function formatSaved({scenarios, unread}: SavedScenarios): string {
  *
  * @throws Error if the list is full or the link is too long
  */
-export function withSaved(saved: SavedScenarios, {name, query}: SavedScenario): SavedScenarios {
+export function addSavedScenario(saved: SavedScenarios, {name, query}: SavedScenario): SavedScenarios {
   const {scenarios} = saved;
   if (scenarios.some((other) => other.name === name && other.query === query)) return saved;
 
-  if (scenarios.length >= MOST_SAVED)
+  if (scenarios.length >= MAX_SAVED_SCENARIOS)
     throw new Error(
-      `you have reached the limit of ${MOST_SAVED} saved scenarios. Delete a scenario on the Decision memo page`
+      `you have reached the limit of ${MAX_SAVED_SCENARIOS} saved scenarios. Delete a scenario on the Decision memo page`
     );
   if (query.length > MAX_SAVED_QUERY_LENGTH)
     throw new Error(
@@ -164,7 +179,10 @@ export function withSaved(saved: SavedScenarios, {name, query}: SavedScenario): 
     );
 
   const existingNames = scenarios.map((other) => other.name);
-  return {...saved, scenarios: [...scenarios, {name: freeName(name, existingNames, MAX_SAVED_NAME_LENGTH), query}]};
+  return {
+    ...saved,
+    scenarios: [...scenarios, {name: makeUniqueName(name, existingNames, MAX_SAVED_NAME_LENGTH), query}]
+  };
 }
 
 function isSavedScenario(entry: unknown): entry is SavedScenario {

@@ -1,7 +1,7 @@
 // Defines the standard names of flags and flag values whose released names are British or misleading. Help and output
 // show the standard names. The released names keep working, and files and links still use them.
 
-import {flagOf, type ScenarioInput} from "./fields.js";
+import {toFlagName, type ScenarioInput} from "./fields.js";
 
 /** Maps each released flag name to its standard name. */
 const standardFlags: ReadonlyMap<string, string> = new Map([
@@ -45,22 +45,22 @@ const standardKeywords: ReadonlyMap<string, KeywordMap> = new Map([
 ]);
 
 /** Returns the standard name of a flag, without hyphens in front, for its released name. */
-export function standardFlag(flag: string): string {
+export function toStandardFlagName(flag: string): string {
   return standardFlags.get(flag) ?? flag;
 }
 
 /** Returns the released name of a flag for either of its names. */
-export function releasedFlag(flag: string): string {
+export function toReleasedFlagName(flag: string): string {
   return [...standardFlags].find(([, standard]) => standard === flag)?.[0] ?? flag;
 }
 
 /** Rewrites the value of a flag with standard words, such as `dedicated` for `own`. */
-export function standardValue(flag: string, value: string): string {
+export function toStandardFlagValue(flag: string, value: string): string {
   return replaceWords(value, Object.entries(standardKeywords.get(flag) ?? {}));
 }
 
 /** Rewrites the value of a flag with the released words that the parsers expect. */
-export function releasedValue(flag: string, value: string): string {
+export function toReleasedFlagValue(flag: string, value: string): string {
   const pairs = Object.entries(standardKeywords.get(flag) ?? {});
   return replaceWords(
     value,
@@ -70,8 +70,8 @@ export function releasedValue(flag: string, value: string): string {
 
 /** Formats a scenario field as the user would type it: `--etcd-nodes dedicated`. */
 export function formatFlag(key: keyof ScenarioInput, value: string): string {
-  const flag = flagOf(key);
-  return `--${standardFlag(flag)} ${standardValue(flag, value)}`;
+  const flag = toFlagName(key);
+  return `--${toStandardFlagName(flag)} ${toStandardFlagValue(flag, value)}`;
 }
 
 function replaceWords(text: string, pairs: readonly (readonly [from: string, to: string])[]): string {

@@ -1,7 +1,7 @@
 // Keeps old links and files producing the same plan by applying the defaults of the version that wrote them.
 
 import type {ScenarioInput} from "./fields.js";
-import {bookOfScenario, buysServers, defaultControlPlaneMachines, scenarioProblem} from "./scenario.js";
+import {resolvePriceBookId, buysServers, getDefaultControlPlaneMachines, findScenarioProblem} from "./scenario.js";
 
 /**
  * Each entry lists the defaults that were retired at the end of one version, starting with version 1. It also covers
@@ -46,10 +46,10 @@ function getVersion5CapiDefault({
 }
 
 /** The version number of the current defaults, which new links and files state. */
-export const VERSION = LEGACY_DEFAULTS.length + 1;
+export const CURRENT_DEFAULTS_VERSION = LEGACY_DEFAULTS.length + 1;
 
 /** The dates on which versions 1 and 2 were replaced. Their links and files state no version. */
-export const endOf = {1: "December 21, 2026", 2: "December 22, 2026"} as const;
+export const legacyVersionEndDates = {1: "December 21, 2026", 2: "December 22, 2026"} as const;
 
 const version2Fields =
   `name clusters machines regions layout managementClusters edition basis etcdMembers rttMs controlPlaneMachines
@@ -59,7 +59,7 @@ const version2Fields =
   commitment architecture managedControlPlane prices ownBook ownCosts regionRtt residency`.split(/\s+/);
 
 /** Returns whether version 1 or 2 could have written a scenario: it is nonempty and uses only fields that they had. */
-export function mayBeOfFirstTwo(input: ScenarioInput): boolean {
+export function couldBeVersion1Or2(input: ScenarioInput): boolean {
   const keys = Object.keys(input);
   return keys.length > 0 && keys.every((key) => version2Fields.includes(key));
 }
@@ -67,13 +67,13 @@ export function mayBeOfFirstTwo(input: ScenarioInput): boolean {
 const SERVER_PRICE_ID = "onprem/server-usd";
 
 /** Returns the defaults of a version that differ from today's. */
-export function retiredDefaults(version: number): ScenarioInput {
+export function getLegacyDefaults(version: number): ScenarioInput {
   return Object.assign({}, ...LEGACY_DEFAULTS.slice(version - 1).reverse());
 }
 
 /** Fills in omitted fields with the defaults of the given version, if they differ from today's and affect the plan. */
 export function applyLegacyDefaults(input: ScenarioInput, version: number): ScenarioInput {
-  const retired = retiredDefaults(version);
+  const retired = getLegacyDefaults(version);
   const {
     prices: serverSpec,
     seriesPerCluster,
@@ -87,22 +87,22 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
   const series = input.centraliseMetrics && seriesPerCluster && {seriesPerCluster};
   const prices = serverSpec &&
     input.prices?.[SERVER_PRICE_ID] !== undefined && {prices: {...serverSpec, ...input.prices}};
-  const isOnPrem = bookOfScenario({...defaults, ...input}) === "onprem";
+  const isOnPrem = resolvePriceBookId({...defaults, ...input}) === "onprem";
   const purchases = isOnPrem && purchaseMonths && {purchaseMonths};
   const start = startsOnDelivery === false && buysServers({...defaults, ...input}) && {startsOnDelivery};
   const capi = version <= 5 && getVersion5CapiDefault(input);
-  const controlPlane = controlPlaneMachines && defaultControlPlaneMachines(input) === 0 && {controlPlaneMachines};
+  const controlPlane = controlPlaneMachines && getDefaultControlPlaneMachines(input) === 0 && {controlPlaneMachines};
   const merged = {...defaults, ...series, ...purchases, ...start, ...controlPlane, ...input, ...prices, ...capi};
 
   // Version 1 accepted any combination of provider and Cluster API versions, including some that are now invalid.
-  return scenarioProblem(merged) ? {...merged, capiVersion: input.capiVersion ?? "auto"} : merged;
+  return findScenarioProblem(merged) ? {...merged, capiVersion: input.capiVersion ?? "auto"} : merged;
 }
 
 /**
  * Selects the on-premises price book for a cloud scenario that overrides an on-premises price and sets no price book.
  * Any other scenario is returned as the same object.
  */
-export function withOwnBook(input: ScenarioInput): ScenarioInput {
+export function withImpliedOnPremPriceBook(input: ScenarioInput): ScenarioInput {
   const impliesOnPrem = !input.priceBook && Object.keys(input.prices ?? {}).some((id) => id.startsWith("onprem/"));
-  return impliesOnPrem && bookOfScenario(input) !== "onprem" ? {...input, priceBook: "onprem"} : input;
+  return impliesOnPrem && resolvePriceBookId(input) !== "onprem" ? {...input, priceBook: "onprem"} : input;
 }

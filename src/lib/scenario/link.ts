@@ -2,38 +2,63 @@
 
 import {priceBookNames} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {shortDate} from "../text/dates.js";
+import {shortenIsoDate} from "../text/dates.js";
 import {formatCount, formatList, formatNumber, formatQuantity, formatUsd} from "../text/format.js";
-import {joinList, quoted} from "../text/parse.js";
+import {joinList, quoteForMessage} from "../text/parse.js";
 import {formatEnvironments} from "./environments.js";
-import {type Amounts, type ClusterClass, type Field, fieldName, type Milestone, sizesIn} from "./field-kinds.js";
-import {type FieldKey, fieldKeys, fieldNamed, fields, type ScenarioInput} from "./fields.js";
-import {growthFieldNamed} from "./growth-fields.js";
-import {applyLegacyDefaults, endOf, mayBeOfFirstTwo, VERSION, withOwnBook} from "./legacy-defaults.js";
+import {
+  type NamedAmounts,
+  type ClusterProfile,
+  type FieldDefinition,
+  formatFieldLabelWithUnit,
+  type Milestone,
+  splitAmountsByHostSize
+} from "./field-kinds.js";
+import {type FieldKey, fieldKeys, findFieldKey, fields, type ScenarioInput} from "./fields.js";
+import {findGrowthFieldKey} from "./growth-fields.js";
+import {
+  applyLegacyDefaults,
+  legacyVersionEndDates,
+  couldBeVersion1Or2,
+  CURRENT_DEFAULTS_VERSION,
+  withImpliedOnPremPriceBook
+} from "./legacy-defaults.js";
 import {formatMilestones} from "./milestones.js";
-import {type Checked, formatAmounts, formatClasses, formatRegions, parseField} from "./parse.js";
-import {bookOfScenario, changedFields, completeScenario, problemText, scenarioProblem} from "./scenario.js";
+import {
+  type FieldValidationResult,
+  formatAmounts,
+  formatClusterProfiles,
+  formatRegions,
+  parseFieldText
+} from "./parse.js";
+import {
+  resolvePriceBookId,
+  pickNonDefaultFields,
+  completeScenario,
+  formatFieldProblem,
+  findScenarioProblem
+} from "./scenario.js";
 
 /** A scenario that was read from a link or file. */
-export interface OpenedScenario {
+export interface LoadedScenario {
   readonly input: ScenarioInput;
   /** Other plausible interpretations, such as older defaults if the link or file does not state its version. */
-  readonly readings?: readonly Reading[];
+  readonly readings?: readonly ScenarioInterpretation[];
 }
 
 /** An alternative interpretation of a link or file, which the user can choose instead. */
-export interface Reading {
+export interface ScenarioInterpretation {
   readonly input: ScenarioInput;
   /** The message that says when this interpretation applies and what differs. */
   readonly note: string;
   /** The label of the button that selects this interpretation. */
-  readonly take: string;
+  readonly buttonLabel: string;
   /** The JSON property that selects this interpretation in a scenario file. */
-  readonly written: string;
+  readonly fileProperty: string;
 }
 
 /** A scenario parsed from a link, with one message for each parameter that was ignored or corrected. */
-export interface FromLink extends OpenedScenario {
+export interface ParsedScenarioLink extends LoadedScenario {
   readonly problems: readonly string[];
 }
 
@@ -42,33 +67,33 @@ export interface FromLink extends OpenedScenario {
  * empty, because a URL without one opens an example. It always has `basis`, by which early releases recognize a link.
  */
 export function formatLink(input: ScenarioInput, catalog: Catalog): string {
-  const changed = {basis: fields.basis.default, ...changedFields(input, catalog)};
+  const changed = {basis: fields.basis.default, ...pickNonDefaultFields(input, catalog)};
   const parameters = fieldKeys.flatMap((key) =>
-    changed[key] === undefined ? [] : `${key}=${encode(fieldText(key, changed))}`
+    changed[key] === undefined ? [] : `${key}=${encode(serializeFieldValue(key, changed))}`
   );
-  return `?${parameters.join("&")}&v=${VERSION}`;
+  return `?${parameters.join("&")}&v=${CURRENT_DEFAULTS_VERSION}`;
 }
 
 /** Formats a field's value in the syntax of links and flags. */
-export function fieldText(key: FieldKey, input: ScenarioInput): string {
-  if (key === "classes") return formatClasses(input.classes ?? []);
+export function serializeFieldValue(key: FieldKey, input: ScenarioInput): string {
+  if (key === "classes") return formatClusterProfiles(input.classes ?? []);
   if (key === "environments") return formatEnvironments(input.environments ?? []);
   if (key === "milestones") return formatMilestones(input.milestones ?? []);
   const {type} = fields[key];
-  if (type === "amounts") return formatAmounts((input[key] ?? {}) as Amounts);
-  if (type === "date") return shortDate(String(input[key]));
+  if (type === "amounts") return formatAmounts((input[key] ?? {}) as NamedAmounts);
+  if (type === "date") return shortenIsoDate(String(input[key]));
   if (type === "names") return joinList((input[key] ?? []) as readonly string[]);
   return key === "regions" ? formatRegions(input.regions ?? fields.regions.default) : String(input[key]);
 }
 
 /** Formats a field's value as a user would type it, such as "4 hosts, 16 cores, 64 GiB" instead of key:number pairs. */
-export function typedText(key: FieldKey, input: ScenarioInput): string {
-  const field: Field = fields[key];
-  if (field.type !== "amounts" || !field.spoken) return fieldText(key, input);
+export function formatFieldForInput(key: FieldKey, input: ScenarioInput): string {
+  const field: FieldDefinition = fields[key];
+  if (field.type !== "amounts" || !field.spoken) return serializeFieldValue(key, input);
   const units = Object.entries(field.spoken);
-  const formatSize = (size: Amounts) =>
+  const formatSize = (size: NamedAmounts) =>
     units.flatMap(([name, [unit]]) => (size[name] === undefined ? [] : formatQuantity(size[name], unit, String)));
-  return sizesIn((input[key] ?? {}) as Amounts)
+  return splitAmountsByHostSize((input[key] ?? {}) as NamedAmounts)
     .map((size) => formatSize(size).join(", "))
     .join("; ");
 }
@@ -81,14 +106,19 @@ function encode(text: string): string {
 }
 
 /** Parses a query string and never throws. Out-of-range numbers are clamped, and other invalid values use defaults. */
-export function parseLink(query: string, catalog: Catalog): FromLink {
+export function parseLink(query: string, catalog: Catalog): ParsedScenarioLink {
   const {input, problems, readings: alternatives} = parseFields(query, catalog);
 
-  const findKey = (name: string) => growthFieldNamed(name.slice(2));
-  const growthParameters = parametersOf(query).filter(
+  const findKey = (name: string) => findGrowthFieldKey(name.slice(2));
+  const growthParameters = listQueryParameters(query).filter(
     ([name, text]) => name.startsWith("g.") && findKey(name) && `${name}=${text}` !== "g.step=auto"
   );
-  const {input: growth, problems: growthProblems} = readParameters(growthParameters, "growth", findKey, parseParameter);
+  const {input: growth, problems: growthProblems} = parseLinkParameters(
+    growthParameters,
+    "growth",
+    findKey,
+    parseParameter
+  );
 
   const withGrowth = alternatives?.map((alternative) => ({...alternative, input: {...alternative.input, ...growth}}));
   return {
@@ -99,60 +129,69 @@ export function parseLink(query: string, catalog: Catalog): FromLink {
 }
 
 /** Parses all parameters except the `g.` growth settings, which every release wrote and so do not reveal a version. */
-function parseFields(query: string, catalog: Catalog): FromLink {
-  const parameters = parametersOf(query).filter(([name]) => !isPageParameter(name) && name !== "v");
-  const {input, problems} = readParameters(parameters, "a scenario", fieldNamed, parseParameter);
+function parseFields(query: string, catalog: Catalog): ParsedScenarioLink {
+  const parameters = listQueryParameters(query).filter(([name]) => !isPageParameter(name) && name !== "v");
+  const {input, problems} = parseLinkParameters(parameters, "a scenario", findFieldKey, parseParameter);
 
   const version = new URLSearchParams(query).get("v");
   const isKnownVersion =
-    version !== null && /^\d+$/.test(version) && Number(version) >= 1 && Number(version) <= VERSION;
+    version !== null && /^\d+$/.test(version) && Number(version) >= 1 && Number(version) <= CURRENT_DEFAULTS_VERSION;
   if (version !== null && !isKnownVersion)
-    problems.push(`v must be a version from 1 to ${VERSION}, got ${quoted(version, 40)}. Using the current defaults`);
+    problems.push(
+      `v must be a version from 1 to ${CURRENT_DEFAULTS_VERSION}, got ${quoteForMessage(version, 40)}. Using the current defaults`
+    );
 
   const resolved = resolveConflicts(input, problems, catalog);
   if (isKnownVersion) return {...resolved, input: applyLegacyDefaults(resolved.input, Number(version))};
-  return {...resolved, ...(namesBasis(query) ? ofSecond : interpretAsCurrentOrVersion1)(resolved.input, catalog)};
+  return {
+    ...resolved,
+    ...(hasBasisParameter(query) ? interpretAsVersion2Or3 : interpretAsCurrentOrVersion1)(resolved.input, catalog)
+  };
 }
 
 /**
  * Parses a link that Headroom itself wrote, such as a saved scenario or one side of a comparison. If such a link has
  * neither a basis nor a version, the first release wrote it, and that release's defaults apply.
  */
-export function parseStoredLink(query: string, catalog: Catalog): FromLink {
+export function parseStoredLink(query: string, catalog: Catalog): ParsedScenarioLink {
   const link = parseLink(query, catalog);
-  const isVersion1 = !namesBasis(query) && !new URLSearchParams(query).has("v") && mayBeOfFirstTwo(link.input);
+  const isVersion1 =
+    !hasBasisParameter(query) && !new URLSearchParams(query).has("v") && couldBeVersion1Or2(link.input);
   return isVersion1 ? {input: applyLegacyDefaults(link.input, 1), problems: link.problems} : link;
 }
 
-export function namesBasis(query: string): boolean {
-  return parametersOf(query).some(([name]) => fieldNamed(name) === "basis");
+export function hasBasisParameter(query: string): boolean {
+  return listQueryParameters(query).some(([name]) => findFieldKey(name) === "basis");
 }
 
 /** Interprets a link without a version or basis using today's defaults, and offers version 1 as an alternative. */
 const interpretAsCurrentOrVersion1 = (original: ScenarioInput, catalog: Catalog) =>
-  withReadings(original, listLegacyAlternatives(original, original, 1, catalog));
+  withAlternativeInterpretations(original, listLegacyAlternatives(original, original, 1, catalog));
 
 /**
  * Interprets an unversioned link with a basis, or an unversioned schema 2 file. Version 2 or 3 wrote it, so the version
  * 3 defaults apply and version 2 is offered as an alternative.
  */
-export function ofSecond(original: ScenarioInput, catalog: Catalog): OpenedScenario {
+export function interpretAsVersion2Or3(original: ScenarioInput, catalog: Catalog): LoadedScenario {
   const input = applyLegacyDefaults(original, 3);
-  return withReadings(input, listLegacyAlternatives(original, input, 2, catalog));
+  return withAlternativeInterpretations(input, listLegacyAlternatives(original, input, 2, catalog));
 }
 
 /**
  * Attaches alternative interpretations to a scenario. A cloud scenario that overrides an on-premises price gets
  * on-premises pricing only as an alternative, because the override may be left over from another provider.
  */
-export function withReadings(input: ScenarioInput, older: readonly Reading[] = []): OpenedScenario {
-  const onPremInput = withOwnBook(input);
-  const note = `This plan uses ${priceBookNames[bookOfScenario(input)]} prices, but it also overrides an on-premises price`;
-  const onPremAlternative: Reading = {
+export function withAlternativeInterpretations(
+  input: ScenarioInput,
+  older: readonly ScenarioInterpretation[] = []
+): LoadedScenario {
+  const onPremInput = withImpliedOnPremPriceBook(input);
+  const note = `This plan uses ${priceBookNames[resolvePriceBookId(input)]} prices, but it also overrides an on-premises price`;
+  const onPremAlternative: ScenarioInterpretation = {
     input: onPremInput,
     note,
-    take: "Use on-premises prices",
-    written: '"priceBook": "onprem"'
+    buttonLabel: "Use on-premises prices",
+    fileProperty: '"priceBook": "onprem"'
   };
   const alternatives = [...(onPremInput === input ? [] : [onPremAlternative]), ...older];
   return alternatives.length ? {input, readings: alternatives} : {input};
@@ -167,41 +206,45 @@ function listLegacyAlternatives(
   newer: ScenarioInput,
   version: 1 | 2,
   catalog: Catalog
-): Reading[] {
+): ScenarioInterpretation[] {
   const input = applyLegacyDefaults(original, version);
   const current = completeScenario(newer, catalog);
   const legacy = completeScenario(input, catalog);
   const differing = highImpactFields.filter((key) => current[key] !== legacy[key]);
-  if (!differing.length || !mayBeOfFirstTwo(original)) return [];
+  if (!differing.length || !couldBeVersion1Or2(original)) return [];
 
-  const differences = differing.map((key) => `${fields[key].label}: ${shownValue(key, legacy)}`).join(", ");
-  const note = `If this plan was created before ${endOf[version]}, it used different defaults (${differences})`;
-  return [{input, note, take: "Use the older defaults", written: `"version": ${version}`}];
+  const differences = differing.map((key) => `${fields[key].label}: ${formatFieldForDisplay(key, legacy)}`).join(", ");
+  const note = `If this plan was created before ${legacyVersionEndDates[version]}, it used different defaults (${differences})`;
+  return [{input, note, buttonLabel: "Use the older defaults", fileProperty: `"version": ${version}`}];
 }
 
-function parseParameter(key: FieldKey, text: string): Checked {
-  const checked = parseField(fields[key], text, "link");
+function parseParameter(key: FieldKey, text: string): FieldValidationResult {
+  const checked = parseFieldText(fields[key], text, "link");
   // The real minimum is the cluster count, so the default is a better guess than clamping to the field's minimum.
   const isBelowMinimum = key === "machines" && "problem" in checked && checked.nearest === fields.machines.min;
   return isBelowMinimum ? {problem: checked.problem} : checked;
 }
 
 /** Drops fields that conflict with others, one at a time, until the scenario is valid, and reports each one. */
-function resolveConflicts(input: ScenarioInput, problems: readonly string[], catalog: Catalog): FromLink {
-  const problem = scenarioProblem(input);
+function resolveConflicts(input: ScenarioInput, problems: readonly string[], catalog: Catalog): ParsedScenarioLink {
+  const problem = findScenarioProblem(input);
   if (!problem) return {input, problems};
   const key = problem.field;
   const {[key]: _, ...rest} = input;
   const fallback = completeScenario(rest, catalog)[key];
   const fallbackText =
     key === "classes" ? "a single cluster size" : typeof fallback === "object" ? "the default" : fallback;
-  return resolveConflicts(rest, [...problems, `${problemText(problem)}. Using ${fallbackText} instead`], catalog);
+  return resolveConflicts(
+    rest,
+    [...problems, `${formatFieldProblem(problem)}. Using ${fallbackText} instead`],
+    catalog
+  );
 }
 
 /** Returns whether a parameter belongs to a page instead of the scenario. Such names have a prefix, as in "w.nodes". */
 const isPageParameter = (name: string) => /^[a-z]\./.test(name);
 
-export const parametersOf = (query: string): [name: string, value: string][] => [...new URLSearchParams(query)];
+export const listQueryParameters = (query: string): [name: string, value: string][] => [...new URLSearchParams(query)];
 
 /** The field values read from link parameters, with one message for each parameter that was ignored or corrected. */
 export interface ParsedLinkParameters<Input = Record<string, unknown>> {
@@ -215,17 +258,17 @@ export interface ParsedLinkParameters<Input = Record<string, unknown>> {
  * @param subject The owner of the fields, as in "is not a valid setting for a scenario".
  * @param prefix The text that precedes a field's key in messages, such as "w.".
  */
-export function readParameters<Key extends string>(
+export function parseLinkParameters<Key extends string>(
   parameters: readonly (readonly [name: string, text: string])[],
   subject: string,
   findKey: (name: string) => Key | undefined,
-  parse: (key: Key, text: string) => Checked,
+  parse: (key: Key, text: string) => FieldValidationResult,
   prefix = ""
 ): ParsedLinkParameters {
   const input: Record<string, unknown> = {};
   const problems = parameters.flatMap(([name, text]) => {
     const key = findKey(name);
-    if (!key) return `${quoted(name, 40)} is not a valid setting for ${subject} and was ignored`;
+    if (!key) return `${quoteForMessage(name, 40)} is not a valid setting for ${subject} and was ignored`;
     if (key in input) return `${prefix}${key} appears more than once. Using the first value`;
     const checked = parse(key, text);
     const value = "value" in checked ? checked.value : checked.nearest;
@@ -236,7 +279,7 @@ export function readParameters<Key extends string>(
 }
 
 /** Returns the page-specific parameters of a query unchanged, such as "w.nodes=500", or "" if there are none. */
-export function pageParametersOf(query: string): string {
+export function extractPageParameters(query: string): string {
   return query
     .replace(/^\?/, "")
     .split("&")
@@ -250,23 +293,23 @@ export function withPageParameters(link: string, parameters: string): string {
 }
 
 /** Formats a field's value for display, adding the unit if the label lacks it: "5 min", "yes" or "36 edge (…)". */
-export function shownValue(key: FieldKey, input: ScenarioInput): string {
-  const field: Field = fields[key];
+export function formatFieldForDisplay(key: FieldKey, input: ScenarioInput): string {
+  const field: FieldDefinition = fields[key];
   const value: unknown = input[key];
   if (key === "milestones") return formatList((input.milestones ?? []).map(describeMilestone));
 
   if (key === "classes") return formatList((input.classes ?? []).map(describeProfile));
-  if (field.type === "choice") return optionText(field, String(value));
+  if (field.type === "choice") return getOptionLabel(field, String(value));
   if (typeof value === "boolean") return value ? "yes" : "no";
   if (typeof value === "number")
-    return formatQuantity(value, fieldName(field) === field.label ? "" : (field.unit ?? ""));
+    return formatQuantity(value, formatFieldLabelWithUnit(field) === field.label ? "" : (field.unit ?? ""));
   if (field.type === "amounts" && field.unit)
-    return formatList(formatNamedAmounts(value as Amounts | undefined, field.unit));
-  return typedText(key, input);
+    return formatList(formatNamedAmounts(value as NamedAmounts | undefined, field.unit));
+  return formatFieldForInput(key, input);
 }
 
 /** Formats each amount with its name and unit: "licenses $5,000/month". */
-function formatNamedAmounts(amounts: Amounts = {}, unit: string): string[] {
+function formatNamedAmounts(amounts: NamedAmounts = {}, unit: string): string[] {
   return Object.entries(amounts).map(([name, value]) =>
     unit === "USD/month"
       ? `${name.replaceAll("-", " ").replace("licences", "licenses")} ${formatUsd(value)}/month`
@@ -274,12 +317,13 @@ function formatNamedAmounts(amounts: Amounts = {}, unit: string): string[] {
   );
 }
 
-export function optionText({words: labels}: Extract<Field, {type: "choice"}>, option: string): string {
+export function getOptionLabel({words: labels}: Extract<FieldDefinition, {type: "choice"}>, option: string): string {
   return labels?.[option] ?? option;
 }
 
-const describeMilestone = ({date, clusters}: Milestone) => `${formatCount(clusters, "clusters")} by ${shortDate(date)}`;
+const describeMilestone = ({date, clusters}: Milestone) =>
+  `${formatCount(clusters, "clusters")} by ${shortenIsoDate(date)}`;
 
-function describeProfile({name, clusters, controlPlaneMachines, workers}: ClusterClass): string {
+function describeProfile({name, clusters, controlPlaneMachines, workers}: ClusterProfile): string {
   return `${formatNumber(clusters)} ${name} (${formatCount(controlPlaneMachines + workers, "machines")} each)`;
 }

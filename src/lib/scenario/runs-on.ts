@@ -1,11 +1,11 @@
 // Presents the provider and its managed Kubernetes settings as a single "Runs on" choice.
 
-import {factsOf, providers} from "../catalog/vocabulary.js";
-import {optionNamed} from "../text/parse.js";
+import {getProviderFacts, providers} from "../catalog/vocabulary.js";
+import {findOptionByName} from "../text/parse.js";
 import type {Scenario, ScenarioInput} from "./fields.js";
 
 /** An infrastructure option for a fleet: a provider, or a cloud with managed Kubernetes, such as "Azure with AKS". */
-export interface RunsOn {
+export interface InfrastructureOption {
   readonly id: string;
   readonly name: string;
   readonly input: ScenarioInput;
@@ -14,20 +14,20 @@ export interface RunsOn {
 /** With these settings, the cloud runs the node pools and every control plane, including the management cluster's. */
 const allManaged = {workersIn: "managed-pools", controlPlaneMachines: 0, managedControlPlane: true} as const;
 
-export const runsOnChoices: readonly RunsOn[] = providers.flatMap((provider) => {
-  const {name, managedService: service} = factsOf(provider);
+export const infrastructureOptions: readonly InfrastructureOption[] = providers.flatMap((provider) => {
+  const {name, managedService: service} = getProviderFacts(provider);
   const selfManaged = {id: provider, name, input: {provider}};
   if (!service) return [selfManaged];
   return [selfManaged, {id: service.toLowerCase(), name: `${name} with ${service}`, input: {provider, ...allManaged}}];
 });
 
 /** Returns the most specific option that matches a scenario. Profiles set their own control plane machine counts. */
-export function runsOn(scenario: Scenario): RunsOn {
+export function getInfrastructureOption(scenario: Scenario): InfrastructureOption {
   const settings: Readonly<Record<string, unknown>> = {
     ...scenario,
     ...(scenario.classes.length && {controlPlaneMachines: 0})
   };
-  const found = runsOnChoices.findLast(({input}) =>
+  const found = infrastructureOptions.findLast(({input}) =>
     Object.entries(input).every(([key, value]) => settings[key] === value)
   );
   if (!found) throw new Error(`no option matches the provider ${scenario.provider}`);
@@ -35,5 +35,5 @@ export function runsOn(scenario: Scenario): RunsOn {
 }
 
 /** Finds an infrastructure option by ID or name, such as "aks" or "Azure with AKS", or returns `undefined`. */
-export const runsOnNamed = (text: string): RunsOn | undefined =>
-  runsOnChoices.find(({id, name}) => optionNamed(text, [id, name]));
+export const findInfrastructureOptionByName = (text: string): InfrastructureOption | undefined =>
+  infrastructureOptions.find(({id, name}) => findOptionByName(text, [id, name]));

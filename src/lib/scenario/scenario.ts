@@ -1,24 +1,24 @@
 // Completes a scenario with its defaults, validates the rules that span several fields, and resolves versions.
 
 import {sum} from "d3-array";
-import {bookOf, type PriceBookId} from "../catalog/price-books.js";
+import {getProviderPriceBookId, type PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {hasReached} from "../catalog/versions.js";
-import {factsOf, type Provider} from "../catalog/vocabulary.js";
-import {sizesIn} from "./field-kinds.js";
+import {isVersionAtLeast} from "../catalog/versions.js";
+import {getProviderFacts, type Provider} from "../catalog/vocabulary.js";
+import {splitAmountsByHostSize} from "./field-kinds.js";
 import {
   capiVersions,
-  derivedChoices,
+  derivedChoiceKeys,
   type FieldKey,
   fieldKeys,
   fields,
   type Scenario,
   type ScenarioInput
 } from "./fields.js";
-import {sumOfClasses} from "./parse.js";
+import {sumProfileTotals} from "./parse.js";
 
 /** Returns the default machine count for a fleet: the cluster count times the guide's machines per cluster. */
-export function defaultMachines(clusters: number, catalog: Catalog): number {
+export function getDefaultMachineCount(clusters: number, catalog: Catalog): number {
   const density = catalog.rules.find(({id}) => id === "machines-per-cluster");
   if (!density) throw new Error("rules.csv: machines-per-cluster is missing");
   return Math.min(fields.machines.max, clusters * density.value);
@@ -31,16 +31,16 @@ export function defaultMachines(clusters: number, catalog: Catalog): number {
 export function completeScenario(original: ScenarioInput, catalog: Catalog): Scenario {
   const input = withoutUnknownEnvironmentReferences(withoutUnknownRegions(original));
   const complete = Object.assign(fillDefaults(input), resolveDerivedChoices(input));
-  if (input.classes?.length) return {...complete, ...sumOfClasses(input.classes)} as Scenario;
+  if (input.classes?.length) return {...complete, ...sumProfileTotals(input.classes)} as Scenario;
 
   const clusters = input.clusters ?? getDefaultClusterCount(input);
-  const machines = Math.max(clusters, input.machines ?? defaultMachines(clusters, catalog));
-  const controlPlaneMachines = input.controlPlaneMachines ?? defaultControlPlaneMachines(input);
+  const machines = Math.max(clusters, input.machines ?? getDefaultMachineCount(clusters, catalog));
+  const controlPlaneMachines = input.controlPlaneMachines ?? getDefaultControlPlaneMachines(input);
   return {...complete, clusters, machines, controlPlaneMachines} as Scenario;
 }
 
 /** Returns the default control plane machines per cluster, which is 0 for hosted control planes without profiles. */
-export function defaultControlPlaneMachines({hostedControlPlanes = "managed", classes = []}: ScenarioInput): number {
+export function getDefaultControlPlaneMachines({hostedControlPlanes = "managed", classes = []}: ScenarioInput): number {
   return hostedControlPlanes === "managed" || classes.length ? fields.controlPlaneMachines.default : 0;
 }
 
@@ -49,11 +49,11 @@ const getDefaultClusterCount = ({environments = []}: ScenarioInput) =>
   sum(environments, ({clusters}) => clusters) || fields.clusters.default;
 
 /** Returns the price book that a scenario uses, resolving "auto" from its provider. */
-export const bookOfScenario = (input: ScenarioInput): PriceBookId => resolveDerivedChoices(input).priceBook;
+export const resolvePriceBookId = (input: ScenarioInput): PriceBookId => resolveDerivedChoices(input).priceBook;
 
 /** Returns whether a scenario runs on-premises on newly purchased servers. */
 export const buysServers = (input: ScenarioInput): boolean =>
-  bookOfScenario(input) === "onprem" && resolveDerivedChoices(input).hosts === "new";
+  resolvePriceBookId(input) === "onprem" && resolveDerivedChoices(input).hosts === "new";
 
 /** Resolves the fields whose "auto" value depends on the provider. */
 function resolveDerivedChoices({
@@ -65,12 +65,13 @@ function resolveDerivedChoices({
   ownHosts,
   free = {}
 }: ScenarioInput) {
-  const hasHosts = factsOf(provider).machinesOn === "own-hosts" || Object.keys({...ownHosts, ...free}).length;
+  const hasHosts = getProviderFacts(provider).machinesOn === "own-hosts" || Object.keys({...ownHosts, ...free}).length;
   return {
-    capiVersion: !capiVersion || capiVersion === "auto" ? capiFor(provider, providerVersion) : capiVersion,
-    priceBook: !priceBook || priceBook === "auto" ? bookOf(provider) : priceBook,
+    capiVersion:
+      !capiVersion || capiVersion === "auto" ? getDefaultCapiVersion(provider, providerVersion) : capiVersion,
+    priceBook: !priceBook || priceBook === "auto" ? getProviderPriceBookId(provider) : priceBook,
     hosts: !hosts || hosts === "auto" ? (hasHosts ? "existing" : "new") : hosts
-  } satisfies Pick<Scenario, (typeof derivedChoices)[number]>;
+  } satisfies Pick<Scenario, (typeof derivedChoiceKeys)[number]>;
 }
 
 const defaults: Readonly<Record<string, unknown>> = Object.fromEntries(
@@ -87,12 +88,13 @@ function fillDefaults(input: ScenarioInput): Record<string, unknown> {
 export function withoutDerivedFields(planned: ScenarioInput, catalog: Catalog): ScenarioInput {
   const {clusters, machines, classes, provider, providerVersion} = planned;
   const derived = resolveDerivedChoices({...(provider && {provider}), ...(providerVersion && {providerVersion})});
-  const derivedKeys: FieldKey[] = derivedChoices.filter((key) => planned[key] === derived[key]);
-  if (planned.controlPlaneMachines === defaultControlPlaneMachines(planned)) derivedKeys.push("controlPlaneMachines");
+  const derivedKeys: FieldKey[] = derivedChoiceKeys.filter((key) => planned[key] === derived[key]);
+  if (planned.controlPlaneMachines === getDefaultControlPlaneMachines(planned))
+    derivedKeys.push("controlPlaneMachines");
 
   const remaining = derivedKeys.length ? omitFields(planned, derivedKeys) : planned;
   if (clusters === undefined || classes?.length) return remaining;
-  return machines === defaultMachines(clusters, catalog) ? omitFields(remaining, ["machines"]) : remaining;
+  return machines === getDefaultMachineCount(clusters, catalog) ? omitFields(remaining, ["machines"]) : remaining;
 }
 
 /** A validation error for one field. The message is phrased to follow the field or flag name: "must be ...". */
@@ -101,10 +103,10 @@ export interface FieldProblem {
   readonly message: string;
 }
 
-export const problemText = ({field, message}: FieldProblem): string => `${field} ${message}`;
+export const formatFieldProblem = ({field, message}: FieldProblem): string => `${field} ${message}`;
 
 /** Returns the first conflict between the fields of a scenario, or `undefined` if there is none. */
-export function scenarioProblem(input: ScenarioInput): FieldProblem | undefined {
+export function findScenarioProblem(input: ScenarioInput): FieldProblem | undefined {
   const {clusters = getDefaultClusterCount(input), machines, classes = []} = input;
   const hasTooFewMachines = !classes.length && machines !== undefined && machines < clusters;
   if (hasTooFewMachines)
@@ -151,7 +153,7 @@ function findExistingHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): Fi
   if (free.hosts !== undefined && (free.hosts < 1 || !Number.isInteger(free.hosts)))
     return {field: "free", message: `must specify a whole number of hosts (at least 1), got ${free.hosts}`};
 
-  const sizes = sizesIn(ownHosts);
+  const sizes = splitAmountsByHostSize(ownHosts);
   const [message] = sizes.flatMap((size, index) => {
     const {hosts = 0, usedPercent = 0, cpuPercent = 0} = size;
     const used = Math.max(usedPercent, cpuPercent);
@@ -181,7 +183,7 @@ function findRegionReferenceProblem(input: ScenarioInput): FieldProblem | undefi
 }
 
 function findProfileTotalProblem({clusters, machines, classes = []}: ScenarioInput): FieldProblem | undefined {
-  const sums = sumOfClasses(classes);
+  const sums = sumProfileTotals(classes);
   for (const key of ["clusters", "machines"] as const) {
     if (sums[key] > fields[key].max)
       return {field: "classes", message: `must have at most ${fields[key].max} ${key} in total, got ${sums[key]}`};
@@ -193,8 +195,8 @@ function findProfileTotalProblem({clusters, machines, classes = []}: ScenarioInp
 }
 
 /** Returns the valid values of the provider version field: "newest" and every compatible release. */
-export function versionsOf(provider: Scenario["provider"], capiVersion: string): string[] {
-  return ["newest", ...fittingVersions(provider, capiVersion)];
+export function listProviderVersionOptions(provider: Scenario["provider"], capiVersion: string): string[] {
+  return ["newest", ...listCompatibleProviderVersions(provider, capiVersion)];
 }
 
 /** Checks that the provider version is compatible. A provider without known releases accepts only "newest". */
@@ -203,9 +205,9 @@ function findProviderVersionProblem({
   providerVersion = "newest",
   capiVersion = fields.capiVersion.default
 }: ScenarioInput): FieldProblem | undefined {
-  const compatible = versionsOf(provider, capiVersion);
+  const compatible = listProviderVersionOptions(provider, capiVersion);
   if (compatible.includes(providerVersion)) return undefined;
-  const isTooNew = factsOf(provider).versions.includes(providerVersion);
+  const isTooNew = getProviderFacts(provider).versions.includes(providerVersion);
   const subject = isTooNew ? `${provider} with Cluster API ${capiVersion}` : provider;
   return {
     field: "providerVersion",
@@ -245,14 +247,14 @@ function omitFields(input: ScenarioInput, keys: readonly FieldKey[]): ScenarioIn
 }
 
 /** Returns only the fields whose values differ from their defaults. */
-export function changedFields(input: ScenarioInput, catalog: Catalog): ScenarioInput {
+export function pickNonDefaultFields(input: ScenarioInput, catalog: Catalog): ScenarioInput {
   const scenario = completeScenario(input, catalog);
   const base = completeScenario({clusters: scenario.clusters, provider: scenario.provider}, catalog);
   const changed = fieldKeys.filter((key) => {
     // The profiles determine both totals.
     if (scenario.classes.length && (key === "clusters" || key === "machines")) return false;
     if (key === "clusters") return scenario.clusters !== getDefaultClusterCount(scenario);
-    if (key === "controlPlaneMachines") return scenario[key] !== defaultControlPlaneMachines(scenario);
+    if (key === "controlPlaneMachines") return scenario[key] !== getDefaultControlPlaneMachines(scenario);
     if (key === "provider") return scenario[key] !== fields[key].default;
     return !isDeepEqual(scenario[key], base[key]);
   });
@@ -266,26 +268,27 @@ function isDeepEqual(a: unknown, b: unknown): boolean {
 type CapiVersion = Scenario["capiVersion"];
 
 /** Returns the provider releases that are compatible with a Cluster API version, oldest first. "auto" allows all. */
-export function fittingVersions(provider: Provider, capiVersion: string): readonly string[] {
-  const {versions, contracts} = factsOf(provider);
-  const unmet = contracts.filter(({capi}) => capiVersion !== "auto" && !hasReached(capiVersion, capi));
-  return versions.filter((version) => !unmet.some(({since}) => hasReached(version, since)));
+export function listCompatibleProviderVersions(provider: Provider, capiVersion: string): readonly string[] {
+  const {versions, contracts} = getProviderFacts(provider);
+  const unmet = contracts.filter(({capi}) => capiVersion !== "auto" && !isVersionAtLeast(capiVersion, capi));
+  return versions.filter((version) => !unmet.some(({since}) => isVersionAtLeast(version, since)));
 }
 
 /**
  * Returns the latest compatible provider release that was built with this Cluster API version or an older one, or else
  * the oldest compatible release. Returns `undefined` if no release is compatible.
  */
-export function newestFitting(provider: Provider, capiVersion: string): string | undefined {
-  const compatible = fittingVersions(provider, capiVersion);
+export function findLatestCompatibleProviderVersion(provider: Provider, capiVersion: string): string | undefined {
+  const compatible = listCompatibleProviderVersions(provider, capiVersion);
   if (capiVersion === "auto") return compatible.at(-1);
-  const isTested = (version: string) => hasReached(capiVersion, builtWith(provider, version) ?? capiVersion);
+  const isTested = (version: string) =>
+    isVersionAtLeast(capiVersion, getCapiBuildVersion(provider, version) ?? capiVersion);
   return compatible.findLast(isTested) ?? compatible[0];
 }
 
 /** Returns the Cluster API version that a provider release was built with, or `undefined` if it is unknown. */
-export function builtWith(provider: Provider, version: string): CapiVersion | undefined {
-  const {versions, builtWith} = factsOf(provider);
+export function getCapiBuildVersion(provider: Provider, version: string): CapiVersion | undefined {
+  const {versions, builtWith} = getProviderFacts(provider);
   return capiVersions.find((capi) => capi === builtWith[versions.indexOf(version)]);
 }
 
@@ -296,15 +299,15 @@ const maintainedCapiVersions: readonly string[] = capiVersions.slice(-2);
  * Returns the default Cluster API version for a provider release, which is the version that it was built with. If that
  * is unmaintained, the provider's latest release gets the latest Cluster API, because only their contract must match.
  */
-export function capiFor(provider: Provider, version: string): CapiVersion {
+export function getDefaultCapiVersion(provider: Provider, version: string): CapiVersion {
   const newest = capiVersions[capiVersions.length - 1] as CapiVersion;
-  const latestRelease = factsOf(provider).versions.at(-1);
-  const tested = builtWith(provider, version === "newest" ? (latestRelease ?? "") : version);
+  const latestRelease = getProviderFacts(provider).versions.at(-1);
+  const tested = getCapiBuildVersion(provider, version === "newest" ? (latestRelease ?? "") : version);
   const isOld = version !== "newest" && version !== latestRelease;
   return tested && (isOld || maintainedCapiVersions.includes(tested)) ? tested : newest;
 }
 
-export interface Preset {
+export interface ScenarioPreset {
   readonly id: string;
   readonly label: string;
   readonly input: ScenarioInput;
@@ -313,7 +316,7 @@ export interface Preset {
 const splitEvenly = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
 /** These example fleets serve as starting points. The committed baseline contains the plan for each of them. */
-export const presets: readonly Preset[] = [
+export const scenarioPresets: readonly ScenarioPreset[] = [
   {id: "one", label: "1 cluster", input: {clusters: 1, machines: 3}},
   {id: "small", label: "20 clusters", input: {clusters: 20}},
   {id: "medium", label: "60 clusters", input: {clusters: 60}},

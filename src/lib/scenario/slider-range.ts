@@ -12,7 +12,7 @@ const MAX_STOPS = 100;
 const MIN_UPPER_END = 10;
 
 /** Returns a range from about half to twice a value, within bounds. Its stops are round numbers. */
-export function rangeAround(value: number, lowerBound: number, upperBound: number): SliderRange {
+export function computeSliderRange(value: number, lowerBound: number, upperBound: number): SliderRange {
   const low = Math.max(lowerBound, value / 2);
   const high = Math.min(upperBound, Math.max(2 * value, MIN_UPPER_END));
 

@@ -3,7 +3,7 @@
 import {buildBom} from "../bom/bom.js";
 import {type BomTotals, sumLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
-import type {TierId} from "../catalog/vocabulary.js";
+import type {GuideTierId} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {describeProblem} from "../plan/summary.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -16,7 +16,7 @@ export interface FleetPoint {
 
 /** The figures that the scale map shows for one fleet size. */
 export interface FleetSummary extends FleetPoint {
-  readonly tier: TierId;
+  readonly tier: GuideTierId;
   readonly managementClusters: number;
   /** The name of the limit with the highest utilization. */
   readonly closestLimit: string;
@@ -37,7 +37,7 @@ export function withoutFleetSize({clusters, machines, classes, ...settings}: Sce
  *
  * @param isPriced whether to include the BOM, which doubles the time that a plan takes
  */
-export function summarizePlan(planned: Plan, catalog: Catalog, isPriced: boolean): FleetSummary {
+export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPriced: boolean): FleetSummary {
   const closest = planned.limits.find(({id}) => id === planned.binding);
   return {
     clusters: planned.scenario.clusters,
@@ -61,5 +61,5 @@ export function summarizeFleets(
   catalog: Catalog,
   isPriced: boolean
 ): FleetSummary[] {
-  return fleets.map((fleet) => summarizePlan(plan({...settings, ...fleet}, catalog), catalog, isPriced));
+  return fleets.map((fleet) => summarizePlanForScaleMap(plan({...settings, ...fleet}, catalog), catalog, isPriced));
 }

@@ -1,76 +1,76 @@
 // Parses the lists and ranges of a parameter sweep, and enumerates the scenarios in their Cartesian product.
 
-import type {Field, NumberField} from "../scenario/field-kinds.js";
-import {type FieldKey, fields, flagOf, type ScenarioInput} from "../scenario/fields.js";
-import {checkField, equalRegions, parseField} from "../scenario/parse.js";
-import {type Cell, formatNumber} from "../text/format.js";
-import {readNumber} from "../text/numbers.js";
+import type {FieldDefinition, NumberField} from "../scenario/field-kinds.js";
+import {type FieldKey, fields, toFlagName, type ScenarioInput} from "../scenario/fields.js";
+import {validateFieldValue, createEqualRegions, parseFieldText} from "../scenario/parse.js";
+import {type CsvCell, formatNumber} from "../text/format.js";
+import {parseLocalizedNumber} from "../text/numbers.js";
 import {splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";
 
-export const MOST_SCENARIOS = 1_000_000;
+export const MAX_SWEEP_SCENARIOS = 1_000_000;
 
 /** The scenarios of a sweep: every combination of its axes' values. The last axis varies fastest. */
-export interface Grid {
-  readonly axes: readonly Axis[];
+export interface SweepGrid {
+  readonly axes: readonly SweepAxis[];
   readonly fixed: ScenarioInput;
 }
 
 /** Creates a sweep grid from its axes and the settings that stay fixed. An axis overrides a fixed setting. */
-export function gridOf(axes: readonly Axis[], fixed: ScenarioInput): Grid {
+export function createSweepGrid(axes: readonly SweepAxis[], fixed: ScenarioInput): SweepGrid {
   const varied = new Set<string>(axes.map(({key}) => key));
   return {axes, fixed: Object.fromEntries(Object.entries(fixed).filter(([key]) => !varied.has(key)))};
 }
 
 /** Counts the scenarios in a sweep grid. */
-export function gridSize({axes}: Pick<Grid, "axes">): number {
+export function countSweepScenarios({axes}: Pick<SweepGrid, "axes">): number {
   return axes.reduce((size, {points}) => size * points.length, 1);
 }
 
 /** Returns an error message if a sweep grid has too many scenarios, or `undefined` if its size is acceptable. */
-export function gridProblem(grid: Pick<Grid, "axes">): string | undefined {
-  const size = gridSize(grid);
-  if (size <= MOST_SCENARIOS) return undefined;
+export function checkSweepGridSize(grid: Pick<SweepGrid, "axes">): string | undefined {
+  const size = countSweepScenarios(grid);
+  if (size <= MAX_SWEEP_SCENARIOS) return undefined;
   const axes = grid.axes.map(({flag, points}) => `--${flag} (${formatNumber(points.length)})`).join(" × ");
-  return `${axes} must produce at most ${formatNumber(MOST_SCENARIOS)} scenarios, got ${formatNumber(size)}`;
+  return `${axes} must produce at most ${formatNumber(MAX_SWEEP_SCENARIOS)} scenarios, got ${formatNumber(size)}`;
 }
 
 /** Returns the scenario at a zero-based index in a sweep grid. */
-export function scenarioAt({axes, fixed}: Grid, index: number): ScenarioInput {
-  return {...fixed, ...Object.fromEntries(pointsAt(axes, index).map(({key, value}) => [key, value]))};
+export function getSweepScenario({axes, fixed}: SweepGrid, index: number): ScenarioInput {
+  return {...fixed, ...Object.fromEntries(getSweepCoordinates(axes, index).map(({key, value}) => [key, value]))};
 }
 
 /** The value that one axis has in one scenario of a sweep. */
-export interface SweepCoordinate extends Pick<Axis, "key" | "flag"> {
+export interface SweepCoordinate extends Pick<SweepAxis, "key" | "flag"> {
   readonly value?: unknown;
   /** The value as it appears in the output. */
-  readonly cell?: Cell;
+  readonly cell?: CsvCell;
 }
 
 /** Returns the value of each axis for the scenario at a zero-based index in a sweep grid. */
-export function pointsAt(axes: readonly Axis[], index: number): SweepCoordinate[] {
+export function getSweepCoordinates(axes: readonly SweepAxis[], index: number): SweepCoordinate[] {
   return axes.map(({key, flag, points}, axisIndex) => {
-    const stride = gridSize({axes: axes.slice(axisIndex + 1)});
+    const stride = countSweepScenarios({axes: axes.slice(axisIndex + 1)});
     return {key, flag, ...points[Math.floor(index / stride) % points.length]};
   });
 }
 
 /** A scenario field that a sweep varies, with its values. */
-export interface Axis {
+export interface SweepAxis {
   readonly key: FieldKey;
   readonly flag: string;
   readonly text: string;
-  readonly points: readonly {readonly value: unknown; readonly cell: Cell}[];
+  readonly points: readonly {readonly value: unknown; readonly cell: CsvCell}[];
   /** The number of values requested, which exceeds `points.length` if duplicates were removed. */
-  readonly asked: number;
+  readonly requestedCount: number;
 }
 
 /** The name of the sweep flag that varies the number of equal regions. */
-export const REGIONS_COUNT = "regions-count";
+export const REGIONS_COUNT_FLAG = "regions-count";
 
 const regionsCount: NumberField = {...fields.clusters, unit: "regions", max: fields.regions.most};
 
 /** Returns whether a flag's text is a list or range of values. Only number, choice and switch fields can be swept. */
-export function isAxis({type}: Field, text: string): boolean {
+export function isSweepAxisText({type}: FieldDefinition, text: string): boolean {
   if (type === "number" && text.includes("..")) return true;
   return (type === "number" || type === "choice" || type === "switch") && /[,;]/.test(text);
 }
@@ -80,25 +80,25 @@ export function isAxis({type}: Field, text: string): boolean {
  *
  * @throws Error whose message is meant to follow the flag name
  */
-export function readAxis(key: FieldKey, text: string, field: Field = fields[key]): Axis {
+export function parseSweepAxis(key: FieldKey, text: string, field: FieldDefinition = fields[key]): SweepAxis {
   const range = field.type === "number" && text.includes("..") ? parseRange(field, text) : undefined;
   const values = range?.values ?? parseValueList(field, text);
-  for (const value of values) valueOrThrow(checkField(field, value));
-  const points = [...new Set(values)].map((value) => ({value, cell: value as Cell}));
-  return {key, flag: flagOf(key), text, points, asked: range?.asked ?? values.length};
+  for (const value of values) valueOrThrow(validateFieldValue(field, value));
+  const points = [...new Set(values)].map((value) => ({value, cell: value as CsvCell}));
+  return {key, flag: toFlagName(key), text, points, requestedCount: range?.asked ?? values.length};
 }
 
 /** Parses a list or range of region counts into a sweep axis whose values are sets of equal regions. */
-export function readRegionsCount(text: string): Axis {
-  const axis = readAxis("regions", text, regionsCount);
+export function parseRegionCountAxis(text: string): SweepAxis {
+  const axis = parseSweepAxis("regions", text, regionsCount);
   return {
     ...axis,
-    flag: REGIONS_COUNT,
-    points: axis.points.map(({cell}) => ({cell, value: equalRegions(Number(cell))}))
+    flag: REGIONS_COUNT_FLAG,
+    points: axis.points.map(({cell}) => ({cell, value: createEqualRegions(Number(cell))}))
   };
 }
 
-function parseValueList(field: Field, text: string): unknown[] {
+function parseValueList(field: FieldDefinition, text: string): unknown[] {
   const items = splitList(text);
   if (items.some((item) => /^0\d/.test(item)))
     throwInvalidValue("must be comma-separated, without commas inside numbers", text);
@@ -106,12 +106,12 @@ function parseValueList(field: Field, text: string): unknown[] {
     throw new Error(
       `is ambiguous: write ${text.replaceAll(",", "")} for one number, or "${items.join(", ")}" for a list`
     );
-  return items.map((item) => valueOrThrow(parseField(field, item)));
+  return items.map((item) => valueOrThrow(parseFieldText(field, item)));
 }
 
 /** Returns whether commas could be thousands separators, as in 1,500, with a result that is valid for the field. */
 function isAmbiguous({min, max}: NumberField, text: string): boolean {
-  return text.includes(",") && !text.includes(";") && "value" in readNumber(text, {whole: true, min, max});
+  return text.includes(",") && !text.includes(";") && "value" in parseLocalizedNumber(text, {whole: true, min, max});
 }
 
 /** The number of decimal places in the values of a fractional field. */
@@ -140,7 +140,7 @@ function parseRange(field: NumberField, text: string) {
 
   const requested = Number(points ?? to - from + 1);
   const minPoints = from === to ? 1 : 2;
-  const maxPoints = isLog ? MAX_LOG_POINTS : MOST_SCENARIOS;
+  const maxPoints = isLog ? MAX_LOG_POINTS : MAX_SWEEP_SCENARIOS;
   if (requested < minPoints || requested > maxPoints)
     throwInvalidValue(
       `must have ${minPoints} to ${maxPoints} points in a ${isLog ? "logarithmic" : "linear"} range`,
@@ -148,12 +148,14 @@ function parseRange(field: NumberField, text: string) {
     );
 
   const values =
-    requested === 1 ? [from] : spacedPoints(from, to, requested, spacing as Spacing, field.whole ? 0 : DECIMALS);
+    requested === 1
+      ? [from]
+      : generateSpacedValues(from, to, requested, spacing as Spacing, field.whole ? 0 : DECIMALS);
   return {values, asked: requested};
 }
 
 function parseRangeEnd(field: NumberField, text: string): number {
-  const value = valueOrThrow(parseField(field, text.trim()));
+  const value = valueOrThrow(parseFieldText(field, text.trim()));
   if (typeof value === "number" && value === Number(value.toFixed(DECIMALS))) return value;
   return throwInvalidValue(`must have at most ${DECIMALS} decimal places at each end of a range`, text);
 }
@@ -168,7 +170,13 @@ type Spacing = "lin" | "log";
  * @param to at least `from`, with at most `decimals` decimal places
  * @param count at least 2
  */
-export function spacedPoints(from: number, to: number, count: number, spacing: Spacing, decimals: number): number[] {
+export function generateSpacedValues(
+  from: number,
+  to: number,
+  count: number,
+  spacing: Spacing,
+  decimals: number
+): number[] {
   const scale = 10 ** decimals;
   const first = BigInt(Math.round(from * scale));
   const end = BigInt(Math.round(to * scale));

@@ -1,11 +1,11 @@
 // Sorts plans into the labeled areas of the scale map: by management cluster count, closest limit or cost.
 
 import {bisectLeft, extent, least, range} from "d3-array";
-import {type Currency, formatAmount} from "../text/currency.js";
+import {type Currency, formatCurrencyAmount} from "../text/currency.js";
 import {formatCount} from "../text/format.js";
 import type {FleetSummary} from "./fleet-summary.js";
 
-export type ColorMode = "count" | "limit" | "cost";
+export type MapColorMode = "count" | "limit" | "cost";
 
 /** A labeled, colored area of the scale map. */
 export interface MapArea {
@@ -20,7 +20,7 @@ export interface MapArea {
 }
 
 /** A function that assigns a plan to an area of the scale map. */
-export type AreaOf = (summary: FleetSummary) => MapArea;
+export type MapAreaClassifier = (summary: FleetSummary) => MapArea;
 
 const LEVELS = 6;
 
@@ -30,7 +30,7 @@ const LEVELS = 6;
  *
  * @param mergesLargest whether all counts that have the darkest color form one area, which takes fewer plans
  */
-export function countAreas(regions: number, mergesLargest: boolean): AreaOf {
+export function createClusterCountClassifier(regions: number, mergesLargest: boolean): MapAreaClassifier {
   const bounds = regions > 1 ? [1, regions, 2 * regions, 3 * regions, 4 * regions] : [1, 2, 3, 5, 10];
 
   return ({managementClusters: count}) => {
@@ -46,19 +46,19 @@ export function countAreas(regions: number, mergesLargest: boolean): AreaOf {
 }
 
 /** Creates a classifier that groups plans by the limit with the highest utilization. */
-export function limitAreas(): AreaOf {
+export function createClosestLimitClassifier(): MapAreaClassifier {
   return ({closestLimit}) => ({label: closestLimit, legend: closestLimit});
 }
 
 /**
  * Groups priced plans by amortized monthly cost, in round bands that divide the samples' range evenly on a log scale.
  */
-export function costAreas(samples: readonly FleetSummary[], currency: Currency): AreaOf {
+export function createCostBandClassifier(samples: readonly FleetSummary[], currency: Currency): MapAreaClassifier {
   const getMonthlyCost = ({bom}: FleetSummary) => Math.max(1, bom?.amortized ?? 0);
   const [lowest = 1, highest = 1] = extent(samples, getMonthlyCost);
   const steps = range(1, LEVELS).map((level) => roundBound(lowest * (highest / lowest) ** (level / LEVELS)));
   const bounds = [...new Set(steps)];
-  const amounts = bounds.map((bound) => formatAmount(bound, currency));
+  const amounts = bounds.map((bound) => formatCurrencyAmount(bound, currency));
 
   return (summary) => {
     const level = bisectLeft(bounds, getMonthlyCost(summary));

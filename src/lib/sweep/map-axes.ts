@@ -31,7 +31,7 @@ const CLOSE_UP_MARGIN = 0.15;
 const MIN_CLOSE_UP_MARGIN = 3;
 
 /** Returns the logarithmic axes of the whole map. They stay the same unless a fleet lies outside the default range. */
-export function wholeMapAxes(fleets: readonly FleetPoint[]): MapAxes {
+export function computeFullMapAxes(fleets: readonly FleetPoint[]): MapAxes {
   const computeStops = (dimension: Dimension): number[] => {
     const {max} = fields[dimension];
     const [smallest = 1, largest = 1] = extent(fleets, (fleet) => fleet[dimension]);
@@ -48,7 +48,7 @@ export function wholeMapAxes(fleets: readonly FleetPoint[]): MapAxes {
 }
 
 /** Returns the linear axes of the close-up around a growth path. The baseline is included if it is nearby. */
-export function closeUpAxes(path: readonly FleetPoint[], baseline: FleetPoint): MapAxes {
+export function computeCloseUpAxes(path: readonly FleetPoint[], baseline: FleetPoint): MapAxes {
   const [today = baseline] = path;
   const isNearby = (dimension: Dimension) => Math.abs(Math.log2(baseline[dimension] / today[dimension])) <= 1;
   const fleets = isNearby("clusters") && isNearby("machines") ? [...path, baseline] : path;

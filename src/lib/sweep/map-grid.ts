@@ -6,12 +6,12 @@ import type {FleetPoint, FleetSummary} from "./fleet-summary.js";
 import type {MapAxes} from "./map-axes.js";
 
 /** A cell of the scale map, identified by the indexes of the grid lines at its upper right corner. */
-export interface CellPosition {
+export interface MapCellPosition {
   readonly column: number;
   readonly row: number;
 }
 
-export interface MapCell extends CellPosition {
+export interface MapCell extends MapCellPosition {
   /**
    * The plan that gives the cell its color. Inside a uniform block it is a corner's plan, so its figures are not the
    * cell's.
@@ -32,29 +32,29 @@ type Span = readonly [from: number, to: number];
 const BLOCK_CELLS = 4;
 
 /** Returns a cache key for a fleet size, such as "100/2000". */
-export function fleetKey({clusters, machines}: FleetPoint): string {
+export function getFleetSizeKey({clusters, machines}: FleetPoint): string {
   return `${clusters}/${machines}`;
 }
 
 /** Returns the fleet where two grid lines cross, or the nearest valid one: every cluster has at least one machine. */
-export function fleetAt(axes: MapAxes, {column, row}: CellPosition): FleetPoint {
+export function getFleetAtGridPoint(axes: MapAxes, {column, row}: MapCellPosition): FleetPoint {
   const machines = Math.max(1, axes.machines[row] ?? 1);
   const clusters = Math.max(1, axes.clusters[column] ?? 1);
   return {clusters: Math.min(clusters, machines), machines};
 }
 
 /** Whether a cell is on the map and contains a fleet with at least as many machines as clusters. */
-export function hasCell(axes: MapAxes, {column, row}: CellPosition): boolean {
+export function isValidMapCell(axes: MapAxes, {column, row}: MapCellPosition): boolean {
   const isOnMap = column > 0 && column < axes.clusters.length && row > 0 && row < axes.machines.length;
   return isOnMap && (axes.machines[row] ?? 0) > (axes.clusters[column - 1] ?? 0);
 }
 
 /** Returns the cell that contains a point, or `undefined` if there is none. */
-export function findCell(axes: MapAxes, {clusters, machines}: FleetPoint): CellPosition | undefined {
+export function findMapCell(axes: MapAxes, {clusters, machines}: FleetPoint): MapCellPosition | undefined {
   const findStopIndex = (stops: readonly number[], value: number) =>
     value === stops[0] ? 1 : bisectLeft(stops, value);
   const position = {column: findStopIndex(axes.clusters, clusters), row: findStopIndex(axes.machines, machines)};
-  return hasCell(axes, position) ? position : undefined;
+  return isValidMapCell(axes, position) ? position : undefined;
 }
 
 /**
@@ -64,7 +64,7 @@ export function findCell(axes: MapAxes, {clusters, machines}: FleetPoint): CellP
  * @param lookUp returns the plan of a fleet if it is known
  * @param classify returns the same text for plans that look the same on the map
  */
-export function fillGrid(
+export function fillMapGrid(
   axes: MapAxes,
   lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
   classify: (summary: FleetSummary) => string
@@ -73,14 +73,14 @@ export function fillGrid(
   const missing = new Map<string, FleetPoint>();
 
   function fillBlock(columns: Span, rows: Span, enclosing?: FleetSummary): void {
-    if (!hasCell(axes, {column: columns[0] + 1, row: rows[1]})) return;
+    if (!isValidMapCell(axes, {column: columns[0] + 1, row: rows[1]})) return;
 
     // A single cell needs only its upper right corner, which comes last.
     const isSingleCell = columns[1] - columns[0] === 1 && rows[1] - rows[0] === 1;
-    const allCorners = cross(columns, rows, (column, row) => fleetAt(axes, {column, row}));
+    const allCorners = cross(columns, rows, (column, row) => getFleetAtGridPoint(axes, {column, row}));
     const corners = isSingleCell ? allCorners.slice(-1) : allCorners;
     const unknown = corners.filter((fleet) => !lookUp(fleet));
-    for (const fleet of unknown) missing.set(fleetKey(fleet), fleet);
+    for (const fleet of unknown) missing.set(getFleetSizeKey(fleet), fleet);
 
     const known = corners.flatMap((fleet) => lookUp(fleet) ?? []);
     const sample = unknown.length ? enclosing : known.at(-1);
@@ -88,7 +88,7 @@ export function fillGrid(
       for (const [x, y] of cross(halve(columns), halve(rows))) fillBlock(x, y, sample);
     } else if (sample) {
       for (const [column, row] of cross(cellsIn(columns), cellsIn(rows)))
-        if (hasCell(axes, {column, row})) cells.push({column, row, sample});
+        if (isValidMapCell(axes, {column, row})) cells.push({column, row, sample});
     }
   }
 
@@ -97,9 +97,9 @@ export function fillGrid(
 }
 
 /** Returns the fleets at the corners of the coarse blocks, which every map needs. */
-export function coarseFleets(axes: MapAxes): readonly FleetPoint[] {
+export function listCoarseGridFleets(axes: MapAxes): readonly FleetPoint[] {
   const nothingKnown = () => undefined;
-  return fillGrid(axes, nothingKnown, () => "").missing;
+  return fillMapGrid(axes, nothingKnown, () => "").missing;
 }
 
 function coarseSpans(stops: readonly number[]): Span[] {

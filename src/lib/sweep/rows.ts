@@ -4,55 +4,65 @@ import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {type Plan, plan, withCost} from "../plan/plan.js";
-import {type FieldKey, fieldKeys, fields, flagOf, type ScenarioInput} from "../scenario/fields.js";
-import {fieldText} from "../scenario/link.js";
-import {bookOfScenario, completeScenario, problemText, scenarioProblem} from "../scenario/scenario.js";
-import {type Columns, rangesOf, recordOf} from "../text/columns.js";
-import {BYTE_ORDER_MARK, type Cell, formatCsvLine} from "../text/format.js";
+import {type Plan, plan, addPricesToPlan} from "../plan/plan.js";
+import {type FieldKey, fieldKeys, fields, toFlagName, type ScenarioInput} from "../scenario/fields.js";
+import {serializeFieldValue} from "../scenario/link.js";
+import {resolvePriceBookId, completeScenario, formatFieldProblem, findScenarioProblem} from "../scenario/scenario.js";
+import {type ColumnDefinitions, expandRangeColumns, rowToRecord} from "../text/columns.js";
+import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../text/format.js";
 import {throwInvalidValue} from "../text/parse.js";
-import {type Grid, gridSize, MOST_SCENARIOS, pointsAt, scenarioAt} from "./grid.js";
+import {
+  type SweepGrid,
+  countSweepScenarios,
+  MAX_SWEEP_SCENARIOS,
+  getSweepCoordinates,
+  getSweepScenario
+} from "./grid.js";
 
 /** The inputs for running one shard of a parameter sweep. */
-export interface Sweep {
-  readonly grid: Grid;
-  readonly shard: Shard;
+export interface SweepJob {
+  readonly grid: SweepGrid;
+  readonly shard: SweepShard;
   readonly catalog: Catalog;
-  readonly books: PriceBooks;
+  readonly books: PriceBooksById;
 }
 
 /**
  * Lazily plans each scenario of a shard and yields its row. An invalid combination, such as fewer machines than
  * clusters, yields a row with an `error` and no results, so that it does not abort the sweep.
  */
-function* generateRows({grid, shard, catalog, books}: Sweep): Generator<SweepRow> {
-  const planScenario = planner(catalog, books);
-  const common = Object.fromEntries(fixedFields(grid).map((key) => [toColumnName(key), getInputCell(key, grid.fixed)]));
-  const {from, to} = shardRange(gridSize(grid), shard);
+function* generateRows({grid, shard, catalog, books}: SweepJob): Generator<SweepRow> {
+  const planScenario = createSweepPlanner(catalog, books);
+  const common = Object.fromEntries(
+    listFixedSweepFields(grid).map((key) => [toColumnName(key), getInputCell(key, grid.fixed)])
+  );
+  const {from, to} = getShardIndexRange(countSweepScenarios(grid), shard);
 
   for (let index = from; index < to; index++) {
-    const input = scenarioAt(grid, index);
-    const problem = scenarioProblem(input);
-    const priceBook = bookOfScenario(input);
+    const input = getSweepScenario(grid, index);
+    const problem = findScenarioProblem(input);
+    const priceBook = resolvePriceBookId(input);
     const result = problem ? undefined : planScenario(input);
     const scenario = result?.scenario ?? {...input, priceBook};
     yield {
       row: index + 1,
       ...common,
       ...Object.fromEntries(alwaysShown.map((key) => [toColumnName(key), scenario[key]])),
-      ...(result ? resultCells(result) : {book_version: books.get(priceBook)?.version, data_version: catalog.version}),
-      error: problem && problemText(problem),
-      ...Object.fromEntries(pointsAt(grid.axes, index).map(({flag, cell}) => [toColumnName(flag), cell]))
+      ...(result
+        ? getSweepResultCells(result)
+        : {book_version: books.get(priceBook)?.version, data_version: catalog.version}),
+      error: problem && formatFieldProblem(problem),
+      ...Object.fromEntries(getSweepCoordinates(grid.axes, index).map(({flag, cell}) => [toColumnName(flag), cell]))
     };
   }
 }
 
-function getInputCell(key: FieldKey, input: ScenarioInput): Cell {
+function getInputCell(key: FieldKey, input: ScenarioInput): CsvCell {
   const {type} = fields[key];
-  return type === "number" || type === "switch" ? (input[key] as Cell) : fieldText(key, input);
+  return type === "number" || type === "switch" ? (input[key] as CsvCell) : serializeFieldValue(key, input);
 }
 
-const amounts: Columns<Plan> = {
+const amounts: ColumnDefinitions<Plan> = {
   nodes: ({totals}) => totals.nodes,
   vcpu: ({totals}) => totals.vcpu,
   memory_gib: ({totals}) => totals.memoryGiB,
@@ -63,7 +73,7 @@ const amounts: Columns<Plan> = {
 
 const findBindingLimit = ({limits, binding}: Plan) => limits.find(({id}) => id === binding);
 
-const resultColumns: Columns<Plan> = {
+const resultColumns: ColumnDefinitions<Plan> = {
   tier: ({tier}) => tier.id,
   planned_layout: ({management}) => management.layout,
   planned_management_clusters: ({management}) => management.clusters,
@@ -79,10 +89,10 @@ const resultColumns: Columns<Plan> = {
   error: () => undefined,
   book_version: ({cost}) => cost?.bookVersion,
   data_version: ({dataVersion}) => dataVersion,
-  ...rangesOf(amounts)
+  ...expandRangeColumns(amounts)
 };
 
-function byClass(name: string, getCell: (plan: Plan, limitClass: LimitClass) => Cell): Columns<Plan> {
+function byClass(name: string, getCell: (plan: Plan, limitClass: LimitClass) => CsvCell): ColumnDefinitions<Plan> {
   return Object.fromEntries(
     limitClasses.map((limitClass) => [`${name}_${limitClass}`, (plan: Plan) => getCell(plan, limitClass)])
   );
@@ -91,23 +101,23 @@ function byClass(name: string, getCell: (plan: Plan, limitClass: LimitClass) => 
 const alwaysShown = ["clusters", "machines", "priceBook"] as const satisfies readonly FieldKey[];
 
 /** Lists the output column names of a sweep. All shards have the same columns. */
-export function columnsOf(grid: Grid): string[] {
-  const inputs = [...grid.axes.map(({flag}) => flag), ...alwaysShown, ...fixedFields(grid)].map(toColumnName);
+export function listSweepColumns(grid: SweepGrid): string[] {
+  const inputs = [...grid.axes.map(({flag}) => flag), ...alwaysShown, ...listFixedSweepFields(grid)].map(toColumnName);
   return [...new Set(["row", ...inputs, ...Object.keys(resultColumns)])];
 }
 
 /** Lists the scenario fields that a sweep holds fixed at a value other than the default. */
-export function fixedFields({fixed}: Pick<Grid, "fixed">): FieldKey[] {
+export function listFixedSweepFields({fixed}: Pick<SweepGrid, "fixed">): FieldKey[] {
   const isDefault = (key: FieldKey) => JSON.stringify(fixed[key]) === JSON.stringify(fields[key].default);
   return fieldKeys.filter((key) => fixed[key] !== undefined && !isDefault(key));
 }
 
-const toColumnName = (keyOrFlag: string) => flagOf(keyOrFlag).replaceAll("-", "_");
+const toColumnName = (keyOrFlag: string) => toFlagName(keyOrFlag).replaceAll("-", "_");
 
-type SweepRow = Readonly<Record<string, Cell>>;
+type SweepRow = Readonly<Record<string, CsvCell>>;
 
 /** Returns the result columns of a sweep row for a plan, keyed by column name. */
-export const resultCells = (plan: Plan): SweepRow => recordOf(resultColumns, plan);
+export const getSweepResultCells = (plan: Plan): SweepRow => rowToRecord(resultColumns, plan);
 
 export const sweepFormats = ["csv", "ndjson"] as const;
 export type SweepFormat = (typeof sweepFormats)[number];
@@ -125,8 +135,8 @@ export interface SweepLines {
  * Runs a sweep lazily and formats its rows as CSV or NDJSON. Only the first shard of a CSV has the byte order mark and
  * header, so that the shards can be concatenated.
  */
-export function sweepLines(sweep: Sweep, format: SweepFormat): SweepLines {
-  const columns = columnsOf(sweep.grid);
+export function streamSweepOutput(sweep: SweepJob, format: SweepFormat): SweepLines {
+  const columns = listSweepColumns(sweep.grid);
   let rows = 0;
   let errors = 0;
 
@@ -144,7 +154,7 @@ export function sweepLines(sweep: Sweep, format: SweepFormat): SweepLines {
   return {lines: lines(), rows: () => rows, errors: () => errors};
 }
 
-function withCents(column: string, cell: Cell): Cell {
+function withCents(column: string, cell: CsvCell): CsvCell {
   return column.startsWith("usd_month") && typeof cell === "number" ? cell.toFixed(2) : cell;
 }
 
@@ -152,7 +162,7 @@ function formatJsonLine(columns: readonly string[], row: SweepRow): string {
   return `${JSON.stringify(Object.fromEntries(columns.map((column) => [column, row[column] ?? null])))}\n`;
 }
 
-export type PriceBooks = ReadonlyMap<PriceBookId, PriceBook>;
+export type PriceBooksById = ReadonlyMap<PriceBookId, PriceBook>;
 
 /**
  * Creates a faster equivalent of `plan()` for consecutive scenarios. If only pricing fields changed since the last
@@ -160,7 +170,10 @@ export type PriceBooks = ReadonlyMap<PriceBookId, PriceBook>;
  *
  * @throws Error if a scenario selects a price book that is not loaded
  */
-export function planner({prices: _, ...unpricedCatalog}: Catalog, books: PriceBooks): (input: ScenarioInput) => Plan {
+export function createSweepPlanner(
+  {prices: _, ...unpricedCatalog}: Catalog,
+  books: PriceBooksById
+): (input: ScenarioInput) => Plan {
   const priced = new Map([...books].map(([id, prices]) => [id, {...unpricedCatalog, prices}]));
   let sized: {readonly key: string; readonly plan: Plan} | undefined;
   return (input) => {
@@ -173,27 +186,30 @@ export function planner({prices: _, ...unpricedCatalog}: Catalog, books: PriceBo
     const key = JSON.stringify(sizingInput);
     if (sized?.key !== key) sized = {key, plan: plan(sizingInput, unpricedCatalog)};
     const {plan: unpriced} = sized;
-    return evaluateAsNumbers(() => withCost(unpriced, scenario, catalog));
+    return evaluateAsNumbers(() => addPricesToPlan(unpriced, scenario, catalog));
   };
 }
 
 /** One of `of` contiguous slices of a sweep grid. `index` starts at 1. */
-export interface Shard {
+export interface SweepShard {
   readonly index: number;
   readonly of: number;
 }
 
 /** The shard that covers an entire sweep. */
-export const whole: Shard = {index: 1, of: 1};
+export const FULL_SWEEP_SHARD: SweepShard = {index: 1, of: 1};
 
 /** Parses a shard such as "2/4". Throws if the text is not a valid shard. */
-export function parseShard(text: string): Shard {
+export function parseSweepShard(text: string): SweepShard {
   const [, index = 0, of = 0] = /^(\d+)\/(\d+)$/.exec(text.trim())?.map(Number) ?? [];
-  if (index >= 1 && index <= of && of <= MOST_SCENARIOS) return {index, of};
-  return throwInvalidValue(`must be i/n, such as 2/4, with integers 1 ≤ i ≤ n ≤ ${MOST_SCENARIOS}`, text);
+  if (index >= 1 && index <= of && of <= MAX_SWEEP_SCENARIOS) return {index, of};
+  return throwInvalidValue(`must be i/n, such as 2/4, with integers 1 ≤ i ≤ n ≤ ${MAX_SWEEP_SCENARIOS}`, text);
 }
 
 /** Returns the half-open range of scenario indexes in a shard. Shard sizes differ by at most one. */
-export function shardRange(size: number, {index, of}: Shard): {readonly from: number; readonly to: number} {
+export function getShardIndexRange(
+  size: number,
+  {index, of}: SweepShard
+): {readonly from: number; readonly to: number} {
   return {from: Math.floor((size * (index - 1)) / of), to: Math.floor((size * index) / of)};
 }

@@ -1,6 +1,6 @@
 // Formats money in the display currency. Prices and plans are always in USD, and only displayed amounts are converted.
 
-import {formatCents, formatDecimal, formatNumber} from "./format.js";
+import {formatTwoDecimals, formatDecimal, formatNumber} from "./format.js";
 
 export interface Currency {
   /** An ISO 4217 code such as "EUR", or any other name that the user entered. */
@@ -14,7 +14,7 @@ export const USD: Currency = {code: "USD", rate: 1};
 const symbols: Readonly<Record<string, string>> = {USD: "$", EUR: "€", GBP: "£", JPY: "¥", INR: "₹"};
 
 /** Returns the display currency of a scenario, or USD if it sets none. */
-export function displayCurrency({currency = {}}: {readonly currency?: Readonly<Record<string, number>>}): Currency {
+export function getDisplayCurrency({currency = {}}: {readonly currency?: Readonly<Record<string, number>>}): Currency {
   const [entry] = Object.entries(currency);
   if (!entry) return USD;
   const [name, rate] = entry;
@@ -22,13 +22,13 @@ export function displayCurrency({currency = {}}: {readonly currency?: Readonly<R
 }
 
 /** Formats an amount that is already in the currency, in whole units: "€1,234" or "CHF 1,234". */
-export function formatAmount(amount: number, currency: Currency): string {
+export function formatCurrencyAmount(amount: number, currency: Currency): string {
   const whole = Math.round(amount);
   return `${whole < 0 ? "−" : ""}${getCurrencyPrefix(currency)}${formatNumber(Math.abs(whole))}`;
 }
 
 /** Formats an amount that is already in the currency with decimals, two by default: "€4.26". */
-export function formatFractionalAmount(amount: number, currency: Currency, formatDigits = formatCents): string {
+export function formatFractionalAmount(amount: number, currency: Currency, formatDigits = formatTwoDecimals): string {
   const digits = formatDigits(Math.abs(amount));
   const isNegative = amount < 0 && /[1-9]/.test(digits);
   return `${isNegative ? "−" : ""}${getCurrencyPrefix(currency)}${digits}`;
@@ -36,11 +36,11 @@ export function formatFractionalAmount(amount: number, currency: Currency, forma
 
 /** Converts USD to the currency and formats the result in whole units. */
 export function formatMoney(usd: number, currency: Currency): string {
-  return formatAmount(usd * currency.rate, currency);
+  return formatCurrencyAmount(usd * currency.rate, currency);
 }
 
 /** Converts every dollar amount in a message, keeping its number of decimals: "costs $100" becomes "costs €92". */
-export function convertAmounts(text: string, currency: Currency): string {
+export function convertDollarAmountsInText(text: string, currency: Currency): string {
   if (currency.code === USD.code) return text;
   return text.replace(/\$(\d+(?:,\d{3})*)(?:\.(\d+))?/g, (_, whole: string, decimals = "") => {
     const usd = Number(`${whole.replaceAll(",", "")}.${decimals}`);

@@ -1,10 +1,10 @@
 // Parses dates as people and spreadsheets write them in English and German, and formats ISO dates for display.
 
 import {upperFirst} from "./format.js";
-import {plainText} from "./parse.js";
+import {normalizePastedText} from "./parse.js";
 
 /** A parsed date (2027-01-31, 2027-01 or 2027, as precise as the input), or an error phrased to follow a field name. */
-export type ReadDate = {readonly date: string} | {readonly problem: string};
+export type DateParseResult = {readonly date: string} | {readonly problem: string};
 
 interface DateOptions {
   /** The requirement to state in error messages, such as "must be a date". */
@@ -17,7 +17,10 @@ interface DateOptions {
  * Returns a parser for the dates in one table column. A date such as 7/20/2026 establishes the order of day and month
  * for the whole column. If no date does, an ambiguous date such as 1/2/2027 is rejected with both interpretations.
  */
-export function dateReader(column: readonly string[], options: DateOptions = {}): (text: string) => ReadDate {
+export function createDateColumnParser(
+  column: readonly string[],
+  options: DateOptions = {}
+): (text: string) => DateParseResult {
   const {takes: requirement = "must be a date such as 2026-01-31", months = false} = options;
   const interpretations = column.map(interpretDate);
   const order = detectDayMonthOrder(interpretations);
@@ -41,22 +44,26 @@ export function dateReader(column: readonly string[], options: DateOptions = {})
 }
 
 /** Parses a single day, month or year, keeping the precision of the input. */
-export function readDate(text: string, options?: DateOptions): ReadDate {
-  return dateReader([text], options)(text);
+export function parsePartialDate(text: string, options?: DateOptions): DateParseResult {
+  return createDateColumnParser([text], options)(text);
 }
 
 const FIRST_YEAR = 2000;
 const LAST_YEAR = 2199;
 
-export const DATE_FORM = `a date between ${FIRST_YEAR} and ${LAST_YEAR}, such as 2027-01 or 2027-01-31`;
+export const DATE_FORMAT_DESCRIPTION = `a date between ${FIRST_YEAR} and ${LAST_YEAR}, such as 2027-01 or 2027-01-31`;
 
 /** Parses a day or a month and returns a full ISO date. A month becomes its first day. */
-export function parseDate(text: string, requirement = `must be ${DATE_FORM}`): ReadDate {
-  return firstDay(readDate(text, {takes: requirement}), text, requirement);
+export function parseDate(text: string, requirement = `must be ${DATE_FORMAT_DESCRIPTION}`): DateParseResult {
+  return expandToFullDate(parsePartialDate(text, {takes: requirement}), text, requirement);
 }
 
 /** Expands a parsed month to its first day. It rejects a bare year and any date outside the supported years. */
-export function firstDay(parsed: ReadDate, text: string, requirement = `must be ${DATE_FORM}`): ReadDate {
+export function expandToFullDate(
+  parsed: DateParseResult,
+  text: string,
+  requirement = `must be ${DATE_FORMAT_DESCRIPTION}`
+): DateParseResult {
   if ("problem" in parsed) return parsed;
   const {date} = parsed;
   const isSupported = date >= `${FIRST_YEAR}-01` && date < `${LAST_YEAR + 1}`;
@@ -66,7 +73,7 @@ export function firstDay(parsed: ReadDate, text: string, requirement = `must be 
 }
 
 /** Shortens an ISO date on the first of a month to YYYY-MM. Other dates and keywords such as "auto" are unchanged. */
-export function shortDate(date: string): string {
+export function shortenIsoDate(date: string): string {
   return date.endsWith("-01") ? date.slice(0, 7) : date;
 }
 
@@ -97,7 +104,7 @@ const MAX_DATE_LENGTH = 60;
 const JANUARY_OR_OCTOBER = /^(\d{4})\.1$/;
 
 function interpretDate(text: string): DateInterpretations {
-  const plain = plainText(text.slice(0, MAX_DATE_LENGTH)).replace(/\s+/g, " ").replace(TIME_SUFFIX, "");
+  const plain = normalizePastedText(text.slice(0, MAX_DATE_LENGTH)).replace(/\s+/g, " ").replace(TIME_SUFFIX, "");
   if (JANUARY_OR_OCTOBER.test(plain)) return {};
   const [, year, , month, day] = /^(\d{4})(?:([-/.])(\d{1,2})(?:\2(\d{1,2}))?)?$/.exec(plain) ?? [];
   if (year) return toUnambiguous(month ? buildIsoDate(year, month, day) : year);
@@ -177,7 +184,7 @@ export function daysInMonth(year: number, month: number): number {
 
 /** Returns a hint to append to the error message if a text is almost a valid date, or "" otherwise. */
 function suggestDateFix(text: string): string {
-  const plain = plainText(text);
+  const plain = normalizePastedText(text);
   const [, year] = JANUARY_OR_OCTOBER.exec(plain) ?? [];
   if (year) return ` (use ${year}-01 or ${year}-10)`;
   if (/^[2-9]\d{4}$/.test(plain)) return " (format the cells as dates and save the file again)";
@@ -186,13 +193,13 @@ function suggestDateFix(text: string): string {
 }
 
 /** Formats an ISO date as its month and year, such as "March 2027". */
-export function monthText(date: string): string {
+export function formatMonthAndYear(date: string): string {
   const [year, month] = date.split("-");
   return `${upperFirst(monthNames[Number(month) - 1]?.[0] ?? "")} ${year}`;
 }
 
 /** Formats a date with its day, even on the first of a month: "March 1, 2027". */
-export function dayText(date: string): string {
-  const [month, year] = monthText(date).split(" ");
+export function formatLongDate(date: string): string {
+  const [month, year] = formatMonthAndYear(date).split(" ");
   return `${month} ${Number(date.slice(8))}, ${year}`;
 }

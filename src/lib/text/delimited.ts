@@ -18,14 +18,14 @@ export interface DelimitedRows {
 }
 
 /** The limit on cells in one table. Empty rows and empty cells at the end of a row do not count. */
-export const MAX_CELLS = 5_000_000;
+export const MAX_TABLE_CELLS = 5_000_000;
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
 const QUOTE = 34;
 
 /** Returns the nonempty rows of a text. It stops after `maxRows + 1` rows, so the caller can detect an excess. */
-export function splitRows(text: string, separator: string, maxRows = Number.POSITIVE_INFINITY): DelimitedRows {
+export function splitDelimitedRows(text: string, separator: string, maxRows = Number.POSITIVE_INFINITY): DelimitedRows {
   const separatorCode = separator.charCodeAt(0);
   const rows: DelimitedRow[] = [];
   let storedCells = 0;
@@ -40,7 +40,7 @@ export function splitRows(text: string, separator: string, maxRows = Number.POSI
     width++;
 
     if (cell) {
-      if (storedCells + width > MAX_CELLS) return {rows: [], problem: formatCellLimitError(number)};
+      if (storedCells + width > MAX_TABLE_CELLS) return {rows: [], problem: formatCellLimitError(number)};
       while (cells.length < width - 1) cells.push("");
       cells.push(cell);
     }
@@ -83,6 +83,6 @@ function readCellText(text: string, start: number, end: number, isQuoted: boolea
 }
 
 function formatCellLimitError(row: number): string {
-  const limit = MAX_CELLS.toLocaleString("en-US");
+  const limit = MAX_TABLE_CELLS.toLocaleString("en-US");
   return `row ${row}: the table exceeds ${limit} cells. Delete unused columns and stray cells`;
 }

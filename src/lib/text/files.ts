@@ -1,7 +1,7 @@
 // Checks the size and type of an input file and decodes its text.
 
 /** A table read from a file, as text, with notes on anything unexpected, such as "included hidden row 3". */
-export interface FileTable {
+export interface TableFileContents {
   readonly text: string;
   readonly notes: readonly string[];
 }
@@ -13,7 +13,7 @@ export const MAX_FILE_BYTES = 64_000_000;
  * Returns an error message if a file exceeds the size limit, or `undefined` if it does not. Pass `Infinity` for a
  * stream that was not read to its end.
  */
-export function sizeProblem(bytes: number, maxBytes = MAX_FILE_BYTES): string | undefined {
+export function findFileSizeProblem(bytes: number, maxBytes = MAX_FILE_BYTES): string | undefined {
   if (bytes <= maxBytes) return undefined;
   const isKnown = Number.isFinite(bytes) && formatMegabytes(bytes) !== formatMegabytes(maxBytes);
   return `must be at most ${formatMegabytes(maxBytes)}${isKnown ? `, got ${formatMegabytes(bytes)}` : ""}`;
@@ -33,7 +33,7 @@ export function isGzip([first, second]: Uint8Array): boolean {
  *
  * @throws Error that names the file type if it is not text, or the line of the first invalid byte
  */
-export function fileText(bytes: Uint8Array): string {
+export function decodeTextFile(bytes: Uint8Array): string {
   const [first, second] = bytes;
   if (first === 0xff && second === 0xfe) return new TextDecoder("utf-16le").decode(bytes);
   if (first === 0xfe && second === 0xff) return new TextDecoder("utf-16be").decode(bytes);

@@ -40,14 +40,14 @@ export function formatExact(value: number): string {
 }
 
 /** Rounds to three significant digits, or to the nearest integer if the magnitude is 100 or more. */
-export function toThreeDigits(value: number): number {
+export function roundToThreeDigits(value: number): number {
   return Math.abs(value) >= 100 ? Math.round(value) : Number(value.toPrecision(3));
 }
 
 /** Formats a number with about three significant digits, keeping all integer digits: "0.33", "12.3" or "1,234". */
-export function formatShort(value: number): string {
+export function formatRoundedNumber(value: number): string {
   // Small numbers skip the first rounding, because rounding 0.3348 twice would give 0.34.
-  return formatNumber(Math.abs(value) < 10 ? value : toThreeDigits(value));
+  return formatNumber(Math.abs(value) < 10 ? value : roundToThreeDigits(value));
 }
 
 /** Formats a change with its sign, such as "+600" or "−4.5". Returns "" if it rounds to zero. */
@@ -83,7 +83,7 @@ const SMALL_VALUE_THRESHOLD = 0.1;
  * Formats the value and unit of an explanation. Inputs keep all their digits, and small calculated values keep three
  * significant digits so that they never appear as 0.
  */
-export function formatExplained({
+export function formatExplanationValue({
   value,
   unit,
   terms
@@ -117,7 +117,7 @@ function withDollarSign(amount: string): string {
 }
 
 /** Formats an amount with exactly two decimals and no currency symbol. */
-export function formatCents(usd: number): string {
+export function formatTwoDecimals(usd: number): string {
   return formatDecimal(usd, 2, 2);
 }
 
@@ -151,7 +151,7 @@ export function formatList(items: readonly string[], conjunction = "and"): strin
 }
 
 /** Returns the display name of a scale tier, such as "Medium" or "XL". */
-export function tierName(id: string): string {
+export function formatScaleTierName(id: string): string {
   return id === "xl" ? "XL" : upperFirst(id);
 }
 
@@ -164,11 +164,11 @@ export function lowerFirst(text: string): string {
   return /^[A-Z][a-z]/.test(text) && !PROPER_NAME.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 }
 
-export const sentences = (text: string): string[] => text.split(/(?<=[.?!]) +(?=[A-Z0-9"$]|etcd\b)/);
+export const splitSentences = (text: string): string[] => text.split(/(?<=[.?!]) +(?=[A-Z0-9"$]|etcd\b)/);
 
 export const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-export type Cell = string | number | boolean | null | undefined;
+export type CsvCell = string | number | boolean | null | undefined;
 
 export const BYTE_ORDER_MARK = "\ufeff";
 
@@ -181,16 +181,16 @@ const SPREADSHEET_FORMULA_START = /^[=+\-@\t\r\0]/;
  * -3 do not. Strings with semicolons or tabs are also quoted, because "a;=1" would otherwise put a formula in the next
  * cell in locales that use those separators.
  */
-export function formatCsv(columns: readonly string[], rows: readonly Readonly<Record<string, Cell>>[]): string {
+export function formatCsv(columns: readonly string[], rows: readonly Readonly<Record<string, CsvCell>>[]): string {
   const lines = [columns, ...rows.map((row) => columns.map((column) => row[column]))];
   return `${BYTE_ORDER_MARK}${lines.map(formatCsvLine).join("")}`;
 }
 
-export function formatCsvLine(cells: readonly Cell[]): string {
+export function formatCsvLine(cells: readonly CsvCell[]): string {
   return `${cells.map(formatCell).join(",")}\r\n`;
 }
 
-function formatCell(value: Cell): string {
+function formatCell(value: CsvCell): string {
   if (value === null || value === undefined) return "";
   if (typeof value !== "string") return String(value);
   const text = SPREADSHEET_FORMULA_START.test(value) ? `'${value}` : value;
@@ -198,11 +198,11 @@ function formatCell(value: Cell): string {
 }
 
 /** Joins paragraphs with a blank line between them, skipping empty ones. */
-export const paragraphs = (...texts: readonly (string | false | undefined)[]): string =>
+export const joinParagraphs = (...texts: readonly (string | false | undefined)[]): string =>
   texts.filter(Boolean).join("\n\n");
 
 /** Formats rows as plain text in aligned columns, with numbers right-aligned. The first row is the header. */
-export function textTable(rows: readonly (readonly string[])[]): string {
+export function formatAlignedTable(rows: readonly (readonly string[])[]): string {
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => (row[column] ?? "").length)));
   const line = (row: readonly string[]) => row.map((cell, column) => pad(cell, widths[column] ?? 0)).join("  ");
   return rows.map((row) => line(row).trimEnd()).join("\n");
@@ -219,16 +219,16 @@ export function escapeMarkdown(text: string): string {
 const MAX_REPORTED_PROBLEMS = 10;
 
 /** Returns the first ten messages, followed by "and N more" if there are others. */
-export function firstTen(problems: readonly string[]): readonly string[] {
+export function truncateProblemList(problems: readonly string[]): readonly string[] {
   if (problems.length <= MAX_REPORTED_PROBLEMS) return problems;
   return [...problems.slice(0, MAX_REPORTED_PROBLEMS), `and ${problems.length - MAX_REPORTED_PROBLEMS} more`];
 }
 
 /** Escapes an ID such as "eu.west" for use as one segment of a dot-separated explanation path. */
-export function escaped(id: string): string {
+export function escapePathSegment(id: string): string {
   return id.replaceAll("%", "%25").replaceAll(".", "%2E");
 }
 
-export function unescaped(segment: string): string {
+export function unescapePathSegment(segment: string): string {
   return segment.includes("%") ? segment.replaceAll("%2E", ".").replaceAll("%25", "%") : segment;
 }

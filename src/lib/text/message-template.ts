@@ -3,9 +3,9 @@
 import {formatList, formatNumber} from "./format.js";
 
 /** The value of a message placeholder. A boolean renders as nothing and only turns an optional section on or off. */
-export type Filling = string | number | boolean | readonly string[] | null | undefined;
+export type MessageParamValue = string | number | boolean | readonly string[] | null | undefined;
 /** The values of a message's placeholders, by name. */
-export type MessageParams = Readonly<Record<string, Filling>>;
+export type MessageParams = Readonly<Record<string, MessageParamValue>>;
 
 /**
  * Fills in the placeholders of a message template.
@@ -25,14 +25,14 @@ export function renderMessage(template: string, params: MessageParams): string {
 }
 
 /** A segment of a rendered message: either literal text or the value of one placeholder. */
-export interface Piece {
+export interface MessageSegment {
   readonly text: string;
   /** The name of the placeholder. It is absent for literal text. */
   readonly name?: string;
 }
 
 /** Renders a message template as a list of segments, so that the caller can style or link each placeholder's value. */
-export function renderMessageParts(template: string, getParam: (name: string) => Filling): Piece[] {
+export function renderMessageParts(template: string, getParam: (name: string) => MessageParamValue): MessageSegment[] {
   const hasAllParams = (section: string) =>
     [...section.matchAll(ALL_PLACEHOLDERS)].every(([, name = ""]) => hasContent(getParam(name)));
   const withSectionsResolved = template.replace(/\[([^\]]*)\]/g, (_, section: string) =>
@@ -41,7 +41,7 @@ export function renderMessageParts(template: string, getParam: (name: string) =>
       : (section.split(/\|(?![^{]*\})/).find(hasAllParams) ?? "")
   );
 
-  return withSectionsResolved.split(/(\{[^}]*\})/).flatMap((token): Piece[] => {
+  return withSectionsResolved.split(/(\{[^}]*\})/).flatMap((token): MessageSegment[] => {
     const [, name, conjunction, singular, plural] = PLACEHOLDER.exec(token) ?? [];
     if (name === undefined) return token ? [{text: token}] : [];
 
@@ -58,10 +58,10 @@ export function renderMessageParts(template: string, getParam: (name: string) =>
 const PLACEHOLDER = /\{(\w+)(?: (or))?(?: ([^|{}]*)\|([^|{}]*))?\}/;
 const ALL_PLACEHOLDERS = new RegExp(PLACEHOLDER, "g");
 
-const hasContent = (value: Filling) => (typeof value === "object" ? Boolean(value?.length) : Boolean(value));
+const hasContent = (value: MessageParamValue) => (typeof value === "object" ? Boolean(value?.length) : Boolean(value));
 
-function formatParam(value: NonNullable<Filling>, conjunction?: string): string {
-  if (typeof value === "object") return listed(value, conjunction);
+function formatParam(value: NonNullable<MessageParamValue>, conjunction?: string): string {
+  if (typeof value === "object") return formatTruncatedList(value, conjunction);
   if (typeof value === "boolean") return "";
   return typeof value === "number" ? formatNumber(value) : value;
 }
@@ -69,7 +69,7 @@ function formatParam(value: NonNullable<Filling>, conjunction?: string): string 
 const MAX_LIST_ITEMS = 4;
 
 /** Formats names as "a, b and c". A list of more than four names is shortened to "a, b, c and 7 more". */
-export function listed(names: readonly string[], conjunction?: string): string {
+export function formatTruncatedList(names: readonly string[], conjunction?: string): string {
   if (names.length <= MAX_LIST_ITEMS) return formatList(names, conjunction);
   const firstNames = names.slice(0, MAX_LIST_ITEMS - 1);
   return formatList([...firstNames, `${formatNumber(names.length - firstNames.length)} more`], conjunction);

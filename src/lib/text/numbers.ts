@@ -1,11 +1,11 @@
 // Parses numbers in the formats that people and programs write, and rejects ambiguous ones instead of guessing.
 
-import {plainText, quoted} from "./parse.js";
+import {normalizePastedText, quoteForMessage} from "./parse.js";
 
 type DecimalMark = "." | ",";
 
 /** The constraints and format hints for parsing a number. */
-export interface NumberOptions {
+export interface NumberParseOptions {
   readonly whole?: boolean;
   readonly min?: number;
   readonly max?: number;
@@ -27,13 +27,13 @@ export interface NumberOptions {
  * A parsed number, or an error message phrased to follow the input's name. If the number is out of range, `nearest` is
  * the bound that it violates.
  */
-export type ReadNumber = {readonly value: number} | {readonly problem: string; readonly nearest?: number};
+export type NumberParseResult = {readonly value: number} | {readonly problem: string; readonly nearest?: number};
 
 /**
  * Parses a number with a decimal point or comma, optional thousands separators and an optional unit. Text with two
  * possible values is rejected, even if only one is in range, and the error shows how to write each of them.
  */
-export function readNumber(text: string, options: NumberOptions = {}): ReadNumber {
+export function parseLocalizedNumber(text: string, options: NumberParseOptions = {}): NumberParseResult {
   const candidates = listPossibleValues(text, options);
   const [value, alternative] = candidates;
   if (value === undefined || !candidates.some((candidate) => meetsConstraints(candidate, options)))
@@ -45,12 +45,12 @@ export function readNumber(text: string, options: NumberOptions = {}): ReadNumbe
   return mayBeFraction ? createAmbiguityError(`${Number(`${value}e2`)}%`, `${value}%`, text) : {value};
 }
 
-function createAmbiguityError(first: string, second: string, text: string): ReadNumber {
-  return {problem: `must be written as ${first} or ${second} to avoid ambiguity, got ${quoted(text)}`};
+function createAmbiguityError(first: string, second: string, text: string): NumberParseResult {
+  return {problem: `must be written as ${first} or ${second} to avoid ambiguity, got ${quoteForMessage(text)}`};
 }
 
 /** Infers the decimal separator from a table's cells. Returns `undefined` if no cell reveals it or cells disagree. */
-export function decimalMarkOf(cells: Iterable<string>): DecimalMark | undefined {
+export function detectDecimalSeparator(cells: Iterable<string>): DecimalMark | undefined {
   const marks = new Set<DecimalMark>();
   for (const cell of cells) {
     const {digits = "", exponent} = tokenizeNumber(cell) ?? {};
@@ -85,12 +85,12 @@ interface NumberTokens {
 function tokenizeNumber(text: string): NumberTokens | undefined {
   if (text.length > MAX_NUMBER_LENGTH) return undefined;
   const [, prefix = "", sign = "", digits, exponent = "", suffix = ""] =
-    /^([^\d.,+-]*)([+-]?) ?([\d.,' ]+)(e[+-]?\d+)?(.*)$/is.exec(plainText(text)) ?? [];
+    /^([^\d.,+-]*)([+-]?) ?([\d.,' ]+)(e[+-]?\d+)?(.*)$/is.exec(normalizePastedText(text)) ?? [];
   return digits === undefined ? undefined : {prefix: prefix.trim(), sign, digits: digits.trim(), exponent, suffix};
 }
 
 /** Returns every number that a text could mean. The interpretation with thousands separators comes first. */
-function listPossibleValues(text: string, options: NumberOptions): number[] {
+function listPossibleValues(text: string, options: NumberParseOptions): number[] {
   const tokens = tokenizeNumber(text);
   if (!tokens || (tokens.prefix && !isUnit(tokens.prefix, options))) return [];
 
@@ -111,7 +111,7 @@ function findDecimalMark(digits: string): DecimalMark | undefined {
 }
 
 /** Returns each possible interpretation of the digits in JavaScript number syntax. */
-function normalizeDigits(digits: string, {whole, decimal, written: origin}: NumberOptions): string[] {
+function normalizeDigits(digits: string, {whole, decimal, written: origin}: NumberParseOptions): string[] {
   const groupSeparator = GROUPED_DIGITS.exec(digits)?.[1];
   const asDecimal = DECIMAL_DIGITS.test(digits) ? [digits.replace(",", ".")] : [];
   if (groupSeparator === undefined) return asDecimal;
@@ -138,7 +138,7 @@ const unitAliases: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Returns whether a word spells the expected unit, ignoring case. "USD" also matches a rate such as "USD/month". */
-function isUnit(word: string, {unit = ""}: NumberOptions): boolean {
+function isUnit(word: string, {unit = ""}: NumberParseOptions): boolean {
   const [first = ""] = unit.split("/");
   const accepted = [unit, first, first.replace(/s$/, ""), ...(unitAliases[first] ?? [])];
   return accepted.some((spelling) => spelling !== "" && spelling.toLowerCase() === word.trim().toLowerCase());
@@ -146,22 +146,26 @@ function isUnit(word: string, {unit = ""}: NumberOptions): boolean {
 
 function meetsConstraints(
   value: number,
-  {whole, min = -Number.MAX_VALUE, max = Number.MAX_VALUE}: NumberOptions
+  {whole, min = -Number.MAX_VALUE, max = Number.MAX_VALUE}: NumberParseOptions
 ): boolean {
   return value >= min && value <= max && (!whole || Number.isInteger(value));
 }
 
-function createNumberError(text: string, candidates: readonly number[], options: NumberOptions): ReadNumber {
+function createNumberError(
+  text: string,
+  candidates: readonly number[],
+  options: NumberParseOptions
+): NumberParseResult {
   const {whole, min = -Number.MAX_VALUE, max = Number.MAX_VALUE, percent, unit} = options;
   const [value] = candidates;
   const requirement = options.takes ?? describeAllowedRange(options);
 
   if (value === undefined) {
     const inUnit = unit && /\d\s*\p{L}/u.test(text) ? ` (in ${unit})` : "";
-    return {problem: `${requirement}${inUnit}, got ${quoted(text)}`};
+    return {problem: `${requirement}${inUnit}, got ${quoteForMessage(text)}`};
   }
 
-  const problem = `${requirement}, got ${String(value) === text.trim() ? value : quoted(text)}`;
+  const problem = `${requirement}, got ${String(value) === text.trim() ? value : quoteForMessage(text)}`;
   if (whole && Number.isFinite(value) && !Number.isInteger(value)) {
     const [grouped] = normalizeDigits(text.trim(), {whole});
     return {problem: grouped?.includes(".") === false ? `${problem} (did you mean ${grouped}?)` : problem};
@@ -173,7 +177,7 @@ function createNumberError(text: string, candidates: readonly number[], options:
   return candidates.every((candidate) => candidate < min) ? {problem, nearest: min} : {problem};
 }
 
-function describeAllowedRange({whole, min, max, percent}: NumberOptions): string {
+function describeAllowedRange({whole, min, max, percent}: NumberParseOptions): string {
   const kind = percent ? "fraction" : whole ? "whole number" : "number";
   if (min !== undefined && max !== undefined) return `must be a ${kind} from ${min} to ${max}`;
   if (min !== undefined) return `must be a ${kind} of at least ${min}`;

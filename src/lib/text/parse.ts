@@ -3,7 +3,7 @@
 /** Matches control characters and text direction marks, which a terminal or browser acts on instead of displaying. */
 const CONTROL_CHARACTERS = /[\p{Cc}\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069]/gu;
 
-export function hasControl(text: string): boolean {
+export function hasControlCharacters(text: string): boolean {
   return text.search(CONTROL_CHARACTERS) >= 0;
 }
 
@@ -11,7 +11,7 @@ export function hasControl(text: string): boolean {
  * Replaces Unicode spaces, dashes, apostrophes and full-width characters with their ASCII forms. It also trims the text
  * and removes the invisible characters that come along when text is copied from chats and web pages.
  */
-export function plainText(text: string): string {
+export function normalizePastedText(text: string): string {
   return text
     .replace(/[\uff01-\uff5e]/g, (wide) => String.fromCharCode(wide.charCodeAt(0) - 0xfee0))
     .replace(/\p{Cf}/gu, "")
@@ -21,14 +21,14 @@ export function plainText(text: string): string {
     .trim();
 }
 
-export const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+export const getErrorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 /** Replaces control characters with escapes such as \u{1b}, so that the line is safe to print. */
-export function withoutControl(line: string): string {
+export function escapeControlCharacters(line: string): string {
   return line.replace(CONTROL_CHARACTERS, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
 }
 
@@ -39,7 +39,7 @@ const LOG_LINE_PREFIX = /^\d{4}-\d\d-\d\dT[\d:.]+(?:Z|[-+]\d\d:\d\d) (?:std(?:ou
  * Extracts the JSON documents from text that also contains prose or log lines, in linear time. A document must start at
  * the beginning of a line. An unterminated document extends to the end of the text.
  */
-export function jsonInText(input: string): string[] {
+export function extractJsonDocuments(input: string): string[] {
   const text = input.replace(LOG_LINE_PREFIX, "");
   const documents: string[] = [];
   const documentStart = /^[ \t]*(?=\{|\[\s*[{[\d\]])/gm;
@@ -74,20 +74,20 @@ function findClosingQuote(text: string, start: number): number {
   return text.length;
 }
 
-export const quantityPattern = /^\d+(\.\d+)?$/;
+export const unsignedNumberPattern = /^\d+(\.\d+)?$/;
 
-export const signedPattern = /^-?\d+(\.\d+)?$/;
+export const signedNumberPattern = /^-?\d+(\.\d+)?$/;
 
-export const datePattern = /^\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?$/;
+export const isoDatePattern = /^\d{4}(-(0[1-9]|1[0-2])(-(0[1-9]|[12]\d|3[01]))?)?$/;
 
 /** Returns the first 12 hexadecimal digits of a SHA-256 hash of the texts. Their order does not affect the result. */
-export async function digest(texts: readonly string[]): Promise<string> {
+export async function computeContentHash(texts: readonly string[]): Promise<string> {
   const bytes = await crypto.subtle.digest("SHA-256", new TextEncoder().encode([...texts].sort().join("\n")));
   return Array.from(new Uint8Array(bytes).slice(0, 6), (byte) => byte.toString(16).padStart(2, "0")).join("");
 }
 
 /** Returns the FNV-1a hash of a text as eight hexadecimal digits. It is synchronous, unlike the Web Crypto API. */
-export function checksum(text: string): string {
+export function computeChecksum(text: string): string {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return (hash >>> 0).toString(16).padStart(8, "0");
@@ -114,7 +114,7 @@ export function joinList(items: readonly string[]): string {
  * Finds the option that matches a text by ID, display label or version number, ignoring case. Returns `undefined` if no
  * option matches.
  */
-export function optionNamed<T extends string>(
+export function findOptionByName<T extends string>(
   text: string,
   options: readonly T[],
   labels: Readonly<Record<string, string>> = {}
@@ -123,7 +123,7 @@ export function optionNamed<T extends string>(
   return (
     options.find((option) => normalizeOptionName(option) === normalized) ??
     options.find((option) => normalizeOptionName(labels[option] ?? option) === normalized) ??
-    versionNamed(text, options)
+    findMatchingVersion(text, options)
   );
 }
 
@@ -137,7 +137,7 @@ const normalizeOptionName = (text: string) =>
  * Finds the known version that matches a text, or returns `undefined`. "1.10", "v1.10.4" and "v1.10.4+k3s1" all match
  * v1.10 unless the exact patch version is known.
  */
-export function versionNamed<T extends string>(text: string, known: readonly T[]): T | undefined {
+export function findMatchingVersion<T extends string>(text: string, known: readonly T[]): T | undefined {
   const [, minor, patch = ""] = VERSION.exec(text.trim()) ?? [];
   return known.find((version) => version === `v${minor}${patch}`) ?? known.find((version) => version === `v${minor}`);
 }
@@ -172,7 +172,7 @@ export function withErrorPrefix<Value>(name: string, run: () => Value): Value {
   try {
     return run();
   } catch (error) {
-    throw name ? new Error(`${name} ${errorMessage(error)}`) : error;
+    throw name ? new Error(`${name} ${getErrorMessage(error)}`) : error;
   }
 }
 
@@ -188,13 +188,13 @@ export function throwInvalidValue(requirement: string, value: unknown): never {
 }
 
 /** Formats a value as JSON for an error message, truncating it to `maxLength` characters. */
-export function quoted(value: unknown, maxLength = 60): string {
+export function quoteForMessage(value: unknown, maxLength = 60): string {
   if (typeof value === "number") return String(value); // JSON cannot represent NaN or Infinity.
   const truncate = (text: string) => (text.length > maxLength ? `${text.slice(0, maxLength - 3)}...` : text);
   return typeof value === "string" ? JSON.stringify(truncate(value)) : truncate(JSON.stringify(value) ?? String(value));
 }
 
-export const MOST_NAME = 40;
+export const MAX_NAME_LENGTH = 40;
 
 /**
  * Returns an error message if a name is empty, is too long, or contains a control character or a separator. Returns
@@ -202,24 +202,24 @@ export const MOST_NAME = 40;
  *
  * @param separators The forbidden characters, separated by spaces.
  */
-export function nameProblem(name: string, separators: string, maxLength = MOST_NAME): string | undefined {
+export function findNameProblem(name: string, separators: string, maxLength = MAX_NAME_LENGTH): string | undefined {
   const isValid =
     name &&
     name.length <= maxLength &&
-    !hasControl(name) &&
+    !hasControlCharacters(name) &&
     !separators.split(" ").some((separator) => name.includes(separator));
   const rule = `must have names of 1 to ${maxLength} characters, without control characters or separators (${separators})`;
-  return isValid ? undefined : `${rule}, got ${quoted(name)}`;
+  return isValid ? undefined : `${rule}, got ${quoteForMessage(name)}`;
 }
 
 /** Returns an error message for the first duplicate name, or `undefined` if all names are unique. */
-export function repeatedName(names: readonly string[]): string | undefined {
+export function findDuplicateNameProblem(names: readonly string[]): string | undefined {
   const repeated = names.find((name, index) => names.indexOf(name) < index);
   return repeated === undefined ? undefined : `must have unique names, got ${JSON.stringify(repeated)} twice`;
 }
 
 /** Returns a name that fits `maxLength` and is not taken, adding a suffix as in "edge (2)" if necessary. */
-export function freeName(name: string, taken: readonly string[], maxLength: number, number = 1): string {
+export function makeUniqueName(name: string, taken: readonly string[], maxLength: number, number = 1): string {
   const candidate = number > 1 ? `${name.slice(0, maxLength - 5)} (${number})` : name.slice(0, maxLength).trim();
-  return taken.includes(candidate) ? freeName(name, taken, maxLength, number + 1) : candidate;
+  return taken.includes(candidate) ? makeUniqueName(name, taken, maxLength, number + 1) : candidate;
 }

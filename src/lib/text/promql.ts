@@ -25,7 +25,7 @@ const TOKEN = new RegExp(`(${NOT_A_SELECTOR})|([a-zA-Z_:][\\w:]*)(?:\\s*(${MATCH
  * Adds a label matcher, such as `job="etcd"`, to every selector of the query. A selector that already has a matcher for
  * that label is left unchanged.
  */
-export function addMatcher(query: string, matcher: string): string {
+export function addLabelMatcher(query: string, matcher: string): string {
   const [label] = matcher.split(/[=!]/);
   const sameLabel = new RegExp(`(?:^|,)\\s*${label}\\s*[=!]`);
 
@@ -43,5 +43,5 @@ export function addMatcher(query: string, matcher: string): string {
  * because an existing Prometheus may put a `cluster` label on its own series.
  */
 export function excludeForwardedSeries(query: string, scenario: {readonly centraliseMetrics: boolean}): string {
-  return scenario.centraliseMetrics ? addMatcher(query, LOCAL_SERIES_MATCHER) : query;
+  return scenario.centraliseMetrics ? addLabelMatcher(query, LOCAL_SERIES_MATCHER) : query;
 }

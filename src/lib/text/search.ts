@@ -3,7 +3,7 @@
 import {descending, mean, rollup, sum} from "d3-array";
 
 /** A document in the search index. */
-export interface Findable {
+export interface SearchDocument {
   readonly title: string;
   /** The summary that a search result shows below the title. */
   readonly note: string;
@@ -14,7 +14,7 @@ export interface Findable {
 }
 
 /** The synonym groups and stop words that the search uses. */
-export interface Vocabulary {
+export interface SearchVocabulary {
   readonly synonyms: readonly (readonly string[])[];
   readonly ignored: readonly string[];
 }
@@ -47,9 +47,9 @@ const MIN_RELATIVE_SCORE = 0.4;
  * Indexes documents and returns a function that searches them, best match first by BM25. A result needs to match only
  * some words of the query, and the last word may be a prefix.
  */
-export function searchOf<T extends Findable>(
+export function createSearchFunction<T extends SearchDocument>(
   documents: readonly T[],
-  {synonyms, ignored}: Vocabulary
+  {synonyms, ignored}: SearchVocabulary
 ): (query: string) => T[] {
   const stopWords = new Set(ignored.map(stemWord));
   const synonymGroups = synonyms.map((group) => group.map((phrase) => ` ${splitIntoStems(phrase).join(" ")} `));

@@ -21,12 +21,12 @@ const WIDE =
 const NUMBER = /^(?:[+−-]?(?:\p{Sc}|\p{L}+\u00a0)?\d[\d,.]*(?:%| [A-Za-z/]+)?|–)$/u;
 
 /** Returns the number of terminal columns that a line occupies. */
-export function displayWidth(line: string): number {
+export function measureDisplayWidth(line: string): number {
   return [...line.replace(WIDE, "  ")].length;
 }
 
 /** Marks a phrase, such as a flag and its value, so that wrapping keeps it on one line. */
-export function keepTogether(phrase: string): string {
+export function preventLineBreaks(phrase: string): string {
   return phrase.replaceAll(" ", NO_BREAK_SPACE);
 }
 
@@ -36,29 +36,29 @@ export function keepTogether(phrase: string): string {
  * @param prefix The start of the first line, such as a bullet.
  * @param indent The start of the other lines. The default aligns them with the text of the first line.
  */
-export function wrap(text: string, prefix = "", indent = " ".repeat(prefix.length)): string {
+export function wrapText(text: string, prefix = "", indent = " ".repeat(prefix.length)): string {
   const lines = breakLines(text, TERMINAL_WIDTH - prefix.length, TERMINAL_WIDTH - indent.length);
   return lines.map((line, index) => `${index ? indent : prefix}${line}`.trimEnd()).join("\n");
 }
 
-export function bulletList(items: readonly string[]): string {
-  return items.map((item) => wrap(item, "- ")).join("\n");
+export function formatBulletList(items: readonly string[]): string {
+  return items.map((item) => wrapText(item, "- ")).join("\n");
 }
 
 /** Returns a title followed by the parts that are not empty, or "" if all parts are empty. */
-export function section(title: string, ...parts: readonly (string | false | undefined)[]): string {
+export function formatTitledSection(title: string, ...parts: readonly (string | false | undefined)[]): string {
   const lines = parts.filter(Boolean);
-  return lines.length ? [wrap(`${title}:`), ...lines].join("\n") : "";
+  return lines.length ? [wrapText(`${title}:`), ...lines].join("\n") : "";
 }
 
 /** The cells of a table row, or a subheading that spans all columns. */
-export type TableRow = readonly string[] | string;
+export type TerminalTableRow = readonly string[] | string;
 
 /**
  * Formats a table that fits the terminal, wrapping cells if necessary. Numeric columns are right-aligned, and columns
  * without any values are omitted. Returns "" if there are no rows.
  */
-export function formatTable(headings: readonly string[], rows: readonly TableRow[]): string {
+export function formatTerminalTable(headings: readonly string[], rows: readonly TerminalTableRow[]): string {
   const body = rows.filter((row) => typeof row !== "string");
   const columns = headings
     .map((heading, index) => ({heading, index, cells: body.flatMap((row) => row[index] || [])}))
@@ -79,7 +79,7 @@ export function formatTable(headings: readonly string[], rows: readonly TableRow
         .map(({lines, width, isNumeric}) => {
           // Headings are aligned with the bottom of the header, next to their values.
           const text = lines[isHeader ? line - height + lines.length : line] ?? "";
-          const padding = " ".repeat(Math.max(0, width - displayWidth(text)));
+          const padding = " ".repeat(Math.max(0, width - measureDisplayWidth(text)));
           return isNumeric ? padding + text : text + padding;
         })
         .join(COLUMN_GAP)
@@ -87,7 +87,9 @@ export function formatTable(headings: readonly string[], rows: readonly TableRow
     return Array.from({length: height}, formatLine).join("\n");
   };
 
-  const lines = rows.map((row, index) => (typeof row === "string" ? (index ? "\n" : "") + wrap(row) : formatRow(row)));
+  const lines = rows.map((row, index) =>
+    typeof row === "string" ? (index ? "\n" : "") + wrapText(row) : formatRow(row)
+  );
   return [formatRow(headings, true), ...lines].join("\n");
 }
 
@@ -127,13 +129,13 @@ function fitColumns(columns: readonly TerminalColumn[]): number[] {
 
 function measureLongestSegment(texts: readonly string[], separator: RegExp): number {
   const segments = texts.flatMap((text) => text.split(separator));
-  return max(segments, displayWidth) ?? 0;
+  return max(segments, measureDisplayWidth) ?? 0;
 }
 
 /** Breaks text into lines at spaces. A word that is longer than a line is split. */
 function breakLines(text: string, firstWidth: number, otherWidth = firstWidth): string[] {
   const lines: string[] = [];
-  const fits = (line: string) => displayWidth(line) <= (lines.length ? otherWidth : firstWidth);
+  const fits = (line: string) => measureDisplayWidth(line) <= (lines.length ? otherWidth : firstWidth);
 
   for (const paragraph of text.split("\n")) {
     let line = "";

@@ -1,13 +1,13 @@
 // Reprices the same fleet under alternatives: other price books, other commitments and managed metrics.
 
 import {sum} from "d3-array";
-import {type PriceBook, type PriceBookId, priceBookNames, priceBooks} from "../catalog/price-books.js";
+import {type PriceBook, type PriceBookId, priceBookNames, priceBookIds} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type Commitment, commitments} from "../catalog/vocabulary.js";
-import {type Cost, type Payments, paymentsOf} from "../cost/cost.js";
-import {coresOf, overcommitOf} from "../cost/host-packing.js";
-import {costInput, nearestPlace, type Pricing} from "../cost/pricing.js";
-import type {Bought} from "../cost/purchase-summary.js";
+import {type Commitment, commitmentTerms} from "../catalog/vocabulary.js";
+import {type Cost, type PaymentSchedule, buildPaymentSchedule} from "../cost/cost.js";
+import {convertVcpuToCores, getCpuOvercommitRatios} from "../cost/host-packing.js";
+import {getCostParameter, findNearestPlace, type PricingContext} from "../cost/pricing.js";
+import type {ProvisionedHardware} from "../cost/purchase-summary.js";
 import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import {type Plan, plan} from "../plan/plan.js";
@@ -21,17 +21,17 @@ export interface PriceBookComparison extends Pick<Cost, "month" | "upfront"> {
   readonly threads: number;
   /** The amortized USD per month for each thread, excluding licenses and other costs that the user entered. */
   readonly perThread: number;
-  readonly payments: Payments;
+  readonly payments: PaymentSchedule;
   /** The number of items that have no price, and so are missing from the totals. */
   readonly unpriced: number;
 }
 
 /** Prices the same fleet with every loaded price book, regardless of the book that the scenario selects. */
-export function booksCompared(
+export function comparePriceBooks(
   input: ScenarioInput,
   catalogs: Readonly<Partial<Record<PriceBookId, Catalog>>>
 ): PriceBookComparison[] {
-  const books = priceBooks.flatMap((id) => catalogs[id]?.prices ?? []);
+  const books = priceBookIds.flatMap((id) => catalogs[id]?.prices ?? []);
   return books.flatMap((book) => {
     const catalog = catalogs[book.id];
     const repricedInput = moveToPriceBook(input, book, books);
@@ -46,7 +46,7 @@ export function booksCompared(
       upfront: cost.upfront,
       threads,
       perThread: threads ? (cost.month.plan - userEnteredUsd) / threads : 0,
-      payments: paymentsOf(cost, scenario, book),
+      payments: buildPaymentSchedule(cost, scenario, book),
       unpriced: cost.unpriced.length
     };
   });
@@ -73,9 +73,9 @@ export interface CommitmentComparison extends Pick<Cost, "month" | "year" | "upf
 }
 
 /** Prices a fleet with each cloud commitment. Returns an empty list on premises or without prices. */
-export function commitmentsOf(input: ScenarioInput, catalog: Catalog): CommitmentComparison[] {
+export function compareCommitments(input: ScenarioInput, catalog: Catalog): CommitmentComparison[] {
   if (!catalog.prices || catalog.prices.id === "onprem") return [];
-  const costs = commitments.flatMap((commitment) => {
+  const costs = commitmentTerms.flatMap((commitment) => {
     const {cost} = plan({...input, commitment}, catalog);
     return cost ? [{commitment, cost}] : [];
   });
@@ -91,7 +91,7 @@ export function commitmentsOf(input: ScenarioInput, catalog: Catalog): Commitmen
  * Describes the monthly cost of workload cluster metrics, self-hosted and with the cloud's managed service. Returns
  * `undefined` if the scenario collects no such metrics or the cloud has no managed service.
  */
-export function metricsCompared({scenario}: Pick<Plan, "scenario">, catalog: Catalog): string | undefined {
+export function describeMetricsCostOptions({scenario}: Pick<Plan, "scenario">, catalog: Catalog): string | undefined {
   const hasManagedService = catalog.prices?.services.some(({item}) => item === "metrics/samples");
   if (!hasManagedService || !(scenario.centraliseMetrics || scenario.managedMetrics)) return undefined;
 
@@ -117,16 +117,19 @@ function mapRegionsToBook(book: PriceBook, regions: readonly Region[], books: re
 function findPriceRegionInBook(book: PriceBook, name: string, books: readonly PriceBook[]): string | undefined {
   if (book.regions.some(({region}) => region === name)) return name;
   const place = books.flatMap(({regions}) => regions).find(({region}) => region === name);
-  return place && nearestPlace(place, book.regions)?.region;
+  return place && findNearestPlace(place, book.regions)?.region;
 }
 
 /** Counts the hardware threads that a plan pays for: cloud instances, new servers or its share of existing hosts. */
-function countHardwareThreads({orders, lines}: Pick<Bought, "orders" | "lines">, pricing: Evaluated<Pricing>): number {
+function countHardwareThreads(
+  {orders, lines}: Pick<ProvisionedHardware, "orders" | "lines">,
+  pricing: Evaluated<PricingContext>
+): number {
   const {book, scenario} = pricing;
   if (book.id !== "onprem") return sum(orders, ({count, cores}) => count.plan * cores);
 
-  const threadsPerCore = evaluateAsNumbers(() => costInput("onprem/threads-per-core", pricing));
-  const overcommit = evaluateAsNumbers(() => overcommitOf(pricing));
+  const threadsPerCore = evaluateAsNumbers(() => getCostParameter("onprem/threads-per-core", pricing));
+  const overcommit = evaluateAsNumbers(() => getCpuOvercommitRatios(pricing));
   if (scenario.hosts === "new") return sum(orders, ({count, cores}) => count.plan * cores) * threadsPerCore;
-  return sum(lines, (line) => line.count.plan * coresOf(line, line.vcpu.plan, overcommit)) * threadsPerCore;
+  return sum(lines, (line) => line.count.plan * convertVcpuToCores(line, line.vcpu.plan, overcommit)) * threadsPerCore;
 }

@@ -1,21 +1,29 @@
 // Evaluates the formulas in data/workload/figures.yaml, whose header explains their syntax.
 
-import type {Catalog, Reference} from "../catalog/tables.js";
-import {ceilingOfRatio} from "../engine/common-formulas.js";
-import {type Estimate, eachLevel} from "../engine/estimates.js";
+import type {Catalog, ReferenceTables} from "../catalog/tables.js";
+import {ceilRatioFormula} from "../engine/common-formulas.js";
+import {type Estimate, buildEstimate} from "../engine/estimates.js";
 import {type Formula, formulaFromTemplate} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
-import {estimateOf, figure, fromScenario, fromTable, numberOf, type Operand, type Value} from "../engine/value.js";
-import {rowById} from "../model/catalog-lookup.js";
-import {rolloutConstant} from "../rollout/groups.js";
+import {
+  toEstimate,
+  figure,
+  fromScenario,
+  fromTable,
+  toConcreteNumber,
+  type Operand,
+  type Value
+} from "../engine/value.js";
+import {getRowById} from "../model/catalog-lookup.js";
+import {getRolloutConstant} from "../rollout/groups.js";
 import type {Scenario} from "../scenario/fields.js";
-import {constantOf} from "../sizing/base/context.js";
-import {memoryForSeries, samplesGB} from "../sizing/demand/demand.js";
-import {type WorkloadKey, type WorkloadSettings, workloadFields} from "./fields.js";
+import {getDemandConstant} from "../sizing/base/context.js";
+import {seriesMemoryGBFormula, prometheusDiskGBFormula} from "../sizing/demand/demand.js";
+import {type WorkloadFieldKey, type WorkloadSettings, workloadFields} from "./fields.js";
 
 export interface WorkloadTables {
   readonly catalog: Catalog;
-  readonly reference: Reference;
+  readonly reference: ReferenceTables;
 }
 
 export interface WorkloadFigure extends Estimate<Value> {
@@ -37,18 +45,18 @@ export interface WorkloadCalculator {
 }
 
 /** Creates a calculator for one workload cluster. It computes each figure once, when the figure is first needed. */
-export function figuresFor(
+export function createWorkloadCalculator(
   scenario: Scenario,
   settings: WorkloadSettings,
   {catalog, reference}: WorkloadTables
 ): WorkloadCalculator {
   const evaluateFigure = memoize((id: string): WorkloadFigure => {
-    const {field, formula, ...row} = rowById(reference.workloadFigures, id, FIGURES_FILE);
+    const {field, formula, ...row} = getRowById(reference.workloadFigures, id, FIGURES_FILE);
     const {label, unit} = field ? getWorkloadField(field) : row;
-    if (field && settings[field as WorkloadKey] !== "auto")
-      return {label, unit, ...estimateOf(resolveOperand(`set:${field}`))};
+    if (field && settings[field as WorkloadFieldKey] !== "auto")
+      return {label, unit, ...toEstimate(resolveOperand(`set:${field}`))};
     const {rule, terms} = parseFigureFormula(formula);
-    return {label, unit, ...estimateOf(figure(label, unit, rule, ...terms.map(resolveOperand)))};
+    return {label, unit, ...toEstimate(figure(label, unit, rule, ...terms.map(resolveOperand)))};
   });
 
   const resolveOperand = (text: string): Operand => {
@@ -56,7 +64,7 @@ export function figuresFor(
     return kind ? getRequiredEntry(resolversByPrefix, kind)(id) : evaluateFigure(text);
   };
 
-  const getConstantRow = (id: string) => rowById(reference.workloadConstants, id, CONSTANTS_FILE);
+  const getConstantRow = (id: string) => getRowById(reference.workloadConstants, id, CONSTANTS_FILE);
   const resolveEventCount = (label: string, term: string) =>
     settings.ownEventsEtcd ? fromScenario("w.ownEventsEtcd", label, "events", 0) : resolveOperand(term);
   const builtInOperands: Record<string, () => Operand> = {
@@ -75,20 +83,20 @@ export function figuresFor(
         `w.${key}`,
         getWorkloadField(key).label,
         getWorkloadField(key).unit,
-        Number(settings[key as WorkloadKey])
+        Number(settings[key as WorkloadFieldKey])
       ),
-    range: (id) => eachLevel((level) => fromTable(CONSTANTS_FILE, getConstantRow(id), level)),
+    range: (id) => buildEstimate((level) => fromTable(CONSTANTS_FILE, getConstantRow(id), level)),
     value: (id) => fromTable(CONSTANTS_FILE, getConstantRow(id), "likely"),
-    demand: (id) => constantOf(id, catalog),
-    rollout: (id) => rolloutConstant(id, catalog),
-    limit: (id) => fromTable("limits.csv", rowById(catalog.limits, id, "limits.csv"), "value"),
+    demand: (id) => getDemandConstant(id, catalog),
+    rollout: (id) => getRolloutConstant(id, catalog),
+    limit: (id) => fromTable("limits.csv", getRowById(catalog.limits, id, "limits.csv"), "value"),
     threshold: (id) =>
-      fromTable(THRESHOLDS_FILE, rowById(reference.kubernetesThresholds, id, THRESHOLDS_FILE), "value"),
+      fromTable(THRESHOLDS_FILE, getRowById(reference.kubernetesThresholds, id, THRESHOLDS_FILE), "value"),
     etcd: (column) =>
       fromTable(ETCD_CLASSES_FILE, selectEtcdClass(evaluateFigure("cluster.nodes"), catalog), column as "vcpu"),
     given: (name) => getRequiredEntry(builtInOperands, name)(),
-    low: (term) => estimateOf(resolveOperand(term)).low,
-    inverse: (term) => swapBounds(estimateOf(resolveOperand(term)))
+    low: (term) => toEstimate(resolveOperand(term)).low,
+    inverse: (term) => swapBounds(toEstimate(resolveOperand(term)))
   };
 
   return {evaluateFigure, resolveOperand};
@@ -106,8 +114,9 @@ const swapBounds = ({low, likely, high}: Estimate<Value>) => ({low: high, likely
 
 /** Returns the smallest etcd hardware class whose example cluster has enough nodes, or else the largest class. */
 function selectEtcdClass(nodes: WorkloadFigure, {etcdClasses}: Catalog) {
-  const found = etcdClasses.find(({exampleNodes}) => exampleNodes >= numberOf(nodes.likely)) ?? etcdClasses.at(-1);
-  return rowById(etcdClasses, found?.id ?? "", ETCD_CLASSES_FILE);
+  const found =
+    etcdClasses.find(({exampleNodes}) => exampleNodes >= toConcreteNumber(nodes.likely)) ?? etcdClasses.at(-1);
+  return getRowById(etcdClasses, found?.id ?? "", ETCD_CLASSES_FILE);
 }
 
 const parseFigureFormula = memoize((text: string) => {
@@ -120,10 +129,10 @@ const parseFigureFormula = memoize((text: string) => {
  * Computes the minutes that an HPA needs with its default behavior. Each period, scaling up doubles the replicas or
  * adds a fixed number of pods. Scaling down happens in one step after the stabilization window.
  */
-export const paceByDefault: Formula = {
+export const hpaScalingMinutesFormula: Formula = {
   prose: "searched",
   names: ["current replicas", "desired replicas", "pods per period", "period in seconds", "stabilization window"],
-  write: (replicas, desired, pods, seconds, window) =>
+  format: (replicas, desired, pods, seconds, window) =>
     `${desired} < ${replicas} ? ${window} : ${seconds} / 60 × periods to scale from ${replicas} to ${desired}, where each period doubles the count or adds ${pods}, whichever is more`,
   apply: (replicas, desired, pods, seconds, window) => {
     if (desired < replicas) return window;
@@ -134,4 +143,9 @@ export const paceByDefault: Formula = {
 };
 
 /** data/workload/figures.yaml refers to these formulas by their keys. */
-const namedFormulas: Readonly<Record<string, Formula>> = {ceilingOfRatio, paceByDefault, samplesGB, memoryForSeries};
+const namedFormulas: Readonly<Record<string, Formula>> = {
+  ceilingOfRatio: ceilRatioFormula,
+  paceByDefault: hpaScalingMinutesFormula,
+  samplesGB: prometheusDiskGBFormula,
+  memoryForSeries: seriesMemoryGBFormula
+};

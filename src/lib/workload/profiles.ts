@@ -1,13 +1,13 @@
 // Chooses the cluster profile that the Workload cluster page describes.
 
 import {greatest} from "d3-array";
-import type {ClusterClass} from "../scenario/field-kinds.js";
+import type {ClusterProfile} from "../scenario/field-kinds.js";
 import type {WorkloadInput} from "./fields.js";
 
 /** Selects the average cluster of the fleet instead of a profile. */
 export const FLEET_AVERAGE = "fleet-average";
 
-export function countNodes({controlPlaneMachines, workers}: ClusterClass): number {
+export function countProfileNodes({controlPlaneMachines, workers}: ClusterProfile): number {
   return Math.max(1, controlPlaneMachines + workers);
 }
 
@@ -15,16 +15,16 @@ export function countNodes({controlPlaneMachines, workers}: ClusterClass): numbe
  * Returns the profile with the given name, or else the largest one, which is closest to the limits. The result is
  * `undefined` for the fleet average and for a fleet without profiles.
  */
-export function findProfile(profiles: readonly ClusterClass[], name: string): ClusterClass | undefined {
+export function findProfile(profiles: readonly ClusterProfile[], name: string): ClusterProfile | undefined {
   if (name === FLEET_AVERAGE) return undefined;
-  return profiles.find((profile) => profile.name === name) ?? greatest(profiles, countNodes);
+  return profiles.find((profile) => profile.name === name) ?? greatest(profiles, countProfileNodes);
 }
 
 /** Returns whether the user entered a node count, which takes precedence over a profile. */
-export function hasOwnNodeCount({nodes}: WorkloadInput): boolean {
+export function hasExplicitNodeCount({nodes}: WorkloadInput): boolean {
   return typeof nodes === "number";
 }
 
-export function applyProfile(input: WorkloadInput, profile: ClusterClass | undefined): WorkloadInput {
-  return profile && !hasOwnNodeCount(input) ? {...input, nodes: countNodes(profile)} : input;
+export function applyProfile(input: WorkloadInput, profile: ClusterProfile | undefined): WorkloadInput {
+  return profile && !hasExplicitNodeCount(input) ? {...input, nodes: countProfileNodes(profile)} : input;
 }

@@ -1,27 +1,27 @@
 // Sizes a single workload cluster and compares it with the Kubernetes scalability limits.
 
 import {sort} from "d3-array";
-import type {Catalog, Reference} from "../catalog/tables.js";
-import {limitClasses, limitClassWords} from "../catalog/vocabulary.js";
+import type {Catalog, ReferenceTables} from "../catalog/tables.js";
+import {limitClasses, limitClassLabels} from "../catalog/vocabulary.js";
 import type {Estimate} from "../engine/estimates.js";
-import {type Evaluated, estimateOf, evaluateAsNumbers, figure, numberOf, type Value} from "../engine/value.js";
+import {type Evaluated, toEstimate, evaluateAsNumbers, figure, toConcreteNumber, type Value} from "../engine/value.js";
 import type {Explanation} from "../model/explanation.js";
-import {explaining} from "../model/explanation.js";
+import {evaluateWithExplanations} from "../model/explanation.js";
 import {formatMessage} from "../model/messages.js";
 import {isExplanation} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
-import {type Status, statusAt, tightFrom} from "../sizing/base/limits.js";
+import {type UtilizationStatus, classifyUtilization, getTightUtilizationThreshold} from "../sizing/base/limits.js";
 import {formatPercent} from "../text/format.js";
-import {completeWorkload, type WorkloadInput} from "./fields.js";
-import {figuresFor, type WorkloadFigure, type WorkloadTables} from "./figures.js";
+import {completeWorkloadSettings, type WorkloadInput} from "./fields.js";
+import {createWorkloadCalculator, type WorkloadFigure, type WorkloadTables} from "./figures.js";
 
 /** A row of data/workload/limits.csv, with the cluster's demand and utilization for that limit. */
-interface WorkloadLimit extends Omit<Reference["workloadLimits"][number], "demand" | "capacity"> {
+interface WorkloadLimit extends Omit<ReferenceTables["workloadLimits"][number], "demand" | "capacity"> {
   readonly demand: WorkloadFigure;
   readonly capacity: Value;
   /** The demand as a fraction of the capacity. */
   readonly used: Estimate<Value>;
-  readonly status: Status;
+  readonly status: UtilizationStatus;
 }
 
 /** The calculated figures and limits of one workload cluster, as model values. */
@@ -32,23 +32,34 @@ export interface WorkloadClusterValues {
 }
 
 /** The calculated figures and limits of one workload cluster, as plain numbers. */
-export type Workload = Evaluated<WorkloadClusterValues>;
+export type WorkloadClusterSizing = Evaluated<WorkloadClusterValues>;
 
 /** Sizes one workload cluster. Unless the input sets a node count, it has the plan's average number of machines. */
-export function workload(plan: Plan, input: WorkloadInput, tables: WorkloadTables): Workload {
-  return evaluateAsNumbers(() => workloadWith(plan, input, tables));
+export function sizeWorkloadCluster(plan: Plan, input: WorkloadInput, tables: WorkloadTables): WorkloadClusterSizing {
+  return evaluateAsNumbers(() => evaluateWorkloadCluster(plan, input, tables));
 }
 
 /** Sizes one workload cluster with the active evaluator. Explanation paths that start with "workload" refer to it. */
-export function workloadWith(plan: Plan, input: WorkloadInput, tables: WorkloadTables): WorkloadClusterValues {
+export function evaluateWorkloadCluster(
+  plan: Plan,
+  input: WorkloadInput,
+  tables: WorkloadTables
+): WorkloadClusterValues {
   const {workloadFigures, workloadLimits} = tables.reference;
-  const {evaluateFigure, resolveOperand} = figuresFor(plan.scenario, completeWorkload(input), tables);
+  const {evaluateFigure, resolveOperand} = createWorkloadCalculator(
+    plan.scenario,
+    completeWorkloadSettings(input),
+    tables
+  );
 
   const limits = workloadLimits.map((row): WorkloadLimit => {
     const demand = evaluateFigure(row.demand);
-    const capacity = estimateOf(resolveOperand(row.capacity)).likely;
+    const capacity = toEstimate(resolveOperand(row.capacity)).likely;
     const used = figure(`Utilization: ${row.label}`, "ratio")`{usage}${demand} / {limit}${capacity}`;
-    const status = statusAt(numberOf(used.likely), tightFrom({headroomPercent: 0}, tables.catalog));
+    const status = classifyUtilization(
+      toConcreteNumber(used.likely),
+      getTightUtilizationThreshold({headroomPercent: 0}, tables.catalog)
+    );
     return {...row, demand, capacity, used, status};
   });
 
@@ -56,13 +67,13 @@ export function workloadWith(plan: Plan, input: WorkloadInput, tables: WorkloadT
     figures: Object.fromEntries(workloadFigures.map(({id}) => [id, evaluateFigure(id)])),
     limits: sort(
       limits,
-      ({used}) => -numberOf(used.likely),
+      ({used}) => -toConcreteNumber(used.likely),
       (limit) => limitClasses.indexOf(limit.class)
     )
   };
 }
 
-const getLikelyValue = ({figures}: Workload, id: string) => figures[id]?.likely ?? Number.NaN;
+const getLikelyValue = ({figures}: WorkloadClusterSizing, id: string) => figures[id]?.likely ?? Number.NaN;
 
 /**
  * Explains the workload cluster value at a path such as `workload.dns.replicas.likely`.
@@ -70,7 +81,7 @@ const getLikelyValue = ({figures}: Workload, id: string) => figures[id]?.likely 
  * @throws Error if the path does not lead to a number
  */
 export function explainWorkload(plan: Plan, input: WorkloadInput, tables: WorkloadTables, path: string): Explanation {
-  const {figures, limits} = explaining(() => workloadWith(plan, input, tables));
+  const {figures, limits} = evaluateWithExplanations(() => evaluateWorkloadCluster(plan, input, tables));
   const [, section, id, ...rest] = path.split(".");
   const root = section === "limits" ? limits.find((limit) => limit.id === id) : figures[`${section}.${id}`];
   const found = rest.reduce<unknown>(getChild, root);
@@ -88,8 +99,8 @@ function getChild(parent: unknown, key: string): unknown {
 const LOW_UTILIZATION = 0.5;
 
 /** Summarizes a workload cluster in a few sentences: its status, its main requirements and its closest limit. */
-export function workloadHeadline(
-  workload: Workload,
+export function summarizeWorkloadCluster(
+  workload: WorkloadClusterSizing,
   warnings: readonly ExtrapolationWarning[],
   catalog: Catalog
 ): string {
@@ -112,7 +123,7 @@ export function workloadHeadline(
     closestLimit &&
       formatMessage(catalog, "workload/limit", {
         limit: closestLimit.label,
-        class: limitClassWords[closestLimit.class],
+        class: limitClassLabels[closestLimit.class],
         used: formatPercent(closestLimit.used.likely)
       }),
     untestedSize && `${untestedSize.message}.`
@@ -128,7 +139,10 @@ export interface ExtrapolationWarning {
 }
 
 /** Returns a warning for each tested range that the cluster's node count or pod count exceeds. */
-export function beyondMeasured(workload: Workload, {catalog, reference}: WorkloadTables): ExtrapolationWarning[] {
+export function findExtrapolationWarnings(
+  workload: WorkloadClusterSizing,
+  {catalog, reference}: WorkloadTables
+): ExtrapolationWarning[] {
   const nodes = getLikelyValue(workload, "cluster.nodes");
   const pods = getLikelyValue(workload, "cluster.pods");
   const getThreshold = (id: string) => reference.kubernetesThresholds.find((row) => row.id === id)?.value ?? 0;

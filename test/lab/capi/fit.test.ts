@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
-import {fitRows, leastSquares, readRows} from "../../../lab/capi-tables.js";
+import {fitResourceUse, solveLeastSquares, readCapiMeasurementTables} from "../../../lab/capi-tables.js";
 
-const recorded = readRows("data/measurements");
+const recorded = readCapiMeasurementTables("data/measurements");
 const runs = recorded.runs.filter(({date}) => date === "2026-12-01");
 
 test("leastSquares(rows, values) finds the weights that made the values", () => {
@@ -12,13 +12,13 @@ test("leastSquares(rows, values) finds the weights that made the values", () => 
     [1, 0, 0]
   ];
   const values = rows.map(([one = 0, clusters = 0, machines = 0]) => 451 * one + 0.57 * clusters + 0.055 * machines);
-  const weights = leastSquares(rows, values) ?? [];
+  const weights = solveLeastSquares(rows, values) ?? [];
   for (const [index, weight] of [451, 0.57, 0.055].entries()) expect(weights[index]).toBeCloseTo(weight, 6);
 });
 
 test("leastSquares(rows, values) gives none where clusters and machines grow together", () => {
   expect(
-    leastSquares(
+    solveLeastSquares(
       [
         [1, 5, 25],
         [1, 10, 50],
@@ -27,12 +27,12 @@ test("leastSquares(rows, values) gives none where clusters and machines grow tog
       [1, 2, 3]
     )
   ).toBeNull();
-  expect(leastSquares([[1, 5, 25]], [1])).toBeNull();
-  expect(leastSquares([], [])).toEqual([]);
+  expect(solveLeastSquares([[1, 5, 25]], [1])).toBeNull();
+  expect(solveLeastSquares([], [])).toEqual([]);
 });
 
 test("fitRows(rows) finds in the recorded campaign what its report says: 1.9 MB, 114 kB a cluster, 18.7 kB a machine", () => {
-  const [stored] = fitRows({...recorded, runs}) ?? [];
+  const [stored] = fitResourceUse({...recorded, runs}) ?? [];
   expect(stored?.base).toBeCloseTo(1.9, 1);
   expect((stored?.perCluster ?? 0) * 1e3).toBeCloseTo(114, -1);
   expect((stored?.perMachine ?? 0) * 1e3).toBeCloseTo(18.7, 0);
@@ -40,7 +40,7 @@ test("fitRows(rows) finds in the recorded campaign what its report says: 1.9 MB,
 });
 
 test("fitRows(rows) also fits the heaps, and gives none for two fleets", () => {
-  const figures = fitRows({...recorded, runs})?.map(({figure}) => figure);
+  const figures = fitResourceUse({...recorded, runs})?.map(({figure}) => figure);
   expect(figures).toEqual([
     "stored without events, MB",
     "live heap of api-server, MB",
@@ -48,5 +48,5 @@ test("fitRows(rows) also fits the heaps, and gives none for two fleets", () => {
     "live heap of kcp, MB",
     "live heap of cabpk, MB"
   ]);
-  expect(fitRows({...recorded, runs: runs.slice(0, 2)})).toBeNull();
+  expect(fitResourceUse({...recorded, runs: runs.slice(0, 2)})).toBeNull();
 });

@@ -1,10 +1,10 @@
 import {setTimeout as sleep} from "node:timers/promises";
 import {expect, test} from "vitest";
-import {boundMemory, inWorkspace} from "../../../lab/processes.js";
+import {enforceMemoryLimit, runInWorkspace} from "../../../lab/processes.js";
 
 const within = (gib: number) =>
-  inWorkspace(1, (workspace) => {
-    boundMemory(workspace, () => [process.pid], gib);
+  runInWorkspace(1, (workspace) => {
+    enforceMemoryLimit(workspace, () => [process.pid], gib);
     return sleep(1_500, "done", {signal: workspace.signal});
   });
 

@@ -1,9 +1,9 @@
 import {expect, test} from "vitest";
-import {forecastOf} from "../../../lab/capi-load.js";
-import {capiOptions} from "../../../lab/capi-options.js";
-import {copyOf} from "../../../lab/copies.js";
+import {estimateCapiMeasurement} from "../../../lab/capi-load.js";
+import {parseCapiMeasurementOptions} from "../../../lab/capi-options.js";
+import {copyEntryForCluster} from "../../../lab/copies.js";
 
-const options = (flags: string) => capiOptions(flags.split(" "));
+const options = (flags: string) => parseCapiMeasurementOptions(flags.split(" "));
 
 test("capiOptions(args) copies one real cluster of eight machines, and names a flag that cannot be used", () => {
   expect(options("--copies 500,250")).toMatchObject({clusters: [1], copies: [250, 500], workers: [5]});
@@ -16,8 +16,10 @@ test("capiOptions(args) copies one real cluster of eight machines, and names a f
 
 // Measured with 1,000 clusters of 8 machines: 13.4 GB, or 12.5 GiB, without the provider
 test("forecastOf(options) refuses a fleet that would pass the bound on memory, and says how long another takes", () => {
-  expect(() => forecastOf(options("--copies 250,1000 --memory 12.5"))).toThrow(/^--copies 1000: with 8,000 machines/);
-  expect(forecastOf(options("--copies 250,1000 --memory 20")).said).toMatch(
+  expect(() => estimateCapiMeasurement(options("--copies 250,1000 --memory 12.5"))).toThrow(
+    /^--copies 1000: with 8,000 machines/
+  );
+  expect(estimateCapiMeasurement(options("--copies 250,1000 --memory 20")).summary).toMatch(
     /^3 fleets: about .+ It stops above 20.0 GiB/
   );
 });
@@ -30,6 +32,6 @@ test("copyOf(pair, number, port) changes name, ids and port, and neither other b
       "latin1"
     )
   });
-  const copy = copyOf(stored("fleet-0000", "9f3c01de", 20_001), 255, {from: 20_001, to: 20_256});
+  const copy = copyEntryForCluster(stored("fleet-0000", "9f3c01de", 20_001), 255, {from: 20_001, to: 20_256});
   expect(copy).toEqual(stored("fleet-0255", "000000ff", 20_256));
 });

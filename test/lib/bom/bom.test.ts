@@ -1,7 +1,7 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
-import {orderableDiskGiB} from "../../../src/lib/cost/disk-size.js";
+import {roundUpToOrderableDiskGiB} from "../../../src/lib/cost/disk-size.js";
 import {bomScenarios, planOf} from "./plans.js";
 
 describe.each(bomScenarios)("buildBom() for %s", (_, input) => {
@@ -65,6 +65,6 @@ describe("orderableDiskGiB()", () => {
     [128, 128],
     [423, 430]
   ])("orders %i GiB as %i GiB", (required, ordered) => {
-    expect(orderableDiskGiB(required)).toBe(ordered);
+    expect(roundUpToOrderableDiskGiB(required)).toBe(ordered);
   });
 });

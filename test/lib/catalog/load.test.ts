@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
-import {listData, readData} from "../../../src/data/read-data.js";
-import {loadCatalog, loadConfigTables, staleRows} from "../../../src/lib/catalog/load.js";
+import {listDataTemplates, readDataFile} from "../../../src/data/read-data.js";
+import {loadCatalog, loadConfigTables, findRowsDueForReview} from "../../../src/lib/catalog/load.js";
 import {catalog, library, reference} from "../../library.js";
 
 const changed = (file: string, from: string, to: string) =>
-  loadCatalog((path) => (path === file ? readData(path).replace(from, to) : readData(path)));
+  loadCatalog((path) => (path === file ? readDataFile(path).replace(from, to) : readDataFile(path)));
 
 test("loadCatalog() reads every table of data/", () => {
   expect(catalog.tiers.map(({id}) => id)).toEqual(["small", "medium", "large", "xl", "extreme"]);
@@ -14,7 +14,7 @@ test("loadCatalog() reads every table of data/", () => {
 
 test("loadCatalog() gives a version that changes with any byte of data/ and with nothing else", async () => {
   expect(catalog.version).toMatch(/^[0-9a-f]{12}$/);
-  expect((await loadCatalog(readData)).catalog.version).toBe(catalog.version);
+  expect((await loadCatalog(readDataFile)).catalog.version).toBe(catalog.version);
   expect((await changed("not-included.csv", "Staff", "staff")).catalog.version).not.toBe(catalog.version);
 });
 
@@ -74,7 +74,10 @@ test("every row has a source, a section and a kind, and every source a date it w
 });
 
 const load = (file: string, edit: (text: string) => string) =>
-  loadConfigTables((path) => (path === file ? edit(readData(path)) : readData(path)), listData, {catalog, reference});
+  loadConfigTables((path) => (path === file ? edit(readDataFile(path)) : readDataFile(path)), listDataTemplates, {
+    catalog,
+    reference
+  });
 
 test("loadConfigTables(data/) reads every flag with its meaning and evidence", () => {
   const {flags, wrongFlags} = load("", (text) => text);
@@ -101,7 +104,7 @@ test("loadConfigTables(wrong rows) names file, row and column", () => {
 });
 
 test("staleRows(today) names rows past their review date, none on the day itself", () => {
-  expect(staleRows(library, "2026-11-22")).toEqual([]);
-  expect(staleRows(library, "2027-03-31")).toEqual([]);
-  expect(staleRows(library, "2027-04-01")).toContain("sources.csv row capi: review was due by 2027-03-31");
+  expect(findRowsDueForReview(library, "2026-11-22")).toEqual([]);
+  expect(findRowsDueForReview(library, "2027-03-31")).toEqual([]);
+  expect(findRowsDueForReview(library, "2027-04-01")).toContain("sources.csv row capi: review was due by 2027-03-31");
 });

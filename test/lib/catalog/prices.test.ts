@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
-import {readData} from "../../../src/data/read-data.js";
-import {priceBooks, stalePrices} from "../../../src/lib/catalog/price-books.js";
+import {readDataFile} from "../../../src/data/read-data.js";
+import {priceBookIds, findStalePrices} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
 import {aws, azure, clouds, gcp, onprem} from "../../price-books.js";
 
@@ -9,12 +9,12 @@ const usd = (id: string) => prices.get(id)?.usd;
 
 const changed = (file: string, ...edits: [string, string][]) =>
   loadPriceBook("aws", (path) => {
-    const text = readData(path);
+    const text = readDataFile(path);
     return path === file ? edits.reduce((edited, [from, to]) => edited.replace(from, to), text) : text;
   });
 
 test("loadPriceBook() reads the tables of each book, and where the regions of the others are", () => {
-  expect([onprem, ...clouds].map(({id}) => id)).toEqual(priceBooks);
+  expect([onprem, ...clouds].map(({id}) => id)).toEqual(priceBookIds);
   expect(aws.instances.length).toBeGreaterThan(900);
   expect(gcp.places).toEqual(clouds.flatMap(({id, regions}) => (id === "gcp" ? [] : regions)));
   expect([onprem.instances, onprem.services, onprem.regions, aws.host]).toEqual([[], [], [], []]);
@@ -22,7 +22,7 @@ test("loadPriceBook() reads the tables of each book, and where the regions of th
 });
 
 test("loadPriceBook() gives each book a version that changes with any byte of its tables", async () => {
-  expect(new Set([onprem, ...clouds].map(({version}) => version)).size).toBe(priceBooks.length);
+  expect(new Set([onprem, ...clouds].map(({version}) => version)).size).toBe(priceBookIds.length);
   expect(aws.version).toMatch(/^[0-9a-f]{12}$/);
   expect((await changed("prices/aws/regions.csv", ["Dublin", "dublin"])).version).not.toBe(aws.version);
   expect((await changed("sources.csv", ["Undated", "undated"])).version).toBe(aws.version);
@@ -177,7 +177,7 @@ test("loadPriceBook() names wrong cells by file, row and column", async () => {
 });
 
 test("stalePrices(today) names prices as of more than a year before, and undated ones", () => {
-  const ids = (today: string) => stalePrices(gcp, today).map(({id}) => id);
+  const ids = (today: string) => findStalePrices(gcp, today).map(({id}) => id);
   expect(ids("2024-01-01")).toEqual([
     "gcp/all/control-plane/extended",
     ...[0, 50_000, 250_000, 500_000].map((above) => `gcp/all/metrics/samples/${above}`),
@@ -187,7 +187,7 @@ test("stalePrices(today) names prices as of more than a year before, and undated
   ]);
   expect(ids("2026-11-22")).toContain("gcp/us-central1/pd-extreme/iops");
   expect(ids("2026-11-22")).not.toContain("gcp/us-central1/n2-standard-64/3yr");
-  expect(stalePrices(azure, "2024-01-01")).toContainEqual({id: "azure/eastus/premium-ssd-v2/capacity", asOf: null});
-  expect(stalePrices(gcp, "2027-08-20").some(({asOf}) => asOf === "2026-08-20")).toBe(false);
-  expect(stalePrices(gcp, "2027-08-21").some(({asOf}) => asOf === "2026-08-20")).toBe(true);
+  expect(findStalePrices(azure, "2024-01-01")).toContainEqual({id: "azure/eastus/premium-ssd-v2/capacity", asOf: null});
+  expect(findStalePrices(gcp, "2027-08-20").some(({asOf}) => asOf === "2026-08-20")).toBe(false);
+  expect(findStalePrices(gcp, "2027-08-21").some(({asOf}) => asOf === "2026-08-20")).toBe(true);
 });

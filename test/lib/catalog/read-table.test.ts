@@ -1,15 +1,21 @@
 import {expect, test} from "vitest";
-import {readData} from "../../../src/data/read-data.js";
-import {quotedRow, readTable} from "../../../src/lib/catalog/read-table.js";
-import {billRow, correctionRow, ruleRow, tierRow} from "../../../src/lib/catalog/schemas.js";
+import {readDataFile} from "../../../src/data/read-data.js";
+import {freeformSourcedRowSchema, parseDataTable} from "../../../src/lib/catalog/read-table.js";
+import {
+  guideBillRowSchema,
+  sourceCorrectionSchema,
+  ruleRowSchema,
+  scaleTierSchema
+} from "../../../src/lib/catalog/schemas.js";
 
-const tiers = readData("guide/tiers.csv");
-const broken = (from: string, to: string) => () => readTable("guide/tiers.csv", tiers.replace(from, to), tierRow);
+const tiers = readDataFile("guide/tiers.csv");
+const broken = (from: string, to: string) => () =>
+  parseDataTable("guide/tiers.csv", tiers.replace(from, to), scaleTierSchema);
 
 test("readTable(csv) reads numbers, empty cells as null, and the byte order mark of a spreadsheet", () => {
-  const [small] = readTable("guide/tiers.csv", `\ufeff${tiers}`, tierRow);
+  const [small] = parseDataTable("guide/tiers.csv", `\ufeff${tiers}`, scaleTierSchema);
   expect(small).toMatchObject({id: "small", clustersTo: 20, machinesBelow: 500});
-  expect(readTable("guide/tiers.csv", tiers.replaceAll("\n", "\r\n"), tierRow).at(-1)).toMatchObject({
+  expect(parseDataTable("guide/tiers.csv", tiers.replaceAll("\n", "\r\n"), scaleTierSchema).at(-1)).toMatchObject({
     clustersTo: null
   });
 });
@@ -39,20 +45,22 @@ test("readTable(csv) names file, row, column and what the cell takes", () => {
 });
 
 test("readTable(csv) names a file that ends in the middle of a quoted cell", () => {
-  const bill = readData("guide/bill.csv");
+  const bill = readDataFile("guide/bill.csv");
   const cut = bill.slice(0, bill.lastIndexOf('"'));
-  expect(() => readTable("guide/bill.csv", cut, billRow)).toThrowError(/guide\/bill\.csv row \d+/);
+  expect(() => parseDataTable("guide/bill.csv", cut, guideBillRowSchema)).toThrowError(/guide\/bill\.csv row \d+/);
 });
 
 test("readTable(csv) lists ten problems at most", () => {
-  const rules = readData("rules.csv").replaceAll("2026-11-22", "yesterday");
-  expect(() => readTable("rules.csv", rules, ruleRow)).toThrowError(/^(rules\.csv row .*\n){10}and \d+ more$/);
+  const rules = readDataFile("rules.csv").replaceAll("2026-11-22", "yesterday");
+  expect(() => parseDataTable("rules.csv", rules, ruleRowSchema)).toThrowError(
+    /^(rules\.csv row .*\n){10}and \d+ more$/
+  );
 });
 
 test("readTable(yaml) names file, line and key", () => {
-  const corrections = readData("corrections.yaml");
+  const corrections = readDataFile("corrections.yaml");
   const change = (from: string, to: string) => () =>
-    readTable("corrections.yaml", corrections.replace(from, to), correctionRow);
+    parseDataTable("corrections.yaml", corrections.replace(from, to), sourceCorrectionSchema);
   expect(change("kind: arithmetic", "kind: wrong")).toThrowErrorMatchingInlineSnapshot(
     `[Error: corrections.yaml line 5, column kind: must be one of arithmetic, rounding, missing, scope, contradiction, flag, metric, manifest, got "wrong"]`
   );
@@ -63,15 +71,17 @@ test("readTable(yaml) names file, line and key", () => {
     `[Error: corrections.yaml line 5, column sources: must name at least one source, got []]`
   );
   expect(change("- id: stated-small-storage", "- id: [")).toThrowError(/^corrections\.yaml line \d+: /);
-  expect(() => readTable("corrections.yaml", "a: 1", correctionRow)).toThrowErrorMatchingInlineSnapshot(
+  expect(() => parseDataTable("corrections.yaml", "a: 1", sourceCorrectionSchema)).toThrowErrorMatchingInlineSnapshot(
     `[Error: corrections.yaml: must be a list of entries]`
   );
 });
 
 test("quotedRow takes any columns as numbers, texts or nothing, and asks where a row comes from", () => {
   const text = "id,cores,note,more,source,section,kind\na,1.5,fast,,S001,Tables,guide";
-  expect(JSON.stringify(readTable("any.csv", text, quotedRow))).toBe(
+  expect(JSON.stringify(parseDataTable("any.csv", text, freeformSourcedRowSchema))).toBe(
     '[{"id":"a","cores":1.5,"note":"fast","more":null,"source":"S001","section":"Tables","kind":"guide"}]'
   );
-  expect(() => readTable("any.csv", text.replace("S001", ""), quotedRow)).toThrow("any.csv row 2, column source");
+  expect(() => parseDataTable("any.csv", text.replace("S001", ""), freeformSourcedRowSchema)).toThrow(
+    "any.csv row 2, column source"
+  );
 });

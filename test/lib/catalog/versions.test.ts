@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
-import {compareVersions, defaultOf, defaultRow} from "../../../src/lib/catalog/versions.js";
+import {compareVersions, getControllerDefault, findControllerDefaultRow} from "../../../src/lib/catalog/versions.js";
 import {capiComponents} from "../../../src/lib/catalog/vocabulary.js";
 import {catalog} from "../../library.js";
 
-const at = (...rest: Parameters<typeof defaultOf> extends [unknown, ...infer R] ? R : never) =>
-  defaultOf(catalog, ...rest);
+const at = (...rest: Parameters<typeof getControllerDefault> extends [unknown, ...infer R] ? R : never) =>
+  getControllerDefault(catalog, ...rest);
 
 test("defaultOf(Cluster API) gives the limits of main.go at v1.12.0 and at v1.13.0", () => {
   for (const component of ["core", "kcp", "cabpk"] as const) {
@@ -40,7 +40,7 @@ test("defaultOf(clustercache) follows the flag through its names", () => {
 test("defaultOf(flag that is gone) is undefined, and its row says why", () => {
   expect(at("cabpk", "concurrency", "v1.4", "cluster")).toBeUndefined();
   expect(at("cabpk", "concurrency", "v1.12.0", "cluster")).toBe(10);
-  expect(defaultRow(catalog, "cabpk", "concurrency", "v1.12.0", "cluster")?.note).toMatch(
+  expect(findControllerDefaultRow(catalog, "cabpk", "concurrency", "v1.12.0", "cluster")?.note).toMatch(
     /^Deprecated and has no effect/
   );
   expect(at("cabpk", "concurrency", "v1.13.0", "cluster")).toBeUndefined();
@@ -73,7 +73,7 @@ test("defaultOf(CAPA, CAPG, CAPZ) is the limit of controller-runtime v0.20, then
 
 test("defaultOf(bmo) has its flags from v0.3.1 on, and the limit of controller-runtime before", () => {
   const flags = ["v0.3.0", "v0.3.1", "v0.3", "v0.13.2"].map(
-    (version) => defaultRow(catalog, "bmo", "qps", version)?.flag
+    (version) => findControllerDefaultRow(catalog, "bmo", "qps", version)?.flag
   );
   expect(flags).toEqual(["", "--kube-api-qps", "--kube-api-qps", "--kube-api-qps"]);
 });

@@ -1,24 +1,24 @@
 import {expect, test} from "vitest";
-import type {Files} from "../../../src/lib/cli/files.js";
+import type {CliEnvironment} from "../../../src/lib/cli/files.js";
 import type {ConfigFile} from "../../../src/lib/operations/config/config-file.js";
-import {filesFor} from "../../../src/lib/operations/config/files.js";
-import {configHeadline} from "../../../src/lib/operations/config/notices.js";
+import {generateConfigFiles} from "../../../src/lib/operations/config/files.js";
+import {formatConfigHeadline} from "../../../src/lib/operations/config/notices.js";
 import {commandLine} from "../../cli-files.js";
 import {etcdVersions, kubernetesVersions} from "../../config-context.js";
 import {fleetContextFor} from "../../fleet-context.js";
 
-const headroom = (args: string, files: Partial<Files> = {}) => commandLine(args, {}, files);
+const headroom = (args: string, files: Partial<CliEnvironment> = {}) => commandLine(args, {}, files);
 
 test("headroom config --out writes what filesFor gives, and tells each file in a line", async () => {
   const calls: [string, readonly ConfigFile[], boolean][] = [];
-  const write: Files["write"] = (...call) => void calls.push(call);
+  const write: CliEnvironment["write"] = (...call) => void calls.push(call);
   const {output, over} = await headroom("config --out here --clusters 300 --etcd-version v3.5 --force", {write});
   const context = fleetContextFor({clusters: 300}, {etcd: "v3.5"});
-  const files = filesFor(context);
+  const files = generateConfigFiles(context);
   const [readme, ...rest] = files;
   expect(calls).toEqual([["here", [readme, expect.objectContaining({path: "values.sh"}), ...rest], true]]);
   expect(over).toBe("");
-  expect(output.replaceAll("\n", " ")).toContain(configHeadline(files, context));
+  expect(output.replaceAll("\n", " ")).toContain(formatConfigHeadline(files, context));
   const lines = output.split("\n");
   for (const {path} of files) expect(lines.filter((line) => line.startsWith(`${path} `))).toHaveLength(1);
 });

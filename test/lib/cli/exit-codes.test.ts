@@ -1,6 +1,6 @@
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
-import {costProblem, exitCode} from "../../../src/lib/cli/exit-codes.js";
+import {describeCostLimitFailure, getExitCode} from "../../../src/lib/cli/exit-codes.js";
 import {helpText} from "../../help.js";
 
 test("the help has the five exit codes, and its page has the same table", () => {
@@ -14,8 +14,10 @@ test("the help has the five exit codes, and its page has the same table", () => 
 });
 
 test("exitCode(ending) is the number that the table gives it", () => {
-  expect([exitCode("done"), exitCode("nothingDone"), exitCode("badInput"), exitCode("failed")]).toEqual([0, 1, 2, 3]);
-  expect(exitCode("nothingChecked")).toBe(4);
+  expect([getExitCode("done"), getExitCode("nothingDone"), getExitCode("badInput"), getExitCode("failed")]).toEqual([
+    0, 1, 2, 3
+  ]);
+  expect(getExitCode("nothingChecked")).toBe(4);
 });
 
 const month = {low: 80, plan: 100, high: 120};
@@ -24,12 +26,12 @@ const unpriced = [
 ] as const;
 
 test("costProblem(cost, most) says what is over, and what has no price and so may be", () => {
-  expect(costProblem({month, unpriced: []}, 100)).toBeUndefined();
-  expect(costProblem({month, unpriced: []}, 99)).toBe("$100/month exceeds the limit of $99/month");
-  expect(costProblem({month, unpriced}, 99)).toBe("$100/month exceeds the limit of $99/month");
-  expect(costProblem({month, unpriced}, 100)).toBe(
+  expect(describeCostLimitFailure({month, unpriced: []}, 100)).toBeUndefined();
+  expect(describeCostLimitFailure({month, unpriced: []}, 99)).toBe("$100/month exceeds the limit of $99/month");
+  expect(describeCostLimitFailure({month, unpriced}, 99)).toBe("$100/month exceeds the limit of $99/month");
+  expect(describeCostLimitFailure({month, unpriced}, 100)).toBe(
     "cannot check the limit of $100/month because 1 BOM item has no price: mc1-etcd is not priced: choose larger hosts"
   );
-  expect(costProblem({month, unpriced}, undefined)).toBeUndefined();
-  expect(costProblem(undefined, 99)).toBeUndefined();
+  expect(describeCostLimitFailure({month, unpriced}, undefined)).toBeUndefined();
+  expect(describeCostLimitFailure(undefined, 99)).toBeUndefined();
 });

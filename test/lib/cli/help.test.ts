@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {commands, flags} from "../../../src/lib/cli/flags.js";
-import {fieldKeys, flagOf} from "../../../src/lib/scenario/fields.js";
-import {standardFlag} from "../../../src/lib/scenario/flag-names.js";
+import {cliCommandNames, cliFlagDefinitions} from "../../../src/lib/cli/flags.js";
+import {fieldKeys, toFlagName} from "../../../src/lib/scenario/fields.js";
+import {toStandardFlagName} from "../../../src/lib/scenario/flag-names.js";
 import {commandHelp} from "../../help.js";
 
 const longLines = (text: string) => text.split("\n").filter((line) => line.length > 100);
@@ -25,7 +25,7 @@ describe("headroom --help", () => {
   });
 
   test("lists every command and exit code", () => {
-    for (const name of [...commands, 0, 1, 2, 3, 4]) expect(text).toContain(`\n  ${name}  `);
+    for (const name of [...cliCommandNames, 0, 1, 2, 3, 4]) expect(text).toContain(`\n  ${name}  `);
   });
 
   test("has three valid examples", () => {
@@ -33,7 +33,7 @@ describe("headroom --help", () => {
   });
 });
 
-describe.each(commands)("headroom %s --help", (command) => {
+describe.each(cliCommandNames)("headroom %s --help", (command) => {
   const text = commandHelp(command);
 
   test("can be requested in three ways", () => {
@@ -51,9 +51,11 @@ describe.each(commands)("headroom %s --help", (command) => {
   });
 
   test("lists each of its flags once, and no others", () => {
-    const own = Object.entries(flags).flatMap(([key, flag]) => (flag.commands.includes(command) ? key : []));
+    const own = Object.entries(cliFlagDefinitions).flatMap(([key, flag]) =>
+      flag.commands.includes(command) ? key : []
+    );
     const keys = command === "cluster" ? ["print"] : [...own, ...(command === "prices" ? [] : fieldKeys)];
-    expect(listedFlags(text).sort()).toEqual(keys.map((key) => standardFlag(flagOf(key))).sort());
+    expect(listedFlags(text).sort()).toEqual(keys.map((key) => toStandardFlagName(toFlagName(key))).sort());
   });
 });
 

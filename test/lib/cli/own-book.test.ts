@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {run} from "../../../src/lib/cli/run.js";
-import type {FileTable} from "../../../src/lib/text/files.js";
+import {runCliCommand} from "../../../src/lib/cli/run.js";
+import type {TableFileContents} from "../../../src/lib/text/files.js";
 import {cliFiles} from "../../cli-files.js";
 import {catalog, priceBook} from "../../library.js";
 
@@ -17,11 +17,11 @@ async function planned(args: string, text: string, notes: readonly string[] = []
   const said: string[] = [];
   const command = parseArguments(`plan --clusters 300 ${args}`.split(" "));
   if (command.name === "help") throw new Error("no command");
-  const table = async (): Promise<FileTable> => ({text, notes});
-  const {output} = await run(
+  const table = async (): Promise<TableFileContents> => ({text, notes});
+  const {output} = await runCliCommand(
     command,
     catalog,
-    cliFiles({table, book: async () => shipped, say: (sentence) => said.push(sentence)})
+    cliFiles({readTable: table, book: async () => shipped, say: (sentence) => said.push(sentence)})
   );
   return {said, month: JSON.parse(output).cost.month.plan as number};
 }
@@ -54,9 +54,9 @@ test("headroom --classes reads a table of a spreadsheet, in place of a list", as
   const table = "name,clusters,controlPlaneMachines,workers\nedge,36,1,0\nstandard,18,3,17\n";
   const command = parseArguments(["plan", "--classes", "fleet.xlsx"]);
   if (command.name === "help") throw new Error("no command");
-  const {output} = await run(command, catalog, cliFiles({read: () => table}));
+  const {output} = await runCliCommand(command, catalog, cliFiles({read: () => table}));
   expect(JSON.parse(output).scenario).toMatchObject({clusters: 54, machines: 36 + 18 * 20});
-  await expect(run(command, catalog, cliFiles({read: () => "a,b"}))).rejects.toThrow(
+  await expect(runCliCommand(command, catalog, cliFiles({read: () => "a,b"}))).rejects.toThrow(
     '--classes fleet.xlsx: must have a header row with the columns "name" and "nodes"'
   );
 });

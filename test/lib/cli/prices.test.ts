@@ -1,10 +1,10 @@
 import {createServer, type IncomingMessage, type ServerResponse} from "node:http";
 import type {AddressInfo} from "node:net";
 import {afterEach, expect, test} from "vitest";
-import {priceBook} from "../../../src/data/tables.js";
-import type {Files} from "../../../src/lib/cli/files.js";
-import {parsePriceBook} from "../../../src/lib/cost/custom-price-book.js";
-import {priceLists} from "../../../src/system/price-lists.js";
+import {loadBuiltInPriceBook} from "../../../src/data/tables.js";
+import type {CliEnvironment} from "../../../src/lib/cli/files.js";
+import {parseCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
+import {priceListClients} from "../../../src/system/price-lists.js";
 import {commandLine} from "../../cli-files.js";
 
 type Answer = (request: IncomingMessage, response: ServerResponse) => void;
@@ -26,9 +26,9 @@ async function listAt(answer: Answer): Promise<string> {
 }
 
 const quick = {idleMs: 300, retries: 2, pauseMs: 1};
-const priceList: Files["priceList"] = async (cloud) => ({
-  ...priceLists[cloud],
-  read: (request) => priceLists[cloud].read({...request, download: {...request.download, ...quick}})
+const priceList: CliEnvironment["priceList"] = async (cloud) => ({
+  ...priceListClients[cloud],
+  read: (request) => priceListClients[cloud].read({...request, download: {...request.download, ...quick}})
 });
 
 async function fetched(flags: string, from: string) {
@@ -75,7 +75,7 @@ test("prices of Azure are read page by page, and become a book that the shipped 
     response.end(JSON.stringify({Items: items, NextPageLink: next}));
   });
   const {text, said, stream} = await fetched("--cloud azure --region westeurope --out book.csv", from);
-  const book = parsePriceBook(text, await priceBook("azure"));
+  const book = parseCustomPriceBook(text, await loadBuiltInPriceBook("azure"));
   const priceOf = (term: string) => book.instances.find(({id}) => id === `azure/westeurope/Standard_D4s_v5/${term}`);
   expect(priceOf("on-demand")).toMatchObject({usd: 0.25, asOf: "2026-12-01", allUpfront: false});
   expect(priceOf("1yr")).toMatchObject({usd: 0.15, allUpfront: true}); // 1,314 USD over 8,760 hours
@@ -141,7 +141,7 @@ test("prices of AWS are read from the regional file as it comes", async () => {
     setTimeout(() => response.end(lines.slice(300)), 5);
   });
   const {text} = await fetched("--cloud AWS --region eu-west-1", from);
-  const book = parsePriceBook(text, await priceBook("aws"));
+  const book = parseCustomPriceBook(text, await loadBuiltInPriceBook("aws"));
   const of = (term: string) => book.instances.find(({id}) => id === `aws/eu-west-1/m6i.xlarge/${term}`);
   expect(paths).toEqual(["/list/eu-west-1/index.csv"]);
   expect(of("on-demand")).toMatchObject({usd: 0.3, asOf: "2026-12-18"});
@@ -182,7 +182,7 @@ test("prices of Google are added up from vCPU and memory, and the key goes in a 
     response.end(JSON.stringify({skus, nextPageToken: isFirst ? "next" : ""}));
   });
   const {text} = await fetched("--cloud gcp --region us-central1 --key-file key", from);
-  const book = parsePriceBook(text, await priceBook("gcp"));
+  const book = parseCustomPriceBook(text, await loadBuiltInPriceBook("gcp"));
   const of = (term: string) => book.instances.find(({id}) => id === `gcp/us-central1/n2-standard-4/${term}`)?.usd;
   expect(of("on-demand")).toBeCloseTo(4 * 0.031 + 16 * 0.004, 9);
   expect(of("1yr")).toBeCloseTo(4 * 0.02 + 16 * 0.002, 9);

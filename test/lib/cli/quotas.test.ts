@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {failedChecks} from "../../../src/lib/cli/exit-codes.js";
-import {run} from "../../../src/lib/cli/run.js";
+import {describeFailedChecks} from "../../../src/lib/cli/exit-codes.js";
+import {runCliCommand} from "../../../src/lib/cli/run.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {cliFiles} from "../../cli-files.js";
@@ -31,7 +31,7 @@ test.each<[ScenarioInput, over: string, said: RegExp]>([
 ])("--fail-on quota of %j says what is over, and what it could not check", (input, over, words) => {
   const said: string[] = [];
   const call = {command: {failOn: {quota: true}}, files: {say: (line: string) => said.push(line)}} as const;
-  expect(failedChecks([{plan: plan(input, catalog)}], catalog, call)).toBe(over);
+  expect(describeFailedChecks([{plan: plan(input, catalog)}], catalog, call)).toBe(over);
   expect(said.join()).toMatch(words);
 });
 
@@ -40,6 +40,6 @@ test.each(["--quota azure/cores:350", "--quota aws/vcpu:350", "--quota-each azur
   async (flags) => {
     const command = parseArguments(`plan --provider azure ${flags}`.split(" "));
     const refusal = `${flags.split(" ")[0]} must name a quota that Headroom tracks for azure (azure/vcpu, `;
-    await expect(run(command, catalog, cliFiles())).rejects.toThrow(refusal);
+    await expect(runCliCommand(command, catalog, cliFiles())).rejects.toThrow(refusal);
   }
 );

@@ -1,9 +1,9 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {formatPriceBook} from "../../../src/lib/cost/custom-price-book.js";
-import {riskOf} from "../../../src/lib/risk/risk.js";
-import {fieldKeys, flagOf} from "../../../src/lib/scenario/fields.js";
-import {standardFlag} from "../../../src/lib/scenario/flag-names.js";
+import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
+import {fieldKeys, toFlagName} from "../../../src/lib/scenario/fields.js";
+import {toStandardFlagName} from "../../../src/lib/scenario/flag-names.js";
 import {outputOf} from "../../cli-files.js";
 import {helpText} from "../../help.js";
 import {priceBook} from "../../library.js";
@@ -11,7 +11,7 @@ import {aws as priced} from "../../priced.js";
 
 test("headroom risk writes the same risk as the model, as JSON", async () => {
   const marks = {"input/clusters": {kind: "pert", low: 250, likely: 300, high: 400} as const};
-  const {risk} = riskOf({clusters: 300, priceBook: "aws"}, priced, {marks, draws: 300, seed: 9});
+  const {risk} = simulatePlanRisk({clusters: 300, priceBook: "aws"}, priced, {marks, draws: 300, seed: 9});
   const told = JSON.parse(
     await outputOf("risk --clusters 300 --price-book aws --uncertain input/clusters=250~300~400 --draws 300 --seed 9")
   );
@@ -56,7 +56,7 @@ test("headroom plan takes every field as a flag, and flags win over a file", asy
     })
   ).scenario;
   expect(scenario).toMatchObject({clusters: 40, machines: 800, layout: "regional", rttMs: 0.5, edition: "pro"});
-  for (const key of fieldKeys) expect(helpText()).toContain(`--${standardFlag(flagOf(key))} `);
+  for (const key of fieldKeys) expect(helpText()).toContain(`--${toStandardFlagName(toFlagName(key))} `);
 });
 
 test("headroom plan of a saved plan with other clusters has the machines that follow from them", async () => {

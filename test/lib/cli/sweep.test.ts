@@ -2,7 +2,7 @@ import {Job} from "kubernetes-models/batch/v1/Job";
 import {expect, test} from "vitest";
 import {parse} from "yaml";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {sweepFlagsOf, sweepJob} from "../../../src/lib/cli/sweep.js";
+import {formatSweepFlags, buildSweepJobManifest} from "../../../src/lib/cli/sweep.js";
 import {formatPriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {toYaml} from "../../../src/lib/operations/config/yaml.js";
 import {commandLine} from "../../cli-files.js";
@@ -33,7 +33,7 @@ test("headroom sweep prices with a book of one's own", async () => {
 });
 
 const input = {shards: 7, parallelism: 3, image: "registry.example/headroom:1", claim: "parts", format: "csv"} as const;
-const jobFor = (grid: ReturnType<typeof gridFrom>) => parse(toYaml(sweepJob({...input, grid}, tables)));
+const jobFor = (grid: ReturnType<typeof gridFrom>) => parse(toYaml(buildSweepJobManifest({...input, grid}, tables)));
 
 test("sweepJob(grid) passes the published schema of batch/v1", () => {
   const job = jobFor(gridFrom({clusters: "100..15000/log50", "regions-count": "1..5"}, {edition: "pro"}));
@@ -63,7 +63,7 @@ test("sweepFlagsOf(grid) read back are the same grid", () => {
       rttMs: 0.5
     }
   );
-  const command = parseArguments(["sweep", ...sweepFlagsOf(grid)]);
+  const command = parseArguments(["sweep", ...formatSweepFlags(grid)]);
   expect(command.axes).toEqual(grid.axes);
   expect(command.input).toEqual(grid.fixed);
 });

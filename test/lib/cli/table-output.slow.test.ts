@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
-import {displayWidth, formatTable, wrap} from "../../../src/lib/text/terminal.js";
+import {measureDisplayWidth, formatTerminalTable, wrapText} from "../../../src/lib/text/terminal.js";
 import {outputOf} from "../../cli-files.js";
 
-const longLines = (text: string) => text.split("\n").filter((line) => displayWidth(line) > 100);
+const longLines = (text: string) => text.split("\n").filter((line) => measureDisplayWidth(line) > 100);
 
 const longRegions = ["a", "b", "c"].map((letter) => letter.repeat(40)).join(",");
 const plans = {
@@ -81,7 +81,7 @@ test.each(["plan", "grow"])("%s labels the hardware required today and the hardw
 describe("text layout", () => {
   test("wrap() indents continuation lines and loses no words", () => {
     const text = "word ".repeat(45).trim();
-    const lines = wrap(text, "- ").split("\n");
+    const lines = wrapText(text, "- ").split("\n");
     expect(lines.map((line) => line.slice(0, 2))).toEqual(["- ", "  ", "  "]);
     expect(lines.map((line) => line.slice(2)).join(" ")).toBe(text);
   });
@@ -91,6 +91,6 @@ describe("text layout", () => {
       ["etcd", "", "$5"],
       ["Thanos", "", "$1,200"]
     ];
-    expect(formatTable(["TIER", "NOTE", "COST"], rows)).toBe("TIER      COST\netcd        $5\nThanos  $1,200");
+    expect(formatTerminalTable(["TIER", "NOTE", "COST"], rows)).toBe("TIER      COST\netcd        $5\nThanos  $1,200");
   });
 });

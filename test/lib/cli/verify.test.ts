@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {formatShort} from "../../../src/lib/text/format.js";
+import {formatRoundedNumber} from "../../../src/lib/text/format.js";
 import {commandLine} from "../../cli-files.js";
 import {pricedCatalog} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
-import {healthy, vector} from "../operations/health-check/answers.js";
+import {healthyResponses, vectorResponse} from "../operations/health-check/answers.js";
 import {concurrentJob, fioFile, fioJob} from "../operations/health-check/fio-results.js";
 
 const [cluster, machineObject] = ["Cluster", "Machine"].map((kind) => ({apiVersion: "cluster.x-k8s.io/v1beta2", kind}));
@@ -13,14 +13,14 @@ const files: Record<string, string> = {
   "slow.json": fioFile(fioJob({iops: 90, sync: {50: 4, 99: 31}})),
   "reads.json": fioFile(fioJob({read: {total_ios: 5}})),
   "cut.json": fioFile(fioJob()).slice(0, 200),
-  "answers.json": JSON.stringify(healthy),
+  "answers.json": JSON.stringify(healthyResponses),
   "objects.json": JSON.stringify({
     kind: "List",
     items: [cluster, cluster, machineObject, machineObject, machineObject]
   }),
   "pods.json": '{"kind": "List", "items": [{"apiVersion": "v1", "kind": "Pod"}]}',
-  "etcd-size.json": JSON.stringify(vector(["7e9"])),
-  "memory.json": JSON.stringify({"api-memory": vector(["40e9"])}),
+  "etcd-size.json": JSON.stringify(vectorResponse(["7e9"])),
+  "memory.json": JSON.stringify({"api-memory": vectorResponse(["40e9"])}),
   "a.json": '{"clusters": 10}'
 };
 
@@ -51,7 +51,7 @@ test("headroom verify reads all results of one file or of several, and says how 
 
 test("headroom verify ends with 4 where every answer is an error, empty, or of nothing that the plan knows", async () => {
   const range = {status: "success", data: {resultType: "matrix", result: []}};
-  for (const answer of [vector(), {status: "error", error: "timeout"}, vector(["NaN"]), range]) {
+  for (const answer of [vectorResponse(), {status: "error", error: "timeout"}, vectorResponse(["NaN"]), range]) {
     files["nothing.json"] = JSON.stringify({"etcd-size": answer, "fsync-p99": answer});
     const {output, over, exitCode} = await headroom("verify --prometheus nothing.json");
     expect([over, exitCode]).toEqual(["nothing was checked", 4]);
@@ -60,8 +60,12 @@ test("headroom verify ends with 4 where every answer is an error, empty, or of n
 });
 
 test("headroom verify plans the fleet that Prometheus tells of, unless one is given", async () => {
-  const provider = vector(["1700", {resource: "awsmachines"}]);
-  files["fleet.json"] = JSON.stringify({clusters: vector(["85"]), machines: vector(["1700"]), provider});
+  const provider = vectorResponse(["1700", {resource: "awsmachines"}]);
+  files["fleet.json"] = JSON.stringify({
+    clusters: vectorResponse(["85"]),
+    machines: vectorResponse(["1700"]),
+    provider
+  });
   const modelled = async (flags: string) => {
     const {output} = await headroom(`verify --prometheus fleet.json --format json${flags}`);
     const {demand, limits} = JSON.parse(output).prometheus;
@@ -72,9 +76,9 @@ test("headroom verify plans the fleet that Prometheus tells of, unless one is gi
 });
 
 test("headroom verify holds etcd's size against the quota that it really has", async () => {
-  const size = vector(["2200000000"]);
+  const size = vectorResponse(["2200000000"]);
   files["planned.json"] = JSON.stringify({"etcd-size": size});
-  files["real.json"] = JSON.stringify({"etcd-size": size, "etcd-quota": vector([String(2 * 2 ** 30)])});
+  files["real.json"] = JSON.stringify({"etcd-size": size, "etcd-quota": vectorResponse([String(2 * 2 ** 30)])});
   expect((await headroom("verify --clusters 1500 --basis guide --prometheus planned.json")).over).toBe("");
   const {over, output} = await headroom("verify --clusters 1500 --basis guide --prometheus real.json");
   // 75 % of 2 GiB are 1,610.6 MB
@@ -92,7 +96,9 @@ test("headroom verify holds measured memory on the machines that the price book 
     );
     const machine = priced.bought?.lines.find(({lineId}) => lineId === "mc1-control-plane")?.memoryGiB.plan ?? 0;
     expect(machine).toBeGreaterThan(0);
-    expect(over).toContain(`the limit is ${formatShort(Math.round(0.6 * machine))} GiB at the planned node size`);
+    expect(over).toContain(
+      `the limit is ${formatRoundedNumber(Math.round(0.6 * machine))} GiB at the planned node size`
+    );
   }
 });
 

@@ -1,7 +1,7 @@
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import type {Evidence} from "../../../src/lib/compare/evidence.js";
+import type {MeasuredEvidence} from "../../../src/lib/compare/evidence.js";
 import {compareWithGuide, type GuideComparison} from "../../../src/lib/compare/guide-comparison.js";
 import {sizingMethods} from "../../../src/lib/compare/guide-designs.js";
 import {explain} from "../../../src/lib/plan/explain.js";
@@ -9,7 +9,7 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {scaleTierPresets} from "../../../src/lib/scenario/scale-tiers.js";
 import {aws, onprem} from "../../priced.js";
 
-const evidence: Evidence[] = JSON.parse(readFileSync("src/data/evidence.json", "utf8"));
+const evidence: MeasuredEvidence[] = JSON.parse(readFileSync("src/data/evidence.json", "utf8"));
 const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 const compare = (input: ScenarioInput) => compareWithGuide(input, onprem, evidence);
 const rowOf = ({rows}: GuideComparison, tier: string) => rows.find((row) => row.tier === tier);

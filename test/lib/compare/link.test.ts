@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {formatComparison, parseComparison} from "../../../src/lib/compare/link.js";
-import {applyLegacyDefaults, VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
-import {changedFields} from "../../../src/lib/scenario/scenario.js";
+import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
+import {pickNonDefaultFields} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -17,10 +17,10 @@ const named = fc
 test("formatComparison(comparison) writes one readable query", () => {
   const scenarios = [{clusters: 300}, {clusters: 300, layout: "multi", name: "R&D; 50% + x"}, {}] as const;
   expect(formatComparison({scenarios, reason: ""}, catalog)).toBe(
-    `?a=clusters=300;basis=demand;v=${VERSION}&b=name=R%2526D%253B+50%2525+%252B+x;clusters=300;layout=multi;basis=demand;v=${VERSION}&c=basis=demand;v=${VERSION}`
+    `?a=clusters=300;basis=demand;v=${CURRENT_DEFAULTS_VERSION}&b=name=R%2526D%253B+50%2525+%252B+x;clusters=300;layout=multi;basis=demand;v=${CURRENT_DEFAULTS_VERSION}&c=basis=demand;v=${CURRENT_DEFAULTS_VERSION}`
   );
   expect(formatComparison({scenarios: [{clusters: 300}], pick: 0, reason: "Cheap & calm"}, catalog)).toBe(
-    `?a=clusters=300;basis=demand;v=${VERSION}&pick=a&reason=Cheap+%26+calm`
+    `?a=clusters=300;basis=demand;v=${CURRENT_DEFAULTS_VERSION}&pick=a&reason=Cheap+%26+calm`
   );
 });
 
@@ -34,8 +34,8 @@ test("parseComparison(formatComparison(comparison)) is the comparison, for every
     fc.property(comparisons, (comparison) => {
       const {comparison: back, problems} = read(formatComparison(comparison, catalog));
       expect([problems, back.pick, back.reason]).toEqual([[], comparison.pick, comparison.reason]);
-      expect(back.scenarios.map((input) => changedFields(input, catalog))).toEqual(
-        comparison.scenarios.map((input) => changedFields(input, catalog))
+      expect(back.scenarios.map((input) => pickNonDefaultFields(input, catalog))).toEqual(
+        comparison.scenarios.map((input) => pickNonDefaultFields(input, catalog))
       );
     }),
     {numRuns: tries(60)}

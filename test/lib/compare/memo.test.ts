@@ -1,9 +1,9 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {layoutsToDecide} from "../../../src/lib/compare/compare.js";
-import {letters} from "../../../src/lib/compare/comparison.js";
-import {memo, recommendation} from "../../../src/lib/compare/memo.js";
-import {outgrownRow} from "../../../src/lib/compare/option-rows.js";
+import {shortlistLayouts} from "../../../src/lib/compare/compare.js";
+import {comparisonLetters} from "../../../src/lib/compare/comparison.js";
+import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
+import {buildOutgrownRow} from "../../../src/lib/compare/option-rows.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatUsd} from "../../../src/lib/text/format.js";
@@ -25,17 +25,19 @@ const optionOf = (letter: string, input: ScenarioInput, by = priced) => ({
 const inCloud = {...one, priceBook: "aws"} as const;
 const several = {...three, ...inCloud, name: ""};
 const memoOf = (inputs: readonly ScenarioInput[], selected = 0) => {
-  const options = inputs.map((input, index) => optionOf(letters[index] ?? "", input, input.priceBook ? cloud : priced));
-  return memo(options, priced, today, selected);
+  const options = inputs.map((input, index) =>
+    optionOf(comparisonLetters[index] ?? "", input, input.priceBook ? cloud : priced)
+  );
+  return buildDecisionMemo(options, priced, today, selected);
 };
 const summaryOf = (inputs: readonly ScenarioInput[], selected = 0) => {
   const {options, fleet} = memoOf(inputs, selected);
-  return recommendation(options, fleet, priced, selected);
+  return summarizeSelectedOption(options, fleet, priced, selected);
 };
 
 describe("recommendation", () => {
   // On demand nothing is prepaid, so the TCO is the sum of the monthly costs.
-  const [cheaper = 0, costlier = 0] = memoOf([inCloud, several]).options.map(({years}) =>
+  const [cheaper = 0, costlier = 0] = memoOf([inCloud, several]).options.map(({forecast: years}) =>
     Math.round(sum(years.months.slice(0, -1), ({plan}) => plan.cost?.month.plan))
   );
 
@@ -70,7 +72,7 @@ describe("recommendation", () => {
   });
 
   test("says so if there are no options", () => {
-    expect(recommendation([], "", priced)).toBe("There are no options to compare yet.");
+    expect(summarizeSelectedOption([], "", priced)).toBe("There are no options to compare yet.");
   });
 });
 
@@ -97,19 +99,19 @@ describe("memo", () => {
 
 test("layoutsToDecide(input) has the plan as it is, and at most two layouts that are better in something", () => {
   const layoutsFor = (input: ScenarioInput) =>
-    layoutsToDecide(input, cloud).map((each) => plan(each, cloud).management.layout);
+    shortlistLayouts(input, cloud).map((each) => plan(each, cloud).management.layout);
   const regions = ["us", "eu"].map((name) => ({name, share: 0.5}));
   expect(layoutsFor({clusters: 300})).toEqual(["single", "multi"]);
   expect(layoutsFor({clusters: 300, regions})).toEqual(["single", "regional"]); // several in one region need as much
   expect(layoutsFor({clusters: 300, regions, provider: "aws"})).toEqual(["single", "multi", "regional"]); // Europe is dearer
   expect(layoutsFor({clusters: 300, regions, layout: "hierarchical"})).toEqual(["hierarchical", "regional", "single"]); // regional has no global layer
   expect(layoutsFor({clusters: 1_800, machines: 45_000, regions})).not.toContain("single"); // which is over its limits
-  expect(layoutsToDecide({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual(["Q3", "Q3, Centralized"]);
+  expect(shortlistLayouts({clusters: 300, name: "Q3"}, cloud).map(({name}) => name)).toEqual(["Q3", "Q3, Centralized"]);
 });
 
 test("outgrownRow(options) promises a next management cluster only where one comes", () => {
   const rowOf = (...inputs: ScenarioInput[]) => {
-    const {name, values} = outgrownRow(memoOf(inputs).options);
+    const {name, values} = buildOutgrownRow(memoOf(inputs).options);
     return [name, ...values];
   };
   // 20 machines a cluster: the 10,001st machine of a Prism Central comes with cluster 501

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {arrangeOptions, type Candidates, nameOptions} from "../../../src/lib/compare/options.js";
+import {arrangeMemoOptions, type MemoCandidates, nameMemoOptions} from "../../../src/lib/compare/options.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
@@ -12,8 +12,8 @@ const baseline = {clusters: 350};
 const saved = (clusters: number): ScenarioInput => ({clusters, start: "2026-12-01"});
 
 describe("arrangeOptions", () => {
-  const arrange = (candidates: Candidates) => {
-    const {inputs, selected, omitted} = arrangeOptions(candidates, catalog, today);
+  const arrange = (candidates: MemoCandidates) => {
+    const {inputs, selected, omitted} = arrangeMemoOptions(candidates, catalog, today);
     return {clusters: inputs.map(({clusters}) => clusters), selected, omitted};
   };
 
@@ -60,7 +60,7 @@ describe("arrangeOptions", () => {
 
   test("applies the page's growth to an older link's alternative, but not to a saved scenario", () => {
     const current = {clusters: 350, horizon: 60};
-    const {inputs} = arrangeOptions(
+    const {inputs} = arrangeMemoOptions(
       {baseline: current, alternatives: [{clusters: 10}, saved(20)], current},
       catalog,
       today
@@ -71,7 +71,7 @@ describe("arrangeOptions", () => {
 
 describe("nameOptions", () => {
   const names = (...inputs: ScenarioInput[]) =>
-    nameOptions(
+    nameMemoOptions(
       inputs.map((input) => plan(input, catalog)),
       catalog
     );

@@ -1,25 +1,25 @@
 import {expect, test} from "vitest";
 import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
-import {cloudCost} from "../../../src/lib/cost/cloud.js";
+import {priceCloudResources} from "../../../src/lib/cost/cloud.js";
 import type {CostLine} from "../../../src/lib/cost/cost.js";
 import type {CostablePlan} from "../../../src/lib/cost/pricing.js";
 import type {Range} from "../../../src/lib/engine/estimates.js";
-import {toCents} from "../../../src/lib/engine/formula-compiler.js";
+import {roundToCents} from "../../../src/lib/engine/formula-compiler.js";
 import {type Evaluated, evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import type {BillLine} from "../../../src/lib/model/bill.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {presets} from "../../../src/lib/scenario/scenario.js";
+import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {aws} from "../../price-books.js";
 
 const costOf = (payable: Evaluated<CostablePlan>, book: PriceBook) =>
-  evaluateAsNumbers(() => cloudCost(payable, {book, scenario: payable.scenario, catalog}));
+  evaluateAsNumbers(() => priceCloudResources(payable, {book, scenario: payable.scenario, catalog}));
 const planned = (input: ScenarioInput, book: PriceBook) => plan({...input, priceBook: book.id}, catalog);
 const cost = (input: ScenarioInput, book: PriceBook) => costOf(planned(input, book), book);
 const same = (value: number): Range => ({low: value, plan: value, high: value});
 const sum = (lines: readonly CostLine[], bound: keyof Range = "plan") =>
-  toCents(lines.reduce((total, {month}) => total + month[bound], 0));
+  roundToCents(lines.reduce((total, {month}) => total + month[bound], 0));
 
 /** A line of the bill: one node of 16 vCPU and 64 GiB without a disk, unless told otherwise. */
 const billLine = (line: Partial<BillLine>): BillLine => ({
@@ -103,7 +103,7 @@ test("cloudCost() buys a lower bound as the higher one where that is cheaper, as
 });
 
 test("cloudCost() pays a fee for each managed control plane in place of its nodes", () => {
-  const regional = presets.find(({id}) => id === "regional")?.input ?? {};
+  const regional = scenarioPresets.find(({id}) => id === "regional")?.input ?? {};
   const {lines} = cost({...regional, basis: "guide", managedControlPlane: true}, aws);
   const fees = lines.filter(({kind}) => kind === "fee");
   expect(fees.map(({id}) => id)).toEqual([

@@ -1,17 +1,17 @@
 import {csvParse, csvParseRows} from "d3";
 import {expect, test} from "vitest";
-import {readData} from "../../../src/data/read-data.js";
-import {priceBooks, smallestInputs} from "../../../src/lib/catalog/price-books.js";
+import {readDataFile} from "../../../src/data/read-data.js";
+import {priceBookIds, costInputMinimums} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
-import {formatPriceBook, parsePriceBook, priceDoubts} from "../../../src/lib/cost/custom-price-book.js";
+import {formatPriceBook, parseCustomPriceBook, findSuspiciousPrices} from "../../../src/lib/cost/custom-price-book.js";
 import {hostBook} from "../../fixtures/host-book.js";
 
-const books = await Promise.all(priceBooks.map((id) => loadPriceBook(id, readData)));
+const books = await Promise.all(priceBookIds.map((id) => loadPriceBook(id, readDataFile)));
 const [onprem, aws] = books as [(typeof books)[0], (typeof books)[0]];
 
 const HEADER = "id,region,item,term,usd,unit,vcpu,memory_gib,continent,latitude,longitude\n";
 const NEW_ROW = "aws/lab-1/x9.large/on-demand,lab-1,x9.large,on-demand,0.5,USD/h,16,128,europe,52,4.5\n";
-const parse = (...lines: string[]) => parsePriceBook(lines.join("\n"), aws);
+const parse = (...lines: string[]) => parseCustomPriceBook(lines.join("\n"), aws);
 const price = (book: typeof aws, id: string) => [...book.instances, ...book.services].find((row) => row.id === id);
 
 test("formatPriceBook(book) writes a row for each price and input, with the instance's size and the region's place", () => {
@@ -39,7 +39,7 @@ test("formatPriceBook(book) writes a row for each price and input, with the inst
 
 test("parsePriceBook(formatPriceBook(book), book) gives the book again, for each book", () => {
   for (const book of books) {
-    const {own, version, ...read} = parsePriceBook(formatPriceBook(book), book, {name: "mine"});
+    const {own, version, ...read} = parseCustomPriceBook(formatPriceBook(book), book, {name: "mine"});
     expect({own: "", version: book.version, ...read}).toEqual(book);
     expect(own).toBe("mine");
     expect(version).toMatch(new RegExp(`^${book.version}\\+[0-9a-f]{8}$`));
@@ -65,7 +65,7 @@ test("parsePriceBook(text, base) changes prices by their ids and leaves the othe
 });
 
 test("parsePriceBook(text, base) changes inputs by likely, and takes it for low and high where they are empty", () => {
-  const book = parsePriceBook(
+  const book = parseCustomPriceBook(
     "id,usd,likely,low,high\nonprem/pue,,1.2,,\ntraffic/queried-share,,0.1,0.05,0.3\n",
     onprem
   );
@@ -79,7 +79,7 @@ test("parsePriceBook(text, base) changes inputs by likely, and takes it for low 
 });
 
 test("parsePriceBook(text, base) adds instances and regions, each described once", () => {
-  const book = parsePriceBook(
+  const book = parseCustomPriceBook(
     `${HEADER}${NEW_ROW}aws/lab-1/x9.large/3yr,lab-1,x9.large,3yr,0.2,USD/h,,,,,\naws/lab-1/gp3/capacity,lab-1,gp3/capacity,,0.09,USD/GiB-month,,,,,\n`,
     aws
   );
@@ -121,14 +121,14 @@ test("parsePriceBook(text, base) names row and column of wrong cells", () => {
 });
 
 test("parsePriceBook(text, base) refuses 0 for what is divided by", () => {
-  const read = (row: string) => () => parsePriceBook(`id,usd,low,likely,high\n${row}`, onprem);
+  const read = (row: string) => () => parseCustomPriceBook(`id,usd,low,likely,high\n${row}`, onprem);
   expect(read("onprem/overcommit,,,0,")).toThrowErrorMatchingInlineSnapshot(
     `[Error: row 2, column likely: must be a number of at least 0.1, got 0]`
   );
   expect(read("onprem/amortisation-months,,0,36,60")).toThrowErrorMatchingInlineSnapshot(
     `[Error: row 2, column low: must be a number of at least 1, got 0]`
   );
-  for (const [id, least] of Object.entries(smallestInputs)) expect(read(`${id},,,${least},`)).not.toThrow();
+  for (const [id, least] of Object.entries(costInputMinimums)) expect(read(`${id},,,${least},`)).not.toThrow();
 });
 
 test("parsePriceBook(text, base) reads numbers by what the whole table shows, and asks where nothing does", () => {
@@ -172,7 +172,7 @@ test("parsePriceBook(a whole book as Excel saves it) is that book, in English an
       .replace(/^20(\d\d)-(\d\d)$/, (_, year, month) => `${monthsInGerman[Number(month) - 1]} ${year}`);
   for (const book of books)
     for (const text of [savedByExcel(book, ",", english), savedByExcel(book, ";", german)]) {
-      const {own: _, version: __, ...read} = parsePriceBook(text, book);
+      const {own: _, version: __, ...read} = parseCustomPriceBook(text, book);
       expect({own: "", version: book.version, ...read}).toEqual(book);
     }
 });
@@ -180,7 +180,9 @@ test("parsePriceBook(a whole book as Excel saves it) is that book, in English an
 test("priceDoubts(book, changed, shipped) names prices that are a hundred times off, and no others", () => {
   const shipped = hostBook(); // a server for 43,750 and a kWh for 0.146
   const doubts = (row: string, changed = {}) =>
-    Object.fromEntries(priceDoubts(parsePriceBook(`id,likely,low,high\n${row}`, shipped), changed, shipped));
+    Object.fromEntries(
+      findSuspiciousPrices(parseCustomPriceBook(`id,likely,low,high\n${row}`, shipped), changed, shipped)
+    );
   expect(doubts("onprem/server-usd,43.75,,")).toEqual({
     "onprem/server-usd": "onprem/server-usd: 43.75 is 1,000× lower than Headroom's 43,750"
   });
@@ -197,6 +199,6 @@ test("priceDoubts(book, changed, shipped) names prices that are a hundred times 
 });
 
 test("parsePriceBook(text, base) takes two columns for an input too, and words in any letter case", () => {
-  const book = parsePriceBook("id,usd,confidence\nonprem/server-usd,41355,MEDIUM", onprem);
+  const book = parseCustomPriceBook("id,usd,confidence\nonprem/server-usd,41355,MEDIUM", onprem);
   expect(book.host.find(({id}) => id === "onprem/server-usd")).toMatchObject({likely: 41_355, confidence: "medium"});
 });

@@ -1,13 +1,13 @@
 import {expect, test} from "vitest";
-import {checkExistingHostFit, ownHostsWords} from "../../../src/lib/cost/existing-hosts.js";
+import {checkExistingHostFit, describeExistingHostFit} from "../../../src/lib/cost/existing-hosts.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {answerOf} from "../../../src/lib/growth/headline.js";
+import {buildForecastVerdict} from "../../../src/lib/growth/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
 import {checkScenario} from "../../../src/lib/scenario/file.js";
-import {formatLink, parseLink, typedText} from "../../../src/lib/scenario/link.js";
-import {parseField} from "../../../src/lib/scenario/parse.js";
+import {formatLink, parseLink, formatFieldForInput} from "../../../src/lib/scenario/link.js";
+import {parseFieldText} from "../../../src/lib/scenario/parse.js";
 import {onprem} from "../../priced.js";
 
 const judged = (ownHosts: NonNullable<ScenarioInput["ownHosts"]>) =>
@@ -32,7 +32,7 @@ test("ownHostsOf(plan) says what the hosts lack: a third one for three members o
   const small = (ownHosts: NonNullable<ScenarioInput["ownHosts"]>, more: ScenarioInput = {}) => {
     const planned = plan({clusters: 8, provider: "vsphere", ownHosts, ...more}, onprem);
     const own = checkExistingHostFit(planned, onprem);
-    return own && ownHostsWords(own, onprem);
+    return own && describeExistingHostFit(own, onprem);
   };
   // 12 vCPU on 2 × 8 cores that storage and hypervisor leave, but no two of three members on one host
   expect(small({hosts: 2, cores: 16, memoryGiB: 128})).toBe(
@@ -64,7 +64,7 @@ test("ownHostsOf(plan) counts the object storage that the hosts carry, by hand",
 });
 
 test("the hosts one has are read as one says them, and as links have them", () => {
-  const read = (text: string) => parseField(fields.ownHosts, text);
+  const read = (text: string) => parseFieldText(fields.ownHosts, text);
   const four = {value: {hosts: 4, cores: 64, memoryGiB: 512, usedPercent: 60}};
   for (const text of [
     "4 x 64 cores, 512 GiB, 60 % used",
@@ -84,7 +84,7 @@ test("hosts of several sizes are typed with the one after the other, and come ba
   const ownHosts = {hosts: 3, cores: 64, memoryGiB: 1024, hosts2: 1, cores2: 24, memoryGiB2: 256};
   for (const mark of [";", ",", " +", " and"])
     expect(typed(`3 x 64 cores, 1024 GiB${mark} 1 x 24 cores, 256 GiB`), mark).toEqual(ownHosts);
-  expect(typed(typedText("ownHosts", {ownHosts}))).toEqual(ownHosts);
+  expect(typed(formatFieldForInput("ownHosts", {ownHosts}))).toEqual(ownHosts);
   expect(parseLink(formatLink({ownHosts}, onprem), onprem).input.ownHosts).toEqual(ownHosts);
   expect(() => typed("4 x 2 x 32 cores")).toThrow(
     "must specify the same properties for every host size, but size 1 is missing cores"
@@ -117,7 +117,7 @@ test.each([
 test("who buys hosts for workload clusters reads in the answer that their machines are not counted", () => {
   const fleet = {clusters: 15, machines: 90, provider: "openstack", platform: "cluster-api"} as const;
   const ownHosts = typed("3 x 96 cores, 512 GiB, 94 % used");
-  const {heading, lead} = answerOf(forecastGrowth({...fleet, ownHosts}, onprem, "2026-12-26"));
+  const {heading, lead} = buildForecastVerdict(forecastGrowth({...fleet, ownHosts}, onprem, "2026-12-26"));
   expect(`${heading} ${lead}`).toMatch(
     /does not fit on your existing hosts.*New workload machines need additional host capacity/
   );

@@ -1,14 +1,14 @@
 import {sum} from "d3-array";
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {readData} from "../../../src/data/read-data.js";
-import {type PriceBook, smallestInputs} from "../../../src/lib/catalog/price-books.js";
+import {readDataFile} from "../../../src/data/read-data.js";
+import {type PriceBook, costInputMinimums} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
-import {allocateHosts, hostsUsed, largestRemainder} from "../../../src/lib/cost/cost.js";
-import {type HostSize, packHosts, type Vm} from "../../../src/lib/cost/host-packing.js";
-import {hostCost} from "../../../src/lib/cost/hosts.js";
-import type {CostLineValues, Pricing} from "../../../src/lib/cost/pricing.js";
-import {eachBound} from "../../../src/lib/engine/estimates.js";
+import {allocateServerCosts, computeServerUsageCost, splitByLargestRemainder} from "../../../src/lib/cost/cost.js";
+import {type HostResources, packVmsOntoHosts, type VmGroup} from "../../../src/lib/cost/host-packing.js";
+import {priceNewServers} from "../../../src/lib/cost/hosts.js";
+import type {CostLineValues, PricingContext} from "../../../src/lib/cost/pricing.js";
+import {buildRange} from "../../../src/lib/engine/estimates.js";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import type {BillLine} from "../../../src/lib/model/bill.js";
 import {type Plan, type PlanValues, plan} from "../../../src/lib/plan/plan.js";
@@ -18,15 +18,15 @@ import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const onprem = await loadPriceBook("onprem", readData);
+const onprem = await loadPriceBook("onprem", readDataFile);
 
-function pricingOf(planned: Pick<PlanValues, "scenario">, book: PriceBook): Pricing {
+function pricingOf(planned: Pick<PlanValues, "scenario">, book: PriceBook): PricingContext {
   return {book, scenario: planned.scenario, catalog};
 }
 
 function costOf(input: ScenarioInput, book = onprem) {
   const planned = plan({hosts: "new", ...input}, catalog);
-  return evaluateAsNumbers(() => hostCost(planned, pricingOf(planned, book)));
+  return evaluateAsNumbers(() => priceNewServers(planned, pricingOf(planned, book)));
 }
 
 type Sizes = Pick<BillLine, "id" | "role"> & {
@@ -40,7 +40,7 @@ type Sizes = Pick<BillLine, "id" | "role"> & {
 
 /** A line of a bill with the same figures at both ends. */
 function line({id, role, count, vcpu, memoryGiB, storageGB, region = "region-1", iops}: Sizes): BillLine {
-  const same = (value: number) => eachBound(() => value);
+  const same = (value: number) => buildRange(() => value);
   return {
     id,
     region,
@@ -72,7 +72,7 @@ const small = [
 ];
 
 const priced = (planned: Plan, book: PriceBook = hostBook()) =>
-  evaluateAsNumbers(() => hostCost(planned, pricingOf(planned, book)));
+  evaluateAsNumbers(() => priceNewServers(planned, pricingOf(planned, book)));
 
 const lineOf = <Line extends CostLineValues>(lines: readonly Line[], id: string) => {
   const found = lines.find((candidate) => candidate.id === id);
@@ -80,9 +80,9 @@ const lineOf = <Line extends CostLineValues>(lines: readonly Line[], id: string)
   return found;
 };
 
-const host: HostSize = {cores: 60, memoryGiB: 256, diskGB: 4_000, drivesGB: 0, iops: 100_000};
+const host: HostResources = {cores: 60, memoryGiB: 256, diskGB: 4_000, drivesGB: 0, iops: 100_000};
 
-const machine = (vm: Partial<Vm>): Vm => ({
+const machine = (vm: Partial<VmGroup>): VmGroup => ({
   id: "a",
   group: null,
   count: 1,
@@ -109,14 +109,19 @@ const machines = fc
   )
   .map((list) =>
     list.map(
-      ({grouped, ...vm}, index): Vm => ({...vm, drivesGB: 0, id: `vm${index}`, group: grouped ? `g${index % 7}` : null})
+      ({grouped, ...vm}, index): VmGroup => ({
+        ...vm,
+        drivesGB: 0,
+        id: `vm${index}`,
+        group: grouped ? `g${index % 7}` : null
+      })
     )
   );
 
 test("packHosts() places every machine, within the cores and memory of each host", () => {
   fc.assert(
     fc.property(machines, (vms) => {
-      const {rooms, hosts} = packHosts(vms, host);
+      const {rooms, hosts} = packVmsOntoHosts(vms, host);
       expect(sum(rooms, (room) => room.hosts)).toBe(hosts);
       const placedOf = (id: string) =>
         sum(rooms, (room) => room.hosts * sum(room.machines, ({vm, each}) => (vm.id === id ? each : 0)));
@@ -131,7 +136,7 @@ test("packHosts() places every machine, within the cores and memory of each host
 test("packHosts() never puts two machines of a group on one host", () => {
   fc.assert(
     fc.property(machines, (vms) => {
-      for (const {machines} of packHosts(vms, host).rooms) {
+      for (const {machines} of packVmsOntoHosts(vms, host).rooms) {
         const groups = machines.flatMap(({vm, each}) => (vm.group === null ? [] : Array(each).fill(vm.group)));
         expect(new Set(groups).size).toBe(groups.length);
       }
@@ -141,16 +146,16 @@ test("packHosts() never puts two machines of a group on one host", () => {
 
 test("packHosts() packs ten million machines as quickly as ten", () => {
   // four of 15 cores fill a host of 60
-  const {hosts, gaps} = packHosts([machine({count: 10_000_000, cores: 15})], host);
+  const {hosts, gaps} = packVmsOntoHosts([machine({count: 10_000_000, cores: 15})], host);
   expect({hosts, gaps}).toEqual({hosts: 2_500_000, gaps: 0});
 });
 
 test("packHosts() ends for any numbers: with hosts, or by naming the machines that none carries", () => {
   const odd = fc.constantFrom(0, 1e-12, 0.5, 7, 61, 1e9, 1e300, Number.POSITIVE_INFINITY, Number.NaN);
   const vms = fc.array(fc.record({count: odd, cores: odd, memoryGiB: odd, group: fc.constantFrom(null, "etcd")}));
-  const outcome = (given: Partial<Vm>[], cores: number) => {
+  const outcome = (given: Partial<VmGroup>[], cores: number) => {
     try {
-      return `${packHosts(given.map(machine), {...host, cores}).hosts} hosts`;
+      return `${packVmsOntoHosts(given.map(machine), {...host, cores}).hosts} hosts`;
     } catch (error) {
       return String(error);
     }
@@ -165,7 +170,7 @@ test("packHosts() ends for any numbers: with hosts, or by naming the machines th
 });
 
 test("an input below its least is refused by name, also where nobody has checked the scenario", () => {
-  for (const [id, least] of Object.entries(smallestInputs))
+  for (const [id, least] of Object.entries(costInputMinimums))
     expect(() => plan({prices: {[id]: 0}}, {...catalog, prices: onprem})).toThrow(
       `"${id}" must be at least ${least}, got 0`
     );
@@ -174,7 +179,7 @@ test("an input below its least is refused by name, also where nobody has checked
 test("packHosts() never takes fewer hosts than the sums and the largest group ask for, nor many more", () => {
   fc.assert(
     fc.property(machines, (vms) => {
-      const {hosts, needs, gaps, reason} = packHosts(vms, host);
+      const {hosts, needs, gaps, reason} = packVmsOntoHosts(vms, host);
       const all = (key: "cores" | "memoryGiB" | "diskGB" | "iops") => sum(vms, (vm) => vm.count * vm[key]);
       const groups = new Map<string, number>();
       for (const {group, count} of vms) if (group) groups.set(group, (groups.get(group) ?? 0) + count);
@@ -195,7 +200,7 @@ test("packHosts() never takes fewer hosts than the sums and the largest group as
 });
 
 test("packHosts() names what decides: CPU, memory, disk or anti-affinity, in this order where they ask for the same", () => {
-  const reasonOf = (vm: Partial<Vm>) => packHosts([machine(vm)], host).reason;
+  const reasonOf = (vm: Partial<VmGroup>) => packVmsOntoHosts([machine(vm)], host).reason;
   expect(reasonOf({count: 7, cores: 30})).toBe("cpu");
   expect(reasonOf({count: 7, memoryGiB: 128})).toBe("memory");
   expect(reasonOf({count: 7, diskGB: 2_000})).toBe("disk");
@@ -206,9 +211,9 @@ test("packHosts() names what decides: CPU, memory, disk or anti-affinity, in thi
 });
 
 test("packHosts() counts the hosts that gaps cost: three machines of 60 % of a host take three", () => {
-  expect(packHosts([machine({count: 3, cores: 36})], host)).toMatchObject({hosts: 3, gaps: 1, reason: "cpu"});
+  expect(packVmsOntoHosts([machine({count: 3, cores: 36})], host)).toMatchObject({hosts: 3, gaps: 1, reason: "cpu"});
   const full = [machine({id: "a", count: 2, cores: 36}), machine({id: "b", count: 2, cores: 24})];
-  expect(packHosts(full, host)).toMatchObject({hosts: 2, gaps: 0});
+  expect(packVmsOntoHosts(full, host)).toMatchObject({hosts: 2, gaps: 0});
 });
 
 test("packHosts() puts together what uses up cores and memory alike, where large ones first would leave gaps", () => {
@@ -218,7 +223,10 @@ test("packHosts() puts together what uses up cores and memory alike, where large
     machine({id: `${id}-platform`, count: 11, cores: 15, memoryGiB: 121})
   ]);
   // 1,065 cores are 8.9 hosts of 120; six platform nodes alone fill the memory of a host and leave 30 cores
-  expect(packHosts(vms, {...host, cores: 120, memoryGiB: 728})).toMatchObject({needs: {cpu: 9, memory: 9}, gaps: 1});
+  expect(packVmsOntoHosts(vms, {...host, cores: 120, memoryGiB: 728})).toMatchObject({
+    needs: {cpu: 9, memory: 9},
+    gaps: 1
+  });
 });
 
 test("packHosts() spreads machines where that saves a host, so that smaller ones take no more hosts than larger ones", () => {
@@ -227,8 +235,8 @@ test("packHosts() spreads machines where that saves a host, so that smaller ones
     machine({id: "cp", group: "cp", count: 3, cores: 20, memoryGiB: 80})
   ];
   // two workers of half a host leave no room for a control plane, which stands apart from the others
-  expect(packHosts(workers(30, 128), host)).toMatchObject({hosts: 3, gaps: 0});
-  expect(packHosts(workers(40, 170), host)).toMatchObject({hosts: 3, gaps: 0});
+  expect(packVmsOntoHosts(workers(30, 128), host)).toMatchObject({hosts: 3, gaps: 0});
+  expect(packVmsOntoHosts(workers(40, 170), host)).toMatchObject({hosts: 3, gaps: 0});
 });
 
 test("hostCost() comes to the figures worked out by hand", () => {
@@ -242,7 +250,10 @@ test("hostCost() comes to the figures worked out by hand", () => {
   expect(hosts[0]?.needs).toEqual({cpu: 1, memory: 1, disk: 1, "anti-affinity": 3});
   // 352 of 3 × 728 GiB is more than 56 of 3 × 120 cores, and that part of the 5,601.53 USD below
   expect(hosts[0]?.used).toBeCloseTo(352 / (3 * 728), 9);
-  expect(hostsUsed({hosts, lines})).toEqual({part: expect.closeTo(0.161_172, 6), month: expect.closeTo(902.81, 2)});
+  expect(computeServerUsageCost({hosts, lines})).toEqual({
+    part: expect.closeTo(0.161_172, 6),
+    month: expect.closeTo(902.81, 2)
+  });
   expect(hosts[0]?.watts).toBeCloseTo(3_522.56, 2);
   expect(hosts[0]?.wattsWithPue).toBeCloseTo(5_424.74, 2);
   expect(lines.map(({id, unit, month}) => [id, unit, month.plan])).toEqual([
@@ -267,7 +278,7 @@ test("hostCost() takes the power of the worked host: 881 W, 990 kWh and 145 USD 
 function objects(tb: number): BillLine {
   const none = {count: 0, vcpu: 0, memoryGiB: 0, storageGB: 0};
   const stored = line({id: "object-storage", role: "object-storage", region: "global", ...none});
-  return {...stored, instances: 1, objectTB: eachBound(() => tb)};
+  return {...stored, instances: 1, objectTB: buildRange(() => tb)};
 }
 
 test("hostCost() has object storage on the flash of the hosts where it fits, and else on hard drives of some of them", () => {
@@ -314,15 +325,15 @@ test("hostCost() keeps its bounds in order, its reserve whole, and no amount neg
 });
 
 test("largestRemainder() splits cents so that they add up, ties to the earlier", () => {
-  expect(largestRemainder(100, [1, 1, 1])).toEqual([34, 33, 33]);
-  expect(largestRemainder(10, [0, 3, 1])).toEqual([0, 8, 2]);
-  expect(largestRemainder(0, [1, 2])).toEqual([0, 0]);
+  expect(splitByLargestRemainder(100, [1, 1, 1])).toEqual([34, 33, 33]);
+  expect(splitByLargestRemainder(10, [0, 3, 1])).toEqual([0, 8, 2]);
+  expect(splitByLargestRemainder(0, [1, 2])).toEqual([0, 0]);
   fc.assert(
     fc.property(
       fc.nat(1e9),
       fc.array(fc.double({min: 0.001, max: 1e6, noNaN: true}), {minLength: 1, maxLength: 40}),
       (whole, weights) => {
-        const parts = largestRemainder(whole, weights);
+        const parts = splitByLargestRemainder(whole, weights);
         const total = weights.reduce((a, b) => a + b, 0);
         expect(parts.reduce((a, b) => a + b, 0)).toBe(whole);
         parts.forEach((part, index) => {
@@ -337,7 +348,7 @@ test("allocateHosts() splits what hosts cost by vCPU, memory and disk, to the ce
   const planned = planOf(...small);
   const pricing = pricingOf(planned, hostBook());
   // 24 × 0.031611 + 96 × 0.004237 + 600 × 0.0000548 = 1.198296 of 4.415672 parts of 5,601.53 USD
-  const shares = evaluateAsNumbers(() => allocateHosts(planned, hostCost(planned, pricing), pricing));
+  const shares = evaluateAsNumbers(() => allocateServerCosts(planned, priceNewServers(planned, pricing), pricing));
   expect(shares.map(({line, month}) => [line.id, month.plan])).toEqual([
     ["mc1-control-plane", 1_520.11],
     ["mc1-platform", 4_081.42]

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
-import type {ShapeRow, VolumeRow} from "../../../src/lib/catalog/price-schemas.js";
-import {commitments} from "../../../src/lib/catalog/vocabulary.js";
+import type {InstanceTypeRow, VolumeTypeRow} from "../../../src/lib/catalog/price-schemas.js";
+import {commitmentTerms} from "../../../src/lib/catalog/vocabulary.js";
 import {
-  type Candidate,
-  fitLine,
-  type Market,
-  marketOf,
-  type Need,
-  volumeCost
+  type InstanceCandidate,
+  findCheapestInstance,
+  type InstanceMarket,
+  getInstanceMarket,
+  type InstanceRequirements,
+  computeVolumeMonthlyCost
 } from "../../../src/lib/cost/instances.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
@@ -17,7 +17,7 @@ import {catalog} from "../../library.js";
 import {aws, azure, clouds, gcp} from "../../price-books.js";
 import {tries} from "../../tries.js";
 
-const small: Need = {
+const small: InstanceRequirements = {
   vcpu: 4,
   memoryGiB: 16,
   storageGB: 0,
@@ -29,21 +29,23 @@ const small: Need = {
   divisible: false
 };
 const market = (book: PriceBook, region: string, input: ScenarioInput = {}) =>
-  marketOf(book, region, completeScenario({...input, priceBook: book.id}, catalog));
-const fitted = (need: Partial<Need>, where: Market) => fitLine({...small, ...need}, where);
-const chosen = (need: Partial<Need>, where: Market): Candidate => {
+  getInstanceMarket(book, region, completeScenario({...input, priceBook: book.id}, catalog));
+const fitted = (need: Partial<InstanceRequirements>, where: InstanceMarket) =>
+  findCheapestInstance({...small, ...need}, where);
+const chosen = (need: Partial<InstanceRequirements>, where: InstanceMarket): InstanceCandidate => {
   const found = fitted(need, where).chosen;
   if (!found) throw new Error("nothing fits");
   return found;
 };
-const reasons = (need: Partial<Need>, where: Market) => fitted(need, where).rejected.map(({reason}) => reason);
+const reasons = (need: Partial<InstanceRequirements>, where: InstanceMarket) =>
+  fitted(need, where).rejected.map(({reason}) => reason);
 const virginia = market(aws, "us-east-1");
 /** A book with some of its instances only. */
 const only = (book: PriceBook, ...instances: string[]): PriceBook => ({
   ...book,
   shapes: book.shapes.filter(({instance}) => instances.includes(instance))
 });
-const volumeIn = (where: Market, name: string) => {
+const volumeIn = (where: InstanceMarket, name: string) => {
   const found = where.volumes.find((volume) => volume.name === name);
   if (!found) throw new Error(`${name} has no price`);
   return found;
@@ -64,9 +66,9 @@ test("fitLine() takes the cheapest instance and disk for a month of 730 hours", 
 
 test("volumeCost() prices capacity, and IOPS above what is included, tier by tier", () => {
   const gp3 = volumeIn(virginia, "gp3");
-  expect([0, 3_000, 5_000].map((iops) => volumeCost(gp3, 500, iops))).toEqual([40, 40, 50]);
+  expect([0, 3_000, 5_000].map((iops) => computeVolumeMonthlyCost(gp3, 500, iops))).toEqual([40, 40, 50]);
   const io2 = 0.125 * 100 + 0.065 * 32_000 + 0.046 * 32_000 + 0.032 * 6_000;
-  expect(volumeCost(volumeIn(virginia, "io2"), 100, 70_000)).toBeCloseTo(io2, 9);
+  expect(computeVolumeMonthlyCost(volumeIn(virginia, "io2"), 100, 70_000)).toBeCloseTo(io2, 9);
 });
 
 test("fitLine() makes a volume as large as its IOPS ask for", () => {
@@ -170,7 +172,7 @@ test("fitLine() takes the discount of a full month off prices on demand only", (
 
 const withoutLocal = ({shapes}: PriceBook) => shapes.filter(({localDisk}) => localDisk === "");
 
-const needs: fc.Arbitrary<Need> = fc.record({
+const needs: fc.Arbitrary<InstanceRequirements> = fc.record({
   vcpu: fc.integer({min: 1, max: 100}),
   memoryGiB: fc.integer({min: 1, max: 800}),
   storageGB: fc.oneof(fc.constant(0), fc.integer({min: 1, max: 12_000})),
@@ -185,17 +187,22 @@ const places = fc
   .constantFrom(...clouds)
   .chain((book) => fc.tuple(fc.constant(book), fc.constantFrom(...book.regions.map(({region}) => region))));
 const terms = fc.record({
-  commitment: fc.constantFrom(...commitments),
+  commitment: fc.constantFrom(...commitmentTerms),
   architecture: fc.constantFrom("x86" as const, "arm" as const, "any" as const)
 });
 
 /** The cheapest month by the tables alone: every instance with every disk that it takes. */
-function cheapest(need: Need, book: PriceBook, region: string, {commitment, architecture}: ScenarioInput): number {
+function cheapest(
+  need: InstanceRequirements,
+  book: PriceBook,
+  region: string,
+  {commitment, architecture}: ScenarioInput
+): number {
   const rows = [...book.instances, ...book.services];
   const priceOf = (item: string, term: string | null) =>
     rows.filter((row) => [region, "all"].includes(row.region) && row.item === item && row.term === term);
-  const compute = (shape: ShapeRow) => {
-    const asked = commitments.slice(0, commitments.indexOf(commitment ?? "on-demand") + 1).reverse();
+  const compute = (shape: InstanceTypeRow) => {
+    const asked = commitmentTerms.slice(0, commitmentTerms.indexOf(commitment ?? "on-demand") + 1).reverse();
     const row = asked.flatMap((term) => priceOf(shape.instance, term))[0];
     if (!row) return Number.POSITIVE_INFINITY;
     return row.usd * 730 * (row.term === "on-demand" ? 1 - shape.sustainedUse : 1);
@@ -206,7 +213,7 @@ function cheapest(need: Need, book: PriceBook, region: string, {commitment, arch
         sum + usd * Math.max(0, Math.min(quantity, upTo ?? Number.POSITIVE_INFINITY) - above),
       0
     );
-  const disk = (volume: VolumeRow, need: Need) => {
+  const disk = (volume: VolumeTypeRow, need: InstanceRequirements) => {
     const name = volume.id.replace(/^[a-z]+\//, "");
     const iops = need.iops ?? 0;
     const isKnownSlow = need.latencyMs !== null && volume.writeMsHigh !== null && volume.writeMsHigh > need.latencyMs;
@@ -228,7 +235,7 @@ function cheapest(need: Need, book: PriceBook, region: string, {commitment, arch
     if (!priceOf(`${name}/iops`, null).length) return Number.POSITIVE_INFINITY;
     return tiered(`${name}/capacity`, size) + tiered(`${name}/iops`, iops);
   };
-  const priced = (volumes: readonly VolumeRow[], need: Need) =>
+  const priced = (volumes: readonly VolumeTypeRow[], need: InstanceRequirements) =>
     new Map(volumes.map((volume) => [volume.id.replace(/^[a-z]+\//, ""), disk(volume, need)]));
   const bootable = book.volumes.filter(({boots}) => boots);
   const systems = priced(bootable, {...need, storageGB: need.systemGB, iops: null, latencyMs: null});
@@ -258,7 +265,8 @@ function cheapest(need: Need, book: PriceBook, region: string, {commitment, arch
 test("fitLine() chooses the cheapest of all that fit", () => {
   fc.assert(
     fc.property(needs, places, terms, (need, [book, region], on) => {
-      const found = fitLine(need, market(book, region, on)).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
+      const found =
+        findCheapestInstance(need, market(book, region, on)).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
       const least = cheapest(need, book, region, on);
       if (least === Number.POSITIVE_INFINITY) expect(found).toBe(least);
       else expect(found).toBeCloseTo(least, 6);
@@ -267,7 +275,9 @@ test("fitLine() chooses the cheapest of all that fit", () => {
   );
 });
 
-const more: fc.Arbitrary<(need: Need) => Need> = fc.constantFrom<((need: Need) => Need)[]>(
+const more: fc.Arbitrary<(need: InstanceRequirements) => InstanceRequirements> = fc.constantFrom<
+  ((need: InstanceRequirements) => InstanceRequirements)[]
+>(
   (need) => ({...need, vcpu: need.vcpu + 3}),
   (need) => ({...need, memoryGiB: need.memoryGiB * 1.5}),
   (need) => ({...need, storageGB: need.storageGB + 700}),
@@ -277,12 +287,13 @@ const more: fc.Arbitrary<(need: Need) => Need> = fc.constantFrom<((need: Need) =
 );
 
 test("fitLine() never asks less for a larger need, nor for a shorter commitment", () => {
-  const month = (need: Need, where: Market) => fitLine(need, where).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
+  const month = (need: InstanceRequirements, where: InstanceMarket) =>
+    findCheapestInstance(need, where).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
   fc.assert(
     fc.property(needs, more, places, terms, (need, larger, [book, region], on) => {
       const where = market(book, region, on);
       expect(month(larger(need), where)).toBeGreaterThanOrEqual(month(need, where));
-      const [none, one, three] = commitments.map((commitment) =>
+      const [none, one, three] = commitmentTerms.map((commitment) =>
         month(need, market(book, region, {...on, commitment}))
       );
       expect(one).toBeLessThanOrEqual(none ?? 0);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {priceBooks} from "../../../src/lib/catalog/price-books.js";
+import {priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {catalogs} from "../../priced.js";
 import {tries} from "../../tries.js";
@@ -18,7 +18,7 @@ test("a fleet with as many management clusters that asks for no less never costs
       clusters,
       share,
       fc.constantFrom(1, 5, 20, 50),
-      fc.constantFrom(...priceBooks),
+      fc.constantFrom(...priceBookIds),
       (few, more, density, id) => {
         const planned = (clusters: number) =>
           plan({clusters, machines: clusters * density, priceBook: id}, catalogs[id]);

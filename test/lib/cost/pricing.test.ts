@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
 import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
-import {pricePlace} from "../../../src/lib/cost/pricing.js";
+import {mapToPriceRegion} from "../../../src/lib/cost/pricing.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {pricedCatalog} from "../../library.js";
@@ -9,7 +9,7 @@ import {aws, azure, gcp, onprem} from "../../price-books.js";
 const placed = (book: PriceBook, ...names: string[]) =>
   names.map((name) => {
     const [region = "", priceRegion] = name.split("@");
-    const found = pricePlace({name: region, share: 1, ...(priceRegion && {priceRegion})}, book);
+    const found = mapToPriceRegion({name: region, share: 1, ...(priceRegion && {priceRegion})}, book);
     return found && `${found.priceRegion} ${found.origin}`;
   });
 

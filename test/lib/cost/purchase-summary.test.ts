@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import {beforeAll, expect, test} from "vitest";
-import {type PriceBookId, priceBooks} from "../../../src/lib/catalog/price-books.js";
+import {type PriceBookId, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import type {Bought} from "../../../src/lib/cost/purchase-summary.js";
-import {bounds} from "../../../src/lib/engine/estimates.js";
+import type {ProvisionedHardware} from "../../../src/lib/cost/purchase-summary.js";
+import {rangeBounds} from "../../../src/lib/engine/estimates.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {pricedCatalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -14,11 +14,11 @@ import {tries} from "../../tries.js";
 const catalogs = {} as Record<PriceBookId, Catalog>;
 
 beforeAll(async () => {
-  for (const id of priceBooks) catalogs[id] = await pricedCatalog(id);
+  for (const id of priceBookIds) catalogs[id] = await pricedCatalog(id);
 });
 
-function bought(input: ScenarioInput): Plan & {bought: Bought} {
-  const planned = plan(input, catalogs[bookOfScenario(input)]);
+function bought(input: ScenarioInput): Plan & {bought: ProvisionedHardware} {
+  const planned = plan(input, catalogs[resolvePriceBookId(input)]);
   if (!planned.bought) throw new Error("a plan with its price book says what is bought");
   return {...planned, bought: planned.bought};
 }
@@ -30,7 +30,7 @@ test("plan() buys no less of each line than it asks for, for any scenario", () =
       const planned = bought(input);
       for (const {lineId, count, vcpu, memoryGiB, disk} of planned.bought.lines) {
         const asked = planned.bill.find(({id}) => id === lineId);
-        for (const bound of bounds) {
+        for (const bound of rangeBounds) {
           const units = Math.max(asked?.instanceRange?.[bound] ?? asked?.instances ?? 0, asked?.nodes[bound] ?? 0);
           expect(count[bound]).toBeGreaterThanOrEqual(units);
           expect(count[bound] * vcpu[bound] + 1e-6).toBeGreaterThanOrEqual(asked?.total.vcpu[bound] ?? Number.NaN);

@@ -1,20 +1,20 @@
 import {expect, test} from "vitest";
-import {readData} from "../../../src/data/read-data.js";
+import {readDataFile} from "../../../src/data/read-data.js";
 import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
 import type {CostLine} from "../../../src/lib/cost/cost.js";
-import {transferLines} from "../../../src/lib/cost/traffic.js";
-import {bounds} from "../../../src/lib/engine/estimates.js";
+import {priceDataTransfer} from "../../../src/lib/cost/traffic.js";
+import {rangeBounds} from "../../../src/lib/engine/estimates.js";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 
 const [_onprem, aws, _gcp, _azure] = await Promise.all([
-  loadPriceBook("onprem", readData),
-  loadPriceBook("aws", readData),
-  loadPriceBook("gcp", readData),
-  loadPriceBook("azure", readData)
+  loadPriceBook("onprem", readDataFile),
+  loadPriceBook("aws", readDataFile),
+  loadPriceBook("gcp", readDataFile),
+  loadPriceBook("azure", readDataFile)
 ]);
 
 const SECONDS_PER_MONTH = 730 * 3_600;
@@ -33,7 +33,7 @@ const xl: ScenarioInput = {clusters: 1_800, machines: 36_000, regions, layout: "
 
 function transfer(input: ScenarioInput, book: PriceBook) {
   const planned = plan(input, catalog);
-  return evaluateAsNumbers(() => transferLines(planned, {book, scenario: planned.scenario, catalog}));
+  return evaluateAsNumbers(() => priceDataTransfer(planned, {book, scenario: planned.scenario, catalog}));
 }
 
 function lineOf(lines: readonly CostLine[], id: string): CostLine {
@@ -78,7 +78,7 @@ test("transferLines() prices a flow where its sender is, to the cent", () => {
   expect(lineOf(lines, "region2/upload").unitPrice.plan).toBe(0.09);
   expect(lineOf(lines, "region2/sync").unitPrice.plan).toBe(0.02);
   for (const {unitPrice, quantity, month} of lines)
-    for (const bound of bounds) expect(month[bound]).toBeCloseTo(unitPrice[bound] * quantity[bound], 1);
+    for (const bound of rangeBounds) expect(month[bound]).toBeCloseTo(unitPrice[bound] * quantity[bound], 1);
 });
 
 test("transferLines() counts workload clusters that are managed from another region", () => {

@@ -2,9 +2,9 @@ import {expect, test} from "vitest";
 import {
   compileFormula,
   evaluateFormula,
-  nextOdd,
+  roundUpToOdd,
   roundHalfUp,
-  workOutAll
+  evaluateFormulaOnSamples
 } from "../../../src/lib/engine/formula-compiler.js";
 
 const worth = (text: string, ...terms: number[]) => evaluateFormula(compileFormula(text, terms.length), terms);
@@ -60,7 +60,7 @@ test("workOutAll(out, formula, terms, draws) gives in every draw what workOut gi
   ] as const;
   for (const text of ["t0 × t1 + 2 × (3 + t1)", "t0", "t1", "max(2, t0) / t1", "t0 > 2 ? t1 : t0"]) {
     const out = new Float64Array(4).fill(-1);
-    workOutAll(out, compileFormula(text, 2), terms, Int32Array.of(0, 2, 3));
+    evaluateFormulaOnSamples(out, compileFormula(text, 2), terms, Int32Array.of(0, 2, 3));
     expect([...out], text).toEqual([worth(text, 1, 10), -1, worth(text, 3, 10), worth(text, 4, 10)]);
   }
 });
@@ -72,5 +72,5 @@ test("roundHalfUp(value) rounds halves up, also those that floating point misses
 });
 
 test("nextOdd(value) leaves odd numbers alone", () => {
-  expect([3, 4, 5, 6].map(nextOdd)).toEqual([3, 5, 5, 7]);
+  expect([3, 4, 5, 6].map(roundUpToOdd)).toEqual([3, 5, 5, 7]);
 });

@@ -1,17 +1,17 @@
 import {expect, test} from "vitest";
-import {formula, formulaFromTemplate, inGroups} from "../../../src/lib/engine/formula.js";
+import {formula, formulaFromTemplate, formatOperandGroups} from "../../../src/lib/engine/formula.js";
 
 test("formula(text) gives the number and the texts, in the order of its terms", () => {
   const hours = formula("{machines} × {seconds each} / 3600");
   expect(hours.names).toEqual(["machines", "seconds each"]);
   expect(hours.apply(60, 120)).toBe(2);
-  expect(hours.write("60", "120")).toBe("60 × 120 / 3600");
+  expect(hours.format("60", "120")).toBe("60 × 120 / 3600");
   expect(formula("{low} + {share} × ({high} − {low})", "share", "low", "high").apply(0.5, 4, 7)).toBe(5.5);
 });
 
 test("formula(text) leaves out what stands in brackets where its term is missing", () => {
   const memory = formula("({each} × {count}[ + {once}]) / 2");
-  expect([memory.write("a", "b"), memory.write("a", "b", "c")]).toEqual(["(a × b) / 2", "(a × b + c) / 2"]);
+  expect([memory.format("a", "b"), memory.format("a", "b", "c")]).toEqual(["(a × b) / 2", "(a × b + c) / 2"]);
   expect([memory.apply(3, 4), memory.apply(3, 4, 2)]).toEqual([6, 7]);
 });
 
@@ -20,7 +20,7 @@ test("formulaIn(template) takes its terms from their places", () => {
   const named = rule`
     {machines}${1} × {seconds each}${2}
     + {machines}`;
-  expect(named.write("5", "7")).toBe("5 × 7 + 5");
+  expect(named.format("5", "7")).toBe("5 × 7 + 5");
   expect(named.apply(5, 7)).toBe(40);
   const unnamed = rule`max(${1}, ${2})`;
   expect(unnamed.names).toEqual([]);
@@ -28,5 +28,8 @@ test("formulaIn(template) takes its terms from their places", () => {
 });
 
 test("inGroups(size, terms, write) writes terms that belong together", () => {
-  expect(inGroups(2, ["a", "b", "c", "d"], (count, size) => `${count} × ${size}`)).toEqual(["a × b", "c × d"]);
+  expect(formatOperandGroups(2, ["a", "b", "c", "d"], (count, size) => `${count} × ${size}`)).toEqual([
+    "a × b",
+    "c × d"
+  ]);
 });

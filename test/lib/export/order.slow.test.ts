@@ -3,15 +3,15 @@ import fc from "fast-check";
 import {strFromU8, unzipSync} from "fflate";
 import {readSheet} from "read-excel-file/node";
 import {describe, expect, test} from "vitest";
-import {billColumns} from "../../../src/lib/export/bill.js";
-import {orderXlsx, quoteXlsx} from "../../../src/lib/export/cost-xlsx.js";
-import {orderCsv, orderRows} from "../../../src/lib/export/order.js";
+import {buildDetailedBomColumns} from "../../../src/lib/export/bill.js";
+import {buildOrderWorkbook, buildQuoteRequestWorkbook} from "../../../src/lib/export/cost-xlsx.js";
+import {formatOrderListCsv, buildOrderListRows} from "../../../src/lib/export/order.js";
 import {addMonths} from "../../../src/lib/growth/dates.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
-import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {operations} from "../../library.js";
 import {catalogs as books} from "../../priced.js";
 import {scenario, withServices} from "../../scenarios.js";
@@ -21,7 +21,7 @@ const TODAY = "2026-12-21";
 const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0)) + 0; // none of an option that saves money is -0
 
 function orderOf(input: ScenarioInput, horizon = 1) {
-  const catalog = books[bookOfScenario(input)];
+  const catalog = books[resolvePriceBookId(input)];
   return [
     plan(input, catalog),
     catalog,
@@ -38,7 +38,7 @@ test("orderRows(plan) adds up to the plan's cost to the cent, for any scenario",
     fc.property(scenario, (input) => {
       const order = orderOf(input);
       const [{cost}] = order;
-      const rows = orderRows(...order);
+      const rows = buildOrderListRows(...order);
       for (const {quantity = 0, ...row} of rows.slice(0, -1))
         expect(
           [row.unitPrice, row.unitUpfront, row.unitEachMonth].map((price = 0) => rounded(quantity * price))
@@ -72,7 +72,7 @@ describe("a Hetzner plan that needs a volume only at its high bound", () => {
   });
 
   test("orders no volume", () => {
-    const rows = orderRows(...orderOf(input));
+    const rows = buildOrderListRows(...orderOf(input));
 
     expect(rows.map(({item}) => item)).not.toContain("Volume");
     // 27 × ccx53, 5 × ccx43, 3 × ccx33, 3 × cpx62 and 2 load balancers, at list price
@@ -81,7 +81,9 @@ describe("a Hetzner plan that needs a volume only at its high bound", () => {
 });
 
 test("orderRows(plan) tells an own figure as one, whatever it is called", () => {
-  const rows = orderRows(...orderOf({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}}));
+  const rows = buildOrderListRows(
+    ...orderOf({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}})
+  );
   expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
     {unit: "month", eachMonth: 300, upfront: 0, list: "other"},
     {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
@@ -91,7 +93,7 @@ test("orderRows(plan) tells an own figure as one, whatever it is called", () => 
 const metal = {clusters: 300, provider: "metal3", hosts: "new"} as const;
 
 test("a vendor finds servers with all that a quote needs, their network, and nothing that nobody delivers", () => {
-  const rows = orderRows(...orderOf(metal));
+  const rows = buildOrderListRows(...orderOf(metal));
   const [server, ...others] = rows.filter(({list}) => list === "order");
   const servers = server?.quantity ?? 0;
   expect(server?.specification).toMatch(
@@ -110,26 +112,31 @@ test("a vendor finds servers with all that a quote needs, their network, and not
 
 test("a server of one's own is ordered with what was entered, and with support of its own", () => {
   const prices = {"onprem/cores": 32, "onprem/memory-gib": 1_024, "onprem/server-usd": 20_000};
-  const [server, support] = orderRows(...orderOf({...metal, prices}));
+  const [server, support] = buildOrderListRows(...orderOf({...metal, prices}));
   expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of support/);
   expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
 });
 
 test("servers are ordered three months before they are needed, later ones too; machines of a cloud on the day", () => {
   const order = orderOf({...metal, to: 1_500, by: "2028-12-01"});
-  const rows = orderRows(...order);
+  const rows = buildOrderListRows(...order);
   expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
-  expect(orderRows(...order, "2027-09-15")[0]).toMatchObject({orderBy: "2027-06-15", neededBy: "2027-09-15"});
+  expect(buildOrderListRows(...order, "2027-09-15")[0]).toMatchObject({orderBy: "2027-06-15", neededBy: "2027-09-15"});
   const purchases = rows.filter(({list, item}) => list === "later" && !item.includes("management cluster"));
   const later = purchases.filter(({orderBy = ""}) => orderBy > TODAY);
   expect(later.length).toBeGreaterThan(0);
   for (const {orderBy = "", neededBy} of later) expect(addMonths(orderBy, 3)).toBe(neededBy);
-  expect(orderRows(...orderOf({clusters: 60, provider: "aws"}))[0]).toMatchObject({orderBy: TODAY, neededBy: TODAY});
+  expect(buildOrderListRows(...orderOf({clusters: 60, provider: "aws"}))[0]).toMatchObject({
+    orderBy: TODAY,
+    neededBy: TODAY
+  });
 });
 
 test("the workbook works its sums out, has their results for previews, and keeps a name that looks like a formula", async () => {
   const order = orderOf({...metal, name: "=1+1|2", regions: [{name: "=A1", share: 1}]}, 36);
-  const parts = unzipSync(new Uint8Array(await (await orderXlsx("", billColumns(order[0]), ...order)).arrayBuffer()));
+  const parts = unzipSync(
+    new Uint8Array(await (await buildOrderWorkbook("", buildDetailedBomColumns(order[0]), ...order)).arrayBuffer())
+  );
   const textOf = (path: string) => strFromU8(parts[`xl/${path}.xml`] ?? new Uint8Array());
   const formulasOf = (xml: string) =>
     Array.from(xml.matchAll(/<c r="(\w+)"[^>]*><f>([^<]*)<\/f><v>([^<]*)<\/v>/g), (found) => found.slice(1));
@@ -153,7 +160,7 @@ test("the workbook works its sums out, has their results for previews, and keeps
 
 test("hosts that are missing at the start are ordered, and are what is paid then", () => {
   const order = orderOf({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
-  const rows = orderRows(...order);
+  const rows = buildOrderListRows(...order);
   // three members of etcd take three hosts, and the cheapest server of the price book with 512 GiB costs 33,300 USD
   expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 33_300});
   expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
@@ -161,7 +168,7 @@ test("hosts that are missing at the start are ordered, and are what is paid then
 
 test("every later purchase of the years has its row, with what it costs", () => {
   const order = orderOf({...metal, to: 1_500, by: "2028-12-01"});
-  const said = orderRows(...order).map(
+  const said = buildOrderListRows(...order).map(
     ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
   );
   expect(sum(said, (usd) => Number(usd?.replaceAll(",", "")))).toBe(order[3].money?.later);
@@ -173,7 +180,7 @@ const outgrowing = {...metal, clusters: 1_800, to: 3_100, by: "2030-01-01"} as c
 test("servers that growth needs before a later order could come are ordered and paid with the first", () => {
   const order = orderOf(outgrowing, 36);
   const [{cost}, , , {money}] = order;
-  const rows = orderRows(...order);
+  const rows = buildOrderListRows(...order);
   const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
   const [today, more] = servers.filter(({upfront}) => upfront);
   expect(more).toMatchObject({item: "Server for growth", unitUpfront: today?.unitUpfront, orderBy: TODAY});
@@ -184,14 +191,14 @@ test("servers that growth needs before a later order could come are ordered and 
 });
 
 test("a vendor's workbook has the quantities and no price", async () => {
-  const parts = unzipSync(new Uint8Array(await (await quoteXlsx(...orderOf(metal, 36))).arrayBuffer()));
+  const parts = unzipSync(new Uint8Array(await (await buildQuoteRequestWorkbook(...orderOf(metal, 36))).arrayBuffer()));
   expect(Object.keys(parts).filter((path) => /sheet\d\.xml$/.test(path))).toHaveLength(1);
   const sheet = strFromU8(parts["xl/worksheets/sheet1.xml"] ?? new Uint8Array());
   expect(sheet).toMatch(/r="C2"[^>]*><v>4</);
   expect(sheet).toContain("<f>ROUND(C2*E2,2)</f>");
   expect(sheet).not.toMatch(/14700|58800/);
   const order = orderOf(outgrowing, 36);
-  const large = unzipSync(new Uint8Array(await (await quoteXlsx(...order)).arrayBuffer()));
+  const large = unzipSync(new Uint8Array(await (await buildQuoteRequestWorkbook(...order)).arrayBuffer()));
   expect(strFromU8(large["xl/worksheets/sheet1.xml"] ?? new Uint8Array())).toMatch(
     new RegExp(`r="C2"[^>]*><v>${order[3].money?.servers}<`)
   );
@@ -201,7 +208,7 @@ test("a vendor's workbook has the quantities and no price", async () => {
 describe("tiers and disk targets", () => {
   const LATENCY = "Max. p99 write latency (ms)";
   const xl = orderOf(openingScenario, 36);
-  const parse = (order: typeof xl) => csvParse(orderCsv(...order).slice(1));
+  const parse = (order: typeof xl) => csvParse(formatOrderListCsv(...order).slice(1));
 
   test("the order list appends them to its released columns", () => {
     expect(parse(xl).columns).toEqual([
@@ -235,7 +242,9 @@ describe("tiers and disk targets", () => {
   });
 
   test("the vendor workbook has etcd's latency target", async () => {
-    const [headings = [], ...rows] = await readSheet(Buffer.from(await (await quoteXlsx(...xl)).arrayBuffer()));
+    const [headings = [], ...rows] = await readSheet(
+      Buffer.from(await (await buildQuoteRequestWorkbook(...xl)).arrayBuffer())
+    );
     const etcd = rows.filter((row) => row.at(-2) === "Dedicated etcd");
 
     expect(headings.slice(-2)).toEqual(["Tier", LATENCY]);
@@ -254,7 +263,7 @@ describe("tiers and disk targets", () => {
   });
 
   test("every disk has an orderable size", () => {
-    const sizes = [...orderCsv(...xl).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
+    const sizes = [...formatOrderListCsv(...xl).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
 
     expect(sizes.length).toBeGreaterThan(10);
     expect(sizes.filter((size) => !size?.endsWith("0"))).toEqual([]);

@@ -1,16 +1,16 @@
 import {csvParse} from "d3";
 import {expect, test} from "vitest";
-import {riskCsv} from "../../../src/lib/export/risk.js";
-import {riskOf} from "../../../src/lib/risk/risk.js";
+import {formatRiskResultsCsv} from "../../../src/lib/export/risk.js";
+import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {onprem as priced} from "../../priced.js";
 
 const input = {clusters: 300, name: "=1+1"};
-const {risk} = riskOf(input, priced, {marks: {}, draws: 100, seed: 7});
+const {risk} = simulatePlanRisk(input, priced, {marks: {}, draws: 100, seed: 7});
 const origin = {scenario: input.name, permalink: "https://example.org/", seed: 7, draws: 100, data_version: "test"};
 const read = (text: string) => csvParse(text.replace(/^\ufeff/, ""));
 
 test("riskCsv(state, origin), parsed back, is every result, limit, tier and number of management clusters", () => {
-  const rows = read(riskCsv(risk, origin));
+  const rows = read(formatRiskResultsCsv(risk, origin));
   const of = (what: string) => rows.filter((row) => row.what === what);
   const month = rows.find(({id}) => id === "month");
   expect(["p10", "p50", "p90", "mean"].map((key) => Number(month?.[key]))).toEqual(

@@ -1,24 +1,24 @@
 import {strFromU8, unzipSync} from "fflate";
 import {expect, test} from "vitest";
-import {zipFiles} from "../../../src/lib/operations/config/zip.js";
+import {zipConfigFiles} from "../../../src/lib/operations/config/zip.js";
 import {everyFile, fleetContextFor} from "../../fleet-context.js";
 
 const files = everyFile(fleetContextFor({clusters: 300, layout: "sharded", shards: 3}));
 
 test("zipFiles(files) holds every file, and comes back letter by letter", () => {
-  const read = Object.entries(unzipSync(zipFiles(files))).map(([path, bytes]) => [path, strFromU8(bytes)]);
+  const read = Object.entries(unzipSync(zipConfigFiles(files))).map(([path, bytes]) => [path, strFromU8(bytes)]);
   expect(read).toEqual(files.map(({path, text}) => [path, text]));
   const odd = [{path: "ü/é.yaml", text: "naïve: – ✓\n", language: "yaml"}] as const;
-  expect(strFromU8(unzipSync(zipFiles(odd))["ü/é.yaml"] as Uint8Array)).toBe(odd[0].text);
-  expect(unzipSync(zipFiles([]))).toEqual({});
+  expect(strFromU8(unzipSync(zipConfigFiles(odd))["ü/é.yaml"] as Uint8Array)).toBe(odd[0].text);
+  expect(unzipSync(zipConfigFiles([]))).toEqual({});
 });
 
 test("zipFiles(files) is the same for the same files", () => {
-  expect(Buffer.from(zipFiles(files)).equals(Buffer.from(zipFiles(files)))).toBe(true);
+  expect(Buffer.from(zipConfigFiles(files)).equals(Buffer.from(zipConfigFiles(files)))).toBe(true);
 });
 
 test("zipFiles(files) keeps scripts executable", () => {
-  const modes = modesOf(Buffer.from(zipFiles(files)));
+  const modes = modesOf(Buffer.from(zipConfigFiles(files)));
   expect(modes.length).toBeGreaterThan(20);
   expect(modes).toEqual(files.map(({path, language}) => [path, language === "shell" ? 0o100755 : 0o100644]));
 });

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {explainWithFailure, failureOf} from "../../../src/lib/failure/failure.js";
+import {explainPlanOrFailureValue, analyzeFailures} from "../../../src/lib/failure/failure.js";
 import {
   describeRedundancyGap,
-  shortFailure,
-  survivedSentence,
-  worstFailure
+  formatFailureSummary,
+  describeFailureTolerance,
+  findWorstFailure
 } from "../../../src/lib/failure/messages.js";
 import type {BillLine} from "../../../src/lib/model/bill.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {rollout} from "../../../src/lib/rollout/rollout.js";
+import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {aws} from "../../priced.js";
@@ -21,7 +21,7 @@ const two: ScenarioInput = {clusters: 140, machines: 3_100, priceBook: "aws", ba
 
 const failing = (input: ScenarioInput, by = catalog) => {
   const planned = plan(input, by);
-  return {planned, ...failureOf(planned, by)};
+  return {planned, ...analyzeFailures(planned, by)};
 };
 const rowsOf = (input: ScenarioInput, by = catalog) =>
   failing(input, by).rows.map(({scope, id, down, unmanaged, outcome, survived}) => [
@@ -105,13 +105,13 @@ test("failureOf(plan) counts the time in which the managers take restored cluste
   );
   const [counted = 0, left = 0] = [catalog, {...catalog, constants}].map(
     (tables) =>
-      worstFailure(failing({clusters: 1_000, machines: 8_000}, tables), "management-cluster").recoveryMinutes.likely
+      findWorstFailure(failing({clusters: 1_000, machines: 8_000}, tables), "management-cluster").recoveryMinutes.likely
   );
   expect((counted - left) / (591 / 60)).toSatisfy((ratio: number) => ratio > 0.85 && ratio < 1.15);
 });
 
 test("failureOf(plan) takes clusters with one control-plane machine down with its site, a third of them", () => {
-  const site = (input: ScenarioInput) => worstFailure(failing(input), "site");
+  const site = (input: ScenarioInput) => findWorstFailure(failing(input), "site");
   expect(site({clusters: 300, controlPlaneMachines: 1}).down).toEqual({clusters: 100, machines: 2_000});
   expect(site({clusters: 300}).down).toEqual({clusters: 0, machines: 2_000});
   const classes = [
@@ -147,10 +147,10 @@ test("failureOf(plan) makes machines anew at the pace of the rollout, each manag
   const {rows, planned} = failing({...fleet, provider: "vsphere", prismCreateSeconds: 60});
   const hours = (scope: string) => rows.find((row) => row.scope === scope)?.rebuildHours;
   expect(planned.management.clusters).toBe(2);
-  expect(hours("region")).toBeCloseTo(rollout(planned, catalog).provisioning.hours, 9); // 7,000 min of 10 at once
+  expect(hours("region")).toBeCloseTo(estimateRollout(planned, catalog).provisioning.hours, 9); // 7,000 min of 10 at once
   expect(hours("region")).toBeCloseTo(14_000 / (2 * 10 * 60), 9);
   expect(hours("site")).toBeCloseTo(4_667 / (2 * 10 * 60), 9);
-  const {substituted, terms} = explainWithFailure(planned, catalog, "failure.worst.region.rebuildHours");
+  const {substituted, terms} = explainPlanOrFailureValue(planned, catalog, "failure.worst.region.rebuildHours");
   expect([substituted, terms?.[2]?.label, terms?.[2]?.substituted]).toEqual([
     "14000 × 60 / (20 × 3,600)",
     "Provisioning concurrency across 2 management clusters",
@@ -167,7 +167,7 @@ test("failureOf(plan) says which hard limit stands against taking over", () => {
     managementClusters: 2,
     basis: "guide"
   });
-  const worst = worstFailure({rows}, "region");
+  const worst = findWorstFailure({rows}, "region");
   expect(worst.outcome).toBe("beyond-limits");
   expect(worst.message).toMatch(/cannot manage the rebuilt clusters without exceeding a hard limit: .*; the limit is/);
 });
@@ -220,16 +220,16 @@ test("every view says so where those that take over exceed a limit", () => {
   // 3,000 Machine objects in the one that is left are tested; 21,000 are not
   const fleet = (machines: number) => failing({clusters: 300, machines, layout: "multi", managementClusters: 2});
   const [small, large] = [fleet(3_000), fleet(21_000)];
-  const row = worstFailure(large, "management-cluster");
+  const row = findWorstFailure(large, "management-cluster");
   expect(row.exceeds).toContainEqual(expect.stringMatching(/Machine objects/));
   expect(row.message).toContain(`The added load exceeds a limit: ${row.exceeds.join(", and ")}.`);
-  expect(survivedSentence(large, catalog)).toContain(
+  expect(describeFailureTolerance(large, catalog)).toContain(
     `a management cluster fails, the remaining management clusters would be overloaded: ${row.exceeds.join(", and ")}`
   );
-  expect(shortFailure(row, catalog)).toContain(`would exceed ${row.exceeds.length} scaling limits`);
+  expect(formatFailureSummary(row, catalog)).toContain(`would exceed ${row.exceeds.length} scaling limits`);
   expect(row.stops).toEqual(["150 clusters keep running, unmanaged."]);
-  expect(survivedSentence(small, catalog)).not.toMatch(/limit|overloaded/);
-  expect(shortFailure(worstFailure(small, "management-cluster"), catalog)).not.toContain("limit");
+  expect(describeFailureTolerance(small, catalog)).not.toMatch(/limit|overloaded/);
+  expect(formatFailureSummary(findWorstFailure(small, "management-cluster"), catalog)).not.toContain("limit");
 });
 
 test("the loss of each region says what becomes of the metrics of all clusters, in a cell too", () => {
@@ -238,7 +238,7 @@ test("the loss of each region says what becomes of the metrics of all clusters, 
   const [first, second] = regions({...central, regions: regionsNamed(2)});
   for (const row of [first, ...regions(central)]) {
     expect(row?.message).toContain("Centralized metrics are unavailable for all clusters");
-    expect(row && shortFailure(row, catalog)).toContain("centralized metrics unavailable");
+    expect(row && formatFailureSummary(row, catalog)).toContain("centralized metrics unavailable");
   }
   expect(second?.message).toContain(`Centralized metrics remain available in ${first?.id}`);
   expect(JSON.stringify(regions({clusters: 100, regions: regionsNamed(2)}))).not.toContain("metrics");

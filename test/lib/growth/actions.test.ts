@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
 import {scheduleActions, summarizeGrowth} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {answerOf} from "../../../src/lib/growth/headline.js";
+import {buildForecastVerdict} from "../../../src/lib/growth/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {aws, onprem} from "../../priced.js";
@@ -96,7 +96,7 @@ test("management clusters that the fleet outgrows before their servers come are 
     number
   ];
   expect(onDelivery).toBeGreaterThan(now);
-  expect(answerOf(ahead).heading).toContain(`Build ${onDelivery} management clusters on these servers`);
+  expect(buildForecastVerdict(ahead).heading).toContain(`Build ${onDelivery} management clusters on these servers`);
   expect(scheduleActions(ahead, ahead.catalog).find(({kind}) => kind === "management-clusters")?.what).toContain(
     `Build ${onDelivery} management clusters on the new servers: ${now} for today's fleet`
   );

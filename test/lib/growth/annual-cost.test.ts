@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {
   type CostForecast,
-  forecastCost,
+  forecastAnnualCosts,
   roundAnnualCosts,
   subtractAnnualAmounts,
   tcoParts
@@ -20,7 +20,7 @@ const steady = {clusters: 90, growthPercent: 0, start: "2027-01-01"} as const;
 const onAws = {...steady, provider: "aws"} as const;
 
 const forecast = (input: ScenarioInput, prices: Catalog) =>
-  forecastCost(forecastGrowth(input, prices, TODAY)) as CostForecast;
+  forecastAnnualCosts(forecastGrowth(input, prices, TODAY)) as CostForecast;
 const costOf = (input: ScenarioInput, prices: Catalog) => plan(input, prices).cost as NonNullable<Plan["cost"]>;
 
 describe("forecastCost", () => {
@@ -62,7 +62,7 @@ describe("forecastCost", () => {
   });
 
   test("is undefined without prices", () => {
-    expect(forecastCost(forecastGrowth(steady, catalog, TODAY))).toBeUndefined();
+    expect(forecastAnnualCosts(forecastGrowth(steady, catalog, TODAY))).toBeUndefined();
   });
 });
 

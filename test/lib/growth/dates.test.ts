@@ -5,10 +5,10 @@ import type {Milestone} from "../../../src/lib/scenario/field-kinds.js";
 import {
   checkMilestones,
   formatMilestones,
-  milestonesTable,
+  formatMilestonesAsTsv,
   parseMilestones
 } from "../../../src/lib/scenario/milestones.js";
-import {readMilestones} from "../../../src/lib/scenario/milestones-table.js";
+import {parseMilestonesTable} from "../../../src/lib/scenario/milestones-table.js";
 import {parseDate} from "../../../src/lib/text/dates.js";
 
 test("parseDate(text) reads days and months of the calendar, and nothing else", () => {
@@ -79,7 +79,7 @@ test("checkMilestones(value) takes lists of objects, and names the entry of what
 
 test("milestones come back from a link and from a table", () => {
   expect(formatMilestones(two)).toBe("2027-01:300:6000,2027-07-15:1400:28000");
-  expect(milestonesTable(two)).toBe("date\tclusters\tmachines\n2027-01-01\t300\t6000\n2027-07-15\t1400\t28000");
+  expect(formatMilestonesAsTsv(two)).toBe("date\tclusters\tmachines\n2027-01-01\t300\t6000\n2027-07-15\t1400\t28000");
   const milestone = fc.record({
     after: fc.integer({min: 1, max: 400}),
     clusters: fc.integer({min: 1, max: 50_000}),
@@ -93,7 +93,7 @@ test("milestones come back from a link and from a table", () => {
         return {date, clusters, machines: clusters + more};
       });
       expect(parseMilestones(formatMilestones(milestones))).toEqual({milestones});
-      expect(readMilestones(milestonesTable(milestones))).toEqual({milestones});
+      expect(parseMilestonesTable(formatMilestonesAsTsv(milestones))).toEqual({milestones});
       expect(checkMilestones(JSON.parse(JSON.stringify(milestones)))).toEqual({milestones});
     })
   );

@@ -1,30 +1,35 @@
 import {expect, test} from "vitest";
-import {nodeChanges, nodesVerdict} from "../../../src/lib/growth/existing-node-check.js";
+import {recommendNodeUpgrades, checkExistingNodeCapacity} from "../../../src/lib/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {forecastHeadroom, roomNow} from "../../../src/lib/growth/headroom/table.js";
-import {nodeFigures, readCluster, scenarioOf} from "../../../src/lib/operations/health-check/cluster.js";
-import {resultsOf} from "../../../src/lib/operations/health-check/measurements.js";
-import {nodesNeeded} from "../../../src/lib/plan/capacity.js";
+import {forecastHeadroom, computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
+import {
+  summarizeExistingNodes,
+  parseClusterSnapshot,
+  inferScenarioFromSnapshot
+} from "../../../src/lib/operations/health-check/cluster.js";
+import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
+import {findRequiredNodeUpgrades} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {summarizeForecast} from "../../../src/lib/queries/overview.js";
-import {type OwnNodes, ownNodesOf} from "../../../src/lib/sizing/nodes/existing-nodes.js";
+import {buildOverviewForecast} from "../../../src/lib/queries/overview.js";
+import {type ExistingNodeGroup, listExistingNodeGroups} from "../../../src/lib/sizing/nodes/existing-nodes.js";
 import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog, verify} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
 
 const fleet = (clusters: number) => plan({clusters, machines: 22 * clusters, provider: "aws"}, catalog);
 const nodesOf = (workers: number, workerGiB: number, controlPlaneVcpu = 4) =>
-  ownNodesOf({
+  listExistingNodeGroups({
     ownNodes: {controlPlanes: 3, controlPlaneVcpu, controlPlaneGiB: 16, workers, workerVcpu: 8, workerGiB}
   });
 
-const on = (nodes: readonly OwnNodes[], {scenario}: Plan) =>
-  plan({...scenario, ownNodes: {...scenario.ownNodes, ...nodeFigures(nodes, catalog)}}, catalog);
-const verdictOn = (nodes: readonly OwnNodes[], planned: Plan) => nodesVerdict(on(nodes, planned), catalog);
+const on = (nodes: readonly ExistingNodeGroup[], {scenario}: Plan) =>
+  plan({...scenario, ownNodes: {...scenario.ownNodes, ...summarizeExistingNodes(nodes, catalog)}}, catalog);
+const verdictOn = (nodes: readonly ExistingNodeGroup[], planned: Plan) =>
+  checkExistingNodeCapacity(on(nodes, planned), catalog);
 
 test("nodeFigures(nodes) takes machines for the size that they are sold as", () => {
   const sold = (memoryGiB: number) =>
-    nodeFigures([{nodes: 3, role: "worker", vcpu: 8, memoryGiB, storageGB: 100}], catalog).workerGiB;
+    summarizeExistingNodes([{nodes: 3, role: "worker", vcpu: 8, memoryGiB, storageGB: 100}], catalog).workerGiB;
   expect([3.8, 7.6, 15.6, 31.26, 32, 61.8, 377].map(sold)).toEqual([4, 8, 16, 32, 32, 64, 384]);
   expect([11.6, 23.2, 46.9, 93].map(sold)).toEqual([12, 24, 48, 96]); // as virtual machines of one's own
   expect(sold(0)).toBe(0);
@@ -35,7 +40,7 @@ test.each([10, 60, 85, 140])(
   (clusters) => {
     const planned = fleet(clusters);
     const nodes = planned.bill.map(
-      ({role, nodes, vcpu, memoryGiB}): OwnNodes => ({
+      ({role, nodes, vcpu, memoryGiB}): ExistingNodeGroup => ({
         role: role === "control-plane" ? role : "worker",
         ...{nodes: nodes.plan, vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: 100}
       })
@@ -57,30 +62,33 @@ test.each([0, 3])(
   (workers) => {
     const planned = fleet(400);
     const own = nodesOf(workers, 16);
-    const needed = nodesNeeded(own, planned, catalog);
+    const needed = findRequiredNodeUpgrades(own, planned, catalog);
     expect(needed.map(({needed: {role}}) => role)).toEqual(["control-plane", "worker"]);
     const changed = needed.map((one) => one.needed);
     expect(verdictOn(own, planned).enough).toBe(false);
     expect(verdictOn(changed, planned).enough).toBe(true);
-    expect(nodesNeeded(changed, planned, catalog)).toEqual([]);
+    expect(findRequiredNodeUpgrades(changed, planned, catalog)).toEqual([]);
   }
 );
 
 const measuredAs = (line: string, by: string) =>
-  plan(scenarioOf(readCluster(written(lines).replace(line, by)), verify().queries, catalog), catalog);
+  plan(
+    inferScenarioFromSnapshot(parseClusterSnapshot(written(lines).replace(line, by)), verify().queries, catalog),
+    catalog
+  );
 
 test("nodesVerdict(plan) says first that etcd's quota is nearly full", () => {
-  const {sentence} = nodesVerdict(measuredAs("database 1.5e+09", "database 2.0e+09"), catalog);
+  const {sentence} = checkExistingNodeCapacity(measuredAs("database 1.5e+09", "database 2.0e+09"), catalog);
   expect(sentence).toMatch(/^Address the etcd quota first: the database is 93% full[.] Your 7 nodes are large enough/); // 2.0 / 2.147
-  expect(nodesVerdict(measuredAs("", ""), catalog).sentence).toMatch(/^Your 7 nodes/); // 70 %
+  expect(checkExistingNodeCapacity(measuredAs("", ""), catalog).sentence).toMatch(/^Your 7 nodes/); // 70 %
 });
 
 test("a small fleet's platform does not count against the control plane of a cluster with workers", () => {
   const snapshot = written(lines)
     .replace(/ 140\b/g, " 40")
     .replaceAll(" 3100", " 800");
-  const planned = plan(scenarioOf(readCluster(snapshot), verify().queries, catalog), catalog);
-  const {enough, room} = nodesVerdict(planned, catalog);
+  const planned = plan(inferScenarioFromSnapshot(parseClusterSnapshot(snapshot), verify().queries, catalog), catalog);
+  const {enough, room} = checkExistingNodeCapacity(planned, catalog);
   // Three API servers use one core each. On each node, kubeadm requests 0.1 for etcd and 0.3 for the scheduler and controller manager.
   expect(room.find(({id}) => id === "machines/control-plane")?.used).toBeCloseTo(3 * (1 + 0.1 + 0.3), 2);
   expect(enough).toBe(true);
@@ -89,20 +97,27 @@ test("a small fleet's platform does not count against the control plane of a clu
 
 test("nodeChanges(plan) enlarges a control plane that is too small", () => {
   const planned = measuredAs("control-plane 4 16384256Ki", "control-plane 2 4148044Ki");
-  const [needed, {sentence}] = [nodeChanges(planned, [], catalog), nodesVerdict(planned, catalog)];
+  const [needed, {sentence}] = [
+    recommendNodeUpgrades(planned, [], catalog),
+    checkExistingNodeCapacity(planned, catalog)
+  ];
   expect(sentence).toMatch(/Bottleneck: Control plane memory[.]$/); // 4 GB for the API server alone
   // the smallest nodes of data/rules.csv: 60 % of 16 GiB hold the API server, and 70 % of two times 4 vCPU its 3 cores
   expect(needed.map(({what}) => what)).toEqual([
     "Resize the control plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
   ]);
-  const changed = [...needed.map((one) => one.needed), ...ownNodesOf(planned.scenario).slice(1)];
+  const changed = [...needed.map((one) => one.needed), ...listExistingNodeGroups(planned.scenario).slice(1)];
   expect(verdictOn(changed, planned).enough).toBe(true);
 });
 
 test("summarizeForecast(ahead) begins with what a running cluster needs at once", () => {
   const file = written(lines).replace("1.5e+09", "2.0e+09").replace("4 16384256Ki", "2 4148044Ki");
-  const {actions} = summarizeForecast(
-    forecastGrowth(scenarioOf(readCluster(file), verify().queries, catalog), catalog, "2026-12-22")
+  const {actions} = buildOverviewForecast(
+    forecastGrowth(
+      inferScenarioFromSnapshot(parseClusterSnapshot(file), verify().queries, catalog),
+      catalog,
+      "2026-12-22"
+    )
   );
   expect(actions.slice(0, 2).map(({date, what}) => `${date}: ${what}`)).toEqual([
     "2027-01-01: Raise the etcd quota",
@@ -112,8 +127,8 @@ test("summarizeForecast(ahead) begins with what a running cluster needs at once"
 
 test("nodesVerdict(plan) has the figure of the room, and names a quota that ends before the nodes do", () => {
   const planned = measuredAs("", ""); // 1.5 GB are 70 % of the quota
-  const {clusters, sentence} = nodesVerdict(planned, catalog);
-  const [quota, first] = roomNow(planned.scenario, catalog).rows;
+  const {clusters, sentence} = checkExistingNodeCapacity(planned, catalog);
+  const [quota, first] = computeCurrentHeadroom(planned.scenario, catalog).rows;
   expect([quota?.id, first?.clusters]).toEqual(["etcd-db", clusters]);
   const databaseAt = (count: number) =>
     plan(scaleScenario(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
@@ -123,18 +138,18 @@ test("nodesVerdict(plan) has the figure of the room, and names a quota that ends
   expect(sentence).toContain(`you must raise the etcd quota to grow beyond ${quota?.clusters} clusters.`);
   const ahead = forecastGrowth({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
   const until = ahead.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;
-  expect(nodesVerdict(planned, catalog, forecastHeadroom(ahead))).toMatchObject({enough: true, until});
+  expect(checkExistingNodeCapacity(planned, catalog, forecastHeadroom(ahead))).toMatchObject({enough: true, until});
 });
 
 test.each([
   ["4e9 5", "8.2e9 5", "api-memory", "Resize the control plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
   ["5020", "5032", "api-cpu", "Resize the control plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
 ])("nodeChanges(plan, limits) leaves no limit tight, with %s as %s", (from, to, id, what) => {
-  const own = readCluster(written(lines).replaceAll(from, to));
-  const planned = plan(scenarioOf(own, verify().queries, catalog), catalog);
-  const limitsOn = (on: Plan) => resultsOf({own}, on, {...verify(), catalog}).measured?.limits ?? [];
+  const own = parseClusterSnapshot(written(lines).replaceAll(from, to));
+  const planned = plan(inferScenarioFromSnapshot(own, verify().queries, catalog), catalog);
+  const limitsOn = (on: Plan) => runHealthCheck({own}, on, {...verify(), catalog}).measured?.limits ?? [];
   const statusOn = (on: Plan) => limitsOn(on).find((limit) => limit.id === id)?.status;
-  const changes = nodeChanges(planned, limitsOn(planned), catalog);
+  const changes = recommendNodeUpgrades(planned, limitsOn(planned), catalog);
   expect([statusOn(planned), changes.map((change) => change.what)]).toEqual(["tight", [what]]);
   expect(
     statusOn(

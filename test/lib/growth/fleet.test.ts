@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {fleetAtMonth, resolveGrowthSettings, scenarioAt} from "../../../src/lib/growth/fleet.js";
+import {fleetAtMonth, resolveGrowthSettings, withFleetSize} from "../../../src/lib/growth/fleet.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
@@ -119,7 +119,7 @@ test("growthAt(month, growth) gives the scenario itself at the start, and whole 
     fc.property(scenario, percent, fc.integer({min: 0, max: 120}), (input, clustersPercent, month) => {
       const own = completeScenario(input, catalog);
       const growth = resolveGrowthSettings({...own, clustersPercent}, TODAY);
-      expect(scenarioAt(own, fleetAtMonth(0, growth))).toEqual(own);
+      expect(withFleetSize(own, fleetAtMonth(0, growth))).toEqual(own);
       const {clusters, machines} = fleetAtMonth(month, growth);
       expect(Number.isInteger(clusters) && Number.isInteger(machines)).toBe(true);
       expect(clusters).toBeGreaterThanOrEqual(1);

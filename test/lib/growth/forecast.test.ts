@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
-import {orderDate} from "../../../src/lib/growth/fleet.js";
-import {explainGrowth, forecastGrowth} from "../../../src/lib/growth/forecast.js";
+import {subtractLeadTime} from "../../../src/lib/growth/fleet.js";
+import {explainForecastValue, forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
@@ -14,14 +14,14 @@ const current = plan({clusters: 300, basis: "guide"}, onprem);
 test("explainGrowth() explains numbers of the plan of a month, and of the plan at hand", () => {
   for (const month of [0, 7, 24]) {
     const {plan: planned} = months[month] ?? {};
-    const value = (path: string) => explainGrowth(months, current, onprem, `growth.${month}.${path}`).value;
+    const value = (path: string) => explainForecastValue(months, current, onprem, `growth.${month}.${path}`).value;
     expect(value("totals.nodes.plan")).toBe(planned?.totals.nodes.plan);
     expect(value("cost.month.plan")).toBe(planned?.cost?.month.plan);
     expect(value("limits.objects-per-type.utilisation")).toBe(
       planned?.limits.find(({id}) => id === "objects-per-type")?.utilisation
     );
   }
-  expect(explainGrowth(months, current, onprem, "totals.nodes.plan").value).toBe(22);
+  expect(explainForecastValue(months, current, onprem, "totals.nodes.plan").value).toBe(22);
 });
 
 const cases: readonly [ScenarioInput, ScenarioInput][] = [
@@ -67,7 +67,7 @@ test("growthOf() finds the first month of every limit by the plans of the months
       }
     for (const {over} of limits) {
       if (!over) continue;
-      expect(over.orderBy).toBe(orderDate(over.date, {months: 5, days: 10}));
+      expect(over.orderBy).toBe(subtractLeadTime(over.date, {months: 5, days: 10}));
       expect(over.late).toBe(over.orderBy < TODAY);
       expect(over.date).toBe(months[over.month]?.fleet.date);
     }

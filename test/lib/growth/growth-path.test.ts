@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {
   describeNextChange,
-  findPathEvents,
-  growthPath,
+  findGrowthEvents,
+  projectMonthlyFleets,
   type PlannedMonth
 } from "../../../src/lib/growth/growth-path.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
@@ -16,7 +16,7 @@ function monthsOf(...changes: Partial<PlannedMonth>[]): PlannedMonth[] {
 
 describe("growthPath", () => {
   test("compounds 20% a year over three years", () => {
-    const path = growthPath(completeScenario({clusters: 1_000, machines: 25_000}, catalog), "2026-12-15");
+    const path = projectMonthlyFleets(completeScenario({clusters: 1_000, machines: 25_000}, catalog), "2026-12-15");
     expect(path).toHaveLength(37);
     expect(path.at(-1)).toMatchObject({date: "2030-01-01", clusters: 1_728, machines: 43_200});
   });
@@ -25,7 +25,7 @@ describe("growthPath", () => {
 describe("findPathEvents", () => {
   test("keeps the first month, each change and the last month", () => {
     const grown = {tier: "extreme", managementClusters: 9} as const;
-    const events = findPathEvents(monthsOf({}, {}, {tier: "extreme"}, grown, grown, grown));
+    const events = findGrowthEvents(monthsOf({}, {}, {tier: "extreme"}, grown, grown, grown));
     expect(events.map(({date}) => date)).toEqual(["2027-01-01", "2027-03-01", "2027-04-01", "2027-06-01"]);
   });
 });

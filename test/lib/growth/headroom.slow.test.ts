@@ -1,25 +1,26 @@
 import {rollup, sum} from "d3-array";
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {withServer} from "../../../src/lib/cost/servers.js";
-import {planFile} from "../../../src/lib/export/plan.js";
+import {withFixedServerModel} from "../../../src/lib/cost/servers.js";
+import {buildPlanFile} from "../../../src/lib/export/plan.js";
 import {scheduleActions} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
-import {answerOf} from "../../../src/lib/growth/headline.js";
-import {forecastHeadroom, roomNow} from "../../../src/lib/growth/headroom/table.js";
+import {buildForecastVerdict} from "../../../src/lib/growth/headline.js";
+import {forecastHeadroom, computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {equalRegions} from "../../../src/lib/scenario/parse.js";
-import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {createEqualRegions} from "../../../src/lib/scenario/parse.js";
+import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalogs as books} from "../../priced.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
 const TODAY = "2026-12-25";
-const catalogOf = (input: ScenarioInput) => books[bookOfScenario(input)];
+const catalogOf = (input: ScenarioInput) => books[resolvePriceBookId(input)];
 const grown = (input: ScenarioInput, horizon = 36) => forecastGrowth({...input, horizon}, catalogOf(input), TODAY);
-const rowsOf = (input: ScenarioInput) => roomNow(plan(input, catalogOf(input)).scenario, catalogOf(input)).rows;
+const rowsOf = (input: ScenarioInput) =>
+  computeCurrentHeadroom(plan(input, catalogOf(input)).scenario, catalogOf(input)).rows;
 const steps = (ahead: GrowthForecast) => scheduleActions(ahead, ahead.catalog).map(({date, what}) => `${date} ${what}`);
 
 test("NKP's 44 vCPU and 176 GiB fit what is free to the last one, and nothing is taken off", () => {
@@ -34,7 +35,7 @@ test("NKP's 44 vCPU and 176 GiB fit what is free to the last one, and nothing is
 
 test("where a plan does not fit what is free, heading, steps and money say so", () => {
   const ahead = grown({free: {vcpu: 30, memoryGiB: 256}});
-  expect(answerOf(ahead)).toMatchObject({
+  expect(buildForecastVerdict(ahead)).toMatchObject({
     heading:
       "Managing 60 clusters requires 44 vCPU and 176 GiB RAM, which does not fit on your existing hosts. You need 1 more host now.",
     lead: expect.stringContaining("Bottleneck: host CPU. 60 clusters require 44 vCPU (available: 30 vCPU).")
@@ -96,16 +97,15 @@ test("a fleet whose machines grow alone runs out of room while its clusters stay
 
 test("a fleet that needs no plan is told so, unless it is to grow out of that", () => {
   const small = {clusters: 8, provider: "vsphere"} as const;
-  expect(answerOf(grown(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
-  expect([{to: 80}, {free: {vcpu: 8}}].map((more) => answerOf(grown({...small, ...more})).isSmall)).toEqual([
-    false,
-    false
-  ]);
+  expect(buildForecastVerdict(grown(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
+  expect([{to: 80}, {free: {vcpu: 8}}].map((more) => buildForecastVerdict(grown({...small, ...more})).isSmall)).toEqual(
+    [false, false]
+  );
 });
 
 test("the JSON of a plan has the rows of its growth, beside what it had", () => {
   const input = {to: 200, by: "2028-12-01", free: {vcpu: 64, memoryGiB: 256}, centraliseMetrics: true};
-  const {room} = planFile(plan(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
+  const {room} = buildPlanFile(plan(input, catalogOf(input)), catalogOf(input), undefined, TODAY);
   expect(room).toEqual({freePercent: 20, clusters: 500, next: expect.anything(), ...forecastHeadroom(grown(input))});
 });
 
@@ -165,7 +165,7 @@ const fleets: fc.Arbitrary<ScenarioInput> = fc
   .record({
     clusters: fc.noBias(fc.integer({min: 0, max: 1_000})).map((step) => Math.round(4_000 ** (step / 1_000))),
     density: fc.integer({min: 3, max: 40}),
-    regions: fc.integer({min: 1, max: 3}).map(equalRegions),
+    regions: fc.integer({min: 1, max: 3}).map(createEqualRegions),
     provider: fc.constantFrom("nutanix", "vsphere", "metal3", "aws", "azure", "gcp"),
     growthPercent: fc.integer({min: -20, max: 150}),
     centraliseMetrics: fc.boolean(),
@@ -181,7 +181,7 @@ const fleets: fc.Arbitrary<ScenarioInput> = fc
 const secondRegionSoon: ScenarioInput = {
   clusters: 862,
   machines: 5_172,
-  regions: equalRegions(2),
+  regions: createEqualRegions(2),
   provider: "metal3",
   centraliseMetrics: true
 };
@@ -217,7 +217,7 @@ test("the fleet is above its room exactly where a step says to buy or build; the
       expect([...new Set(buying.map(({neededBy}) => neededBy))].sort()).toEqual(above.map(({date}) => date));
       expect(buying.filter(({reason}) => !reason)).toEqual([]);
       shortages += above.length;
-      const tables = withServer(ahead.months[0]?.plan.cost?.hosts[0]?.server, ahead.catalog);
+      const tables = withFixedServerModel(ahead.months[0]?.plan.cost?.hosts[0]?.server, ahead.catalog);
       for (const [month, {clusters, room: most}] of room.months.entries()) {
         expect(most).toBeGreaterThanOrEqual(clusters);
         if (most === null || most === room.months[month - 1]?.room) continue;
@@ -255,7 +255,7 @@ test("any scenario has an answer, steps and rows of whole numbers, the smallest 
     fc.property(scenario, (input) => {
       const ahead = grown({...input, growthPercent: 80}, 3);
       const {enough, rows} = forecastHeadroom(ahead);
-      expect(JSON.stringify([answerOf(ahead), scheduleActions(ahead, ahead.catalog)])).not.toMatch(
+      expect(JSON.stringify([buildForecastVerdict(ahead), scheduleActions(ahead, ahead.catalog)])).not.toMatch(
         /NaN|undefined|Infinity/
       );
       for (const {used, capacity, later} of rows) expect([used, capacity, later].every(Number.isFinite)).toBe(true);

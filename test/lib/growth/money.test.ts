@@ -1,18 +1,18 @@
 import {csvParse, sum} from "d3";
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {memo} from "../../../src/lib/compare/memo.js";
-import {inWholeUsd} from "../../../src/lib/cost/cost.js";
-import {costCsv} from "../../../src/lib/export/cost.js";
-import {growthText, paymentsCsv} from "../../../src/lib/export/growth.js";
-import {memoCells} from "../../../src/lib/export/memo.js";
-import {orderCsv} from "../../../src/lib/export/order.js";
-import {billCsv} from "../../../src/lib/export/plan.js";
-import {planText} from "../../../src/lib/export/plan-text.js";
+import {buildDecisionMemo} from "../../../src/lib/compare/memo.js";
+import {roundPreservingTotal} from "../../../src/lib/cost/cost.js";
+import {formatCostCsv} from "../../../src/lib/export/cost.js";
+import {formatForecastReport, formatPaymentsCsv} from "../../../src/lib/export/growth.js";
+import {buildMemoCells} from "../../../src/lib/export/memo.js";
+import {formatOrderListCsv} from "../../../src/lib/export/order.js";
+import {formatDetailedBomCsv} from "../../../src/lib/export/plan.js";
+import {formatPlanReport} from "../../../src/lib/export/plan-text.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {catalog, operations, pricedCatalog, pricedCatalogs} from "../../library.js";
 import {scenario, withServices} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -53,10 +53,10 @@ const fleets: readonly ScenarioInput[] = [
 test("the start, all months and what comes later are the total, to the cent, and what the file of payments adds up to", async () => {
   const inCents = (usd: number) => Math.round(100 * usd);
   for (const scenario of fleets) {
-    const ahead = forecastGrowth(scenario, await pricedCatalog(bookOfScenario(scenario)), TODAY);
+    const ahead = forecastGrowth(scenario, await pricedCatalog(resolvePriceBookId(scenario)), TODAY);
     const money = ahead.money ?? expect.fail("there are prices");
     expect(inCents(money.atStart) + inCents(money.allMonths) + inCents(money.later)).toBe(inCents(money.total));
-    const rows = csvParse(paymentsCsv(ahead, catalog, ""));
+    const rows = csvParse(formatPaymentsCsv(ahead, catalog, ""));
     expect(rows.reduce((sum, row) => sum + inCents(Number(row.usd_total)), 0)).toBe(inCents(money.total));
   }
   expect(forecastGrowth({clusters: 60}, catalog, TODAY).money).toBeUndefined();
@@ -64,7 +64,7 @@ test("the start, all months and what comes later are the total, to the cent, and
 
 test("one-time costs are paid once at the start, whatever is renewed later, and change no month", async () => {
   for (const scenario of [...fleets, {clusters: 140, provider: "aws", commitment: "1yr"} as const]) {
-    const priced = await pricedCatalog(bookOfScenario(scenario));
+    const priced = await pricedCatalog(resolvePriceBookId(scenario));
     const [without, withThem] = [{}, {network: 9_000.5, installation: 1_000}].map(
       (oneTimeCosts) => forecastGrowth({...scenario, oneTimeCosts}, priced, TODAY).money ?? expect.fail("has prices")
     );
@@ -79,18 +79,22 @@ test("files, memo and terminal have the same three figures, which add up to the 
   const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0));
   const books = await pricedCatalogs();
   for (const input of [...fleets, ...fc.sample(scenario, {numRuns: tries(12, 2), seed: 48})]) {
-    const priced = books[bookOfScenario(input)];
+    const priced = books[resolvePriceBookId(input)];
     const planned = plan({...input, horizon: 14}, priced);
-    const decided = memo([{letter: "a", name: "", plan: planned, catalog: priced}], priced, new Date(TODAY));
-    const ahead = decided.options[0]?.years ?? expect.fail("is an option");
+    const decided = buildDecisionMemo(
+      [{letter: "a", name: "", plan: planned, catalog: priced}],
+      priced,
+      new Date(TODAY)
+    );
+    const ahead = decided.options[0]?.forecast ?? expect.fail("is an option");
     const money = ahead.money ?? expect.fail("there are prices");
     const byMonths = sum(ahead.months.slice(0, -1), ({paid}) => sum(Object.values(paid ?? {}), inCents));
     const forLastDay = planned.scenario.priceBook === "onprem" ? inCents(ahead.months.at(-1)?.paid?.bought) : 0;
     expect([input, byMonths + forLastDay]).toEqual([input, inCents(money.total)]);
 
-    const order = csvParse(orderCsv(planned, priced, operations.orders, ahead).slice(1)).slice(0, -1);
-    const bill = csvParse(billCsv(planned, priced, "").slice(1));
-    const cost = csvParse(costCsv(planned, priced, "").slice(1)).slice(0, -1);
+    const order = csvParse(formatOrderListCsv(planned, priced, operations.orders, ahead).slice(1)).slice(0, -1);
+    const bill = csvParse(formatDetailedBomCsv(planned, priced, "").slice(1));
+    const cost = csvParse(formatCostCsv(planned, priced, "").slice(1)).slice(0, -1);
     const sums = (rows: typeof order, ...columns: string[]) =>
       columns.map((name) => sum(rows, (row) => inCents(row[name])));
     const first = [inCents(money.atStart), inCents(money.eachMonth)];
@@ -104,11 +108,14 @@ test("files, memo and terminal have the same three figures, which add up to the 
     ]).toEqual([input, first, today, today]);
 
     const three = [money.atStart, money.eachMonth, money.tco].map(Math.round);
-    const inMemo = memoCells(decided, "", priced).filter(([name]) =>
+    const inMemo = buildMemoCells(decided, "", priced).filter(([name]) =>
       /^(Upfront.*|Monthly \(OpEx\)|\d+-\w+ TCO), USD$/.test(String(name))
     );
     expect(inMemo.map(([, usd]) => usd)).toEqual(three);
-    for (const text of [growthText(ahead, priced), planText(planned, priced, ahead, {details: true})]) {
+    for (const text of [
+      formatForecastReport(ahead, priced),
+      formatPlanReport(planned, priced, ahead, {details: true})
+    ]) {
       const [cashFlow = "", rows = ""] = /^PERIOD .*\n((?:.+\n?)+)/m.exec(text) ?? [];
       const costRows =
         text.replace(cashFlow, "").match(/^(?:Upfront \(CapEx\)|Monthly \(OpEx\)|\d+-\w+ TCO) {2}.*/gm) ?? [];
@@ -136,7 +143,11 @@ test("files, memo and terminal have the same three figures, which add up to the 
 });
 
 test("inWholeUsd(amounts) raises those with the most cents until they add up, and leaves whole amounts alone", () => {
-  expect(inWholeUsd([14_700, 0.3, 0.4, 0])).toEqual([14_700, 0, 1, 0]);
-  expect(inWholeUsd([1.5, 1.5, 1.6, 1.5])).toEqual([2, 1, 2, 1]);
-  expect([inWholeUsd([]), inWholeUsd([2.5]), inWholeUsd([5.2, 7.1], 11)]).toEqual([[], [3], [5, 6]]);
+  expect(roundPreservingTotal([14_700, 0.3, 0.4, 0])).toEqual([14_700, 0, 1, 0]);
+  expect(roundPreservingTotal([1.5, 1.5, 1.6, 1.5])).toEqual([2, 1, 2, 1]);
+  expect([roundPreservingTotal([]), roundPreservingTotal([2.5]), roundPreservingTotal([5.2, 7.1], 11)]).toEqual([
+    [],
+    [3],
+    [5, 6]
+  ]);
 });

@@ -1,16 +1,16 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {paymentsOf} from "../../../src/lib/cost/cost.js";
-import {growthText, purchasesCsv} from "../../../src/lib/export/growth.js";
-import {outlookOf, scheduleActions} from "../../../src/lib/growth/actions.js";
-import {orderDate} from "../../../src/lib/growth/fleet.js";
+import {buildPaymentSchedule} from "../../../src/lib/cost/cost.js";
+import {formatForecastReport, formatPurchasesCsv} from "../../../src/lib/export/growth.js";
+import {buildGrowthOutlook, scheduleActions} from "../../../src/lib/growth/actions.js";
+import {subtractLeadTime} from "../../../src/lib/growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
-import {newTerms, purchaseWords} from "../../../src/lib/growth/headline.js";
-import {amounts, requiredInventory} from "../../../src/lib/growth/inventory.js";
-import {addedTo} from "../../../src/lib/growth/money.js";
-import {prepaidSentence} from "../../../src/lib/growth/purchases.js";
-import {hardwareOf, type Plan} from "../../../src/lib/plan/plan.js";
+import {describeNewCommitments, describePurchase} from "../../../src/lib/growth/headline.js";
+import {inventoryResources, requiredInventory} from "../../../src/lib/growth/inventory.js";
+import {listAssetsBeyondPlan} from "../../../src/lib/growth/money.js";
+import {describePrepaidBalance} from "../../../src/lib/growth/purchases.js";
+import {getPlannedHardware, type Plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatNumber, formatUsd} from "../../../src/lib/text/format.js";
 import {catalog} from "../../library.js";
@@ -62,7 +62,9 @@ test("terms that run out with the months cost what is paid for them, to the cent
   const paid = inCents(payments.map(({total}) => total));
   expect(inCents([months.at(-1)?.spent?.plan ?? Number.NaN])).toBe(paid);
   expect(inCents(months.slice(0, -1).map(({cost}) => cost?.plan ?? Number.NaN))).toBe(paid);
-  expect(prepaidSentence(ahead, onprem)).toContain(`amortized cost through January 2030 is ${formatUsd(paid / 100)}.`);
+  expect(describePrepaidBalance(ahead, onprem)).toContain(
+    `amortized cost through January 2030 is ${formatUsd(paid / 100)}.`
+  );
   // in each region three control planes and two workers of Standard_D4s_v5, for 0.090846, 0.075837 and 0.097956 USD an hour:
   // 34,773.57 for 36 months of 730 hours, which is 0.09 more than 36 times 965.93
   expect(payments[0]?.total).toBe(34_773.57);
@@ -94,8 +96,8 @@ function expectAgreement({months, payments, purchases, growth}: GrowthForecast, 
   const {cost} = months[0]?.plan ?? {};
   const book = books[priceBook].prices;
   if (!cost || !book || !start) throw new Error("there are prices");
-  const own = paymentsOf(cost, growth.scenario, book);
-  const forGrowth = months.slice(0, 1).flatMap(addedTo);
+  const own = buildPaymentSchedule(cost, growth.scenario, book);
+  const forGrowth = months.slice(0, 1).flatMap(listAssetsBeyondPlan);
   expect(start.total).toBeCloseTo(own.upfront + sum(forGrowth.map(({units, upfrontEach}) => units * upfrontEach)), 2);
   expect(months[0]?.paid?.byMonth).toBeCloseTo(own.month, 1);
   if (!forGrowth.length) expect(months[0]?.cost).toEqual(cost.month);
@@ -113,24 +115,24 @@ function expectAgreement({months, payments, purchases, growth}: GrowthForecast, 
 }
 
 test("orderDate(date, lead) goes back by calendar months, month ends and leap years included", () => {
-  expect(orderDate("2027-03-31", {months: 1, days: 0})).toBe("2027-02-28");
-  expect(orderDate("2028-03-31", {months: 1, days: 0})).toBe("2028-02-29");
-  expect(orderDate("2100-03-31", {months: 1, days: 0})).toBe("2100-02-28");
-  expect(orderDate("2027-05-31", {months: 3, days: 0})).toBe("2027-02-28");
-  expect(orderDate("2027-07-31", {months: 1, days: 0})).toBe("2027-06-30");
-  expect(orderDate("2028-02-29", {months: 12, days: 0})).toBe("2027-02-28");
-  expect(orderDate("2029-02-28", {months: 12, days: 0})).toBe("2028-02-28");
-  expect(orderDate("2027-01-01", {months: 6, days: 0})).toBe("2026-07-01");
-  expect(orderDate("2027-03-01", {months: 0, days: 0})).toBe("2027-03-01");
+  expect(subtractLeadTime("2027-03-31", {months: 1, days: 0})).toBe("2027-02-28");
+  expect(subtractLeadTime("2028-03-31", {months: 1, days: 0})).toBe("2028-02-29");
+  expect(subtractLeadTime("2100-03-31", {months: 1, days: 0})).toBe("2100-02-28");
+  expect(subtractLeadTime("2027-05-31", {months: 3, days: 0})).toBe("2027-02-28");
+  expect(subtractLeadTime("2027-07-31", {months: 1, days: 0})).toBe("2027-06-30");
+  expect(subtractLeadTime("2028-02-29", {months: 12, days: 0})).toBe("2027-02-28");
+  expect(subtractLeadTime("2029-02-28", {months: 12, days: 0})).toBe("2028-02-28");
+  expect(subtractLeadTime("2027-01-01", {months: 6, days: 0})).toBe("2026-07-01");
+  expect(subtractLeadTime("2027-03-01", {months: 0, days: 0})).toBe("2027-03-01");
 });
 
 test("orderDate(date, lead) takes days after months, over ends of months and years", () => {
-  expect(orderDate("2027-03-01", {months: 0, days: 1})).toBe("2027-02-28");
-  expect(orderDate("2028-03-01", {months: 0, days: 1})).toBe("2028-02-29");
-  expect(orderDate("2027-01-05", {months: 0, days: 14})).toBe("2026-12-22");
+  expect(subtractLeadTime("2027-03-01", {months: 0, days: 1})).toBe("2027-02-28");
+  expect(subtractLeadTime("2028-03-01", {months: 0, days: 1})).toBe("2028-02-29");
+  expect(subtractLeadTime("2027-01-05", {months: 0, days: 14})).toBe("2026-12-22");
   // months first: 31 March to 29 February, then a week; the days first would give 24 March and then 24 February
-  expect(orderDate("2028-03-31", {months: 1, days: 7})).toBe("2028-02-22");
-  expect(orderDate("2027-04-01", {months: 2, days: 10})).toBe("2027-01-22");
+  expect(subtractLeadTime("2028-03-31", {months: 1, days: 7})).toBe("2028-02-22");
+  expect(subtractLeadTime("2027-04-01", {months: 2, days: 10})).toBe("2027-01-22");
 });
 
 const NOVEMBER = "2026-11-22";
@@ -196,7 +198,7 @@ test("room on hosts that are there is reserved for a year, and list, table, char
       const mostOf = (size: (plan: Plan) => number, last = months.length) =>
         Math.max(...months.slice(0, last + 1).map(({plan}) => size(plan)));
       const [outlook, reserved] = [
-        outlookOf(ahead, onprem),
+        buildGrowthOutlook(ahead, onprem),
         scheduleActions(ahead, onprem).filter(({kind}) => kind === "reserve")
       ];
       expect(reserved).toHaveLength(purchases.length);
@@ -204,19 +206,19 @@ test("room on hosts that are there is reserved for a year, and list, table, char
       for (const [index, {late, month, lastsTo, reserved: room}] of purchases.entries()) {
         const after = room?.after;
         expect([index, late]).toEqual([index, false]);
-        expect(after?.vcpu).toBe(mostOf((plan) => hardwareOf(plan).vcpu.plan, lastsTo));
-        expect(after?.memoryGiB).toBe(mostOf((plan) => hardwareOf(plan).memoryGiB.plan, lastsTo));
+        expect(after?.vcpu).toBe(mostOf((plan) => getPlannedHardware(plan).vcpu.plan, lastsTo));
+        expect(after?.memoryGiB).toBe(mostOf((plan) => getPlannedHardware(plan).memoryGiB.plan, lastsTo));
         expect(after?.objectTB).toBeCloseTo(
           mostOf(({totals}) => totals.objectTB.plan, lastsTo),
           6
         );
         expect(
-          Math.abs((after?.storageGB ?? 0) / mostOf((plan) => hardwareOf(plan).storageGB.plan, lastsTo) - 1)
+          Math.abs((after?.storageGB ?? 0) / mostOf((plan) => getPlannedHardware(plan).storageGB.plan, lastsTo) - 1)
         ).toBeLessThan(0.01);
         expect(outlook.months[month]?.has.vcpu).toBe(after?.vcpu);
         expect(reserved[index]?.what).toContain(`${formatNumber(after?.vcpu ?? 0)} vCPU`);
       }
-      expect(purchases.at(-1)?.reserved?.after.vcpu).toBe(mostOf((plan) => hardwareOf(plan).vcpu.plan));
+      expect(purchases.at(-1)?.reserved?.after.vcpu).toBe(mostOf((plan) => getPlannedHardware(plan).vcpu.plan));
     }),
     {numRuns: tries(24)}
   );
@@ -265,11 +267,11 @@ function standingAt(month: number, {months, purchases}: GrowthForecast): Map<str
   const standing = new Map<string, number>();
   const add = (key: string, value: number) => standing.set(key, (standing.get(key) ?? 0) + value);
   for (const [key, holding] of start ? requiredInventory(start.plan, catalog).roles : [])
-    for (const amount of amounts) add(`${key}/${amount}`, holding[amount]);
+    for (const amount of inventoryResources) add(`${key}/${amount}`, holding[amount]);
   for (const host of start?.plan.cost?.hosts ?? []) add(`hosts/${host.region}`, host.hosts.plan);
   for (const purchase of purchases.filter((one) => one.month <= month)) {
     for (const {region, role, added} of purchase.lines)
-      for (const amount of amounts) add(`${region}/${role}/${amount}`, added[amount]);
+      for (const amount of inventoryResources) add(`${region}/${role}/${amount}`, added[amount]);
     for (const {region, added} of purchase.hosts) add(`hosts/${region}`, added);
   }
   return standing;
@@ -298,10 +300,11 @@ test("what stands with the purchases is enough in every month, and no purchase i
             expect(standing.get(`${key}/${amount}`) ?? 0).toBeGreaterThanOrEqual(holding[amount]);
       }
       for (const {lines, hosts, machines, added} of ahead.purchases) {
-        for (const amount of amounts)
+        for (const amount of inventoryResources)
           expect(added[amount]).toBe([...(cloud ? machines : lines)].reduce((sum, one) => sum + one.added[amount], 0));
         expect(lines.length + hosts.length).toBeGreaterThan(0);
-        for (const line of lines) for (const amount of amounts) expect(line.added[amount]).toBeGreaterThanOrEqual(0);
+        for (const line of lines)
+          for (const amount of inventoryResources) expect(line.added[amount]).toBeGreaterThanOrEqual(0);
       }
     }),
     {numRuns: tries(40)}
@@ -331,7 +334,7 @@ test("a purchase in a cloud is the machines to order and those that they replace
   const [larger, more, many] = ahead.purchases;
   // a year of m6a.xlarge is 0.106735 USD an hour in us-east-1 and 0.118965 in eu-west-1, one of r6i.xlarge 0.155594 and 0.174117
   const year = {m6a: 8_760 * (0.106735 + 0.118965), r6i: 8_760 * (0.155594 + 0.174117)};
-  expect(larger && purchaseWords(larger, catalog)).toBe("4 × m6a.2xlarge to replace 4 × r6i.xlarge");
+  expect(larger && describePurchase(larger, catalog)).toBe("4 × m6a.2xlarge to replace 4 × r6i.xlarge");
   const ordered = larger?.machines.map(({region, item, before, after}) => [region, item, before.nodes, after.nodes]);
   expect(ordered).toEqual([
     ["us-east-1", "m6a.2xlarge", 0, 2],
@@ -339,18 +342,18 @@ test("a purchase in a cloud is the machines to order and those that they replace
     ["us-east-1", "r6i.xlarge", 2, 0],
     ["eu-west-1", "r6i.xlarge", 2, 0]
   ]);
-  expect(larger && newTerms(larger, catalog)).toBe(""); // one for each machine
+  expect(larger && describeNewCommitments(larger, catalog)).toBe(""); // one for each machine
   expect(Math.abs((larger?.upfront ?? 0) / (4 * year.m6a) - 1)).toBeLessThan(0.001); // the larger size costs a little less for each vCPU
   // the terms of the four r6i.xlarge last: 16 of 24 vCPU are there
-  expect(more && purchaseWords(more, catalog)).toBe("6 × r6i.xlarge to replace 6 × m6a.xlarge");
-  expect(more && newTerms(more, catalog)).toBe("commitments for 8 vCPU of r6i");
+  expect(more && describePurchase(more, catalog)).toBe("6 × r6i.xlarge to replace 6 × m6a.xlarge");
+  expect(more && describeNewCommitments(more, catalog)).toBe("commitments for 8 vCPU of r6i");
   expect(more?.upfront).toBeCloseTo(year.r6i, 0);
   // terms of m6a.2xlarge are for m6a.xlarge as well: 32 of 80 vCPU are there, those of the start have run out
-  expect(many && purchaseWords(many, catalog)).toBe("20 × m6a.xlarge to replace 6 × r6i.xlarge and 4 × m6a.2xlarge");
-  expect(many && newTerms(many, catalog)).toBe("commitments for 48 vCPU of m6a");
+  expect(many && describePurchase(many, catalog)).toBe("20 × m6a.xlarge to replace 6 × r6i.xlarge and 4 × m6a.2xlarge");
+  expect(many && describeNewCommitments(many, catalog)).toBe("commitments for 48 vCPU of m6a");
   expect(many?.upfront).toBeCloseTo(6 * year.m6a, 0);
-  expect(growthText(ahead, aws)).toContain("6 × r6i.xlarge to replace 6 × m6a.xlarge");
-  const rows = csvParse(purchasesCsv(ahead, aws, "").slice(1)).filter(({purchase}) => purchase === "2");
+  expect(formatForecastReport(ahead, aws)).toContain("6 × r6i.xlarge to replace 6 × m6a.xlarge");
+  const rows = csvParse(formatPurchasesCsv(ahead, aws, "").slice(1)).filter(({purchase}) => purchase === "2");
   expect(
     rows.map(({kind, region, item, nodes_added, terms_vcpu}) => [kind, region, item, nodes_added, terms_vcpu])
   ).toEqual([

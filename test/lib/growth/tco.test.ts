@@ -1,14 +1,14 @@
 import {csvParse, sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {type Compared, compareAll, summarizeTotals} from "../../../src/lib/compare/compare.js";
-import {memo, recommendation} from "../../../src/lib/compare/memo.js";
-import {orderCsv} from "../../../src/lib/export/order.js";
+import {type ComparedPlan, comparePlansInFull, summarizeTotals} from "../../../src/lib/compare/compare.js";
+import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
+import {formatOrderListCsv} from "../../../src/lib/export/order.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
-import {buildCashFlow, type Money, moneyRows, tcoLabel} from "../../../src/lib/growth/money.js";
-import {describeReserveNow} from "../../../src/lib/growth/reserve.js";
+import {buildCashFlow, type CostSummary, buildHeadlineCostRows, tcoLabel} from "../../../src/lib/growth/money.js";
+import {describeInitialReservation} from "../../../src/lib/growth/reserve.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {operations, pricedCatalogs} from "../../library.js";
 
 const TODAY = "2026-12-26";
@@ -25,12 +25,12 @@ const largeFleet: ScenarioInput = {
 };
 const steadyFleet: ScenarioInput = {clusters: 60, growthPercent: 0};
 
-function forecast(input: ScenarioInput): GrowthForecast & {readonly money: Money} {
-  const ahead = forecastGrowth(input, catalogs[bookOfScenario(input)], TODAY);
+function forecast(input: ScenarioInput): GrowthForecast & {readonly money: CostSummary} {
+  const ahead = forecastGrowth(input, catalogs[resolvePriceBookId(input)], TODAY);
   return Object.assign(ahead, {money: ahead.money ?? expect.fail("The plan has no prices.")});
 }
 
-function toCompared(input: ScenarioInput): Compared {
+function toCompared(input: ScenarioInput): ComparedPlan {
   const {catalog, money} = forecast(input);
   return {name: "", plan: plan(input, catalog), catalog, money};
 }
@@ -106,7 +106,7 @@ describe("reports", () => {
   test("list upfront, monthly, amortized monthly and TCO in that order", () => {
     const {money, catalog} = forecast(largeFleet);
     const expected = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco].map(Math.round);
-    expect(moneyRows(money, catalog).map(({usd}) => usd)).toEqual(expected);
+    expect(buildHeadlineCostRows(money, catalog).map(({usd}) => usd)).toEqual(expected);
   });
 
   test("reconcile the cash flow with the TCO", () => {
@@ -118,7 +118,7 @@ describe("reports", () => {
 
   test("compare the TCO and keep total payments in their released row", () => {
     const compared = [toCompared(largeFleet), toCompared(steadyFleet)];
-    const exact = new Map(compareAll(compared).map(({figure, values}) => [figure, values[0]?.plan]));
+    const exact = new Map(comparePlansInFull(compared).map(({figure, values}) => [figure, values[0]?.plan]));
     expect(exact.get("usdInAll")).toBe(compared[0]?.money?.total);
     expect(exact.get("usdTco")).toBe(compared[0]?.money?.tco);
 
@@ -137,13 +137,15 @@ describe("reports", () => {
       {...existing, letter: "a"},
       {...withFreeServers, letter: "b"}
     ];
-    const {options, fleet} = memo(inputs, catalogs.onprem, new Date(TODAY));
-    expect(recommendation(options, fleet, catalogs.onprem)).toContain(`$${saving.toLocaleString("en-US")} lower`);
+    const {options, fleet} = buildDecisionMemo(inputs, catalogs.onprem, new Date(TODAY));
+    expect(summarizeSelectedOption(options, fleet, catalogs.onprem)).toContain(
+      `$${saving.toLocaleString("en-US")} lower`
+    );
   });
 
   test("name the amortized columns and the TCO in the order CSV", () => {
     const ahead = forecast(largeFleet);
-    const csv = orderCsv(plan(largeFleet, ahead.catalog), ahead.catalog, operations.orders, ahead);
+    const csv = formatOrderListCsv(plan(largeFleet, ahead.catalog), ahead.catalog, operations.orders, ahead);
     const rows = csvParse(csv.slice(1));
     expect(rows.find(({Item}) => Item === "3-year TCO")?.Specification).toContain(
       `$${large.tco.toLocaleString("en-US")}`
@@ -152,7 +154,7 @@ describe("reports", () => {
   });
 
   test("show hardware to reserve now only if it exceeds what is required today", () => {
-    expect(describeReserveNow(forecast(largeFleet))).toBeDefined();
-    expect(describeReserveNow(forecast(steadyFleet))).toBeUndefined();
+    expect(describeInitialReservation(forecast(largeFleet))).toBeDefined();
+    expect(describeInitialReservation(forecast(steadyFleet))).toBeUndefined();
   });
 });

@@ -1,10 +1,14 @@
 import {expect, test} from "vitest";
-import {failureOf} from "../../../src/lib/failure/failure.js";
-import {explainLayout, explainOption, groupEqualFailures} from "../../../src/lib/layout/compare.js";
-import {layoutsOf} from "../../../src/lib/layout/layouts.js";
+import {analyzeFailures} from "../../../src/lib/failure/failure.js";
+import {
+  explainLayoutFigure,
+  explainLayoutComparisonValue,
+  groupEqualFailures
+} from "../../../src/lib/layout/compare.js";
+import {planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {inputsOf} from "../../inputs-of.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {evaluate} from "../../sound.js";
@@ -14,7 +18,7 @@ import {regionsNamed} from "./fleets.js";
 const regions = ["a", "b", "c", "d"].map((name) => ({name, share: 0.25}));
 
 test("groupEqualFailures(rows) puts equal regions together, and leaves none out", () => {
-  const {rows} = failureOf(
+  const {rows} = analyzeFailures(
     plan({clusters: 2_000, regions, layout: "regional", fleetController: true}, catalog),
     catalog
   );
@@ -40,11 +44,11 @@ const numberAt = (from: unknown, path: string) =>
 
 test("explainLayout(option, path) evaluates to the option's number and rests on fields and on cells with a source", () => {
   for (const input of inputs) {
-    for (const option of layoutsOf(input, withPlaces)) {
+    for (const option of planAllLayouts(input, withPlaces)) {
       const several = (option.plan.scenario.regions.length ?? 1) > 1 ? between : [];
       const above = option.fleetRtt.length ? ["fleetRtt.0.rtt.ms.high"] : [];
       for (const path of [...several, ...above]) {
-        const explanation = explainLayout(option, path, withPlaces);
+        const explanation = explainLayoutFigure(option, path, withPlaces);
         expect(explanation.value, path).toBe(numberAt(option, path));
         expect(evaluate(explanation)).toBe(explanation.value);
         for (const leaf of inputsOf(explanation)) {
@@ -57,9 +61,9 @@ test("explainLayout(option, path) evaluates to the option's number and rests on 
 });
 
 test("explainLayout(option, path) writes the formula of the RTT by distance", () => {
-  const [option] = layoutsOf(inputs[2] ?? {}, withPlaces);
+  const [option] = planAllLayouts(inputs[2] ?? {}, withPlaces);
   if (!option) throw new Error("no option");
-  const explanation = explainLayout(option, "rtt.0.ms.likely", withPlaces);
+  const explanation = explainLayoutFigure(option, "rtt.0.ms.likely", withPlaces);
   expect(explanation.formula).toBe("2 × distance × path factor / km/ms + fixed delay");
   expect(explanation.terms?.[0]?.terms?.map(({cell}) => `${cell?.row} ${cell?.column}`)).toEqual([
     "aws/us-east-1 latitude",
@@ -77,16 +81,16 @@ const explainedInputs: readonly ScenarioInput[] = [
 
 test("explainOption(plan) explains the numbers of every layout", async () => {
   for (const input of explainedInputs) {
-    const priced = await pricedCatalog(bookOfScenario(input));
+    const priced = await pricedCatalog(resolvePriceBookId(input));
     const current = plan(input, priced);
-    for (const {id, plan: other, losses} of layoutsOf(input, priced)) {
+    for (const {id, plan: other, losses} of planAllLayouts(input, priced)) {
       const numbers = {
         "management.clusters": other.management.clusters,
         "cost.month.plan": other.cost?.month.plan,
         "failure.rows.1.clusterShare": losses[1]?.clusterShare
       };
       for (const [path, value = Number.NaN] of Object.entries(numbers)) {
-        const explanation = explainOption(current, priced, `layouts.${id}.${path}`);
+        const explanation = explainLayoutComparisonValue(current, priced, `layouts.${id}.${path}`);
         expect([id, path, explanation.value]).toEqual([id, path, value]);
         expect(evaluate(explanation)).toBeCloseTo(explanation.value, 6);
       }

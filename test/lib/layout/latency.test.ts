@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
-import {greatCircle} from "../../../src/lib/cost/pricing.js";
+import {greatCircleDistanceFormula} from "../../../src/lib/cost/pricing.js";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
-import {estimateRtt, rttBetween} from "../../../src/lib/layout/latency.js";
+import {estimateRttFromDistance, getRttBetweenRegions} from "../../../src/lib/layout/latency.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog, reference} from "../../library.js";
@@ -9,7 +9,9 @@ import {withPlaces} from "./book.js";
 import {regionsNamed} from "./fleets.js";
 
 const between = (input: ScenarioInput, from = catalog) =>
-  evaluateAsNumbers(() => rttBetween("r1", "r2", completeScenario({regions: regionsNamed(2), ...input}, from), from));
+  evaluateAsNumbers(() =>
+    getRttBetweenRegions("r1", "r2", completeScenario({regions: regionsNamed(2), ...input}, from), from)
+  );
 
 const at = (...priceRegions: string[]) =>
   priceRegions.map((priceRegion, index) => ({name: `r${index + 1}`, share: 1 / priceRegions.length, priceRegion}));
@@ -41,16 +43,16 @@ test("rttBetween(a, b) lies below the upper figures of etcd's documents for the 
 });
 
 test("greatCircle(a, b) is 0 for one place, 5,570 km from London to New York, and half the earth at most", () => {
-  expect(greatCircle.apply(10, 20, 10, 20)).toBe(0);
-  expect(greatCircle.apply(51.51, -0.13, 40.71, -74.01)).toBeCloseTo(5_570, -1);
-  expect(greatCircle.apply(0, 0, 0, 180)).toBeCloseTo(Math.PI * 6_371, 6);
+  expect(greatCircleDistanceFormula.apply(10, 20, 10, 20)).toBe(0);
+  expect(greatCircleDistanceFormula.apply(51.51, -0.13, 40.71, -74.01)).toBeCloseTo(5_570, -1);
+  expect(greatCircleDistanceFormula.apply(0, 0, 0, 180)).toBeCloseTo(Math.PI * 6_371, 6);
 });
 
 // The path factor was fitted to these pairs, so this shows how well one factor does; it is no independent check.
 test("estimateRtt(distance) holds nine of ten pairs of IBM's regions within low and high", () => {
   const rows = reference.regionLatency.map(({fromLatitude, fromLongitude, toLatitude, toLongitude, rttMs}) => {
-    const km = greatCircle.apply(fromLatitude, fromLongitude, toLatitude, toLongitude);
-    return {rttMs, ...evaluateAsNumbers(() => estimateRtt(km, catalog))};
+    const km = greatCircleDistanceFormula.apply(fromLatitude, fromLongitude, toLatitude, toLongitude);
+    return {rttMs, ...evaluateAsNumbers(() => estimateRttFromDistance(km, catalog))};
   });
   expect(rows).toHaveLength(55);
   const within = rows.filter(({rttMs, low, high}) => low <= rttMs && rttMs <= high);

@@ -1,22 +1,22 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {worstLoss} from "../../../src/lib/failure/messages.js";
-import {comparedLayouts, layoutsOf} from "../../../src/lib/layout/layouts.js";
+import {findLargestBlastRadius} from "../../../src/lib/failure/messages.js";
+import {comparedLayouts, planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {checkScenario} from "../../../src/lib/scenario/file.js";
-import {clusterctlLimit} from "../../../src/lib/sizing/placement/recovery-time.js";
+import {findClusterctlRateLimit} from "../../../src/lib/sizing/placement/recovery-time.js";
 import {catalog} from "../../library.js";
 import {tries} from "../../tries.js";
 import {placed, regionsNamed} from "./fleets.js";
 
-const optionsOf = (input: ScenarioInput) => layoutsOf(input, catalog);
+const optionsOf = (input: ScenarioInput) => planAllLayouts(input, catalog);
 const table = (input: ScenarioInput) =>
   optionsOf(input).map(({id, plan, losses}) => [
     id,
     plan.management.clusters,
-    Number(worstLoss(losses, "management-cluster").clusterShare.toFixed(4)),
-    Number(worstLoss(losses, "region").clusterShare.toFixed(4))
+    Number(findLargestBlastRadius(losses, "management-cluster").clusterShare.toFixed(4)),
+    Number(findLargestBlastRadius(losses, "region").clusterShare.toFixed(4))
   ]);
 
 /** Every number below an object, with its path. */
@@ -64,7 +64,7 @@ test("layoutsOf(input) counts regions that are managed from another one with tha
     layout: "regional",
     fleetController: true
   });
-  expect(worstLoss(regional?.losses ?? [], "region")).toMatchObject({
+  expect(findLargestBlastRadius(regional?.losses ?? [], "region")).toMatchObject({
     id: "r2",
     down: {clusters: 10},
     unmanaged: {clusters: 20},
@@ -102,7 +102,7 @@ test("layoutsOf(input) bills what plan() bills, and its shares lie within 0 and 
         if (option.isCurrent) expect(option.plan.bill).toEqual(current.bill);
         const {losses, fleetRtt, rtt} = option;
         const shares = (["management-cluster", "region"] as const).map(
-          (scope) => worstLoss(losses, scope).clusterShare
+          (scope) => findLargestBlastRadius(losses, scope).clusterShare
         );
         for (const share of shares) expect(share > 0 && share <= 1).toBe(true);
         if (option.plan.management.clusters === 1) expect(shares[0]).toBe(1);
@@ -115,7 +115,7 @@ test("layoutsOf(input) bills what plan() bills, and its shares lie within 0 and 
 });
 
 test("clusterctlLimit(version) is 20 up to v1.12 and 500 from v1.13 on, whose newest patch counts", () => {
-  expect(["v1.3", "v1.9", "v1.12", "v1.13", "v1.14"].map((version) => clusterctlLimit(version, catalog).qps)).toEqual([
-    20, 20, 20, 500, 500
-  ]);
+  expect(
+    ["v1.3", "v1.9", "v1.12", "v1.13", "v1.14"].map((version) => findClusterctlRateLimit(version, catalog).qps)
+  ).toEqual([20, 20, 20, 500, 500]);
 });

@@ -1,24 +1,24 @@
 import {sum} from "d3-array";
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {readClusters} from "../../../src/lib/lists/clusters.js";
+import {parseClusterList} from "../../../src/lib/lists/clusters.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
-import {checkField, countKeys, parseClasses} from "../../../src/lib/scenario/parse.js";
+import {validateFieldValue, profileCountKeys, parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
 import {operations} from "../../library.js";
 
 test("readClusters(text) reads the classes of a spreadsheet, whose columns are named as in the form or in files", () => {
-  const classes = parseClasses("edge:1200:1:0:1,standard:18:3:17:2");
+  const classes = parseClusterProfiles("edge:1200:1:0:1,standard:18:3:17:2");
   for (const text of [
     "name,clusters,controlPlaneMachines,workers,machineDeployments\nedge,1200,1,0,1\nstandard,18,3,17,2",
     'Our fleet\n\nNotes,Workers,Control-plane machines,Clusters,Name,MachineDeployments\n,0,1,"1,200",edge,\nnew,17,3,18,standard,2',
     "Name;Clusters;Control plane machines;Workers;Machine deployments\r\nedge;1.200;1;0;1\r\nstandard;18;3;17;2\r\n;;;;\r\nTotal;1.218;4;17;3"
   ])
-    expect(readClusters(text, operations).value, text).toEqual(classes);
+    expect(parseClusterList(text, operations).value, text).toEqual(classes);
 });
 
 const header = "name,clusters,control-plane machines,workers\n";
 const read = (rows: string) => {
-  const {value: classes, notes} = readClusters(header + rows, operations);
+  const {value: classes, notes} = parseClusterList(header + rows, operations);
   return {names: classes.map(({name}) => name), notes};
 };
 
@@ -61,8 +61,11 @@ test("readClusters(text) keeps every class, whatever its numbers add up to or it
 
 test("readClusters(text) joins the nearest sizes of a long list, and leaves a lone large cluster what it is", () => {
   const workers = [1, 2, 4, 8, 16, 32, 64, 100, 102, 200, 900];
-  const {value, notes} = readClusters(`name,CP,workers\n${workers.map((n) => `c${n},3,${n}`).join("\n")}`, operations);
-  expect(value.slice(-4)).toEqual(parseClasses("c64:1:3:64,like c100:2:3:101,c200:1:3:200,c900:1:3:900"));
+  const {value, notes} = parseClusterList(
+    `name,CP,workers\n${workers.map((n) => `c${n},3,${n}`).join("\n")}`,
+    operations
+  );
+  expect(value.slice(-4)).toEqual(parseClusterProfiles("c64:1:3:64,like c100:2:3:101,c200:1:3:200,c900:1:3:900"));
   expect(notes).toEqual([
     "grouped 11 rows into 10 cluster profiles with the same totals: 11 clusters and 1,462 machines",
     'used the average size for "c100" and "c102", which have 100 to 102 workers'
@@ -78,7 +81,7 @@ test("readClusters(text) keeps the totals of control planes, workers and Machine
   );
   fc.assert(
     fc.property(fc.array(row, {minLength: 1, maxLength: 120, size: "max"}), (rows) => {
-      const {value} = readClusters(
+      const {value} = parseClusterList(
         `${header.trim()},MDs\n${rows.map((cells, at) => `c${at % 7},${cells}`).join("\n")}`,
         operations
       );
@@ -86,8 +89,8 @@ test("readClusters(text) keeps the totals of control planes, workers and Machine
         ...[0, 1, 3, 5].map((size) => sum(all, ([clusters, planes]) => (planes === size ? clusters : 0))),
         ...[2, 3].map((at) => sum(all, (cells) => Number(cells[0]) * Number(cells[at])))
       ];
-      expect(checkField(fields.classes, value)).toEqual({value});
-      expect(totals(value.map((one) => countKeys.map((key) => one[key])))).toEqual(totals(rows));
+      expect(validateFieldValue(fields.classes, value)).toEqual({value});
+      expect(totals(value.map((one) => profileCountKeys.map((key) => one[key])))).toEqual(totals(rows));
     }),
     {numRuns: 60}
   );

@@ -1,10 +1,10 @@
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {callOf, pricedScenario} from "../../../src/lib/cli/inputs.js";
-import {readQuote} from "../../../src/lib/lists/quote.js";
+import {createCommandContext, resolveScenarioWithPrices} from "../../../src/lib/cli/inputs.js";
+import {parseVendorQuote} from "../../../src/lib/lists/quote.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
-import {fileTable} from "../../../src/lib/text/table-file.js";
+import {decodeTableFile} from "../../../src/lib/text/table-file.js";
 import {cliFiles} from "../../cli-files.js";
 import {catalog, operations, priceBook} from "../../library.js";
 
@@ -12,8 +12,10 @@ import {catalog, operations, priceBook} from "../../library.js";
 async function opened(flag: string, given: string) {
   const said: string[] = [];
   const bytes = given.includes("\n") ? Buffer.from(given) : readFileSync(`test/fixtures/lists/${given}`);
-  const files = cliFiles({table: (_, form) => fileTable(bytes, form), say: (line) => said.push(line)});
-  const {input} = await pricedScenario(await callOf(parseArguments(["plan", `--${flag}`, "list.txt"]), catalog, files));
+  const files = cliFiles({readTable: (_, form) => decodeTableFile(bytes, form), say: (line) => said.push(line)});
+  const {input} = await resolveScenarioWithPrices(
+    await createCommandContext(parseArguments(["plan", `--${flag}`, "list.txt"]), catalog, files)
+  );
   return {scenario: completeScenario(input, catalog), said: said.join("\n")};
 }
 
@@ -114,10 +116,10 @@ test("readQuote(text, book) offers a server with its parts alone, and the prices
     "960GB SSD,4,300"
   ];
   const others = ["25 Gb SFP28 NIC,2,400", "12 TB HDD,8,250", "Server rails,2,90", "Discount,1,-500", ",,Total"];
-  expect(readQuote(header + [...parts, ...others].join("\n"), aws, operations)?.prices).toEqual({
+  expect(parseVendorQuote(header + [...parts, ...others].join("\n"), aws, operations)?.prices).toEqual({
     ...{"onprem/server-usd": 11_000, "onprem/cores": 64, "onprem/memory-gib": 512}
   });
   const {id, item} = aws.instances[0] ?? {};
-  expect(readQuote(`${header}EC2 ${item},1,0.2`, aws, operations)?.lines[1]).toContain(id);
-  expect(readQuote("id,item,usd,price\na,b,1,2", aws, operations)).toBeUndefined();
+  expect(parseVendorQuote(`${header}EC2 ${item},1,0.2`, aws, operations)?.lines[1]).toContain(id);
+  expect(parseVendorQuote("id,item,usd,price\na,b,1,2", aws, operations)).toBeUndefined();
 });

@@ -1,20 +1,20 @@
 import {describe, expect, test} from "vitest";
-import {stepLists} from "../../../src/lib/operations/checklists/checklists.js";
-import {planValues} from "../../../src/lib/operations/checklists/values.js";
+import {buildChecklists} from "../../../src/lib/operations/checklists/checklists.js";
+import {createStepValueResolver} from "../../../src/lib/operations/checklists/values.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {presets} from "../../../src/lib/scenario/scenario.js";
+import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog, operations} from "../../library.js";
 import {plainText} from "../../plain-text.js";
 
 const listGroups = (input: ScenarioInput, list = 0) =>
-  stepLists(plan(input, catalog), operations, catalog)[list]?.groups ?? [];
+  buildChecklists(plan(input, catalog), operations, catalog)[list]?.groups ?? [];
 const listSteps = (input: ScenarioInput, list = 0) =>
   listGroups(input, list).flatMap(({steps}) => steps.map((step) => ({...step, text: plainText(step.text)})));
 const stepText = (input: ScenarioInput, id: string) => listSteps(input).find((step) => step.id === id)?.text;
 const layouts: readonly ScenarioInput[] = [
-  ...presets.map(({input}) => input),
+  ...scenarioPresets.map(({input}) => input),
   {clusters: 300, layout: "regional", regions: ["a", "b", "c"].map((name) => ({name, share: 1 / 3}))},
   {clusters: 300, layout: "sharded", provider: "metal3"},
   {clusters: 2_000, layout: "single", basis: "demand"},
@@ -28,7 +28,7 @@ describe("operations checklists", () => {
     const regions = ["a", "b"].map((name) => ({name, share: 0.5}));
     const length = (clusters: number) => {
       const input: ScenarioInput = {clusters, regions, basis: "guide"};
-      const [first] = stepLists(plan(input, catalog), operations, catalog);
+      const [first] = buildChecklists(plan(input, catalog), operations, catalog);
       return [first?.title, listGroups(input).length, listSteps(input).length];
     };
     expect(length(10)).toEqual(["Action plan: Small scale tier (4 weeks)", 3, 11]);
@@ -71,7 +71,7 @@ describe("operations checklists", () => {
   test("show numbers that match their explanations", () => {
     for (const input of [{clusters: 20}, {clusters: 300}, layouts[5] ?? {}, {clusters: 3_000, machines: 60_000}]) {
       const planned = plan(input, catalog);
-      const valueFor = planValues(planned, operations, catalog);
+      const valueFor = createStepValueResolver(planned, operations, catalog);
       for (const {id} of operations.stepValues) {
         const {filling, path} = valueFor(id);
         if (!path) continue;

@@ -1,24 +1,24 @@
 import {describe, expect, test} from "vitest";
-import {listData, readData} from "../../../src/data/read-data.js";
+import {listDataTemplates, readDataFile} from "../../../src/data/read-data.js";
 import {loadConfigTables} from "../../../src/lib/catalog/load.js";
-import {isKnown} from "../../../src/lib/operations/config/flags.js";
-import {readCluster, scenarioOf} from "../../../src/lib/operations/health-check/cluster.js";
-import {resultsOf} from "../../../src/lib/operations/health-check/measurements.js";
-import {judgeCluster} from "../../../src/lib/operations/own-cluster.js";
+import {isFlagSupported} from "../../../src/lib/operations/config/flags.js";
+import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../src/lib/operations/health-check/cluster.js";
+import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
+import {assessRunningCluster} from "../../../src/lib/operations/own-cluster.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {capiVersions} from "../../../src/lib/scenario/fields.js";
 import {catalog, library, verify} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
 
-const tables = {...loadConfigTables(readData, listData, library), ...verify()};
+const tables = {...loadConfigTables(readDataFile, listDataTemplates, library), ...verify()};
 
 /** Assesses the sample snapshot after applying the text replacements. */
 function assessSnapshot(...changes: readonly (readonly [from: string | RegExp, to: string])[]) {
   const text = changes.reduce((all, [from, to]) => all.replace(from, to), written(lines));
-  const snapshot = readCluster(text);
-  const planned = plan(scenarioOf(snapshot, verify().queries, catalog), catalog);
-  const {limits} = resultsOf({own: snapshot}, planned, {...verify(), catalog}).measured ?? {};
-  return judgeCluster(snapshot, planned, catalog, tables, "2026-12-22", limits);
+  const snapshot = parseClusterSnapshot(text);
+  const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);
+  const {limits} = runHealthCheck({own: snapshot}, planned, {...verify(), catalog}).measured ?? {};
+  return assessRunningCluster(snapshot, planned, catalog, tables, "2026-12-22", limits);
 }
 
 describe("advice for a running cluster", () => {
@@ -94,7 +94,7 @@ function followAdvice(capi: string, kubernetes: string, platform = "argoproj.io"
     const component = Object.entries(components).find(([name]) => command.includes(`deployment ${name} `))?.[1];
     if (!component) return command ? upgrades : [problem];
     const flags = Array.from(command.matchAll(/"value":"(--[^=]+)=/g), ([, flag = ""]) => flag);
-    expect(flags.filter((flag) => !isKnown(tables, component, flag, version))).toEqual([]);
+    expect(flags.filter((flag) => !isFlagSupported(tables, component, flag, version))).toEqual([]);
     return flags.length ? [component] : [];
   });
 }
@@ -142,9 +142,13 @@ describe("remediation steps for a running cluster", () => {
   });
 
   test("address node shortages in order of urgency, then the provider's VM limit", () => {
-    const snapshot = readCluster(written(lines));
-    const scenario = {...scenarioOf(snapshot, verify().queries, catalog), clusters: 900, machines: 18_000};
-    const {mends, room} = judgeCluster(snapshot, plan(scenario, catalog), catalog, tables, "2026-12-22");
+    const snapshot = parseClusterSnapshot(written(lines));
+    const scenario = {
+      ...inferScenarioFromSnapshot(snapshot, verify().queries, catalog),
+      clusters: 900,
+      machines: 18_000
+    };
+    const {mends, room} = assessRunningCluster(snapshot, plan(scenario, catalog), catalog, tables, "2026-12-22");
     const short = room.filter(({id}) => id.startsWith("machines/")).map(({id}) => id === "machines/platform");
     expect(mends.filter(({command}) => !command).map(({setting}) => setting)).toEqual([
       ...short.map((isWorker) => (isWorker ? "worker" : "control-plane")),

@@ -2,17 +2,17 @@ import {spawnSync} from "node:child_process";
 import {writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {operationsPage} from "../../../src/lib/catalog/load.js";
+import {selectOperationsPageTables} from "../../../src/lib/catalog/load.js";
 import {providers} from "../../../src/lib/catalog/vocabulary.js";
-import {providerChecks} from "../../../src/lib/operations/checklists/provider-checks.js";
+import {checkProviderLimits} from "../../../src/lib/operations/checklists/provider-checks.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog, library, operations} from "../../library.js";
 import {folderOfFile} from "../../temporary.js";
 
-const tables = operationsPage(library);
-const listChecks = (input: ScenarioInput) => providerChecks(plan(input, catalog), tables, catalog);
+const tables = selectOperationsPageTables(library);
+const listChecks = (input: ScenarioInput) => checkProviderLimits(plan(input, catalog), tables, catalog);
 /** Finds a provider limit check or an account quota by its ID. */
 function check(input: ScenarioInput, id: string) {
   const quota = plan(input, catalog).quotas.find((candidate) => candidate.id === id);
@@ -158,7 +158,7 @@ describe("provider limit checks", () => {
     for (const provider of providers)
       for (const fleet of [{clusters: 300}, {clusters: 300, controlPlaneMachines: 0}, {classes, regions}]) {
         const planned = plan({...fleet, provider}, catalog);
-        for (const {demand} of providerChecks(planned, tables, catalog))
+        for (const {demand} of checkProviderLimits(planned, tables, catalog))
           if (demand) expect(explain(planned, catalog, demand.path).value).toBeCloseTo(demand.value, 6);
       }
   });

@@ -2,12 +2,12 @@ import {cumsum} from "d3-array";
 import {randomLcg, randomNormal} from "d3-random";
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {run} from "../../../src/lib/cli/run.js";
+import {runCliCommand} from "../../../src/lib/cli/run.js";
 import {addDays} from "../../../src/lib/growth/dates.js";
-import {changesSince} from "../../../src/lib/operations/changes.js";
-import {readCluster} from "../../../src/lib/operations/health-check/cluster.js";
-import {paceOf} from "../../../src/lib/operations/pace.js";
-import type {Review} from "../../../src/lib/operations/review.js";
+import {describeSnapshotChanges} from "../../../src/lib/operations/changes.js";
+import {parseClusterSnapshot} from "../../../src/lib/operations/health-check/cluster.js";
+import {estimateObservedGrowth} from "../../../src/lib/operations/pace.js";
+import type {ClusterReview} from "../../../src/lib/operations/review.js";
 import {cliFiles} from "../../cli-files.js";
 import {catalog, verify} from "../../library.js";
 import {lines, lookOn, written} from "../../own-cluster.js";
@@ -24,23 +24,24 @@ async function headroom(line: string, snapshots: readonly string[], saved: objec
   const messages: string[] = [];
   const files = cliFiles({
     read: (name) => snapshots[names.indexOf(name)] ?? JSON.stringify(saved),
-    filesIn: (path) => (path === "looks" ? names : undefined),
+    listFiles: (path) => (path === "looks" ? names : undefined),
     say: (sentence) => messages.push(sentence),
     today: "2026-12-22"
   });
   const args = `${line}${line.includes("--cluster ") ? "" : " --cluster looks"}`.split(" ");
-  return {...(await run(parseArguments(args), catalog, files)), said: messages};
+  return {...(await runCliCommand(parseArguments(args), catalog, files)), said: messages};
 }
 
-const runReview = async (snapshots: readonly string[], flags = "", saved?: object): Promise<Review> =>
+const runReview = async (snapshots: readonly string[], flags = "", saved?: object): Promise<ClusterReview> =>
   JSON.parse((await headroom(`verify --format json${flags}`, snapshots, saved)).output).cluster;
-const computeGrowthRate = (snapshots: readonly string[]) => paceOf(snapshots.map(readCluster), verify());
+const computeGrowthRate = (snapshots: readonly string[]) =>
+  estimateObservedGrowth(snapshots.map(parseClusterSnapshot), verify());
 
 describe("growth rate from snapshots", () => {
   test("notes jumps, gaps, migrations and duplicates without distorting the trend", async () => {
     const year = monthlySnapshots(100, 105, 110, 115, 170, 175, 0, 0, 0, 195, 97, 102);
     const {output, said: messages} = await headroom("verify --format json", [...year, year[2] ?? ""]);
-    const {pace, heading}: Review = JSON.parse(output).cluster;
+    const {pace, heading}: ClusterReview = JSON.parse(output).cluster;
     expect([...pace.notes, ...messages]).toEqual([
       "The fleet jumped from 115 to 170 clusters between April 15, 2026 and May 15, 2026. The growth rate excludes this jump as a one-time event.",
       "There are no snapshots between June 15, 2026 and October 15, 2026. The change from 175 to 195 clusters is assumed to be spread evenly over that period.",
@@ -172,9 +173,9 @@ describe("changes between snapshots", () => {
       /to 3 control plane nodes \(8 vCPU, 16 GiB\)[.] Its capacity is now \d+ clusters, up from/
     ]
   ])("are reported when %s becomes %s", (from, to, expected) => {
-    const before = readCluster(lookOn(day(11), 140));
-    const now = readCluster(lookOn(day(12), 140, [from, to]));
-    expect(changesSince(before, now, catalog, verify())).toEqual([expect.stringMatching(expected)]);
+    const before = parseClusterSnapshot(lookOn(day(11), 140));
+    const now = parseClusterSnapshot(lookOn(day(12), 140, [from, to]));
+    expect(describeSnapshotChanges(before, now, catalog, verify())).toEqual([expect.stringMatching(expected)]);
   });
 });
 

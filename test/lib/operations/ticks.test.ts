@@ -1,19 +1,23 @@
 import {describe, expect, test} from "vitest";
-import {ticksKey, ticksOf, ticksText} from "../../../src/lib/operations/checklists/checklists.js";
+import {
+  getChecklistStorageKey,
+  parseCheckedSteps,
+  serializeCheckedSteps
+} from "../../../src/lib/operations/checklists/checklists.js";
 
 describe("saved checklist progress", () => {
   test("round-trips the completed step IDs", () => {
-    expect(ticksOf(ticksText(new Set(["b", "a"])))).toEqual(new Set(["a", "b"]));
+    expect(parseCheckedSteps(serializeCheckedSteps(new Set(["b", "a"])))).toEqual(new Set(["a", "b"]));
   });
 
   test("ignores malformed stored data", () => {
-    for (const text of [null, "", "{", "null", "3", '{"a":1}']) expect(ticksOf(text)).toEqual(new Set());
-    expect(ticksOf('["a", 3, null]')).toEqual(new Set(["a"]));
+    for (const text of [null, "", "{", "null", "3", '{"a":1}']) expect(parseCheckedSteps(text)).toEqual(new Set());
+    expect(parseCheckedSteps('["a", 3, null]')).toEqual(new Set(["a"]));
   });
 
   test("has a separate storage key for each plan name and scale tier", () => {
     const key = (name: string, id: string) =>
-      ticksKey({scenario: {name}, tier: {id}} as Parameters<typeof ticksKey>[0]);
+      getChecklistStorageKey({scenario: {name}, tier: {id}} as Parameters<typeof getChecklistStorageKey>[0]);
     expect(key("", "large")).toBe("ticks.1.large.");
     expect(key("a b", "large")).toBe("ticks.1.large.a%20b");
     expect(new Set([key("a", "large"), key("b", "large"), key("a", "xl")]).size).toBe(3);

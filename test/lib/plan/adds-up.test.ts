@@ -1,13 +1,13 @@
 import {cross} from "d3-array";
 import {beforeAll, expect, test} from "vitest";
-import {type PriceBookId, priceBooks} from "../../../src/lib/catalog/price-books.js";
+import {type PriceBookId, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import {commitments} from "../../../src/lib/catalog/vocabulary.js";
-import {bounds} from "../../../src/lib/engine/estimates.js";
-import {costRows} from "../../../src/lib/export/cost.js";
+import {commitmentTerms} from "../../../src/lib/catalog/vocabulary.js";
+import {rangeBounds} from "../../../src/lib/engine/estimates.js";
+import {buildCostTableRows} from "../../../src/lib/export/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {extraCosts, rollUpByGroup, rollUpByRegion, rollUpByRole} from "../../../src/lib/plan/roll-up.js";
-import {layouts, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {listNonHardwareCosts, rollUpByGroup, rollUpByRegion, rollUpByRole} from "../../../src/lib/plan/roll-up.js";
+import {layoutIds, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {billRecords} from "../../bill-records.js";
 import {pricedCatalog} from "../../library.js";
 import {sampleCases} from "../../tries.js";
@@ -15,7 +15,7 @@ import {sampleCases} from "../../tries.js";
 const catalogs = {} as Record<PriceBookId, Catalog>;
 
 beforeAll(async () => {
-  for (const id of priceBooks) catalogs[id] = await pricedCatalog(id);
+  for (const id of priceBookIds) catalogs[id] = await pricedCatalog(id);
 });
 
 const regions = ["us-east", "eu-west", "ap-south"].map((name) => ({name, share: 1 / 3}));
@@ -28,19 +28,19 @@ const fleets: readonly ScenarioInput[] = [
 const inCents = (usd: unknown) => Math.round(Number(usd) * 100);
 const sum = (amounts: readonly unknown[]) => amounts.reduce<number>((total, usd) => total + inCents(usd ?? 0), 0);
 
-const bills = priceBooks.flatMap((priceBook) => {
-  const terms = priceBook === "onprem" ? (["on-demand"] as const) : commitments;
-  return cross(layouts, terms, fleets, (layout, commitment, fleet) => ({...fleet, priceBook, layout, commitment}));
+const bills = priceBookIds.flatMap((priceBook) => {
+  const terms = priceBook === "onprem" ? (["on-demand"] as const) : commitmentTerms;
+  return cross(layoutIds, terms, fleets, (layout, commitment, fleet) => ({...fleet, priceBook, layout, commitment}));
 });
 
 test("the rows of every bill add up to its cost to the cent, in each book, layout and term", () => {
-  expect(bills).toHaveLength((1 + (priceBooks.length - 1) * 3) * layouts.length * fleets.length);
+  expect(bills).toHaveLength((1 + (priceBookIds.length - 1) * 3) * layoutIds.length * fleets.length);
   for (const input of sampleCases(bills, 24)) {
     const {priceBook} = input;
     const planned = plan(input, catalogs[priceBook]);
     const {cost} = planned;
-    const beside = extraCosts(planned);
-    for (const bound of bounds) {
+    const beside = listNonHardwareCosts(planned);
+    for (const bound of rangeBounds) {
       const total = inCents(cost?.month[bound]);
       expect(total).toBeGreaterThan(0);
       for (const rollUp of [rollUpByGroup, rollUpByRole, rollUpByRegion])
@@ -49,6 +49,6 @@ test("the rows of every bill add up to its cost to the cent, in each book, layou
     const whole = inCents(cost?.month.plan);
     const records = billRecords(planned, catalogs[priceBook], "").filter(({line}) => line !== "total");
     expect(sum(records.map((row) => row.usd_month ?? row.usd_month_plan))).toBe(whole);
-    expect(sum(costRows(planned, catalogs[priceBook]).map(({month}) => month))).toBe(2 * whole); // the lines and their total
+    expect(sum(buildCostTableRows(planned, catalogs[priceBook]).map(({month}) => month))).toBe(2 * whole); // the lines and their total
   }
 });

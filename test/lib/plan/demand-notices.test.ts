@@ -1,9 +1,9 @@
 import {expect, test} from "vitest";
-import {remedyFor} from "../../../src/lib/plan/demand-notices.js";
+import {describeLimitRemedy} from "../../../src/lib/plan/demand-notices.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
-import {limitVerdict} from "../../../src/lib/sizing/base/limits.js";
+import {assessClosestLimit} from "../../../src/lib/sizing/base/limits.js";
 import {catalog} from "../../library.js";
 import {aws} from "../../priced.js";
 
@@ -11,12 +11,14 @@ const at = (input: ScenarioInput) => completeScenario(input, catalog);
 
 test("remedyFor(limit) names management clusters where more of them help, a longer sync period after restarts, or nothing", () => {
   const wave = {id: "client-wave", of: "core", needs: 3};
-  expect(remedyFor(wave, at({}), catalog)).toBe(
+  expect(describeLimitRemedy(wave, at({}), catalog)).toBe(
     "Increase --sync-period for the core CAPI controller, or use 3 management clusters."
   );
-  expect(remedyFor({id: "etcd-db", of: "", needs: 2}, at({}), catalog)).toBe("Use 2 management clusters.");
-  expect(remedyFor({id: "nodes-per-workload-cluster", of: "", needs: null}, at({}), catalog)).toBeUndefined();
-  expect(remedyFor({id: "objects-per-type", of: "Machine", needs: 2}, at({clusters: 1}), catalog)).toBeUndefined(); // one each
+  expect(describeLimitRemedy({id: "etcd-db", of: "", needs: 2}, at({}), catalog)).toBe("Use 2 management clusters.");
+  expect(describeLimitRemedy({id: "nodes-per-workload-cluster", of: "", needs: null}, at({}), catalog)).toBeUndefined();
+  expect(
+    describeLimitRemedy({id: "objects-per-type", of: "Machine", needs: 2}, at({clusters: 1}), catalog)
+  ).toBeUndefined(); // one each
 });
 
 // The core manager of v1.12 asks 20 times a second by default, and needs 15 ms for a call: 100 a second do not hold it back
@@ -24,7 +26,7 @@ test("a limit that the flags of the plan lift is fine, with what happens without
   const {limits, notices} = plan({clusters: 300, capiVersion: "v1.12"}, catalog);
   const wave = limits.find(({id}) => id === "client-wave");
   expect(wave).toMatchObject({status: "ok", withoutFlags: {status: "over"}});
-  expect(limitVerdict(limits, catalog)).toMatchObject({
+  expect(assessClosestLimit(limits, catalog)).toMatchObject({
     status: "ok",
     message:
       "Well within all limits. Closest limit: 6,000 VMs per Prism Central vs. an unofficial limit of 12,500 (confirm with Nutanix)."
@@ -47,7 +49,7 @@ test("limitVerdict(limits) begins with what a running etcd has over its quota, w
   );
   expect(management.clusters).toBe(1);
   expect(limits.find(({id}) => id === "etcd-db")?.withoutFlags?.capacity).toBeCloseTo(0.75 * 2 * 1.024 ** 3 * 1_000, 0);
-  expect(limitVerdict(limits, catalog)).toMatchObject({status: "over", nearest: {id: "etcd-db"}});
+  expect(assessClosestLimit(limits, catalog)).toMatchObject({status: "over", nearest: {id: "etcd-db"}});
 });
 
 test("plan() names the limit that raised the number of management clusters, not one that a flag mends", () => {

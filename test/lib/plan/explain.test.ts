@@ -2,12 +2,12 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {buildLineSelector} from "../../../src/lib/model/bill.js";
-import {type Explanation, explaining} from "../../../src/lib/model/explanation.js";
+import {type Explanation, evaluateWithExplanations} from "../../../src/lib/model/explanation.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {buildPlan, type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
-import {presets} from "../../../src/lib/scenario/scenario.js";
-import {escaped} from "../../../src/lib/text/format.js";
+import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
+import {escapePathSegment} from "../../../src/lib/text/format.js";
 import {inputsOf} from "../../inputs-of.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -19,7 +19,9 @@ function numbersOf(value: unknown, path: string[] = []): [string, number][] {
   if (typeof value === "number") return [[path.join("."), value]];
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([key, next]) =>
-    path[0] === "scenario" && ["regions", "classes"].includes(key) ? [] : numbersOf(next, [...path, escaped(key)])
+    path[0] === "scenario" && ["regions", "classes"].includes(key)
+      ? []
+      : numbersOf(next, [...path, escapePathSegment(key)])
   );
 }
 
@@ -64,10 +66,10 @@ function at(explained: unknown, path: string): Explanation {
 }
 
 test("every number of the plan is explained, down to inputs and cells of data/ that hold it", () => {
-  for (const {input} of presets) {
+  for (const {input} of scenarioPresets) {
     for (const edition of ["none", "pro"] as const) {
       const planned = plan({...input, edition}, catalog);
-      const explained = explaining(() => buildPlan({...input, edition}, catalog));
+      const explained = evaluateWithExplanations(() => buildPlan({...input, edition}, catalog));
       const numbers = numbersOf(planned).filter(([path]) => !path.startsWith("scenario."));
       const isSound = soundness(isLeaf);
       const unsound = numbers.filter(([path, value]) => {
@@ -100,7 +102,7 @@ test("explain(path) of any scenario evaluates to the number", () => {
 });
 
 test("changing a leaf's row in the catalogue changes explanation and plan alike", () => {
-  const input = {...presets.find(({id}) => id === "regional")?.input, basis: "guide"} as const;
+  const input = {...scenarioPresets.find(({id}) => id === "regional")?.input, basis: "guide"} as const;
   const planned = plan(input, catalog);
   const paths = [
     "totals.vcpu.plan",
@@ -144,7 +146,7 @@ function edit({cell}: Explanation, value: number): Catalog {
 }
 
 test("explain(path) sums over the lines that meet a condition", () => {
-  const planned = plan({...presets.find(({id}) => id === "regional")?.input, basis: "guide"}, catalog);
+  const planned = plan({...scenarioPresets.find(({id}) => id === "regional")?.input, basis: "guide"}, catalog);
   const etcd = explain(planned, catalog, `bill.${buildLineSelector({role: "etcd"})}.total.vcpu.plan`);
   expect(etcd.value).toBe(240);
   expect(etcd.terms).toHaveLength(3);

@@ -1,11 +1,11 @@
 import {expect, test} from "vitest";
-import {memo, recommendation} from "../../../src/lib/compare/memo.js";
+import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
-import {answer} from "../../../src/lib/export/compare.js";
-import {lossesOf} from "../../../src/lib/failure/losses.js";
-import {presentSentence} from "../../../src/lib/layout/compare.js";
-import {layoutsOf, rejectionReason} from "../../../src/lib/layout/layouts.js";
-import {costHeadline, headline, isInfeasible} from "../../../src/lib/plan/headline.js";
+import {formatComparisonSummary} from "../../../src/lib/export/compare.js";
+import {computeBlastRadii} from "../../../src/lib/failure/losses.js";
+import {describeWorstRegionFailure} from "../../../src/lib/layout/compare.js";
+import {planAllLayouts, describeLayoutRejection} from "../../../src/lib/layout/layouts.js";
+import {formatCostHeadline, formatPlanHeadline, isInfeasible} from "../../../src/lib/plan/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
@@ -37,11 +37,11 @@ test("an automatic layout has a management cluster in each region where another 
 test("every answer that tells a plan says first that it cannot be built", () => {
   const planned = plan(single, priced);
   const answers = [
-    headline(planned, priced),
-    costHeadline(planned, priced),
-    presentSentence(
+    formatPlanHeadline(planned, priced),
+    formatCostHeadline(planned, priced),
+    describeWorstRegionFailure(
       planned,
-      evaluateAsNumbers(() => lossesOf(planned, priced)),
+      evaluateAsNumbers(() => computeBlastRadii(planned, priced)),
       priced
     )
   ];
@@ -49,9 +49,9 @@ test("every answer that tells a plan says first that it cannot be built", () => 
 });
 
 test("what cannot be built is what the layouts page rules out", () => {
-  const options = layoutsOf(single, catalog);
+  const options = planAllLayouts(single, catalog);
   expect(options.map(({plan}) => isInfeasible(plan))).toEqual([true, true, true, false, false]);
-  expect(options.map(({plan}) => rejectionReason(plan) !== "")).toEqual([true, true, true, false, false]);
+  expect(options.map(({plan}) => describeLayoutRejection(plan) !== "")).toEqual([true, true, true, false, false]);
 });
 
 test("what cannot be built is neither the cheapest of a comparison nor recommended", () => {
@@ -63,16 +63,22 @@ test("what cannot be built is neither the cheapest of a comparison nor recommend
   });
   const [a, b] = [optionOf("a", single), optionOf("b", {...kept, layout: "regional"})];
   expect(a.plan.cost?.month.plan).toBeLessThan(b.plan.cost?.month.plan ?? 0);
-  expect(answer([a, b], priced)).toMatch(/^B has \d+ VMs and costs \$[\d,]+\/month\. A cannot be built as specified: /);
-  const {options, fleet} = memo([a, b], priced, new Date("2026-12-21"));
-  expect(recommendation(options.toReversed(), fleet, priced)).toMatch(
+  expect(formatComparisonSummary([a, b], priced)).toMatch(
+    /^B has \d+ VMs and costs \$[\d,]+\/month\. A cannot be built as specified: /
+  );
+  const {options, fleet} = buildDecisionMemo([a, b], priced, new Date("2026-12-21"));
+  expect(summarizeSelectedOption(options.toReversed(), fleet, priced)).toMatch(
     /^Option B is selected: 3 management clusters in 3 regions/
   );
-  expect(recommendation(options, fleet, priced)).toMatch(
+  expect(summarizeSelectedOption(options, fleet, priced)).toMatch(
     /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, with a 3-year TCO of \$[\d,]+\./
   );
   const multi = optionOf("b", {...kept, layout: "multi", managementClusters: 2});
-  expect(answer([a, multi], priced)).toMatch(/^None of these plans can be built as specified\. A cannot /);
-  const neither = memo([a, multi], priced, new Date("2026-12-21"));
-  expect(recommendation(neither.options, fleet, priced)).toMatch(/^A cannot .* No other option can be built\./);
+  expect(formatComparisonSummary([a, multi], priced)).toMatch(
+    /^None of these plans can be built as specified\. A cannot /
+  );
+  const neither = buildDecisionMemo([a, multi], priced, new Date("2026-12-21"));
+  expect(summarizeSelectedOption(neither.options, fleet, priced)).toMatch(
+    /^A cannot .* No other option can be built\./
+  );
 });

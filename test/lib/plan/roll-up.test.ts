@@ -1,17 +1,24 @@
 import * as aq from "arquero";
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {roleName, roles} from "../../../src/lib/catalog/vocabulary.js";
+import {getRoleDisplayName, billRoles} from "../../../src/lib/catalog/vocabulary.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {foldBill, type RollUp, rollUpByGroup, rollUpByRegion, rollUpByRole} from "../../../src/lib/plan/roll-up.js";
-import {presets} from "../../../src/lib/scenario/scenario.js";
+import {
+  groupIdenticalBillLines,
+  type BillRollUp,
+  rollUpByGroup,
+  rollUpByRegion,
+  rollUpByRole
+} from "../../../src/lib/plan/roll-up.js";
+import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {billRecords} from "../../bill-records.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const total = (rows: readonly RollUp[], of: (row: RollUp) => number) => rows.reduce((sum, row) => sum + of(row), 0);
+const total = (rows: readonly BillRollUp[], of: (row: BillRollUp) => number) =>
+  rows.reduce((sum, row) => sum + of(row), 0);
 
 test("every roll-up adds up to the totals, for any scenario", () => {
   fc.assert(
@@ -22,7 +29,7 @@ test("every roll-up adds up to the totals, for any scenario", () => {
         rollUpByGroup(planned),
         rollUpByRole(planned),
         rollUpByRegion(planned),
-        foldBill(planned).map(({sum}) => sum)
+        groupIdenticalBillLines(planned).map(({sum}) => sum)
       ]) {
         expect(total(rows, ({nodes}) => nodes.plan)).toBe(totals.nodes.plan);
         expect(total(rows, ({vcpu}) => vcpu.low)).toBe(totals.vcpu.low);
@@ -37,10 +44,10 @@ test("every roll-up adds up to the totals, for any scenario", () => {
 });
 
 /** The role whose name in words it is. */
-const roleOf = (name: string) => roles.find((role) => roleName(role) === name) ?? name;
+const roleOf = (name: string) => billRoles.find((role) => getRoleDisplayName(role) === name) ?? name;
 
 test("rollUpByRole(plan) is what a data frame makes of the CSV", () => {
-  for (const {input} of presets) {
+  for (const {input} of scenarioPresets) {
     const planned = plan(input, catalog);
     const frame = aq
       .from(billRecords(planned, catalog, ""))
@@ -59,8 +66,8 @@ test("rollUpByRole(plan) is what a data frame makes of the CSV", () => {
 });
 
 test("foldBill(plan) counts what is bought alike, and every condition explains its sum", () => {
-  const planned = plan({...presets.find(({id}) => id === "extreme")?.input, basis: "guide"}, catalog);
-  const folds = foldBill(planned);
+  const planned = plan({...scenarioPresets.find(({id}) => id === "extreme")?.input, basis: "guide"}, catalog);
+  const folds = groupIdenticalBillLines(planned);
   expect(folds.map(({line, count, regions}) => [line.role, count, regions.length])).toEqual([
     ["control-plane", 30, 5],
     ["etcd", 30, 5],

@@ -1,10 +1,10 @@
 import {pairs, range, sum} from "d3-array";
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {type PriceBookId, priceBooks} from "../../../src/lib/catalog/price-books.js";
+import {type PriceBookId, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import {largestClusterDemand, type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {tierRows} from "../../../src/lib/plan/tiers.js";
+import {findLargestClusterDemand, type Plan, plan} from "../../../src/lib/plan/plan.js";
+import {buildTierRows} from "../../../src/lib/plan/tiers.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalogs} from "../../priced.js";
 import {tries} from "../../tries.js";
@@ -14,7 +14,7 @@ const fleets = fc.record({
   clusters: share.map((x) => Math.round(5 * 600 ** x)),
   density: fc.constantFrom(1, 3, 10, 25, 50),
   regions: fc.constantFrom(["a"], ["a", "b", "c"]),
-  priceBook: fc.constantFrom(...priceBooks),
+  priceBook: fc.constantFrom(...priceBookIds),
   platform: fc.constantFrom("auto" as const, "argo-cd" as const, "cluster-api" as const, "rancher" as const),
   centraliseMetrics: fc.boolean(),
   metricsFilter: fc.constantFrom("filtered" as const, "all" as const)
@@ -42,11 +42,11 @@ function takesNamedStep(before: Plan, after: Plan, catalog: Catalog): boolean {
   );
   if (sizes?.[0] !== sizes?.[1]) return before.notices.some(({code}) => code === "platform-next-size");
   if (before.scenario.platform !== "rancher" || metrics?.[0] !== undefined || metrics?.[1] === undefined) return false;
-  const row = tierRows(before, catalog).find(({id}) => id === "observability");
+  const row = buildTierRows(before, catalog).find(({id}) => id === "observability");
   const named = /Dedicated nodes are needed above about ([\d,]+) clusters per management cluster/.exec(
     row?.why ?? ""
   )?.[1];
-  expect(Number(named?.replace(",", "")) / Number(largestClusterDemand(after)?.clusters)).toBeCloseTo(1, 1);
+  expect(Number(named?.replace(",", "")) / Number(findLargestClusterDemand(after)?.clusters)).toBeCloseTo(1, 1);
   const others = ({bought}: Plan) =>
     sum(bought?.lines ?? [], ({lineId, count, vcpu}) => (/observability$/.test(lineId) ? 0 : count.plan * vcpu.plan));
   expect(others(after)).toBeLessThanOrEqual(1.05 * others(before) + largestNode(after).vcpu);

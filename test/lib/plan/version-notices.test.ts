@@ -1,13 +1,13 @@
 import {expect, test} from "vitest";
 import {capiVersions} from "../../../src/lib/catalog/names.js";
-import {factsOf, ownProviders} from "../../../src/lib/catalog/vocabulary.js";
-import {versionNotices} from "../../../src/lib/plan/version-notices.js";
+import {getProviderFacts, providersWithManager} from "../../../src/lib/catalog/vocabulary.js";
+import {buildVersionNotices} from "../../../src/lib/plan/version-notices.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 
 const said = (input: ScenarioInput) =>
-  versionNotices(completeScenario(input, catalog), catalog).map(({code, message}) => `${code}: ${message}`);
+  buildVersionNotices(completeScenario(input, catalog), catalog).map(({code, message}) => `${code}: ${message}`);
 
 test("versionNotices() tells what a provider needs, and when its contract ends", () => {
   expect(said({provider: "nutanix"})).toMatchInlineSnapshot(`
@@ -26,9 +26,13 @@ test("versionNotices() names an untested pair, and why the plan itself takes one
       "untested-versions: CAPM3 v1.13 is not tested with Cluster API v1.14. It was built against v1.13. Use v1.13, or test the combination before you rely on it.",
     ]
   `);
-  const untested = ownProviders.filter((provider) => said({provider}).some((text) => text.startsWith("untested")));
+  const untested = providersWithManager.filter((provider) =>
+    said({provider}).some((text) => text.startsWith("untested"))
+  );
   const maintained: readonly (string | undefined)[] = capiVersions.slice(-2);
-  expect(untested).toEqual(ownProviders.filter((id) => !maintained.includes(factsOf(id).builtWith.at(-1))));
+  expect(untested).toEqual(
+    providersWithManager.filter((id) => !maintained.includes(getProviderFacts(id).builtWith.at(-1)))
+  );
   expect(said({provider: "openstack"})[0]).toBe(
     "untested-versions: Test CAPO v0.14 with Cluster API v1.14 before you rely on it. The provider was built against v1.12, which receives few or no fixes. The plan uses v1.14 because both versions support the v1beta1 contract."
   );

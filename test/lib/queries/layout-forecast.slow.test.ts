@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
 import {summarizeGrowth} from "../../../src/lib/growth/actions.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {layoutsAhead} from "../../../src/lib/queries/layout-forecast.js";
+import {forecastLayouts} from "../../../src/lib/queries/layout-forecast.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {aws, onprem} from "../../priced.js";
 
@@ -15,7 +15,7 @@ test("layoutsAhead(input) has for each layout the total that the plan has once i
     [small, onprem],
     [changing, aws]
   ] as const) {
-    const {columns} = layoutsAhead(input, catalog, today);
+    const {columns} = forecastLayouts(input, catalog, today);
     expect(columns.length).toBeGreaterThan(2);
     for (const {isCurrent, changes, usd} of columns) {
       const set = Object.entries(changes).filter(([, value]) => !isCurrent && value !== undefined);
@@ -27,7 +27,7 @@ test("layoutsAhead(input) has for each layout the total that the plan has once i
 });
 
 test("layoutsAhead(input) names and describes the layouts, the current one first", () => {
-  const columns = (input: ScenarioInput) => layoutsAhead(input, onprem, today).columns;
+  const columns = (input: ScenarioInput) => forecastLayouts(input, onprem, today).columns;
   const names = (input: ScenarioInput) => columns(input).map(({name}) => name);
   expect(names(small)).toEqual(["Single", "Centralized", "Regional", "Hierarchical"]);
   expect(names({clusters: 1})).toEqual(["Single"]);
@@ -45,7 +45,7 @@ test("layoutsAhead(input) names and describes the layouts, the current one first
 test("layoutsAhead(input) does not claim that the guide's design works when it exceeds a limit", () => {
   // The guide puts 600 clusters, or 15,000 VMs, on each Prism Central, whose limit is 12,500.
   const input = {clusters: 1_800, machines: 45_000, regions: regionsOf("a", "b", "c"), horizon: 1};
-  const {caption} = layoutsAhead(input, onprem, today);
+  const {caption} = forecastLayouts(input, onprem, today);
   expect(caption).toMatch(
     /^Regional, Centralized and Hierarchical support .* NKP scaling guide design \(XL\) is not viable/
   );
@@ -53,14 +53,14 @@ test("layoutsAhead(input) does not claim that the guide's design works when it e
 
 test("layoutsAhead(input) gives no column to what is over a limit on the day, however cheap it is today", () => {
   const input = {...small, to: 1_000, managementClusters: 4};
-  const {columns, faults} = layoutsAhead(input, onprem, today);
+  const {columns, faults} = forecastLayouts(input, onprem, today);
   expect(columns.map(({id}) => id)).not.toContain("single");
   expect(faults).toMatch(/^“Single” is ruled out for the forecast fleet: /);
 });
 
 test("layoutsAhead(input) keeps the present layout where it does not work, and names one that does", () => {
   const input = {...small, layout: "single", regions: regionsOf("a", "b"), residency: ["b"]} as const;
-  const {columns, caption, sentence} = layoutsAhead(input, onprem, today);
+  const {columns, caption, sentence} = forecastLayouts(input, onprem, today);
   expect(columns.map(({id, fault}) => [id, Boolean(fault)])).toEqual([
     ["single", true],
     ["regional", false],
@@ -71,7 +71,7 @@ test("layoutsAhead(input) keeps the present layout where it does not work, and n
 });
 
 test("layoutsAhead(input) has a host to buy for the layout that does not fit what is free", () => {
-  const {columns} = layoutsAhead({...small, free: {vcpu: 64, memoryGiB: 256}}, onprem, today);
+  const {columns} = forecastLayouts({...small, free: {vcpu: 64, memoryGiB: 256}}, onprem, today);
   // NKP asks for 44 vCPU and 176 GiB in each management cluster: one fits, two in one region do not
   expect(columns.slice(0, 2).map(({buy}) => buy)).toEqual(["44 vCPU on existing hosts", "1 more host"]);
 });

@@ -1,21 +1,21 @@
 import {expect, test} from "vitest";
 import {summarizeGrowth} from "../../../src/lib/growth/actions.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import type {RiskSetting} from "../../../src/lib/queries/protocol.js";
-import {riskService} from "../../../src/lib/queries/service.js";
+import type {QueryContext} from "../../../src/lib/queries/protocol.js";
+import {createPlannerQueryService} from "../../../src/lib/queries/service.js";
 import {parseUncertainty} from "../../../src/lib/risk/link.js";
-import {riskOf} from "../../../src/lib/risk/risk.js";
-import {correlationsOf, endsOf, tornadoOf} from "../../../src/lib/risk/sensitivity.js";
+import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
+import {computeRankCorrelations, planRangeEnds, computeTornadoBars} from "../../../src/lib/risk/sensitivity.js";
 import {catalog, priceBook, pricedCatalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
 
 const few = "u.draws=200";
-const setting: RiskSetting = {input: {clusters: 300}, uncertainty: few, book: {id: "onprem"}};
-const open = () => riskService({catalog: async () => catalog, book: priceBook});
+const setting: QueryContext = {input: {clusters: 300}, uncertainty: few, book: {id: "onprem"}};
+const open = () => createPlannerQueryService({catalog: async () => catalog, book: priceBook});
 
 test("desk.answer(setting, {about: risk}) is riskOf() without the plan", async () => {
   const desk = open();
-  const {risk} = riskOf({clusters: 300}, await pricedCatalog("onprem"), parseUncertainty(few).uncertainty);
+  const {risk} = simulatePlanRisk({clusters: 300}, await pricedCatalog("onprem"), parseUncertainty(few).uncertainty);
   const {plan: _plan, parameters: _parameters, ...summary} = risk;
   expect(await desk.answer(setting, {about: "risk"})).toEqual({risk: summary, problems: []});
 });
@@ -23,7 +23,7 @@ test("desk.answer(setting, {about: risk}) is riskOf() without the plan", async (
 test("a parameter that is fixed elsewhere holds in every draw, as if its row said so", async () => {
   const fixed = {...setting, uncertainty: `${few}&u.constant/object-size=5`};
   const rows = catalog.constants.map((row) => (row.id === "object-size" ? {...row, low: 5, likely: 5, high: 5} : row));
-  const moved = riskService({catalog: async () => ({...catalog, constants: rows}), book: priceBook});
+  const moved = createPlannerQueryService({catalog: async () => ({...catalog, constants: rows}), book: priceBook});
   const {limits} = (await open().answer(fixed, {about: "risk"})).risk;
   const utilisations = (all: typeof limits) => Object.fromEntries(all.map(({id, utilisation}) => [id, utilisation]));
   expect(utilisations(limits)).toEqual(utilisations((await moved.answer(setting, {about: "risk"})).risk.limits));
@@ -43,11 +43,11 @@ test("bars go from the likeliest values where marks put those elsewhere, and the
 });
 
 test("desk.answer(setting, {about: outcome}) holds the plan's value, bars and correlations", async () => {
-  const {risk, plans, sample} = riskOf({clusters: 300}, priced, parseUncertainty(few).uncertainty);
+  const {risk, plans, sample} = simulatePlanRisk({clusters: 300}, priced, parseUncertainty(few).uncertainty);
   const answer = await open().answer(setting, {about: "outcome", outcome: "month"});
   expect([answer.plan, answer.base]).toEqual(Array(2).fill(plan({clusters: 300}, priced).cost?.month.plan));
-  expect(answer.bars).toEqual(tornadoOf("month", endsOf({clusters: 300}, priced, risk.parameters)));
-  expect(answer.correlations).toEqual(correlationsOf("month", plans, sample));
+  expect(answer.bars).toEqual(computeTornadoBars("month", planRangeEnds({clusters: 300}, priced, risk.parameters)));
+  expect(answer.correlations).toEqual(computeRankCorrelations("month", plans, sample));
   const limit = await open().answer(setting, {about: "outcome", outcome: "limit/objects-per-namespace"});
   expect(limit).toMatchObject({plan: Number.NaN, bars: [], correlations: []});
 });

@@ -1,24 +1,31 @@
 import {expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {budgetOf} from "../../../src/lib/risk/budget.js";
-import {pointsOf} from "../../../src/lib/risk/distributions.js";
-import {certainAsData, parametersOf, type UserSpreads} from "../../../src/lib/risk/parameters.js";
+import {simulateP90Budget} from "../../../src/lib/risk/budget.js";
+import {getDistributionPoints} from "../../../src/lib/risk/distributions.js";
+import {
+  defaultSimulationSettings,
+  listSimulationParameters,
+  type DistributionOverrides
+} from "../../../src/lib/risk/parameters.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
+import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";
 
 const TODAY = "2026-12-21";
 
 /** The money and the budget of a fleet of which all is sure but what is marked. */
-async function budgetWith(input: ScenarioInput, marked: UserSpreads) {
-  const priced = await pricedCatalog(bookOfScenario(input));
-  const sure = parametersOf(plan(input, priced), priced, {}).flatMap(({id, kind, spread}) => {
-    const [, likely] = pointsOf(spread);
+async function budgetWith(input: ScenarioInput, marked: DistributionOverrides) {
+  const priced = await pricedCatalog(resolvePriceBookId(input));
+  const sure = listSimulationParameters(plan(input, priced), priced, {}).flatMap(({id, kind, spread}) => {
+    const [, likely] = getDistributionPoints(spread);
     return kind === "input" ? [] : [[id, {kind: "pert", low: likely, likely, high: likely}]];
   });
   const ahead = forecastGrowth(input, priced, TODAY);
-  const budget = budgetOf(ahead, {...certainAsData, marks: {...Object.fromEntries(sure), ...marked}});
+  const budget = simulateP90Budget(ahead, {
+    ...defaultSimulationSettings,
+    marks: {...Object.fromEntries(sure), ...marked}
+  });
   return {...(ahead.money ?? expect.fail("there are prices")), budget: budget ?? Number.NaN};
 }
 
@@ -53,5 +60,5 @@ test("a budget is never below the plan, and there is none without prices", async
     {"price/price-level": spread(0.5, 0.6, 0.7)}
   );
   expect(budget).toBe(Math.round(total));
-  expect(budgetOf(forecastGrowth({clusters: 60}, catalog, TODAY))).toBeUndefined();
+  expect(simulateP90Budget(forecastGrowth({clusters: 60}, catalog, TODAY))).toBeUndefined();
 });

@@ -2,11 +2,11 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import {
   type Distribution,
-  pointsOf,
-  quantilesOf,
-  quantilesOfFigure,
-  quantilesOfPrice,
-  spreadProblem
+  getDistributionPoints,
+  computeQuantiles,
+  computeConstantQuantiles,
+  computePriceQuantiles,
+  findDistributionProblem
 } from "../../../src/lib/risk/distributions.js";
 import {realInRange} from "../../distributions.js";
 import {pertMoments} from "./pert-moments.js";
@@ -35,7 +35,7 @@ test("quantilesOf(PERT) are those of the beta distribution, where its chances ar
     [0.75, 4],
     [1, 5]
   ] as const) {
-    const quantiles = quantilesOf(pert(0, likely, 1), shares);
+    const quantiles = computeQuantiles(pert(0, likely, 1), shares);
     for (const [index, share] of shares.entries())
       expect(betaChance(quantiles[index] ?? 0, a, 6 - a)).toBeCloseTo(share, 4);
   }
@@ -45,7 +45,7 @@ test("quantilesOf(PERT) have the mean and the deviation of the formula", () => {
   const count = 20_000;
   const fine = Float64Array.from({length: count}, (_, index) => (index + 0.5) / count);
   for (const spread of [pert(37_500, 43_750, 65_625), pert(0.05, 0.2, 2), pert(1, 1, 2), pert(3, 5, 5)]) {
-    const values = quantilesOf(spread, fine);
+    const values = computeQuantiles(spread, fine);
     const mean = values.reduce((sum, value) => sum + value, 0) / count;
     const deviation = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / count);
     const exact = pertMoments(spread);
@@ -57,11 +57,11 @@ test("quantilesOf(PERT) have the mean and the deviation of the formula", () => {
 test("quantilesOfFigure() are those of the logarithm over orders of magnitude, and else the same as of any other", () => {
   const [wide, narrow] = [pert(0.1, 0.35, 16.6), pert(1, 4, 10)];
   const {log} = Math;
-  const logarithms = quantilesOf(pert(log(0.1), log(0.35), log(16.6)), shares);
-  for (const [index, value] of quantilesOfFigure(wide, shares).entries())
+  const logarithms = computeQuantiles(pert(log(0.1), log(0.35), log(16.6)), shares);
+  for (const [index, value] of computeConstantQuantiles(wide, shares).entries())
     expect(log(value)).toBeCloseTo(logarithms[index] ?? Number.NaN, 9);
   for (const spread of [narrow, pert(0, 1, 50)])
-    expect(quantilesOfFigure(spread, shares)).toEqual(quantilesOf(spread, shares));
+    expect(computeConstantQuantiles(spread, shares)).toEqual(computeQuantiles(spread, shares));
 });
 
 test("quantilesOfPrice() have their middle at the likely price, whatever the range", () => {
@@ -72,13 +72,16 @@ test("quantilesOfPrice() have their middle at the likely price, whatever the ran
     [184, 184, 217],
     [1, 3, 3]
   ] as const) {
-    const [least = 0, below = 0, middle, above = 0, most = 0] = quantilesOfPrice(pert(low, likely, high), quarters);
+    const [least = 0, below = 0, middle, above = 0, most = 0] = computePriceQuantiles(
+      pert(low, likely, high),
+      quarters
+    );
     expect(middle).toBeCloseTo(likely, 6);
     expect(least).toBeGreaterThanOrEqual(low);
     expect(most).toBeLessThanOrEqual(high);
     expect([below <= likely, above >= likely]).toEqual([true, true]);
   }
-  expect(quantilesOfPrice(pert(5, 5, 5), quarters)).toEqual(new Float64Array(5).fill(5));
+  expect(computePriceQuantiles(pert(5, 5, 5), quarters)).toEqual(new Float64Array(5).fill(5));
 });
 
 test("quantilesOf(three quantiles) meet them, however lopsided they are", () => {
@@ -87,9 +90,9 @@ test("quantilesOf(three quantiles) meet them, however lopsided they are", () => 
     {kind: "quantiles", p10: 250, p50: 300, p90: 400},
     {kind: "quantiles", p10: 5, p50: 5, p90: 90}
   ] as const) {
-    const [p10, p50, p90] = quantilesOf(spread, points);
+    const [p10, p50, p90] = computeQuantiles(spread, points);
     expect([p10, p50, p90].map((value) => value?.toFixed(9))).toEqual(
-      pointsOf(spread).map((value) => value.toFixed(9))
+      getDistributionPoints(spread).map((value) => value.toFixed(9))
     );
   }
 });
@@ -103,7 +106,7 @@ test("quantiles rise with the share and stay within low and high", () => {
       const spread: Distribution = isPert
         ? pert(low, likely, high)
         : {kind: "quantiles", p10: low, p50: likely, p90: high};
-      const values = quantilesOf(spread, shares);
+      const values = computeQuantiles(spread, shares);
       for (let i = 1; i < values.length; i++) expect(values[i]).toBeGreaterThanOrEqual(values[i - 1] ?? 0);
       if (!isPert) return;
       expect(values[0]).toBeGreaterThanOrEqual(low);
@@ -113,12 +116,12 @@ test("quantiles rise with the share and stay within low and high", () => {
 });
 
 test("spreadProblem() names the points that are wrong", () => {
-  expect(spreadProblem(pert(1, 2, 3))).toBeUndefined();
-  expect(spreadProblem(pert(2, 2, 2))).toBeUndefined();
-  expect(spreadProblem(pert(5, 2, 3))).toBe("must have low no greater than likely, got 5 and 2");
-  expect(spreadProblem(pert(1, 4, 3))).toBe("must have likely no greater than high, got 4 and 3");
-  expect(spreadProblem(pert(1, Number.NaN, 3))).toBe("must have a number for likely, got NaN");
-  expect(spreadProblem({kind: "quantiles", p10: 3, p50: 2, p90: 4})).toBe(
+  expect(findDistributionProblem(pert(1, 2, 3))).toBeUndefined();
+  expect(findDistributionProblem(pert(2, 2, 2))).toBeUndefined();
+  expect(findDistributionProblem(pert(5, 2, 3))).toBe("must have low no greater than likely, got 5 and 2");
+  expect(findDistributionProblem(pert(1, 4, 3))).toBe("must have likely no greater than high, got 4 and 3");
+  expect(findDistributionProblem(pert(1, Number.NaN, 3))).toBe("must have a number for likely, got NaN");
+  expect(findDistributionProblem({kind: "quantiles", p10: 3, p50: 2, p90: 4})).toBe(
     "must have P10 no greater than P50, got 3 and 2"
   );
 });

@@ -1,5 +1,5 @@
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import type {Parameter} from "../../../src/lib/risk/parameters.js";
+import type {SimulationParameter} from "../../../src/lib/risk/parameters.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 
 /**
@@ -9,7 +9,7 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 export function drawnCatalog(
   input: ScenarioInput,
   catalog: Catalog,
-  parameters: readonly Parameter[],
+  parameters: readonly SimulationParameter[],
   value: (parameter: number) => number
 ): {input: ScenarioInput; catalog: Catalog} {
   const changed = new Map<unknown, object>();

@@ -1,27 +1,42 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import {tierIds} from "../../../src/lib/catalog/vocabulary.js";
+import {guideTierIds} from "../../../src/lib/catalog/vocabulary.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {drawPlans, resultKeys, sampleOf, strataOf} from "../../../src/lib/risk/draws.js";
-import {parametersOf, type UserSpreads, uncertainOnes} from "../../../src/lib/risk/parameters.js";
+import {
+  simulatePlans,
+  simulatedResultKeys,
+  sampleParameters,
+  sampleLatinHypercube
+} from "../../../src/lib/risk/draws.js";
+import {
+  listSimulationParameters,
+  type DistributionOverrides,
+  selectParametersToSample
+} from "../../../src/lib/risk/parameters.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {completeScenario, presets} from "../../../src/lib/scenario/scenario.js";
+import {completeScenario, scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {scenario, withServices} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 import {drawnCatalog} from "./drawn-catalog.js";
 
 /** Holds every draw against plan() of a catalogue with the drawn values in its rows. */
-function expectPlans(input: ScenarioInput, priced: Catalog, marks: UserSpreads, count: number, seed = 1): number {
-  const parameters = uncertainOnes(parametersOf(plan(input, priced), priced, marks));
-  const sample = sampleOf(parameters, count, seed);
-  const drawn = drawPlans(input, priced, sample);
+function expectPlans(
+  input: ScenarioInput,
+  priced: Catalog,
+  marks: DistributionOverrides,
+  count: number,
+  seed = 1
+): number {
+  const parameters = selectParametersToSample(listSimulationParameters(plan(input, priced), priced, marks));
+  const sample = sampleParameters(parameters, count, seed);
+  const drawn = simulatePlans(input, priced, sample);
   for (let draw = 0; draw < count; draw++) {
-    const value = (parameter: number) => sample.valuesOf(parameter)[draw] as number;
+    const value = (parameter: number) => sample.getValues(parameter)[draw] as number;
     const own = drawnCatalog(input, priced, parameters, value);
     const planned = plan(own.input, own.catalog);
-    for (const key of resultKeys)
+    for (const key of simulatedResultKeys)
       expect.soft([key, drawn.results[key][draw]], JSON.stringify(input)).toEqual([key, figureOf(planned, key)]);
     for (const {id, utilisation} of planned.limits)
       expect.soft([id, drawn.utilisation.get(id)?.[draw]]).toEqual([id, utilisation]);
@@ -32,13 +47,13 @@ function expectPlans(input: ScenarioInput, priced: Catalog, marks: UserSpreads, 
   return parameters.length;
 }
 
-function figureOf({totals, management, tier, cost}: Plan, key: (typeof resultKeys)[number]): number {
+function figureOf({totals, management, tier, cost}: Plan, key: (typeof simulatedResultKeys)[number]): number {
   if (key === "month" || key === "upfront" || key === "eachMonth") return cost?.[key].plan ?? Number.NaN;
-  if (key === "tier") return tierIds.indexOf(tier.id);
+  if (key === "tier") return guideTierIds.indexOf(tier.id);
   return key === "managementClusters" ? management.clusters : totals[key].plan;
 }
 
-test.for(presets)(
+test.for(scenarioPresets)(
   "each draw of $id is what plan() gives with its values in data/, on own hosts and in a cloud",
   async ({input}) => {
     for (const priceBook of ["onprem", "aws"] as const) {
@@ -80,37 +95,37 @@ test("each draw of any scenario is what plan() gives", () => {
 });
 
 test("without any spread every draw is exactly the plan", async () => {
-  for (const {input} of presets) {
+  for (const {input} of scenarioPresets) {
     const priced = await pricedCatalog("onprem");
     const planned = plan(input, priced);
     const marks = Object.fromEntries(
-      parametersOf(planned, priced, {}).map(({id, spread}) => {
+      listSimulationParameters(planned, priced, {}).map(({id, spread}) => {
         const value = spread.kind === "pert" ? spread.likely : spread.p50;
         return [id, three(value, value, value)];
       })
     );
-    const parameters = parametersOf(planned, priced, marks);
-    expect(uncertainOnes(parameters)).toEqual([]);
+    const parameters = listSimulationParameters(planned, priced, marks);
+    expect(selectParametersToSample(parameters)).toEqual([]);
     for (const drawn of [parameters, []]) {
-      const {results} = drawPlans(input, priced, sampleOf(drawn, 5, 1));
-      for (const key of resultKeys) expect([...results[key]]).toEqual(Array(5).fill(figureOf(planned, key)));
+      const {results} = simulatePlans(input, priced, sampleParameters(drawn, 5, 1));
+      for (const key of simulatedResultKeys) expect([...results[key]]).toEqual(Array(5).fill(figureOf(planned, key)));
     }
   }
 });
 
 test("a parameter more or less does not shift the draws of the others", () => {
-  const parameters = uncertainOnes(parametersOf(plan({clusters: 300}, catalog), catalog, {}));
-  const [all, fewer] = [sampleOf(parameters, 100, 3), sampleOf(parameters.slice(1), 100, 3)];
+  const parameters = selectParametersToSample(listSimulationParameters(plan({clusters: 300}, catalog), catalog, {}));
+  const [all, fewer] = [sampleParameters(parameters, 100, 3), sampleParameters(parameters.slice(1), 100, 3)];
   parameters.slice(1).forEach((_, index) => {
-    expect(fewer.valuesOf(index)).toEqual(all.valuesOf(index + 1));
+    expect(fewer.getValues(index)).toEqual(all.getValues(index + 1));
   });
 });
 
 test("draws of inputs are whole where the field is, and keep to its limits", () => {
   const planned = plan({clusters: 300}, catalog);
   const marks = {"input/clusters": {kind: "quantiles", p10: 1, p50: 2, p90: 90} as const};
-  const parameters = parametersOf(planned, catalog, marks).filter(({id}) => id === "input/clusters");
-  for (const value of sampleOf(parameters, 500, 1).valuesOf(0)) {
+  const parameters = listSimulationParameters(planned, catalog, marks).filter(({id}) => id === "input/clusters");
+  for (const value of sampleParameters(parameters, 500, 1).getValues(0)) {
     expect(Number.isInteger(value)).toBe(true);
     expect(value).toBeGreaterThanOrEqual(1);
   }
@@ -118,7 +133,7 @@ test("draws of inputs are whole where the field is, and keep to its limits", () 
 });
 
 test("strataOf() draws once from each share of the probability", () => {
-  const {ranks, shares} = strataOf("constant/object-size", 1, 500);
+  const {ranks, shares} = sampleLatinHypercube("constant/object-size", 1, 500);
   expect([...ranks].sort((a, b) => a - b)).toEqual(Array.from({length: 500}, (_, index) => index));
   shares.forEach((share, stratum) => {
     expect(Math.floor(share * 500)).toBe(stratum);
@@ -126,14 +141,14 @@ test("strataOf() draws once from each share of the probability", () => {
 });
 
 test("strataOf() gives the same draws for the same name and seed, and others for any other", () => {
-  const draws = (name: string, seed: number) => [...strataOf(name, seed, 64).ranks].join();
+  const draws = (name: string, seed: number) => [...sampleLatinHypercube(name, seed, 64).ranks].join();
   expect(draws("a", 1)).toBe(draws("a", 1));
   expect(new Set([draws("a", 1), draws("a", 2), draws("b", 1), draws("b", 2)]).size).toBe(4);
 });
 
 test("streams of different names are not correlated: 200 pairs lie within the bounds of chance", () => {
   const count = 400;
-  const ranks = Array.from({length: 21}, (_, index) => strataOf(`parameter-${index}`, 7, count).ranks);
+  const ranks = Array.from({length: 21}, (_, index) => sampleLatinHypercube(`parameter-${index}`, 7, count).ranks);
   const correlations = ranks.flatMap((a, i) => ranks.slice(i + 1).map((b) => correlation(a, b)));
   const bound = 4.5 / Math.sqrt(count - 1); // of 210 pairs, one in a thousand such tests would lie beyond
   for (const value of correlations) expect(Math.abs(value)).toBeLessThan(bound);

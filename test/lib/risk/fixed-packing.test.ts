@@ -1,10 +1,10 @@
 import {quantile} from "d3-array";
 import {expect, test} from "vitest";
 import {withFixedPacking} from "../../../src/lib/cost/hosts.js";
-import {withServer} from "../../../src/lib/cost/servers.js";
+import {withFixedServerModel} from "../../../src/lib/cost/servers.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {drawPlans, sampleOf} from "../../../src/lib/risk/draws.js";
-import {parametersOf, uncertainOnes} from "../../../src/lib/risk/parameters.js";
+import {simulatePlans, sampleParameters} from "../../../src/lib/risk/draws.js";
+import {listSimulationParameters, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {onprem} from "../../priced.js";
 
@@ -23,11 +23,11 @@ test.each(fleets)("fixed packing reproduces the cost of the plan that it came fr
 
 test.each(fleets)("the P90 with fixed packing is within 5 percent of the P90 from packing every draw: %j", (input) => {
   const planned = plan(input, onprem);
-  const sample = sampleOf(uncertainOnes(parametersOf(planned, onprem, {})), 100, 1);
+  const sample = sampleParameters(selectParametersToSample(listSimulationParameters(planned, onprem, {})), 100, 1);
   const hosts = planned.cost?.hosts;
   const [fixed = Number.NaN, packed = Number.NaN] = [
     withFixedPacking(hosts, onprem),
-    withServer(hosts?.[0]?.server, onprem)
-  ].map((catalog) => quantile(drawPlans(input, catalog, sample).results.month, 0.9));
+    withFixedServerModel(hosts?.[0]?.server, onprem)
+  ].map((catalog) => quantile(simulatePlans(input, catalog, sample).results.month, 0.9));
   expect(Math.abs(fixed / packed - 1)).toBeLessThan(0.05);
 });

@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
-import {fleetAtMonth, resolveGrowthSettings, scenarioAt} from "../../../src/lib/growth/fleet.js";
+import {fleetAtMonth, resolveGrowthSettings, withFleetSize} from "../../../src/lib/growth/fleet.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {pointsOf} from "../../../src/lib/risk/distributions.js";
-import {growthRisk} from "../../../src/lib/risk/growth-risk.js";
-import {certainAsData, parametersOf} from "../../../src/lib/risk/parameters.js";
-import {riskOf} from "../../../src/lib/risk/risk.js";
+import {getDistributionPoints} from "../../../src/lib/risk/distributions.js";
+import {simulateGrowthRisk} from "../../../src/lib/risk/growth-risk.js";
+import {defaultSimulationSettings, listSimulationParameters} from "../../../src/lib/risk/parameters.js";
+import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
@@ -16,12 +16,12 @@ const growthOf = (input: {clusters: number; machines?: number}, settings: object
 test("bands of each drawn month are those of that month's plan", () => {
   const input = {clusters: 300};
   const growth = growthOf(input, {horizon: 12, per: "month", clustersPercent: 4});
-  const uncertainty = {...certainAsData, draws: 200};
-  const {bands, months} = growthRisk(growth, priced, uncertainty);
+  const uncertainty = {...defaultSimulationSettings, draws: 200};
+  const {bands, months} = simulateGrowthRisk(growth, priced, uncertainty);
   expect(months).toEqual(Array.from({length: 13}, (_, month) => month));
   for (const month of [0, 5, 12]) {
-    const fleet = scenarioAt(growth.scenario, fleetAtMonth(month, growth));
-    const {risk} = riskOf({clusters: fleet.clusters, machines: fleet.machines}, priced, uncertainty);
+    const fleet = withFleetSize(growth.scenario, fleetAtMonth(month, growth));
+    const {risk} = simulatePlanRisk({clusters: fleet.clusters, machines: fleet.machines}, priced, uncertainty);
     const {p10, p50, p90} = risk.results.month ?? {};
     expect(bands.cost?.[month]).toEqual({month, p10, p50, p90});
     const spent = bands.spent?.[month];
@@ -36,7 +36,7 @@ test("a rate of 10 to 40 % a year takes the fleet over 20,000 Machine objects as
   const input = {clusters: 400, machines: 16_000, layout: "single"} as const;
   const growth = growthOf(input, {horizon: 24, clustersPercent: 20});
   const marks = {"growth/clustersPercent": {kind: "quantiles", p10: 5, p50: 11.8034, p90: 40} as const};
-  const {over, bands} = growthRisk(growth, catalog, {...certainAsData, draws: 400, marks});
+  const {over, bands} = simulateGrowthRisk(growth, catalog, {...defaultSimulationSettings, draws: 400, marks});
   const objects = over.find(({id}) => id === "objects-per-type");
   expect(objects?.by.at(-1)?.chance).toBeCloseTo(0.5, 2);
   expect(objects?.by.at(0)?.chance).toBe(0);
@@ -47,17 +47,17 @@ test("a rate of 10 to 40 % a year takes the fleet over 20,000 Machine objects as
 });
 
 test("what is spent adds up months, and straight lines between those that are drawn", () => {
-  const sure = {...certainAsData, draws: 100};
-  const all = parametersOf(plan({clusters: 300}, priced), priced, {});
+  const sure = {...defaultSimulationSettings, draws: 100};
+  const all = listSimulationParameters(plan({clusters: 300}, priced), priced, {});
   const marks = Object.fromEntries(
     all.map(({id, spread}) => {
-      const [, likely] = pointsOf(spread);
+      const [, likely] = getDistributionPoints(spread);
       return [id, {kind: "pert", low: likely, likely, high: likely} as const];
     })
   );
   const spentBy = (horizon: number) => {
     const growth = growthOf({clusters: 300}, {horizon, clustersPercent: 0});
-    return growthRisk(growth, priced, {...sure, marks}).bands.spent ?? [];
+    return simulateGrowthRisk(growth, priced, {...sure, marks}).bands.spent ?? [];
   };
   const month = plan({clusters: 300}, priced).cost?.month.plan ?? 0;
   for (const {month: at, p10, p90} of [...spentBy(12), ...spentBy(120)]) {
@@ -70,7 +70,7 @@ test("an uncertain start grows as the plan does, draw by draw", () => {
   const input = {clusters: 100, machines: 2_000};
   const growth = growthOf(input, {horizon: 12, clustersPercent: 100});
   const marks = {"input/clusters": {kind: "pert", low: 100, likely: 100, high: 260} as const};
-  const {otherTier} = growthRisk(growth, catalog, {...certainAsData, draws: 300, marks});
+  const {otherTier} = simulateGrowthRisk(growth, catalog, {...defaultSimulationSettings, draws: 300, marks});
   // 200 to 520 clusters after a year: all leave the tier of 100 clusters, but those that start above it stay in theirs
   expect(otherTier).toBeGreaterThan(0);
   expect(otherTier).toBeLessThan(1);

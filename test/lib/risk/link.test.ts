@@ -1,23 +1,23 @@
 import {expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {parseUncertainty} from "../../../src/lib/risk/link.js";
-import {parseSpread, validSpreads} from "../../../src/lib/risk/marks.js";
-import {certainAsData, parametersOf} from "../../../src/lib/risk/parameters.js";
-import {costInterval, riskOf} from "../../../src/lib/risk/risk.js";
+import {parseDistribution, filterValidDistributions} from "../../../src/lib/risk/marks.js";
+import {defaultSimulationSettings, listSimulationParameters} from "../../../src/lib/risk/parameters.js";
+import {simulateCostPercentiles, simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {catalog, pricedCatalog} from "../../library.js";
 
 test("costInterval(plan) is a range around the plan, also where whole hosts are bought whatever the demand", async () => {
   const priced = await pricedCatalog("onprem");
   for (const hosts of ["existing", "new"] as const)
     for (const clusters of [140, 300]) {
-      const {month} = riskOf({clusters, hosts}, priced).risk.results;
+      const {month} = simulatePlanRisk({clusters, hosts}, priced).risk.results;
       const planned = plan({clusters, hosts}, priced);
       const usd = planned.cost?.month;
       if (hosts === "new") expect(usd?.low).toBe(usd?.high); // four servers: three stand apart, and one is spare
       expect(month?.p10).toBeLessThan(usd?.plan ?? 0);
       expect(month?.p50).toBeGreaterThan(month?.p10 ?? Number.NaN);
       expect(month?.p90).toBeGreaterThan(Math.max(usd?.plan ?? Number.NaN, month?.p50 ?? Number.NaN));
-      expect(costInterval(planned, priced)).toEqual(month);
+      expect(simulateCostPercentiles(planned, priced)).toEqual(month);
     }
 });
 
@@ -26,18 +26,18 @@ test("costInterval(plan, catalog, uncertainty) follows marks as the pages do, an
   const input = {clusters: 300, priceBook: "aws"} as const;
   const planned = plan(input, priced);
   const marks = {"input/clusters": {kind: "pert", low: 250, likely: 300, high: 600}} as const;
-  const uncertainty = {...certainAsData, marks};
-  const {month} = riskOf(input, priced, uncertainty).risk.results;
-  expect(costInterval(planned, priced, uncertainty)).toEqual(month);
-  expect(month?.p90).toBeGreaterThan(costInterval(planned, priced)?.p90 ?? Number.NaN);
+  const uncertainty = {...defaultSimulationSettings, marks};
+  const {month} = simulatePlanRisk(input, priced, uncertainty).risk.results;
+  expect(simulateCostPercentiles(planned, priced, uncertainty)).toEqual(month);
+  expect(month?.p90).toBeGreaterThan(simulateCostPercentiles(planned, priced)?.p90 ?? Number.NaN);
   const strange = {...marks, "input/nothing": {kind: "pert", low: 1, likely: 2, high: 3}} as const;
-  expect(costInterval(planned, priced, {...certainAsData, marks: strange})).toEqual(month);
+  expect(simulateCostPercentiles(planned, priced, {...defaultSimulationSettings, marks: strange})).toEqual(month);
 });
 
 test("parseSpread() reads three points, three quantiles, or a sure number", () => {
-  expect(parseSpread("250~300~400")).toEqual({spread: {kind: "pert", low: 250, likely: 300, high: 400}});
-  expect(parseSpread("P250~300~400")).toEqual({spread: {kind: "quantiles", p10: 250, p50: 300, p90: 400}});
-  expect(parseSpread("1.5")).toEqual({spread: {kind: "pert", low: 1.5, likely: 1.5, high: 1.5}});
+  expect(parseDistribution("250~300~400")).toEqual({spread: {kind: "pert", low: 250, likely: 300, high: 400}});
+  expect(parseDistribution("P250~300~400")).toEqual({spread: {kind: "quantiles", p10: 250, p50: 300, p90: 400}});
+  expect(parseDistribution("1.5")).toEqual({spread: {kind: "pert", low: 1.5, likely: 1.5, high: 1.5}});
 });
 
 test("parseUncertainty() names what it cannot use, and takes the rest", () => {
@@ -51,8 +51,8 @@ test("parseUncertainty() names what it cannot use, and takes the rest", () => {
     'u.seed must be a whole number from 0 to 999999, got "x"; using 1 instead',
     "u.input/clusters appears twice; using the first value"
   ]);
-  const parameters = parametersOf(plan({}, catalog), catalog, {});
-  expect(validSpreads(uncertainty.marks, parameters)).toEqual({
+  const parameters = listSimulationParameters(plan({}, catalog), catalog, {});
+  expect(filterValidDistributions(uncertainty.marks, parameters)).toEqual({
     marks: {"input/clusters": uncertainty.marks["input/clusters"]},
     problems: [
       "u.__proto__ is not a parameter of this plan; use an ID such as input/clusters, starting with one of constant, guide, price, input, growth; using the plan's default"
@@ -61,14 +61,14 @@ test("parseUncertainty() names what it cannot use, and takes the rest", () => {
 });
 
 test("validSpreads() holds inputs to the limits of their fields, and places to the guide's range", () => {
-  const parameters = parametersOf(plan({}, catalog), catalog, {});
+  const parameters = listSimulationParameters(plan({}, catalog), catalog, {});
   const pert = (low: number, likely: number, high: number) => ({kind: "pert", low, likely, high}) as const;
   const marks = {
     "input/clusters": pert(0, 5, 9),
     "guide/medium/control-plane": pert(0, 0.5, 1.5),
     "constant/fragmentation": pert(-1, 1, 2)
   };
-  expect(validSpreads(marks, parameters).problems).toEqual([
+  expect(filterValidDistributions(marks, parameters).problems).toEqual([
     "u.input/clusters must be from 1 to 50000, got 0; using the plan's default",
     "u.guide/medium/control-plane must be from 0 to 1, got 1.5; using the plan's default",
     "u.constant/fragmentation must be at least 0, got -1; using the plan's default"

@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {rollout} from "../../../src/lib/rollout/rollout.js";
+import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 
-const rolled = (input: ScenarioInput) => rollout(plan(input, catalog), catalog);
+const rolled = (input: ScenarioInput) => estimateRollout(plan(input, catalog), catalog);
 
 test("rollout().time is that of the slowest: provider, rate limits, CPU, controllers, or a single cluster", () => {
   const quick = {prismConcurrency: 200, prismCreateSeconds: 5} as const;
@@ -37,7 +37,7 @@ test("rollout().newCluster is the time of the machines that wait for each other,
   expect(minutes({machines: 1, controlPlaneMachines: 1, prismCreateSeconds: 600}).likely).toBe(10);
 });
 
-const creation = (input: ScenarioInput) => rollout(plan(input, catalog), catalog).creation;
+const creation = (input: ScenarioInput) => estimateRollout(plan(input, catalog), catalog).creation;
 const qps = (input: ScenarioInput) => creation(input).limits.map((limit) => limit.qps);
 
 test("creation() counts the calls of Metal3's first 100 clusters at 20 a second as 10 minutes at most", () => {
@@ -61,7 +61,7 @@ test("creation() follows the defaults of the version, and the slowest client", (
   expect(qps({capiVersion: "v1.3", provider: "aws"})).toEqual([20, 20]);
 });
 
-const provisioning = (input: ScenarioInput) => rollout(plan(input, catalog), catalog).provisioning;
+const provisioning = (input: ScenarioInput) => estimateRollout(plan(input, catalog), catalog).provisioning;
 
 test("provisioning() takes what is published of the provider until its pace is set", () => {
   const aws = {clusters: 300, provider: "aws"} as const; // 6,000 machines, 10 at once
@@ -90,7 +90,7 @@ test("provisioning() of Metal3 installs 20 hosts at once, in 3 to 45 minutes eac
 test("provisioning() of the largest management cluster is what the demand model says of it", () => {
   for (const input of [{clusters: 300}, {clusters: 1_800, machines: 45_000}, {clusters: 60, prismCreateSeconds: 45}]) {
     const planned = plan(input, catalog);
-    const {managementCluster, provisioning: ours} = rollout(planned, catalog);
+    const {managementCluster, provisioning: ours} = estimateRollout(planned, catalog);
     const demand = planned.demand.managementClusters.find(({id}) => id === managementCluster);
     expect(ours.hours).toBeCloseTo(demand?.provisioningHours.likely ?? Number.NaN, 9);
     expect(ours.addresses).toBe(demand?.ipAddresses.likely);

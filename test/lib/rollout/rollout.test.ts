@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {rollout} from "../../../src/lib/rollout/rollout.js";
+import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
 import {catalog} from "../../library.js";
 
 test("rollout() is about the largest of several management clusters, and adds up the fleet", () => {
-  const {managementCluster, clusters, machines, upgrade, fleet} = rollout(
+  const {managementCluster, clusters, machines, upgrade, fleet} = estimateRollout(
     plan({clusters: 1_801, machines: 36_000}, catalog),
     catalog
   );

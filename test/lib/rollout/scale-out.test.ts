@@ -2,15 +2,19 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {rollout} from "../../../src/lib/rollout/rollout.js";
-import {closestCurve, scaleOut, tunedSteps} from "../../../src/lib/rollout/scale-out.js";
+import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
+import {
+  fitQuadraticThroughOrigin,
+  estimateScaleOutTime,
+  getTunedMetal3BenchmarkSteps
+} from "../../../src/lib/rollout/scale-out.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {realInRange} from "../../distributions.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const rolled = (input: ScenarioInput) => rollout(plan(input, catalog), catalog);
+const rolled = (input: ScenarioInput) => estimateRollout(plan(input, catalog), catalog);
 const batches = (input: ScenarioInput) => rolled(input).batches.phases.map((phase) => [phase.clusters, phase.batches]);
 
 test("batchPlan() follows S001: tens to 100, then fifties, then shards", () => {
@@ -73,7 +77,7 @@ const miss = (points: [number, number][], {a, b}: {a: number; b: number}) =>
   points.reduce((sum, [n, t]) => sum + (t - a * n - b * n ** 2) ** 2, 0);
 
 test("closestCurve(points) finds a curve on which the points lie", () => {
-  const {a, b} = closestCurve(on(0.07, 0.0002));
+  const {a, b} = fitQuadraticThroughOrigin(on(0.07, 0.0002));
   expect(a).toBeCloseTo(0.07, 9);
   expect(b).toBeCloseTo(0.0002, 12);
 });
@@ -84,14 +88,14 @@ test("closestCurve(points) lies closer than any curve beside it", () => {
   fc.assert(
     fc.property(points, offset, offset, (minutes, u, v) => {
       const series = minutes.map((t, index): [number, number] => [(index + 1) * 100, t]);
-      const best = closestCurve(series);
+      const best = fitQuadraticThroughOrigin(series);
       const beside = {a: Math.max(0, best.a + u), b: Math.max(0, best.b + v / 1_000)};
       expect(miss(series, best)).toBeLessThanOrEqual(miss(series, beside) * (1 + 1e-9) + 1e-6);
     })
   );
 });
 
-const at = (clusters: number) => evaluateAsNumbers(() => scaleOut(clusters, catalog));
+const at = (clusters: number) => evaluateAsNumbers(() => estimateScaleOutTime(clusters, catalog));
 
 // golden-domain G61, from S003
 test("scaleOut(clusters) lies within five minutes of what Metal3 measured", () => {
@@ -100,7 +104,7 @@ test("scaleOut(clusters) lies within five minutes of what Metal3 measured", () =
 });
 
 test("tunedSteps() follow one another from no cluster on, at the same settings", () => {
-  const steps = tunedSteps(catalog);
+  const steps = getTunedMetal3BenchmarkSteps(catalog);
   expect(steps.map(({from}) => from)).toEqual([0, ...steps.slice(0, -1).map(({to}) => to)]);
   expect(new Set(steps.map(({qps, burst, concurrency}) => `${qps} ${burst} ${concurrency}`)).size).toBe(1);
 });

@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {levels} from "../../../src/lib/engine/estimates.js";
+import {estimateLevels} from "../../../src/lib/engine/estimates.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {rollout} from "../../../src/lib/rollout/rollout.js";
-import {verdictOf} from "../../../src/lib/rollout/upgrade.js";
+import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
+import {classifyUpgradeWindowFit} from "../../../src/lib/rollout/upgrade.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const rolled = (input: ScenarioInput) => rollout(plan(input, catalog), catalog);
+const rolled = (input: ScenarioInput) => estimateRollout(plan(input, catalog), catalog);
 const upgrade = (input: ScenarioInput) => rolled(input).upgrade;
 
 test("upgrade() replaces the control plane and then the workers, one by one", () => {
@@ -29,11 +29,13 @@ test("upgrade() goes faster with more MachineDeployments, and needs more surge m
 });
 
 test("upgrade() holds where neither a cluster nor the provider takes longer than the window", () => {
-  expect(verdictOf(upgrade({clusters: 60}))).toBe("holds");
-  expect(verdictOf(upgrade({clusters: 300, prismCreateSeconds: 60}))).toBe("does not hold"); // the provider takes 10 h
+  expect(classifyUpgradeWindowFit(upgrade({clusters: 60}))).toBe("holds");
+  expect(classifyUpgradeWindowFit(upgrade({clusters: 300, prismCreateSeconds: 60}))).toBe("does not hold"); // the provider takes 10 h
   expect(upgrade({clusters: 300})).toMatchObject({providerHours: 10, providerAtOnce: 13});
-  expect(verdictOf(upgrade({clusters: 300, prismCreateSeconds: 60, prismConcurrency: 13}))).toBe("holds");
-  expect(verdictOf(upgrade({clusters: 60, upgradeWindowHours: 4}))).toBe("may hold"); // a cluster takes 2.3 to 5 h
+  expect(classifyUpgradeWindowFit(upgrade({clusters: 300, prismCreateSeconds: 60, prismConcurrency: 13}))).toBe(
+    "holds"
+  );
+  expect(classifyUpgradeWindowFit(upgrade({clusters: 60, upgradeWindowHours: 4}))).toBe("may hold"); // a cluster takes 2.3 to 5 h
 });
 
 test("upgrade() runs each class in lanes of its own", () => {
@@ -50,7 +52,7 @@ test("upgrade() of any scenario: levels in order, and the window holds from its 
   fc.assert(
     fc.property(scenario, (input) => {
       const planned = plan(input, catalog);
-      const {upgrade: found, fleet, provisioning} = rollout(planned, catalog);
+      const {upgrade: found, fleet, provisioning} = estimateRollout(planned, catalog);
       const {layout, clusters: managementClusters} = planned.management; // a longer window alone could change them
       for (const key of ["clusterHours", "clustersAtOnce", "surgeMachines"] as const) {
         expect(found[key].low).toBeLessThanOrEqual(found[key].likely);
@@ -58,7 +60,7 @@ test("upgrade() of any scenario: levels in order, and the window holds from its 
         expect(Number.isFinite(found[key].high)).toBe(true);
       }
       expect(found.providerHours).toBe(provisioning.hours);
-      for (const level of levels) {
+      for (const level of estimateLevels) {
         expect(fleet.surgeMachines[level]).toBeGreaterThanOrEqual(found.surgeMachines[level]);
         const hours = Math.min(720, Math.max(0.5, found.shortestHours[level] + 1e-9));
         if (hours === 720 || hours === 0.5) continue;

@@ -1,9 +1,10 @@
 import {describe, expect, test} from "vitest";
-import {describeChanges} from "../../../src/lib/scenario/describe-changes.js";
+import {describeScenarioChanges} from "../../../src/lib/scenario/describe-changes.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 
-const changesFrom = (baseline: ScenarioInput, input: ScenarioInput) => describeChanges(baseline, input, catalog);
+const changesFrom = (baseline: ScenarioInput, input: ScenarioInput) =>
+  describeScenarioChanges(baseline, input, catalog);
 
 describe("describeChanges", () => {
   test("lists nothing if a default is only spelled out", () => {

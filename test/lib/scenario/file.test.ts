@@ -3,12 +3,12 @@ import {expect, test} from "vitest";
 import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {
-  formatSaved,
+  serializeSavedScenarios,
   formatScenarioFile,
-  MOST_SAVED,
-  parseSaved,
+  MAX_SAVED_SCENARIOS,
+  parseSavedScenarios,
   parseScenarioFile,
-  withSaved
+  addSavedScenario
 } from "../../../src/lib/scenario/file.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -85,18 +85,21 @@ test("parseScenarioFile(text) finds the scenario in a log, and trims names as li
   expect(parseScenarioFile(text).input.regions).toEqual([{name: "eu", share: 1}]);
 });
 
-const none = parseSaved("");
-const names = (text: string) => parseSaved(text).scenarios.map(({name}) => name);
+const none = parseSavedScenarios("");
+const names = (text: string) => parseSavedScenarios(text).scenarios.map(({name}) => name);
 
 test("parseSaved(formatSaved(saved)) is what was saved", () => {
-  const saved = withSaved(withSaved(none, {name: "Q3", query: "?clusters=300"}), {name: "now", query: ""});
-  expect(parseSaved(formatSaved(saved))).toEqual(saved);
-  expect(names(formatSaved(saved))).toEqual(["Q3", "now"]);
+  const saved = addSavedScenario(addSavedScenario(none, {name: "Q3", query: "?clusters=300"}), {
+    name: "now",
+    query: ""
+  });
+  expect(parseSavedScenarios(serializeSavedScenarios(saved))).toEqual(saved);
+  expect(names(serializeSavedScenarios(saved))).toEqual(["Q3", "now"]);
 });
 
 test("parseSaved(text) never throws, keeps what is right, and says when it is of another version", () => {
-  fc.assert(fc.property(fc.string(), (text) => Array.isArray(parseSaved(text).scenarios)));
-  fc.assert(fc.property(fc.json(), (text) => Array.isArray(parseSaved(text).scenarios)));
+  fc.assert(fc.property(fc.string(), (text) => Array.isArray(parseSavedScenarios(text).scenarios)));
+  fc.assert(fc.property(fc.json(), (text) => Array.isArray(parseSavedScenarios(text).scenarios)));
   for (const text of [
     "{",
     "null",
@@ -104,18 +107,21 @@ test("parseSaved(text) never throws, keeps what is right, and says when it is of
     '{"schema":"headroom.saved/2","scenarios":[]}',
     '{"schema":"headroom.saved/1"}'
   ])
-    expect(parseSaved(text)).toMatchObject({scenarios: [], problem: expect.stringContaining("headroom.saved/1")});
+    expect(parseSavedScenarios(text)).toMatchObject({
+      scenarios: [],
+      problem: expect.stringContaining("headroom.saved/1")
+    });
 });
 
 test("withSaved(saved, scenario) never replaces one of the same name, and keeps 50", () => {
   const q3 = {name: "Q3", query: "?clusters=300"};
-  let saved = withSaved(none, q3);
-  expect(withSaved(saved, q3)).toBe(saved);
-  saved = withSaved(saved, {...q3, query: "?clusters=400"});
+  let saved = addSavedScenario(none, q3);
+  expect(addSavedScenario(saved, q3)).toBe(saved);
+  saved = addSavedScenario(saved, {...q3, query: "?clusters=400"});
   expect(saved.scenarios.map(({name}) => name)).toEqual(["Q3", "Q3 (2)"]);
-  for (let n = 2; n < MOST_SAVED; n++) saved = withSaved(saved, {name: `n${n}`, query: ""});
-  expect(() => withSaved(saved, {name: "more", query: ""})).toThrow("the limit of 50 saved scenarios");
-  expect(() => withSaved(none, {name: "long", query: "x".repeat(20_001)})).toThrow("exceeds 20000 characters");
+  for (let n = 2; n < MAX_SAVED_SCENARIOS; n++) saved = addSavedScenario(saved, {name: `n${n}`, query: ""});
+  expect(() => addSavedScenario(saved, {name: "more", query: ""})).toThrow("the limit of 50 saved scenarios");
+  expect(() => addSavedScenario(none, {name: "long", query: "x".repeat(20_001)})).toThrow("exceeds 20000 characters");
 });
 
 test("parseScenarioFile(text) says that it is nested too deeply, and counts no bracket in a name", () => {

@@ -1,29 +1,29 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import type {Field} from "../../../src/lib/scenario/field-kinds.js";
+import type {FieldDefinition} from "../../../src/lib/scenario/field-kinds.js";
 import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {amountForms} from "../../../src/lib/scenario/forms/amount-forms.js";
 import {amountLabels} from "../../../src/lib/scenario/forms/amount-labels.js";
 import {fleetForms} from "../../../src/lib/scenario/forms/fleet-forms.js";
-import type {Changes, Form, FormContext, Row} from "../../../src/lib/scenario/forms/form.js";
-import {whyIrrelevant} from "../../../src/lib/scenario/forms/relevance.js";
-import {fromDays, unitForms} from "../../../src/lib/scenario/forms/unit-forms.js";
-import {VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
+import type {ScenarioChanges, SettingForm, FormContext, FormRow} from "../../../src/lib/scenario/forms/form.js";
+import {explainWhySettingHasNoEffect} from "../../../src/lib/scenario/forms/relevance.js";
+import {convertDaysToLargestUnit, unitForms} from "../../../src/lib/scenario/forms/unit-forms.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
-import {bookOfScenario, completeScenario} from "../../../src/lib/scenario/scenario.js";
+import {resolvePriceBookId, completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {catalogs} from "../../priced.js";
 
-const forms = {...amountForms, ...fleetForms, ...unitForms} satisfies Record<string, Form>;
+const forms = {...amountForms, ...fleetForms, ...unitForms} satisfies Record<string, SettingForm>;
 type FormKey = keyof typeof forms;
 
 function contextOf(query: string): FormContext {
-  const {input, problems} = parseLink(`?${query}&v=${VERSION}`, catalog);
+  const {input, problems} = parseLink(`?${query}&v=${CURRENT_DEFAULTS_VERSION}`, catalog);
   expect(problems).toEqual([]);
-  return {input, scenario: completeScenario(input, catalog), catalog: catalogs[bookOfScenario(input)]};
+  return {input, scenario: completeScenario(input, catalog), catalog: catalogs[resolvePriceBookId(input)]};
 }
 
-const submit = (key: FormKey, rows: readonly Row[], query = ""): Changes =>
+const submit = (key: FormKey, rows: readonly FormRow[], query = ""): ScenarioChanges =>
   forms[key].toChanges(rows, contextOf(query));
 
 describe("forms", () => {
@@ -66,7 +66,7 @@ describe("forms", () => {
     expect(formatLink(edited, catalog)).toBe(formatLink(context.input, catalog));
   });
 
-  test.each<[FormKey, Row[], RegExp]>([
+  test.each<[FormKey, FormRow[], RegExp]>([
     ["regions", [{name: "us", percent: "70"}], /^Regions: .*100%.*70%/],
     ["regions", [{name: "global", percent: "100"}], /^Regions must not use the name "global"/],
     ["environments", [{name: "test", percent: "half"}], /^Environments, row 1: Share must be .*"half"/],
@@ -103,21 +103,21 @@ describe("forms", () => {
     [10, "years", 3_650]
   ])("a retention of %i %s is %i days", (count, unit, days) => {
     expect(submit("objectRetentionDays", [{value: String(count), unit}])).toEqual({objectRetentionDays: days});
-    expect(fromDays(days)).toEqual({count, unit});
+    expect(convertDaysToLargestUnit(days)).toEqual({count, unit});
   });
 });
 
 describe("whyIrrelevant", () => {
   /** Returns other values of a field with a single value. */
   function otherValues(key: FieldKey): unknown[] {
-    const field: Field = fields[key];
+    const field: FieldDefinition = fields[key];
     if (field.type === "choice") return [...field.options];
     if (field.type === "number") return [Math.min(field.max, 5)];
     return field.type === "switch" ? [true, false] : [];
   }
 
   function resultOf(input: ScenarioInput): unknown {
-    const {bought, cost, management} = plan(input, catalogs[bookOfScenario(input)]);
+    const {bought, cost, management} = plan(input, catalogs[resolvePriceBookId(input)]);
     return [bought?.totals, cost?.month, cost?.upfront, management.clusters];
   }
 
@@ -128,7 +128,7 @@ describe("whyIrrelevant", () => {
     "provider=metal3&classes=edge:40:1:2:1"
   ])("the settings that it reports for %s change neither hardware nor cost", (query) => {
     const context = contextOf(query);
-    const irrelevant = fieldKeys.filter((key) => whyIrrelevant(key, context));
+    const irrelevant = fieldKeys.filter((key) => explainWhySettingHasNoEffect(key, context));
     const before = resultOf(context.input);
     expect(irrelevant.length).toBeGreaterThan(5);
     for (const key of irrelevant)

@@ -3,12 +3,12 @@ import {expect, test} from "vitest";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {
   formatScenarioFile,
-  growthFileSchema,
+  growthFileSchemaId,
   parseGrowthFile,
   parseScenarioFile
 } from "../../../src/lib/scenario/file.js";
-import {formatLink, pageParametersOf, parseLink} from "../../../src/lib/scenario/link.js";
-import {changedFields} from "../../../src/lib/scenario/scenario.js";
+import {formatLink, extractPageParameters, parseLink} from "../../../src/lib/scenario/link.js";
+import {pickNonDefaultFields} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -38,7 +38,7 @@ test("a link with growth behind g. opens with those fields, which the address th
   const {input, problems, readings} = parseLink(query, catalog);
   expect([input, problems]).toEqual([{clusters: 300, ...growth}, []]);
   expect(readings?.[0]?.input).toMatchObject({basis: "larger", ...growth}); // the first version wrote such links too
-  expect(pageParametersOf(query)).toBe("w.nodes=500");
+  expect(extractPageParameters(query)).toBe("w.nodes=500");
   expect(parseLink("?purchaseMonths=4&g.step=auto", catalog).input).toEqual({purchaseMonths: 4});
   expect(parseLink("?g.horizon=500", catalog)).toMatchObject({input: {horizon: 120}, problems: [expect.any(String)]});
 });
@@ -46,11 +46,11 @@ test("a link with growth behind g. opens with those fields, which the address th
 test("growth comes back from the link and the file of its scenario, and from a file of its own", () => {
   fc.assert(
     fc.property(scenario, input, (fleet, growth) => {
-      const set = changedFields({...fleet, ...growth}, catalog);
-      expect(changedFields(parseLink(formatLink(set, catalog), catalog).input, catalog)).toEqual(set);
+      const set = pickNonDefaultFields({...fleet, ...growth}, catalog);
+      expect(pickNonDefaultFields(parseLink(formatLink(set, catalog), catalog).input, catalog)).toEqual(set);
       expect(parseScenarioFile(formatScenarioFile(growth)).input).toEqual(growth);
       const {purchaseMonths: step, ...others} = growth;
-      expect(parseGrowthFile(JSON.stringify({schema: growthFileSchema, step, ...others})).input).toEqual(growth);
+      expect(parseGrowthFile(JSON.stringify({schema: growthFileSchemaId, step, ...others})).input).toEqual(growth);
     }),
     {numRuns: tries(100)}
   );

@@ -4,7 +4,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../../../src/lib/scenario/file.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
-import {changedFields, completeScenario} from "../../../src/lib/scenario/scenario.js";
+import {pickNonDefaultFields, completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {outputOf} from "../../cli-files.js";
 import {catalog} from "../../library.js";
 
@@ -22,7 +22,7 @@ describe("control plane machines", () => {
   test.each([0, 1, 3, 5])("keep the user's value of %i in links and files", (count) => {
     const input = {hostedControlPlanes: "kamaji", controlPlaneMachines: count} as const;
     expect(fromLink(formatLink(input, catalog))).toBe(count);
-    expect(fromFile(formatScenarioFile(changedFields(input, catalog)))).toBe(count);
+    expect(fromFile(formatScenarioFile(pickNonDefaultFields(input, catalog)))).toBe(count);
   });
 
   test("stay at 3 in links and files of defaults version 7 and earlier", () => {

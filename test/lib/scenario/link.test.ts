@@ -1,27 +1,31 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
-import {formatLink, pageParametersOf, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
+import {CURRENT_DEFAULTS_VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
+import {formatLink, extractPageParameters, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 
 test("pageParametersOf(query) takes the parameters of every page, as they were written", () => {
-  expect(pageParametersOf("?c.etcd=v3.5&clusters=3&w.nodes=5&w.pods=a%20b")).toBe("c.etcd=v3.5&w.nodes=5&w.pods=a%20b");
-  expect(pageParametersOf("?clusters=3&b.rate=20")).toBe("b.rate=20"); // of a page that nobody has listed
+  expect(extractPageParameters("?c.etcd=v3.5&clusters=3&w.nodes=5&w.pods=a%20b")).toBe(
+    "c.etcd=v3.5&w.nodes=5&w.pods=a%20b"
+  );
+  expect(extractPageParameters("?clusters=3&b.rate=20")).toBe("b.rate=20"); // of a page that nobody has listed
   expect(parseLink("?clusters=3&b.rate=20", catalog)).toMatchObject({input: {clusters: 3}, problems: []});
-  expect(pageParametersOf("?clusters=3")).toBe("");
-  expect(pageParametersOf("")).toBe("");
+  expect(extractPageParameters("?clusters=3")).toBe("");
+  expect(extractPageParameters("")).toBe("");
 });
 
 const read = (query: string) => parseLink(query, catalog);
 
 test("formatLink(input) holds only what differs from the defaults, in the order of the fields", () => {
-  expect(formatLink({}, catalog)).toBe(`?basis=demand&v=${VERSION}`);
-  expect(formatLink({clusters: 60, layout: "auto"}, catalog)).toBe(`?basis=demand&v=${VERSION}`);
-  expect(formatLink({machines: 6_000, clusters: 300}, catalog)).toBe(`?clusters=300&basis=demand&v=${VERSION}`);
+  expect(formatLink({}, catalog)).toBe(`?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
+  expect(formatLink({clusters: 60, layout: "auto"}, catalog)).toBe(`?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
+  expect(formatLink({machines: 6_000, clusters: 300}, catalog)).toBe(
+    `?clusters=300&basis=demand&v=${CURRENT_DEFAULTS_VERSION}`
+  );
   expect(formatLink({clusters: 300, machines: 900, rttMs: 0.5}, catalog)).toBe(
-    `?clusters=300&machines=900&basis=demand&rttMs=0.5&v=${VERSION}`
+    `?clusters=300&machines=900&basis=demand&rttMs=0.5&v=${CURRENT_DEFAULTS_VERSION}`
   );
   expect(
     formatLink(
@@ -33,11 +37,11 @@ test("formatLink(input) holds only what differs from the defaults, in the order 
       },
       catalog
     )
-  ).toBe(`?regions=us+east:0.75,%C3%BC%26%3D:0.25@x&basis=demand&v=${VERSION}`);
+  ).toBe(`?regions=us+east:0.75,%C3%BC%26%3D:0.25@x&basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
 });
 
 test("parseLink(query) reads keys and flags alike, machines following the clusters until set", () => {
-  expect(read(`?clusters=300&management-clusters=2&rtt-ms=5&basis=demand&v=${VERSION}`)).toEqual({
+  expect(read(`?clusters=300&management-clusters=2&rtt-ms=5&basis=demand&v=${CURRENT_DEFAULTS_VERSION}`)).toEqual({
     input: {clusters: 300, managementClusters: 2, rttMs: 5, basis: "demand"},
     problems: []
   });
@@ -63,7 +67,7 @@ test("parseLink(query) reads what somebody typed as of today, and says what an o
     "?w.nodes=500",
     "?clusters=60&platform=flux",
     "?basis=demand&to=200",
-    `?clusters=60&v=${VERSION}`
+    `?clusters=60&v=${CURRENT_DEFAULTS_VERSION}`
   ])
     expect(read(query), query).not.toHaveProperty("readings");
   expect(read("?clusters=60&v=99").problems).toEqual([expect.stringContaining("v must be a version from 1 to")]);

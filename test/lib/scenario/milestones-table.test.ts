@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {readMilestones} from "../../../src/lib/scenario/milestones-table.js";
+import {parseMilestonesTable} from "../../../src/lib/scenario/milestones-table.js";
 
 const two = [
   {date: "2027-01-01", clusters: 300, machines: 6_000},
@@ -16,10 +16,12 @@ test("readMilestones(text) reads what a spreadsheet copies and CSV, with and wit
     '2027-01-01,300,"6,000"\n2027-07-15,"1,400","28,000"',
     "Fleet, as of May\n\nnote,machines,date,clusters\nnow,6000,2027-01,300\nafter the merger,28000,2027-07-15,1400"
   ])
-    expect(readMilestones(text)).toEqual({milestones: two});
-  expect(readMilestones("")).toEqual({milestones: []});
-  expect(readMilestones(" \n\t\n")).toEqual({milestones: []});
-  expect(readMilestones("2027-01-01,1,1")).toEqual({milestones: [{date: "2027-01-01", clusters: 1, machines: 1}]});
+    expect(parseMilestonesTable(text)).toEqual({milestones: two});
+  expect(parseMilestonesTable("")).toEqual({milestones: []});
+  expect(parseMilestonesTable(" \n\t\n")).toEqual({milestones: []});
+  expect(parseMilestonesTable("2027-01-01,1,1")).toEqual({
+    milestones: [{date: "2027-01-01", clusters: 1, machines: 1}]
+  });
 });
 
 test("readMilestones(text) reads dates and numbers as Excel saves them in English and German", () => {
@@ -32,13 +34,15 @@ test("readMilestones(text) reads dates and numbers as Excel saves them in Englis
     "2027 Q1\t300\t6 000\n2027 Q3\t450\t9 500",
     "```csv\ndate,clusters,machines\n2027-01,3.00E+02,6.00E+03\n2027-07,450,9500\n```"
   ])
-    expect(readMilestones(text), text).toEqual({milestones: [january, july]});
+    expect(parseMilestonesTable(text), text).toEqual({milestones: [january, july]});
   // 300.000 and 450.000 are as exact as 6000.000, which has no mark between thousands
-  expect(readMilestones("2027-01,300.000,6000.000\n2027-07,450.000,9500.000")).toEqual({milestones: [january, july]});
+  expect(parseMilestonesTable("2027-01,300.000,6000.000\n2027-07,450.000,9500.000")).toEqual({
+    milestones: [january, july]
+  });
 });
 
 test("readMilestones(text) leaves out a total, and asks for the year and the month that a spreadsheet lost", () => {
-  const table = (...rows: string[]) => readMilestones(["date,clusters,machines", ...rows].join("\n"));
+  const table = (...rows: string[]) => parseMilestonesTable(["date,clusters,machines", ...rows].join("\n"));
   const two = ["2027-04-01,300,6000", "2027-10-01,400,8000"];
   for (const total of ["Total,700,14000", "Összesen,700,14000", ",700,14000"]) {
     const read = table(...two, total);
@@ -59,6 +63,6 @@ test("readMilestones(text) leaves out a total, and asks for the year and the mon
 test("milestones without machines leave them to follow the clusters", () => {
   const later = {milestones: [{date: "2029-01-01", clusters: 200}]};
   for (const text of ["2029-01,200", "2029-01,200,", "date,clusters\n2029-01,200"])
-    expect(readMilestones(text), text).toEqual(later);
-  expect(readMilestones("date,machines\n2029-01,4000")).toHaveProperty("problem");
+    expect(parseMilestonesTable(text), text).toEqual(later);
+  expect(parseMilestonesTable("date,machines\n2029-01,4000")).toHaveProperty("problem");
 });

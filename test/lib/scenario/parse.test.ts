@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
-import {smallestInputs} from "../../../src/lib/catalog/price-books.js";
+import {costInputMinimums} from "../../../src/lib/catalog/price-books.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type FieldKey, fieldKeys, fields} from "../../../src/lib/scenario/fields.js";
 import {parseLink} from "../../../src/lib/scenario/link.js";
-import {checkField, formatAmounts, formatRegions, parseField} from "../../../src/lib/scenario/parse.js";
-import {scenarioProblem, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
+import {validateFieldValue, formatAmounts, formatRegions, parseFieldText} from "../../../src/lib/scenario/parse.js";
+import {findScenarioProblem, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
 import {logUniformReal, realInRange} from "../../distributions.js";
 import {catalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
@@ -14,20 +14,20 @@ import {regions} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
 test("parseField(prices) reads what formatAmounts(amounts) writes", () => {
-  expect(parseField(fields.prices, "")).toEqual({value: {}});
-  expect(parseField(fields.prices, "aws/us-east-1/m6i.4xlarge/on-demand:0.7, onprem/pue:1.4")).toEqual({
+  expect(parseFieldText(fields.prices, "")).toEqual({value: {}});
+  expect(parseFieldText(fields.prices, "aws/us-east-1/m6i.4xlarge/on-demand:0.7, onprem/pue:1.4")).toEqual({
     value: {"aws/us-east-1/m6i.4xlarge/on-demand": 0.7, "onprem/pue": 1.4}
   });
   const key = fc.string({minLength: 1, maxLength: 20, unit: fc.constantFrom(..."abc/-.9".split(""))});
   fc.assert(
     fc.property(fc.dictionary(key, realInRange(0, 1e9)), (amounts) => {
-      expect(parseField(fields.prices, formatAmounts(amounts))).toEqual({value: amounts});
+      expect(parseFieldText(fields.prices, formatAmounts(amounts))).toEqual({value: amounts});
     })
   );
 });
 
 test("checkField(prices) refuses 0 for what is divided by, and every input that it takes gives a finite cost", () => {
-  expect(parseField(fields.prices, "onprem/overcommit:0")).toMatchInlineSnapshot(`
+  expect(parseFieldText(fields.prices, "onprem/overcommit:0")).toMatchInlineSnapshot(`
     {
       "problem": "must have values from 0.1 to 1000000000, got 0 for "onprem/overcommit"",
     }
@@ -42,9 +42,9 @@ test("checkField(prices) refuses 0 for what is divided by, and every input that 
   `);
   const inputs = priced.prices?.host ?? [];
   for (const {id} of inputs) {
-    const least = smallestInputs[id] ?? 0;
+    const least = costInputMinimums[id] ?? 0;
     const {cost} = plan({clusters: 60, prices: {[id]: least}}, priced);
-    expect([id, checkField(fields.prices, {[id]: least})]).toEqual([id, {value: {[id]: least}}]);
+    expect([id, validateFieldValue(fields.prices, {[id]: least})]).toEqual([id, {value: {[id]: least}}]);
     expect([id, ...numbersIn(cost).filter((number) => !Number.isFinite(number))]).toEqual([id]);
   }
   expect(inputs.length).toBeGreaterThan(20);
@@ -60,12 +60,12 @@ test("scenarioProblem(input) holds rules about regions to the regions", () => {
     {name: "us", share: 0.5},
     {name: "eu", share: 0.5}
   ];
-  expect(scenarioProblem({regions, residency: ["eu"], regionRtt: {"eu/us": 80}})).toBeUndefined();
-  expect(scenarioProblem({regions, residency: ["mars"]})).toEqual({
+  expect(findScenarioProblem({regions, residency: ["eu"], regionRtt: {"eu/us": 80}})).toBeUndefined();
+  expect(findScenarioProblem({regions, residency: ["mars"]})).toEqual({
     field: "residency",
     message: 'must refer to the fleet\'s regions (us, eu), got "mars"'
   });
-  expect(scenarioProblem({regions, regionRtt: {"eu/eu": 3}})).toEqual({
+  expect(findScenarioProblem({regions, regionRtt: {"eu/eu": 3}})).toEqual({
     field: "regionRtt",
     message: 'must use region/region pairs from the fleet\'s regions (us, eu), got "eu/eu"'
   });
@@ -79,7 +79,7 @@ test("scenarioProblem(input) holds rules about regions to the regions", () => {
 });
 
 const wrong = (key: FieldKey, text: string) => {
-  const checked = parseField(fields[key], text);
+  const checked = parseFieldText(fields[key], text);
   return "problem" in checked ? `${key} ${checked.problem}` : checked.value;
 };
 
@@ -92,11 +92,11 @@ test("parseField(field, text) takes what is right", () => {
 });
 
 test("checkField(field, value) gives the nearest value that holds for numbers out of range, and for nothing else", () => {
-  expect(checkField(fields.clusters, 1e9)).toMatchObject({nearest: 50_000});
-  expect(checkField(fields.clusters, Number.NEGATIVE_INFINITY)).toMatchObject({nearest: 1});
-  expect(checkField(fields.clusters, Number.NaN)).not.toHaveProperty("nearest");
-  expect(checkField(fields.clusters, 1.5)).not.toHaveProperty("nearest");
-  expect(checkField(fields.layout, 7)).not.toHaveProperty("nearest");
+  expect(validateFieldValue(fields.clusters, 1e9)).toMatchObject({nearest: 50_000});
+  expect(validateFieldValue(fields.clusters, Number.NEGATIVE_INFINITY)).toMatchObject({nearest: 1});
+  expect(validateFieldValue(fields.clusters, Number.NaN)).not.toHaveProperty("nearest");
+  expect(validateFieldValue(fields.clusters, 1.5)).not.toHaveProperty("nearest");
+  expect(validateFieldValue(fields.layout, 7)).not.toHaveProperty("nearest");
 });
 
 test("checkField(field, value) never throws and agrees with the zod schema", () => {
@@ -114,24 +114,24 @@ test("checkField(field, value) never throws and agrees with the zod schema", () 
       const machines = key === "clusters" ? {machines: fields.machines.max} : key === "machines" ? {clusters: 1} : {};
       const parsed = scenarioFileSchema.safeParse({...machines, [key]: value});
       const ofField = parsed.error?.issues.filter(({path}) => path[0] === key) ?? []; // others compare fields
-      expect("value" in checkField(fields[key], value)).toBe(ofField.length === 0);
+      expect("value" in validateFieldValue(fields[key], value)).toBe(ofField.length === 0);
     }),
     {numRuns: tries(2_000)}
   );
 });
 
 test("parseField(number, text) reads numbers as people write them, and never a thousandth of one", () => {
-  expect(parseField(fields.clusters, "2.000")).toEqual({value: 2000});
-  expect(parseField(fields.clusters, "2.000", "link")).toEqual({value: 2000});
-  expect(parseField(fields.clusters, "1,500")).toEqual({value: 1500});
-  expect(parseField(fields.rttMs, "2,5", "box")).toEqual({value: 2.5});
-  expect(parseField(fields.upgradeWindowHours, "0,5 h", "box")).toEqual({value: 0.5});
-  expect(parseField(fields.managementClusters, "Auto")).toEqual({value: "auto"});
-  expect(parseField(fields.crsPayloadKB, "43.125", "link")).toEqual({value: 43.125});
+  expect(parseFieldText(fields.clusters, "2.000")).toEqual({value: 2000});
+  expect(parseFieldText(fields.clusters, "2.000", "link")).toEqual({value: 2000});
+  expect(parseFieldText(fields.clusters, "1,500")).toEqual({value: 1500});
+  expect(parseFieldText(fields.rttMs, "2,5", "box")).toEqual({value: 2.5});
+  expect(parseFieldText(fields.upgradeWindowHours, "0,5 h", "box")).toEqual({value: 0.5});
+  expect(parseFieldText(fields.managementClusters, "Auto")).toEqual({value: "auto"});
+  expect(parseFieldText(fields.crsPayloadKB, "43.125", "link")).toEqual({value: 43.125});
   expect(wrong("crsPayloadKB", "43,750")).toBe(
     'crsPayloadKB must be written as 43750 or 43.75 to avoid ambiguity, got "43,750"'
   );
-  expect(parseField(fields.clusters, "300\t6000", "box")).toHaveProperty("problem");
+  expect(parseFieldText(fields.clusters, "300\t6000", "box")).toHaveProperty("problem");
 });
 
 test("parseField(choice, text) takes any letter case, the label of the form, and versions as tools print them", () => {
@@ -147,7 +147,7 @@ test("parseField(choice, text) takes any letter case, the label of the form, and
   expect(wrong("centraliseMetrics", "TRUE")).toBe(true);
 });
 
-const parse = (text: string) => parseField(fields.regions, text);
+const parse = (text: string) => parseFieldText(fields.regions, text);
 const problem = (text: string) => {
   const checked = parse(text);
   return "problem" in checked ? checked.problem : undefined;
@@ -155,7 +155,7 @@ const problem = (text: string) => {
 
 test("checkField(regions) gives the parts of a region in one order, whatever a file has", () => {
   const regions = [{priceRegion: "eu-west-1", share: 1, name: "eu"}];
-  expect(JSON.stringify(checkField(fields.regions, regions))).toBe(
+  expect(JSON.stringify(validateFieldValue(fields.regions, regions))).toBe(
     '{"value":[{"name":"eu","share":1,"priceRegion":"eu-west-1"}]}'
   );
 });
@@ -177,7 +177,7 @@ test("parseField(regions) reads shares as people write them, and asks what parts
 });
 
 test("parseField(regions, text, link) parts names at commas alone, as links are written", () => {
-  expect(parseField(fields.regions, "dc1 hall-2", "link")).toEqual({value: [{name: "dc1 hall-2", share: 1}]});
+  expect(parseFieldText(fields.regions, "dc1 hall-2", "link")).toEqual({value: [{name: "dc1 hall-2", share: 1}]});
 });
 
 test("parseField(regions) reads lists as people part them, and a number of regions", () => {
@@ -198,13 +198,13 @@ test("parseField(regions) reads lists as people part them, and a number of regio
 
 test("parseField(regions) keeps what links of before mean, and asks where a number stands alone", () => {
   const sole = (name: string) => ({value: [{name, share: 1}]});
-  expect(parseField(fields.regions, "data centre", "link")).toEqual(sole("data centre"));
-  expect(parseField(fields.regions, "3", "link")).toEqual({
+  expect(parseFieldText(fields.regions, "data centre", "link")).toEqual(sole("data centre"));
+  expect(parseFieldText(fields.regions, "3", "link")).toEqual({
     problem: 'must list region names, got "3" (use region-1,region-2,region-3, or 3:1 for a region with that name)'
   });
   for (const name of ["3", "data centre", "a-1 b-2"])
     for (const source of ["link", "flag"] as const)
-      expect(parseField(fields.regions, formatRegions([{name, share: 1}]), source)).toEqual(sole(name));
+      expect(parseFieldText(fields.regions, formatRegions([{name, share: 1}]), source)).toEqual(sole(name));
 });
 
 test("formatRegions(regions) is read back as it was", () => {

@@ -3,20 +3,20 @@ import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
-import {runsOn, runsOnChoices} from "../../../src/lib/scenario/runs-on.js";
+import {getInfrastructureOption, infrastructureOptions} from "../../../src/lib/scenario/runs-on.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 
-const nameOf = (input: ScenarioInput) => runsOn(completeScenario(input, catalog)).name;
+const nameOf = (input: ScenarioInput) => getInfrastructureOption(completeScenario(input, catalog)).name;
 
 test("every choice is known again from its link, and its plan warns of nothing about pools", () => {
-  expect(runsOnChoices.map(({name}) => name).filter((name) => name.includes(" with "))).toEqual([
+  expect(infrastructureOptions.map(({name}) => name).filter((name) => name.includes(" with "))).toEqual([
     "AWS with EKS",
     "Google Cloud with GKE",
     "Azure with AKS",
     "Oracle Cloud with OKE"
   ]);
-  for (const {name, input} of runsOnChoices) {
+  for (const {name, input} of infrastructureOptions) {
     expect(nameOf(parseLink(formatLink(input, catalog), catalog).input)).toBe(name);
     expect(
       plan(input, catalog).notices.filter(({level, code}) => level === "warning" && code.includes("pools"))

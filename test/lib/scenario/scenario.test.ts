@@ -1,13 +1,17 @@
 import {expect, test} from "vitest";
 import {compareVersions} from "../../../src/lib/catalog/versions.js";
-import {factsOf} from "../../../src/lib/catalog/vocabulary.js";
+import {getProviderFacts} from "../../../src/lib/catalog/vocabulary.js";
 import {capiVersions, providers} from "../../../src/lib/scenario/fields.js";
-import {parseClasses} from "../../../src/lib/scenario/parse.js";
-import {fittingVersions, newestFitting, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
+import {parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
+import {
+  listCompatibleProviderVersions,
+  findLatestCompatibleProviderVersion,
+  withoutUnusedFields
+} from "../../../src/lib/scenario/scenario.js";
 import {tables} from "../../config-context.js";
 
 test("withoutUnusedFields(input) leaves out what classes have of their own", () => {
-  const classes = parseClasses("edge:36:1:0:0");
+  const classes = parseClusterProfiles("edge:36:1:0:0");
   expect(
     withoutUnusedFields({classes, clusters: 60, machines: 90, controlPlaneMachines: 1, machineDeployments: 2, rttMs: 5})
   ).toEqual({classes, rttMs: 5});
@@ -22,17 +26,17 @@ test("withoutUnusedFields(input) leaves out what classes have of their own", () 
 test("fittingVersions(provider, Cluster API) are those of its contracts.csv", () => {
   for (const provider of providers)
     for (const capi of capiVersions) {
-      const {manager, versions: known} = factsOf(provider);
+      const {manager, versions: known} = getProviderFacts(provider);
       const row = tables.providerContracts.find(({component}) => component === manager);
       const isOld = row && compareVersions(capi, row.capi) < 0;
       const fitting = isOld ? known.slice(0, known.indexOf(row.since)) : known;
-      expect([provider, capi, fittingVersions(provider, capi)]).toEqual([provider, capi, fitting]);
+      expect([provider, capi, listCompatibleProviderVersions(provider, capi)]).toEqual([provider, capi, fitting]);
     }
 });
 
 test("newestFitting(provider, v1.10) still knows the types that v1.10 has", () => {
   const newest = (["nutanix", "aws", "azure", "in-memory"] as const).map((provider) =>
-    newestFitting(provider, "v1.10")
+    findLatestCompatibleProviderVersion(provider, "v1.10")
   );
   expect(newest).toEqual(["v1.8", "v2.9", "v1.21", undefined]);
 });

@@ -1,13 +1,13 @@
 import {expect, test} from "vitest";
 import {compareVersions} from "../../../src/lib/catalog/versions.js";
-import {factsOf, type Provider, providers} from "../../../src/lib/catalog/vocabulary.js";
+import {getProviderFacts, type Provider, providers} from "../../../src/lib/catalog/vocabulary.js";
 import {capiVersions, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
-import {completeScenario, newestFitting} from "../../../src/lib/scenario/scenario.js";
+import {completeScenario, findLatestCompatibleProviderVersion} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 
 test("the versions that can be chosen stand oldest first", () => {
-  for (const versions of [capiVersions, ...providers.map((id) => factsOf(id).versions)])
+  for (const versions of [capiVersions, ...providers.map((id) => getProviderFacts(id).versions)])
     expect(versions).toEqual(versions.toSorted(compareVersions));
 });
 
@@ -25,7 +25,7 @@ test("a provider comes with the Cluster API that it was built with, or with the 
 });
 
 test("a Cluster API that is chosen comes with the newest provider that was built with it", () => {
-  const newest = (provider: Provider, capi: string) => newestFitting(provider, capi);
+  const newest = (provider: Provider, capi: string) => findLatestCompatibleProviderVersion(provider, capi);
   expect([newest("azure", "v1.12"), newest("azure", "v1.14"), newest("nutanix", "v1.11")]).toEqual([
     "v1.23",
     "v1.26",

@@ -1,12 +1,12 @@
 import {sum} from "d3-array";
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {failureOf} from "../../../src/lib/failure/failure.js";
-import {worstFailure} from "../../../src/lib/failure/messages.js";
+import {analyzeFailures} from "../../../src/lib/failure/failure.js";
+import {findWorstFailure} from "../../../src/lib/failure/messages.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
-import {parseField} from "../../../src/lib/scenario/parse.js";
+import {parseFieldText} from "../../../src/lib/scenario/parse.js";
 import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 import {decidedScenario} from "../../scenarios.js";
@@ -18,13 +18,13 @@ const sizes = (link: string) =>
   planOf(link).management.environments?.map((one) => [one.name, one.workloadClusters, one.machines]);
 
 test("environments are read as shares or clusters, with regions, classes and whom they share with", () => {
-  expect(parseField(fields.environments, "production:70%, test:0.3@eu+us/small=production")).toEqual({
+  expect(parseFieldText(fields.environments, "production:70%, test:0.3@eu+us/small=production")).toEqual({
     value: [
       {name: "production", share: 0.7},
       {name: "test", share: 0.3, regions: ["eu", "us"], classes: ["small"], sharesWith: "production"}
     ]
   });
-  expect(parseField(fields.environments, "")).toEqual({value: []});
+  expect(parseFieldText(fields.environments, "")).toEqual({value: []});
 });
 
 test.each([
@@ -39,7 +39,7 @@ test.each([
   ["a:1:2", "must be a comma-separated list of name"],
   ["a,b,c,d,e,f,g,h,i,j,k", "at most 10 environments, got 11"]
 ])("the environments %s are refused: %s", (text, problem) => {
-  expect(parseField(fields.environments, text)).toEqual({problem: expect.stringContaining(problem)});
+  expect(parseFieldText(fields.environments, text)).toEqual({problem: expect.stringContaining(problem)});
 });
 
 test("a region that the fleet does not have is named", () => {
@@ -101,7 +101,8 @@ test("the room ends where the first environment needs another management cluster
 });
 
 test("the management cluster of tests does not take production over", () => {
-  const outcome = (link: string) => worstFailure(failureOf(planOf(link), catalog), "management-cluster").outcome;
+  const outcome = (link: string) =>
+    findWorstFailure(analyzeFailures(planOf(link), catalog), "management-cluster").outcome;
   expect(outcome("environments=a:70%,b:30%")).toBe("restored");
   expect(outcome("environments=a:70%,b:30%&outageMinutes=0")).toMatch(/^taken-over/);
 });

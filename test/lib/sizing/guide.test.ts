@@ -1,10 +1,10 @@
 import {expect, test} from "vitest";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
-import {rungAt} from "../../../src/lib/sizing/base/guide.js";
+import {interpolateControlPlaneLadder} from "../../../src/lib/sizing/base/guide.js";
 import {catalog} from "../../library.js";
 
 const rung = (clusters: number, machines = clusters * 10) =>
-  evaluateAsNumbers(() => rungAt(clusters, machines, catalog));
+  evaluateAsNumbers(() => interpolateControlPlaneLadder(clusters, machines, catalog));
 const shape = ({etcd, apiServer, controller}: ReturnType<typeof rung>) => [
   etcd.count,
   etcd.vcpu,

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {roomNow} from "../../../src/lib/growth/headroom/table.js";
+import {computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {rollout} from "../../../src/lib/rollout/rollout.js";
+import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {tries} from "../../tries.js";
@@ -96,7 +96,7 @@ test("where nobody published how many volumes a node attaches, the plan says tha
 });
 
 test("the room ends with the volumes that the nodes attach, one node lost", async () => {
-  const {rows, enough} = roomNow(
+  const {rows, enough} = computeCurrentHeadroom(
     plan({...kubermatic, clusters: 95, provider: "aws"}, catalog).scenario,
     await pricedCatalog("aws")
   );
@@ -121,7 +121,7 @@ test("a new version for all at once is warned of with its pods and nodes, and th
 test("from eleven clusters on the pace of Kubermatic's controller is warned of, and counts in the time to create them", () => {
   const pace = (clusters: number) => said({clusters, machines: 3 * clusters}, "hosted-pace");
   expect([pace(10), pace(11)]).toEqual([undefined, expect.stringContaining("Raise maximumParallelReconciles")]);
-  const {time} = rollout(plan(kubermatic, catalog), catalog);
+  const {time} = estimateRollout(plan(kubermatic, catalog), catalog);
   expect(time.waits.find(({id}) => id === "control-planes")?.minutes).toBe((100 / 10) * 3);
   expect(said({hostedControlPlanes: "hypershift"}, "hosted-pace")).toContain("is not included");
 });

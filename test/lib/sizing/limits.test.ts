@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {limitClasses} from "../../../src/lib/catalog/vocabulary.js";
-import {limitsOnHardware} from "../../../src/lib/plan/capacity.js";
+import {evaluateLimitsOnHardware} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
@@ -115,7 +115,9 @@ test("given hardware is judged as it is, by demand too: less memory or fewer cor
       const most = share * row[size].plan;
       return row.role === role ? {...row, [size]: {low: most, plan: most, high: most}} : row;
     });
-    return limitsOnHardware(base, {managementClusters: 1, rows}, 300, catalog).every(({status}) => status !== "over");
+    return evaluateLimitsOnHardware(base, {managementClusters: 1, rows}, 300, catalog).every(
+      ({status}) => status !== "over"
+    );
   };
   expect(carried("memoryGiB", "control-plane", 1)).toBe(true);
   expect(carried("memoryGiB", "control-plane", 0.5)).toBe(false);

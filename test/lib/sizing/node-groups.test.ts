@@ -6,7 +6,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {createSizingContext} from "../../../src/lib/sizing/base/context.js";
-import {largestNode} from "../../../src/lib/sizing/nodes/node-groups.js";
+import {getMaxNodeSize} from "../../../src/lib/sizing/nodes/node-groups.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {clouds, onprem} from "../../price-books.js";
 
@@ -96,7 +96,7 @@ test("largestNode() is the largest shape of each cloud's price book", () => {
     const most = Math.max(...shapes.map(({vcpu}) => vcpu));
     const memoryGiB = Math.max(...shapes.filter(({vcpu}) => vcpu === most).map((shape) => shape.memoryGiB));
     const context = evaluateAsNumbers(() => createSizingContext(completeScenario({priceBook: id}, catalog), catalog));
-    expect([id, largestNode(context)]).toEqual([id, {vcpu: most, memoryGiB}]);
+    expect([id, getMaxNodeSize(context)]).toEqual([id, {vcpu: most, memoryGiB}]);
   }
 });
 
@@ -105,7 +105,7 @@ test("largestNode() on hosts of one's own is what a host leaves for machines", (
   const context = evaluateAsNumbers(() =>
     createSizingContext(completeScenario({priceBook: "onprem"}, catalog), catalog)
   );
-  expect(largestNode(context)).toEqual({
+  expect(getMaxNodeSize(context)).toEqual({
     vcpu: likely("cores") - likely("cvm-cores") - likely("host-reserve-cores"),
     memoryGiB: likely("memory-gib") - likely("cvm-memory-gib") - likely("host-reserve-memory-gib")
   });

@@ -3,13 +3,18 @@ import {expect, test} from "vitest";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {scheduleActions} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {forecastHeadroom, roomNow} from "../../../src/lib/growth/headroom/table.js";
+import {forecastHeadroom, computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
 import {explain} from "../../../src/lib/plan/explain.js";
-import {quotaLines} from "../../../src/lib/plan/open-quotas.js";
+import {buildQuotaTableRows} from "../../../src/lib/plan/open-quotas.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {managersIn, quotasOf as quotasFor, quotasOver, quotasText} from "../../../src/lib/sizing/fleet/quotas.js";
-import {regionLoads, scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
+import {
+  sumManagementPlaneByRegion,
+  checkProviderQuotas as quotasFor,
+  filterExceededQuotas,
+  formatQuotaShortfalls
+} from "../../../src/lib/sizing/fleet/quotas.js";
+import {distributeFleetAcrossRegions, scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 
 const quotasOf = (input: ScenarioInput) => plan(input, catalog).quotas;
@@ -19,9 +24,10 @@ const besideVcpu = (quotas: Plan["quotas"]) => quotas.filter(({id}) => !id.endsW
 
 function requests(input: ScenarioInput): string[] {
   const {quotas, scenario} = plan(input, catalog);
-  return quotasOver(besideVcpu(quotas)).flatMap((each) =>
-    quotasOver(each.places).map(
-      (place) => `${quotasText([{...each, ...place, region: place.id}], scenario, catalog)} (cluster ${place.endsAt})`
+  return filterExceededQuotas(besideVcpu(quotas)).flatMap((each) =>
+    filterExceededQuotas(each.places).map(
+      (place) =>
+        `${formatQuotaShortfalls([{...each, ...place, region: place.id}], scenario, catalog)} (cluster ${place.endsAt})`
     )
   );
 }
@@ -63,7 +69,7 @@ test("quotas of managed services count the clusters that they run; one that nobo
     "Spread the clusters across 2 projects (the limit is 100 GKE clusters per project) (cluster 101)"
   ]);
   // CAPA makes a network for each EKS cluster as well, but no load balancer
-  expect(quotasOver(besideVcpu(quotasOf({...fleet, provider: "aws"}))).map(({id}) => id)).toEqual([
+  expect(filterExceededQuotas(besideVcpu(quotasOf({...fleet, provider: "aws"}))).map(({id}) => id)).toEqual([
     "aws/elastic-ips",
     "aws/vpcs",
     "aws/nat-gateways",
@@ -143,8 +149,10 @@ test("a quota is enough for every cluster before the one at which it ends, and n
 /** The quotas of the fleet grown or shrunk to a number of clusters, with the management clusters of its plan. */
 function quotasAt(planned: Plan, clusters: number) {
   const scenario = scaleScenario(planned.scenario, clusters);
-  const regions = regionLoads(scenario.regions, scenario);
-  return evaluateAsNumbers(() => quotasFor({scenario, regions, managers: managersIn(planned)}, catalog).quotas);
+  const regions = distributeFleetAcrossRegions(scenario.regions, scenario);
+  return evaluateAsNumbers(
+    () => quotasFor({scenario, regions, managers: sumManagementPlaneByRegion(planned)}, catalog).quotas
+  );
 }
 
 test("a fleet is not told to ask before a cluster that it has long since", () => {
@@ -192,7 +200,7 @@ test.each([
 test("a quota without a number is unchecked until it is entered, also in one region of two", () => {
   const regions = ["eu", "us"].map((name) => ({name, share: 0.5}));
   const family = (input: ScenarioInput) =>
-    quotaLines(plan({...three, ...input}, catalog), catalog).flatMap(({id, region, status}) =>
+    buildQuotaTableRows(plan({...three, ...input}, catalog), catalog).flatMap(({id, region, status}) =>
       id === "azure/family-vcpu" ? `${region} ${status}` : []
     );
   expect(family({})).toEqual(["region-1 unchecked"]);
@@ -207,7 +215,7 @@ test("a quota without a number is unchecked until it is entered, also in one reg
 
 test("a fleet that runs beyond a default has had it raised, but not beyond what was entered", () => {
   const status = (quota = {}) =>
-    quotaLines(plan({...three, ownNodes: {workloadClusters: 3}, quota}, catalog), catalog)[0]?.status;
+    buildQuotaTableRows(plan({...three, ownNodes: {workloadClusters: 3}, quota}, catalog), catalog)[0]?.status;
   expect([status(), status({"azure/vcpu": 100})]).toEqual(["raised", "over"]);
 });
 
@@ -239,5 +247,5 @@ test("a quota that was entered ends the room, and is asked for when the fleet gr
   expect(scheduleActions(ahead, catalog).filter(({kind}) => kind === "quota")).toMatchObject([
     {neededBy: tenth, why: expect.stringContaining("Ask Azure for an increase to 540 vCPU (currently 350).")}
   ]);
-  expect(roomNow(plan(fleet, catalog).scenario, catalog).enough).toBeGreaterThan(9);
+  expect(computeCurrentHeadroom(plan(fleet, catalog).scenario, catalog).enough).toBeGreaterThan(9);
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import {expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {presets} from "../../../src/lib/scenario/scenario.js";
+import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -10,7 +10,7 @@ import {tries} from "../../tries.js";
 const SEED = 20_261_221;
 
 test("the bases of a plan are the totals of the plans by the guide alone and by the demand alone", () => {
-  const inputs = [...presets.map(({input}) => input), ...fc.sample(scenario, {numRuns: tries(60), seed: SEED})];
+  const inputs = [...scenarioPresets.map(({input}) => input), ...fc.sample(scenario, {numRuns: tries(60), seed: SEED})];
   let others = 0;
   for (const input of inputs) {
     const [guide, demand] = (["guide", "demand"] as const).map((basis) => plan({...input, basis}, catalog));

@@ -1,17 +1,21 @@
 import {expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {election, heartbeat, withWindows} from "../../../src/lib/sizing/demand/targets.js";
+import {
+  etcdElectionTimeoutFormula,
+  etcdHeartbeatFormula,
+  widenPromqlRangeWindows
+} from "../../../src/lib/sizing/demand/targets.js";
 import {catalog} from "../../library.js";
 
 test("withWindows(query) has four samples in each window, and leaves those that have them", () => {
   const query = "rate(a[5m]) + increase(b[1h]) + c[30s]";
-  const at = (scrapeSeconds: number) => withWindows(query, {scrapeSeconds}, catalog);
+  const at = (scrapeSeconds: number) => widenPromqlRangeWindows(query, {scrapeSeconds}, catalog);
   expect(at(5)).toBe(query);
   expect(at(75)).toBe("rate(a[5m]) + increase(b[1h]) + c[5m]");
   expect(at(76)).toBe("rate(a[6m]) + increase(b[1h]) + c[6m]");
   expect(at(300)).toBe("rate(a[20m]) + increase(b[1h]) + c[20m]");
-  expect(withWindows('up{a="[5]"}', {scrapeSeconds: 300}, catalog)).toBe('up{a="[5]"}');
+  expect(widenPromqlRangeWindows('up{a="[5]"}', {scrapeSeconds: 300}, catalog)).toBe('up{a="[5]"}');
 });
 
 const metrics = (input: ScenarioInput) =>
@@ -85,8 +89,8 @@ test("every line that is written to says how much, how often and how fast, and i
 });
 
 test("heartbeat and election follow the RTT between floor and ceiling", () => {
-  expect([0, 1, 100, 250].map((rtt) => heartbeat.apply(100, rtt))).toEqual([100, 100, 100, 250]);
-  expect([1, 100, 101, 1_000, 9_000].map((rtt) => election.apply(1_000, 10, rtt, 50_000))).toEqual([
+  expect([0, 1, 100, 250].map((rtt) => etcdHeartbeatFormula.apply(100, rtt))).toEqual([100, 100, 100, 250]);
+  expect([1, 100, 101, 1_000, 9_000].map((rtt) => etcdElectionTimeoutFormula.apply(1_000, 10, rtt, 50_000))).toEqual([
     1_000, 1_000, 1_010, 10_000, 50_000
   ]);
 });

@@ -2,12 +2,12 @@ import {mkdtempSync, rmSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {afterAll, expect, test} from "vitest";
-import {filesFor} from "../../../src/lib/operations/config/files.js";
+import {generateConfigFiles} from "../../../src/lib/operations/config/files.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {fleetContextFor} from "../../fleet-context.js";
 import {catalog} from "../../library.js";
-import {fleetFolder} from "../operations/config/stand-ins.js";
+import {createFleetFolder} from "../operations/config/stand-ins.js";
 
 const parent = mkdtempSync(join(tmpdir(), "headroom-watchers-"));
 afterAll(() => rmSync(parent, {recursive: true, force: true}));
@@ -31,7 +31,8 @@ function memoryOf(id: string, input: ScenarioInput) {
 
 /** GiB by the end of the label, or by the variable, of each call. */
 function limitsOf(input: ScenarioInput): Record<string, number> {
-  const {text = ""} = filesFor(fleetContextFor(input)).find(({path}) => path === "controllers/limit-memory.sh") ?? {};
+  const {text = ""} =
+    generateConfigFiles(fleetContextFor(input)).find(({path}) => path === "controllers/limit-memory.sh") ?? {};
   const calls = [...text.matchAll(/^ *limit_memory \S*?([\w-]+)"? \d+ (\d+)$/gm)];
   return Object.fromEntries(calls.map(([, name, mib]) => [name, Number(mib) / 1_024]));
 }
@@ -73,9 +74,12 @@ test("Secrets of hosted control planes count: as many as their pods", () => {
 });
 
 test("limit-memory.sh sets limits that are missing or lower, and lowers neither a limit nor a request", () => {
-  const fleet = fleetFolder(parent, operator(33_500, 8));
+  const fleet = createFleetFolder(parent, operator(33_500, 8));
   const deployments = ["bare <none> <none>", "low 3Gi 4Gi", "high 1Gi 5Gi", "asks 6000Mi <none>", "odd <none> 9G"];
-  fleet.give("labelled-ours", deployments.map((one) => `operators ${one.replace(" ", " manager ")}`).join("\n"));
+  fleet.setClusterState(
+    "labelled-ours",
+    deployments.map((one) => `operators ${one.replace(" ", " manager ")}`).join("\n")
+  );
   expect(fleet.run("controllers/limit-memory.sh").stdout).toContain("export OWN_OPERATORS");
   expect(fleet.run("controllers/limit-memory.sh", {OWN_OPERATORS: "team=ours"})).toMatchObject({status: 0, stderr: ""});
   // 0.125 + 33,500 × 0.00003 × 8 / 5 GiB are 1,775 MiB, and 2.5 times that 4,437: both up to a multiple of 64

@@ -4,8 +4,8 @@ import {join} from "node:path";
 import {DuckDBInstance} from "@duckdb/node-api";
 import {afterAll, beforeAll, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
-import {gridSize, scenarioAt} from "../../../src/lib/sweep/grid.js";
+import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
+import {countSweepScenarios, getSweepScenario} from "../../../src/lib/sweep/grid.js";
 import {catalog} from "../../library.js";
 import {books, gridFrom, textOf} from "./grids.js";
 
@@ -33,9 +33,9 @@ async function query(sql: string): Promise<unknown[]> {
 
 /** The cents of all plans, each made on its own and added up in whole numbers. */
 function centsOfPlans(): bigint {
-  return Array.from({length: gridSize(grid)}, (_, place) => {
-    const input = scenarioAt(grid, place);
-    const prices = books.get(bookOfScenario(input));
+  return Array.from({length: countSweepScenarios(grid)}, (_, place) => {
+    const input = getSweepScenario(grid, place);
+    const prices = books.get(resolvePriceBookId(input));
     const month = plan(input, {...catalog, ...(prices && {prices})}).cost?.month;
     return BigInt(Math.round((month?.plan ?? Number.NaN) * 100));
   }).reduce((sum, cents) => sum + cents, 0n);
@@ -48,7 +48,7 @@ test("read_csv finds header, types and rows, and sums the cost to the same cent"
   const [sum, count, clusters] = await query(
     `SELECT sum(usd_month), count(*), max(clusters) FROM read_csv('${csv}', ${types})`
   );
-  expect([Number(count), Number(clusters)]).toEqual([gridSize(grid), 5_000]);
+  expect([Number(count), Number(clusters)]).toEqual([countSweepScenarios(grid), 5_000]);
   expect(inCents(sum)).toBe(centsOfPlans());
   expect(
     await query(`SELECT typeof(row), typeof(binding_utilisation), typeof(tier) FROM read_csv('${csv}') LIMIT 1`)
@@ -61,6 +61,6 @@ test("read_json reads the same rows from NDJSON: they join on row, and no cost d
       OR a.binding_utilisation <> b.binding_utilisation), sum(b.usd_month::DECIMAL(18, 2))
     FROM read_csv('${csv}', types = {'usd_month': 'DECIMAL(18, 2)'}) a
     JOIN read_json('${ndjson}', format = 'newline_delimited') b USING (row)`);
-  expect([Number(joined), Number(different)]).toEqual([gridSize(grid), 0]);
+  expect([Number(joined), Number(different)]).toEqual([countSweepScenarios(grid), 0]);
   expect(inCents(sum)).toBe(centsOfPlans());
 });

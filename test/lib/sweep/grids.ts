@@ -1,22 +1,34 @@
 import type {FieldKey, ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {type Grid, gridOf, REGIONS_COUNT, readAxis, readRegionsCount} from "../../../src/lib/sweep/grid.js";
-import {type PriceBooks, type Shard, type SweepFormat, sweepLines, whole} from "../../../src/lib/sweep/rows.js";
+import {
+  type SweepGrid,
+  createSweepGrid,
+  REGIONS_COUNT_FLAG,
+  parseSweepAxis,
+  parseRegionCountAxis
+} from "../../../src/lib/sweep/grid.js";
+import {
+  type PriceBooksById,
+  type SweepShard,
+  type SweepFormat,
+  streamSweepOutput,
+  FULL_SWEEP_SHARD
+} from "../../../src/lib/sweep/rows.js";
 import {catalog} from "../../library.js";
 import {aws, azure, gcp, onprem} from "../../price-books.js";
 
-export const books: PriceBooks = new Map([onprem, aws, gcp, azure].map((book) => [book.id, book]));
+export const books: PriceBooksById = new Map([onprem, aws, gcp, azure].map((book) => [book.id, book]));
 
-type AxisTexts = Partial<Record<FieldKey | typeof REGIONS_COUNT, string>>;
+type AxisTexts = Partial<Record<FieldKey | typeof REGIONS_COUNT_FLAG, string>>;
 
 /** A grid from axes as they are written, in their order. */
-export function gridFrom(axes: AxisTexts, fixed: ScenarioInput = {}): Grid {
+export function gridFrom(axes: AxisTexts, fixed: ScenarioInput = {}): SweepGrid {
   const read = Object.entries(axes).map(([name, text]) =>
-    name === REGIONS_COUNT ? readRegionsCount(text) : readAxis(name as FieldKey, text)
+    name === REGIONS_COUNT_FLAG ? parseRegionCountAxis(text) : parseSweepAxis(name as FieldKey, text)
   );
-  return gridOf(read, fixed);
+  return createSweepGrid(read, fixed);
 }
 
 /** All that a sweep writes, by the tables of data/. */
-export function textOf(grid: Grid, format: SweepFormat, shard: Shard = whole): string {
-  return [...sweepLines({grid, shard, catalog, books}, format).lines].join("");
+export function textOf(grid: SweepGrid, format: SweepFormat, shard: SweepShard = FULL_SWEEP_SHARD): string {
+  return [...streamSweepOutput({grid, shard, catalog, books}, format).lines].join("");
 }

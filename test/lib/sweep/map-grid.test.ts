@@ -8,14 +8,21 @@ import {
   summarizeFleets,
   withoutFleetSize
 } from "../../../src/lib/sweep/fleet-summary.js";
-import {costAreas, countAreas} from "../../../src/lib/sweep/map-areas.js";
-import {closeUpAxes, type MapAxes, wholeMapAxes} from "../../../src/lib/sweep/map-axes.js";
-import {coarseFleets, fillGrid, findCell, fleetAt, fleetKey, hasCell} from "../../../src/lib/sweep/map-grid.js";
+import {createCostBandClassifier, createClusterCountClassifier} from "../../../src/lib/sweep/map-areas.js";
+import {computeCloseUpAxes, type MapAxes, computeFullMapAxes} from "../../../src/lib/sweep/map-axes.js";
+import {
+  listCoarseGridFleets,
+  fillMapGrid,
+  findMapCell,
+  getFleetAtGridPoint,
+  getFleetSizeKey,
+  isValidMapCell
+} from "../../../src/lib/sweep/map-grid.js";
 import {pricedCatalog} from "../../library.js";
 
 const catalog = await pricedCatalog("onprem");
 const xl = {clusters: 1_800, machines: 45_000};
-const axes = wholeMapAxes([xl]);
+const axes = computeFullMapAxes([xl]);
 
 const summaryOf = (figures: Partial<FleetSummary>) => figures as FleetSummary;
 const byCount = ({managementClusters}: FleetSummary) => String(managementClusters);
@@ -24,9 +31,10 @@ const byCount = ({managementClusters}: FleetSummary) => String(managementCluster
 function complete(grid: MapAxes, countOf: (fleet: FleetPoint) => number) {
   const known = new Map<string, FleetSummary>();
   for (;;) {
-    const {cells, missing} = fillGrid(grid, (fleet) => known.get(fleetKey(fleet)), byCount);
+    const {cells, missing} = fillMapGrid(grid, (fleet) => known.get(getFleetSizeKey(fleet)), byCount);
     if (!missing.length) return {cells, plans: known.size};
-    for (const fleet of missing) known.set(fleetKey(fleet), summaryOf({...fleet, managementClusters: countOf(fleet)}));
+    for (const fleet of missing)
+      known.set(getFleetSizeKey(fleet), summaryOf({...fleet, managementClusters: countOf(fleet)}));
   }
 }
 
@@ -37,7 +45,7 @@ describe("wholeMapAxes", () => {
   });
 
   test("stays the same while the fleet moves within it", () => {
-    expect(wholeMapAxes([{clusters: 15, machines: 300}])).toEqual(axes);
+    expect(computeFullMapAxes([{clusters: 15, machines: 300}])).toEqual(axes);
   });
 });
 
@@ -45,8 +53,8 @@ describe("closeUpAxes", () => {
   test("includes the baseline only if it is nearby", () => {
     const near = {clusters: 1_200, machines: 30_000};
     const far = {clusters: 15, machines: 300};
-    expect(findCell(closeUpAxes([xl], near), near)).toBeDefined();
-    expect(closeUpAxes([xl], far)).toEqual(closeUpAxes([xl], xl));
+    expect(findMapCell(computeCloseUpAxes([xl], near), near)).toBeDefined();
+    expect(computeCloseUpAxes([xl], far)).toEqual(computeCloseUpAxes([xl], xl));
   });
 });
 
@@ -57,8 +65,8 @@ describe("findCell", () => {
     {clusters: 1_000, machines: 1_000},
     {clusters: 50_000, machines: 2_000_000}
   ])("finds $clusters clusters with $machines machines on both maps", (fleet) => {
-    for (const grid of [wholeMapAxes([fleet]), closeUpAxes([fleet], fleet)]) {
-      expect(findCell(grid, fleet)).toBeDefined();
+    for (const grid of [computeFullMapAxes([fleet]), computeCloseUpAxes([fleet], fleet)]) {
+      expect(findMapCell(grid, fleet)).toBeDefined();
       expect([...grid.clusters, ...grid.machines].every(Number.isInteger)).toBe(true);
       expect(grid.clusters.at(-1)).toBeLessThanOrEqual(50_000);
       expect(grid.machines.at(-1)).toBeLessThanOrEqual(2_000_000);
@@ -66,50 +74,54 @@ describe("findCell", () => {
   });
 
   test("rounds up to the cell's upper right corner", () => {
-    const cell = findCell(axes, {clusters: 1_800, machines: 30_000});
-    expect(cell && fleetAt(axes, cell)).toEqual({clusters: 2_000, machines: 30_000});
+    const cell = findMapCell(axes, {clusters: 1_800, machines: 30_000});
+    expect(cell && getFleetAtGridPoint(axes, cell)).toEqual({clusters: 2_000, machines: 30_000});
   });
 
   test("finds nothing outside the map or with fewer machines than clusters", () => {
-    expect(findCell(axes, {clusters: 2, machines: 300})).toBeUndefined();
-    expect(findCell(axes, {clusters: 5_000, machines: 300})).toBeUndefined();
+    expect(findMapCell(axes, {clusters: 2, machines: 300})).toBeUndefined();
+    expect(findMapCell(axes, {clusters: 5_000, machines: 300})).toBeUndefined();
   });
 });
 
 describe("fillGrid", () => {
   const positions = cross(range(axes.clusters.length), range(axes.machines.length), (column, row) => ({column, row}));
-  const allCells = positions.filter((position) => hasCell(axes, position));
+  const allCells = positions.filter((position) => isValidMapCell(axes, position));
 
   test("has no cells until plans are known, and asks only for valid fleets", () => {
-    const {cells, missing} = fillGrid(axes, () => undefined, byCount);
+    const {cells, missing} = fillMapGrid(axes, () => undefined, byCount);
     expect(cells).toEqual([]);
     expect(missing.filter(({clusters, machines}) => machines < clusters)).toEqual([]);
   });
 
   test("covers the whole map with the coarse plans alone", () => {
-    const coarse = new Map(coarseFleets(axes).map((fleet) => [fleetKey(fleet), fleet]));
+    const coarse = new Map(listCoarseGridFleets(axes).map((fleet) => [getFleetSizeKey(fleet), fleet]));
     const lookUp = (fleet: FleetPoint) =>
-      coarse.has(fleetKey(fleet)) ? summaryOf({managementClusters: fleet.machines}) : undefined;
-    expect(fillGrid(axes, lookUp, byCount).cells).toHaveLength(allCells.length);
+      coarse.has(getFleetSizeKey(fleet)) ? summaryOf({managementClusters: fleet.machines}) : undefined;
+    expect(fillMapGrid(axes, lookUp, byCount).cells).toHaveLength(allCells.length);
   });
 
   test("does not refine a uniform map", () => {
-    expect(complete(axes, () => 1).plans).toBe(coarseFleets(axes).length);
+    expect(complete(axes, () => 1).plans).toBe(listCoarseGridFleets(axes).length);
   });
 
   test("gives each cell the value at its corner, with fewer than half as many plans as cells", () => {
     const countOf = ({clusters, machines}: FleetPoint) => Math.ceil(Math.max(machines / 60_000, clusters / 4_000));
     const {cells, plans} = complete(axes, countOf);
     expect(cells).toHaveLength(allCells.length);
-    expect(cells.filter((cell) => cell.sample.managementClusters !== countOf(fleetAt(axes, cell)))).toEqual([]);
+    expect(cells.filter((cell) => cell.sample.managementClusters !== countOf(getFleetAtGridPoint(axes, cell)))).toEqual(
+      []
+    );
     expect(plans).toBeLessThan(cells.length / 2);
   });
 
   test("agrees with a plan of every cell in the XL close-up", () => {
-    const grid = closeUpAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
+    const grid = computeCloseUpAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
     const countOf = (fleet: FleetPoint) => plan({...openingScenario, ...fleet}, catalog).management.clusters;
     const {cells} = complete(grid, countOf);
-    expect(cells.filter((cell) => cell.sample.managementClusters !== countOf(fleetAt(grid, cell)))).toEqual([]);
+    expect(cells.filter((cell) => cell.sample.managementClusters !== countOf(getFleetAtGridPoint(grid, cell)))).toEqual(
+      []
+    );
   });
 });
 
@@ -141,19 +153,19 @@ describe("summarizeFleets", () => {
 
 describe("map areas", () => {
   test("count colors step with the number of regions", () => {
-    const areaOf = countAreas(3, true);
+    const areaOf = createClusterCountClassifier(3, true);
     const legends = [1, 3, 4, 6, 12, 13].map((count) => areaOf(summaryOf({managementClusters: count})).legend);
     expect(legends).toEqual(["1", "2–3", "4–6", "4–6", "10–12", "13 or more"]);
   });
 
   test("the close-up tells the largest counts apart", () => {
-    const areaOf = countAreas(3, false);
+    const areaOf = createClusterCountClassifier(3, false);
     expect([15, 18].map((count) => areaOf(summaryOf({managementClusters: count})).shortLabel)).toEqual(["15", "18"]);
   });
 
   test("cost bands are round amounts in the display currency", () => {
     const costing = (amortized: number) => ({bom: {amortized}}) as FleetSummary;
-    const areaOf = costAreas([costing(1), costing(1e6)], {code: "EUR", rate: 0.92});
+    const areaOf = createCostBandClassifier([costing(1), costing(1e6)], {code: "EUR", rate: 0.92});
     const labels = [10, 11, 100_001].map((amount) => areaOf(costing(amount)).label);
     expect(labels).toEqual(["Up to €10", "€10–€100", "Over €100,000"]);
   });

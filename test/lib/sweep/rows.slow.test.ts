@@ -1,22 +1,22 @@
 import {csvParse} from "d3";
 import {expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {bookOfScenario, completeScenario} from "../../../src/lib/scenario/scenario.js";
-import {gridSize, scenarioAt} from "../../../src/lib/sweep/grid.js";
-import {parseShard, planner, shardRange} from "../../../src/lib/sweep/rows.js";
+import {resolvePriceBookId, completeScenario} from "../../../src/lib/scenario/scenario.js";
+import {countSweepScenarios, getSweepScenario} from "../../../src/lib/sweep/grid.js";
+import {parseSweepShard, createSweepPlanner, getShardIndexRange} from "../../../src/lib/sweep/rows.js";
 import {catalog} from "../../library.js";
 import {books, gridFrom, textOf} from "./grids.js";
 
 test("parseShard(i/n) counts from 1", () => {
-  expect(parseShard("1/1")).toEqual({index: 1, of: 1});
-  expect(parseShard("7/7")).toEqual({index: 7, of: 7});
-  expect(() => parseShard("8/7")).toThrow('1 ≤ i ≤ n ≤ 1000000, got "8/7"');
+  expect(parseSweepShard("1/1")).toEqual({index: 1, of: 1});
+  expect(parseSweepShard("7/7")).toEqual({index: 7, of: 7});
+  expect(() => parseSweepShard("8/7")).toThrow('1 ≤ i ≤ n ≤ 1000000, got "8/7"');
   for (const text of ["0/3", "x/y", "3", "1/0", "-1/3", "1.5/3", "1/2/3", "", "1/1000001"])
-    expect(() => parseShard(text)).toThrow("must be i/n, such as 2/4, with integers");
+    expect(() => parseSweepShard(text)).toThrow("must be i/n, such as 2/4, with integers");
 });
 
 test("shardRange(size, shard): ten in seven are 1, 1, 2, 1, 2, 1 and 2, in order", () => {
-  const ranges = Array.from({length: 7}, (_, index) => shardRange(10, {index: index + 1, of: 7}));
+  const ranges = Array.from({length: 7}, (_, index) => getShardIndexRange(10, {index: index + 1, of: 7}));
   expect(ranges.map(({from, to}) => to - from)).toEqual([1, 1, 2, 1, 2, 1, 2]);
   expect(ranges.map(({from}) => from)).toEqual([0, 1, 2, 4, 5, 7, 8]);
 });
@@ -24,7 +24,7 @@ test("shardRange(size, shard): ten in seven are 1, 1, 2, 1, 2, 1 and 2, in order
 test("shardRange(any) are contiguous, cover all and differ by one at most", () => {
   for (const size of [0, 1, 6, 7, 8, 999_999, 1_000_000])
     for (const of of [1, 2, 3, 7, 64, 1_000]) {
-      const ranges = Array.from({length: of}, (_, index) => shardRange(size, {index: index + 1, of}));
+      const ranges = Array.from({length: of}, (_, index) => getShardIndexRange(size, {index: index + 1, of}));
       expect([ranges[0]?.from, ranges.at(-1)?.to]).toEqual([0, size]);
       for (const [index, {from}] of ranges.entries()) if (index) expect(from).toBe(ranges[index - 1]?.to);
       const sizes = new Set(ranges.map(({from, to}) => to - from));
@@ -66,7 +66,7 @@ test("sweepLines(any format) says what plan() says, axis by axis", () => {
   const [csv, json] = [rowsOf(textOf(grid, "csv")), jsonOf(textOf(grid, "ndjson"))];
   expect([csv.length, json.length]).toEqual([96, 96]);
   for (const [place, row] of json.entries()) {
-    const input = scenarioAt(grid, place);
+    const input = getSweepScenario(grid, place);
     const prices = books.get(completeScenario(input, catalog).priceBook);
     const {tier, management, totals, cost, limits, needed} = plan(input, {...catalog, ...(prices && {prices})});
     expect(row).toMatchObject({
@@ -106,13 +106,13 @@ test("planner(books) gives the plans of plan(), whatever stood before", () => {
     {priceBook: "onprem,aws", clusters: "50,800", managedControlPlane: "true,false", architecture: "x86,arm"},
     {ownCosts: {staff: 1_000}}
   );
-  const planned = planner(catalog, books);
-  for (let place = 0; place < gridSize(grid); place++) {
-    const input = scenarioAt(grid, place);
-    const prices = books.get(bookOfScenario(input));
+  const planned = createSweepPlanner(catalog, books);
+  for (let place = 0; place < countSweepScenarios(grid); place++) {
+    const input = getSweepScenario(grid, place);
+    const prices = books.get(resolvePriceBookId(input));
     expect(planned(input)).toEqual(plan(input, {...catalog, ...(prices && {prices})}));
   }
-  expect(() => planner(catalog, new Map())({})).toThrowError("price book onprem is not loaded");
+  expect(() => createSweepPlanner(catalog, new Map())({})).toThrowError("price book onprem is not loaded");
 });
 
 test("sweepLines(seven shards, one after the other) are the sweep in one, byte for byte", () => {

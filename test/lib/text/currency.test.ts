@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {
-  convertAmounts,
-  displayCurrency,
-  formatAmount,
+  convertDollarAmountsInText,
+  getDisplayCurrency,
+  formatCurrencyAmount,
   formatFractionalAmount,
   formatMoney,
   USD
@@ -14,29 +14,29 @@ const CHF = {code: "CHF", rate: 0.8};
 
 describe("displayCurrency", () => {
   test("defaults to USD", () => {
-    expect(displayCurrency({})).toEqual({code: "USD", rate: 1});
-    expect(displayCurrency({currency: {}})).toEqual({code: "USD", rate: 1});
+    expect(getDisplayCurrency({})).toEqual({code: "USD", rate: 1});
+    expect(getDisplayCurrency({currency: {}})).toEqual({code: "USD", rate: 1});
   });
 
   test("capitalizes a three-letter code and keeps any other name", () => {
-    expect(displayCurrency({currency: {eur: 0.92}})).toEqual(EUR);
-    expect(displayCurrency({currency: {credits: 10}})).toEqual({code: "credits", rate: 10});
+    expect(getDisplayCurrency({currency: {eur: 0.92}})).toEqual(EUR);
+    expect(getDisplayCurrency({currency: {credits: 10}})).toEqual({code: "credits", rate: 10});
   });
 });
 
 describe("formatAmount", () => {
   test.each(["USD", "EUR", "GBP", "JPY", "INR", "CHF"])("writes %s as Intl does", (code) => {
     const intl = new Intl.NumberFormat("en-US", {style: "currency", currency: code, maximumFractionDigits: 0});
-    expect(formatAmount(1_234_567.6, {code, rate: 3})).toBe(intl.format(1_234_567.6));
+    expect(formatCurrencyAmount(1_234_567.6, {code, rate: 3})).toBe(intl.format(1_234_567.6));
   });
 
   test("puts the minus sign before the symbol, and never on zero", () => {
-    expect(formatAmount(-37, EUR)).toBe("−€37");
-    expect(formatAmount(-0.4, EUR)).toBe("€0");
+    expect(formatCurrencyAmount(-37, EUR)).toBe("−€37");
+    expect(formatCurrencyAmount(-0.4, EUR)).toBe("€0");
   });
 
   test("treats the name of an object property as an ordinary name", () => {
-    expect(formatAmount(5, {code: "constructor", rate: 1})).toBe("constructor\u00a05");
+    expect(formatCurrencyAmount(5, {code: "constructor", rate: 1})).toBe("constructor\u00a05");
   });
 });
 
@@ -61,17 +61,17 @@ describe("formatMoney", () => {
 
 describe("convertAmounts", () => {
   test("converts every dollar amount and keeps its decimals", () => {
-    expect(convertAmounts("Adds $1,000 to $2,500/month, or $6.25 each.", EUR)).toBe(
+    expect(convertDollarAmountsInText("Adds $1,000 to $2,500/month, or $6.25 each.", EUR)).toBe(
       "Adds €920 to €2,300/month, or €5.75 each."
     );
   });
 
   test("keeps signs and the punctuation after an amount", () => {
-    expect(convertAmounts("+$100, then −$50.", CHF)).toBe("+CHF\u00a080, then −CHF\u00a040.");
+    expect(convertDollarAmountsInText("+$100, then −$50.", CHF)).toBe("+CHF\u00a080, then −CHF\u00a040.");
   });
 
   test("leaves other numbers and USD text alone", () => {
-    expect(convertAmounts("1,800 clusters need $KUBECONFIG", EUR)).toBe("1,800 clusters need $KUBECONFIG");
-    expect(convertAmounts("$1,000.50", USD)).toBe("$1,000.50");
+    expect(convertDollarAmountsInText("1,800 clusters need $KUBECONFIG", EUR)).toBe("1,800 clusters need $KUBECONFIG");
+    expect(convertDollarAmountsInText("$1,000.50", USD)).toBe("$1,000.50");
   });
 });

@@ -1,12 +1,12 @@
 import {expect, test} from "vitest";
-import {dateReader, readDate} from "../../../src/lib/text/dates.js";
+import {createDateColumnParser, parsePartialDate} from "../../../src/lib/text/dates.js";
 
 const dateOf = (text: string, ...others: string[]) => {
-  const read = dateReader([text, ...others])(text);
+  const read = createDateColumnParser([text, ...others])(text);
   return "date" in read ? read.date : undefined;
 };
 const problemOf = (text: string, ...others: string[]) => {
-  const read = dateReader([text, ...others])(text);
+  const read = createDateColumnParser([text, ...others])(text);
   return "problem" in read ? read.problem : undefined;
 };
 
@@ -74,7 +74,7 @@ test("readDate(text) refuses what no calendar has, and what lacks a year", () =>
     "x".repeat(200_000)
   ])
     expect(dateOf(text), text.slice(0, 20)).toBeUndefined();
-  expect(readDate("soon", {takes: "must be a month"})).toEqual({problem: 'must be a month, got "soon"'});
+  expect(parsePartialDate("soon", {takes: "must be a month"})).toEqual({problem: 'must be a month, got "soon"'});
   expect(problemOf("46388")).toBe(
     'must be a date such as 2026-01-31, got "46388" (format the cells as dates and save the file again)'
   );

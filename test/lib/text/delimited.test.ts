@@ -1,7 +1,7 @@
 import {dsvFormat} from "d3-dsv";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {MAX_CELLS, splitRows} from "../../../src/lib/text/delimited.js";
+import {MAX_TABLE_CELLS, splitDelimitedRows} from "../../../src/lib/text/delimited.js";
 import {readTextTable} from "../../../src/lib/text/tables.js";
 
 describe("splitRows", () => {
@@ -15,24 +15,24 @@ describe("splitRows", () => {
           const cells = row.map((cell) => cell.trim().replace(/\s*\n\s*/g, " "));
           return {number: index + 1, cells: cells.slice(0, cells.findLastIndex(Boolean) + 1)};
         });
-      expect(splitRows(csv, ",").rows).toMatchObject(expected.filter(({cells}) => cells.length));
+      expect(splitDelimitedRows(csv, ",").rows).toMatchObject(expected.filter(({cells}) => cells.length));
     });
     fc.assert(property, {numRuns: 1_000});
   });
 
   test("stores neither empty rows nor trailing empty cells", () => {
-    expect(splitRows('a,,b,,\n\n,"", ,\nc\n', ",").rows).toEqual([
+    expect(splitDelimitedRows('a,,b,,\n\n,"", ,\nc\n', ",").rows).toEqual([
       {number: 1, cells: ["a", "", "b"], width: 5},
       {number: 4, cells: ["c"], width: 1}
     ]);
   });
 
   test("stops one row past the limit", () => {
-    expect(splitRows("a\n".repeat(100), ",", 10).rows).toHaveLength(11);
+    expect(splitDelimitedRows("a\n".repeat(100), ",", 10).rows).toHaveLength(11);
   });
 
   test("rejects a stray cell beyond the cell limit and names its row", () => {
-    const {rows, problem} = splitRows(`a\n${",".repeat(MAX_CELLS)}b`, ",");
+    const {rows, problem} = splitDelimitedRows(`a\n${",".repeat(MAX_TABLE_CELLS)}b`, ",");
     expect(rows).toEqual([]);
     expect(problem).toMatch(/^row 2: .*5,000,000 cells/);
   });
@@ -41,7 +41,7 @@ describe("splitRows", () => {
 describe("readTextTable", () => {
   test("skips the blank lines of a table that is aligned with spaces", () => {
     const text = `NAME   NODES\n${"   \n".repeat(1_000)}shop   12\n`;
-    const {filled} = readTextTable(text, {isHeader: (names) => names.includes("nodes"), most: 5});
+    const {bodyRows: filled} = readTextTable(text, {isHeader: (names) => names.includes("nodes"), most: 5});
     expect(filled).toMatchObject([{place: "row 1002", cells: ["shop", "12"]}]);
   });
 });

@@ -1,8 +1,8 @@
 import {strFromU8, strToU8, unzipSync, zipSync} from "fflate";
 import {expect, test} from "vitest";
 import writeExcelFile, {type SheetData} from "write-excel-file/universal";
-import {milestonesForm, readMilestones} from "../../../src/lib/scenario/milestones-table.js";
-import {fileTable} from "../../../src/lib/text/table-file.js";
+import {milestonesTableSpec, parseMilestonesTable} from "../../../src/lib/scenario/milestones-table.js";
+import {decodeTableFile} from "../../../src/lib/text/table-file.js";
 
 async function workbook(sheets: Readonly<Record<string, SheetData>>): Promise<Uint8Array> {
   const blob = await writeExcelFile(Object.entries(sheets).map(([sheet, data]) => ({sheet, data}))).toBlob();
@@ -28,14 +28,14 @@ const milestones = [
   {date: "2027-07-15", clusters: 1_400, machines: 28_000}
 ];
 const problem = (bytes: Uint8Array) =>
-  fileTable(bytes, milestonesForm).then(
+  decodeTableFile(bytes, milestonesTableSpec).then(
     () => "",
     (error: Error) => error.message
   );
 
 test("fileTable(workbook, form) reads dates, numbers and rows as they stand in the sheet", async () => {
-  const {text, notes} = await fileTable(await workbook({Fleet: fleet}), milestonesForm);
-  expect(readMilestones(text)).toEqual({milestones});
+  const {text, notes} = await decodeTableFile(await workbook({Fleet: fleet}), milestonesTableSpec);
+  expect(parseMilestonesTable(text)).toEqual({milestones});
   expect(notes).toEqual([]);
   expect(text.split("\n")[3]).toBe("now,2027-01-01,300,6000");
 });
@@ -45,9 +45,9 @@ test("fileTable(workbook, form) takes the sheet that has the columns, and names 
     ["Who", "What"],
     ["Ada", 1.125]
   ];
-  const found = await fileTable(await workbook({Notes: notes, Fleet: fleet, Empty: []}), milestonesForm);
+  const found = await decodeTableFile(await workbook({Notes: notes, Fleet: fleet, Empty: []}), milestonesTableSpec);
   expect(found.notes).toEqual(['used the sheet "Fleet"']);
-  expect(readMilestones(found.text)).toEqual({milestones});
+  expect(parseMilestonesTable(found.text)).toEqual({milestones});
   expect(await problem(await workbook({Notes: notes, Others: notes}))).toBe(
     'must have a sheet with the columns date, clusters and machines (sheets found: "Notes", "Others")'
   );
@@ -62,7 +62,7 @@ test("fileTable(workbook, form) takes the sheet that people see, and not a hidde
   const book = changed(await workbook({old, Fleet: fleet}), "xl/workbook.xml", (xml) =>
     xml.replace('name="old"', 'name="old" state="hidden"')
   );
-  expect((await fileTable(book, milestonesForm)).notes).toEqual(['used the sheet "Fleet"']);
+  expect((await decodeTableFile(book, milestonesTableSpec)).notes).toEqual(['used the sheet "Fleet"']);
 });
 
 test("fileTable(workbook, form) passes over sheets that are a chart or a dialog", async () => {
@@ -74,8 +74,8 @@ test("fileTable(workbook, form) passes over sheets that are a chart or a dialog"
     const book = changed(listed, "xl/_rels/workbook.xml.rels", (xml) =>
       xml.replace("</Rel", `<Relationship Id="rId99" Type="${type}" Target="${kind}s/sheet1.xml"/></Rel`)
     );
-    const {text, notes} = await fileTable(book, milestonesForm);
-    expect(readMilestones(text), kind).toEqual({milestones});
+    const {text, notes} = await decodeTableFile(book, milestonesTableSpec);
+    expect(parseMilestonesTable(text), kind).toEqual({milestones});
     expect(notes, kind).toEqual([]);
   }
 });
@@ -85,24 +85,27 @@ test("fileTable(workbook, form) names the rows that are hidden and hold somethin
   const hidden = changed(book, "xl/worksheets/sheet1.xml", (xml) =>
     xml.replace(/<row r="[46]"/g, '$& hidden="1"').replace('<row r="7"', '$& hidden="true"')
   );
-  const {text, notes} = await fileTable(hidden, milestonesForm);
+  const {text, notes} = await decodeTableFile(hidden, milestonesTableSpec);
   expect(notes).toEqual(["included hidden row 4", "included hidden row 7"]);
-  expect(readMilestones(text)).toHaveProperty("milestones.length", 3);
+  expect(parseMilestonesTable(text)).toHaveProperty("milestones.length", 3);
 });
 
 test("fileTable(workbook, form) counts rows and cells that do not say where they stand, up to an empty end", async () => {
   const book = changed(await workbook({Fleet: fleet}), "xl/worksheets/sheet1.xml", (xml) =>
     xml.replace(/<(row|c) r="\w+"/g, "<$1").replace("</sheetData>", "<row><c/><c/></row><row/></sheetData>")
   );
-  expect(readMilestones((await fileTable(book, milestonesForm)).text)).toEqual({milestones});
+  expect(parseMilestonesTable((await decodeTableFile(book, milestonesTableSpec)).text)).toEqual({milestones});
 });
 
 test("fileTable(workbook, form) says of a formula that no spreadsheet has worked out yet what to do", async () => {
   const book = changed(await workbook({Fleet: fleet}), "xl/worksheets/sheet1.xml", (xml) =>
     xml.replace(/<c r="D4"[^>]*>.*?<\/c>/, '<c r="D4"><f>C4*20</f><v /></c>')
   );
-  const {text} = await fileTable(book, milestonesForm);
-  expect(readMilestones(text)).toHaveProperty("problem", expect.stringContaining("open and save the file in Excel"));
+  const {text} = await decodeTableFile(book, milestonesTableSpec);
+  expect(parseMilestonesTable(text)).toHaveProperty(
+    "problem",
+    expect.stringContaining("open and save the file in Excel")
+  );
 });
 
 test("fileTable(workbook, form) reads days without a date format, by either calendar of Excel", async () => {
@@ -114,7 +117,8 @@ test("fileTable(workbook, form) reads days without a date format, by either cale
         [serial, 300, 6_000]
       ]
     });
-  const firstOf = async (bytes: Uint8Array) => readMilestones((await fileTable(bytes, milestonesForm)).text);
+  const firstOf = async (bytes: Uint8Array) =>
+    parseMilestonesTable((await decodeTableFile(bytes, milestonesTableSpec)).text);
   expect(await firstOf(await days(46_388))).toEqual({milestones: [milestones[0]]});
   const in1904 = changed(await days(44_926), "xl/workbook.xml", (xml) =>
     xml.replace(/<workbookPr\b/, '<workbookPr date1904="1"')
@@ -137,7 +141,7 @@ test("fileTable(workbook, form) writes numbers so that they can be read in one w
     xml.replace(/(<c r="B6"[^>]*?)(?: t="n")?><v>77<\/v>/, '$1 t="e"><v>#REF!</v>')
   );
   const form = {columns: "id", isHeader: (names: readonly string[]) => names.includes("id"), dates: "as_of"};
-  expect((await fileTable(withError, form)).text).toBe('id,usd\na,1.1250\nb,43750\nc,0.1\nd,"0,25"\ne,#REF!');
+  expect((await decodeTableFile(withError, form)).text).toBe('id,usd\na,1.1250\nb,43750\nc,0.1\nd,"0,25"\ne,#REF!');
 });
 
 test("fileTable(workbook, form) refuses a workbook that is broken, or would fill the memory", async () => {

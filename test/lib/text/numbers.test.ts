@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {decimalMarkOf, type NumberOptions, readNumber} from "../../../src/lib/text/numbers.js";
+import {detectDecimalSeparator, type NumberParseOptions, parseLocalizedNumber} from "../../../src/lib/text/numbers.js";
 import {realInRange} from "../../distributions.js";
 
-const numberOf = (text: string, options?: NumberOptions) => {
-  const read = readNumber(text, options);
+const numberOf = (text: string, options?: NumberParseOptions) => {
+  const read = parseLocalizedNumber(text, options);
   return "value" in read ? read.value : undefined;
 };
-const problemOf = (text: string, options?: NumberOptions) => {
-  const read = readNumber(text, options);
+const problemOf = (text: string, options?: NumberParseOptions) => {
+  const read = parseLocalizedNumber(text, options);
   return "problem" in read ? read.problem : undefined;
 };
 
@@ -56,7 +56,7 @@ test("readNumber(text, {decimal, written, whole, min, max}) goes by what is know
 
 test("readNumber(text) refuses a whole number with a part, and never makes 1 of 1,000", () => {
   const clusters = {whole: true, min: 1, max: 50_000};
-  expect(readNumber("100,000", clusters)).toEqual({
+  expect(parseLocalizedNumber("100,000", clusters)).toEqual({
     problem: 'must be a whole number from 1 to 50000, got "100,000"',
     nearest: 50_000
   });
@@ -96,7 +96,7 @@ test("readNumber(text, {percents}) asks whether 0.2 is a cell with 20%", () => {
 test("readNumber(text) has no thousands before an exponent", () => {
   expect(numberOf("1.200E+01", {whole: true, min: 1, max: 50_000})).toBe(12);
   expect(numberOf("1,200E+03")).toBe(1200);
-  expect(decimalMarkOf(["4.375E+04", "43,750"])).toBe(".");
+  expect(detectDecimalSeparator(["4.375E+04", "43,750"])).toBe(".");
 });
 
 test("readNumber(text) refuses all else", () => {
@@ -115,9 +115,9 @@ test("readNumber(text) refuses all else", () => {
     "1-2",
     "."
   ])
-    expect(readNumber(text), text).toHaveProperty("problem");
-  expect(readNumber("9".repeat(200_000))).toHaveProperty("problem");
-  expect(readNumber("1e999")).toHaveProperty("problem");
+    expect(parseLocalizedNumber(text), text).toHaveProperty("problem");
+  expect(parseLocalizedNumber("9".repeat(200_000))).toHaveProperty("problem");
+  expect(parseLocalizedNumber("1e999")).toHaveProperty("problem");
 });
 
 test("readNumber(String(number), {written: program}) is that number", () => {
@@ -145,9 +145,9 @@ test("readNumber(text) is never another number than that which a language writes
 });
 
 test("decimalMarkOf(cells) finds the sign that a table uses", () => {
-  expect(decimalMarkOf(["43,750", "0,5"])).toBe(",");
-  expect(decimalMarkOf(["43,750", "1,234,567"])).toBe(".");
-  expect(decimalMarkOf(["43,750", "30.000,50"])).toBe(",");
-  expect(decimalMarkOf(["43,750", "7", "x", ""])).toBeUndefined();
-  expect(decimalMarkOf(["0,5", "0.5"])).toBeUndefined();
+  expect(detectDecimalSeparator(["43,750", "0,5"])).toBe(",");
+  expect(detectDecimalSeparator(["43,750", "1,234,567"])).toBe(".");
+  expect(detectDecimalSeparator(["43,750", "30.000,50"])).toBe(",");
+  expect(detectDecimalSeparator(["43,750", "7", "x", ""])).toBeUndefined();
+  expect(detectDecimalSeparator(["0,5", "0.5"])).toBeUndefined();
 });

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {addMatcher, excludeForwardedSeries} from "../../../src/lib/text/promql.js";
+import {addLabelMatcher, excludeForwardedSeries} from "../../../src/lib/text/promql.js";
 
 describe("addMatcher", () => {
   test.each([
@@ -14,11 +14,11 @@ describe("addMatcher", () => {
     ['label_replace(up, "to", "$1", "from", "(.*)")', 'label_replace(up{c="a"}, "to", "$1", "from", "(.*)")'],
     ['up{abc="x", d="y,c=z"}', 'up{c="a", abc="x", d="y,c=z"}']
   ])("reaches every selector of %s", (query, expected) => {
-    expect(addMatcher(query, 'c="a"')).toBe(expected);
+    expect(addLabelMatcher(query, 'c="a"')).toBe(expected);
   });
 
   test("keeps a selector that already matches on the label", () => {
-    expect(addMatcher('count by (c) ({c!=""}) / up', 'c=""')).toBe('count by (c) ({c!=""}) / up{c=""}');
+    expect(addLabelMatcher('count by (c) ({c!=""}) / up', 'c=""')).toBe('count by (c) ({c!=""}) / up{c=""}');
   });
 });
 

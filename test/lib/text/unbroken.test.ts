@@ -1,7 +1,7 @@
 import {expect, test} from "vitest";
-import {unbroken} from "../../../src/lib/text/unbroken.js";
+import {insertNonBreakingCharacters} from "../../../src/lib/text/unbroken.js";
 
-const shown = (text: string) => unbroken(text).replaceAll("\u00a0", "~").replaceAll("\u2011", "=");
+const shown = (text: string) => insertNonBreakingCharacters(text).replaceAll("\u00a0", "~").replaceAll("\u2011", "=");
 
 test("unbroken(text) holds dates, signs and names of regions together, and nothing else", () => {
   expect(shown("")).toBe("");

@@ -1,27 +1,27 @@
 import {expect, test} from "vitest";
-import {priceBooks} from "../../../src/lib/catalog/price-books.js";
-import {paidAfter} from "../../../src/lib/cost/cost.js";
+import {priceBookIds} from "../../../src/lib/catalog/price-books.js";
+import {computeTotalPaidAfterMonths} from "../../../src/lib/cost/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {booksCompared, commitmentsOf} from "../../../src/lib/whatif/alternatives.js";
+import {comparePriceBooks, compareCommitments} from "../../../src/lib/whatif/alternatives.js";
 import {pricedCatalog} from "../../library.js";
 import {aws} from "../../priced.js";
 
 test("paidAfter(payments, months) pays a term at its start, and the next one when it is over", () => {
   const yearly = {upfront: 1_200, termMonths: 12, month: 10};
-  expect([0, 1, 12, 13, 24, 25].map((months) => paidAfter(yearly, months))).toEqual([
+  expect([0, 1, 12, 13, 24, 25].map((months) => computeTotalPaidAfterMonths(yearly, months))).toEqual([
     1_200, 1_210, 1_320, 2_530, 2_640, 3_850
   ]);
-  expect(paidAfter({upfront: 0, termMonths: 12, month: 7}, 3)).toBe(21);
-  expect(paidAfter({...yearly, once: 5}, 25)).toBe(3_855);
+  expect(computeTotalPaidAfterMonths({upfront: 0, termMonths: 12, month: 7}, 3)).toBe(21);
+  expect(computeTotalPaidAfterMonths({...yearly, once: 5}, 25)).toBe(3_855);
 });
 
-const catalogs = Object.fromEntries(await Promise.all(priceBooks.map(async (id) => [id, await pricedCatalog(id)])));
-const of = (input: Parameters<typeof booksCompared>[0]) =>
-  Object.fromEntries(booksCompared(input, catalogs).map((row) => [row.book, row]));
+const catalogs = Object.fromEntries(await Promise.all(priceBookIds.map(async (id) => [id, await pricedCatalog(id)])));
+const of = (input: Parameters<typeof comparePriceBooks>[0]) =>
+  Object.fromEntries(comparePriceBooks(input, catalogs).map((row) => [row.book, row]));
 
 test("booksCompared(input, catalogs) is the cost of the same fleet in each book, whatever book the scenario names", () => {
-  const rows = booksCompared({clusters: 300, priceBook: "gcp"}, catalogs);
-  expect(rows.map(({book}) => book)).toEqual(priceBooks);
+  const rows = comparePriceBooks({clusters: 300, priceBook: "gcp"}, catalogs);
+  expect(rows.map(({book}) => book)).toEqual(priceBookIds);
   for (const {book, month, upfront} of rows) {
     const {cost} = plan({clusters: 300, priceBook: book}, catalogs[book]);
     expect({month, upfront}).toEqual({month: cost?.month, upfront: cost?.upfront});
@@ -54,7 +54,7 @@ test("booksCompared(input, catalogs) takes the nearest region of a book for one 
 
 test("commitmentsOf(input, catalog) is the cost of the same plan with each commitment, and what it saves", () => {
   const input = {clusters: 300, priceBook: "aws"} as const;
-  const rows = commitmentsOf(input, aws);
+  const rows = compareCommitments(input, aws);
   expect(rows.map(({commitment}) => commitment)).toEqual(["on-demand", "1yr", "3yr"]);
   const [onDemand, ...others] = rows;
   expect(onDemand).toMatchObject({saving: 0, savingShare: 0, upfront: {plan: 0}});

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {parseClasses} from "../../../src/lib/scenario/parse.js";
-import {completeScenario, scenarioProblem} from "../../../src/lib/scenario/scenario.js";
+import {parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
+import {completeScenario, findScenarioProblem} from "../../../src/lib/scenario/scenario.js";
 import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 import {classes} from "../../scenarios.js";
@@ -10,7 +10,7 @@ import {tries} from "../../tries.js";
 const complete = (input: Parameters<typeof completeScenario>[0]) => completeScenario(input, catalog);
 
 test("atClusters(scenario) scales the classes of a fleet, and leaves out those without clusters", () => {
-  const mixed = complete({classes: parseClasses("edge:60:1:0:0,standard:30:3:17:1,large:10:3:97:2")});
+  const mixed = complete({classes: parseClusterProfiles("edge:60:1:0:0,standard:30:3:17:1,large:10:3:97:2")});
   const at = (clusters: number) => {
     const scaled = scaleScenario(mixed, clusters);
     return [scaled.clusters, scaled.machines, ...scaled.classes.map((row) => row.clusters)];
@@ -28,7 +28,7 @@ test("atClusters(scenario) of classes holds, and more clusters never have fewer 
       const start = complete({classes: list});
       const [fewer, more] = [scaleScenario(start, clusters), scaleScenario(start, clusters + 1)];
       expect(completeScenario(fewer, catalog)).toEqual(fewer);
-      expect(scenarioProblem(fewer)).toBeUndefined();
+      expect(findScenarioProblem(fewer)).toBeUndefined();
       expect(fewer.clusters).toBe(clusters);
       expect(more.machines).toBeGreaterThanOrEqual(fewer.machines);
       expect(scaleScenario(start, start.clusters)).toEqual(start);

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {fields} from "../../../src/lib/scenario/fields.js";
-import {formatLink, pageParametersOf, parseLink, withPageParameters} from "../../../src/lib/scenario/link.js";
-import {formatWorkload, parseWorkload, workloadFields} from "../../../src/lib/workload/fields.js";
+import {formatLink, extractPageParameters, parseLink, withPageParameters} from "../../../src/lib/scenario/link.js";
+import {formatWorkloadParameters, parseWorkloadParameters, workloadFields} from "../../../src/lib/workload/fields.js";
 import {catalog, reference} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
@@ -36,10 +36,13 @@ test("the cap of the guide, as the help of the own cap says it, is that of its t
 
 test("parseWorkload(query) reads its own parameters and leaves the scenario's alone", () => {
   const query = "?clusters=300&w.nodes=500&regions=a,b&w.ownEventsEtcd=true&w.pods=auto";
-  expect(parseWorkload(query)).toEqual({input: {nodes: 500, ownEventsEtcd: true, pods: "auto"}, problems: []});
+  expect(parseWorkloadParameters(query)).toEqual({
+    input: {nodes: 500, ownEventsEtcd: true, pods: "auto"},
+    problems: []
+  });
   expect(parseLink(query, catalog)).toMatchObject({input: {clusters: 300}, problems: []});
-  expect(parseWorkload("")).toEqual({input: {}, problems: []});
-  expect(parseWorkload("?nodes=500")).toEqual({input: {}, problems: []});
+  expect(parseWorkloadParameters("")).toEqual({input: {}, problems: []});
+  expect(parseWorkloadParameters("?nodes=500")).toEqual({input: {}, problems: []});
 });
 
 test("a workload cluster beside a scenario comes back from the link, and neither changes the other", () => {
@@ -54,12 +57,12 @@ test("a workload cluster beside a scenario comes back from the link, and neither
   );
   fc.assert(
     fc.property(scenario, cluster, (input, own) => {
-      const [alone, beside] = [formatLink(input, catalog), formatWorkload(own)];
+      const [alone, beside] = [formatLink(input, catalog), formatWorkloadParameters(own)];
       const link = withPageParameters(alone, beside);
       expect(parseLink(link, catalog)).toEqual(parseLink(alone, catalog));
-      expect(formatWorkload(parseWorkload(link).input)).toBe(beside);
-      expect(parseWorkload(link).problems).toEqual([]);
-      expect(pageParametersOf(link)).toBe(beside);
+      expect(formatWorkloadParameters(parseWorkloadParameters(link).input)).toBe(beside);
+      expect(parseWorkloadParameters(link).problems).toEqual([]);
+      expect(extractPageParameters(link)).toBe(beside);
     }),
     {numRuns: tries(100)}
   );

@@ -1,11 +1,16 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
-import {levels} from "../../../src/lib/engine/estimates.js";
+import {estimateLevels} from "../../../src/lib/engine/estimates.js";
 import type {Evaluated} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {WorkloadInput} from "../../../src/lib/workload/fields.js";
 import type {WorkloadFigure} from "../../../src/lib/workload/figures.js";
-import {beyondMeasured, explainWorkload, type Workload, workload} from "../../../src/lib/workload/workload.js";
+import {
+  findExtrapolationWarnings,
+  explainWorkload,
+  type WorkloadClusterSizing,
+  sizeWorkloadCluster
+} from "../../../src/lib/workload/workload.js";
 import golden from "../../golden/workload.json" with {type: "json"};
 import {catalog, reference} from "../../library.js";
 import {evaluate} from "../../sound.js";
@@ -14,11 +19,11 @@ import {workloadInput} from "../../workload-input.js";
 
 const tables = {catalog, reference};
 const fleet = plan({clusters: 300}, catalog);
-const of = (input: WorkloadInput, from = fleet) => workload(from, input, tables);
+const of = (input: WorkloadInput, from = fleet) => sizeWorkloadCluster(from, input, tables);
 const likely = (figure: Evaluated<WorkloadFigure>) => figure.likely;
-const overLimits = (limits: Workload["limits"]) => limits.filter(({status}) => status === "over");
+const overLimits = (limits: WorkloadClusterSizing["limits"]) => limits.filter(({status}) => status === "over");
 
-function at({figures}: Workload, id: string): Evaluated<WorkloadFigure> {
+function at({figures}: WorkloadClusterSizing, id: string): Evaluated<WorkloadFigure> {
   const figure = figures[id];
   if (!figure) throw new Error(`no figure ${id}`);
   return figure;
@@ -121,13 +126,13 @@ test("workload() at Kubernetes' thresholds is at its limits, and beyond them say
   const used = (id: string) => full.limits.find((limit) => limit.id === id)?.used.likely;
   for (const id of ["cluster-nodes", "cluster-pods", "cluster-services", "cluster-containers", "cluster-churn"])
     expect(used(id)).toBe(1);
-  const ids = (nodes: number) => beyondMeasured(of({nodes}), tables).map(({id}) => id);
+  const ids = (nodes: number) => findExtrapolationWarnings(of({nodes}), tables).map(({id}) => id);
   expect(ids(1_000)).toEqual([]);
   expect(ids(5_000)).toEqual(["etcd-class", "autoscaler"]);
   expect(ids(5_001)).toEqual(["nodes", "pods", "dns-memory", "etcd-class", "autoscaler"]);
 });
 
-const figuresOf = ({figures}: Workload) => Object.entries(figures);
+const figuresOf = ({figures}: WorkloadClusterSizing) => Object.entries(figures);
 
 test("workload() gives finite numbers with low <= likely <= high over the whole range of its fields", () => {
   fc.assert(
@@ -138,7 +143,7 @@ test("workload() gives finite numbers with low <= likely <= high over the whole 
         expect(low <= likely + 1e-9 && likely <= high + 1e-9, `${name}: ${low}, ${likely}, ${high}`).toBe(true);
         expect(name === "savings.saved" || name === "addresses.range" || low >= 0, `${name}: ${low}`).toBe(true);
       }
-      for (const {used} of answer.limits) expect(levels.every((level) => used[level] >= 0)).toBe(true);
+      for (const {used} of answer.limits) expect(estimateLevels.every((level) => used[level] >= 0)).toBe(true);
       const order = answer.limits.map(({used}) => used.likely);
       expect(order).toEqual([...order].sort((a, b) => b - a));
     }),
@@ -163,7 +168,7 @@ test("workload() with more nodes and pods needs no less of anything", () => {
         "volumes.provisionHours",
         "scheduler.allPods"
       ])
-        for (const level of levels) expect(at(large, id)[level]).toBeGreaterThanOrEqual(at(small, id)[level]);
+        for (const level of estimateLevels) expect(at(large, id)[level]).toBeGreaterThanOrEqual(at(small, id)[level]);
       expect(overLimits(large.limits).length).toBeGreaterThanOrEqual(overLimits(small.limits).length);
     }),
     {numRuns: tries(60)}
@@ -175,7 +180,8 @@ test("explainWorkload(path) gives back every number, from inputs and rows of dat
   const answer = of(settings);
   const explained = (path: string) => explainWorkload(fleet, settings, tables, path);
   for (const [name, figure] of figuresOf(answer).filter(([id]) => id.includes(".")))
-    for (const level of levels) expect(evaluate(explained(`workload.${name}.${level}`)), name).toBe(figure[level]);
+    for (const level of estimateLevels)
+      expect(evaluate(explained(`workload.${name}.${level}`)), name).toBe(figure[level]);
   for (const {id, used, capacity} of answer.limits) {
     expect(evaluate(explained(`workload.limits.${id}.used.likely`))).toBe(used.likely);
     expect(explained(`workload.limits.${id}.capacity`).value).toBe(capacity);

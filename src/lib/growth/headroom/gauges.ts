@@ -2,26 +2,37 @@
 
 import {greatest, sort, sum} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import type {Role} from "../../catalog/vocabulary.js";
-import {tierGroups} from "../../catalog/vocabulary.js";
-import {filled, type HostUse, loadIn, ownHostsIn, usesOn} from "../../cost/existing-hosts.js";
-import {pricingFor} from "../../cost/pricing.js";
-import {hostOf} from "../../cost/servers.js";
+import type {BillRole} from "../../catalog/vocabulary.js";
+import {billTierGroups} from "../../catalog/vocabulary.js";
+import {
+  computeHostUtilization,
+  type HostResourceUsage,
+  computeRegionVmLoad,
+  checkExistingHostFitByRegion,
+  computeHostResourceUsage
+} from "../../cost/existing-hosts.js";
+import {createPricingContext} from "../../cost/pricing.js";
+import {computeHostSpec} from "../../cost/servers.js";
 import {memoize} from "../../engine/memoize.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
-import {nodesNeeded} from "../../plan/capacity.js";
-import {largestClusterDemand, type Plan, plan} from "../../plan/plan.js";
-import {createSizingContext, limitRowOf} from "../../sizing/base/context.js";
-import {contextOfPart} from "../../sizing/base/environments.js";
-import {hostedLoads} from "../../sizing/demand/hosted-control-planes.js";
-import type {OwnNodes} from "../../sizing/nodes/existing-nodes.js";
-import {formatQuantity, lowerFirst, toThreeDigits} from "../../text/format.js";
+import {findRequiredNodeUpgrades} from "../../plan/capacity.js";
+import {findLargestClusterDemand, type Plan, plan} from "../../plan/plan.js";
+import {createSizingContext, getLimitRow} from "../../sizing/base/context.js";
+import {findManagementClusterContext} from "../../sizing/base/environments.js";
+import {computeHostedResourceLoads} from "../../sizing/demand/hosted-control-planes.js";
+import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
+import {formatQuantity, lowerFirst, roundToThreeDigits} from "../../text/format.js";
 import type {MessageParams} from "../../text/message-template.js";
-import {type Amount, type Inventory, isShort, requiredInventory} from "../inventory.js";
+import {
+  type InventoryResource,
+  type HardwareInventory,
+  isInventoryInsufficient,
+  requiredInventory
+} from "../inventory.js";
 
 /** The usage and capacity of one resource or limit. */
-export interface Gauge {
+export interface ResourceGauge {
   /** The ID of the resource, such as "hosts/memoryGiB" or "machines/platform", or the ID of a limit. */
   readonly id: string;
   /** The region or resource that distinguishes gauges with the same ID. */
@@ -41,15 +52,15 @@ const units: Record<string, string> = {nodes: "", vcpu: "vCPU", memoryGiB: "GiB"
 
 /** Creates a gauge per host resource. If VMs do not fit only because of packing gaps, the fullest resource is short. */
 function createHostGauges(
-  uses: readonly HostUse[],
+  uses: readonly HostResourceUsage[],
   areShort: boolean,
   region: string,
   params: MessageParams,
   catalog: Catalog
-): Gauge[] {
-  const fullest = greatest(uses, filled);
+): ResourceGauge[] {
+  const fullest = greatest(uses, computeHostUtilization);
   return uses.map(
-    (use): Gauge => ({
+    (use): ResourceGauge => ({
       id: `hosts/${use.of}`,
       scope: region,
       kind: use.of === "hosts" ? "apart" : "hosts",
@@ -63,26 +74,36 @@ function createHostGauges(
 }
 
 /** Measures a plan's usage of the existing hosts, including the given number of added hosts in each region. */
-export function ownHostGauges(planned: Plan, added: Inventory["hosts"], catalog: Catalog): Gauge[] {
-  return ownHostsIn(planned, catalog, added).flatMap(({region, uses, fitsWithOneLost}, _, all) =>
+export function measureExistingHosts(
+  planned: Plan,
+  added: HardwareInventory["hosts"],
+  catalog: Catalog
+): ResourceGauge[] {
+  return checkExistingHostFitByRegion(planned, catalog, added).flatMap(({region, uses, fitsWithOneLost}, _, all) =>
     createHostGauges(uses, !fitsWithOneLost, region, {region: all.length > 1 && region}, catalog)
   );
 }
 
 /** Measures object storage against the disk space that remains on the existing hosts after the VMs are placed. */
-export function objectGauges(planned: Plan, catalog: Catalog): Gauge[] {
-  const pricing = pricingFor(planned.scenario, catalog);
-  return ownHostsIn(planned, catalog).flatMap(({region, free: {storageGB}, objectsFit}): Gauge[] => {
-    const load = pricing && loadIn(region, planned, pricing);
-    if (!load?.objectTB || storageGB === null) return [];
-    const use = {unit: "TB", used: load.objectTB, capacity: Math.max(0, storageGB - load.storageGB) / 1000};
-    return [{id: "objects", scope: region, kind: "objects", params: {}, ...use, isShort: !objectsFit}];
-  });
+export function measureObjectStorage(planned: Plan, catalog: Catalog): ResourceGauge[] {
+  const pricing = createPricingContext(planned.scenario, catalog);
+  return checkExistingHostFitByRegion(planned, catalog).flatMap(
+    ({region, free: {storageGB}, objectsFit}): ResourceGauge[] => {
+      const load = pricing && computeRegionVmLoad(region, planned, pricing);
+      if (!load?.objectTB || storageGB === null) return [];
+      const use = {unit: "TB", used: load.objectTB, capacity: Math.max(0, storageGB - load.storageGB) / 1000};
+      return [{id: "objects", scope: region, kind: "objects", params: {}, ...use, isShort: !objectsFit}];
+    }
+  );
 }
 
 /** Measures a plan's usage of purchased servers. Object storage uses their hard drives, or else shares their disks. */
-export function serverGauges(planned: Plan, inventory: Inventory, catalog: Catalog): Gauge[] {
-  const pricing = pricingFor(planned.scenario, catalog);
+export function measurePurchasedServers(
+  planned: Plan,
+  inventory: HardwareInventory,
+  catalog: Catalog
+): ResourceGauge[] {
+  const pricing = createPricingContext(planned.scenario, catalog);
   return (planned.cost?.hosts ?? []).flatMap(({region, server, reserve, hosts, drives}) => {
     if (!pricing) return [];
     const servers = inventory.hosts?.get(region) ?? 0;
@@ -92,10 +113,10 @@ export function serverGauges(planned: Plan, inventory: Inventory, catalog: Catal
     if (!servers)
       return createHostGauges([{of: "hosts", used: hosts.plan, capacity: 0}], true, region, {region}, catalog);
 
-    const host = evaluateAsNumbers(() => hostOf(pricing, server, true));
-    const load = loadIn(region, planned, pricing);
+    const host = evaluateAsNumbers(() => computeHostSpec(pricing, server, true));
+    const load = computeRegionVmLoad(region, planned, pricing);
     const storageGB = load.storageGB + (serversWithDrives ? 0 : Math.round(1000 * load.objectTB));
-    const uses = usesOn([{...host, hosts: servers - reserve}], {...load, storageGB});
+    const uses = computeHostResourceUsage([{...host, hosts: servers - reserve}], {...load, storageGB});
     const params = {servers, isBought: true, region: (inventory.hosts?.size ?? 0) > 1 && region};
     const gauges = createHostGauges(uses, hosts.plan > servers, region, params, catalog);
 
@@ -115,26 +136,28 @@ export function serverGauges(planned: Plan, inventory: Inventory, catalog: Catal
   });
 }
 
-type TierId = (typeof tierGroups)[number]["id"];
+type TierId = (typeof billTierGroups)[number]["id"];
 
 /** Returns the BOM tier that a node role belongs to. */
-export const tierOfRole = (role: Role): TierId =>
-  tierGroups.find(({roles}) => roles.some((tierRole) => tierRole === role))?.id ?? "platform";
+export const getBomTierForRole = (role: BillRole): TierId =>
+  billTierGroups.find(({roles}) => roles.some((tierRole) => tierRole === role))?.id ?? "platform";
 
 /** Returns the installed tier whose nodes run a role. A role without dedicated nodes runs on a shared tier. */
-function findHostingTier(role: Role, installedTiers: ReadonlySet<TierId>): TierId | undefined {
+function findHostingTier(role: BillRole, installedTiers: ReadonlySet<TierId>): TierId | undefined {
   const shared = ["platform", "controllers", "control-plane"] as const;
-  return [tierOfRole(role), ...(role === "etcd" ? shared.toReversed() : shared)].find((id) => installedTiers.has(id));
+  return [getBomTierForRole(role), ...(role === "etcd" ? shared.toReversed() : shared)].find((id) =>
+    installedTiers.has(id)
+  );
 }
 
 /** Returns what the pods on a tier's nodes request of a resource, or the BOM's total if requests are not modeled. */
 function sumRequests(
   tier: TierId,
-  resource: Amount,
+  resource: InventoryResource,
   {platform, bill}: Plan,
   installedTiers: ReadonlySet<TierId>
 ): number {
-  const runsOnTier = ({role}: {readonly role: Role | null}) =>
+  const runsOnTier = ({role}: {readonly role: BillRole | null}) =>
     role !== null && findHostingTier(role, installedTiers) === tier;
   if (resource === "objectTB" || resource === "nodes")
     return sum(bill.filter(runsOnTier), (line) => line[resource]?.plan);
@@ -152,7 +175,7 @@ function createNodeGauge(
   isShort: boolean,
   planned: Plan,
   catalog: Catalog
-): Gauge {
+): ResourceGauge {
   const machines = formatMessage(catalog, `machines/${tier}`);
   const resource = formatMessage(catalog, `own-hosts/${resourceId}`);
   const params = {machines, resource, percent: tier === "platform" && planned.scenario.headroomPercent};
@@ -170,8 +193,8 @@ function createNodeGauge(
 }
 
 /** Measures a plan's usage of each tier's nodes, for nodes that are cloud instances or reserved on existing hosts. */
-export function machineGauges(planned: Plan, inventory: Inventory, catalog: Catalog): Gauge[] {
-  const {counted} = inventory;
+export function measureTierNodes(planned: Plan, inventory: HardwareInventory, catalog: Catalog): ResourceGauge[] {
+  const {countedResources: counted} = inventory;
   if (!counted.length) return [];
 
   const needed = requiredInventory(planned, catalog);
@@ -181,17 +204,18 @@ export function machineGauges(planned: Plan, inventory: Inventory, catalog: Cata
   const installedRoles = [...baseline.roles.values()].filter((holding) =>
     counted.some((resource) => holding[resource] > 0)
   );
-  const tiers = new Set(installedRoles.map(({role}) => tierOfRole(role)));
-  const shortTiers = Array.from(isShort(inventory, needed) ? needed.roles : []).flatMap(([key, holding]) =>
-    counted.some((resource) => holding[resource] > (inventory.roles.get(key)?.[resource] ?? 0))
-      ? (findHostingTier(holding.role, tiers) ?? [...tiers][0])
-      : []
+  const tiers = new Set(installedRoles.map(({role}) => getBomTierForRole(role)));
+  const shortTiers = Array.from(isInventoryInsufficient(inventory, needed) ? needed.roles : []).flatMap(
+    ([key, holding]) =>
+      counted.some((resource) => holding[resource] > (inventory.roles.get(key)?.[resource] ?? 0))
+        ? (findHostingTier(holding.role, tiers) ?? [...tiers][0])
+        : []
   );
 
   return Array.from(tiers).flatMap((tier) => {
     if (tier === "hosted-control-planes") return hostedGauges(planned, shortTiers.includes(tier), catalog);
 
-    const total = ({roles}: Inventory, resource: Amount) =>
+    const total = ({roles}: HardwareInventory, resource: InventoryResource) =>
       sum(roles.values(), (holding) => (findHostingTier(holding.role, tiers) === tier ? holding[resource] : 0));
     const sizes = counted
       .filter((resource) => resource !== "nodes" && total(baseline, resource) > 0)
@@ -211,15 +235,15 @@ export function machineGauges(planned: Plan, inventory: Inventory, catalog: Cata
 /**
  * Measures the nodes of hosted control planes, which also run out of pods or volumes. The fullest resource is first.
  */
-function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): Gauge[] {
+function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): ResourceGauge[] {
   const contextAt = (id: string) =>
-    contextOfPart(id, planned.management, createSizingContext(planned.scenario, catalog));
+    findManagementClusterContext(id, planned.management, createSizingContext(planned.scenario, catalog));
   const loads = evaluateAsNumbers(() =>
-    planned.demand.managementClusters.flatMap((cluster) => hostedLoads(cluster, contextAt(cluster.id)))
+    planned.demand.managementClusters.flatMap((cluster) => computeHostedResourceLoads(cluster, contextAt(cluster.id)))
   );
   const total = (key: "used" | "nodes", resource: string) =>
-    sum(loads, (load) => (load.of === resource ? load[key] : 0));
-  return sort(new Set(loads.map(({of: resource}) => resource)), (resource) => -total("nodes", resource)).map(
+    sum(loads, (load) => (load.resource === resource ? load[key] : 0));
+  return sort(new Set(loads.map(({resource}) => resource)), (resource) => -total("nodes", resource)).map(
     (resource, index) =>
       createNodeGauge("hosted-control-planes", resource, total("used", resource), isShort && !index, planned, catalog)
   );
@@ -234,21 +258,25 @@ const withWorkersAtAnySize = memoize(
 );
 
 /** Measures a plan's usage of the CPU and memory on the nodes of a running management cluster. */
-export function nodeGauges({scenario}: Plan, nodes: readonly OwnNodes[], catalog: Catalog): Gauge[] {
+export function measureExistingNodes(
+  {scenario}: Plan,
+  nodes: readonly ExistingNodeGroup[],
+  catalog: Catalog
+): ResourceGauge[] {
   // If the cluster has workers, the load of the platform counts against them, however small the fleet is.
   const tables = nodes.some(({role}) => role === "worker") ? withWorkersAtAnySize(catalog) : catalog;
   const single = plan({...scenario, basis: "demand", managementClusters: 1}, tables);
-  const tierOfPool = ({role}: OwnNodes) => (role === "worker" ? "platform" : role);
+  const tierOfPool = ({role}: ExistingNodeGroup) => (role === "worker" ? "platform" : role);
   const tiers = new Set(nodes.map(tierOfPool));
-  const upgrades = nodesNeeded(nodes, single, catalog);
+  const upgrades = findRequiredNodeUpgrades(nodes, single, catalog);
   return Array.from(tiers).flatMap((tier) => {
-    const upgrade = upgrades.find(({own: current}) => findHostingTier(tierOfPool(current), tiers) === tier);
+    const upgrade = upgrades.find(({current}) => findHostingTier(tierOfPool(current), tiers) === tier);
     return (["vcpu", "memoryGiB"] as const).map((resource) =>
       createNodeGauge(
         tier,
         resource,
         sumRequests(tier, resource, single, tiers),
-        upgrade?.of === resource,
+        upgrade?.resource === resource,
         single,
         catalog
       )
@@ -261,14 +289,26 @@ export function nodeGauges({scenario}: Plan, nodes: readonly OwnNodes[], catalog
  *
  * @param useCurrentEtcdQuota whether to apply the etcd quota of the running cluster instead of the planned one
  */
-export function limitGauges(
+export function measureScalingLimits(
   {limits, management, scenario}: Plan,
   catalog: Catalog,
   useCurrentEtcdQuota = false
-): Gauge[] {
+): ResourceGauge[] {
   return limits.flatMap(
-    ({id, label, of: subject, noun, by, unit, demand: used, usable, capacity, withoutFlags, source}): Gauge[] => {
-      if (limitRowOf(id, catalog).mend === "flags") return [];
+    ({
+      id,
+      label,
+      of: subject,
+      noun,
+      by,
+      unit,
+      demand: used,
+      usable,
+      capacity,
+      withoutFlags,
+      source
+    }): ResourceGauge[] => {
+      if (getLimitRow(id, catalog).mend === "flags") return [];
 
       const quota = useCurrentEtcdQuota && id === "etcd-db" && scenario.ownNodes.etcdQuotaGiB;
       const alarm = quota && withoutFlags && withoutFlags.capacity < usable && withoutFlags.capacity;
@@ -278,7 +318,7 @@ export function limitGauges(
       const params = {
         thing: isNamed ? noun : lowerFirst(label),
         by,
-        capacity: formatQuantity(toThreeDigits(capacity), isCounted ? "" : unit),
+        capacity: formatQuantity(roundToThreeDigits(capacity), isCounted ? "" : unit),
         percent,
         quota,
         several: management.clusters > 1,
@@ -291,10 +331,10 @@ export function limitGauges(
 }
 
 /** Measures a plan against the provider quotas that the user entered. Default quotas are too uncertain to count. */
-export function accountGauges(planned: Plan): Gauge[] {
+export function measureProviderQuotas(planned: Plan): ResourceGauge[] {
   if (!Object.keys(planned.scenario.quota).length) return [];
   return planned.quotas.flatMap(({id, noun, places}) =>
-    places.flatMap(({id: scope, demand: used, capacity, isEntered}): Gauge[] => {
+    places.flatMap(({id: scope, demand: used, capacity, isEntered}): ResourceGauge[] => {
       const params = {noun, region: places.length > 1 && scope};
       return isEntered
         ? [{id, scope, kind: "account", params, unit: "", used, capacity, isShort: used > capacity}]
@@ -304,8 +344,8 @@ export function accountGauges(planned: Plan): Gauge[] {
 }
 
 /** Measures the size of the largest management cluster, which can force a scale-out before any limit does. */
-export function sizeGauge(planned: Plan, isShort: boolean): Gauge {
-  const used = largestClusterDemand(planned)?.clusters ?? 0;
+export function measureManagementClusterSize(planned: Plan, isShort: boolean): ResourceGauge {
+  const used = findLargestClusterDemand(planned)?.clusters ?? 0;
   const params = {several: planned.management.clusters > 1};
   return {id: "size", scope: "", kind: "size", params, unit: "clusters", used, capacity: undefined, isShort};
 }

@@ -3,24 +3,24 @@
 
 import {greatest, group} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import {hasKnownHosts, ownHostsIn} from "../../cost/existing-hosts.js";
+import {hasExistingHostInventory, checkExistingHostFitByRegion} from "../../cost/existing-hosts.js";
 import {MONTHS_PER_YEAR} from "../../engine/common-formulas.js";
-import {ruleRow} from "../../model/catalog-lookup.js";
-import {type NodeUpgrade, nodesNeeded} from "../../plan/capacity.js";
+import {getRuleRow} from "../../model/catalog-lookup.js";
+import {type NodeUpgrade, findRequiredNodeUpgrades} from "../../plan/capacity.js";
 import {type Plan, plan} from "../../plan/plan.js";
-import {type OwnNodes, ownNodesOf} from "../../sizing/nodes/existing-nodes.js";
+import {type ExistingNodeGroup, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import type {GrowthForecast} from "../forecast.js";
-import {type Inventory, isShort, requiredInventory} from "../inventory.js";
+import {type HardwareInventory, isInventoryInsufficient, requiredInventory} from "../inventory.js";
 import {
-  accountGauges,
-  type Gauge,
-  limitGauges,
-  machineGauges,
-  nodeGauges,
-  objectGauges,
-  ownHostGauges,
-  serverGauges,
-  sizeGauge
+  measureProviderQuotas,
+  type ResourceGauge,
+  measureScalingLimits,
+  measureTierNodes,
+  measureExistingNodes,
+  measureObjectStorage,
+  measureExistingHosts,
+  measurePurchasedServers,
+  measureManagementClusterSize
 } from "./gauges.js";
 
 /** The capacity of one kind that is installed from some month until the next purchase or change replaces it. */
@@ -30,7 +30,7 @@ export interface InstalledCapacity {
   /** Returns whether a plan needs more than is installed. */
   readonly isShort: (planned: Plan) => boolean;
   /** Returns how much of each installed resource a plan uses. */
-  readonly gauges: (planned: Plan) => readonly Gauge[];
+  readonly gauges: (planned: Plan) => readonly ResourceGauge[];
   /** The node upgrades that provide this capacity. They are set only for a running management cluster. */
   readonly changes?: readonly NodeUpgrade[];
 }
@@ -54,17 +54,17 @@ export function buildCapacityTimelines(forecast: GrowthForecast, catalog: Catalo
     const exceeded = forecast.months.find(({plan}) => initial.isShort(plan));
     return exceeded ? [initial, capacityFromGauges(() => [], exceeded.fleet.month)] : [initial];
   };
-  const isQuota = ({kind}: Gauge) => kind === "quota";
+  const isQuota = ({kind}: ResourceGauge) => kind === "quota";
   const hasQuota = forecast.growth.scenario.ownNodes.etcdQuotaGiB !== undefined;
 
   return {
-    quota: untilRaised((planned) => (hasQuota ? limitGauges(planned, catalog, true).filter(isQuota) : [])),
+    quota: untilRaised((planned) => (hasQuota ? measureScalingLimits(planned, catalog, true).filter(isQuota) : [])),
     management: buildManagementTimeline(forecast, catalog),
     // A limit that is exceeded even after the plan has added management clusters has no remedy.
-    limits: [capacityFromGauges((planned) => limitGauges(planned, catalog))],
+    limits: [capacityFromGauges((planned) => measureScalingLimits(planned, catalog))],
     hardware: buildHardwareTimeline(forecast, catalog),
-    objects: untilRaised((planned) => objectGauges(planned, catalog)),
-    account: untilRaised(accountGauges)
+    objects: untilRaised((planned) => measureObjectStorage(planned, catalog)),
+    account: untilRaised(measureProviderQuotas)
   };
 }
 
@@ -78,14 +78,14 @@ export function planWithFixedClusterCount(
 }
 
 /** Returns the management clusters that exist before any action: the one that is running, or else the plan's. */
-export function firstManagement({scenario, management}: Plan, catalog: Catalog): Plan["management"] {
-  const outgrowsRunningCluster = ownNodesOf(scenario).length > 0 && management.clusters > 1;
+export function getInitialManagementClusters({scenario, management}: Plan, catalog: Catalog): Plan["management"] {
+  const outgrowsRunningCluster = listExistingNodeGroups(scenario).length > 0 && management.clusters > 1;
   return outgrowsRunningCluster
     ? plan({...scenario, layout: "single", managementClusters: 1}, catalog).management
     : management;
 }
 
-const gaugeUtilization = ({used, capacity = used}: Gauge) => used / capacity;
+const gaugeUtilization = ({used, capacity = used}: ResourceGauge) => used / capacity;
 
 function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catalog): InstalledCapacity[] {
   // Management clusters are never removed, so each region keeps its highest count.
@@ -99,16 +99,16 @@ function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catal
       planned.management.regions.some(({name, managementClusters}) => managementClusters > (counts.get(name) ?? 0));
     const gauges = (planned: Plan) => {
       const fixedPlan = isShort(planned) ? planWithFixedClusterCount(management, planned.scenario, catalog) : planned;
-      const isSolvedByScaleOut = ({id}: Gauge) =>
+      const isSolvedByScaleOut = ({id}: ResourceGauge) =>
         planned.limits.every((limit) => limit.id !== id || limit.demand <= limit.usable);
-      const limits = limitGauges(fixedPlan, catalog).filter(isSolvedByScaleOut);
+      const limits = measureScalingLimits(fixedPlan, catalog).filter(isSolvedByScaleOut);
 
       // The cause of a scale-out is the fullest limit if it is nearly full, and otherwise the cluster's size.
       const fullest = isShort(planned) && greatest(limits, gaugeUtilization);
-      const isCausedByLimit = fullest && gaugeUtilization(fullest) > ruleRow(catalog, "nearly-full").value / 100;
+      const isCausedByLimit = fullest && gaugeUtilization(fullest) > getRuleRow(catalog, "nearly-full").value / 100;
       return [
         ...limits.map((gauge) => (isCausedByLimit && gauge === fullest ? {...gauge, isShort: true} : gauge)),
-        sizeGauge(fixedPlan, isShort(planned) && !isCausedByLimit)
+        measureManagementClusterSize(fixedPlan, isShort(planned) && !isCausedByLimit)
       ];
     };
     return {since, isShort, gauges};
@@ -117,7 +117,7 @@ function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catal
   const scaleOutsByMonth = group(rises, ({month}) => month);
   return months.flatMap(({plan: planned}, month) => {
     if (month) return scaleOutsByMonth.has(month) ? install(planned.management, month) : [];
-    const initial = install(firstManagement(planned, catalog));
+    const initial = install(getInitialManagementClusters(planned, catalog));
     return initial.isShort(planned) ? [initial, install(planned.management, 0)] : initial;
   });
 }
@@ -128,24 +128,24 @@ function buildHardwareTimeline(forecast: GrowthForecast, catalog: Catalog): Inst
   const [start] = months;
   if (!start) return [];
 
-  const hasExistingHosts = hasKnownHosts(growth.scenario);
-  const install = (inventory: Inventory, since?: number): InstalledCapacity => ({
+  const hasExistingHosts = hasExistingHostInventory(growth.scenario);
+  const install = (inventory: HardwareInventory, since?: number): InstalledCapacity => ({
     since,
     isShort: (planned) =>
       hasExistingHosts
-        ? ownHostsIn(planned, catalog, inventory.hosts).some(({fitsWithOneLost}) => !fitsWithOneLost)
-        : isShort(inventory, requiredInventory(planned, catalog)),
+        ? checkExistingHostFitByRegion(planned, catalog, inventory.hosts).some(({fitsWithOneLost}) => !fitsWithOneLost)
+        : isInventoryInsufficient(inventory, requiredInventory(planned, catalog)),
     gauges: (planned) =>
       hasExistingHosts
-        ? ownHostGauges(planned, inventory.hosts, catalog)
-        : [...serverGauges(planned, inventory, catalog), ...machineGauges(planned, inventory, catalog)]
+        ? measureExistingHosts(planned, inventory.hosts, catalog)
+        : [...measurePurchasedServers(planned, inventory, catalog), ...measureTierNodes(planned, inventory, catalog)]
   });
   const inventoryIn = (month: number) =>
-    orders.findLast((order) => order.month <= month)?.next ?? requiredInventory(start.plan, catalog);
+    orders.findLast((order) => order.month <= month)?.after ?? requiredInventory(start.plan, catalog);
   const ordersFrom = (firstMonth: number) =>
-    orders.flatMap(({month, next}) => (month >= firstMonth ? install(next, month) : []));
+    orders.flatMap(({month, after: next}) => (month >= firstMonth ? install(next, month) : []));
 
-  const nodes = ownNodesOf(growth.scenario);
+  const nodes = listExistingNodeGroups(growth.scenario);
   if (nodes.length) {
     const scaleOutMonth = months.find(({plan, fleet}) => fleet.month > 0 && plan.management.clusters > 1)?.fleet.month;
     if (scaleOutMonth === undefined) return buildNodeTimeline(nodes, months, catalog);
@@ -165,19 +165,19 @@ function buildHardwareTimeline(forecast: GrowthForecast, catalog: Catalog): Inst
  * Lists the nodes of a running cluster over time. An upgrade at the start covers that month, and a later one a year.
  */
 function buildNodeTimeline(
-  initialNodes: readonly OwnNodes[],
+  initialNodes: readonly ExistingNodeGroup[],
   months: GrowthForecast["months"],
   catalog: Catalog
 ): InstalledCapacity[] {
-  const install = (nodes: readonly OwnNodes[], since?: number) =>
-    capacityFromGauges((planned) => nodeGauges(planned, nodes, catalog), since);
+  const install = (nodes: readonly ExistingNodeGroup[], since?: number) =>
+    capacityFromGauges((planned) => measureExistingNodes(planned, nodes, catalog), since);
 
   let nodes = initialNodes;
   const upgrades = months.flatMap(({plan}, month) => {
-    if (!nodesNeeded(nodes, plan, catalog).length) return [];
+    if (!findRequiredNodeUpgrades(nodes, plan, catalog).length) return [];
 
     const largest = greatest(months.slice(month, month + (month ? MONTHS_PER_YEAR : 1)), ({fleet}) => fleet.machines);
-    const changes = nodesNeeded(nodes, largest?.plan ?? plan, catalog);
+    const changes = findRequiredNodeUpgrades(nodes, largest?.plan ?? plan, catalog);
     const upgraded = changes.map(({needed}) => needed);
     nodes = [...nodes.filter(({role}) => upgraded.every((pool) => pool.role !== role)), ...upgraded];
     return {...install(nodes, month), changes};

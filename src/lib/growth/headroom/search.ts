@@ -16,11 +16,11 @@ import {
   MAX_CLUSTERS
 } from "../../sizing/fleet/capacity-search.js";
 import {scaleScenario} from "../../sizing/placement/placement.js";
-import {formatNumber, formatQuantity, formatShort} from "../../text/format.js";
-import {scenarioAt} from "../fleet.js";
+import {formatNumber, formatQuantity, formatRoundedNumber} from "../../text/format.js";
+import {withFleetSize} from "../fleet.js";
 import type {GrowthForecast} from "../forecast.js";
 import type {GrowthMonth} from "../inventory.js";
-import {type Gauge, tierOfRole} from "./gauges.js";
+import {type ResourceGauge, getBomTierForRole} from "./gauges.js";
 import {
   buildCapacityTimelines,
   type CapacityKind,
@@ -48,7 +48,7 @@ export interface CapacityCeiling {
 }
 
 /** A month in which the fleet exceeds capacity unless something is bought or changed. */
-export interface Shortage extends CapacityCeiling {
+export interface CapacityShortage extends CapacityCeiling {
   readonly month: number;
   readonly date: string;
 }
@@ -56,7 +56,7 @@ export interface Shortage extends CapacityCeiling {
 /** One kind of capacity as it is installed before the forecast starts, measured against the first month's fleet. */
 export interface InitialCapacity {
   /** Returns the utilization gauges for the fleet when it is scaled to a number of clusters. */
-  readonly gaugesAt: (clusters: number) => readonly Gauge[];
+  readonly gaugesAt: (clusters: number) => readonly ResourceGauge[];
   /** The largest number of workload clusters that fits, or `MAX_CLUSTERS` if this capacity never runs out. */
   readonly maxClusters: number;
   /** Returns the ID of the resource that runs out. Call it only if this capacity does run out. */
@@ -66,14 +66,14 @@ export interface InitialCapacity {
 /** The capacity questions that can be asked about one forecast. */
 export interface HeadroomSearch {
   /** The capacity that is installed over time, for each kind. */
-  readonly supplies: CapacityTimelines;
+  readonly timelines: CapacityTimelines;
   /** The scenario that is scaled to find the capacity at the start. */
   readonly initialTemplate: Scenario;
   /** Returns the lowest ceiling before anything is added, or `undefined` if every plannable fleet fits. */
   readonly initialCeiling: () => CapacityCeiling | undefined;
   readonly initialCapacity: (kind: CapacityKind) => InitialCapacity;
   /** Returns the shortages that begin in a month, the lowest ceiling first. */
-  readonly shortagesIn: (month: number) => readonly Shortage[];
+  readonly shortagesIn: (month: number) => readonly CapacityShortage[];
   /** Returns the capacity in clusters once a month's actions are done, or `null` if every plannable fleet fits. */
   readonly capacityIn: (month: number) => number | null;
 }
@@ -107,7 +107,7 @@ export const createHeadroomSearch = memoize((forecast: GrowthForecast): Headroom
   const start = forecast.months[0] as GrowthMonth;
 
   return {
-    supplies: state.timelines,
+    timelines: state.timelines,
     initialTemplate: state.templateFor(start),
     initialCeiling: lazy(() => {
       const probes = capacityKinds.map((kind) => probeBeforeActions(state, kind, start));
@@ -138,7 +138,7 @@ function createSearchState(forecast: GrowthForecast): SearchState {
     timelines: buildCapacityTimelines(forecast, forecast.catalog),
     // All months share one template, unless machines grow at a different rate than clusters.
     templateFor: memoize(({fleet}: GrowthMonth) =>
-      scaleScenario(scenario, fleet.clusters).machines === fleet.machines ? scenario : scenarioAt(scenario, fleet)
+      scaleScenario(scenario, fleet.clusters).machines === fleet.machines ? scenario : withFleetSize(scenario, fleet)
     ),
     probeFor: memoize((kind: CapacityKind, installed: InstalledCapacity, template: Scenario) =>
       createProbe(state, kind, installed, template)
@@ -274,7 +274,7 @@ function findCapacityBelow(
     : undefined;
 }
 
-function findShortages(state: SearchState, index: number): Shortage[] {
+function findShortages(state: SearchState, index: number): CapacityShortage[] {
   const {months, catalog} = state.forecast;
   const month = months[index] as GrowthMonth;
   const previousMonth = months[index - 1];
@@ -358,11 +358,11 @@ function describeBottleneck(
 
 /** Returns the first tier that has dedicated nodes only in the larger plan, or `undefined` if there is none. */
 function findNewTier(smaller: Plan, larger: Plan): string | undefined {
-  const existingTiers = smaller.bill.map(({role}) => tierOfRole(role));
-  return larger.bill.map(({role}) => tierOfRole(role)).find((tier) => !existingTiers.includes(tier));
+  const existingTiers = smaller.bill.map(({role}) => getBomTierForRole(role));
+  return larger.bill.map(({role}) => getBomTierForRole(role)).find((tier) => !existingTiers.includes(tier));
 }
 
 /** Formats a resource's usage or capacity, with decimals only for values below 100. */
 export function formatGaugeValue(value: number): string {
-  return value < 100 ? formatShort(value) : formatNumber(Math.round(value));
+  return value < 100 ? formatRoundedNumber(value) : formatNumber(Math.round(value));
 }

@@ -14,12 +14,12 @@ import {
 import {scaleScenario} from "../../sizing/placement/placement.js";
 import {formatCount, formatQuantity} from "../../text/format.js";
 import {toSentenceCase} from "../../text/sentence-case.js";
-import {dateText} from "../dates.js";
+import {formatForecastDate} from "../dates.js";
 import {forecastGrowth, type GrowthForecast} from "../forecast.js";
 import type {GrowthMonth} from "../inventory.js";
-import {type Gauge, limitGauges} from "./gauges.js";
-import {firstManagement, planWithFixedClusterCount} from "./installed-capacity.js";
-import {createHeadroomSearch, formatGaugeValue, type InitialCapacity, type Shortage} from "./search.js";
+import {type ResourceGauge, measureScalingLimits} from "./gauges.js";
+import {getInitialManagementClusters, planWithFixedClusterCount} from "./installed-capacity.js";
+import {createHeadroomSearch, formatGaugeValue, type InitialCapacity, type CapacityShortage} from "./search.js";
 
 /** A forecast without growth needs a start date, but its capacity does not depend on it. */
 const ARBITRARY_DATE = "2000-01-01";
@@ -31,7 +31,7 @@ const SLOPE_SAMPLE_FACTOR = 4;
 const HARDWARE_STEP_FRACTION = 0.25;
 
 /** A resource or limit that can run out if nothing is bought or built after the start. */
-export interface RoomRow {
+export interface HeadroomRow {
   /** The ID of the resource, such as "hosts/memoryGiB" or "machines/platform", or the ID of a limit. */
   readonly id: string;
   readonly name: string;
@@ -49,19 +49,19 @@ export interface RoomRow {
 }
 
 /** The capacity of a management plane at the start of a forecast and in each of its months. */
-export interface Room {
+export interface HeadroomForecast {
   /** The capacity in workload clusters if nothing is added after the start, or `null` if every plannable fleet fits. */
   readonly enough: number | null;
   /** The resources and limits, in the order in which they run out. */
-  readonly rows: readonly RoomRow[];
+  readonly rows: readonly HeadroomRow[];
   /** The fleet size and capacity in each month, assuming that every action is completed on time. */
   readonly months: readonly {readonly date: string; readonly clusters: number; readonly room: number | null}[];
   /** The first shortage of each month that has one. */
-  readonly shortages: readonly Shortage[];
+  readonly shortages: readonly CapacityShortage[];
 }
 
 /** Returns the capacity and the shortages of a forecast. Each property is computed on first use. */
-export function forecastHeadroom(forecast: GrowthForecast): Room {
+export function forecastHeadroom(forecast: GrowthForecast): HeadroomForecast {
   const {initialCeiling, capacityIn, shortagesIn} = createHeadroomSearch(forecast);
   return defineLazyProperties(
     {},
@@ -76,7 +76,7 @@ export function forecastHeadroom(forecast: GrowthForecast): Room {
 }
 
 /** Returns the headroom of a scenario's current fleet, ignoring its growth settings. */
-export function roomNow(scenario: Scenario, catalog: Catalog): Room {
+export function computeCurrentHeadroom(scenario: Scenario, catalog: Catalog): HeadroomForecast {
   const withoutGrowth: Scenario = {...scenario, to: "none", by: "none", mode: "compound", horizon: 0};
   return forecastHeadroom(forecastGrowth(withoutGrowth, catalog, ARBITRARY_DATE));
 }
@@ -100,7 +100,7 @@ interface KnownCeilings {
   readonly byResource: ReadonlyMap<string, number>;
 }
 
-function buildRows(forecast: GrowthForecast): RoomRow[] {
+function buildRows(forecast: GrowthForecast): HeadroomRow[] {
   const {initialCapacity, initialCeiling, initialTemplate} = createHeadroomSearch(forecast);
   const lowest = initialCeiling();
   const management = initialCapacity("management");
@@ -136,7 +136,7 @@ function listResourceIds(gaugesAt: GaugeReader, {currentClusters, byResource}: K
   return [...new Set([...current, ...bottlenecks].map(({id}) => id))];
 }
 
-function findShortGauge(gauges: readonly Gauge[], id: string): Gauge | undefined {
+function findShortGauge(gauges: readonly ResourceGauge[], id: string): ResourceGauge | undefined {
   return gauges.find((gauge) => gauge.id === id && gauge.isShort);
 }
 
@@ -146,9 +146,13 @@ function measureLimits(
   template: Scenario,
   known: KnownCeilings
 ): ResourceCapacity[] {
-  const management = firstManagement((months[0] as GrowthMonth).plan, catalog);
+  const management = getInitialManagementClusters((months[0] as GrowthMonth).plan, catalog);
   const gaugesAt = memoize((clusters: number) =>
-    limitGauges(planWithFixedClusterCount(management, scaleScenario(template, clusters), catalog), catalog, true)
+    measureScalingLimits(
+      planWithFixedClusterCount(management, scaleScenario(template, clusters), catalog),
+      catalog,
+      true
+    )
   );
 
   return listResourceIds(gaugesAt, known).map((id) => ({
@@ -203,7 +207,7 @@ function measureHardware({gaugesAt, maxClusters: fits}: InitialCapacity, known: 
 /**
  * Builds a resource's row. If the resource has several gauges, such as one per region, it shows the first to run out.
  */
-function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: GrowthForecast): RoomRow {
+function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: GrowthForecast): HeadroomRow {
   const {months, catalog} = forecast;
   const {shortagesIn} = createHeadroomSearch(forecast);
   const hasForecast = months.length > 1;
@@ -216,7 +220,7 @@ function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: Growt
   };
 
   // A resource that the current fleet does not use yet is described by its gauge at the ceiling.
-  const current = gaugeAt(months[0]?.fleet.clusters ?? 1) ?? {...(gaugeAt(maxClusters + 1) as Gauge), used: 0};
+  const current = gaugeAt(months[0]?.fleet.clusters ?? 1) ?? {...(gaugeAt(maxClusters + 1) as ResourceGauge), used: 0};
   const {kind, params, unit, used, capacity} = current;
   const isExceededIn = ({fleet}: GrowthMonth) =>
     fleet.clusters > maxClusters || (fleet.month > 0 && shortagesIn(fleet.month).some(({reason}) => reason === id));
@@ -247,10 +251,10 @@ export interface HeadroomCells {
 }
 
 /** Formats one row of the headroom table for display. */
-export function roomCells({id, used, capacity, later, unit, clusters, runsOut}: RoomRow): HeadroomCells {
+export function formatHeadroomCells({id, used, capacity, later, unit, clusters, runsOut}: HeadroomRow): HeadroomCells {
   const formatWithUnit = (value: number) => formatQuantity(value, unit, formatGaugeValue);
   const isHardware = /^(?:hosts|machines)\//.test(id);
-  const runsOutText = runsOut === null ? "" : `${isHardware ? "full" : "reached"} in ${dateText(runsOut)}`;
+  const runsOutText = runsOut === null ? "" : `${isHardware ? "full" : "reached"} in ${formatForecastDate(runsOut)}`;
 
   return {
     now:

@@ -1,14 +1,14 @@
 // Builds the operational checklists for a plan, and serializes the steps that the user has checked off.
 
-import type {planParts, StepRow} from "../../catalog/operations-schemas.js";
-import type {Catalog, Operations} from "../../catalog/tables.js";
-import {rowById} from "../../model/catalog-lookup.js";
+import type {optionalPlanFeatures, ChecklistStepRow} from "../../catalog/operations-schemas.js";
+import type {Catalog, OperationsTables} from "../../catalog/tables.js";
+import {getRowById} from "../../model/catalog-lookup.js";
 import type {Plan} from "../../plan/plan.js";
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
 import {renderMessageParts} from "../../text/message-template.js";
 import {tryParseJson} from "../../text/parse.js";
 import {excludeForwardedSeries} from "../../text/promql.js";
-import {planValues} from "./values.js";
+import {createStepValueResolver} from "./values.js";
 
 /** One task in a checklist. */
 interface ChecklistStep {
@@ -21,7 +21,7 @@ interface ChecklistStep {
 }
 
 /** The steps of one phase of a checklist. */
-export interface StepGroup {
+export interface ChecklistGroup {
   title: string;
   when: string;
   steps: ChecklistStep[];
@@ -29,13 +29,13 @@ export interface StepGroup {
 
 interface Checklist {
   title: string;
-  groups: StepGroup[];
+  groups: ChecklistGroup[];
 }
 
 /** Returns a plan's three checklists: the action plan for its scale tier, testing, and scaling in phases (S000). */
-export function stepLists(plan: Plan, tables: Operations, catalog: Catalog): Checklist[] {
-  const resolveValue = planValues(plan, tables, catalog);
-  const findQuery = (id: StepRow["query"]) => {
+export function buildChecklists(plan: Plan, tables: OperationsTables, catalog: Catalog): Checklist[] {
+  const resolveValue = createStepValueResolver(plan, tables, catalog);
+  const findQuery = (id: ChecklistStepRow["query"]) => {
     const row = tables.queries.find((query) => query.id === id);
     return row && excludeForwardedSeries(row.expr, plan.scenario);
   };
@@ -54,7 +54,7 @@ export function stepLists(plan: Plan, tables: Operations, catalog: Catalog): Che
       }));
 
   return [plan.tier.id, "test", "scale"].map((id) => ({
-    title: rowById(tables.stepLists, id, "operations/lists.csv").title,
+    title: getRowById(tables.stepLists, id, "operations/lists.csv").title,
     groups: tables.phases
       .filter(({list}) => list === id)
       .map(({id: phase, title, when}) => ({title, when, steps: listSteps(phase)}))
@@ -62,13 +62,13 @@ export function stepLists(plan: Plan, tables: Operations, catalog: Catalog): Che
   }));
 }
 
-const featureTests: Readonly<Record<(typeof planParts)[number], (plan: Plan) => boolean>> = {
+const featureTests: Readonly<Record<(typeof optionalPlanFeatures)[number], (plan: Plan) => boolean>> = {
   "own-control-plane": ({scenario}) => !scenario.managedControlPlane,
   "several-regions": ({scenario}) => scenario.regions.length > 1,
   thanos: usesThanos
 };
 
-function appliesTo(plan: Plan, {provider, needs}: Pick<StepRow, "provider" | "needs">): boolean {
+function appliesTo(plan: Plan, {provider, needs}: Pick<ChecklistStepRow, "provider" | "needs">): boolean {
   return (
     (provider === "any" || provider === plan.scenario.provider) && needs.every((feature) => featureTests[feature](plan))
   );
@@ -77,16 +77,16 @@ function appliesTo(plan: Plan, {provider, needs}: Pick<StepRow, "provider" | "ne
 /**
  * Returns the storage key for a scenario's checked steps. It includes the scale tier, whose steps are specific to it.
  */
-export function ticksKey({scenario, tier}: Pick<Plan, "scenario" | "tier">): string {
+export function getChecklistStorageKey({scenario, tier}: Pick<Plan, "scenario" | "tier">): string {
   return `ticks.1.${tier.id}.${encodeURIComponent(scenario.name)}`;
 }
 
 /** Parses the stored ids of checked steps. Returns an empty set if the text is not a JSON array. */
-export function ticksOf(text: string | null): ReadonlySet<string> {
+export function parseCheckedSteps(text: string | null): ReadonlySet<string> {
   const ids = tryParseJson(text ?? "");
   return new Set(Array.isArray(ids) ? ids.filter((id) => typeof id === "string") : []);
 }
 
-export function ticksText(checkedIds: ReadonlySet<string>): string {
+export function serializeCheckedSteps(checkedIds: ReadonlySet<string>): string {
   return JSON.stringify([...checkedIds].sort());
 }

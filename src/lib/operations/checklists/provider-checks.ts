@@ -1,14 +1,14 @@
 // Checks a plan against the limits of its infrastructure provider, Prism Central and the NKP edition.
 
-import type {limitedCounts, ProviderLimitRow} from "../../catalog/operations-schemas.js";
-import type {Edition} from "../../catalog/schemas.js";
-import type {Catalog, OperationsPage} from "../../catalog/tables.js";
-import {factsOf} from "../../catalog/vocabulary.js";
+import type {providerLimitQuantities, ProviderLimitRow} from "../../catalog/operations-schemas.js";
+import type {NkpEditionRow} from "../../catalog/schemas.js";
+import type {Catalog, OperationsPageTables} from "../../catalog/tables.js";
+import {getProviderFacts} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
-import {statusAt, tightFrom} from "../../sizing/base/limits.js";
+import {classifyUtilization, getTightUtilizationThreshold} from "../../sizing/base/limits.js";
 import {formatQuantity} from "../../text/format.js";
-import {type ValueAt, valuesByPath} from "./values.js";
+import {type PlanValueLookup, createPlanValueLookup} from "./values.js";
 
 /** Statuses are listed from most to least urgent. `look` means that the user must check the limit manually. */
 const statusOrder = ["over", "tight", "ok", "look"] as const;
@@ -29,25 +29,25 @@ type LimitEvaluator = (path: string | undefined, capacity: number | null) => Pic
  * Checks a plan against the limits of its provider, Prism Central and the NKP edition, and returns exceeded limits
  * first. Account quotas are not included, because `plan.quotas` lists them.
  */
-export function providerChecks(
+export function checkProviderLimits(
   plan: Plan,
-  {prismSizes}: Pick<OperationsPage, "prismSizes">,
+  {prismSizes}: Pick<OperationsPageTables, "prismSizes">,
   catalog: Catalog
 ): readonly ProviderCheck[] {
   const {provider, edition} = plan.scenario;
-  const valueAt = valuesByPath(plan, catalog);
-  const tight = tightFrom(plan.scenario, catalog);
+  const valueAt = createPlanValueLookup(plan, catalog);
+  const tight = getTightUtilizationThreshold(plan.scenario, catalog);
 
   const evaluate: LimitEvaluator = (path, capacity) => {
     const value = path && valueAt(path);
     if (!path || typeof value !== "number") return {status: "look"};
-    return {demand: {value, path}, status: capacity === null ? "look" : statusAt(value / capacity, tight)};
+    return {demand: {value, path}, status: capacity === null ? "look" : classifyUtilization(value / capacity, tight)};
   };
 
   const limits = catalog.providerLimits.filter((row) => row.provider === provider && !row.remedy);
   const checks = [
     ...limits.filter((row) => isUsed(row, plan, valueAt)).map((row) => checkLimit(row, plan, evaluate)),
-    ...(factsOf(provider).isInGuide ? [checkPrismSize(plan, prismSizes, evaluate, catalog)] : []),
+    ...(getProviderFacts(provider).isInGuide ? [checkPrismSize(plan, prismSizes, evaluate, catalog)] : []),
     ...catalog.editions.filter(({id}) => id === edition).map((row) => checkEdition(row, plan, evaluate, catalog))
   ];
   return checks.sort((a, b) => statusOrder.indexOf(a.status) - statusOrder.indexOf(b.status));
@@ -68,7 +68,7 @@ function checkLimit(row: ProviderLimitRow, plan: Plan, evaluate: LimitEvaluator)
 }
 
 /** Returns whether a limit applies. A managed service's limits apply only if the plan uses that service. */
-function isUsed({managed}: ProviderLimitRow, {scenario}: Plan, valueAt: ValueAt): boolean {
+function isUsed({managed}: ProviderLimitRow, {scenario}: Plan, valueAt: PlanValueLookup): boolean {
   if (managed === "management") return scenario.managedControlPlane;
   return managed === "" || Boolean(valueAt("rollout.managedService.clusters"));
 }
@@ -79,7 +79,7 @@ const unitFactor = ({against}: ProviderLimitRow) => (against === "database" ? 1_
 /** Selects the Prism Central size by VM count, because the scale tiers do not match its sizes. Source: S001. */
 function checkPrismSize(
   plan: Plan,
-  sizes: OperationsPage["prismSizes"],
+  sizes: OperationsPageTables["prismSizes"],
   evaluate: LimitEvaluator,
   catalog: Catalog
 ): ProviderCheck {
@@ -95,7 +95,7 @@ function checkPrismSize(
   };
 }
 
-function checkEdition(row: Edition, plan: Plan, evaluate: LimitEvaluator, catalog: Catalog): ProviderCheck {
+function checkEdition(row: NkpEditionRow, plan: Plan, evaluate: LimitEvaluator, catalog: Catalog): ProviderCheck {
   const path = row.per === "fleet" ? "scenario.clusters" : `${largestClusterPath(plan)}.clusters`;
   const {demand, status} = evaluate(path, row.clustersHigh);
   return {
@@ -119,7 +119,7 @@ function findDemandPath(
   plan: Plan
 ): string | undefined {
   const largest = largestClusterPath(plan);
-  const paths: Readonly<Record<(typeof limitedCounts)[number], string>> = {
+  const paths: Readonly<Record<(typeof providerLimitQuantities)[number], string>> = {
     "nodes-per-cluster":
       managed === "clusters" ? "rollout.managedService.nodes" : "limits.nodes-per-workload-cluster.demand",
     database: `${largest}.etcdDbMB.likely`,

@@ -1,21 +1,21 @@
 // Resolves the placeholders in checklist steps to values from a plan.
 
-import type {Catalog, Operations} from "../../catalog/tables.js";
-import type {Role} from "../../catalog/vocabulary.js";
+import type {Catalog, OperationsTables} from "../../catalog/tables.js";
+import type {BillRole} from "../../catalog/vocabulary.js";
 import {isCloudManagedRole} from "../../cost/cloud.js";
 import {memoize} from "../../engine/memoize.js";
 import {buildLineSelector, filterBillLines} from "../../model/bill.js";
-import {rowById} from "../../model/catalog-lookup.js";
-import {walk} from "../../plan/explain.js";
+import {getRowById} from "../../model/catalog-lookup.js";
+import {resolvePlanPath} from "../../plan/explain.js";
 import type {Plan} from "../../plan/plan.js";
-import {rollout} from "../../rollout/rollout.js";
-import {clusterctlLimit} from "../../sizing/placement/recovery-time.js";
+import {estimateRollout} from "../../rollout/rollout.js";
+import {findClusterctlRateLimit} from "../../sizing/placement/recovery-time.js";
 import {formatPercent} from "../../text/format.js";
-import type {Filling} from "../../text/message-template.js";
+import type {MessageParamValue} from "../../text/message-template.js";
 
 /** The value of a placeholder in a checklist step. A number also has its explanation path. */
 interface StepValue {
-  readonly filling: Filling;
+  readonly filling: MessageParamValue;
   readonly path?: string;
 }
 
@@ -23,14 +23,18 @@ interface StepValue {
  * Returns a function that resolves a checklist placeholder by name. A numeric name is a cluster count milestone, which
  * resolves to `false` unless the fleet is larger than that count.
  */
-export function planValues(plan: Plan, {stepValues}: Operations, catalog: Catalog): (name: string) => StepValue {
-  const valueAt = valuesByPath(plan, catalog);
+export function createStepValueResolver(
+  plan: Plan,
+  {stepValues}: OperationsTables,
+  catalog: Catalog
+): (name: string) => StepValue {
+  const valueAt = createPlanValueLookup(plan, catalog);
   const namedValues = buildNamedValues(plan, valueAt, catalog);
   return (name) => {
     if (/^\d+$/.test(name)) return {filling: Number(name) < plan.scenario.clusters && Number(name)};
     if (Object.hasOwn(namedValues, name)) return {filling: namedValues[name]};
 
-    const path = expandPath(rowById(stepValues, name, "operations/values.csv").path, plan);
+    const path = expandPath(getRowById(stepValues, name, "operations/values.csv").path, plan);
     const value = valueAt(path);
     if (typeof value !== "number") return {filling: value};
     return {filling: path.endsWith(".utilisation") ? formatPercent(value) : value, path};
@@ -38,9 +42,13 @@ export function planValues(plan: Plan, {stepValues}: Operations, catalog: Catalo
 }
 
 /** Returns the placeholder values that have no explanation path. Names that start with "if" are conditions. */
-function buildNamedValues(plan: Plan, valueAt: ValueAt, catalog: Catalog): Readonly<Record<string, Filling>> {
+function buildNamedValues(
+  plan: Plan,
+  valueAt: PlanValueLookup,
+  catalog: Catalog
+): Readonly<Record<string, MessageParamValue>> {
   const {scenario, management} = plan;
-  const current = clusterctlLimit(scenario.capiVersion, catalog);
+  const current = findClusterctlRateLimit(scenario.capiVersion, catalog);
   const newest = catalog.clusterctl.at(-1);
   return {
     ifSeveral: management.clusters > 1,
@@ -60,7 +68,7 @@ function buildNamedValues(plan: Plan, valueAt: ValueAt, catalog: Catalog): Reado
 function expandPath(template: string, plan: Plan): string {
   const {ladder, binding, bill, scenario} = plan;
   const clusterId = ladder.largestManagementCluster;
-  const isBought = (role: Role) => !scenario.managedControlPlane || !isCloudManagedRole({role});
+  const isBought = (role: BillRole) => !scenario.managedControlPlane || !isCloudManagedRole({role});
   const roles = bill.filter(({managementCluster}) => managementCluster === clusterId).map(({role}) => role);
   const replacements = {
     "{mc}": clusterId,
@@ -76,14 +84,14 @@ function expandPath(template: string, plan: Plan): string {
 }
 
 /** Returns the number or string at an explanation path, or `undefined` if the plan has none there. */
-export type ValueAt = (path: string) => string | number | undefined;
+export type PlanValueLookup = (path: string) => string | number | undefined;
 
 /**
  * Returns a function that reads a plan's values by explanation path. The rollout is computed on first use. The function
  * returns `undefined` for a missing value, such as the node count of dedicated etcd in a plan without it.
  */
-export function valuesByPath(plan: Plan, catalog: Catalog): ValueAt {
-  const getRollout = memoize(() => ({rollout: rollout(plan, catalog)}));
+export function createPlanValueLookup(plan: Plan, catalog: Catalog): PlanValueLookup {
+  const getRollout = memoize(() => ({rollout: estimateRollout(plan, catalog)}));
   return (path) => {
     const keys = path.split(".");
     const condition = keys[0] === "bill" && keys[1]?.includes("=") ? keys[1] : undefined;
@@ -97,7 +105,7 @@ export function valuesByPath(plan: Plan, catalog: Catalog): ValueAt {
 
 function readValue(root: unknown, keys: readonly string[]): string | number | undefined {
   try {
-    const node = walk(root, keys, "");
+    const node = resolvePlanPath(root, keys, "");
     const value = typeof node === "object" && node !== null && "metric" in node && "value" in node ? node.value : node;
     return typeof value === "number" || typeof value === "string" ? value : undefined;
   } catch {

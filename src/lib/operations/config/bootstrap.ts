@@ -1,15 +1,25 @@
 // Generates the files that create the first management cluster with Cluster API, starting from a kind cluster.
 
 import {max, sum} from "d3-array";
-import {addonsOf} from "./clusters/addons.js";
-import {type ClusterSize, MANAGEMENT_SIZE} from "./clusters/sizes.js";
-import {infrastructureOf, upstreamFiles, upstreamOf} from "./clusters/templates.js";
+import {listRequiredAddons} from "./clusters/addons.js";
+import {type ClusterSize, MANAGEMENT_CLUSTER_SIZE_ID} from "./clusters/sizes.js";
+import {
+  resolveInfrastructureTemplate,
+  generateUpstreamTemplatePatches,
+  findUpstreamTemplate
+} from "./clusters/templates.js";
 import type {ConfigFile} from "./config-file.js";
-import {type FleetContext, hasStackedEtcd, installerOf, managementLines, sitesOf} from "./context.js";
-import {extraArguments, stackedSettings} from "./control-plane.js";
-import {hasTemplates} from "./providers.js";
-import {clusterApi} from "./versions.js";
-import {namesIn, objectsOf, scriptFile} from "./yaml.js";
+import {
+  type FleetConfigContext,
+  hasStackedEtcd,
+  findPlatformInstaller,
+  listLargestClusterBillLines,
+  listManagementClusterSites
+} from "./context.js";
+import {buildKubeadmExtraArgs, computeStackedControlPlaneFlags} from "./control-plane.js";
+import {needsClusterTemplates} from "./providers.js";
+import {resolveClusterApiVersion} from "./versions.js";
+import {findVariableReferences, renderNamedObjects, renderScriptFile} from "./yaml.js";
 
 /** The template parameters for the node counts and node sizes of a management cluster. */
 type ManagementMachineParams = Record<
@@ -21,8 +31,8 @@ type ManagementMachineParams = Record<
  * Describes the largest management cluster as a control plane and one worker group. Every node in a group gets the size
  * of that group's largest node.
  */
-export function managementMachines(context: FleetContext): ManagementMachineParams {
-  const allLines = managementLines(context);
+export function buildManagementMachineParams(context: FleetConfigContext): ManagementMachineParams {
+  const allLines = listLargestClusterBillLines(context);
   const control = allLines.filter(({role}) => role === "control-plane");
   const workers = allLines.filter((line) => !control.includes(line));
   const largest = (lines: typeof allLines, resource: "vcpu" | "memoryGiB" | "storageGB") =>
@@ -49,47 +59,59 @@ export function managementMachines(context: FleetContext): ManagementMachinePara
  * Returns the size of the management cluster to bootstrap, or `undefined` if Cluster API cannot create it. For example,
  * clusterctl cannot move objects to shards, and provider templates do not support external etcd.
  */
-export function managementSize(context: FleetContext): ClusterSize | undefined {
-  const {controlCount: controlPlaneMachines, workerCount} = managementMachines(context);
-  const size = {id: MANAGEMENT_SIZE, title: "a management cluster", controlPlaneMachines, workers: [workerCount]};
+export function findBootstrapClusterSize(context: FleetConfigContext): ClusterSize | undefined {
+  const {controlCount: controlPlaneMachines, workerCount} = buildManagementMachineParams(context);
+  const size = {
+    id: MANAGEMENT_CLUSTER_SIZE_ID,
+    title: "a management cluster",
+    controlPlaneMachines,
+    workers: [workerCount]
+  };
   const {management, scenario} = context.plan;
   const hasSizePatches = context.tables.objects.some(({id}) => id === `bootstrap/${scenario.provider}`);
 
   const isSupported =
-    !installerOf(context) && hasStackedEtcd(context) && management.shards === 1 && hasTemplates(context);
-  return hasSizePatches && isSupported && upstreamOf(size, context) ? {...size, values: []} : undefined;
+    !findPlatformInstaller(context) &&
+    hasStackedEtcd(context) &&
+    management.shards === 1 &&
+    needsClusterTemplates(context);
+  return hasSizePatches && isSupported && findUpstreamTemplate(size, context) ? {...size, values: []} : undefined;
 }
 
 /**
  * Generates the bootstrap script, and the patches that apply the planned nodes and flags to the provider's template.
  */
-export function bootstrapFiles(context: FleetContext): ConfigFile[] {
-  const size = managementSize(context);
+export function generateBootstrapFiles(context: FleetConfigContext): ConfigFile[] {
+  const size = findBootstrapClusterSize(context);
   if (!size) return [];
   const {plan, tables} = context;
-  const machines = managementMachines(context);
-  const values = stackedSettings(context);
-  const {controllerManagerArgs: providerArgs, storage, manager} = infrastructureOf(context) ?? {};
-  const flags = [...new Set(["v1beta1", clusterApi(context).version])].flatMap((api) =>
-    objectsOf(tables, "bootstrap", {...machines, ...extraArguments(values, api !== "v1beta1", providerArgs), api})
+  const machines = buildManagementMachineParams(context);
+  const values = computeStackedControlPlaneFlags(context);
+  const {controllerManagerArgs: providerArgs, storage, manager} = resolveInfrastructureTemplate(context) ?? {};
+  const flags = [...new Set(["v1beta1", resolveClusterApiVersion(context).version])].flatMap((api) =>
+    renderNamedObjects(tables, "bootstrap", {
+      ...machines,
+      ...buildKubeadmExtraArgs(values, api !== "v1beta1", providerArgs),
+      api
+    })
   );
-  const sizes = objectsOf(tables, `bootstrap/${plan.scenario.provider}`, machines);
+  const sizes = renderNamedObjects(tables, `bootstrap/${plan.scenario.provider}`, machines);
 
-  const hasTypes = namesIn(JSON.stringify(sizes)).length > 0;
+  const hasTypes = findVariableReferences(JSON.stringify(sizes)).length > 0;
   const params = {
     ...machines,
     hasTypes,
     size: size.id,
-    severalSites: sitesOf(plan).length > 1,
+    severalSites: listManagementClusterSites(plan).length > 1,
     driver: storage?.driver,
-    driverName: addonsOf(context).find(({addon}) => addon === "csi")?.name,
+    driverName: listRequiredAddons(context).find(({addon}) => addon === "csi")?.name,
     bringsDriver: storage?.comesWithCluster,
     parameters: JSON.stringify(storage?.parameters ?? {}),
     keysOfKind: manager?.keysOfKind
   };
 
   return [
-    scriptFile("management.sh", context, {places: params, values}),
-    ...upstreamFiles(context, [size], [...flags, ...sizes])
+    renderScriptFile("management.sh", context, {places: params, values}),
+    ...generateUpstreamTemplatePatches(context, [size], [...flags, ...sizes])
   ];
 }

@@ -11,7 +11,7 @@ export interface ConfigFile {
   /** A short description of the file and how to apply it. */
   readonly about: string;
   /** The settings in the file, including those omitted from its text because they equal the default. */
-  readonly values: readonly ConfigValue[];
+  readonly values: readonly ConfigSetting[];
   /** Whether only the owner may read the file, because it can contain secrets. */
   readonly isPrivate?: boolean;
 }
@@ -22,14 +22,14 @@ const languages = {yaml: "yaml", sh: "shell", json: "json", md: "markdown"} as c
 type NewFile = Pick<ConfigFile, "path" | "text" | "about"> & Partial<Pick<ConfigFile, "values">>;
 
 /** Creates a generated file, and derives its language from the file extension. */
-export function configFile({path, text, about, values = []}: NewFile): ConfigFile {
+export function createConfigFile({path, text, about, values = []}: NewFile): ConfigFile {
   const extension = path.slice(path.lastIndexOf(".") + 1) as keyof typeof languages;
   return {path, language: languages[extension], text, about, values};
 }
 
 /** Concatenates YAML files into one multi-document file. */
-export const joinedFile = (path: string, about: string, files: readonly ConfigFile[]): ConfigFile =>
-  configFile({
+export const joinYamlFiles = (path: string, about: string, files: readonly ConfigFile[]): ConfigFile =>
+  createConfigFile({
     path,
     about,
     text: files.map(({text}) => text).join("---\n"),
@@ -37,7 +37,7 @@ export const joinedFile = (path: string, about: string, files: readonly ConfigFi
   });
 
 /** Replaces the value in each variable's first assignment in a shell script. Throws if a variable is not assigned. */
-export function withPlanned(script: string, values: Readonly<Record<string, string | number>>): string {
+export function setScriptVariables(script: string, values: Readonly<Record<string, string | number>>): string {
   return Object.entries(values).reduce((text, [name, value]) => {
     const line = new RegExp(`^${name}=(?:\\([^)]*\\)|.*)$`, "m");
     if (!line.test(text)) throw new Error(`the script does not assign the variable ${name}`);
@@ -45,10 +45,11 @@ export function withPlanned(script: string, values: Readonly<Record<string, stri
   }, script);
 }
 
-export const bashList = (items: readonly string[]): string => `(${items.map((word) => `\n  ${word}`).join("")}\n)`;
+export const formatBashArray = (items: readonly string[]): string =>
+  `(${items.map((word) => `\n  ${word}`).join("")}\n)`;
 
 /** A flag or field with its planned value, its default in the target version, and the reason for the value. */
-export interface ConfigValue {
+export interface ConfigSetting {
   /** The flag or field path, such as --kube-api-qps or spec.limited.nominalConcurrencyShares. */
   readonly name: string;
   readonly component: ConfigComponent;
@@ -67,12 +68,12 @@ export interface ConfigValue {
 }
 
 /** Creates a setting that has no default in any version, such as an alert threshold. */
-export const plannedValue = ({
+export const createSettingWithoutDefault = ({
   name,
   component,
   value,
   ...rest
-}: Omit<ConfigValue, "default" | "isDefault">): ConfigValue => ({
+}: Omit<ConfigSetting, "default" | "isDefault">): ConfigSetting => ({
   name,
   component,
   value,

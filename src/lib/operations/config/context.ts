@@ -1,14 +1,14 @@
 // Defines the inputs for generating configuration, and derives the facts and names that several generators share.
 
 import {range} from "d3-array";
-import {configRule} from "../../catalog/flags.js";
-import type {Catalog, ConfigTables, Operations} from "../../catalog/tables.js";
+import {getConfigRuleValue} from "../../catalog/flags.js";
+import type {Catalog, ConfigTables, OperationsTables} from "../../catalog/tables.js";
 import type {CapiComponent} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
-import {allManaged, largestClusterDemand, type Plan} from "../../plan/plan.js";
-import {kindsOf, limitRowOf} from "../../sizing/base/context.js";
-import {fullestType} from "../../sizing/cluster/limit-usage.js";
-import {platformIdOf} from "../../sizing/demand/platform.js";
+import {listAllClusterDemands, findLargestClusterDemand, type Plan} from "../../plan/plan.js";
+import {listProviderObjectKinds, getLimitRow} from "../../sizing/base/context.js";
+import {findResourceTypeClosestToLimit} from "../../sizing/cluster/limit-usage.js";
+import {resolvePlatformId} from "../../sizing/demand/platform.js";
 
 /** The plan, data tables and component versions that configuration files are generated from. */
 export interface ConfigContext {
@@ -42,8 +42,8 @@ export interface ConfigVersions {
 }
 
 /** The inputs for generating all of a fleet's files, including its alerts and dashboard. */
-export interface FleetContext extends ConfigContext {
-  readonly operations: Pick<Operations, "alerts" | "queries">;
+export interface FleetConfigContext extends ConfigContext {
+  readonly operations: Pick<OperationsTables, "alerts" | "queries">;
   /** The dated actions that fleet growth requires, as sentences for the README. */
   readonly actions?: readonly string[];
 }
@@ -51,31 +51,34 @@ export interface FleetContext extends ConfigContext {
 type PlatformSetup = ConfigTables["platformSetups"][number];
 
 /** Returns the setup instructions for the plan's platform, or `undefined` if it needs none. */
-export const platformSetupOf = ({plan, tables}: Pick<ConfigContext, "plan" | "tables">): PlatformSetup | undefined =>
-  tables.platformSetups.find(({id}) => id === platformIdOf(plan.scenario));
+export const findPlatformSetup = ({plan, tables}: Pick<ConfigContext, "plan" | "tables">): PlatformSetup | undefined =>
+  tables.platformSetups.find(({id}) => id === resolvePlatformId(plan.scenario));
 
 /**
  * Returns the installer of a platform, such as NKP, that bundles Cluster API and creates the management cluster itself.
  * Returns `undefined` for other platforms. No files are generated for what an installer provides.
  */
-export const installerOf = (context: Pick<ConfigContext, "plan" | "tables">): PlatformSetup["installer"] =>
-  platformSetupOf(context)?.installer;
+export const findPlatformInstaller = (context: Pick<ConfigContext, "plan" | "tables">): PlatformSetup["installer"] =>
+  findPlatformSetup(context)?.installer;
 
 /** Returns the BOM lines of the largest management cluster that have at least one node. */
-export const managementLines = ({plan}: Pick<ConfigContext, "plan">): Plan["bill"][number][] =>
+export const listLargestClusterBillLines = ({plan}: Pick<ConfigContext, "plan">): Plan["bill"][number][] =>
   plan.bill.filter((line) => line.managementCluster === plan.ladder.largestManagementCluster && line.nodes.plan > 0);
 
 /** Returns the estimated demand of the largest management cluster. Throws if the plan has none. */
-export function largestDemand({plan}: Pick<ConfigContext, "plan">): Plan["demand"]["managementClusters"][number] {
+export function requireLargestClusterDemand({
+  plan
+}: Pick<ConfigContext, "plan">): Plan["demand"]["managementClusters"][number] {
   const {largestManagementCluster: id} = plan.ladder;
-  const demand = largestClusterDemand(plan);
+  const demand = findLargestClusterDemand(plan);
   if (!demand) throw new Error(`the plan has no management cluster ${id}`);
   return demand;
 }
 
 /** Returns whether the fleet is too small to need controller tuning or the alerts for large fleets. */
-export const isSmall = (context: Pick<ConfigContext, "plan" | "tables">): boolean =>
-  context.plan.scenario.machines <= configRule(context, "small-fleet") && !context.plan.scenario.centraliseMetrics;
+export const isSmallFleet = (context: Pick<ConfigContext, "plan" | "tables">): boolean =>
+  context.plan.scenario.machines <= getConfigRuleValue(context, "small-fleet") &&
+  !context.plan.scenario.centraliseMetrics;
 
 const DEFAULT_NAMESPACE = "fleet-clusters";
 
@@ -83,9 +86,9 @@ const DEFAULT_NAMESPACE = "fleet-clusters";
  * Returns the namespaces for workload cluster objects: the installer's namespace and one per shard, if any. Otherwise,
  * returns enough namespaces to keep each resource type within the Kubernetes recommendation per namespace.
  */
-export function clusterNamespaces(context: Pick<ConfigContext, "plan" | "catalog" | "tables">): string[] {
-  const shards = shardNumbers(context).map(shardNamespace);
-  const installer = installerOf(context);
+export function listWorkloadClusterNamespaces(context: Pick<ConfigContext, "plan" | "catalog" | "tables">): string[] {
+  const shards = listShardNumbers(context).map(formatShardWatchNamespace);
+  const installer = findPlatformInstaller(context);
   if (installer) return [installer.namespace, ...shards];
   if (shards.length) return shards;
   const count = countNamespaces(context);
@@ -93,31 +96,33 @@ export function clusterNamespaces(context: Pick<ConfigContext, "plan" | "catalog
 }
 
 /** Returns the controller shard numbers, starting at 1, or an empty list if the controllers are not sharded. */
-export const shardNumbers = ({plan}: Pick<ConfigContext, "plan">): number[] =>
+export const listShardNumbers = ({plan}: Pick<ConfigContext, "plan">): number[] =>
   plan.management.shards > 1 ? range(1, plan.management.shards + 1) : [];
 
 function countNamespaces({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">): number {
-  const load = largestDemand({plan});
+  const load = requireLargestClusterDemand({plan});
   const limits = {
-    count: limitRowOf("objects-per-namespace", catalog).value,
-    megabytes: limitRowOf("bytes-per-namespace", catalog).value
+    count: getLimitRow("objects-per-namespace", catalog).value,
+    megabytes: getLimitRow("bytes-per-namespace", catalog).value
   };
-  const {by, all} = evaluateAsNumbers(() => fullestType(load, limits, kindsOf(catalog, plan.scenario.provider)));
+  const {by, all} = evaluateAsNumbers(() =>
+    findResourceTypeClosestToLimit(load, limits, listProviderObjectKinds(catalog, plan.scenario.provider))
+  );
   // A cluster cannot span namespaces.
   return Math.min(load.clusters, Math.ceil(all / limits[by]));
 }
 
 /** Returns the namespace that holds the workload clusters of a shard. */
-export const shardNamespace = (shard: number): string => `capi-shard-${shard}`;
+export const formatShardWatchNamespace = (shard: number): string => `capi-shard-${shard}`;
 
 /** Returns the namespace that the controllers of a shard run in. */
-export const managerNamespace = (shard: number): string => `${shardNamespace(shard)}-system`;
+export const formatShardControllerNamespace = (shard: number): string => `${formatShardWatchNamespace(shard)}-system`;
 
 /** Returns the suffix for the names of a shard's controllers, roles and service accounts. */
-export const nameSuffix = (shard: number): string => `-shard-${shard}`;
+export const formatShardNameSuffix = (shard: number): string => `-shard-${shard}`;
 
 /** A management cluster with its region and its directory in the generated files. */
-export interface Site {
+export interface ManagementClusterSite {
   id: string;
   region: string;
   regionSlug: string;
@@ -128,12 +133,12 @@ export interface Site {
 }
 
 /** Returns each management cluster with its region and output directory. */
-export function sitesOf(plan: Pick<Plan, "demand">): Site[] {
-  const regions = [...new Set(allManaged(plan).map(({region}) => region))];
-  const regionSlugs = new Map(slugs(regions).map((name, index) => [regions[index], name]));
-  return allManaged(plan).map(({id, region, clusters}) => {
-    const regionSlug = regionSlugs.get(region) ?? slug(region);
-    return {id, region, regionSlug, path: `regions/${regionSlug}/${slug(id)}`, clusters};
+export function listManagementClusterSites(plan: Pick<Plan, "demand">): ManagementClusterSite[] {
+  const regions = [...new Set(listAllClusterDemands(plan).map(({region}) => region))];
+  const regionSlugs = new Map(toUniqueSlugs(regions).map((name, index) => [regions[index], name]));
+  return listAllClusterDemands(plan).map(({id, region, clusters}) => {
+    const regionSlug = regionSlugs.get(region) ?? toKubernetesSlug(region);
+    return {id, region, regionSlug, path: `regions/${regionSlug}/${toKubernetesSlug(id)}`, clusters};
   });
 }
 
@@ -141,7 +146,7 @@ export function sitesOf(plan: Pick<Plan, "demand">): Site[] {
  * Converts a name to at most 40 lowercase letters, digits and dashes, which Kubernetes and file systems accept.
  * Non-Latin letters become their Unicode code points, so 本番 becomes u672c-u756a.
  */
-export function slug(name: string): string {
+export function toKubernetesSlug(name: string): string {
   const ascii = [...name.normalize("NFC")]
     .map(transliterate)
     .join("")
@@ -162,10 +167,10 @@ function transliterate(letter: string): string {
 }
 
 /** Converts names to slugs, and appends a number to any slug that is reserved or repeats an earlier one. */
-export function slugs(names: readonly string[], reserved: readonly string[] = []): string[] {
+export function toUniqueSlugs(names: readonly string[], reserved: readonly string[] = []): string[] {
   const taken = new Set(reserved);
   return names.map((name) => {
-    const ascii = slug(name);
+    const ascii = toKubernetesSlug(name);
     let unique = ascii;
     for (let number = 2; taken.has(unique); number++) unique = `${ascii}-${number}`;
     taken.add(unique);
@@ -174,19 +179,19 @@ export function slugs(names: readonly string[], reserved: readonly string[] = []
 }
 
 /** Each Prometheus adds this label to its samples to identify its management cluster. */
-export const CLUSTER_LABEL = "management_cluster";
+export const MANAGEMENT_CLUSTER_LABEL = "management_cluster";
 
 /** Formats a name as `${NAME}`, for clusterctl or envsubst to substitute. */
-export const variable = (name: string): string => `\${${name}}`;
+export const formatVariableReference = (name: string): string => `\${${name}}`;
 
 /** Formats a number with at most six significant digits, for display in a formula. */
-export const sixDigits = (value: number): string => String(Number(value.toPrecision(6)));
+export const formatSixSignificantDigits = (value: number): string => String(Number(value.toPrecision(6)));
 
 /** kubeadm configures etcd to serve only metrics on this port. */
 export const ETCD_METRICS_PORT = 2381;
 
 /** The name of the manifest that configures Prometheus to scrape external etcd. */
-export const ETCD_METRICS = "etcd-metrics.yaml";
+export const ETCD_METRICS_FILE_NAME = "etcd-metrics.yaml";
 
 export function hasStackedEtcd({plan}: Pick<ConfigContext, "plan">): boolean {
   return (
@@ -195,11 +200,11 @@ export function hasStackedEtcd({plan}: Pick<ConfigContext, "plan">): boolean {
 }
 
 /** Returns whether etcd runs on dedicated machines, where a PodMonitor or ServiceMonitor cannot discover it. */
-export const hasOwnEtcd = (context: Pick<ConfigContext, "plan">): boolean =>
+export const hasExternalEtcd = (context: Pick<ConfigContext, "plan">): boolean =>
   !context.plan.scenario.managedControlPlane && !hasStackedEtcd(context);
 
 /** Returns a placeholder host name for each etcd member of a management cluster, whether stacked or external. */
-export function memberHosts({plan}: Pick<ConfigContext, "plan">, id: string): string[] {
+export function listEtcdPlaceholderHosts({plan}: Pick<ConfigContext, "plan">, id: string): string[] {
   const line = plan.bill.find(({hostsEtcd, managementCluster}) => hostsEtcd && managementCluster === id);
   if (!line) throw new Error(`the BOM has no etcd nodes for ${id}`);
   return Array.from({length: line.nodes.plan}, (_, index) => `etcd-${index}.example.com`);

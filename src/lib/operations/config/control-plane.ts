@@ -2,38 +2,44 @@
 // and Fairness (APF).
 
 import {sum} from "d3-array";
-import {configRule, configRuleRow} from "../../catalog/flags.js";
-import type {Metric} from "../../catalog/vocabulary.js";
+import {getConfigRuleValue, getConfigRuleRow} from "../../catalog/flags.js";
+import type {TargetMetricId} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
-import {ruleValue} from "../../model/catalog-lookup.js";
-import type {Target} from "../../sizing/demand/targets.js";
+import {getRuleValue} from "../../model/catalog-lookup.js";
+import type {PerformanceTarget} from "../../sizing/demand/targets.js";
 import {formatQuantity} from "../../text/format.js";
-import {bashList, type ConfigFile, type ConfigValue, configFile, plannedValue} from "./config-file.js";
+import {
+  formatBashArray,
+  type ConfigFile,
+  type ConfigSetting,
+  createConfigFile,
+  createSettingWithoutDefault
+} from "./config-file.js";
 import {
   type ConfigContext,
   ETCD_METRICS_PORT,
   hasStackedEtcd,
-  managementLines,
-  managerNamespace,
-  memberHosts,
-  nameSuffix,
-  shardNumbers
+  listLargestClusterBillLines,
+  formatShardControllerNamespace,
+  listEtcdPlaceholderHosts,
+  formatShardNameSuffix,
+  listShardNumbers
 } from "./context.js";
-import {likelyCalls} from "./controllers/settings.js";
-import {argumentOf, changedOf, defaultOf, setting} from "./flags.js";
-import {instancesOf, type ShippedManager, shippedManagers} from "./providers.js";
-import {ETCD_ENDPOINTS} from "./user-values/address-names.js";
-import {newestApiVersion} from "./versions.js";
-import {manifestFile, scriptFile, settingsOf, toYaml} from "./yaml.js";
+import {estimateControllerQps} from "./controllers/settings.js";
+import {formatFlagArgument, filterNonDefaultSettings, findFlagDefault, createFlagSetting} from "./flags.js";
+import {countControllerInstances, type ControllerDeployment, listControllerDeployments} from "./providers.js";
+import {ETCD_ENDPOINTS_VARIABLE} from "./user-values/address-names.js";
+import {findNewestApiVersion} from "./versions.js";
+import {renderManifestFile, renderScriptFile, renderComponentSettings, toYaml} from "./yaml.js";
 
-export function etcdFiles(context: ConfigContext): ConfigFile[] {
-  const values = etcdSettings(context);
-  const planned = {flags: bashList(changedOf(values).map(argumentOf))};
+export function generateExternalEtcdScripts(context: ConfigContext): ConfigFile[] {
+  const values = computeEtcdFlags(context);
+  const planned = {flags: formatBashArray(filterNonDefaultSettings(values).map(formatFlagArgument))};
   return [
-    scriptFile("etcd/start-member.sh", context, {planned, values}),
-    scriptFile("etcd/certificates.sh", context),
-    scriptFile("etcd/install-member.sh", context),
-    etcdMaintenance(context)
+    renderScriptFile("etcd/start-member.sh", context, {planned, values}),
+    renderScriptFile("etcd/certificates.sh", context),
+    renderScriptFile("etcd/install-member.sh", context),
+    generateEtcdMaintenanceScript(context)
   ];
 }
 
@@ -41,23 +47,23 @@ export function etcdFiles(context: ConfigContext): ConfigFile[] {
  * Generates the etcd defragmentation script. It extends the guide's script with certificates, and with recovery from a
  * full quota. Source: etcd, maintenance.
  */
-export function etcdMaintenance(context: ConfigContext): ConfigFile {
-  const rule = (id: string) => configRuleRow(context, id);
+export function generateEtcdMaintenanceScript(context: ConfigContext): ConfigFile {
+  const rule = (id: string) => getConfigRuleRow(context, id);
   const share = rule("defrag-free-share");
   const free = rule("defrag-free-mb");
   const pause = rule("maintenance-pause");
 
   const values = [share, free, pause].map(({label: name, value, unit, why, source}) =>
-    plannedValue({name, component: "etcd", value: formatQuantity(value, unit), why, source})
+    createSettingWithoutDefault({name, component: "etcd", value: formatQuantity(value, unit), why, source})
   );
   const planned = {free_share: share.value, free_bytes: free.value * 1e6, pause: `\${PAUSE:-${pause.value}}`};
-  return scriptFile("etcd/maintain.sh", context, {planned, values});
+  return renderScriptFile("etcd/maintain.sh", context, {planned, values});
 }
 
 const BYTES_PER_GIB = 1_073_741_824;
 
 const QUOTA = "--quota-backend-bytes";
-const etcdFlags: readonly (readonly [name: string, metric: Metric])[] = [
+const etcdFlags: readonly (readonly [name: string, metric: TargetMetricId])[] = [
   [QUOTA, "quota"],
   ["--snapshot-count", "snapshot-count"],
   ["--heartbeat-interval", "heartbeat"],
@@ -67,7 +73,7 @@ const etcdFlags: readonly (readonly [name: string, metric: Metric])[] = [
 /**
  * Returns the etcd flags that implement the plan's targets. Auto-compaction stays off, because the API server compacts.
  */
-export function etcdSettings(context: ConfigContext): ConfigValue[] {
+export function computeEtcdFlags(context: ConfigContext): ConfigSetting[] {
   const {targets} = context.plan;
   const fromTargets = etcdFlags.flatMap(([name, metric]) => {
     const target = targets.find((candidate) => candidate.metric === metric);
@@ -76,11 +82,16 @@ export function etcdSettings(context: ConfigContext): ConfigValue[] {
   return [...fromTargets, compactionSetting(targets, context)];
 }
 
-function targetToSetting(name: string, target: Target, amount: number, context: ConfigContext): ConfigValue {
+function targetToSetting(
+  name: string,
+  target: PerformanceTarget,
+  amount: number,
+  context: ConfigContext
+): ConfigSetting {
   const isTwoGib = name === QUOTA && amount === 2;
   const value = name === QUOTA ? amount * BYTES_PER_GIB : amount;
   const formula = name === QUOTA ? `${amount} GiB in bytes` : "";
-  return setting(context, {
+  return createFlagSetting(context, {
     component: "etcd",
     name,
     value: isTwoGib ? 0 : value,
@@ -90,58 +101,60 @@ function targetToSetting(name: string, target: Target, amount: number, context: 
   });
 }
 
-function compactionSetting(targets: readonly Target[], context: ConfigContext): ConfigValue {
+function compactionSetting(targets: readonly PerformanceTarget[], context: ConfigContext): ConfigSetting {
   const reason = targets.find(({metric}) => metric === "compaction")?.reason;
   const why = reason || "kube-apiserver compacts every 5 minutes, so etcd auto-compaction is not needed";
   const name = "--auto-compaction-retention";
-  return setting(context, {component: "etcd", name, value: 0, why, source: "kubernetes"});
+  return createFlagSetting(context, {component: "etcd", name, value: 0, why, source: "kubernetes"});
 }
 
 /**
  * Returns the flags for etcd run by kubeadm, which sets its own snapshot count and serves metrics only on localhost.
  */
-function stackedEtcdSettings(context: ConfigContext): ConfigValue[] {
-  const etcdValues = etcdSettings(context).map((value) => {
+function stackedEtcdSettings(context: ConfigContext): ConfigSetting[] {
+  const etcdValues = computeEtcdFlags(context).map((value) => {
     if (value.name !== "--snapshot-count") return value;
     const why = `${value.why}. You do not need to set this flag, because kubeadm adds it`;
     const name = "etcd.local.extraArgs.snapshot-count";
-    const byKubeadm = setting(context, {...value, component: "kubeadm", name, why});
+    const byKubeadm = createFlagSetting(context, {...value, component: "kubeadm", name, why});
     return byKubeadm.isDefault ? byKubeadm : value;
   });
-  return [...etcdValues, ...settingsOf("etcd", context, {port: ETCD_METRICS_PORT})];
+  return [...etcdValues, ...renderComponentSettings("etcd", context, {port: ETCD_METRICS_PORT})];
 }
 
-export function kubeadmFile(etcd: "stacked" | "external", context: ConfigContext): ConfigFile {
+export function generateKubeadmConfig(etcd: "stacked" | "external", context: ConfigContext): ConfigFile {
   const {plan, tables, versions} = context;
-  const placeholders = memberHosts(context, plan.ladder.largestManagementCluster).map((host) => `https://${host}:2379`);
-  const endpoints = context.addresses?.get(ETCD_ENDPOINTS) ?? placeholders;
+  const placeholders = listEtcdPlaceholderHosts(context, plan.ladder.largestManagementCluster).map(
+    (host) => `https://${host}:2379`
+  );
+  const endpoints = context.addresses?.get(ETCD_ENDPOINTS_VARIABLE) ?? placeholders;
   const values =
     etcd === "stacked"
-      ? stackedSettings(context)
-      : [...settingsOf("kubeadm", context, {endpoints: String(endpoints)}), ...programSettings(context)];
+      ? computeStackedControlPlaneFlags(context)
+      : [...renderComponentSettings("kubeadm", context, {endpoints: String(endpoints)}), ...programSettings(context)];
 
-  const api = newestApiVersion(tables, "kubeadm", versions.kubernetes);
+  const api = findNewestApiVersion(tables, "kubeadm", versions.kubernetes);
   const params = {
-    ...extraArguments(values, api !== "kubeadm.k8s.io/v1beta3"),
+    ...buildKubeadmExtraArgs(values, api !== "kubeadm.k8s.io/v1beta3"),
     api,
     endpoints,
     kubernetes: versions.kubernetes,
     planned: hasStackedEtcd(context) === (etcd === "stacked")
   };
-  return manifestFile(`kubeadm/${etcd}-etcd.yaml`, context, {places: params, values});
+  return renderManifestFile(`kubeadm/${etcd}-etcd.yaml`, context, {places: params, values});
 }
 
 /** The `extraArgs` of each control plane component, as a list of name and value pairs or as a map. */
 type KubeadmExtraArgs = Record<"etcd" | "apiServer" | "controllerManager" | "scheduler", unknown>;
 
 /** Groups the non-default settings into kubeadm `extraArgs`, which are lists in newer API versions and maps before. */
-export function extraArguments(
-  values: readonly ConfigValue[],
+export function buildKubeadmExtraArgs(
+  values: readonly ConfigSetting[],
   asLists: boolean,
   controllerManagerArgs: object = {}
 ): KubeadmExtraArgs {
   const argsFor = (component: keyof typeof programs, others: object = {}) => {
-    const changed = changedOf(values).filter((value) => value.component === component);
+    const changed = filterNonDefaultSettings(values).filter((value) => value.component === component);
     const pairs = [
       ...Object.entries(others),
       ...changed.map(({name, value}) => [name.replace(/^--/, ""), String(value)])
@@ -157,7 +170,7 @@ export function extraArguments(
 }
 
 /** Returns the flags of etcd, the API server, the controller manager and the scheduler for a stacked control plane. */
-export function stackedSettings(context: ConfigContext): ConfigValue[] {
+export function computeStackedControlPlaneFlags(context: ConfigContext): ConfigSetting[] {
   return [...stackedEtcdSettings(context), ...programSettings(context)];
 }
 
@@ -165,16 +178,16 @@ export function stackedSettings(context: ConfigContext): ConfigValue[] {
  * Returns the flags of the Kubernetes control plane components. kubeadm binds metrics to 127.0.0.1, so the bind address
  * must be set even though it equals the component's default.
  */
-function programSettings(context: ConfigContext): ConfigValue[] {
+function programSettings(context: ConfigContext): ConfigSetting[] {
   const metricsFlags = (["kube-controller-manager", "kube-scheduler"] as const).flatMap((program) =>
-    settingsOf(program, context, {isFlag: true, isLarge: false, isSmall: false})
+    renderComponentSettings(program, context, {isFlag: true, isLarge: false, isSmall: false})
   );
-  return [...apiServerSettings(context), ...metricsFlags.map((value) => ({...value, isDefault: false}))];
+  return [...computeApiServerFlags(context), ...metricsFlags.map((value) => ({...value, isDefault: false}))];
 }
 
-export function apiServerSettings(context: ConfigContext): ConfigValue[] {
-  const {total, mutating, whyTotal} = seatsOf(context);
-  return settingsOf("kube-apiserver", context, {total, mutating, whyTotal, reading: total - mutating});
+export function computeApiServerFlags(context: ConfigContext): ConfigSetting[] {
+  const {total, mutating, whyTotal} = allocateApfSeats(context);
+  return renderComponentSettings("kube-apiserver", context, {total, mutating, whyTotal, reading: total - mutating});
 }
 
 /** Maps the kubeadm patch target of each static pod to its display name. */
@@ -188,20 +201,20 @@ const programs = {
 /**
  * Generates kubeadm patches for an existing control plane. They append flags, which override those that kubeadm sets.
  */
-export function kubeadmPatches(context: ConfigContext): ConfigFile[] {
+export function generateKubeadmPatches(context: ConfigContext): ConfigFile[] {
   // External etcd has no static pod to patch.
   const hasEtcd = hasStackedEtcd(context);
-  const settings = stackedSettings(context).filter(({component}) => hasEtcd || component !== "etcd");
+  const settings = computeStackedControlPlaneFlags(context).filter(({component}) => hasEtcd || component !== "etcd");
   return Object.entries(programs).flatMap(([component, displayName]): ConfigFile[] => {
     const values = settings.filter((value) => value.component === component);
-    const operations = changedOf(values).map((value) => ({
+    const operations = filterNonDefaultSettings(values).map((value) => ({
       op: "add",
       path: "/spec/containers/0/command/-",
-      value: argumentOf(value)
+      value: formatFlagArgument(value)
     }));
     if (!operations.length) return [];
     return [
-      configFile({
+      createConfigFile({
         path: `kubeadm/patches/${component}0+json.yaml`,
         text: toYaml(operations),
         about: `Adds flags to ${displayName} on an existing control plane. Run kubeadm upgrade node --patches kubeadm/patches. Use either this patch or extraArgs in the ClusterConfiguration, not both.`,
@@ -215,11 +228,11 @@ export function kubeadmPatches(context: ConfigContext): ConfigFile[] {
  * Generates the kube-scheduler configuration for a cluster with this many nodes. Below 1,000 nodes it keeps the
  * defaults.
  */
-export function schedulerFile(
+export function generateSchedulerConfig(
   context: ConfigContext,
-  nodes = sum(managementLines(context), (line) => line.nodes.plan)
+  nodes = sum(listLargestClusterBillLines(context), (line) => line.nodes.plan)
 ): ConfigFile {
-  const from = configRule(context, "scheduler-large-cluster");
+  const from = getConfigRuleValue(context, "scheduler-large-cluster");
   const guideValues = ["kube-api-qps", "kube-api-burst", "percentageOfNodesToScore"].map((metric) => {
     const row = context.catalog.settings.find(
       (candidate) => candidate.component === "kube-scheduler" && candidate.metric === metric
@@ -230,27 +243,29 @@ export function schedulerFile(
 
   const toParams = ([qps, burst, percentage]: readonly unknown[]) => ({qps, burst, percentage});
   const size = {from, nodes, isLarge: nodes >= from, isSmall: nodes < from, chooses: nodes > 100};
-  const values = settingsOf("kube-scheduler", context, {...size, ...toParams(guideValues), isFlag: false});
+  const values = renderComponentSettings("kube-scheduler", context, {...size, ...toParams(guideValues), isFlag: false});
 
   const set = toParams(values.map(({value, isDefault}) => (isDefault ? undefined : value)));
-  const api = newestApiVersion(context.tables, "kube-scheduler", context.versions.kubernetes);
+  const api = findNewestApiVersion(context.tables, "kube-scheduler", context.versions.kubernetes);
   const params = {...set, api, nodes, needless: set.percentage === undefined};
-  return manifestFile("scheduler/kube-scheduler-config.yaml", context, {places: params, values});
+  return renderManifestFile("scheduler/kube-scheduler-config.yaml", context, {places: params, values});
 }
 
 /** Generates the API Priority and Fairness objects that give the Cluster API controllers their own priority level. */
-export function apfFile(context: ConfigContext): ConfigFile {
+export function generateApfManifest(context: ConfigContext): ConfigFile {
   const {tables, versions, plan} = context;
-  const seats = seatsOf(context);
-  const values = settingsOf("flowcontrol", context, seats);
+  const seats = allocateApfSeats(context);
+  const values = renderComponentSettings("flowcontrol", context, seats);
   const planned = (name: string, owner?: string) =>
     values.find((candidate) => candidate.name.endsWith(name) && candidate.of === owner)?.value;
   const managed = plan.scenario.managedControlPlane;
 
-  const accounts = shippedManagers(context).flatMap((shipped) => accountsOf(shipped, context));
+  const accounts = listControllerDeployments(context).flatMap((shipped) =>
+    listControllerServiceAccounts(shipped, context)
+  );
   const params = {
     ...seats,
-    api: newestApiVersion(tables, "flowcontrol", versions.kubernetes),
+    api: findNewestApiVersion(tables, "flowcontrol", versions.kubernetes),
     enough: seats.wanted <= seats.before,
     managed,
     ownControlPlane: !managed,
@@ -260,31 +275,34 @@ export function apfFile(context: ConfigContext): ConfigFile {
     accounts,
     namespaces: [...new Set(accounts.map(({namespace}) => namespace))]
   };
-  return manifestFile("priority/cluster-api.yaml", context, {places: params, values});
+  return renderManifestFile("priority/cluster-api.yaml", context, {places: params, values});
 }
 
 /** Returns the service accounts that a controller runs as, including those of its shards. */
-export function accountsOf({row}: ShippedManager, context: ConfigContext): {name: string; namespace: string}[] {
+export function listControllerServiceAccounts(
+  {row}: ControllerDeployment,
+  context: ConfigContext
+): {name: string; namespace: string}[] {
   const {serviceAccount: name, namespace} = row;
-  const shardAccounts = (row.shardable ? shardNumbers(context) : []).map((shard) => ({
-    name: `${name}${nameSuffix(shard)}`,
-    namespace: managerNamespace(shard)
+  const shardAccounts = (row.shardable ? listShardNumbers(context) : []).map((shard) => ({
+    name: `${name}${formatShardNameSuffix(shard)}`,
+    namespace: formatShardControllerNamespace(shard)
   }));
   return [{name, namespace}, ...shardAccounts];
 }
 
 /** Returns a priority level's concurrency limit: its share of all seats, rounded up. Source: KEP-1040. */
-export function nominalSeats(total: number, shares: number, sumOfShares: number): number {
+export function computeNominalApfSeats(total: number, shares: number, sumOfShares: number): number {
   return Math.ceil((total * shares) / sumOfShares);
 }
 
 /**
  * Returns the fewest shares that give a new priority level more seats than an existing level with `shares` has today.
  */
-export function sharesToExceed(total: number, shares: number, sumOfShares: number): number {
-  const goal = nominalSeats(total, shares, sumOfShares);
+export function findMinApfShares(total: number, shares: number, sumOfShares: number): number {
+  const goal = computeNominalApfSeats(total, shares, sumOfShares);
   let newShares = shares;
-  while (nominalSeats(total, newShares, sumOfShares + newShares) <= goal) newShares++;
+  while (computeNominalApfSeats(total, newShares, sumOfShares + newShares) <= goal) newShares++;
   return newShares;
 }
 
@@ -318,7 +336,7 @@ type ApfSeatAllocation = {
  * Sizes a dedicated priority level for Cluster API. The controllers gain seats even if the in-flight limits keep their
  * defaults. If the limits are raised to `total`, no other level loses seats.
  */
-export function seatsOf(context: ConfigContext): ApfSeatAllocation {
+export function allocateApfSeats(context: ConfigContext): ApfSeatAllocation {
   const {priorityLevels} = context.tables;
   const defaultShares = sum(priorityLevels, ({shares}) => shares);
   const sharedLevelShares = priorityLevels.find(({id}) => id === SHARED_LEVEL)?.shares ?? 0;
@@ -326,21 +344,21 @@ export function seatsOf(context: ConfigContext): ApfSeatAllocation {
 
   const seats = computeRequiredSeats(context);
   const wanted = Math.ceil((seats * defaultShares) / defaultInflight);
-  const minShares = sharesToExceed(defaultInflight, sharedLevelShares, defaultShares);
+  const minShares = findMinApfShares(defaultInflight, sharedLevelShares, defaultShares);
   const shares = Math.max(minShares, wanted);
   const total = Math.ceil((defaultInflight * (defaultShares + shares)) / defaultShares);
   return {
-    before: nominalSeats(defaultInflight, sharedLevelShares, defaultShares),
+    before: computeNominalApfSeats(defaultInflight, sharedLevelShares, defaultShares),
     wanted: seats,
     shares,
     whyShares:
       wanted >= minShares
         ? `${wanted} shares cover the controllers' request rate`
         : `With ${minShares} shares, the controllers get more concurrency than in ${SHARED_LEVEL}, their default priority level. Their request rate alone requires only ${wanted}`,
-    own: nominalSeats(total, shares, defaultShares + shares),
-    ownUnraised: nominalSeats(defaultInflight, shares, defaultShares + shares),
-    shared: nominalSeats(total, sharedLevelShares, defaultShares + shares),
-    sharedUnraised: nominalSeats(defaultInflight, sharedLevelShares, defaultShares + shares),
+    own: computeNominalApfSeats(total, shares, defaultShares + shares),
+    ownUnraised: computeNominalApfSeats(defaultInflight, shares, defaultShares + shares),
+    shared: computeNominalApfSeats(total, sharedLevelShares, defaultShares + shares),
+    sharedUnraised: computeNominalApfSeats(defaultInflight, sharedLevelShares, defaultShares + shares),
     total,
     mutating: Math.ceil(total / 3),
     whyTotal: `The total is raised from the default of ${defaultInflight} so that the new Cluster API priority level takes no seats from the other levels`
@@ -349,7 +367,7 @@ export function seatsOf(context: ConfigContext): ApfSeatAllocation {
 
 function getDefaultInflightLimit(context: ConfigContext): number {
   const flagDefault = (name: string) =>
-    Number(defaultOf(context, "kube-apiserver", name, context.versions.kubernetes) ?? 0);
+    Number(findFlagDefault(context, "kube-apiserver", name, context.versions.kubernetes) ?? 0);
   return flagDefault("--max-requests-inflight") + flagDefault("--max-mutating-requests-inflight");
 }
 
@@ -360,9 +378,9 @@ function getDefaultInflightLimit(context: ConfigContext): number {
  */
 function computeRequiredSeats(context: ConfigContext): number {
   const calls = sum(
-    shippedManagers(context),
-    (controller) => likelyCalls(controller, context) * instancesOf(controller, context)
+    listControllerDeployments(context),
+    (controller) => estimateControllerQps(controller, context) * countControllerInstances(controller, context)
   );
-  const share = evaluateAsNumbers(() => ruleValue(context.catalog, "qps-used"));
+  const share = evaluateAsNumbers(() => getRuleValue(context.catalog, "qps-used"));
   return Math.ceil(calls / (share / 100));
 }

@@ -3,48 +3,68 @@
 import {formatLink, withPageParameters} from "../../scenario/link.js";
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
 import {formatCount} from "../../text/format.js";
-import {backupFiles} from "./backup.js";
-import {bootstrapFiles} from "./bootstrap.js";
-import {addonFiles} from "./clusters/addons.js";
-import {clusterClassFiles} from "./clusters/cluster-class.js";
-import {scaleTest} from "./clusters/creation.js";
+import {generateBackupFiles} from "./backup.js";
+import {generateBootstrapFiles} from "./bootstrap.js";
+import {generateAddonFiles} from "./clusters/addons.js";
+import {generateClusterClassFiles} from "./clusters/cluster-class.js";
+import {generateScaleTestScript} from "./clusters/creation.js";
 import {
-  clusterTemplates,
-  sharedFiles,
-  sizesOfOurs,
-  upstreamFiles,
-  upstreamVariables,
-  withCredentials
+  generateClusterTemplates,
+  generateSharedClusterResources,
+  listSizesWithoutUpstreamTemplate,
+  generateUpstreamTemplatePatches,
+  generateUpstreamVariablesFile,
+  appendCredentialsFile
 } from "./clusters/templates.js";
 import type {ConfigFile} from "./config-file.js";
 import {
   type ConfigContext,
-  clusterNamespaces,
-  type FleetContext,
-  hasOwnEtcd,
+  listWorkloadClusterNamespaces,
+  type FleetConfigContext,
+  hasExternalEtcd,
   hasStackedEtcd,
-  installerOf,
-  platformSetupOf
+  findPlatformInstaller,
+  findPlatformSetup
 } from "./context.js";
-import {apfFile, etcdFiles, etcdMaintenance, kubeadmFile, kubeadmPatches, schedulerFile} from "./control-plane.js";
-import {kustomizeFiles, operatorProviders, plannedPatches} from "./controllers/install.js";
-import {shardFiles} from "./controllers/kustomize.js";
-import {memoryLimits} from "./controllers/memory-limits.js";
-import {tunedManagers} from "./controllers/settings.js";
-import {deliveryFile, gitopsFiles} from "./gitops.js";
-import {managementObjects, monitoringFiles, monitoringTree, stackFiles} from "./monitoring/objects.js";
-import {etcdMetricsFiles, prometheusFiles, workloadMetricsFiles} from "./monitoring/prometheus.js";
-import {hasNoKeys, thanosFiles, thanosTree} from "./monitoring/thanos.js";
-import {type PartName, parts} from "./parts.js";
-import {makesClusters} from "./providers.js";
-import {readme} from "./readme.js";
-import {findVariables, type ShellVariable, setupScripts} from "./setup.js";
-import {formatVersions} from "./versions.js";
-import {manifestFile, scriptFile} from "./yaml.js";
+import {
+  generateApfManifest,
+  generateExternalEtcdScripts,
+  generateEtcdMaintenanceScript,
+  generateKubeadmConfig,
+  generateKubeadmPatches,
+  generateSchedulerConfig
+} from "./control-plane.js";
+import {
+  generateControllerInstallFiles,
+  generateOperatorProviderManifest,
+  generatePatchScriptIfNeeded
+} from "./controllers/install.js";
+import {generateShardOverlays} from "./controllers/kustomize.js";
+import {generateMemoryLimitScript} from "./controllers/memory-limits.js";
+import {tuneControllers} from "./controllers/settings.js";
+import {generateGitOpsSyncManifest, generateGitOpsTree} from "./gitops.js";
+import {
+  generateManagementObjectsManifest,
+  generateSeparateMonitoringFiles,
+  generateMonitoringKustomization,
+  generateMonitoringStackFiles
+} from "./monitoring/objects.js";
+import {
+  generateEtcdScrapeConfigs,
+  generatePrometheusManifests,
+  generateRemoteWriteFiles
+} from "./monitoring/prometheus.js";
+import {hasKeylessObjectStore, generateThanosFiles, generateThanosKustomizeTree} from "./monitoring/thanos.js";
+import {type OptionalFileGroupName, OPTIONAL_FILE_GROUPS} from "./parts.js";
+import {usesClusterApiForWorkloads} from "./providers.js";
+import {generateConfigReadme} from "./readme.js";
+import {findShellVariablesInFiles, type ShellVariable, generateSetupScripts} from "./setup.js";
+import {formatVersionQueryString} from "./versions.js";
+import {renderManifestFile, renderScriptFile} from "./yaml.js";
 
-type FileGenerator = (context: FleetContext) => ConfigFile[];
+type FileGenerator = (context: FleetConfigContext) => ConfigFile[];
 
-const isSharded = ({plan}: FleetContext) => plan.management.shards > 1;
+const isSharded = ({plan}: FleetConfigContext) => plan.management.shards > 1;
 
 /** Wraps a generator so that it produces no files for a managed control plane, which the user cannot configure. */
 const unlessManagedControlPlane =
@@ -52,74 +72,82 @@ const unlessManagedControlPlane =
   (context) =>
     context.plan.scenario.managedControlPlane ? [] : generate(context);
 
-const generators: Readonly<Record<PartName, FileGenerator>> = {
-  bootstrap: bootstrapFiles,
+const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
+  bootstrap: generateBootstrapFiles,
   "external-etcd": unlessManagedControlPlane((context) => [
-    kubeadmFile("external", context),
-    ...etcdFiles(context),
-    ...etcdMetricsFiles(context)
+    generateKubeadmConfig("external", context),
+    ...generateExternalEtcdScripts(context),
+    ...generateEtcdScrapeConfigs(context)
   ]),
-  kubeadm: unlessManagedControlPlane((context) => [kubeadmFile("stacked", context)]),
+  kubeadm: unlessManagedControlPlane((context) => [generateKubeadmConfig("stacked", context)]),
   patches: unlessManagedControlPlane((context) => [
-    ...kubeadmPatches(context),
-    schedulerFile(context),
-    etcdMaintenance(context),
-    scriptFile("backup/snapshot.sh", context),
-    manifestFile("backup/encryption.yaml", context)
+    ...generateKubeadmPatches(context),
+    generateSchedulerConfig(context),
+    generateEtcdMaintenanceScript(context),
+    renderScriptFile("backup/snapshot.sh", context),
+    renderManifestFile("backup/encryption.yaml", context)
   ]),
-  priority: (context) => [apfFile(context)],
-  thanos: (context) => [...thanosFiles(context), ...workloadMetricsFiles(context)],
-  shards: (context) => (isSharded(context) ? shardFiles(tunedManagers(context), context) : []),
-  kustomize: kustomizeFiles,
-  operator: (context) => (isSharded(context) ? [] : [operatorProviders(context)]),
+  priority: (context) => [generateApfManifest(context)],
+  thanos: (context) => [...generateThanosFiles(context), ...generateRemoteWriteFiles(context)],
+  shards: (context) => (isSharded(context) ? generateShardOverlays(tuneControllers(context), context) : []),
+  kustomize: generateControllerInstallFiles,
+  operator: (context) => (isSharded(context) ? [] : [generateOperatorProviderManifest(context)]),
   templates: (context) => [
     ...clusterFiles(context),
-    ...withCredentials(clusterTemplates(context), context),
-    ...upstreamVariables(context)
+    ...appendCredentialsFile(generateClusterTemplates(context), context),
+    ...generateUpstreamVariablesFile(context)
   ],
-  clusterclass: (context) => withCredentials(clusterClassFiles(context), context),
+  clusterclass: (context) => appendCredentialsFile(generateClusterClassFiles(context), context),
   "scale-test": (context) => [
-    scriptFile("clusters/label-clusters.sh", context),
-    ...(makesClusters(context) ? [scaleTest(context)] : [])
+    renderScriptFile("clusters/label-clusters.sh", context),
+    ...(usesClusterApiForWorkloads(context) ? [generateScaleTestScript(context)] : [])
   ],
-  compare: (context) => backupFiles(context, true),
+  compare: (context) => generateBackupFiles(context, true),
   velero: (context) => [
-    manifestFile("backup/velero-schedule.yaml", context, {places: {namespaces: clusterNamespaces(context)}})
+    renderManifestFile("backup/velero-schedule.yaml", context, {
+      places: {namespaces: listWorkloadClusterNamespaces(context)}
+    })
   ],
   gitops: (context) => [
-    ...gitopsFiles(context, usesThanos(context.plan) && hasNoKeys(context)),
-    monitoringTree(context),
-    ...prometheusFiles(context), // without their sidecars, which the tree names
-    ...thanosTree(context)
+    ...generateGitOpsTree(context, usesThanos(context.plan) && hasKeylessObjectStore(context)),
+    generateMonitoringKustomization(context),
+    ...generatePrometheusManifests(context), // without their sidecars, which the tree names
+    ...generateThanosKustomizeTree(context)
   ],
-  monitors: (context) => [...monitoringFiles(context), ...(installerOf(context) ? stackFiles(context) : [])]
+  monitors: (context) => [
+    ...generateSeparateMonitoringFiles(context),
+    ...(findPlatformInstaller(context) ? generateMonitoringStackFiles(context) : [])
+  ]
 };
 
 const clusterFiles: FileGenerator = (context) => [
-  ...withCredentials(clusterTemplates(context, sizesOfOurs(context)), context),
-  ...sharedFiles(context),
-  ...upstreamFiles(context),
-  ...addonFiles(context)
+  ...appendCredentialsFile(generateClusterTemplates(context, listSizesWithoutUpstreamTemplate(context)), context),
+  ...generateSharedClusterResources(context),
+  ...generateUpstreamTemplatePatches(context),
+  ...generateAddonFiles(context)
 ];
 
 /**
  * Generates the files that the plan requires, other than the README and setup scripts. A platform installer replaces
  * most of them.
  */
-function generateRequiredFiles(context: FleetContext): ConfigFile[] {
-  if (installerOf(context)) return [managementObjects(context), ...backupFiles(context)];
-  const delivery = platformSetupOf(context)?.delivery?.file;
+function generateRequiredFiles(context: FleetConfigContext): ConfigFile[] {
+  if (findPlatformInstaller(context))
+    return [generateManagementObjectsManifest(context), ...generateBackupFiles(context)];
+  const delivery = findPlatformSetup(context)?.delivery?.file;
   return [
-    managementObjects(context),
-    ...(isSharded(context) ? [...kustomizeFiles(context), ...generators.shards(context)] : plannedPatches(context)),
-    ...(hasOwnEtcd(context) ? generators["external-etcd"](context) : []),
+    generateManagementObjectsManifest(context),
+    ...(isSharded(context)
+      ? [...generateControllerInstallFiles(context), ...generators.shards(context)]
+      : generatePatchScriptIfNeeded(context)),
+    ...(hasExternalEtcd(context) ? generators["external-etcd"](context) : []),
     ...(hasStackedEtcd(context) ? generators.kubeadm(context) : []),
-    ...memoryLimits(context),
-    ...stackFiles(context),
+    ...generateMemoryLimitScript(context),
+    ...generateMonitoringStackFiles(context),
     ...generators.thanos(context),
     ...clusterFiles(context),
-    ...(delivery ? [deliveryFile(delivery, context)] : []),
-    ...backupFiles(context)
+    ...(delivery ? [generateGitOpsSyncManifest(delivery, context)] : []),
+    ...generateBackupFiles(context)
   ];
 }
 
@@ -127,37 +155,46 @@ function generateRequiredFiles(context: FleetContext): ConfigFile[] {
  * Generates the files that a plan requires, plus the requested optional groups. If two files share a path, the later
  * one wins.
  */
-export function filesFor(context: FleetContext, requestedGroups: readonly string[] = []): ConfigFile[] {
-  const added = parts
-    .map(({name}) => name)
-    .filter((name) => requestedGroups.includes(name) || requestedGroups.includes("all"));
+export function generateConfigFiles(
+  context: FleetConfigContext,
+  requestedGroups: readonly string[] = []
+): ConfigFile[] {
+  const added = OPTIONAL_FILE_GROUPS.map(({name}) => name).filter(
+    (name) => requestedGroups.includes(name) || requestedGroups.includes("all")
+  );
   const planned = generateRequiredFiles(context);
-  const variables = context.addresses ? listVariables(context) : findVariables(planned, context);
+  const variables = context.addresses ? listShellVariables(context) : findShellVariablesInFiles(planned, context);
   const all = [
-    ...setupScripts(variables, added, context),
+    ...generateSetupScripts(variables, added, context),
     ...planned,
     ...added.flatMap((name) => generators[name](context))
   ];
 
   const files = new Map(all.map((file) => [file.path, file]));
-  return [readme(new Set(files.keys()), context), ...[...files.values()].map((file) => withHeader(file, context))];
+  return [
+    generateConfigReadme(new Set(files.keys()), context),
+    ...[...files.values()].map((file) => withHeader(file, context))
+  ];
 }
 
 /** Returns the variables that variables.sh declares, ignoring any that appear only in user-supplied addresses. */
-export function listVariables(context: FleetContext): ShellVariable[] {
-  return findVariables(generateRequiredFiles({...context, addresses: new Map()}), context);
+export function listShellVariables(context: FleetConfigContext): ShellVariable[] {
+  return findShellVariablesInFiles(generateRequiredFiles({...context, addresses: new Map()}), context);
 }
 
 /**
  * Returns the optional file groups that a directory contains. A group counts if more than half of its files exist,
  * because some files belong to two groups.
  */
-export function partsIn(paths: Pick<ReadonlySet<string>, "has">, context: FleetContext): PartName[] {
+export function detectOptionalFileGroups(
+  paths: Pick<ReadonlySet<string>, "has">,
+  context: FleetConfigContext
+): OptionalFileGroupName[] {
   const planned = new Set(generateRequiredFiles(context).map(({path}) => path));
-  const extraFiles = (name: PartName) => generators[name](context).filter(({path}) => !planned.has(path));
+  const extraFiles = (name: OptionalFileGroupName) => generators[name](context).filter(({path}) => !planned.has(path));
   const mostlyExist = (files: readonly ConfigFile[]) =>
     2 * files.filter(({path}) => paths.has(path)).length > files.length;
-  return parts.map(({name}) => name).filter((name) => mostlyExist(extraFiles(name)));
+  return OPTIONAL_FILE_GROUPS.map(({name}) => name).filter((name) => mostlyExist(extraFiles(name)));
 }
 
 const HEADER_WIDTH = 116;
@@ -169,14 +206,14 @@ const LEGACY_ORIGIN = "From a plan of Headroom for ";
 const isOrigin = (line: string): boolean => [ORIGIN, LEGACY_ORIGIN].some((origin) => line.startsWith(`# ${origin}`));
 
 /** Returns whether the text has the header of a generated manifest or script. */
-export const isGenerated = (text: string): boolean => text.split("\n").some(isOrigin);
+export const hasGeneratedHeader = (text: string): boolean => text.split("\n").some(isOrigin);
 
 /** Adds a comment header to a manifest or script, with its description and a link to the plan that generated it. */
 function withHeader(file: ConfigFile, {plan, catalog, tables, versions}: ConfigContext): ConfigFile {
   if (file.language !== "yaml" && file.language !== "shell") return file;
   const {scenario} = plan;
   const fleet = `${formatCount(scenario.clusters, "clusters")} with ${formatCount(scenario.machines, "machines")}`;
-  const chosen = formatVersions(versions, tables, scenario.capiVersion);
+  const chosen = formatVersionQueryString(versions, tables, scenario.capiVersion);
   const link = withPageParameters(formatLink(scenario, catalog), chosen);
   const origin = `${ORIGIN}${fleet}: configuration${link}`;
 
@@ -198,7 +235,7 @@ function wrapLines(text: string): string[] {
 }
 
 /** The difference between a generated file and the file at the same path in an existing directory. */
-export interface FileChange {
+export interface ConfigFileChange {
   readonly path: string;
   readonly change: "new" | "gone" | "changed";
   /** The removed and added lines, prefixed with "- " or "+ ". The list is empty for a new or deleted file. */
@@ -209,17 +246,17 @@ export interface FileChange {
  * Compares generated files with existing texts by path. It ignores the header's plan link, which changes with every
  * plan, and files that the user added.
  */
-export function fileChanges(before: ReadonlyMap<string, string>, files: readonly ConfigFile[]): FileChange[] {
+export function diffConfigFiles(before: ReadonlyMap<string, string>, files: readonly ConfigFile[]): ConfigFileChange[] {
   const paths = new Set(files.map(({path}) => path));
-  const gone = [...before].filter(([path, text]) => !paths.has(path) && isGenerated(text));
+  const gone = [...before].filter(([path, text]) => !paths.has(path) && hasGeneratedHeader(text));
   return [
-    ...files.flatMap(({path, text}): FileChange[] => {
+    ...files.flatMap(({path, text}): ConfigFileChange[] => {
       const old = before.get(path);
       if (old === undefined) return [{path, change: "new", lines: []}];
       const lines = diffLines(withoutOrigin(old), withoutOrigin(text));
       return lines.length ? [{path, change: "changed", lines}] : [];
     }),
-    ...gone.map(([path]): FileChange => ({path, change: "gone", lines: []}))
+    ...gone.map(([path]): ConfigFileChange => ({path, change: "gone", lines: []}))
   ];
 }
 

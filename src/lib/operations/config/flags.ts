@@ -1,14 +1,14 @@
 // Looks up flags, their defaults and their allowed values in the flag catalog, by component and version.
 
 import {group} from "d3-array";
-import type {Flag} from "../../catalog/flag-schemas.js";
+import type {ComponentFlagRow} from "../../catalog/flag-schemas.js";
 import type {ConfigComponent} from "../../catalog/flags.js";
 import type {Catalog, ConfigTables} from "../../catalog/tables.js";
-import {appliesAt, hasReached} from "../../catalog/versions.js";
+import {appliesAt, isVersionAtLeast} from "../../catalog/versions.js";
 import {memoize} from "../../engine/memoize.js";
 import {capiVersions} from "../../scenario/fields.js";
-import {hasOwnVersion, isOfProvider} from "../../sizing/demand/controllers.js";
-import type {ConfigValue} from "./config-file.js";
+import {isVersionedSeparatelyFromCapi, isInfrastructureProviderComponent} from "../../sizing/demand/controllers.js";
+import type {ConfigSetting} from "./config-file.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
 
 type Flags = Pick<ConfigTables, "flags">;
@@ -17,35 +17,43 @@ type Flags = Pick<ConfigTables, "flags">;
  * Returns the catalog row of a flag or field, or `undefined` if the version lacks it. A minor version such as v1.7
  * means its newest patch.
  */
-export function flagOf(tables: Flags, component: ConfigComponent, name: string, version: string): Flag | undefined {
-  return rowsOf(tables, component, name).find((flag) => isThere(flag, version));
+export function findFlagAtVersion(
+  tables: Flags,
+  component: ConfigComponent,
+  name: string,
+  version: string
+): ComponentFlagRow | undefined {
+  return listFlagHistory(tables, component, name).find((flag) => existsInVersion(flag, version));
 }
 
-export function isKnown(tables: Flags, component: ConfigComponent, name: string, version: string): boolean {
-  return flagOf(tables, component, name, version) !== undefined;
+export function isFlagSupported(tables: Flags, component: ConfigComponent, name: string, version: string): boolean {
+  return findFlagAtVersion(tables, component, name, version) !== undefined;
 }
 
 /** Returns a flag's catalog rows, one for each range of versions in which it exists. */
-export function rowsOf({flags}: Flags, component: ConfigComponent, name: string): readonly Flag[] {
+export function listFlagHistory({flags}: Flags, component: ConfigComponent, name: string): readonly ComponentFlagRow[] {
   return indexFlags(flags).get(`${component} ${name}`) ?? [];
 }
 
 /** Indexes the catalog by component and flag name. It is memoized because a manifest can contain many flags. */
 const indexFlags = memoize((flags: Flags["flags"]) => group(flags, ({component, name}) => `${component} ${name}`));
 
-export function isDeprecated({deprecated}: Flag, version: string): boolean {
-  return deprecated !== null && hasReached(version, deprecated);
+export function isFlagDeprecated({deprecated}: ComponentFlagRow, version: string): boolean {
+  return deprecated !== null && isVersionAtLeast(version, deprecated);
 }
 
-export function isThere({since, removed}: Pick<Flag, "since" | "removed">, version: string): boolean {
-  return hasReached(version, since) && (removed === null || !hasReached(version, removed));
+export function existsInVersion(
+  {since, removed}: Pick<ComponentFlagRow, "since" | "removed">,
+  version: string
+): boolean {
+  return isVersionAtLeast(version, since) && (removed === null || !isVersionAtLeast(version, removed));
 }
 
 /** A constraint on a flag's value, either bounds or a list of choices, for a range of versions. */
 export type FlagRange = ConfigTables["flagRanges"][number];
 
 /** Returns the constraints on a flag's value in a version. Without a version, returns only those that always apply. */
-export const rangesOf = (
+export const listFlagRanges = (
   {component, name, version}: {component: ConfigComponent; name: string; version?: string | undefined},
   {flagRanges}: Pick<ConfigTables, "flagRanges">
 ): FlagRange[] =>
@@ -53,26 +61,32 @@ export const rangesOf = (
 
 function appliesToVersion({since, removed}: FlagRange, version: string | undefined): boolean {
   if (version === undefined) return since === null && removed === null;
-  return (since === null || hasReached(version, since)) && (removed === null || !hasReached(version, removed));
+  return (
+    (since === null || isVersionAtLeast(version, since)) && (removed === null || !isVersionAtLeast(version, removed))
+  );
 }
 
 type FlagValue = string | number | boolean;
 
 /** Returns a flag's default in a version, or `null` if the flag does not exist there or has no default. */
-export function defaultOf(
+export function findFlagDefault(
   {catalog, tables}: {readonly catalog: Pick<Catalog, "capiDefaults">; readonly tables: ConfigTables},
   component: ConfigComponent,
   name: string,
   version: string
 ): FlagValue | null {
-  const flag = flagOf(tables, component, name, version);
+  const flag = findFlagAtVersion(tables, component, name, version);
   return flag
     ? (managerDefault(flag, version, catalog) ?? parseFlagValue(flag, findDefaultText(tables, flag, version)))
     : null;
 }
 
 /** Returns a controller's default from capi/flag-defaults.csv with its unit suffix, or `null` if the table has none. */
-function managerDefault({component, name}: Flag, version: string, {capiDefaults}: Pick<Catalog, "capiDefaults">) {
+function managerDefault(
+  {component, name}: ComponentFlagRow,
+  version: string,
+  {capiDefaults}: Pick<Catalog, "capiDefaults">
+) {
   const row = capiDefaults.find(
     (candidate) => candidate.component === component && candidate.flag === name && appliesAt(candidate, version)
   );
@@ -81,14 +95,14 @@ function managerDefault({component, name}: Flag, version: string, {capiDefaults}
   return row.what.endsWith("-ms") ? `${row.value}ms` : row.value;
 }
 
-function findDefaultText({changedDefaults}: ConfigTables, flag: Flag, version: string): string {
+function findDefaultText({changedDefaults}: ConfigTables, flag: ComponentFlagRow, version: string): string {
   const rows = changedDefaults.filter(
-    ({component, name, since}) => component === flag.component && name === flag.name && hasReached(version, since)
+    ({component, name, since}) => component === flag.component && name === flag.name && isVersionAtLeast(version, since)
   );
   return rows.at(-1)?.default ?? flag.default;
 }
 
-function parseFlagValue({type}: Flag, text: string): FlagValue | null {
+function parseFlagValue({type}: ComponentFlagRow, text: string): FlagValue | null {
   if (text === "") return null;
   if (type === "int" || type === "float") return Number(text);
   return type === "bool" ? text === "true" : text;
@@ -101,17 +115,17 @@ const SCALE_TESTED_COMPONENTS: readonly ConfigComponent[] = ["core", "kcp", "cab
  * Returns a flag's scale-tested default from the newest Cluster API version, for use with older versions. Returns
  * `undefined` for the Small scale tier and for controllers that were not scale-tested.
  */
-export function scaledDefault(
+export function findScaleTestedDefault(
   {component}: {readonly component: ConfigComponent},
   name: string,
   context: ConfigContext
 ): number | undefined {
   if (!SCALE_TESTED_COMPONENTS.includes(component) || context.plan.tier.id === "small") return undefined;
-  const value = defaultOf(context, component, name, capiVersions.at(-1) ?? "");
+  const value = findFlagDefault(context, component, name, capiVersions.at(-1) ?? "");
   return typeof value === "number" ? value : undefined;
 }
 
-interface SettingInput extends Omit<ConfigValue, "default" | "isDefault" | "explain"> {
+interface SettingInput extends Omit<ConfigSetting, "default" | "isDefault" | "explain"> {
   readonly explain?: string | undefined;
 }
 
@@ -121,33 +135,34 @@ interface SettingInput extends Omit<ConfigValue, "default" | "isDefault" | "expl
  *
  * @throws Error if the flag catalog does not list the flag for the component and version
  */
-export function setting(
+export function createFlagSetting(
   {catalog, tables, versions}: Omit<ConfigContext, "plan">,
   {explain, ...input}: SettingInput
-): ConfigValue {
+): ConfigSetting {
   const {component, name, value} = input;
-  const version = componentVersion(component, versions) ?? "";
-  if (!version || !isKnown(tables, component, name, version))
+  const version = getComponentVersion(component, versions) ?? "";
+  if (!version || !isFlagSupported(tables, component, name, version))
     throw new Error(`the flag catalog does not list ${name} for ${component} ${version}`);
 
-  const defaultValue = defaultOf({catalog, tables}, component, name, version);
+  const defaultValue = findFlagDefault({catalog, tables}, component, name, version);
   const isDefault = defaultValue !== null && String(defaultValue) === String(value);
   return {...input, default: defaultValue, isDefault, ...(explain === undefined ? {} : {explain})};
 }
 
-export const changedOf = (values: readonly ConfigValue[]): ConfigValue[] => values.filter(({isDefault}) => !isDefault);
+export const filterNonDefaultSettings = (values: readonly ConfigSetting[]): ConfigSetting[] =>
+  values.filter(({isDefault}) => !isDefault);
 
-export const argumentOf = ({name, value}: Pick<ConfigValue, "name" | "value">): string => `${name}=${value}`;
+export const formatFlagArgument = ({name, value}: Pick<ConfigSetting, "name" | "value">): string => `${name}=${value}`;
 
 /** A test checks that these versions are the newest in the catalog. */
-export const NEWEST_THANOS = "v0.42";
-export const NEWEST_STATE_METRICS = "v2.20";
+export const LATEST_THANOS_VERSION = "v0.42";
+export const LATEST_KUBE_STATE_METRICS_VERSION = "v2.20";
 
 /** Returns a component's target version, or `undefined` if it has none, as for another provider's controller. */
-export function componentVersion(component: ConfigComponent, versions: ConfigVersions): string | undefined {
-  const key = versionKey(component, versions);
-  if (key === "thanos") return versions.thanos ?? NEWEST_THANOS;
-  if (key === "stateMetrics") return versions.stateMetrics ?? NEWEST_STATE_METRICS;
+export function getComponentVersion(component: ConfigComponent, versions: ConfigVersions): string | undefined {
+  const key = getComponentVersionKey(component, versions);
+  if (key === "thanos") return versions.thanos ?? LATEST_THANOS_VERSION;
+  if (key === "stateMetrics") return versions.stateMetrics ?? LATEST_KUBE_STATE_METRICS_VERSION;
   return key && (versions[key] || undefined);
 }
 
@@ -155,13 +170,13 @@ export function componentVersion(component: ConfigComponent, versions: ConfigVer
  * Returns the field of `ConfigVersions` that holds a component's version, or `undefined` for another provider's
  * controller.
  */
-export function versionKey(
+export function getComponentVersionKey(
   component: ConfigComponent,
   {infrastructure}: ConfigVersions
 ): Exclude<keyof ConfigVersions, "infrastructure"> | undefined {
-  if (isOfProvider(component)) {
+  if (isInfrastructureProviderComponent(component)) {
     if (infrastructure !== undefined && infrastructure !== component) return undefined;
-    return hasOwnVersion(component) ? "provider" : "capi";
+    return isVersionedSeparatelyFromCapi(component) ? "provider" : "capi";
   }
   if (["core", "kcp", "cabpk", "cluster"].includes(component)) return "capi";
   if (component.startsWith("thanos-")) return "thanos";

@@ -1,17 +1,22 @@
 // Produces the warnings, notes and summary that accompany the generated configuration.
 
 import {compareVersions} from "../../catalog/versions.js";
-import {factsOf, managerOf} from "../../catalog/vocabulary.js";
-import {withInfeasibleText} from "../../plan/headline.js";
-import {allManaged, type Plan} from "../../plan/plan.js";
-import {dayText} from "../../text/dates.js";
+import {getProviderFacts, getProviderManager} from "../../catalog/vocabulary.js";
+import {prependInfeasibilityReason} from "../../plan/headline.js";
+import {listAllClusterDemands, type Plan} from "../../plan/plan.js";
+import {formatLongDate} from "../../text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../text/format.js";
-import type {ConfigFile, ConfigValue} from "./config-file.js";
+import type {ConfigFile, ConfigSetting} from "./config-file.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
-import {syncLimit} from "./controllers/settings.js";
-import {controlPlaneProviderOf, controlPlanesOf, hasTemplates, shippedManagers} from "./providers.js";
-import {chosenComponents, etcdOf, supportOf} from "./versions.js";
-import {objectsOf, type TemplateParams} from "./yaml.js";
+import {findSyncPeriodCap} from "./controllers/settings.js";
+import {
+  findHostedControlPlaneProvider,
+  detectControlPlaneKinds,
+  needsClusterTemplates,
+  listControllerDeployments
+} from "./providers.js";
+import {VERSION_SELECTABLE_COMPONENTS, findKubernetesVersionRow, getClusterApiSupport} from "./versions.js";
+import {renderNamedObjects, type ManifestTemplateParams} from "./yaml.js";
 
 export interface ConfigNotice {
   readonly level: "warning" | "note";
@@ -21,15 +26,15 @@ export interface ConfigNotice {
 }
 
 /** Returns the notices from data/flags/objects.yaml that apply to the plan and its component versions. */
-export function configNotices(context: ConfigContext): ConfigNotice[] {
+export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
   const {plan, tables} = context;
   const {scenario, management} = plan;
-  const managers = shippedManagers(context);
-  const {own: hasSelfManaged, without: hasHosted} = controlPlanesOf(scenario);
-  const controlPlaneProvider = controlPlaneProviderOf(context);
-  const {name, isUnknown} = factsOf(scenario.provider);
+  const managers = listControllerDeployments(context);
+  const {own: hasSelfManaged, without: hasHosted} = detectControlPlaneKinds(scenario);
+  const controlPlaneProvider = findHostedControlPlaneProvider(context);
+  const {name, isUnknown} = getProviderFacts(scenario.provider);
 
-  return objectsOf(tables, "notices", {
+  return renderNamedObjects(tables, "notices", {
     ...scenario,
     ...buildVersionParams(context),
     single: managers.flatMap(({row}) => (row.shardable ? [] : row)),
@@ -37,29 +42,29 @@ export function configNotices(context: ConfigContext): ConfigNotice[] {
     isUnknown,
     uncovered: !isUnknown && !managers.some(({manager}) => manager === "infrastructure") && name,
     syncLimits: managers.flatMap((controller) =>
-      [syncLimit(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
+      [findSyncPeriodCap(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
     ),
-    several: allManaged(plan).length > 1 && formatNumber(allManaged(plan).length),
+    several: listAllClusterDemands(plan).length > 1 && formatNumber(listAllClusterDemands(plan).length),
     largest: plan.ladder.largestManagementCluster,
-    hasPools: hasTemplates(context) && plan.demand.managementClusters.some(({pools}) => pools),
+    hasPools: needsClusterTemplates(context) && plan.demand.managementClusters.some(({pools}) => pools),
     hasOwn: hasSelfManaged,
     hasNoMaker: hasHosted && !controlPlaneProvider,
     makers: controlPlaneProvider ? [controlPlaneProvider] : []
   }) as ConfigNotice[];
 }
 
-function buildVersionParams({plan, tables, versions}: ConfigContext): TemplateParams {
-  const {managementFrom, managementTo, laterTo, ...support} = supportOf(tables, versions.capi);
+function buildVersionParams({plan, tables, versions}: ConfigContext): ManifestTemplateParams {
+  const {managementFrom, managementTo, laterTo, ...support} = getClusterApiSupport(tables, versions.capi);
   const {kubernetes} = versions;
   const newest = laterTo ?? managementTo;
   const isManaged = plan.scenario.managedControlPlane;
-  const kubeadmDefaults = etcdOf(tables, kubernetes);
+  const kubeadmDefaults = findKubernetesVersionRow(tables, kubernetes);
   const names = {...(!isManaged && {etcd: "etcd"}), kubernetes: "Kubernetes"};
 
   return {
     ...versions,
     ...support,
-    ended: support.ended && dayText(support.ended),
+    ended: support.ended && formatLongDate(support.ended),
     tested: `${managementFrom} to ${newest}`,
     isUntested: compareVersions(kubernetes, managementFrom) < 0 || compareVersions(kubernetes, newest) > 0,
     pairs: plan.notices
@@ -69,7 +74,7 @@ function buildVersionParams({plan, tables, versions}: ConfigContext): TemplatePa
       !isManaged && kubeadmDefaults?.etcd && kubeadmDefaults.etcd !== versions.etcd
         ? [{...kubeadmDefaults, chosen: versions.etcd}]
         : [],
-    noted: chosenComponents.flatMap((component) =>
+    noted: VERSION_SELECTABLE_COMPONENTS.flatMap((component) =>
       tables.configVersions
         .filter(({id, note}) => id === `${component}-${versions[component]}` && note && names[component])
         .map((row) => ({...row, name: names[component]}))
@@ -77,14 +82,14 @@ function buildVersionParams({plan, tables, versions}: ConfigContext): TemplatePa
   };
 }
 
-export function configHeadline(files: readonly ConfigFile[], {plan, versions, catalog}: ConfigContext): string {
+export function formatConfigHeadline(files: readonly ConfigFile[], {plan, versions, catalog}: ConfigContext): string {
   const instruction = "Follow the steps in README.md.";
-  return withInfeasibleText(plan, `${instruction} ${valuesSentence(files, versions, plan)}`, catalog);
+  return prependInfeasibilityReason(plan, `${instruction} ${formatSettingsSummary(files, versions, plan)}`, catalog);
 }
 
 /** Formats a summary of how many settings the files override, and which component versions they target. */
-export function valuesSentence(files: readonly ConfigFile[], versions: ConfigVersions, plan: Plan): string {
-  const values = distinctValues(files);
+export function formatSettingsSummary(files: readonly ConfigFile[], versions: ConfigVersions, plan: Plan): string {
+  const values = listDistinctSettings(files);
   const overridden = values.filter(({isDefault}) => !isDefault).length;
   const unchanged = values.length - overridden;
   const unchangedNote = unchanged
@@ -95,7 +100,7 @@ export function valuesSentence(files: readonly ConfigFile[], versions: ConfigVer
 
 /** Formats the versions as a list, such as "Cluster API v1.14, CAPX v1.10, etcd v3.7 and Kubernetes v1.36". */
 function formatVersionList({capi, provider, bmo, etcd, kubernetes}: ConfigVersions, {scenario}: Plan): string {
-  const name = managerOf(scenario.provider)?.toUpperCase();
+  const name = getProviderManager(scenario.provider)?.toUpperCase();
   const providerVersion = name && provider ? [`${name} ${provider}`] : [];
   const operator = bmo ? [`BMO ${bmo}`] : [];
   const etcdVersion = scenario.managedControlPlane ? [] : [`etcd ${etcd}`];
@@ -108,15 +113,15 @@ function formatVersionList({capi, provider, bmo, etcd, kubernetes}: ConfigVersio
   ]);
 }
 
-type SettingWithPath = ConfigValue & Pick<ConfigFile, "path">;
+type SettingWithPath = ConfigSetting & Pick<ConfigFile, "path">;
 
 /**
  * Returns each distinct setting once, with the path of the first file that contains it. Settings of different
  * Deployments count separately.
  */
-export function distinctValues(files: readonly ConfigFile[]): SettingWithPath[] {
+export function listDistinctSettings(files: readonly ConfigFile[]): SettingWithPath[] {
   const known = new Map<string, SettingWithPath>();
-  const seen = new Set<ConfigValue>();
+  const seen = new Set<ConfigSetting>();
   for (const {path, values} of files) {
     for (const value of values) {
       const key = [value.component, value.of, value.name, value.value, value.explain ?? value.why].join("\n");

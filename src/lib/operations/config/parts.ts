@@ -1,7 +1,7 @@
 // Lists the optional groups of configuration files that `headroom config --with` can add.
 
 /** The `--with` option adds these groups of files to those that a plan requires. */
-export const parts = [
+export const OPTIONAL_FILE_GROUPS = [
   {name: "bootstrap", about: "Bootstrap files to create the first management cluster with Cluster API"},
   {name: "external-etcd", about: "External etcd on dedicated nodes"},
   {name: "kubeadm", about: "kubeadm configuration for a new control plane"},
@@ -26,6 +26,6 @@ export const parts = [
   {name: "gitops", about: "Kustomize directory tree for Argo CD, including Thanos"}
 ] as const;
 
-export type PartName = (typeof parts)[number]["name"];
+export type OptionalFileGroupName = (typeof OPTIONAL_FILE_GROUPS)[number]["name"];
 
-export const partNames: readonly string[] = ["all", ...parts.map(({name}) => name)];
+export const OPTIONAL_FILE_GROUP_NAMES: readonly string[] = ["all", ...OPTIONAL_FILE_GROUPS.map(({name}) => name)];

@@ -1,30 +1,42 @@
 // Determines which Cluster API controllers run for a plan, and which provider creates the workload clusters' control
 // planes.
 
-import type {ManagerRow} from "../../catalog/flag-schemas.js";
+import type {ManagerDeploymentRow} from "../../catalog/flag-schemas.js";
 import type {ConfigTables} from "../../catalog/tables.js";
 import {appliesAt} from "../../catalog/versions.js";
-import {type CapiComponent, factsOf, type Manager, managers} from "../../catalog/vocabulary.js";
+import {
+  type CapiComponent,
+  getProviderFacts,
+  type ControllerManagerId,
+  controllerManagerIds
+} from "../../catalog/vocabulary.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {componentOf, versionOf} from "../../sizing/demand/controllers.js";
+import {resolveManagerComponent, resolveComponentVersion} from "../../sizing/demand/controllers.js";
 import type {ConfigContext} from "./context.js";
-import {componentVersion} from "./flags.js";
+import {getComponentVersion} from "./flags.js";
 
 /** A Cluster API controller in a specific version, with the catalog row that describes its upstream Deployment. */
-export interface ShippedManager {
-  readonly manager: Manager;
+export interface ControllerDeployment {
+  readonly manager: ControllerManagerId;
   readonly component: CapiComponent;
   readonly version: string;
-  readonly row: ManagerRow;
+  readonly row: ManagerDeploymentRow;
 }
 
 /** Returns the plan's Cluster API controllers, except those whose flags and manifests are not in the catalog. */
-export function shippedManagers({plan, tables, versions}: Omit<ConfigContext, "catalog">): ShippedManager[] {
+export function listControllerDeployments({
+  plan,
+  tables,
+  versions
+}: Omit<ConfigContext, "catalog">): ControllerDeployment[] {
   const scenario = {provider: plan.scenario.provider, capiVersion: versions.capi};
-  const standard = managers.map((manager) => ({manager, component: componentOf(manager, scenario)}));
-  const all = factsOf(scenario.provider).hostOperator ? [...standard, bareMetalOperator] : standard;
+  const standard = controllerManagerIds.map((manager) => ({
+    manager,
+    component: resolveManagerComponent(manager, scenario)
+  }));
+  const all = getProviderFacts(scenario.provider).hostOperator ? [...standard, bareMetalOperator] : standard;
   return all.flatMap(({manager, component}) => {
-    const version = component && componentVersion(component, versions);
+    const version = component && getComponentVersion(component, versions);
     const row =
       version &&
       tables.managers.find((candidate) => candidate.component === component && appliesAt(candidate, version));
@@ -36,23 +48,26 @@ export function shippedManagers({plan, tables, versions}: Omit<ConfigContext, "c
 const bareMetalOperator = {manager: "infrastructure", component: "bmo"} as const;
 
 /** Returns the number of active instances of a controller: one per shard, or 1 if it cannot be sharded. */
-export function instancesOf({row}: Pick<ShippedManager, "row">, {plan}: Pick<ConfigContext, "plan">): number {
+export function countControllerInstances(
+  {row}: Pick<ControllerDeployment, "row">,
+  {plan}: Pick<ConfigContext, "plan">
+): number {
   return row.shardable ? plan.management.shards : 1;
 }
 
 /**
  * Returns whether a controller is unsharded and has the planned version, so that the plan's tuning values apply to it.
  */
-export function isPlansVersion(deployment: ShippedManager, context: ConfigContext): boolean {
+export function matchesPlannedController(deployment: ControllerDeployment, context: ConfigContext): boolean {
   const {component, version} = deployment;
-  const isSame = component !== "bmo" && version === versionOf(component, context.plan.scenario);
-  return isSame && instancesOf(deployment, context) === 1;
+  const isSame = component !== "bmo" && version === resolveComponentVersion(component, context.plan.scenario);
+  return isSame && countControllerInstances(deployment, context) === 1;
 }
 
 /**
  * Returns whether some workload clusters have control plane machines (`own`), and whether some have none (`without`).
  */
-export function controlPlanesOf({classes, controlPlaneMachines}: Scenario): {own: boolean; without: boolean} {
+export function detectControlPlaneKinds({classes, controlPlaneMachines}: Scenario): {own: boolean; without: boolean} {
   const machines = classes.length ? classes.map((row) => row.controlPlaneMachines) : [controlPlaneMachines];
   return {own: machines.some((count) => count > 0), without: machines.includes(0)};
 }
@@ -65,19 +80,22 @@ type ControlPlaneProvider = ConfigTables["controlPlaneProviders"][number];
  * Returns the provider that creates clusters without control plane machines. Returns `undefined` if there are no such
  * clusters, or if Headroom's templates cover them, as for Kamaji.
  */
-export function controlPlaneProviderOf({plan: {scenario}, tables}: Fleet): ControlPlaneProvider | undefined {
+export function findHostedControlPlaneProvider({plan: {scenario}, tables}: Fleet): ControlPlaneProvider | undefined {
   const {hostedControlPlanes: host, provider, workersIn} = scenario;
   const row = tables.controlPlaneProviders.find(({id}) => id === (host === "managed" ? provider : host));
-  return row && controlPlanesOf(scenario).without ? {...row, flavor: row.flavors[workersIn] ?? row.flavor} : undefined;
+  return row && detectControlPlaneKinds(scenario).without
+    ? {...row, flavor: row.flavors[workersIn] ?? row.flavor}
+    : undefined;
 }
 
 /**
  * Returns whether any workload cluster is created from a generated template rather than by a control plane provider.
  */
-export const hasTemplates = (fleet: Fleet): boolean =>
-  !controlPlaneProviderOf(fleet) || controlPlanesOf(fleet.plan.scenario).own;
+export const needsClusterTemplates = (fleet: Fleet): boolean =>
+  !findHostedControlPlaneProvider(fleet) || detectControlPlaneKinds(fleet.plan.scenario).own;
 
 /**
  * Returns whether Cluster API creates any workload cluster, from either a generated template or a provider's flavor.
  */
-export const makesClusters = (fleet: Fleet): boolean => hasTemplates(fleet) || !!controlPlaneProviderOf(fleet)?.flavor;
+export const usesClusterApiForWorkloads = (fleet: Fleet): boolean =>
+  needsClusterTemplates(fleet) || !!findHostedControlPlaneProvider(fleet)?.flavor;

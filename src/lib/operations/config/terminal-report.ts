@@ -1,20 +1,20 @@
 // Formats the terminal output of `headroom config`: the written files, a folder diff, and a flag validation.
 
-import {paragraphs, upperFirst} from "../../text/format.js";
-import {formatTable, wrap} from "../../text/terminal.js";
-import {type CheckedText, checkedLines} from "./check/check.js";
+import {joinParagraphs, upperFirst} from "../../text/format.js";
+import {formatTerminalTable, wrapText} from "../../text/terminal.js";
+import {type ConfigCheckResult, formatCheckCoverage} from "./check/check.js";
 import type {ConfigFile} from "./config-file.js";
-import type {FileChange} from "./files.js";
+import type {ConfigFileChange} from "./files.js";
 import type {ConfigNotice} from "./notices.js";
 
 function formatNotices(notices: readonly ConfigNotice[]): string {
   return notices
-    .map(({level, code, message}) => wrap(`${upperFirst(level)}: ${message} [${code}]`, "", "  "))
+    .map(({level, code, message}) => wrapText(`${upperFirst(level)}: ${message} [${code}]`, "", "  "))
     .join("\n");
 }
 
 /** Formats the report of `config --out`: a headline, a table of the files written to `directory`, and any notices. */
-export function configText(
+export function formatWrittenConfigReport(
   headline: string,
   files: readonly ConfigFile[],
   notices: readonly ConfigNotice[],
@@ -24,22 +24,25 @@ export function configText(
     const changedCount = values.filter(({isDefault}) => !isDefault).length;
     return [path, String(changedCount), String(values.length - changedCount), firstSentence(about)];
   });
-  const table = formatTable(["FILE", "CHANGED\nSETTINGS", "DEFAULT\nSETTINGS", "DESCRIPTION"], rows);
-  return paragraphs(`${wrap(headline)}\nFiles written to ${directory}:`, table, formatNotices(notices));
+  const table = formatTerminalTable(["FILE", "CHANGED\nSETTINGS", "DEFAULT\nSETTINGS", "DESCRIPTION"], rows);
+  return joinParagraphs(`${wrapText(headline)}\nFiles written to ${directory}:`, table, formatNotices(notices));
 }
 
 /** Formats the report of `config --diff`: each file that would change, with its changed lines. */
-export function changesText(changes: readonly FileChange[], notices: readonly ConfigNotice[] = []): string {
+export function formatConfigDiffReport(
+  changes: readonly ConfigFileChange[],
+  notices: readonly ConfigNotice[] = []
+): string {
   const text = changes
     .map(({path, change, lines}) =>
       [`${change === "gone" ? "removed" : change}: ${path}`, ...lines.map((line) => `  ${line}`)].join("\n")
     )
     .join("\n");
-  return paragraphs(text || "No changes.", formatNotices(notices));
+  return joinParagraphs(text || "No changes.", formatNotices(notices));
 }
 
 /** Formats the report of `config --check`: a summary, followed by a table of the invalid flags and settings. */
-export function checkedText(checked: CheckedText): string {
+export function formatFlagValidationReport(checked: ConfigCheckResult): string {
   const {findings, sentence} = checked;
   const rows = findings.map(({line, name, problem, replacement, message}) => [
     String(line),
@@ -48,12 +51,12 @@ export function checkedText(checked: CheckedText): string {
     replacement,
     message
   ]);
-  return paragraphs(
-    wrap(sentence),
-    checkedLines(checked)
-      .map((line) => wrap(line, "", "  "))
+  return joinParagraphs(
+    wrapText(sentence),
+    formatCheckCoverage(checked)
+      .map((line) => wrapText(line, "", "  "))
       .join("\n"),
-    formatTable(["LINE", "NAME", "PROBLEM", "REPLACEMENT", "DETAILS"], rows)
+    formatTerminalTable(["LINE", "NAME", "PROBLEM", "REPLACEMENT", "DETAILS"], rows)
   );
 }
 

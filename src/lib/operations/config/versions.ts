@@ -1,47 +1,54 @@
 // Selects, parses and formats the component versions that configuration is generated for.
 
-import type {CapiSupport} from "../../catalog/flag-schemas.js";
+import type {CapiSupportRow} from "../../catalog/flag-schemas.js";
 import type {ConfigComponent} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
-import {compareVersions, minorOf} from "../../catalog/versions.js";
-import {factsOf} from "../../catalog/vocabulary.js";
+import {compareVersions, toMinorVersion} from "../../catalog/versions.js";
+import {getProviderFacts} from "../../catalog/vocabulary.js";
 import {capiVersions, type Scenario} from "../../scenario/fields.js";
-import {componentOf, hasOwnVersion, versionOf} from "../../sizing/demand/controllers.js";
-import {versionNamed} from "../../text/parse.js";
+import {
+  resolveManagerComponent,
+  isVersionedSeparatelyFromCapi,
+  resolveComponentVersion
+} from "../../sizing/demand/controllers.js";
+import {findMatchingVersion} from "../../text/parse.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
-import {isKnown} from "./flags.js";
+import {isFlagSupported} from "./flags.js";
 
 /** The user selects the versions of these components separately, because the scenario does not include them. */
-export const chosenComponents = ["etcd", "kubernetes"] as const;
-export type ChosenComponent = (typeof chosenComponents)[number];
+export const VERSION_SELECTABLE_COMPONENTS = ["etcd", "kubernetes"] as const;
+export type VersionSelectableComponent = (typeof VERSION_SELECTABLE_COMPONENTS)[number];
 
-export type ChosenVersions = Readonly<Partial<Record<ChosenComponent, string>>>;
+export type SelectedComponentVersions = Readonly<Partial<Record<VersionSelectableComponent, string>>>;
 
-export function versionsToChoose({configVersions}: ConfigTables, component: ChosenComponent): string[] {
+export function listSelectableVersions(
+  {configVersions}: ConfigTables,
+  component: VersionSelectableComponent
+): string[] {
   const rows = configVersions.filter((row) => row.component === component);
   return rows.sort((a, b) => a.rank - b.rank).map(({version}) => version);
 }
 
-export const defaultWords: Readonly<Record<ChosenComponent, string>> = {
+export const DEFAULT_VERSION_DESCRIPTIONS: Readonly<Record<VersionSelectableComponent, string>> = {
   etcd: "the version that kubeadm installs",
   kubernetes: "the latest version that Cluster API supports"
 };
 
-export function defaultVersion(
+export function getDefaultComponentVersion(
   tables: ConfigTables,
-  component: ChosenComponent,
-  selected: ChosenVersions,
+  component: VersionSelectableComponent,
+  selected: SelectedComponentVersions,
   capi: string = capiVersions.at(-1) ?? ""
 ): string {
   if (component === "kubernetes") return newestKubernetes(tables, capi);
   const kubernetes = selected.kubernetes ?? newestKubernetes(tables, capi);
-  return etcdOf(tables, kubernetes)?.etcd ?? versionsToChoose(tables, component).at(-1) ?? "";
+  return findKubernetesVersionRow(tables, kubernetes)?.etcd ?? listSelectableVersions(tables, component).at(-1) ?? "";
 }
 
 /**
  * Returns the catalog row of a Kubernetes minor version, which names the etcd that kubeadm installs, or `undefined`.
  */
-export function etcdOf(
+export function findKubernetesVersionRow(
   {configVersions}: ConfigTables,
   kubernetes: string
 ): ConfigTables["configVersions"][number] | undefined {
@@ -52,30 +59,39 @@ export function etcdOf(
  * Parses a version as tools print it. If it is unknown, returns a problem such as `must be one of v3.4, v3.5, got
  * "v9"`.
  */
-export function readVersion(
+export function parseComponentVersion(
   tables: ConfigTables,
-  component: ChosenComponent,
+  component: VersionSelectableComponent,
   text: string
 ): {readonly version: string} | {readonly problem: string} {
-  const known = versionsToChoose(tables, component);
-  const version = versionNamed(text, known);
+  const known = listSelectableVersions(tables, component);
+  const version = findMatchingVersion(text, known);
   return version === undefined
     ? {problem: `must be one of ${known.join(", ")}, got ${JSON.stringify(truncate(text))}`}
     : {version};
 }
 
 /** Returns all component versions for a scenario, with defaults for those that the user did not select. */
-export function versionsFor(scenario: Scenario, selected: ChosenVersions, tables: ConfigTables): ConfigVersions {
-  const infrastructure = componentOf("infrastructure", scenario);
-  const provider = infrastructure && hasOwnVersion(infrastructure) ? versionOf(infrastructure, scenario) : "";
+export function resolveConfigVersions(
+  scenario: Scenario,
+  selected: SelectedComponentVersions,
+  tables: ConfigTables
+): ConfigVersions {
+  const infrastructure = resolveManagerComponent("infrastructure", scenario);
+  const provider =
+    infrastructure && isVersionedSeparatelyFromCapi(infrastructure)
+      ? resolveComponentVersion(infrastructure, scenario)
+      : "";
   const operator =
-    infrastructure && factsOf(scenario.provider).hostOperator && operatorOf(infrastructure, provider, tables);
+    infrastructure &&
+    getProviderFacts(scenario.provider).hostOperator &&
+    findCompanionOperatorVersion(infrastructure, provider, tables);
   return {
     capi: scenario.capiVersion,
     provider,
     ...(infrastructure ? {infrastructure} : {}),
     ...(operator ? {bmo: operator} : {}),
-    etcd: selected.etcd ?? defaultVersion(tables, "etcd", selected, scenario.capiVersion),
+    etcd: selected.etcd ?? getDefaultComponentVersion(tables, "etcd", selected, scenario.capiVersion),
     kubernetes: selected.kubernetes ?? newestKubernetes(tables, scenario.capiVersion)
   };
 }
@@ -84,23 +100,27 @@ export function versionsFor(scenario: Scenario, selected: ChosenVersions, tables
  * Returns the version of the operator that a provider version depends on, such as the Bare Metal Operator, or
  * `undefined`.
  */
-export const operatorOf = (
+export const findCompanionOperatorVersion = (
   component: string,
   version: string,
   {operators}: Pick<ConfigTables, "operators">
 ): string | undefined =>
-  operators.find((row) => row.component === component && row.version === minorOf(version))?.operator;
+  operators.find((row) => row.component === component && row.version === toMinorVersion(version))?.operator;
 
 /**
  * Formats the non-default versions as link parameters, such as "c.etcd=v3.5&c.kubernetes=v1.34". Returns "" if there
  * are none.
  */
-export function formatVersions(selected: ChosenVersions, tables: ConfigTables, capi?: string): string {
-  return chosenComponents
-    .filter(
-      (component) =>
-        selected[component] !== undefined && selected[component] !== defaultVersion(tables, component, selected, capi)
-    )
+export function formatVersionQueryString(
+  selected: SelectedComponentVersions,
+  tables: ConfigTables,
+  capi?: string
+): string {
+  return VERSION_SELECTABLE_COMPONENTS.filter(
+    (component) =>
+      selected[component] !== undefined &&
+      selected[component] !== getDefaultComponentVersion(tables, component, selected, capi)
+  )
     .map((component) => `c.${component}=${selected[component]}`)
     .join("&");
 }
@@ -111,7 +131,7 @@ const truncate = (text: string) => (text.length > 40 ? `${text.slice(0, 37)}...`
  * Returns the supported Kubernetes versions and end-of-life date of a Cluster API minor version. Throws if it is
  * unknown.
  */
-export function supportOf({capiSupport}: ConfigTables, capi: string): CapiSupport {
+export function getClusterApiSupport({capiSupport}: ConfigTables, capi: string): CapiSupportRow {
   const row = capiSupport.find((candidate) => candidate.capi === capi);
   if (!row) throw new Error(`flags/capi-support.csv: no row for ${capi}`);
   return row;
@@ -121,8 +141,8 @@ export function supportOf({capiSupport}: ConfigTables, capi: string): CapiSuppor
  * Returns the newest known Kubernetes version that a Cluster API version supports, or the oldest if all are too new.
  */
 function newestKubernetes(tables: ConfigTables, capi: string): string {
-  const {managementTo} = supportOf(tables, capi);
-  const known = versionsToChoose(tables, "kubernetes");
+  const {managementTo} = getClusterApiSupport(tables, capi);
+  const known = listSelectableVersions(tables, "kubernetes");
   return known.findLast((version) => compareVersions(version, managementTo) <= 0) ?? known[0] ?? "";
 }
 
@@ -131,10 +151,10 @@ function newestKubernetes(tables: ConfigTables, capi: string): string {
  *
  * @throws Error if the catalog has none
  */
-export function newestApiVersion(tables: ConfigTables, component: ConfigComponent, kubernetes: string): string {
+export function findNewestApiVersion(tables: ConfigTables, component: ConfigComponent, kubernetes: string): string {
   const [newest] = tables.flags
     .filter((flag) => flag.component === component && flag.type === "api-version")
-    .filter(({name}) => isKnown(tables, component, name, kubernetes))
+    .filter(({name}) => isFlagSupported(tables, component, name, kubernetes))
     .sort((a, b) => compareVersions(b.since, a.since));
   if (!newest) throw new Error(`${component}: no API version is known for Kubernetes ${kubernetes}`);
   return newest.name;
@@ -149,8 +169,11 @@ interface ClusterApiVersion {
 }
 
 /** Returns the API version of Cluster API objects in the target release, and its condition for a healthy Cluster. */
-export function clusterApi({tables, versions}: Pick<ConfigContext, "tables" | "versions">): ClusterApiVersion {
-  const [, version = ""] = newestApiVersion(tables, "cluster", versions.capi).split("/");
+export function resolveClusterApiVersion({
+  tables,
+  versions
+}: Pick<ConfigContext, "tables" | "versions">): ClusterApiVersion {
+  const [, version = ""] = findNewestApiVersion(tables, "cluster", versions.capi).split("/");
   const isV1beta2 = version === "v1beta2";
   return {version, isV1beta2, condition: isV1beta2 ? "Available" : "Ready"};
 }

@@ -45,12 +45,18 @@
 // renders as `{paused: false, targets: [{name: "prometheus-a"}, {name: "prometheus-b"}]}`.
 
 import {Document, isCollection, isNode, isPair, isScalar, Scalar, visit, type YAMLSeq} from "yaml";
-import {type ConfigComponent, configRuleRow, fileIn} from "../../catalog/flags.js";
+import {type ConfigComponent, getConfigRuleRow, getBundledFile} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
-import {hasReached} from "../../catalog/versions.js";
-import {type ConfigFile, type ConfigValue, configFile, plannedValue, withPlanned} from "./config-file.js";
+import {isVersionAtLeast} from "../../catalog/versions.js";
+import {
+  type ConfigFile,
+  type ConfigSetting,
+  createConfigFile,
+  createSettingWithoutDefault,
+  setScriptVariables
+} from "./config-file.js";
 import type {ConfigContext} from "./context.js";
-import {setting} from "./flags.js";
+import {createFlagSetting} from "./flags.js";
 
 /**
  * Serializes objects as a multi-document YAML text. Pages import this module lazily, because the YAML library is large.
@@ -105,7 +111,7 @@ type Placeholders = Readonly<Record<string, string>>;
  * Variables are quoted so that they remain strings, except those with a `:=` default, which hold numbers or lists.
  * Secret values use block scalars, because they can contain quotes. With `once`, a repeated list becomes a YAML alias.
  */
-export function templateYaml(
+export function toClusterctlTemplateYaml(
   documents: readonly object[],
   {
     comments = [],
@@ -149,85 +155,109 @@ function replacePlaceholders(text: string, placeholders: Placeholders): string {
   return Object.entries(placeholders).reduce((result, [name, value]) => result.replaceAll(name, value), text);
 }
 
-export function kustomization(folder: string, fields: object, about: string, values: ConfigValue[] = []): ConfigFile {
+export function createKustomizationFile(
+  folder: string,
+  fields: object,
+  about: string,
+  values: ConfigSetting[] = []
+): ConfigFile {
   const text = toYaml({apiVersion: "kustomize.config.k8s.io/v1beta1", kind: "Kustomization", ...fields});
-  return configFile({path: `${folder}/kustomization.yaml`, text, about, values});
+  return createConfigFile({path: `${folder}/kustomization.yaml`, text, about, values});
 }
 
 /** The values that a manifest or script template can refer to by name. */
-export type TemplateParams = Readonly<Record<string, unknown>>;
+export type ManifestTemplateParams = Readonly<Record<string, unknown>>;
 
-interface Filling extends Partial<Pick<ConfigFile, "path" | "values">> {
-  readonly places?: TemplateParams;
+interface RenderOptions extends Partial<Pick<ConfigFile, "path" | "values">> {
+  readonly places?: ManifestTemplateParams;
 }
 
 type TemplateSource = Pick<ConfigContext, "tables" | "labels">;
 
 /** Renders a template from data/manifests as a generated file. The output path defaults to the template's name. */
-export function manifestFile(name: string, context: TemplateSource, options: Filling = {}): ConfigFile {
+export function renderManifestFile(name: string, context: TemplateSource, options: RenderOptions = {}): ConfigFile {
   const {path = name, places: params = {}, values = []} = options;
-  const about = renderDescription(fileIn(context.tables.manifests, name).about, params);
-  return configFile({path, text: manifestText(name, context, params), about, values});
+  const about = renderDescription(getBundledFile(context.tables.manifests, name).about, params);
+  return createConfigFile({path, text: renderManifestText(name, context, params), about, values});
 }
 
-export function manifestText(name: string, {tables, labels}: TemplateSource, params: TemplateParams): string {
-  const objects = renderObjectTemplate(fileIn(tables.manifests, name).documents, params) as {
+export function renderManifestText(
+  name: string,
+  {tables, labels}: TemplateSource,
+  params: ManifestTemplateParams
+): string {
+  const objects = renderObjectTemplate(getBundledFile(tables.manifests, name).documents, params) as {
     metadata?: {labels?: object};
   }[];
   const withLabels = (object: (typeof objects)[number]) => ({
     ...object.metadata,
     labels: {...object.metadata?.labels, ...labels}
   });
-  return templateYaml(labels ? objects.map((object) => ({...object, metadata: withLabels(object)})) : objects);
+  return toClusterctlTemplateYaml(
+    labels ? objects.map((object) => ({...object, metadata: withLabels(object)})) : objects
+  );
 }
 
-const renderDescription = (comment: string, params: TemplateParams) =>
+const renderDescription = (comment: string, params: ManifestTemplateParams) =>
   String(renderObjectTemplate(comment, params)).replace(/\s+/g, " ").trim();
 
 /**
  * Renders a script from data/scripts, and uses its opening comment as the description. `planned` replaces the values of
  * variables that the script assigns.
  */
-export function scriptFile(
+export function renderScriptFile(
   name: string,
   {tables}: TemplateSource,
-  {path = name, places: params, planned = {}, values = []}: Filling & {planned?: Parameters<typeof withPlanned>[1]} = {}
+  {
+    path = name,
+    places: params,
+    planned = {},
+    values = []
+  }: RenderOptions & {planned?: Parameters<typeof setScriptVariables>[1]} = {}
 ): ConfigFile {
   const [, first = "", comment = "", rest = ""] =
-    /^(#!.*\n)?((?:# .*\n)+)#\n([\s\S]*)/.exec(fileIn(tables.scripts, name)) ?? [];
-  const text = withPlanned(first + (params ? renderTextTemplate(rest, params) : rest), planned);
-  return configFile({path, text, about: renderDescription(comment.replace(/^# /gm, ""), params ?? {}), values});
+    /^(#!.*\n)?((?:# .*\n)+)#\n([\s\S]*)/.exec(getBundledFile(tables.scripts, name)) ?? [];
+  const text = setScriptVariables(first + (params ? renderTextTemplate(rest, params) : rest), planned);
+  return createConfigFile({path, text, about: renderDescription(comment.replace(/^# /gm, ""), params ?? {}), values});
 }
 
 /** Renders the objects of the entry with this id in data/flags/objects.yaml. Throws if there is no such entry. */
-export function objectsOf({objects}: Pick<ConfigTables, "objects">, id: string, params: TemplateParams): object[] {
+export function renderNamedObjects(
+  {objects}: Pick<ConfigTables, "objects">,
+  id: string,
+  params: ManifestTemplateParams
+): object[] {
   const row = objects.find((candidate) => candidate.id === id);
   if (!row) throw new Error(`flags/objects.yaml: no row ${id}`);
   return renderObjectTemplate(row.objects, params) as object[];
 }
 
 /** Renders the `planned/<id>` entry of data/flags/objects.yaml as settings that have no default. */
-export const plannedValues = ({tables}: TemplateSource, id: string, params: TemplateParams): ConfigValue[] =>
-  (objectsOf(tables, `planned/${id}`, params) as ConfigValue[]).map(plannedValue);
+export const renderSettingsWithoutDefaults = (
+  {tables}: TemplateSource,
+  id: string,
+  params: ManifestTemplateParams
+): ConfigSetting[] =>
+  (renderNamedObjects(tables, `planned/${id}`, params) as ConfigSetting[]).map(createSettingWithoutDefault);
 
 /**
  * Renders a component's settings from data/flags/settings.yaml, and compares each with the target version's default.
  */
-export function settingsOf(
+export function renderComponentSettings(
   component: ConfigComponent,
   context: ConfigContext,
-  params: TemplateParams = {}
-): ConfigValue[] {
+  params: ManifestTemplateParams = {}
+): ConfigSetting[] {
   const rows = context.tables.settings.filter((row) => row.component === component);
   return rows
     .filter(({when}) => !when || getParameter(when, params))
     .map(({id, when, rule, of: owner, value, why, ...row}) => {
-      const ruleRow = rule ? configRuleRow(context, rule) : undefined;
+      const ruleRow = rule ? getConfigRuleRow(context, rule) : undefined;
       const rowParams = {...params, rule: ruleRow?.value, reason: ruleRow?.why};
-      return setting(context, {
+      return createFlagSetting(context, {
         ...row,
         ...(owner ? {of: owner} : {}),
-        value: renderObjectTemplate(value, rowParams) as ConfigValue["value"],
+        value: renderObjectTemplate(value, rowParams) as ConfigSetting["value"],
         why: String(renderObjectTemplate(why, rowParams))
       });
     });
@@ -240,7 +270,7 @@ const EACH = /^\(\(each (\w+)\)\)$/;
 const CONDITIONAL_TEXT = /\(\(if (!?\w+): (.*?)\)\)/gs;
 
 /** Renders a parsed YAML value by applying its `((…))` directives. The top of this module describes the syntax. */
-export function renderObjectTemplate(template: unknown, params: TemplateParams): unknown {
+export function renderObjectTemplate(template: unknown, params: ManifestTemplateParams): unknown {
   if (typeof template === "string") return renderString(template, params);
   if (Array.isArray(template))
     return template.flatMap(
@@ -259,11 +289,11 @@ export function renderObjectTemplate(template: unknown, params: TemplateParams):
   return isOmitted ? undefined : Object.fromEntries(fields.filter(([, value]) => value !== undefined));
 }
 
-function expandEach(item: unknown, params: TemplateParams): unknown[] | undefined {
+function expandEach(item: unknown, params: ManifestTemplateParams): unknown[] | undefined {
   const [[key = "", body] = []] = typeof item === "object" ? Object.entries(item ?? {}) : [];
   const [, name] = EACH.exec(key) ?? [];
   if (!name) return undefined;
-  return (getParameter(name, params) as TemplateParams[]).map((element) =>
+  return (getParameter(name, params) as ManifestTemplateParams[]).map((element) =>
     renderObjectTemplate(body, {...params, ...element})
   );
 }
@@ -272,14 +302,14 @@ const toListItems = (item: unknown, value: unknown) =>
   value === undefined ? [] : typeof item === "string" && LONE_PARAMETER.test(item) ? value : [value];
 
 /** Evaluates an `if`, `since` or `before` condition. An empty version counts as the newest. */
-function evaluateCondition(keyword: string, condition: string, params: TemplateParams): boolean {
+function evaluateCondition(keyword: string, condition: string, params: ManifestTemplateParams): boolean {
   if (keyword === "if") return Boolean(getParameter(condition, params));
   const version = String(getParameter("version", params));
-  return (version === "" || hasReached(version, condition)) === (keyword === "since");
+  return (version === "" || isVersionAtLeast(version, condition)) === (keyword === "since");
 }
 
 /** Renders a script or Markdown template line by line. The top of this module describes the syntax. */
-export function renderTextTemplate(template: string, params: TemplateParams): string {
+export function renderTextTemplate(template: string, params: ManifestTemplateParams): string {
   const isIncluded = (text: string) => {
     const [, name] = LINE_CONDITION.exec(text) ?? [];
     return name === undefined || Boolean(getParameter(name, params));
@@ -296,7 +326,7 @@ export function renderTextTemplate(template: string, params: TemplateParams): st
 
 const LINE_CONDITION = /^\(\(if (!?\w+)\)\) /;
 
-function renderString(text: string, params: TemplateParams): unknown {
+function renderString(text: string, params: ManifestTemplateParams): unknown {
   const [match, name = "", asText] = [...text.matchAll(PARAMETER)][0] ?? [];
   if (match === text && !asText) return getParameter(name, params);
   return text
@@ -306,12 +336,12 @@ function renderString(text: string, params: TemplateParams): unknown {
     );
 }
 
-function getParameter(name: string, params: TemplateParams): unknown {
+function getParameter(name: string, params: ManifestTemplateParams): unknown {
   if (name.startsWith("!")) return !getParameter(name.slice(1), params);
   if (!Object.hasOwn(params, name)) throw new Error(`no value for ((${name}))`);
   return params[name];
 }
 
 /** Returns the name in each `${NAME}` reference in a text, including repeats. */
-export const namesIn = (text: string): string[] =>
+export const findVariableReferences = (text: string): string[] =>
   [...text.matchAll(/\$\{([A-Z][A-Z0-9_]+)\}/g)].map(([, name = ""]) => name);

@@ -11,7 +11,9 @@ const EXECUTABLE_ATTRIBUTES = toZipAttributes(0o100755);
 const REGULAR_ATTRIBUTES = toZipAttributes(0o100644);
 
 /** Returns a ZIP archive of the files, with scripts marked as executable. Pages import this module lazily. */
-export function zipFiles(files: readonly Pick<ConfigFile, "path" | "text" | "language">[]): Uint8Array<ArrayBuffer> {
+export function zipConfigFiles(
+  files: readonly Pick<ConfigFile, "path" | "text" | "language">[]
+): Uint8Array<ArrayBuffer> {
   const entries = files.map(({path, text, language}) => {
     const attrs = language === "shell" ? EXECUTABLE_ATTRIBUTES : REGULAR_ATTRIBUTES;
     return [path, [strToU8(text), {mtime: FIXED_DATE, os: UNIX, attrs}]] as const;

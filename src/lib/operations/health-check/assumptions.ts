@@ -1,10 +1,10 @@
 // Reports which inputs of a running cluster's plan were assumed, so that nobody mistakes them for measurements.
 
-import {factsOf} from "../../catalog/vocabulary.js";
+import {getProviderFacts} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Scenario, ScenarioInput} from "../../scenario/fields.js";
-import {CORE, type OwnCluster} from "./cluster.js";
-import type {VerifyTexts} from "./tables.js";
+import {CLUSTER_API_GROUP, type ClusterSnapshot} from "./cluster.js";
+import type {HealthCheckMessages} from "./tables.js";
 
 /**
  * Returns one sentence for each scenario input that was assumed because the measurements did not provide it.
@@ -12,18 +12,18 @@ import type {VerifyTexts} from "./tables.js";
  * @param known the inputs that were measured or that the user set
  * @param scenario the complete scenario that is planned
  */
-export function describeAssumptions(
+export function describeAssumedInputs(
   known: ScenarioInput,
   scenario: Scenario,
-  texts: VerifyTexts,
-  snapshot?: OwnCluster
+  texts: HealthCheckMessages,
+  snapshot?: ClusterSnapshot
 ): string[] {
   const pools = snapshot?.pools.count ?? 0;
-  const deployments = snapshot?.objects.get(`machinedeployments.${CORE}`) ?? 0;
+  const deployments = snapshot?.objects.get(`machinedeployments.${CLUSTER_API_GROUP}`) ?? 0;
   const sentences: string[] = [];
 
   if (!known.provider)
-    sentences.push(formatMessage(texts, "assumed/provider", {provider: factsOf(scenario.provider).name}));
+    sentences.push(formatMessage(texts, "assumed/provider", {provider: getProviderFacts(scenario.provider).name}));
   if (known.clusters && !known.machines && !known.classes?.length)
     sentences.push(formatMessage(texts, "assumed/machines", {machines: scenario.machines, pools}));
   if (pools && deployments) {

@@ -1,22 +1,22 @@
 // Parses the snapshot that headroom-cluster.sh collects from a management cluster, and derives scenario inputs from it.
 
 import {greatest, least, sum} from "d3-array";
-import type {Query} from "../../catalog/operations-schemas.js";
+import type {HealthCheckQuery} from "../../catalog/operations-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {minorOf} from "../../catalog/versions.js";
-import {factsOf, measurableFigures, type PlatformId} from "../../catalog/vocabulary.js";
-import {ruleRow} from "../../model/catalog-lookup.js";
-import {largestClusterDemand, plan} from "../../plan/plan.js";
+import {toMinorVersion} from "../../catalog/versions.js";
+import {getProviderFacts, measurableFigures, type PlatformId} from "../../catalog/vocabulary.js";
+import {getRuleRow} from "../../model/catalog-lookup.js";
+import {findLargestClusterDemand, plan} from "../../plan/plan.js";
 import {capiVersions, fields, type Scenario, type ScenarioInput} from "../../scenario/fields.js";
-import {scenarioProblem} from "../../scenario/scenario.js";
-import type {OwnNodes} from "../../sizing/nodes/existing-nodes.js";
-import {findProviderTypes, type MachinePools, withMachinePools} from "./detect-fleet.js";
-import {measuredValues} from "./limits.js";
-import {type Answers, answersFrom} from "./prometheus.js";
-import {asInputs} from "./verdict.js";
+import {findScenarioProblem} from "../../scenario/scenario.js";
+import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
+import {findProviderResourceTypes, type MachinePoolCounts, addMachinePoolInputs} from "./detect-fleet.js";
+import {resolveMeasuredValues} from "./limits.js";
+import {type PrometheusResultsByQuery, toPrometheusResults} from "./prometheus.js";
+import {applyMeasuredInputs} from "./verdict.js";
 
 /** A Cluster API controller Deployment that is running in a management cluster. */
-export interface OwnManager {
+export interface SnapshotController {
   /** The Cluster API provider label, such as cluster-api, control-plane-kubeadm or infrastructure-aws. */
   provider: string;
   version: string;
@@ -26,30 +26,30 @@ export interface OwnManager {
 }
 
 /** The counts, sizes and versions that headroom-cluster.sh collected from a management cluster at one time. */
-export interface OwnCluster {
+export interface ClusterSnapshot {
   /** The time of collection in ISO format, or "" if the file does not record it. */
   taken: string;
   /** An identifier that distinguishes this management cluster from others, or `undefined` if it was not recorded. */
   fingerprint: string | undefined;
   /** The object counts by resource type, such as "machines.cluster.x-k8s.io". */
   objects: ReadonlyMap<string, number>;
-  pools: MachinePools;
+  pools: MachinePoolCounts;
   controlPlaneMachines: number | undefined;
   databaseBytes: number | undefined;
   kubernetes: string | undefined;
-  nodes: OwnNodes[];
-  managers: OwnManager[];
+  nodes: ExistingNodeGroup[];
+  managers: SnapshotController[];
   /** The flags of the etcd member with the smallest quota, or `undefined` if etcd is not visible, as on EKS. */
   etcd: ReadonlyMap<string, string> | undefined;
   platform: PlatformId | undefined;
   /** The display names of data that the script could not read, and of types that the API server could not count. */
   unread: string[];
   /** The snapshot's values in the form of Prometheus query results, so that both are checked in the same way. */
-  answers: Answers;
+  answers: PrometheusResultsByQuery;
 }
 
 const RERUN_HINT = "Run headroom-cluster.sh again";
-export const GIB = 2 ** 30;
+export const BYTES_PER_GIBIBYTE = 2 ** 30;
 const MAX_TIMESTAMP_SECONDS = Date.UTC(2200, 0) / 1000;
 
 /** Maps each line keyword to the values that must follow it, where # is a number and w is a word. */
@@ -79,7 +79,7 @@ const LINE_FORMATS = new Map(
  *
  * @throws Error with a one-line description of the problem and how to fix it
  */
-export function readCluster(text: string): OwnCluster {
+export function parseClusterSnapshot(text: string): ClusterSnapshot {
   const lines = text
     .replace(/^\ufeff/, "")
     .trim()
@@ -106,14 +106,14 @@ export function readCluster(text: string): OwnCluster {
         : "the snapshot has no object counts. Run headroom-cluster.sh as a user who can read API server metrics or Cluster API objects"
     );
 
-  const etcd = least(getRows("etcd").map(parseFlags), (flags) => quotaOf({etcd: flags}));
+  const etcd = least(getRows("etcd").map(parseFlags), (flags) => getEtcdQuotaBytes({etcd: flags}));
   const seconds = Number(getRows("taken")[0]?.[0] ?? getRows("api-server")[0]?.[1]);
   const unknown = getRows("objects").flatMap(([type = "", count]) => (Number(count) < 0 ? type : []));
   return {
     taken: seconds > 0 && seconds < MAX_TIMESTAMP_SECONDS ? new Date(1000 * seconds).toISOString() : "",
     fingerprint: getRows("fingerprint")[0]?.[0],
     objects,
-    pools: {count: objects.get(`machinepools.${CORE}`) ?? 0, replicas: sumReplicas(getRows("pools"))},
+    pools: {count: objects.get(`machinepools.${CLUSTER_API_GROUP}`) ?? 0, replicas: sumReplicas(getRows("pools"))},
     controlPlaneMachines: sumReplicas(getRows("control-planes")),
     databaseBytes: getRows("database").map(([bytes]) => Number(bytes))[0],
     kubernetes: getRows("kubernetes")[0]?.[0],
@@ -127,7 +127,7 @@ export function readCluster(text: string): OwnCluster {
     etcd,
     platform: detectPlatform(getRows("group").flat()),
     unread: [...new Set([...getRows("unread").flat(), ...unknown])].map(describeUnread),
-    answers: toQueryResults(objects, getRows, quotaOf({etcd}))
+    answers: toQueryResults(objects, getRows, getEtcdQuotaBytes({etcd}))
   };
 }
 
@@ -174,12 +174,12 @@ function parseQuantity(text = ""): number {
   return Number(number) * (unit.endsWith("i") ? 1024 : 1000) ** (powers.indexOf(unit.charAt(0)) - powers.indexOf(""));
 }
 
-function parseNodes([count, role, cpu, memory, storage]: readonly string[]): OwnNodes {
+function parseNodes([count, role, cpu, memory, storage]: readonly string[]): ExistingNodeGroup {
   return {
     nodes: Number(count),
     role: role === "control-plane" ? role : "worker",
     vcpu: parseQuantity(cpu),
-    memoryGiB: parseQuantity(memory) / GIB,
+    memoryGiB: parseQuantity(memory) / BYTES_PER_GIBIBYTE,
     storageGB: parseQuantity(storage) / 1e9
   };
 }
@@ -203,7 +203,7 @@ function detectPlatform(groups: readonly string[]): PlatformId | undefined {
   return found ? platforms[found] : groups.includes("read") ? "cluster-api" : undefined;
 }
 
-export const CORE = "cluster.x-k8s.io";
+export const CLUSTER_API_GROUP = "cluster.x-k8s.io";
 /** Returns whether a type is a custom resource: its group contains a dot and is not a built-in *.k8s.io group. */
 const isCustom = (type: string) => type.startsWith("unnamed ") || (/[.].*[.]/.test(type) && !/[.]k8s[.]io$/.test(type));
 
@@ -218,8 +218,12 @@ function parseObjectCounts(rows: readonly (readonly string[])[]): ReadonlyMap<st
 type RowGetter = (name: string) => readonly (readonly string[])[];
 
 /** Converts a snapshot's values to results of the equivalent Prometheus queries. */
-function toQueryResults(objects: ReadonlyMap<string, number>, getRows: RowGetter, quota: number | undefined): Answers {
-  const capiObjects = sum(objects, ([type, count]) => (type.endsWith(CORE) ? count : 0));
+function toQueryResults(
+  objects: ReadonlyMap<string, number>,
+  getRows: RowGetter,
+  quota: number | undefined
+): PrometheusResultsByQuery {
+  const capiObjects = sum(objects, ([type, count]) => (type.endsWith(CLUSTER_API_GROUP) ? count : 0));
   const custom = [...objects].filter(([type]) => isCustom(type));
   const largest = greatest(custom, ([, count]) => count);
   const controllers = getRows("manager").map(([label = ""]) => label);
@@ -228,17 +232,17 @@ function toQueryResults(objects: ReadonlyMap<string, number>, getRows: RowGetter
   const database = getRows("database").map(([bytes]) => Number(bytes))[0];
   const rates = first && later && computeRates(first, later);
 
-  return answersFrom({
-    clusters: objects.get(`clusters.${CORE}`),
-    machines: objects.get(`machines.${CORE}`),
-    "machine-deployments": objects.get(`machinedeployments.${CORE}`),
+  return toPrometheusResults({
+    clusters: objects.get(`clusters.${CLUSTER_API_GROUP}`),
+    machines: objects.get(`machines.${CLUSTER_API_GROUP}`),
+    "machine-deployments": objects.get(`machinedeployments.${CLUSTER_API_GROUP}`),
     "control-plane-machines": sumReplicas(getRows("control-planes")) ?? 0,
     "capi-resources": capiObjects,
     objects: objects.has("secrets") ? capiObjects + (objects.get("secrets") ?? 0) : undefined,
     "custom-resources": sum(custom, ([, count]) => count),
     "largest-type": largest && [largest],
     namespaces: objects.get("namespaces"),
-    provider: findProviderTypes(objects, controllers),
+    provider: findProviderResourceTypes(objects, controllers),
     "etcd-size": database,
     "etcd-quota": quota,
     "etcd-quota-share": quota && database ? database / quota : undefined,
@@ -270,31 +274,39 @@ function computeRates(first: readonly number[], later: readonly number[]) {
 }
 
 /** Returns the scenario inputs, such as the provider and cluster count, that Prometheus query results show. */
-export function fleetOf(answers: readonly Answers[], queries: readonly Query[], catalog: Catalog): ScenarioInput {
-  return asInputs(measuredValues(queries, answers), plan({}, catalog), {});
+export function inferFleetFromMetrics(
+  answers: readonly PrometheusResultsByQuery[],
+  queries: readonly HealthCheckQuery[],
+  catalog: Catalog
+): ScenarioInput {
+  return applyMeasuredInputs(resolveMeasuredValues(queries, answers), plan({}, catalog), {});
 }
 
 /** Adds the MachinePools of a snapshot, if there is one, to a measured fleet. */
-export function withSnapshotPools(fleet: ScenarioInput, snapshot: OwnCluster | undefined): ScenarioInput {
-  return snapshot ? withMachinePools(fleet, snapshot) : fleet;
+export function addSnapshotMachinePools(fleet: ScenarioInput, snapshot: ClusterSnapshot | undefined): ScenarioInput {
+  return snapshot ? addMachinePoolInputs(fleet, snapshot) : fleet;
 }
 
 /**
  * Returns the scenario that describes a snapshot: its fleet, nodes, versions and platform, and the ratio of each
  * measured resource usage to the model's estimate.
  */
-export function scenarioOf(snapshot: OwnCluster, queries: readonly Query[], catalog: Catalog): ScenarioInput {
-  const values = measuredValues(queries, [snapshot.answers]);
-  const input = withMachinePools(fleetOf([snapshot.answers], queries, catalog), snapshot);
-  const quota = quotaOf(snapshot);
+export function inferScenarioFromSnapshot(
+  snapshot: ClusterSnapshot,
+  queries: readonly HealthCheckQuery[],
+  catalog: Catalog
+): ScenarioInput {
+  const values = resolveMeasuredValues(queries, [snapshot.answers]);
+  const input = addMachinePoolInputs(inferFleetFromMetrics([snapshot.answers], queries, catalog), snapshot);
+  const quota = getEtcdQuotaBytes(snapshot);
   const ownNodes = {
-    ...nodeFigures(snapshot.nodes, catalog),
-    ...(quota && {etcdQuotaGiB: Number((quota / GIB).toFixed(2))}),
+    ...summarizeExistingNodes(snapshot.nodes, catalog),
+    ...(quota && {etcdQuotaGiB: Number((quota / BYTES_PER_GIBIBYTE).toFixed(2))}),
     ...(input.clusters && {workloadClusters: Math.min(input.clusters, fields.ownNodes.max)})
   };
   const found = {...input, ...detectSoftware(snapshot, input), ...(Object.keys(ownNodes).length && {ownNodes})};
 
-  const modeled = largestClusterDemand(plan(found, catalog));
+  const modeled = findLargestClusterDemand(plan(found, catalog));
   const measured = measurableFigures.flatMap((key): [string, number][] => {
     const value = values.find(({query}) => query.figure === key)?.value;
     return value && modeled ? [[key, Number((value / modeled[key].likely).toPrecision(5))]] : [];
@@ -303,19 +315,22 @@ export function scenarioOf(snapshot: OwnCluster, queries: readonly Query[], cata
 }
 
 /** Returns the etcd quota in bytes, which defaults to 2 GiB, or `undefined` if the snapshot has no etcd flags. */
-export const quotaOf = ({etcd}: {readonly etcd: ReadonlyMap<string, string> | undefined}): number | undefined =>
-  etcd && (Number(etcd.get("--quota-backend-bytes")) || 2 * GIB);
+export const getEtcdQuotaBytes = ({
+  etcd
+}: {
+  readonly etcd: ReadonlyMap<string, string> | undefined;
+}): number | undefined => etcd && (Number(etcd.get("--quota-backend-bytes")) || 2 * BYTES_PER_GIBIBYTE);
 
 /**
  * Returns the count and average size of the control plane and worker nodes, with memory rounded up to its nominal size.
  */
-export function nodeFigures(nodes: readonly OwnNodes[], catalog: Catalog): Scenario["ownNodes"] {
-  const reservedShare = ruleRow(catalog, "memory-kept").value / 100;
+export function summarizeExistingNodes(nodes: readonly ExistingNodeGroup[], catalog: Catalog): Scenario["ownNodes"] {
+  const reservedShare = getRuleRow(catalog, "memory-kept").value / 100;
   const names = {"control-plane": "controlPlane", worker: "worker"} as const;
   const figures = Object.entries(names).flatMap(([role, name]): [string, number][] => {
     const roleNodes = nodes.filter((size) => size.role === role);
     const count = sum(roleNodes, (size) => size.nodes);
-    const average = (read: (size: OwnNodes) => number) =>
+    const average = (read: (size: ExistingNodeGroup) => number) =>
       Math.round(sum(roleNodes, (size) => size.nodes * read(size)) / count);
     if (!count) return [];
     return [
@@ -339,14 +354,14 @@ function roundToNominalMemory(reported: number, reservedShare: number): number {
   return Math.ceil(reported / step) * step || 0;
 }
 
-function detectSoftware({managers, platform}: OwnCluster, input: ScenarioInput): ScenarioInput {
+function detectSoftware({managers, platform}: ClusterSnapshot, input: ScenarioInput): ScenarioInput {
   const isRunning = (label: RegExp) => (minor: string) =>
-    managers.some(({provider, version}) => label.test(provider) && minorOf(version) === minor);
+    managers.some(({provider, version}) => label.test(provider) && toMinorVersion(version) === minor);
   const capiVersion = capiVersions.find(isRunning(/^cluster-api$/));
-  const providerVersion = factsOf(input.provider ?? fields.provider.default).versions.find(
+  const providerVersion = getProviderFacts(input.provider ?? fields.provider.default).versions.find(
     isRunning(/^infrastructure-/)
   );
   const found = {...(platform && {platform}), ...(capiVersion && {capiVersion})};
   const withProviderVersion = {...found, ...(providerVersion && {providerVersion})};
-  return scenarioProblem({...input, ...withProviderVersion}) ? found : withProviderVersion;
+  return findScenarioProblem({...input, ...withProviderVersion}) ? found : withProviderVersion;
 }

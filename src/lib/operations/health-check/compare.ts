@@ -1,17 +1,23 @@
 // Compares measurements of a management cluster with the plan's estimates, limits and targets.
 
 import type {Catalog} from "../../catalog/tables.js";
-import {certain, type Estimate} from "../../engine/estimates.js";
-import {largestClusterDemand, type Plan} from "../../plan/plan.js";
-import type {Limit} from "../../sizing/base/limits.js";
-import type {Demand} from "../../sizing/demand/demand.js";
-import {type CheckedValue, type MeasuredValue, measuredBounds, measuredLimits, measuredValues} from "./limits.js";
-import {answersOfList, type ObjectList, storedByKind} from "./objects.js";
-import type {Answers} from "./prometheus.js";
-import type {VerifyTables} from "./tables.js";
+import {fixedEstimate, type Estimate} from "../../engine/estimates.js";
+import {findLargestClusterDemand, type Plan} from "../../plan/plan.js";
+import type {PlanLimit} from "../../sizing/base/limits.js";
+import type {ManagementClusterDemand} from "../../sizing/demand/demand.js";
+import {
+  type TargetCheck,
+  type MeasuredValue,
+  checkMeasuredThresholds,
+  evaluateMeasuredLimits,
+  resolveMeasuredValues
+} from "./limits.js";
+import {objectCountsToQueryResults, type ObjectListSummary, estimateStorageByKind} from "./objects.js";
+import type {PrometheusResultsByQuery} from "./prometheus.js";
+import type {HealthCheckData} from "./tables.js";
 
 /** The data tables, and the choice of management cluster, for comparing measurements with a plan. */
-export interface Against extends Pick<VerifyTables, "queries" | "sentences"> {
+export interface ComparisonContext extends Pick<HealthCheckData, "queries" | "sentences"> {
   readonly catalog: Catalog;
   /**
    * The id of the planned management cluster that was measured. It defaults to the largest, which the targets are for.
@@ -20,23 +26,23 @@ export interface Against extends Pick<VerifyTables, "queries" | "sentences"> {
 }
 
 /** The result of comparing a management cluster's measurements with its plan. */
-export interface MeasuredAgainst {
+export interface PlanComparison {
   managementCluster: string;
   values: MeasuredValue[];
-  demand: ComparedFigure[];
-  reconcilers: ComparedFigure[];
+  demand: MetricComparison[];
+  reconcilers: MetricComparison[];
   /** The plan's limits, evaluated with the measured demand. */
-  limits: Limit[];
+  limits: PlanLimit[];
   /** The results for the plan's targets and the alert thresholds. */
-  targets: CheckedValue[];
+  targets: TargetCheck[];
   /** The results for the thresholds at which a rollout should pause. */
-  checks: CheckedValue[];
+  checks: TargetCheck[];
   /** The kinds in the object list, ordered by total size with the largest first. */
-  kinds: ComparedKind[];
+  kinds: ObjectKindComparison[];
 }
 
 /** A measured metric next to the model's estimated range for it. */
-export interface ComparedFigure {
+export interface MetricComparison {
   id: string;
   label: string;
   unit: string;
@@ -52,7 +58,7 @@ export interface ComparedFigure {
 }
 
 /** The measured count and mean size of one Kubernetes kind, next to the plan's estimate. */
-export interface ComparedKind {
+export interface ObjectKindComparison {
   kind: string;
   count: number;
   meanKB: number;
@@ -66,32 +72,34 @@ export interface ComparedKind {
  *
  * @throws Error if the plan has no management cluster with the requested id
  */
-export function measuredAgainst(
+export function compareMeasurementsWithPlan(
   plan: Plan,
-  answers: readonly Answers[],
-  context: Against,
-  list?: ObjectList
-): MeasuredAgainst {
+  answers: readonly PrometheusResultsByQuery[],
+  context: ComparisonContext,
+  list?: ObjectListSummary
+): PlanComparison {
   const {catalog, queries, managementCluster: requestedId} = context;
   const ids = plan.demand.managementClusters.map(({id}) => id);
   const demand =
-    requestedId === undefined ? largestClusterDemand(plan) : plan.demand.managementClusters[ids.indexOf(requestedId)];
+    requestedId === undefined
+      ? findLargestClusterDemand(plan)
+      : plan.demand.managementClusters[ids.indexOf(requestedId)];
   const known = `${ids.slice(0, 5).join(", ")}${ids.length > 5 ? " and others" : ""}`;
   if (!demand)
     throw new Error(`management cluster ${JSON.stringify(requestedId)} is not in the plan. The plan has ${known}`);
 
-  const counted = list && answersOfList(list);
+  const counted = list && objectCountsToQueryResults(list);
   const uncounted = answers.map((results) => new Map([...results].filter(([id]) => !counted?.has(id))));
-  const values = measuredValues(queries, counted ? [...uncounted, counted] : answers);
-  const stored = list ? storedByKind(demand, plan.scenario.provider, catalog) : [];
+  const values = resolveMeasuredValues(queries, counted ? [...uncounted, counted] : answers);
+  const stored = list ? estimateStorageByKind(demand, plan.scenario.provider, catalog) : [];
 
   return {
     managementCluster: demand.id,
     values,
     demand: compareDemand(values, demand),
     reconcilers: compareReconcilers(values, demand),
-    limits: measuredLimits(plan, demand, values, catalog, context),
-    ...measuredBounds(values, plan, catalog, context),
+    limits: evaluateMeasuredLimits(plan, demand, values, catalog, context),
+    ...checkMeasuredThresholds(values, plan, catalog, context),
     kinds: (list?.kinds ?? []).map(({kind, count, bytes}) => {
       const estimate = stored.find(({type}) => type === kind);
       const planned = estimate ? {count: estimate.count, meanKB: (1e3 * estimate.megabytes) / estimate.count} : null;
@@ -105,16 +113,16 @@ function compareMetric(
   {value: measured, problem}: Pick<MeasuredValue, "value" | "problem">,
   figure: number | Estimate,
   path: string
-): ComparedFigure {
+): MetricComparison {
   const isCertain = typeof figure === "number";
-  const modeled = isCertain ? certain(figure) : figure;
-  const paths = isCertain ? certain(path) : {low: `${path}.low`, likely: `${path}.likely`, high: `${path}.high`};
+  const modeled = isCertain ? fixedEstimate(figure) : figure;
+  const paths = isCertain ? fixedEstimate(path) : {low: `${path}.low`, likely: `${path}.likely`, high: `${path}.high`};
   const locate = (value: number) => (value < modeled.low ? "below" : value > modeled.high ? "above" : "inside");
   const position = measured === null ? null : locate(measured);
   return {id, label, unit, measured, modelled: modeled, paths, place: position, problem, why};
 }
 
-function compareDemand(values: readonly MeasuredValue[], demand: Demand): ComparedFigure[] {
+function compareDemand(values: readonly MeasuredValue[], demand: ManagementClusterDemand): MetricComparison[] {
   // The query counts Machine objects, which the workers of a pool need not have.
   const comparable = values.filter(({query}) => !(query.id === "machines" && demand.pools));
   return comparable.flatMap(({query, ...found}) =>
@@ -128,7 +136,7 @@ function compareDemand(values: readonly MeasuredValue[], demand: Demand): Compar
  * Compares the reconcile rate of each modeled reconciler. Cluster API reports the topology reconciler as
  * topology/cluster.
  */
-function compareReconcilers(values: readonly MeasuredValue[], demand: Demand): ComparedFigure[] {
+function compareReconcilers(values: readonly MeasuredValue[], demand: ManagementClusterDemand): MetricComparison[] {
   const rates = values.find(({query}) => query.id === "reconciles")?.each ?? [];
   return demand.reconcilers.flatMap(({id, flag, perSecond}) => {
     const found = rates.find(({name}) => name === (id === "clustertopology" ? "topology/cluster" : id));

@@ -7,15 +7,15 @@ import {fields, type Scenario, type ScenarioInput} from "../../scenario/fields.j
 type ObjectCounts = ReadonlyMap<string, number>;
 
 /** The number of MachinePools in a management cluster, and their total replicas. */
-export interface MachinePools {
+export interface MachinePoolCounts {
   readonly count: number;
   /** The total replicas of all MachinePools, or `undefined` if the snapshot does not record it. */
   readonly replicas: number | undefined;
 }
 
-export interface FleetCounts {
+export interface SnapshotFleetCounts {
   readonly objects: ObjectCounts;
-  readonly pools: MachinePools;
+  readonly pools: MachinePoolCounts;
   /** The replicas of all KubeadmControlPlanes, or `undefined` if the snapshot lists none. */
   readonly controlPlaneMachines: number | undefined;
 }
@@ -29,7 +29,7 @@ const INFRASTRUCTURE_GROUP = `infrastructure.${CORE_GROUP}`;
  *
  * @param controllers the Cluster API labels of the installed controllers, such as "infrastructure-aws"
  */
-export function findProviderTypes(objects: ObjectCounts, controllers: readonly string[]): [string, number][] {
+export function findProviderResourceTypes(objects: ObjectCounts, controllers: readonly string[]): [string, number][] {
   const machines = infrastructureTypes(objects, "machines");
   if (machines.some(([, count]) => count > 0)) return machines;
 
@@ -50,7 +50,7 @@ export function findProviderTypes(objects: ObjectCounts, controllers: readonly s
  * Adds MachinePool inputs to a detected fleet. A plan has only one kind of worker group, so the more common kind is
  * used. `machines` is omitted if some workers were not counted, because pools need not have a Machine for each worker.
  */
-export function withMachinePools(fleet: ScenarioInput, counts: FleetCounts): ScenarioInput {
+export function addMachinePoolInputs(fleet: ScenarioInput, counts: SnapshotFleetCounts): ScenarioInput {
   const {objects, pools} = counts;
   const {clusters} = fleet;
   if (!clusters || !pools.count) return fleet;
@@ -81,7 +81,7 @@ function poolKind(objects: ObjectCounts, hasMachines: boolean): Scenario["worker
  * Returns whether pool workers have Machine objects. Azure and Oracle have a resource type for them; on AWS, the only
  * sign is more Machines than the control planes account for.
  */
-function poolsHaveMachines(counts: FleetCounts, clusters: number, deployments: number): boolean {
+function poolsHaveMachines(counts: SnapshotFleetCounts, clusters: number, deployments: number): boolean {
   const {objects, controlPlaneMachines} = counts;
   if (sum(infrastructureTypes(objects, "machinepoolmachines"), ([, count]) => count) > 0) return true;
   if (deployments > 0) return false;

@@ -3,15 +3,15 @@
 
 import {greatest, groups, least} from "d3-array";
 import type {FioOption} from "../../catalog/operations-schemas.js";
-import {metricLabels} from "../../catalog/vocabulary.js";
+import {targetMetricLabels} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
-import {targetPath, targetValue} from "../../sizing/demand/targets.js";
+import {buildTargetExplanationPath, findNumericTarget} from "../../sizing/demand/targets.js";
 import {formatList} from "../../text/format.js";
 import {isObject, withErrorPrefix} from "../../text/parse.js";
-import {type CheckedValue, checkValue} from "./limits.js";
-import {type JsonDocument, numberOf, readDocuments} from "./result-file.js";
-import type {VerifyTexts} from "./tables.js";
+import {type TargetCheck, checkAgainstTarget} from "./limits.js";
+import {type JsonDocument, coerceJsonNumber, parseJsonDocuments} from "./result-file.js";
+import type {HealthCheckMessages} from "./tables.js";
 
 const JOB_NAMES = ["etcd-wal", "concurrent"] as const;
 
@@ -20,7 +20,7 @@ const JOB_NAMES = ["etcd-wal", "concurrent"] as const;
  *
  * @param values overrides for option values by option id, such as the test directory
  */
-export function fioCommand(
+export function buildFioCommand(
   options: readonly FioOption[],
   values: Readonly<Record<string, string>> = {}
 ): {command: string} {
@@ -90,8 +90,8 @@ const JSON_HINT = "Run fio with --output-format=json";
  * @param file the file name to label results with, if several files are read
  * @throws Error with a one-line description of the problem, or of the options that the job needs
  */
-export function readFio(text: string, file = ""): FioResult[] {
-  const documents = readDocuments(text, {instead: JSON_HINT, key: "jobs"});
+export function parseFioResults(text: string, file = ""): FioResult[] {
+  const documents = parseJsonDocuments(text, {hint: JSON_HINT, key: "jobs"});
   const results = documents
     .flatMap(splitByNode)
     .filter(({jobs}, index, all) => !isContinued(jobs, all[index + 1]?.jobs));
@@ -144,7 +144,7 @@ function isContinued(jobs: readonly unknown[], next: readonly unknown[] | undefi
 function readProgress(job: unknown) {
   const {jobname, write, "job options": options} = asSection(job);
   const {total_ios: writes, runtime: ms} = asSection(write);
-  return {options: JSON.stringify([jobname, options]), writes: numberOf(writes), ms: numberOf(ms)};
+  return {options: JSON.stringify([jobname, options]), writes: coerceJsonNumber(writes), ms: coerceJsonNumber(ms)};
 }
 
 function readNode({jobs, version, global}: NodeReport): Omit<FioResult, "name"> {
@@ -164,7 +164,7 @@ function readNode({jobs, version, global}: NodeReport): Omit<FioResult, "name"> 
 }
 
 /** Returns a job's p99 flush latency in milliseconds, or NaN if fio did not report it. */
-export function p99Of({percentiles}: Pick<WalJob, "percentiles">): number {
+export function getFlushP99Ms({percentiles}: Pick<WalJob, "percentiles">): number {
   return percentiles.find(({percent}) => percent === 99)?.ms ?? Number.NaN;
 }
 
@@ -209,7 +209,7 @@ function countWriters({numjobs, group_reporting: grouped}: JsonSection): number 
 }
 
 function findJobProblem(job: JsonSection): string | undefined {
-  const error = numberOf(job.error);
+  const error = coerceJsonNumber(job.error);
   if (error) return `failed with error ${job.error ?? "unknown"}`;
   if (countOperations(job.read))
     return "includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1";
@@ -218,12 +218,15 @@ function findJobProblem(job: JsonSection): string | undefined {
   return countOperations(job.write) ? undefined : "wrote no data";
 }
 
-const countOperations = (section: unknown) => numberOf(asSection(section).total_ios);
+const countOperations = (section: unknown) => coerceJsonNumber(asSection(section).total_ios);
 
 function readPercentiles({percentile}: JsonSection, name: string) {
   if (!isObject(percentile))
     throw new Error(`job ${name}: sync.lat_ns.percentile is missing. Run fio with percentiles enabled`);
-  const read = Object.entries(percentile).map(([percent, ns]) => ({percent: Number(percent), ms: numberOf(ns) / 1e6}));
+  const read = Object.entries(percentile).map(([percent, ns]) => ({
+    percent: Number(percent),
+    ms: coerceJsonNumber(ns) / 1e6
+  }));
   const invalid = read.find(({percent, ms}) => !(percent >= 0 && percent <= 100 && ms >= 0 && Number.isFinite(ms)));
   const got = JSON.stringify(percentile).slice(0, 60);
 
@@ -238,7 +241,7 @@ function asSection(section: unknown): JsonSection {
 }
 
 function readNumber(write: JsonSection, key: string, name: string): number {
-  const value = numberOf(write[key]);
+  const value = coerceJsonNumber(write[key]);
   if (Number.isFinite(value) && value >= 0) return value;
   throw new Error(
     `job ${name}: write.${key} must be a non-negative number, got ${JSON.stringify(write[key]) ?? "nothing"}`
@@ -254,9 +257,9 @@ const SYNC_VALUES: readonly unknown[] = ["1", "sync", "dsync"];
  */
 function readFlushes({sync, write}: JsonSection, options: JsonSection) {
   const latencies = asSection(asSection(sync).lat_ns);
-  const count = numberOf(latencies.N);
+  const count = coerceJsonNumber(latencies.N);
   if (count > 0) return {count, latencies, evidence: {flushes: count}};
-  if (numberOf(latencies.max) > 0 && !("N" in latencies)) return {latencies, evidence: {}};
+  if (coerceJsonNumber(latencies.max) > 0 && !("N" in latencies)) return {latencies, evidence: {}};
   if (!SYNC_VALUES.includes(options.sync)) return undefined;
   const writeLatencies = ["clat_ns", "lat_ns"]
     .map((key) => asSection(asSection(write)[key]))
@@ -265,8 +268,8 @@ function readFlushes({sync, write}: JsonSection, options: JsonSection) {
 }
 
 /** The result of checking fio benchmarks against the plan's etcd disk targets. */
-export interface CheckedFio {
-  rows: CheckedValue[];
+export interface FioCheckResult {
+  rows: TargetCheck[];
   /** Sentences that describe how the benchmark ran and any reasons to doubt it. */
   notes: string[];
 }
@@ -280,7 +283,11 @@ const MIN_DISK_FLUSH_MS = 0.005;
  * Checks fio results against the plan's etcd disk targets, using the worst node for each target. Only the p99 latency
  * can fail the check; the other percentiles are informational.
  */
-export function checkFio(results: readonly FioResult[], {targets}: Plan, texts: VerifyTexts): CheckedFio {
+export function checkFioAgainstTargets(
+  results: readonly FioResult[],
+  {targets}: Plan,
+  texts: HealthCheckMessages
+): FioCheckResult {
   const checkTarget = (
     metric: "fsync-p99" | "sequential-iops" | "iops",
     measured: number | null,
@@ -288,10 +295,10 @@ export function checkFio(results: readonly FioResult[], {targets}: Plan, texts: 
     overrides = {}
   ) => {
     const found = targets.find((candidate) => candidate.metric === metric);
-    const target = targetValue(targets, metric);
+    const target = findNumericTarget(targets, metric);
     if (!found || target === undefined) return [];
-    const row = {id: metric, label: metricLabels[metric], unit: "IOPS", atLeast: true, ...overrides};
-    return [checkValue({...row, measured, why, target, explain: targetPath(found)})];
+    const row = {id: metric, label: targetMetricLabels[metric], unit: "IOPS", atLeast: true, ...overrides};
+    return [checkAgainstTarget({...row, measured, why, target, explain: buildTargetExplanationPath(found)})];
   };
   const describeWorst = (count: number, name = "") =>
     count > 1 ? formatMessage(texts, "fio/worst", {count, name}) : "";
@@ -300,7 +307,7 @@ export function checkFio(results: readonly FioResult[], {targets}: Plan, texts: 
   const jobs = results.flatMap(({name, wal}) =>
     wal.map((job) => ({...job, name: isOneNode ? `job ${job.name}` : name}))
   );
-  const slowest = greatest(jobs, p99Of);
+  const slowest = greatest(jobs, getFlushP99Ms);
   const lowestIops = least(jobs, ({iops}) => iops);
   const flushes = [99, ...INFORMATIONAL_PERCENTILES].flatMap((percent) => {
     const {ms} = slowest?.percentiles.find((candidate) => candidate.percent === percent) ?? {};
@@ -331,7 +338,7 @@ export function checkFio(results: readonly FioResult[], {targets}: Plan, texts: 
 }
 
 /** Returns notes on the reliability of the results. A note that applies to only some nodes starts with their names. */
-function listNotes(results: readonly FioResult[], texts: VerifyTexts): string[] {
+function listNotes(results: readonly FioResult[], texts: HealthCheckMessages): string[] {
   const all = results.flatMap(({name, wal, leftOut}) => {
     const notes = [
       ...wal.flatMap((job) => listJobNotes(job, texts)),
@@ -344,7 +351,7 @@ function listNotes(results: readonly FioResult[], texts: VerifyTexts): string[] 
   );
 }
 
-function listJobNotes({name, evidence, percentiles, writers, writes}: WalJob, texts: VerifyTexts): string[] {
+function listJobNotes({name, evidence, percentiles, writers, writes}: WalJob, texts: HealthCheckMessages): string[] {
   const median = percentiles.find(({percent}) => percent === 50);
   return [
     formatMessage(texts, "fio/flushed", {name, ...evidence}),

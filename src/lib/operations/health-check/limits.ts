@@ -1,23 +1,33 @@
 // Reduces query results to measured values, and checks them against the plan's limits, targets and alert thresholds.
 
 import {greatest, least, sum} from "d3-array";
-import type {Query} from "../../catalog/operations-schemas.js";
+import type {HealthCheckQuery} from "../../catalog/operations-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import type {Manager} from "../../catalog/vocabulary.js";
-import {certain} from "../../engine/estimates.js";
+import type {ControllerManagerId} from "../../catalog/vocabulary.js";
+import {fixedEstimate} from "../../engine/estimates.js";
 import {evaluateAsNumbers, figure} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan, PlanValues} from "../../plan/plan.js";
 import {createSizingContext, type SizingContext} from "../../sizing/base/context.js";
-import {type Limit, type LimitUse, limitsOf, limitUseOf, withFixedNodes} from "../../sizing/base/limits.js";
-import {limitUsage, objectsAgainstRun, type SizedNodes} from "../../sizing/cluster/limit-usage.js";
-import type {Demand} from "../../sizing/demand/demand.js";
-import {percentOfGib} from "../../sizing/demand/demand.js";
-import {targetPath, targetValue} from "../../sizing/demand/targets.js";
-import {ownNodesOf, rowOf} from "../../sizing/nodes/existing-nodes.js";
+import {
+  type PlanLimit,
+  type LimitUsage,
+  summarizeFleetLimits,
+  createLimitUsage,
+  withFixedNodeSizes
+} from "../../sizing/base/limits.js";
+import {
+  computeLimitUsage,
+  compareObjectCountWithBenchmark,
+  type SizedNodeGroup
+} from "../../sizing/cluster/limit-usage.js";
+import type {ManagementClusterDemand} from "../../sizing/demand/demand.js";
+import {percentOfGiBInMBFormula} from "../../sizing/demand/demand.js";
+import {buildTargetExplanationPath, findNumericTarget} from "../../sizing/demand/targets.js";
+import {listExistingNodeGroups, existingNodeGroupToBillLine} from "../../sizing/nodes/existing-nodes.js";
 import {formatPercent} from "../../text/format.js";
-import type {Answer, Answers, Sample} from "./prometheus.js";
-import type {VerifyTexts} from "./tables.js";
+import type {PrometheusResult, PrometheusResultsByQuery, PrometheusSample} from "./prometheus.js";
+import type {HealthCheckMessages} from "./tables.js";
 
 /** These limits are compared directly with a query's count, instead of with a value that the model derives. */
 const DIRECT_COUNT_LIMITS: readonly string[] = ["objects-per-type", "custom-resources", "namespaces"];
@@ -29,22 +39,22 @@ const DIRECT_COUNT_LIMITS: readonly string[] = ["objects-per-type", "custom-reso
  * Limits with no measurement are omitted. If a limit combines two values, such as API server and etcd memory on one
  * node, an unmeasured value comes from the model.
  */
-export function measuredLimits(
+export function evaluateMeasuredLimits(
   plan: Plan,
-  demand: Demand,
+  demand: ManagementClusterDemand,
   values: readonly MeasuredValue[],
   catalog: Catalog,
-  texts: VerifyTexts
-): Limit[] {
+  texts: HealthCheckMessages
+): PlanLimit[] {
   const {layout, shards} = plan.management;
-  const existingNodes = ownNodesOf(plan.scenario).map(rowOf);
-  const rows = existingNodes.length ? existingNodes : plannedNodes(plan, demand.id);
+  const existingNodes = listExistingNodeGroups(plan.scenario).map(existingNodeGroupToBillLine);
+  const rows = existingNodes.length ? existingNodes : listPlannedNodes(plan, demand.id);
   const measuredDemand = withMeasured(demand, values);
   const known = new Set(values.flatMap(({query, value}) => (value !== null && query.limit ? [query.limit] : [])));
 
   return evaluateAsNumbers(() => {
-    const context = createSizingContext(withFixedNodes(plan.scenario), catalog);
-    const planned = limitUsage({demand: measuredDemand, rows, layout, shards, fleetTier: plan.tier.id, context});
+    const context = createSizingContext(withFixedNodeSizes(plan.scenario), catalog);
+    const planned = computeLimitUsage({demand: measuredDemand, rows, layout, shards, fleetTier: plan.tier.id, context});
     const uses = planned
       .filter(({row}) => known.has(row.id))
       .flatMap((use) =>
@@ -52,18 +62,22 @@ export function measuredLimits(
           ? evaluateQuotaUsage(use, resolveEtcdQuota(values, plan, texts), context)
           : measuredUse(use, values, context)
       );
-    return limitsOf([{id: demand.id, region: demand.region, uses}], context);
+    return summarizeFleetLimits([{id: demand.id, region: demand.region, uses}], context);
   });
 }
 
-function measuredUse(use: LimitUse, values: readonly MeasuredValue[], context: SizingContext) {
+function measuredUse(use: LimitUsage, values: readonly MeasuredValue[], context: SizingContext) {
   const {id} = use.row;
   if (!DIRECT_COUNT_LIMITS.includes(id)) return [use];
   const found = values.find(({query}) => query.limit === id);
   if (!found || found.value === null) return [];
   const {value, of: seriesName = ""} = found;
-  const benchmarkUsage = id === "objects-per-type" && objectsAgainstRun(seriesName, value, seriesName, context);
-  return [benchmarkUsage || limitUseOf(id, certain(value), context.limit(id), "objects", context, {of: seriesName})];
+  const benchmarkUsage =
+    id === "objects-per-type" && compareObjectCountWithBenchmark(seriesName, value, seriesName, context);
+  return [
+    benchmarkUsage ||
+      createLimitUsage(id, fixedEstimate(value), context.limit(id), "objects", context, {of: seriesName})
+  ];
 }
 
 /** The etcd quota of a running cluster and its alert threshold, in GiB. */
@@ -75,49 +89,58 @@ interface EtcdQuota {
 }
 
 /** Returns the etcd quota that was measured or entered, or else the planned quota. */
-function resolveEtcdQuota(values: readonly MeasuredValue[], {scenario, targets}: Plan, texts: VerifyTexts): EtcdQuota {
-  const actualQuota = measured(values, "etcd-quota") || scenario.ownNodes.etcdQuotaGiB;
-  const planned = targetValue(targets, "quota") ?? 0;
+function resolveEtcdQuota(
+  values: readonly MeasuredValue[],
+  {scenario, targets}: Plan,
+  texts: HealthCheckMessages
+): EtcdQuota {
+  const actualQuota = findMeasuredValue(values, "etcd-quota") || scenario.ownNodes.etcdQuotaGiB;
+  const planned = findNumericTarget(targets, "quota") ?? 0;
   const quota = actualQuota || planned;
-  const share = (targetValue(targets, "quota-alarm") ?? 0) / planned;
+  const share = (findNumericTarget(targets, "quota-alarm") ?? 0) / planned;
   const by = formatMessage(texts, actualQuota ? "quota/yours" : "quota/unread", {quota, share: formatPercent(share)});
   return {quota, alarm: share * quota, by};
 }
 
-function evaluateQuotaUsage({demand, row}: LimitUse, {quota, by}: EtcdQuota, context: SizingContext): LimitUse {
-  const alarm = figure("Quota alert threshold", "MB", percentOfGib, context.rule("quota-alarm"), quota);
-  return limitUseOf(row.id, demand, alarm, "MB", context, {said: {by, sentence: `${row.sentence} (${by})`}});
+function evaluateQuotaUsage({demand, row}: LimitUsage, {quota, by}: EtcdQuota, context: SizingContext): LimitUsage {
+  const alarm = figure("Quota alert threshold", "MB", percentOfGiBInMBFormula, context.rule("quota-alarm"), quota);
+  return createLimitUsage(row.id, demand, alarm, "MB", context, {said: {by, sentence: `${row.sentence} (${by})`}});
 }
 
-function withMeasured(demand: Demand, values: readonly MeasuredValue[]): Demand {
+function withMeasured(demand: ManagementClusterDemand, values: readonly MeasuredValue[]): ManagementClusterDemand {
   const figures = values.flatMap(({query: {figure}, value}) =>
-    value === null || !figure || typeof demand[figure] === "number" ? [] : [[figure, certain(value)]]
+    value === null || !figure || typeof demand[figure] === "number" ? [] : [[figure, fixedEstimate(value)]]
   );
-  const [clusters, machines, writes] = ["clusters", "machines", "etcd-writes"].map((id) => measured(values, id));
+  const [clusters, machines, writes] = ["clusters", "machines", "etcd-writes"].map((id) =>
+    findMeasuredValue(values, id)
+  );
   return {
     ...demand,
     ...Object.fromEntries(figures),
     clusters: clusters ?? demand.clusters,
     machines: machines ?? demand.machines,
-    prismVms: certain(machines ?? demand.machines),
-    ...(writes != null && {peakWritesPerSecond: certain(writes)}),
+    prismVms: fixedEstimate(machines ?? demand.machines),
+    ...(writes != null && {peakWritesPerSecond: fixedEstimate(writes)}),
     controllers: withMeasuredRates(demand, values.find(({query}) => query.id === "controller-calls")?.each ?? [])
   };
 }
 
 /** Returns the controllers that have a measured request rate, with that rate in place of the estimate. */
-function withMeasuredRates({controllers}: Demand, series: readonly NamedValue[]): Demand["controllers"] {
+function withMeasuredRates(
+  {controllers}: ManagementClusterDemand,
+  series: readonly NamedValue[]
+): ManagementClusterDemand["controllers"] {
   return controllers.flatMap((controller) => {
     const rates = series.filter(({name}) => managerForNamespace(name) === controller.id);
     const calls = sum(rates, ({value}) => value);
     // The controller's actual flags are unknown, so its default QPS limit applies.
-    return rates.length ? [{...controller, callsPerSecond: certain(calls), tunedQps: controller.defaultQps}] : [];
+    return rates.length ? [{...controller, callsPerSecond: fixedEstimate(calls), tunedQps: controller.defaultQps}] : [];
   });
 }
 
 /** Returns the controller that runs in a namespace, assuming the default namespaces of Cluster API. */
-function managerForNamespace(namespace: string): Manager {
-  const known: Readonly<Record<string, Manager>> = {
+function managerForNamespace(namespace: string): ControllerManagerId {
+  const known: Readonly<Record<string, ControllerManagerId>> = {
     "capi-system": "core",
     "capi-kubeadm-control-plane-system": "kcp",
     "capi-kubeadm-bootstrap-system": "cabpk"
@@ -128,8 +151,8 @@ function managerForNamespace(namespace: string): Manager {
 const MB_PER_GIB = 2 ** 30 / 1e6;
 
 interface ThresholdChecks {
-  targets: CheckedValue[];
-  checks: CheckedValue[];
+  targets: TargetCheck[];
+  checks: TargetCheck[];
 }
 
 /**
@@ -138,22 +161,29 @@ interface ThresholdChecks {
  * `targets` covers the plan's targets and the alert thresholds; the etcd size threshold follows the actual quota.
  * `checks` covers the thresholds at which a rollout should pause; a value must meet the stricter of two bounds.
  */
-export function measuredBounds(
+export function checkMeasuredThresholds(
   values: readonly MeasuredValue[],
   plan: Plan,
   catalog: Catalog,
-  texts: VerifyTexts
+  texts: HealthCheckMessages
 ): ThresholdChecks {
-  const targets: CheckedValue[] = [];
-  const alerts: CheckedValue[] = [];
-  const checks: CheckedValue[] = [];
+  const targets: TargetCheck[] = [];
+  const alerts: TargetCheck[] = [];
+  const checks: TargetCheck[] = [];
 
   for (const {query, value, of: seriesName, problem} of values) {
     const checkAgainst = (row: Pick<TargetCheckInput, "target"> & Partial<TargetCheckInput>, why: string) =>
-      checkValue({id: query.id, label: query.label, unit: query.unit, measured: value, ...row, why: problem || why});
+      checkAgainstTarget({
+        id: query.id,
+        label: query.label,
+        unit: query.unit,
+        measured: value,
+        ...row,
+        why: problem || why
+      });
 
     const found = plan.targets.find(({metric}) => metric === query.target);
-    const target = query.target ? targetValue(plan.targets, query.target) : undefined;
+    const target = query.target ? findNumericTarget(plan.targets, query.target) : undefined;
     if (found && target !== undefined) {
       const measured = value !== null && found.unit === "GiB" && query.unit === "MB" ? value / MB_PER_GIB : value;
       const row = {id: query.target, measured, unit: found.unit};
@@ -161,7 +191,7 @@ export function measuredBounds(
       targets.push(
         quota
           ? checkAgainst({...row, target: quota.alarm}, quota.by)
-          : checkAgainst({...row, target, explain: targetPath(found)}, seriesName)
+          : checkAgainst({...row, target, explain: buildTargetExplanationPath(found)}, seriesName)
       );
     }
 
@@ -182,7 +212,7 @@ export function measuredBounds(
 
 /** The result of one health check query, reduced to a single number in the query's unit. */
 export interface MeasuredValue {
-  readonly query: Query;
+  readonly query: HealthCheckQuery;
   /** The measured number, or `null` if there is none, in which case `problem` gives the reason. */
   readonly value: number | null;
   /** The name of the series with the worst value, such as a resource type. */
@@ -198,7 +228,10 @@ type NamedValue = {readonly name: string; readonly value: number};
  * Returns each query's measured value, or the reason that it has none. If a query has several results, the worst is
  * used.
  */
-export function measuredValues(queries: readonly Query[], answers: readonly Answers[]): MeasuredValue[] {
+export function resolveMeasuredValues(
+  queries: readonly HealthCheckQuery[],
+  answers: readonly PrometheusResultsByQuery[]
+): MeasuredValue[] {
   return queries.map((query) => {
     const found = answers
       .flatMap((byQuery) => byQuery.get(query.id) ?? [])
@@ -208,10 +241,10 @@ export function measuredValues(queries: readonly Query[], answers: readonly Answ
 }
 
 /** Returns the worst item, which is the largest unless the query measures something that needs a minimum. */
-const findWorst = <T extends {readonly value: number | null}>({take}: Query, all: readonly T[]) =>
+const findWorst = <T extends {readonly value: number | null}>({take}: HealthCheckQuery, all: readonly T[]) =>
   (take === "min" ? least : greatest)(all, ({value}: T) => value ?? Number.NaN);
 
-function reduceAnswer(answer: Answer, query: Query): MeasuredValue {
+function reduceAnswer(answer: PrometheusResult, query: HealthCheckQuery): MeasuredValue {
   if ("error" in answer) return missingValue(query, answer.error);
   const usable = answer.samples.filter(({value}) => Number.isFinite(value) && value >= 0);
   const series = usable.map(({labels, value}) => ({
@@ -224,24 +257,24 @@ function reduceAnswer(answer: Answer, query: Query): MeasuredValue {
   return {query, value, of: top.name, each: series, problem: ""};
 }
 
-function formatSeriesName({by}: Query, labels: Sample["labels"]): string {
+function formatSeriesName({by}: HealthCheckQuery, labels: PrometheusSample["labels"]): string {
   const [name, group, verb] = [by, "group", "verb"].map((label) => labels.get(label));
   return `${name ?? ""}${group ? `.${group}` : ""}${verb ? ` ${verb}` : ""}`;
 }
 
-function explainUnusableSamples(samples: readonly Sample[]): string {
+function explainUnusableSamples(samples: readonly PrometheusSample[]): string {
   if (!samples.length) return "no data: no scrape target exposes this metric";
   if (samples.some(({value}) => value < 0)) return "negative value: the API server could not count the objects";
   if (samples.some(({value}) => value === Number.POSITIVE_INFINITY)) return "infinite value: the query divided by zero";
   return "NaN: no activity in the query window";
 }
 
-function missingValue(query: Query, problem: string): MeasuredValue {
+function missingValue(query: HealthCheckQuery, problem: string): MeasuredValue {
   return {query, value: null, of: "", each: [], problem};
 }
 
 /** Returns the measured value of the query with this id, or `null` if it was not measured. */
-export function measured(values: readonly MeasuredValue[], id: string): number | null {
+export function findMeasuredValue(values: readonly MeasuredValue[], id: string): number | null {
   return values.find(({query}) => query.id === id)?.value ?? null;
 }
 
@@ -249,7 +282,7 @@ export function measured(values: readonly MeasuredValue[], id: string): number |
  * Returns a management cluster's planned nodes, with the purchased instance sizes if priced and otherwise the BOM
  * sizes.
  */
-export function plannedNodes({bill, bought}: PlanValues, managementCluster: string): SizedNodes[] {
+export function listPlannedNodes({bill, bought}: PlanValues, managementCluster: string): SizedNodeGroup[] {
   const lines = bill.filter((line) => line.managementCluster === managementCluster && line.instances === undefined);
   return lines.map((line) => {
     const machines = bought?.lines.find(({lineId}) => lineId === line.id);
@@ -260,7 +293,7 @@ export function plannedNodes({bill, bought}: PlanValues, managementCluster: stri
 }
 
 /** The result of comparing one measured value with its target. */
-export interface CheckedValue {
+export interface TargetCheck {
   readonly id: string;
   readonly label: string;
   /** The measured value, or `null` if there is none, in which case `why` gives the reason. */
@@ -281,10 +314,10 @@ export interface CheckedValue {
   readonly explain?: string;
 }
 
-type TargetCheckInput = Omit<CheckedValue, "margin" | "status" | "atLeast" | "decides" | "why"> & Partial<CheckedValue>;
+type TargetCheckInput = Omit<TargetCheck, "margin" | "status" | "atLeast" | "decides" | "why"> & Partial<TargetCheck>;
 
 /** Compares a measured value with its target, which is a maximum by default, and adds the margin and status. */
-export function checkValue(row: TargetCheckInput): CheckedValue {
+export function checkAgainstTarget(row: TargetCheckInput): TargetCheck {
   const {atLeast = false, decides = true, why = "", measured, target, ...rest} = row;
   const margin = measured === null ? null : computeMargin(measured, target, atLeast);
   const status = margin === null ? "not measured" : margin >= 0 ? "pass" : "fail";
@@ -298,6 +331,6 @@ function computeMargin(measured: number, target: number, atLeast: boolean): numb
 }
 
 /** Returns the checks that missed their target, excluding informational ones. */
-export function failedChecks(rows: readonly CheckedValue[]): CheckedValue[] {
+export function filterFailedChecks(rows: readonly TargetCheck[]): TargetCheck[] {
   return rows.filter(({decides, status}) => decides && status === "fail");
 }

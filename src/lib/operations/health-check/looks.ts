@@ -3,23 +3,23 @@
 import {sort} from "d3-array";
 import {formatMessage} from "../../model/messages.js";
 import {withErrorPrefix} from "../../text/parse.js";
-import {type OwnCluster, readCluster} from "./cluster.js";
-import type {VerifyTexts} from "./tables.js";
+import {type ClusterSnapshot, parseClusterSnapshot} from "./cluster.js";
+import type {HealthCheckMessages} from "./tables.js";
 
-export interface TextFile {
+export interface NamedTextFile {
   readonly name: string;
   readonly text: string;
 }
 
 /** A management cluster snapshot with the name of the file that it came from. */
-export interface Look extends OwnCluster {
+export interface SnapshotWithFileName extends ClusterSnapshot {
   file: string;
 }
 
 /** The snapshots of one management cluster over time. */
 interface SnapshotHistory {
   /** The snapshots, oldest first and without duplicates. */
-  looks: Look[];
+  looks: SnapshotWithFileName[];
   /** Sentences about snapshots that were ignored because they are duplicates or have no date. */
   notes: string[];
   /** A warning that some snapshots are from a different cluster, or "" if none are. */
@@ -31,11 +31,11 @@ interface SnapshotHistory {
  *
  * @throws Error with a one-line description of the problem and how to fix it
  */
-export function readLooks({name, text}: TextFile): Look[] {
+export function parseSnapshotFile({name, text}: NamedTextFile): SnapshotWithFileName[] {
   const sections = text.split(/(?<=^end \d+\s+)(?=headroom-cluster )/m);
   const errorPrefix = (index: number) => (sections.length > 1 ? `snapshot ${index + 1} of ${sections.length}:` : "");
   return sections.map((section, index) => ({
-    ...withErrorPrefix(errorPrefix(index), () => readCluster(section)),
+    ...withErrorPrefix(errorPrefix(index), () => parseClusterSnapshot(section)),
     file: name
   }));
 }
@@ -44,7 +44,7 @@ export function readLooks({name, text}: TextFile): Look[] {
  * Returns whether two snapshots are from different clusters. Without fingerprints, clusters count as different if they
  * have no infrastructure provider in common.
  */
-function isOtherCluster(a: Look, b: Look): boolean {
+function isOtherCluster(a: SnapshotWithFileName, b: SnapshotWithFileName): boolean {
   if (a.fingerprint && b.fingerprint) return a.fingerprint !== b.fingerprint;
   const [providersA = [], providersB = []] = [a, b].map(({managers}) =>
     managers.flatMap(({provider}) => (provider.startsWith("infrastructure-") ? provider : []))
@@ -57,7 +57,10 @@ function isOtherCluster(a: Look, b: Look): boolean {
 /**
  * Returns the history of the cluster that the last snapshot in the list belongs to, and reports any ignored snapshots.
  */
-export function seriesOf(snapshots: readonly Look[], texts: VerifyTexts): SnapshotHistory {
+export function buildSnapshotHistory(
+  snapshots: readonly SnapshotWithFileName[],
+  texts: HealthCheckMessages
+): SnapshotHistory {
   const last = snapshots.at(-1);
   const other = last && snapshots.find((snapshot) => isOtherCluster(snapshot, last));
   const sameCluster = snapshots.filter((snapshot) => last && !isOtherCluster(snapshot, last));

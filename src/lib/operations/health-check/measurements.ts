@@ -4,29 +4,29 @@ import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import type {ScenarioInput} from "../../scenario/fields.js";
 import {parseScenarioFile} from "../../scenario/file.js";
-import {errorMessage} from "../../text/parse.js";
-import type {OwnCluster} from "./cluster.js";
-import {type Against, measuredAgainst} from "./compare.js";
-import {checkFio, type FioResult, readFio} from "./fio.js";
-import {type Look, readLooks, seriesOf, type TextFile} from "./looks.js";
-import {countObjects, type ListedObjects, readObjectLists} from "./objects.js";
-import {type Answers, readPrometheus} from "./prometheus.js";
-import type {VerifyTables} from "./tables.js";
-import type {Results} from "./verdict.js";
+import {getErrorMessage} from "../../text/parse.js";
+import type {ClusterSnapshot} from "./cluster.js";
+import {type ComparisonContext, compareMeasurementsWithPlan} from "./compare.js";
+import {checkFioAgainstTargets, type FioResult, parseFioResults} from "./fio.js";
+import {type SnapshotWithFileName, parseSnapshotFile, buildSnapshotHistory, type NamedTextFile} from "./looks.js";
+import {summarizeObjectLists, type ParsedObjectList, parseObjectLists} from "./objects.js";
+import {type PrometheusResultsByQuery, parsePrometheusResults} from "./prometheus.js";
+import type {HealthCheckData} from "./tables.js";
+import type {HealthCheckResults} from "./verdict.js";
 
 /** The measurements of a running management cluster. A field is `undefined` if that kind of file was not supplied. */
-export interface Measurements {
+export interface ClusterMeasurements {
   /** The newest snapshot of the management cluster. */
-  readonly own?: OwnCluster | undefined;
+  readonly own?: ClusterSnapshot | undefined;
   readonly fio?: readonly FioResult[] | undefined;
-  readonly answers?: readonly Answers[] | undefined;
-  readonly lists?: readonly ListedObjects[] | undefined;
+  readonly answers?: readonly PrometheusResultsByQuery[] | undefined;
+  readonly lists?: readonly ParsedObjectList[] | undefined;
 }
 
 /** The parsed contents of all files that were supplied for a health check. */
-export interface LoadedFiles extends Required<Measurements> {
+export interface LoadedFiles extends Required<ClusterMeasurements> {
   /** The snapshots of the management cluster, oldest first. */
-  readonly looks: Look[];
+  readonly looks: SnapshotWithFileName[];
   /** The scenario of the baseline plan, or `undefined` if no plan or scenario file was supplied. */
   readonly madeBy: ScenarioInput | undefined;
   /** Messages about files that could not be read or were ignored. Each message names its file. */
@@ -37,13 +37,18 @@ export interface LoadedFiles extends Required<Measurements> {
 type MeasurementFileKind = "looks" | "plan" | "fio" | "lists" | "answers" | "foreign";
 
 /** Checks a cluster's snapshot, fio results, Prometheus results and object lists against a plan. */
-export function resultsOf({own: snapshot, fio, answers, lists}: Measurements, plan: Plan, context: Against): Results {
+export function runHealthCheck(
+  {own: snapshot, fio, answers, lists}: ClusterMeasurements,
+  plan: Plan,
+  context: ComparisonContext
+): HealthCheckResults {
   const queryResults = snapshot || answers ? [...(snapshot ? [snapshot.answers] : []), ...(answers ?? [])] : undefined;
-  const list = lists && countObjects(lists);
+  const list = lists && summarizeObjectLists(lists);
   const read = {cluster: snapshot !== undefined, fio: fio?.length ?? 0, prometheus: answers?.length ?? 0};
   return {
-    fio: fio && checkFio(fio, plan, context),
-    measured: queryResults?.length || list ? measuredAgainst(plan, queryResults ?? [], context, list) : undefined,
+    fio: fio && checkFioAgainstTargets(fio, plan, context),
+    measured:
+      queryResults?.length || list ? compareMeasurementsWithPlan(plan, queryResults ?? [], context, list) : undefined,
     read: {...read, objects: list?.lists ?? 0, repeatedObjects: list?.repeated ?? 0}
   };
 }
@@ -52,24 +57,24 @@ export function resultsOf({own: snapshot, fio, answers, lists}: Measurements, pl
  * Parses health check input files, detecting each format from its content. Errors are collected in `problems`, not
  * thrown.
  */
-export function readMeasurements(
-  files: readonly TextFile[],
-  tables: Pick<VerifyTables, "queries" | "sentences">
+export function parseMeasurementFiles(
+  files: readonly NamedTextFile[],
+  tables: Pick<HealthCheckData, "queries" | "sentences">
 ): LoadedFiles {
   const problems: string[] = [];
-  const read = <T>(kind: MeasurementFileKind, parse: (file: TextFile) => readonly T[]) => {
+  const read = <T>(kind: MeasurementFileKind, parse: (file: NamedTextFile) => readonly T[]) => {
     const parsed = files.flatMap((file) => {
       try {
-        return kindOf(file) === kind ? parse(file) : [];
+        return detectMeasurementFileKind(file) === kind ? parse(file) : [];
       } catch (error) {
-        problems.push(`${file.name}: ${errorMessage(error)}`);
+        problems.push(`${file.name}: ${getErrorMessage(error)}`);
         return [];
       }
     });
     return parsed.length ? parsed : undefined;
   };
 
-  const {looks: snapshots, notes, mixed} = seriesOf(read("looks", readLooks) ?? [], tables);
+  const {looks: snapshots, notes, mixed} = buildSnapshotHistory(read("looks", parseSnapshotFile) ?? [], tables);
   const unrecognized = read("foreign", ({name}) => [name]);
   if (unrecognized) problems.push(formatMessage(tables, "foreign", {foreign: unrecognized}));
 
@@ -77,14 +82,14 @@ export function readMeasurements(
     looks: snapshots,
     own: snapshots.at(-1),
     madeBy: read("plan", ({text}) => [parseScenarioFile(text).input])?.at(-1),
-    fio: read("fio", ({name, text}) => readFio(text, files.length > 1 ? name : "")),
-    lists: read("lists", ({text}) => readObjectLists(text)),
-    answers: read("answers", ({name, text}) => readPrometheus(text, tables.queries, name)),
+    fio: read("fio", ({name, text}) => parseFioResults(text, files.length > 1 ? name : "")),
+    lists: read("lists", ({text}) => parseObjectLists(text)),
+    answers: read("answers", ({name, text}) => parsePrometheusResults(text, tables.queries, name)),
     problems: [...problems, ...(mixed ? [formatMessage(tables, "looks/kept", {mixed})] : []), ...notes]
   };
 }
 
-export function kindOf({text}: TextFile): MeasurementFileKind {
+export function detectMeasurementFileKind({text}: NamedTextFile): MeasurementFileKind {
   if (/^\ufeff?\s*headroom-cluster /.test(text)) return "looks";
   if (/"schema":\s*"headroom[.](?:scenario|plan)\//.test(text)) return "plan";
   if (text.includes('"fio version"')) return "fio";

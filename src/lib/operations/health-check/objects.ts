@@ -5,17 +5,17 @@ import type {Catalog} from "../../catalog/tables.js";
 import type {Provider} from "../../catalog/vocabulary.js";
 import {type Evaluated, evaluateAsNumbers} from "../../engine/value.js";
 import type {ClusterLoad} from "../../sizing/base/context.js";
-import {bytesOfKind, kindsOf, unitsOf} from "../../sizing/base/context.js";
+import {computeObjectKindBytes, listProviderObjectKinds, countLoadUnits} from "../../sizing/base/context.js";
 import {formatCount} from "../../text/format.js";
 import {isObject} from "../../text/parse.js";
-import {type Answers, answersFrom} from "./prometheus.js";
-import {type JsonDocument, readDocuments, textOf} from "./result-file.js";
+import {type PrometheusResultsByQuery, toPrometheusResults} from "./prometheus.js";
+import {type JsonDocument, parseJsonDocuments, validateResultText} from "./result-file.js";
 
 /**
  * The size limit for an object list file. An object takes about 100 bytes in the script's format and 15 kB in
  * kubectl's.
  */
-export const MOST_LIST_BYTES = 400_000_000;
+export const MAX_OBJECT_LIST_BYTES = 400_000_000;
 
 const FIX_HINT = "Create the list with headroom-objects.sh, which you can get from headroom verify --print kubectl";
 
@@ -29,7 +29,7 @@ interface ListedObject {
   readonly isControlPlaneMachine: boolean;
 }
 
-export type ListedObjects = readonly ListedObject[];
+export type ParsedObjectList = readonly ListedObject[];
 
 const GROUP = "cluster.x-k8s.io";
 const CONTROL_PLANE = `${GROUP}/control-plane`;
@@ -39,8 +39,8 @@ const CONTROL_PLANE = `${GROUP}/control-plane`;
  *
  * @throws Error with a one-line description of the problem and how to fix it
  */
-export function readObjectLists(text: string): ListedObject[][] {
-  const content = textOf(text, MOST_LIST_BYTES, FIX_HINT);
+export function parseObjectLists(text: string): ListedObject[][] {
+  const content = validateResultText(text, MAX_OBJECT_LIST_BYTES, FIX_HINT);
   return /^[[{]/.test(content) || !SCRIPT_LIST_START.test(content)
     ? parseKubectlLists(content)
     : parseScriptLists(content);
@@ -74,7 +74,7 @@ function parseScriptLists(text: string): ListedObject[][] {
 const EMPTY_LIST_MESSAGE = "the list is empty. Query the management cluster as a user who can list Cluster API objects";
 
 function parseKubectlLists(text: string): ListedObject[][] {
-  const documents = readDocuments(text, {most: MOST_LIST_BYTES, instead: FIX_HINT, key: "apiVersion"});
+  const documents = parseJsonDocuments(text, {most: MAX_OBJECT_LIST_BYTES, hint: FIX_HINT, key: "apiVersion"});
   const lists = documents.flatMap(extractItems);
   if (!lists.length) throw new Error(`not a list of Kubernetes objects. ${FIX_HINT}`);
   const all = lists.flat();
@@ -142,7 +142,7 @@ interface ListedKind {
 }
 
 /** The totals of one or more lists of Cluster API objects. */
-export interface ObjectList {
+export interface ObjectListSummary {
   /** The number of lists that were read. */
   lists: number;
   /** The number of duplicate entries, which are excluded from the totals. */
@@ -153,7 +153,7 @@ export interface ObjectList {
 }
 
 /** Totals the count and size of the objects in several lists by kind, counting each object once. */
-export function countObjects(lists: readonly ListedObjects[]): ObjectList {
+export function summarizeObjectLists(lists: readonly ParsedObjectList[]): ObjectListSummary {
   const all = lists.flat();
   const objects = [
     ...new Map(
@@ -179,13 +179,13 @@ export function countObjects(lists: readonly ListedObjects[]): ObjectList {
  * Converts object list totals to results of the equivalent Prometheus queries, so that both are checked in the same
  * way.
  */
-export function answersOfList({kinds, controlPlaneMachines}: ObjectList): Answers {
+export function objectCountsToQueryResults({kinds, controlPlaneMachines}: ObjectListSummary): PrometheusResultsByQuery {
   const count = (name: string) => kinds.find(({kind, group}) => kind === name && group === GROUP)?.count;
   const toTypeCount = ({kind, group, count}: ListedKind) => [`${kind.toLowerCase()}s.${group}`, count] as const;
   // A list is complete only if it has objects from each of these API groups.
   const layers = [GROUP, `infrastructure.${GROUP}`, `bootstrap.${GROUP}`];
   const isComplete = layers.every((name) => kinds.some(({group}) => group === name));
-  return answersFrom({
+  return toPrometheusResults({
     clusters: count("Cluster"),
     machines: count("Machine"),
     "machine-deployments": count("MachineDeployment"),
@@ -205,19 +205,19 @@ interface StoredKind {
 }
 
 /** Estimates the count and size in MB of each kind in a management cluster's etcd, with the largest kind first. */
-export function storedByKind(
+export function estimateStorageByKind(
   load: Evaluated<ClusterLoad>,
   provider: Provider,
   catalog: Pick<Catalog, "objectKinds">
 ): StoredKind[] {
-  const units = evaluateAsNumbers(() => unitsOf(load));
-  const stored = kindsOf(catalog, provider).filter(({per}) => units[per] !== undefined);
+  const units = evaluateAsNumbers(() => countLoadUnits(load));
+  const stored = listProviderObjectKinds(catalog, provider).filter(({per}) => units[per] !== undefined);
   const countInstances = ({count, per}: (typeof stored)[number]) => count * (units[per] ?? 0);
   const kinds = groups(stored, ({type}) => type).map(([type, rows]) => ({
     type,
     customResource: rows.some(({customResource}) => customResource),
     count: sum(rows, countInstances),
-    megabytes: sum(rows, (row) => (bytesOfKind(row) * (units[row.per] ?? 0)) / 1e6)
+    megabytes: sum(rows, (row) => (computeObjectKindBytes(row) * (units[row.per] ?? 0)) / 1e6)
   }));
   return kinds.sort((a, b) => b.megabytes - a.megabytes);
 }

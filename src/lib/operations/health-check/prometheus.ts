@@ -1,26 +1,28 @@
 // Builds the script that queries Prometheus for a health check, and parses the results in several formats.
 
-import type {Query} from "../../catalog/operations-schemas.js";
+import type {HealthCheckQuery} from "../../catalog/operations-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import type {Plan} from "../../plan/plan.js";
-import {withWindows} from "../../sizing/demand/targets.js";
+import {widenPromqlRangeWindows} from "../../sizing/demand/targets.js";
 import {formatCount} from "../../text/format.js";
 import {isObject} from "../../text/parse.js";
-import {addMatcher, LOCAL_SERIES_MATCHER} from "../../text/promql.js";
-import {type JsonDocument, readDocuments} from "./result-file.js";
-import type {VerifyTables} from "./tables.js";
+import {addLabelMatcher, LOCAL_SERIES_MATCHER} from "../../text/promql.js";
+import {type JsonDocument, parseJsonDocuments} from "./result-file.js";
+import type {HealthCheckData} from "./tables.js";
 
 /** Excludes forwarded series for every plan, because the script is often printed before the fleet is known. */
-const localQuery = (query: string): string => addMatcher(query, LOCAL_SERIES_MATCHER);
+const localQuery = (query: string): string => addLabelMatcher(query, LOCAL_SERIES_MATCHER);
 
 /** Builds a shell script that runs every health check query against Prometheus and writes the results to one file. */
-export function promqlScript(
+export function buildPromqlScript(
   {scenario}: Plan,
-  {queries, promqlScript: script}: Pick<VerifyTables, "queries" | "promqlScript">,
+  {queries, promqlScript: script}: Pick<HealthCheckData, "queries" | "promqlScript">,
   catalog: Catalog
 ): string {
   const fleet = `${formatCount(scenario.clusters, "clusters")} and ${formatCount(scenario.machines, "machines")}`;
-  const commands = queries.map(({id, query}) => `ask ${id} '${withWindows(localQuery(query), scenario, catalog)}'`);
+  const commands = queries.map(
+    ({id, query}) => `ask ${id} '${widenPromqlRangeWindows(localQuery(query), scenario, catalog)}'`
+  );
   return script.replace("FLEET", fleet).replace("QUERIES", () => commands.join("\n"));
 }
 
@@ -28,7 +30,7 @@ export function promqlScript(
  * One value from a Prometheus query, with its labels. NaN and infinite values are preserved, because they explain
  * missing data.
  */
-export interface Sample {
+export interface PrometheusSample {
   readonly labels: ReadonlyMap<string, string>;
   readonly value: number;
 }
@@ -36,19 +38,19 @@ export interface Sample {
 /**
  * The result of one Prometheus query: either an error or its samples, which are empty if no target exposes the metric.
  */
-export type Answer = {readonly samples: readonly Sample[]} | {readonly error: string};
+export type PrometheusResult = {readonly samples: readonly PrometheusSample[]} | {readonly error: string};
 
 /** A set of Prometheus query results, keyed by query id. */
-export type Answers = ReadonlyMap<string, Answer>;
+export type PrometheusResultsByQuery = ReadonlyMap<string, PrometheusResult>;
 
 /**
  * Wraps values from another source as Prometheus results. Each query id maps to one number or to counts by resource
  * type.
  */
-export function answersFrom(
+export function toPrometheusResults(
   figures: Readonly<Record<string, number | readonly (readonly [type: string, count: number])[] | undefined>>
-): Answers {
-  const answers = Object.entries(figures).flatMap(([id, figure = []]): [string, Answer][] => {
+): PrometheusResultsByQuery {
+  const answers = Object.entries(figures).flatMap(([id, figure = []]): [string, PrometheusResult][] => {
     const samples = (typeof figure === "number" ? [["", figure] as const] : figure).map(([type, value]) => {
       // The API server's metrics split a type into resource and group labels.
       const [resource = "", ...group] = type.split(".");
@@ -67,9 +69,13 @@ const FIX_HINT = "Run headroom-promql.sh, or save a response from the Prometheus
  *
  * @throws Error with a one-line description if the file is invalid; a failed query is returned as that query's result
  */
-export function readPrometheus(text: string, queries: readonly Query[], fileName = ""): Answers[] {
+export function parsePrometheusResults(
+  text: string,
+  queries: readonly HealthCheckQuery[],
+  fileName = ""
+): PrometheusResultsByQuery[] {
   const promtoolResponse = parsePromtoolOutput(text);
-  const documents = promtoolResponse ? [promtoolResponse] : readDocuments(text, {instead: FIX_HINT, key: "status"});
+  const documents = promtoolResponse ? [promtoolResponse] : parseJsonDocuments(text, {hint: FIX_HINT, key: "status"});
   const entries = documents.map((document) => {
     const answer = asSingleResponse(document);
     return answer ? labelByFileName(answer, queries, fileName) : listEntries(document);
@@ -82,8 +88,11 @@ export function readPrometheus(text: string, queries: readonly Query[], fileName
 }
 
 /** Groups a document's results by query id. If a query appears twice, the repeat goes into an additional set. */
-function groupByQuery(namedResults: readonly [string, unknown][], queries: readonly Query[]): Answers[] {
-  const sets: Map<string, Answer>[] = [];
+function groupByQuery(
+  namedResults: readonly [string, unknown][],
+  queries: readonly HealthCheckQuery[]
+): PrometheusResultsByQuery[] {
+  const sets: Map<string, PrometheusResult>[] = [];
   for (const [name, content] of namedResults) {
     const query = queries.find(({id, query}) => id === name || query === name || localQuery(query) === name);
     if (!query) continue;
@@ -107,7 +116,11 @@ function asSingleResponse(content: JsonDocument): object | undefined {
   return typeof content.status === "string" && ("data" in content || "error" in content) ? content : undefined;
 }
 
-function labelByFileName(content: unknown, queries: readonly Query[], fileName: string): [string, unknown][] {
+function labelByFileName(
+  content: unknown,
+  queries: readonly HealthCheckQuery[],
+  fileName: string
+): [string, unknown][] {
   const name = fileName.replace(/^.*[/\\]|\.json$/g, "");
   if (queries.some(({id}) => id === name)) return [[name, content]];
   throw new Error(
@@ -124,7 +137,7 @@ function listEntries(content: JsonDocument): [string, unknown][] {
   });
 }
 
-function readAnswer(answer: unknown): Answer {
+function readAnswer(answer: unknown): PrometheusResult {
   if (!isObject(answer)) return {error: "not a Prometheus response"};
   const {data, status, error} = answer;
   if (status === "error" || (!isObject(data) && status !== "success"))
@@ -135,13 +148,13 @@ function readAnswer(answer: unknown): Answer {
   return {error: `expected a scalar, vector or matrix, got ${String(data.resultType).slice(0, 20)}`};
 }
 
-function parseSamples(result: readonly unknown[]): Answer {
+function parseSamples(result: readonly unknown[]): PrometheusResult {
   const samples = result.map(parseSample);
   const read = samples.filter((sample) => sample !== undefined);
   return read.length === samples.length ? {samples: read} : {error: 'a sample does not have the form [time, "number"]'};
 }
 
-function parseSample(sample: unknown): Sample | undefined {
+function parseSample(sample: unknown): PrometheusSample | undefined {
   if (!isObject(sample)) return undefined;
   const newest = Array.isArray(sample.values) ? sample.values.at(-1) : sample.value;
   if (!Array.isArray(newest)) return undefined;

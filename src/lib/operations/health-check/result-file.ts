@@ -1,15 +1,15 @@
 // Reads JSON from the output files of other tools, ignoring surrounding log lines and explaining syntax errors.
 
-import {MAX_FILE_BYTES, sizeProblem} from "../../text/files.js";
-import {errorMessage, isObject, jsonInText} from "../../text/parse.js";
+import {MAX_FILE_BYTES, findFileSizeProblem} from "../../text/files.js";
+import {getErrorMessage, isObject, extractJsonDocuments} from "../../text/parse.js";
 
 type JsonObject = Readonly<Record<string, unknown>>;
 
-interface Reading {
+interface JsonReadOptions {
   /** The maximum file size, in bytes. */
   readonly most?: number;
   /** Instructions for producing a valid file, which are appended to error messages. */
-  readonly instead: string;
+  readonly hint: string;
   /** A key that every real result contains. Invalid JSON without this key is treated as log output and ignored. */
   readonly key: string;
 }
@@ -21,12 +21,12 @@ export type JsonDocument = JsonObject | readonly unknown[];
  *
  * @throws Error with a one-line description if the file is too large, empty, truncated or not valid JSON
  */
-export function readDocuments(
+export function parseJsonDocuments(
   text: string,
-  {most: maxBytes = MAX_FILE_BYTES, instead: hint, key}: Reading
+  {most: maxBytes = MAX_FILE_BYTES, hint, key}: JsonReadOptions
 ): JsonDocument[] {
-  const trimmed = textOf(text, maxBytes, hint);
-  const found = jsonInText(trimmed);
+  const trimmed = validateResultText(text, maxBytes, hint);
+  const found = extractJsonDocuments(trimmed);
   if (found.length < 2) return [readDocument(found[0] ?? trimmed, hint)];
 
   const documents = found.flatMap((json, index) => {
@@ -36,15 +36,15 @@ export function readDocuments(
       return Array.isArray(document) && !document.some(isObject) ? [] : [document];
     } catch (error) {
       if (!json.includes(`"${key}"`)) return [];
-      throw new Error(`result ${index + 1} of ${found.length}: ${errorMessage(error)}`);
+      throw new Error(`result ${index + 1} of ${found.length}: ${getErrorMessage(error)}`);
     }
   });
   return documents.length ? documents : [readDocument(found.at(-1) ?? trimmed, hint)];
 }
 
 /** Returns a file's text without its byte order mark and outer whitespace. Throws if it is too large or empty. */
-export function textOf(text: string, maxBytes: number, hint: string): string {
-  const problem = sizeProblem(text.length, maxBytes);
+export function validateResultText(text: string, maxBytes: number, hint: string): string {
+  const problem = findFileSizeProblem(text.length, maxBytes);
   if (problem) throw new Error(problem);
   const trimmed = text.replace(/^\ufeff/, "").trim();
   if (!trimmed) throw new Error(`the file is empty. ${hint}`);
@@ -59,7 +59,7 @@ function readDocument(json: string, hint: string): JsonDocument {
 }
 
 /** Converts a JSON number or a quoted decimal to a number, and returns NaN for anything else. */
-export function numberOf(value: unknown): number {
+export function coerceJsonNumber(value: unknown): number {
   if (typeof value === "string" && /^-?\d+(?:\.\d+)?$/.test(value)) return Number(value);
   return typeof value === "number" ? value : Number.NaN;
 }

@@ -1,6 +1,6 @@
 // Generates sample snapshots for the health check. They are synthetic: no real cluster was recorded.
 
-import type {TextFile} from "./looks.js";
+import type {NamedTextFile} from "./looks.js";
 
 const SECONDS_PER_DAY = 86_400;
 const MACHINES_PER_CLUSTER = 22;
@@ -13,7 +13,7 @@ const history = [
 ];
 
 /** Returns three monthly snapshots in the format of headroom-cluster.sh. The newest is dated `today`, an ISO date. */
-export function createSampleSnapshots(today: string): TextFile[] {
+export function createSampleSnapshots(today: string): NamedTextFile[] {
   return history.map(({daysAgo, clusters, databaseMB, apiServerGB}, index) => {
     const taken = Date.parse(today) / 1_000 - daysAgo * SECONDS_PER_DAY;
     const machines = MACHINES_PER_CLUSTER * clusters;

@@ -1,24 +1,31 @@
 // Loads and validates the queries, rules, messages and scripts in data/verify that the health check uses.
 
 import type {z} from "zod";
-import {alertBoundOf} from "../../catalog/flags.js";
-import {readTables} from "../../catalog/load.js";
+import {parseAlertThreshold} from "../../catalog/flags.js";
+import {loadDataTables} from "../../catalog/load.js";
 import {
   type AlertRow,
   type FioOption,
-  fioOptionRow,
-  prometheusQueryRow,
-  type Query
+  fioOptionSchema,
+  healthCheckQuerySchema,
+  type HealthCheckQuery
 } from "../../catalog/operations-schemas.js";
-import {note, notedRow, quantity, type ReadFile, text, unlisted} from "../../catalog/read-table.js";
-import {sentenceRow} from "../../catalog/schemas.js";
+import {
+  optionalTextCellSchema,
+  createRowWithNoteSchema,
+  quantityCellSchema,
+  type DataFileReader,
+  textCellSchema,
+  findBrokenReferences
+} from "../../catalog/read-table.js";
+import {messageTemplateSchema} from "../../catalog/schemas.js";
 import {type Catalog, operationsTables} from "../../catalog/tables.js";
-import {providerWords} from "../../catalog/vocabulary.js";
+import {providersByAlias} from "../../catalog/vocabulary.js";
 import {fieldKeys} from "../../scenario/fields.js";
 
 /** The queries, rules, messages and scripts for the health check. They load only for its page and its command. */
-export interface VerifyTables {
-  queries: readonly Query[];
+export interface HealthCheckData {
+  queries: readonly HealthCheckQuery[];
   fioOptions: readonly FioOption[];
   /** The metrics whose growth is tracked across snapshots. */
   trends: readonly z.infer<typeof verifyTables.trends.row>[];
@@ -35,14 +42,24 @@ export interface VerifyTables {
   objectsScript: string;
 }
 
-export type VerifyTexts = Pick<Catalog, "sentences">;
+export type HealthCheckMessages = Pick<Catalog, "sentences">;
 
 const verifyTables = {
-  queries: {file: "verify/queries.csv", row: prometheusQueryRow},
-  fioOptions: {file: "verify/fio.csv", row: fioOptionRow},
-  trends: {file: "verify/trends.csv", row: notedRow({label: text, unit: note, noisePercent: quantity})},
-  rules: {file: "verify/rules.csv", row: notedRow({value: quantity, unit: note})},
-  sentences: {file: "verify/sentences.csv", row: sentenceRow},
+  queries: {file: "verify/queries.csv", row: healthCheckQuerySchema},
+  fioOptions: {file: "verify/fio.csv", row: fioOptionSchema},
+  trends: {
+    file: "verify/trends.csv",
+    row: createRowWithNoteSchema({
+      label: textCellSchema,
+      unit: optionalTextCellSchema,
+      noisePercent: quantityCellSchema
+    })
+  },
+  rules: {
+    file: "verify/rules.csv",
+    row: createRowWithNoteSchema({value: quantityCellSchema, unit: optionalTextCellSchema})
+  },
+  sentences: {file: "verify/sentences.csv", row: messageTemplateSchema},
   alerts: operationsTables.alerts
 } as const;
 
@@ -51,23 +68,23 @@ const verifyTables = {
  *
  * @throws Error that names the file, row and column of each problem
  */
-export function loadVerify(
-  read: ReadFile,
+export function loadHealthCheckTables(
+  read: DataFileReader,
   {sources: source, limits: limit, rolloutChecks: check}: Catalog
-): VerifyTables {
-  const {queries, fioOptions, trends, rules, sentences, alerts} = readTables(verifyTables, read);
+): HealthCheckData {
+  const {queries, fioOptions, trends, rules, sentences, alerts} = loadDataTables(verifyTables, read);
 
   const input = fieldKeys.map((id) => ({id}));
   const problems = [
-    ...unlisted(verifyTables.queries.file, queries, {source, limit, check, alert: alerts, input}),
-    ...unlisted(verifyTables.fioOptions.file, fioOptions, {source}),
-    ...unlisted(verifyTables.trends.file, trends, {source, id: queries}),
-    ...unlisted(verifyTables.rules.file, rules, {source})
+    ...findBrokenReferences(verifyTables.queries.file, queries, {source, limit, check, alert: alerts, input}),
+    ...findBrokenReferences(verifyTables.fioOptions.file, fioOptions, {source}),
+    ...findBrokenReferences(verifyTables.trends.file, trends, {source, id: queries}),
+    ...findBrokenReferences(verifyTables.rules.file, rules, {source})
   ];
   if (problems.length) throw new Error(problems.join("\n"));
 
   return {
-    queries: queries.map((query) => withAlertBound(withProviders(query), alerts)) as readonly Query[],
+    queries: queries.map((query) => withAlertBound(withProviders(query), alerts)) as readonly HealthCheckQuery[],
     fioOptions,
     trends,
     reviewRules: rules,
@@ -82,18 +99,18 @@ export function loadVerify(
  * Fills in a query's `((providers))` placeholder with a pattern for controller names, which start with the provider
  * name.
  */
-function withProviders(row: Query): Query {
+function withProviders(row: HealthCheckQuery): HealthCheckQuery {
   return {
     ...row,
-    query: row.query.replace("((providers))", Array.from(providerWords.keys(), (word) => `${word}.*`).join("|"))
+    query: row.query.replace("((providers))", Array.from(providersByAlias.keys(), (word) => `${word}.*`).join("|"))
   };
 }
 
-function withAlertBound(query: Query, alerts: readonly AlertRow[]): Query {
+function withAlertBound(query: HealthCheckQuery, alerts: readonly AlertRow[]): HealthCheckQuery {
   const {alert, expr} = alerts.find(({id}) => id === query.alert) ?? {};
   if (!alert || !expr) return query;
   const alertQuery = expr.split(" > ")[0] ?? "";
-  const threshold = alertBoundOf(expr);
+  const threshold = parseAlertThreshold(expr);
   if (threshold === undefined || expr !== `${alertQuery} > ${threshold}` || !query.query.includes(alertQuery))
     throw new Error(
       `${verifyTables.queries.file} row ${query.id}, column alert: ${alert} must compare this query with a threshold, got ${expr}`

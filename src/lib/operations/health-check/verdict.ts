@@ -1,23 +1,23 @@
 // Summarizes the results of a health check, and converts measured values to scenario inputs.
 
-import {providerWords, unknownProvider} from "../../catalog/vocabulary.js";
+import {providersByAlias, unknownProvider} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import {type FieldKey, fields, type ScenarioInput} from "../../scenario/fields.js";
-import {checkField} from "../../scenario/parse.js";
-import {scenarioProblem} from "../../scenario/scenario.js";
-import {type Limit, limitUsed} from "../../sizing/base/limits.js";
-import {targetValue} from "../../sizing/demand/targets.js";
-import {formatQuantity, formatShort} from "../../text/format.js";
-import type {MeasuredAgainst} from "./compare.js";
-import type {CheckedFio} from "./fio.js";
-import {type CheckedValue, failedChecks, type MeasuredValue, measured} from "./limits.js";
-import type {VerifyTexts} from "./tables.js";
+import {validateFieldValue} from "../../scenario/parse.js";
+import {findScenarioProblem} from "../../scenario/scenario.js";
+import {type PlanLimit, formatLimitUsage} from "../../sizing/base/limits.js";
+import {findNumericTarget} from "../../sizing/demand/targets.js";
+import {formatQuantity, formatRoundedNumber} from "../../text/format.js";
+import type {PlanComparison} from "./compare.js";
+import type {FioCheckResult} from "./fio.js";
+import {type TargetCheck, filterFailedChecks, type MeasuredValue, findMeasuredValue} from "./limits.js";
+import type {HealthCheckMessages} from "./tables.js";
 
 /** The results of a health check. A field is `undefined` if no file of that kind was supplied. */
-export interface Results {
-  readonly fio?: CheckedFio | undefined;
-  readonly measured?: MeasuredAgainst | undefined;
+export interface HealthCheckResults {
+  readonly fio?: FioCheckResult | undefined;
+  readonly measured?: PlanComparison | undefined;
   readonly read?: InputCounts | undefined;
 }
 
@@ -32,23 +32,23 @@ interface InputCounts {
   readonly repeatedObjects: number;
 }
 
-export function readSentence(read: InputCounts, texts: VerifyTexts): string {
+export function describeFilesRead(read: InputCounts, texts: HealthCheckMessages): string {
   const {cluster, fio, prometheus, objects} = read;
   if (!cluster && !fio && !prometheus && !objects) return "";
   return formatMessage(texts, "read", {...read, isSeveral: fio > 1 || prometheus > 1});
 }
 
 /** Returns a description of each missed target and each exceeded hard limit. The list is empty if the check passes. */
-export function failures({fio, measured}: Results, texts: VerifyTexts): string[] {
-  const targets = failedChecks([...(fio?.rows ?? []), ...omitDuplicateEtcdChecks(measured?.targets, measured)]);
+export function listHealthCheckFailures({fio, measured}: HealthCheckResults, texts: HealthCheckMessages): string[] {
+  const targets = filterFailedChecks([...(fio?.rows ?? []), ...omitDuplicateEtcdChecks(measured?.targets, measured)]);
   const over = hardLimits({measured}).filter(({status}) => status === "over");
-  return [...targets.map((target) => describeMiss(target, texts)), ...over.map(limitUsed)];
+  return [...targets.map((target) => describeMiss(target, texts)), ...over.map(formatLimitUsage)];
 }
 
 /**
  * Removes the etcd size target and rollout check if the etcd size limit is exceeded, so that it is reported only once.
  */
-function omitDuplicateEtcdChecks(rows: readonly CheckedValue[] = [], measured: Results["measured"]) {
+function omitDuplicateEtcdChecks(rows: readonly TargetCheck[] = [], measured: HealthCheckResults["measured"]) {
   const isOver = measured?.limits.some(({id, status}) => id === "etcd-db" && status === "over");
   return rows.filter(({id}) => !isOver || (id !== "quota-alarm" && id !== "etcd-database"));
 }
@@ -57,9 +57,9 @@ function omitDuplicateEtcdChecks(rows: readonly CheckedValue[] = [], measured: R
  * Formats the overall result of a health check. If nothing was measured, it states the plan's etcd disk targets
  * instead.
  */
-export function verdict(plan: Plan, results: Results, texts: VerifyTexts): string {
+export function formatHealthCheckVerdict(plan: Plan, results: HealthCheckResults, texts: HealthCheckMessages): string {
   if (!results.fio && !results.measured) return describeTargets(plan, texts);
-  const missed = failures(results, texts).join("; ");
+  const missed = listHealthCheckFailures(results, texts).join("; ");
   const beyond = describeWarnings(results, texts);
   const [targets, unmeasured] = countDecidingTargets(results);
   const hard = hardLimits(results).length;
@@ -75,15 +75,15 @@ export function verdict(plan: Plan, results: Results, texts: VerifyTexts): strin
 /**
  * Returns whether nothing could be compared with the plan, for example because every query failed or returned no data.
  */
-export function isUnchecked(results: Results): boolean {
+export function hasNoCheckedResults(results: HealthCheckResults): boolean {
   const {limits = [], kinds = [], checks = []} = results.measured ?? {};
   return !countDecidingTargets(results)[0] && !limits.length && !kinds.length && !checks.some(isMeasured);
 }
 
 /** Describes the exceeded soft limits, user-defined caps and rollout thresholds, which do not fail the health check. */
-function describeWarnings({measured}: Results, texts: VerifyTexts): string {
+function describeWarnings({measured}: HealthCheckResults, texts: HealthCheckMessages): string {
   const over = (measured?.limits ?? []).filter((limit) => limit.class !== "hard" && limit.status === "over");
-  const missed = new Set(failedChecks(measured?.targets ?? []).map(({id}) => id));
+  const missed = new Set(filterFailedChecks(measured?.targets ?? []).map(({id}) => id));
   const alreadyReported = (measured?.values ?? []).filter(
     ({query}) => missed.has(query.target) || missed.has(query.id)
   );
@@ -91,25 +91,25 @@ function describeWarnings({measured}: Results, texts: VerifyTexts): string {
     ({id, status, isTolerated}) =>
       status === "fail" && !isTolerated && !alreadyReported.some(({query}) => query.check === id)
   );
-  const beyond = [...over.map(limitUsed), ...stops.map((stop) => describeMiss(stop, texts))].join("; ");
+  const beyond = [...over.map(formatLimitUsage), ...stops.map((stop) => describeMiss(stop, texts))].join("; ");
   return beyond && formatMessage(texts, "beyond", {beyond});
 }
 
-function hardLimits({measured}: Results): readonly Limit[] {
+function hardLimits({measured}: HealthCheckResults): readonly PlanLimit[] {
   return (measured?.limits ?? []).filter((limit) => limit.class === "hard");
 }
 
 /** Counts the pass-or-fail targets that were measured, and those that were not. */
-function countDecidingTargets({fio, measured}: Results): readonly [number, number] {
+function countDecidingTargets({fio, measured}: HealthCheckResults): readonly [number, number] {
   const rows = [...(fio?.rows ?? []), ...(measured?.targets ?? [])].filter(({decides}) => decides);
   const unmeasured = rows.filter(({status}) => status === "not measured").length;
   return [rows.length - unmeasured, unmeasured];
 }
 
-const isMeasured = ({status}: CheckedValue) => status !== "not measured";
+const isMeasured = ({status}: TargetCheck) => status !== "not measured";
 
 /** Summarizes results that have no target by how many match the model's estimates or stay within rollout thresholds. */
-function describeComparison({measured}: Results, texts: VerifyTexts): string {
+function describeComparison({measured}: HealthCheckResults, texts: HealthCheckMessages): string {
   const figures = (measured?.demand ?? []).filter(({place}) => place !== null);
   const bounds = (measured?.checks ?? []).filter(isMeasured).length;
   const inside = figures.filter(({place}) => place === "inside").length;
@@ -117,15 +117,15 @@ function describeComparison({measured}: Results, texts: VerifyTexts): string {
   return formatMessage(texts, id, {bounds, inside, figures: figures.length});
 }
 
-function describeTargets({targets}: Plan, texts: VerifyTexts): string {
+function describeTargets({targets}: Plan, texts: HealthCheckMessages): string {
   const [fsync, sequential, iops] = (["fsync-p99", "sequential-iops", "iops"] as const).map((metric) =>
-    targetValue(targets, metric)
+    findNumericTarget(targets, metric)
   );
   return formatMessage(texts, "goals", {fsync, sequential, iops});
 }
 
-function describeMiss({label, measured, target, unit, atLeast}: CheckedValue, texts: VerifyTexts): string {
-  const withUnit = (value: number): string => formatQuantity(value, unit, formatShort);
+function describeMiss({label, measured, target, unit, atLeast}: TargetCheck, texts: HealthCheckMessages): string {
+  const withUnit = (value: number): string => formatQuantity(value, unit, formatRoundedNumber);
   return formatMessage(texts, "miss", {
     label,
     atLeast,
@@ -138,19 +138,19 @@ function describeMiss({label, measured, target, unit, atLeast}: CheckedValue, te
  * Returns the scenario input updated with measured values, as a fleet with the one management cluster that was
  * measured. Returns the input unchanged if the result would be invalid.
  */
-export function asInputs(
+export function applyMeasuredInputs(
   values: readonly MeasuredValue[],
   {scenario, management}: Plan,
   input: ScenarioInput
 ): ScenarioInput {
-  const clusters = measured(values, "clusters");
-  const machines = measured(values, "machines");
+  const clusters = findMeasuredValue(values, "clusters");
+  const machines = findMeasuredValue(values, "machines");
   const found = collectMeasuredFields(values);
   if (clusters === null || (machines !== null && machines < clusters)) found.delete("machines");
   const single = found.has("clusters") && (management.clusters > 1 || scenario.classes.length > 0);
 
   const read = [...found].flatMap(([key, value]) => {
-    const checked = checkField(fields[key], value);
+    const checked = validateFieldValue(fields[key], value);
     return "value" in checked ? [[key, checked.value]] : [];
   });
   const singleClusterInputs: ScenarioInput = single ? {managementClusters: 1, layout: "single", classes: []} : {};
@@ -159,7 +159,7 @@ export function asInputs(
   // A provider version is valid only for its own provider.
   const versionInput = isSameProvider && providerVersion !== undefined ? {providerVersion} : {};
   const next: ScenarioInput = {...otherInputs, ...versionInput, ...singleClusterInputs, ...Object.fromEntries(read)};
-  return scenarioProblem(next) ? input : next;
+  return findScenarioProblem(next) ? input : next;
 }
 
 /**
@@ -167,7 +167,7 @@ export function asInputs(
  * count.
  */
 function collectMeasuredFields(values: readonly MeasuredValue[]): Map<FieldKey, unknown> {
-  const clusters = measured(values, "clusters") || Number.NaN;
+  const clusters = findMeasuredValue(values, "clusters") || Number.NaN;
   const found = new Map<FieldKey, unknown>();
   for (const {query, value, of: seriesName} of values) {
     const key = query.input as FieldKey;
@@ -196,5 +196,5 @@ function roundForField(key: FieldKey, value: number): unknown {
  */
 function detectProvider(type: string): unknown {
   const [, word] = /^(\w+?)(?:aso|virtual)?(?:managed)?(?:machinepool|baremetal)?machine(?:pool)?s\b/.exec(type) ?? [];
-  return word && (providerWords.get(word) ?? unknownProvider);
+  return word && (providersByAlias.get(word) ?? unknownProvider);
 }

@@ -3,16 +3,23 @@
 import {cross} from "d3-array";
 import type {PriceBook} from "../../catalog/price-books.js";
 import {formatQuantity} from "../../text/format.js";
-import type {Amounts, AmountsField} from "../field-kinds.js";
+import type {NamedAmounts, AmountsField} from "../field-kinds.js";
 import {fields} from "../fields.js";
-import {amountBounds} from "../parse.js";
+import {getAmountBounds} from "../parse.js";
 import {amountLabels} from "./amount-labels.js";
-import {checkedChange, type Form, type FormContext, numberText, type Option, readCell} from "./form.js";
+import {
+  createValidatedChange,
+  type SettingForm,
+  type FormContext,
+  formatNumberCell,
+  type FormOption,
+  parseNumberCell
+} from "./form.js";
 
 type FixedAmountsKey = keyof typeof amountLabels;
 type ListKey = "components" | "quota" | "quotaEach" | "regionRtt" | "prices";
 
-function createFixedForm(key: FixedAmountsKey, hint: string): Form {
+function createFixedForm(key: FixedAmountsKey, hint: string): SettingForm {
   const field: AmountsField = fields[key];
   const labels = Object.entries(amountLabels[key]);
   return {
@@ -20,15 +27,15 @@ function createFixedForm(key: FixedAmountsKey, hint: string): Form {
     layout: "cards",
     hint: () => hint,
     columns: () => labels.map(([name, label]) => ({name, label})),
-    toRows: ({scenario}) => [Object.fromEntries(labels.map(([name]) => [name, numberText(scenario[key][name])]))],
+    toRows: ({scenario}) => [Object.fromEntries(labels.map(([name]) => [name, formatNumberCell(scenario[key][name])]))],
     toChanges(rows) {
       const entries = labels.flatMap(([name, label]) => {
         const unit = field.unit ?? field.spoken?.[name]?.[0] ?? "";
-        const options = {...amountBounds(field, name), unit};
-        const value = readCell(rows, {row: 0, column: name}, `${field.label}: ${label}`, options);
+        const options = {...getAmountBounds(field, name), unit};
+        const value = parseNumberCell(rows, {row: 0, column: name}, `${field.label}: ${label}`, options);
         return value === undefined ? [] : [[name, value] as const];
       });
-      return checkedChange(key, Object.fromEntries(entries));
+      return createValidatedChange(key, Object.fromEntries(entries));
     }
   };
 }
@@ -39,46 +46,56 @@ interface ListOptions {
   readonly valueLabel: string;
   readonly hint: string;
   /** Returns the names that a row can have. */
-  readonly names: (context: FormContext) => readonly Option[];
+  readonly names: (context: FormContext) => readonly FormOption[];
   /** The value of a new row. A row without a value is ignored. */
   readonly initial?: string;
 }
 
-function createListForm(key: ListKey, {noun, nameLabel, valueLabel, hint, names, initial = ""}: ListOptions): Form {
+function createListForm(
+  key: ListKey,
+  {noun, nameLabel, valueLabel, hint, names, initial = ""}: ListOptions
+): SettingForm {
   const field: AmountsField = fields[key];
   return {
     label: field.label,
     layout: "table",
     hint: () => hint,
-    list: {noun, most: field.most, add: (rows) => [...rows, {name: "", value: initial}]},
+    list: {noun, maxRows: field.most, add: (rows) => [...rows, {name: "", value: initial}]},
     columns(context, rows, index) {
       const usedNames = new Set(rows.toSpliced(index, 1).map(({name}) => name));
-      const options: Option[] = [["", "Select…"], ...names(context).filter(([name]) => !usedNames.has(name))];
+      const options: FormOption[] = [["", "Select…"], ...names(context).filter(([name]) => !usedNames.has(name))];
       return [
         {name: "name", label: nameLabel, control: "select", options, width: 3},
         {name: "value", label: valueLabel}
       ];
     },
     toRows: ({scenario}) =>
-      Object.entries(scenario[key] as Amounts).map(([name, value]) => ({name, value: numberText(value)})),
+      Object.entries(scenario[key] as NamedAmounts).map(([name, value]) => ({name, value: formatNumberCell(value)})),
     toChanges(rows) {
       const entries = rows.flatMap(({name = ""}, row) => {
-        const options = {...amountBounds(field, name), unit: field.unit ?? ""};
-        const value = readCell(rows, {row, column: "value"}, `${field.label}, row ${row + 1}: ${valueLabel}`, options);
+        const options = {...getAmountBounds(field, name), unit: field.unit ?? ""};
+        const value = parseNumberCell(
+          rows,
+          {row, column: "value"},
+          `${field.label}, row ${row + 1}: ${valueLabel}`,
+          options
+        );
         return name && value !== undefined ? [[name, value] as const] : [];
       });
-      return checkedChange(key, Object.fromEntries(entries));
+      return createValidatedChange(key, Object.fromEntries(entries));
     }
   };
 }
 
 /** Lists the provider's quotas. With `byRegion`, a regional quota is also listed once for each region. */
-function listQuotaOptions({scenario, catalog}: FormContext, byRegion: boolean): Option[] {
+function listQuotaOptions({scenario, catalog}: FormContext, byRegion: boolean): FormOption[] {
   const {provider, regions} = scenario;
   const quotas = catalog.providerLimits.filter((row) => row.provider === provider && row.remedy && row.against);
-  return quotas.flatMap(({id, limit, against}): Option[] => {
+  return quotas.flatMap(({id, limit, against}): FormOption[] => {
     const isRegional = byRegion && regions.length > 1 && against.endsWith("-per-region");
-    const regional = isRegional ? regions.map(({name}): Option => [`${id}@${name}`, `${limit} (${name} only)`]) : [];
+    const regional = isRegional
+      ? regions.map(({name}): FormOption => [`${id}@${name}`, `${limit} (${name} only)`])
+      : [];
     return [[id, limit], ...regional];
   });
 }
@@ -86,24 +103,24 @@ function listQuotaOptions({scenario, catalog}: FormContext, byRegion: boolean): 
 export const hasQuotas = (context: FormContext): boolean => listQuotaOptions(context, false).length > 0;
 
 /** Lists each pair of regions once, in the order in which the scenario already names it. */
-function listRegionPairs({scenario: {regions, regionRtt}}: FormContext): Option[] {
+function listRegionPairs({scenario: {regions, regionRtt}}: FormContext): FormOption[] {
   const pairs = cross(regions, regions).filter(([a, b]) => regions.indexOf(a) < regions.indexOf(b));
   return pairs.map(([{name: a}, {name: b}]) => [`${b}/${a}` in regionRtt ? `${b}/${a}` : `${a}/${b}`, `${a} and ${b}`]);
 }
 
-function listPriceOptions(book: PriceBook | undefined): Option[] {
+function listPriceOptions(book: PriceBook | undefined): FormOption[] {
   if (!book) return [];
   const inputs = [...book.host, ...book.traffic].map(
-    ({id, label, likely, unit}): Option => [id, `${label}: ${formatQuantity(likely, unit, String)}`]
+    ({id, label, likely, unit}): FormOption => [id, `${label}: ${formatQuantity(likely, unit, String)}`]
   );
-  const prices = [...book.instances, ...book.services].map(({id, item, region, term, above, usd, unit}): Option => {
+  const prices = [...book.instances, ...book.services].map(({id, item, region, term, above, usd, unit}): FormOption => {
     const name = [item, region !== "all" && region, term, above > 0 && `above ${above}`].filter(Boolean).join(", ");
     return [id, `${name}: ${formatQuantity(usd, unit)}`];
   });
   return [...prices, ...inputs];
 }
 
-export const amountForms: Readonly<Record<FixedAmountsKey | ListKey, Form>> = {
+export const amountForms: Readonly<Record<FixedAmountsKey | ListKey, SettingForm>> = {
   free: createFixedForm("free", "Free capacity in each region with one host down (N+1). All values are optional."),
   machineSizes: createFixedForm(
     "machineSizes",
@@ -133,7 +150,7 @@ export const amountForms: Readonly<Record<FixedAmountsKey | ListKey, Form>> = {
     hint: "Per management cluster. Enter 0 to remove a component from the platform.",
     names: ({catalog}) =>
       catalog.components
-        .map(({id, label}): Option => [id, id.startsWith("nkp-") && !/NKP/.test(label) ? `NKP: ${label}` : label])
+        .map(({id, label}): FormOption => [id, id.startsWith("nkp-") && !/NKP/.test(label) ? `NKP: ${label}` : label])
         .sort(([, a], [, b]) => a.localeCompare(b, "en")),
     initial: "1"
   }),

@@ -64,7 +64,7 @@ export const amountLabels = {
 } satisfies Record<string, Readonly<Record<string, string>>>;
 
 /** Returns the label of a name in a setting, or the name itself if it has none. */
-export function amountLabel(key: string, name: string): string {
+export function getAmountLabel(key: string, name: string): string {
   const labels: Readonly<Record<string, Readonly<Record<string, string>>>> = amountLabels;
   return Object.entries(labels[key] ?? {}).find(([other]) => other === name)?.[1] ?? name;
 }

@@ -2,69 +2,76 @@
 
 import {formatCount} from "../../text/format.js";
 import {
-  type ClassDraft,
-  type Draft,
-  draftProblem,
-  freeName,
-  fromClassDrafts,
-  fromDrafts,
-  nextDraft,
-  shareProblem,
-  toClassDrafts,
-  toDrafts,
-  withEqualShares
+  type ProfileDraft,
+  type ShareDraft,
+  findProfileDraftProblem,
+  generateRowName,
+  parseProfileDrafts,
+  parseRegionDrafts,
+  createProfileDraft,
+  findShareDraftProblem,
+  toProfileDrafts,
+  toRegionDrafts,
+  rebalanceShares
 } from "../drafts.js";
-import {type Milestone, nameInSize, type Region, sizesIn} from "../field-kinds.js";
+import {type Milestone, getHostSizeKey, type Region, splitAmountsByHostSize} from "../field-kinds.js";
 import {fields, type Scenario} from "../fields.js";
-import {fromDrafts as readMilestoneRows} from "../milestones.js";
-import {readMilestones} from "../milestones-table.js";
-import {controlPlanes, parseField, sumOfClasses} from "../parse.js";
+import {parseMilestoneRows as readMilestoneRows} from "../milestones.js";
+import {parseMilestonesTable} from "../milestones-table.js";
+import {allowedControlPlaneCounts, parseFieldText, sumProfileTotals} from "../parse.js";
 import {
-  type Changes,
-  type Column,
-  checkedChange,
-  type Form,
+  type ScenarioChanges,
+  type FormColumn,
+  createValidatedChange,
+  type SettingForm,
   FormError,
-  joinChecked,
-  numberText,
-  type Option,
-  optionsOf,
-  type Row,
-  readCell,
-  splitChecked
+  joinCheckedValues,
+  formatNumberCell,
+  type FormOption,
+  toFormOptions,
+  type FormRow,
+  parseNumberCell,
+  splitCheckedValues
 } from "./form.js";
 
-const asShareDrafts = (rows: readonly Row[]): Draft[] => rows.map((row) => ({name: "", percent: "", ...row}));
+const asShareDrafts = (rows: readonly FormRow[]): ShareDraft[] => rows.map((row) => ({name: "", percent: "", ...row}));
 
 /** Scales the shares to 100%. A row without a share gets an equal part. */
-const rebalance = (rows: readonly Row[]): Row[] => withEqualShares(asShareDrafts(rows)).map((draft) => ({...draft}));
+const rebalance = (rows: readonly FormRow[]): FormRow[] =>
+  rebalanceShares(asShareDrafts(rows)).map((draft) => ({...draft}));
 
-const regionsForm: Form = {
+const regionsForm: SettingForm = {
   label: fields.regions.label,
   layout: "table",
   list: {
     noun: "region",
     least: 1,
-    most: fields.regions.most,
-    add: (rows) => rebalance([...rows, {name: freeName("region", asShareDrafts(rows))}]),
+    maxRows: fields.regions.most,
+    add: (rows) => rebalance([...rows, {name: generateRowName("region", asShareDrafts(rows))}]),
     afterRemove: rebalance
   },
   columns({scenario, catalog}) {
-    const options = catalog.prices?.regions.map(({region, place}): Option => [region, place]) ?? [];
+    const options = catalog.prices?.regions.map(({region, place}): FormOption => [region, place]) ?? [];
     const hasPrices = scenario.priceBook !== "onprem" || scenario.regions.some(({priceRegion}) => priceRegion);
-    const priceRegion: Column = {name: "priceRegion", label: "Price region", options, placeholder: "Auto", width: 1.5};
+    const priceRegion: FormColumn = {
+      name: "priceRegion",
+      label: "Price region",
+      options,
+      placeholder: "Auto",
+      width: 1.5
+    };
     return [
       {name: "name", label: "Name", options, width: 1.5},
       {name: "percent", label: "Share (%)"},
       ...(hasPrices ? [priceRegion] : [])
     ];
   },
-  toRows: ({scenario}) => toDrafts(scenario.regions).map((draft) => ({...draft})),
+  toRows: ({scenario}) => toRegionDrafts(scenario.regions).map((draft) => ({...draft})),
 
   /** A list that is pasted as a name becomes one row per region. */
   afterEdit(rows, index) {
     const name = rows[index]?.name ?? "";
-    const parsed = /[,;]|^\d+$/.test(name) ? parseField(fields.regions, name, "box") : undefined;
+    const parsed = /[,;]|^\d+$/.test(name) ? parseFieldText(fields.regions, name, "box") : undefined;
     const listed = parsed && "value" in parsed ? (parsed.value as readonly Region[]) : [];
     return listed.length > 1 ? rebalance(rows.toSpliced(index, 1, ...listed.map(({name}) => ({name})))) : rows;
   },
@@ -73,16 +80,20 @@ const regionsForm: Form = {
       ...draft,
       ...(priceRegion?.trim() && {priceRegion: priceRegion.trim()})
     }));
-    const problem = shareProblem(drafts);
+    const problem = findShareDraftProblem(drafts);
     if (problem) throw new FormError(`${fields.regions.label}: ${problem}`);
 
-    const regions = fromDrafts(drafts);
-    return {...checkedChange("regions", regions), ...followRenames(scenario, "regions", regions)};
+    const regions = parseRegionDrafts(drafts);
+    return {...createValidatedChange("regions", regions), ...followRenames(scenario, "regions", regions)};
   }
 };
 
 /** Updates the settings that refer to a region or a cluster profile by name, if one was renamed. */
-function followRenames(scenario: Scenario, key: "regions" | "classes", next: readonly {name: string}[]): Changes {
+function followRenames(
+  scenario: Scenario,
+  key: "regions" | "classes",
+  next: readonly {name: string}[]
+): ScenarioChanges {
   const before = scenario[key].map(({name}) => name);
   if (before.length !== next.length) return {};
 
@@ -104,14 +115,16 @@ function followRenames(scenario: Scenario, key: "regions" | "classes", next: rea
 }
 
 /** Builds the first profile from the current fleet, so that adding it barely changes the plan. */
-function createFirstProfile({clusters, machines, controlPlaneMachines, machineDeployments}: Scenario): Row[] {
+function createFirstProfile({clusters, machines, controlPlaneMachines, machineDeployments}: Scenario): FormRow[] {
   const size = Math.round(machines / clusters);
   const controlPlane = size < controlPlaneMachines ? 1 : controlPlaneMachines;
   const workers = size - controlPlane;
-  return toClassDrafts([{name: "standard", clusters, controlPlaneMachines: controlPlane, workers, machineDeployments}]);
+  return toProfileDrafts([
+    {name: "standard", clusters, controlPlaneMachines: controlPlane, workers, machineDeployments}
+  ]);
 }
 
-const profilesForm: Form = {
+const profilesForm: SettingForm = {
   label: fields.classes.label,
   layout: "cards",
   hint({scenario: {classes, clusters, machines}}) {
@@ -120,8 +133,9 @@ const profilesForm: Form = {
   },
   list: {
     noun: "profile",
-    most: fields.classes.most,
-    add: (rows, {scenario}) => (rows.length ? [...rows, nextDraft(rows as ClassDraft[])] : createFirstProfile(scenario))
+    maxRows: fields.classes.most,
+    add: (rows, {scenario}) =>
+      rows.length ? [...rows, createProfileDraft(rows as ProfileDraft[])] : createFirstProfile(scenario)
   },
   columns: () => [
     {name: "name", label: "Name"},
@@ -130,39 +144,43 @@ const profilesForm: Form = {
       name: "controlPlaneMachines",
       label: "Control plane machines",
       control: "select",
-      options: controlPlanes.map((count) => [String(count), count ? String(count) : "0 (managed or hosted)"])
+      options: allowedControlPlaneCounts.map((count) => [
+        String(count),
+        count ? String(count) : "0 (managed or hosted)"
+      ])
     },
     {name: "workers", label: "Workers per cluster"},
     {name: "machineDeployments", label: "MachineDeployments"}
   ],
-  toRows: ({scenario}) => toClassDrafts(scenario.classes),
+  toRows: ({scenario}) => toProfileDrafts(scenario.classes),
   toChanges(rows, {scenario}) {
-    if (!rows.length) return {classes: undefined, ...(scenario.classes.length > 0 && sumOfClasses(scenario.classes))};
+    if (!rows.length)
+      return {classes: undefined, ...(scenario.classes.length > 0 && sumProfileTotals(scenario.classes))};
 
     const {label} = fields.classes;
-    const problem = draftProblem(rows as ClassDraft[]);
+    const problem = findProfileDraftProblem(rows as ProfileDraft[]);
     if (problem) throw new FormError(problem.includes(label) ? problem : problem.replace(/^Row/, `${label}, row`));
-    const classes = fromClassDrafts(rows as ClassDraft[]);
+    const classes = parseProfileDrafts(rows as ProfileDraft[]);
     return {classes, ...followRenames(scenario, "classes", classes)};
   }
 };
 
-const isByShare = (rows: readonly Row[]): boolean => rows[0]?.unit !== "clusters";
+const isByShare = (rows: readonly FormRow[]): boolean => rows[0]?.unit !== "clusters";
 
-const environmentsForm: Form = {
+const environmentsForm: SettingForm = {
   label: fields.environments.label,
   layout: "cards",
   hint: () => "List production first. By default, each environment gets its own management clusters.",
   list: {
     noun: "environment",
-    most: fields.environments.most,
+    maxRows: fields.environments.most,
     add(rows) {
       if (!rows.length)
         return [
           {name: "production", percent: "70", unit: "share"},
           {name: "test", percent: "30", unit: "share"}
         ];
-      const name = freeName("environment", asShareDrafts(rows));
+      const name = generateRowName("environment", asShareDrafts(rows));
       return isByShare(rows)
         ? rebalance([...rows, {name, unit: "share"}])
         : [...rows, {name, clusters: "1", unit: "clusters"}];
@@ -171,16 +189,16 @@ const environmentsForm: Form = {
   },
   columns({scenario}, rows, index) {
     const others = rows.toSpliced(index, 1).filter(({sharesWith}) => !sharesWith);
-    const sharing: Option[] = [
+    const sharing: FormOption[] = [
       ["", "Dedicated"],
-      ...others.map(({name = ""}): Option => [name, `Shared with ${name}`])
+      ...others.map(({name = ""}): FormOption => [name, `Shared with ${name}`])
     ];
-    const units: Option[] = [
+    const units: FormOption[] = [
       ["share", "Share of the fleet"],
       ["clusters", "Cluster count"]
     ];
-    const checkboxes = (name: "regions" | "classes", label: string): Column[] => {
-      const options = optionsOf(scenario[name].map((item) => item.name));
+    const checkboxes = (name: "regions" | "classes", label: string): FormColumn[] => {
+      const options = toFormOptions(scenario[name].map((item) => item.name));
       return options.length > 1 ? [{name, label, control: "checkboxes", options, width: "full"}] : [];
     };
     return [
@@ -200,10 +218,10 @@ const environmentsForm: Form = {
       name,
       sharesWith,
       unit: clusters ? "clusters" : "share",
-      percent: numberText(share && Number((share * 100).toPrecision(12))),
-      clusters: numberText(clusters),
-      regions: joinChecked(regions),
-      classes: joinChecked(classes)
+      percent: formatNumberCell(share && Number((share * 100).toPrecision(12))),
+      clusters: formatNumberCell(clusters),
+      regions: joinCheckedValues(regions),
+      classes: joinCheckedValues(classes)
     })),
 
   /** All environments are sized in the same unit. */
@@ -212,30 +230,30 @@ const environmentsForm: Form = {
     const environments = rows.map(({name = "", sharesWith, regions, classes}, row) => {
       const location = `${fields.environments.label}, row ${row + 1}`;
       const size = isByShare(rows)
-        ? readCell(rows, {row, column: "percent"}, `${location}: Share`, {min: 0, max: 100, unit: "%"})
-        : readCell(rows, {row, column: "clusters"}, `${location}: Clusters`, fields.clusters);
+        ? parseNumberCell(rows, {row, column: "percent"}, `${location}: Share`, {min: 0, max: 100, unit: "%"})
+        : parseNumberCell(rows, {row, column: "clusters"}, `${location}: Clusters`, fields.clusters);
       return {
         name,
         ...(size !== undefined && (isByShare(rows) ? {share: size / 100} : {clusters: size})),
-        ...(regions && {regions: splitChecked(regions)}),
-        ...(classes && {classes: splitChecked(classes)}),
+        ...(regions && {regions: splitCheckedValues(regions)}),
+        ...(classes && {classes: splitCheckedValues(classes)}),
         ...(sharesWith && {sharesWith})
       };
     });
-    return checkedChange("environments", environments);
+    return createValidatedChange("environments", environments);
   }
 };
 
-function toMilestoneRow({date, clusters, machines}: Milestone): Row {
-  return {date: date.replace(/-01$/, ""), clusters: numberText(clusters), machines: numberText(machines)};
+function toMilestoneRow({date, clusters, machines}: Milestone): FormRow {
+  return {date: date.replace(/-01$/, ""), clusters: formatNumberCell(clusters), machines: formatNumberCell(machines)};
 }
 
-const milestonesForm: Form = {
+const milestonesForm: SettingForm = {
   label: fields.milestones.label,
   layout: "table",
   hint: () =>
     "Enter a date and cluster count per milestone, in date order, or paste a table. If you omit the machine count, the average cluster size stays the same.",
-  list: {noun: "milestone", most: fields.milestones.most, add: (rows) => [...rows, {}]},
+  list: {noun: "milestone", maxRows: fields.milestones.most, add: (rows) => [...rows, {}]},
   columns: () => [
     {name: "date", label: "Date", placeholder: "YYYY-MM", width: 1.3},
     {name: "clusters", label: "Clusters"},
@@ -243,7 +261,7 @@ const milestonesForm: Form = {
   ],
   toRows: ({scenario}) => scenario.milestones.map(toMilestoneRow),
   fromTable(text) {
-    const parsed = readMilestones(text);
+    const parsed = parseMilestonesTable(text);
     if ("problem" in parsed) throw new FormError(`${fields.milestones.label}, ${parsed.problem}.`);
     return parsed.milestones.map(toMilestoneRow);
   },
@@ -271,15 +289,15 @@ const hostColumns = [
   {name: "cpuPercent", label: "CPU utilization (%)", min: 0, max: 100, unit: "%"}
 ];
 
-const hostsForm: Form = {
+const hostsForm: SettingForm = {
   label: fields.ownHosts.label,
   layout: "cards",
   hint: () => "The hosts in each region. Headroom checks whether the plan fits on them, and for how long.",
-  list: {noun: "host size", most: fields.ownHosts.sizes, add: (rows) => [...rows, {}]},
+  list: {noun: "host size", maxRows: fields.ownHosts.sizes, add: (rows) => [...rows, {}]},
   columns: () => hostColumns.map(({name, label}) => ({name, label})),
   toRows: ({scenario}) =>
-    sizesIn(scenario.ownHosts).map((size) =>
-      Object.fromEntries(hostColumns.map(({name}) => [name, numberText(size[name])]))
+    splitAmountsByHostSize(scenario.ownHosts).map((size) =>
+      Object.fromEntries(hostColumns.map(({name}) => [name, formatNumberCell(size[name])]))
     ),
   toChanges(rows) {
     const nonEmptyRows = [...rows.keys()].filter((row) => hostColumns.some(({name}) => rows[row]?.[name]?.trim()));
@@ -287,8 +305,8 @@ const hostsForm: Form = {
       hostColumns.flatMap(({name, label, ...options}) => {
         const cell = {row, column: name};
         const subject = `${fields.ownHosts.label}, row ${row + 1}: ${label}`;
-        const value = readCell(rows, cell, subject, options);
-        if (value !== undefined) return [[nameInSize(name, size), value] as const];
+        const value = parseNumberCell(rows, cell, subject, options);
+        if (value !== undefined) return [[getHostSizeKey(name, size), value] as const];
 
         if (name === "hosts") throw new FormError(`${subject} is required, such as 4.`, cell);
         if (rows.some((other) => other[name]?.trim()))
@@ -296,11 +314,11 @@ const hostsForm: Form = {
         return [];
       })
     );
-    return checkedChange("ownHosts", Object.fromEntries(entries));
+    return createValidatedChange("ownHosts", Object.fromEntries(entries));
   }
 };
 
-const residencyForm: Form = {
+const residencyForm: SettingForm = {
   label: fields.residency.label,
   layout: "cards",
   columns: ({scenario}) => [
@@ -308,12 +326,12 @@ const residencyForm: Form = {
       name: "regions",
       label: "Require in-region management for",
       control: "checkboxes",
-      options: optionsOf(scenario.regions.map(({name}) => name)),
+      options: toFormOptions(scenario.regions.map(({name}) => name)),
       width: "full"
     }
   ],
-  toRows: ({scenario}) => [{regions: joinChecked(scenario.residency)}],
-  toChanges: ([row]) => checkedChange("residency", splitChecked(row?.regions))
+  toRows: ({scenario}) => [{regions: joinCheckedValues(scenario.residency)}],
+  toChanges: ([row]) => createValidatedChange("residency", splitCheckedValues(row?.regions))
 };
 
 export const fleetForms = {
@@ -323,4 +341,4 @@ export const fleetForms = {
   milestones: milestonesForm,
   ownHosts: hostsForm,
   residency: residencyForm
-} satisfies Record<string, Form>;
+} satisfies Record<string, SettingForm>;

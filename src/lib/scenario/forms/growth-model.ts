@@ -2,12 +2,12 @@
 
 import {formatNumber} from "../../text/format.js";
 import type {Scenario} from "../fields.js";
-import {ASSUMED_PERCENT} from "../growth-fields.js";
+import {DEFAULT_GROWTH_PERCENT} from "../growth-fields.js";
 
 export type GrowthModel = Scenario["mode"] | "target";
 
 /** Returns how the fleet grows. A target cluster count and an annual rate both take precedence over `mode`. */
-export function growthModelOf({to, growthPercent, mode}: Scenario): GrowthModel {
+export function getGrowthModel({to, growthPercent, mode}: Scenario): GrowthModel {
   if (to !== "none") return "target";
   return growthPercent === "auto" ? mode : "compound";
 }
@@ -23,11 +23,11 @@ export const growthModelNames: Readonly<Record<GrowthModel, string>> = {
 export function describeGrowth(scenario: Scenario): string {
   const {to, growthPercent, clustersPercent, clustersNumber, per} = scenario;
   const formatSigned = (value: number) => `${value < 0 ? "−" : "+"}${Math.abs(value)}`;
-  const model = growthModelOf(scenario);
+  const model = getGrowthModel(scenario);
 
   if (to !== "none") return `Grows to ${formatNumber(to)}`;
   if (model === "linear") return `${formatSigned(clustersNumber)} clusters/${per}`;
   if (model === "milestones") return "Milestones";
   if (growthPercent !== "auto") return `${formatSigned(growthPercent)}%/year`;
-  return `${formatSigned(clustersPercent === "auto" ? ASSUMED_PERCENT : clustersPercent)}%/${per}`;
+  return `${formatSigned(clustersPercent === "auto" ? DEFAULT_GROWTH_PERCENT : clustersPercent)}%/${per}`;
 }

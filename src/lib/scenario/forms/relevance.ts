@@ -3,7 +3,7 @@
 import type {FieldKey, Scenario} from "../fields.js";
 import {hasQuotas} from "./amount-forms.js";
 import type {FormContext} from "./form.js";
-import {type GrowthModel, growthModelNames, growthModelOf} from "./growth-model.js";
+import {type GrowthModel, growthModelNames, getGrowthModel} from "./growth-model.js";
 
 interface RelevanceRule {
   readonly keys: readonly FieldKey[];
@@ -13,7 +13,7 @@ interface RelevanceRule {
 
 const createGrowthRule = (model: GrowthModel, keys: readonly FieldKey[]): RelevanceRule => ({
   keys,
-  applies: (scenario) => growthModelOf(scenario) === model,
+  applies: (scenario) => getGrowthModel(scenario) === model,
   reason: `Applies only to the growth model "${growthModelNames[model]}".`
 });
 
@@ -73,6 +73,6 @@ const rules: readonly RelevanceRule[] = [
 ];
 
 /** Returns why a setting has no effect on the plan, or "" if it can have one. */
-export function whyIrrelevant(key: FieldKey, context: FormContext): string {
+export function explainWhySettingHasNoEffect(key: FieldKey, context: FormContext): string {
   return rules.find(({keys, applies}) => keys.includes(key) && !applies(context.scenario, context))?.reason ?? "";
 }

@@ -1,10 +1,18 @@
 // Defines the forms for settings that are a number with a unit: retention, growth and the display currency.
 
-import {displayCurrency, USD} from "../../text/currency.js";
-import {quoted} from "../../text/parse.js";
+import {getDisplayCurrency, USD} from "../../text/currency.js";
+import {quoteForMessage} from "../../text/parse.js";
 import {fields} from "../fields.js";
-import {ASSUMED_PERCENT} from "../growth-fields.js";
-import {type Column, type Form, FormError, numberText, type Option, optionsOf, readCell} from "./form.js";
+import {DEFAULT_GROWTH_PERCENT} from "../growth-fields.js";
+import {
+  type FormColumn,
+  type SettingForm,
+  FormError,
+  formatNumberCell,
+  type FormOption,
+  toFormOptions,
+  parseNumberCell
+} from "./form.js";
 
 const VALUE_CELL = {row: 0, column: "value"};
 
@@ -18,7 +26,7 @@ function toDays(count: number, unit: DurationUnit): number {
 }
 
 /** Expresses days in the largest unit that gives a whole number. */
-export function fromDays(days: number): {count: number; unit: DurationUnit} {
+export function convertDaysToLargestUnit(days: number): {count: number; unit: DurationUnit} {
   for (const unit of ["years", "months"] as const) {
     const count = Math.round((days * unitsPerYear[unit]) / DAYS_PER_YEAR);
     if (toDays(count, unit) === days) return {count, unit};
@@ -26,14 +34,14 @@ export function fromDays(days: number): {count: number; unit: DurationUnit} {
   return {count: days, unit: "days"};
 }
 
-function createRetentionForm(key: "objectRetentionDays" | "prometheusRetentionDays"): Form {
+function createRetentionForm(key: "objectRetentionDays" | "prometheusRetentionDays"): SettingForm {
   const {label, min, max} = fields[key];
   return {
     label,
     layout: "inline",
     columns(_, [row]) {
       const options = ["day", "month", "year"].map(
-        (unit): Option => [`${unit}s`, row?.value === "1" ? unit : `${unit}s`]
+        (unit): FormOption => [`${unit}s`, row?.value === "1" ? unit : `${unit}s`]
       );
       return [
         {name: "value", label},
@@ -41,19 +49,19 @@ function createRetentionForm(key: "objectRetentionDays" | "prometheusRetentionDa
       ];
     },
     toRows({scenario}) {
-      const {count, unit} = fromDays(scenario[key]);
-      return [{value: numberText(count), unit}];
+      const {count, unit} = convertDaysToLargestUnit(scenario[key]);
+      return [{value: formatNumberCell(count), unit}];
     },
     toChanges(rows) {
       const unit = rows[0]?.unit as DurationUnit;
       const bounds = {min, max: (max * unitsPerYear[unit]) / DAYS_PER_YEAR, unit};
-      const count = readCell(rows, VALUE_CELL, `${label} in ${unit}`, bounds);
+      const count = parseNumberCell(rows, VALUE_CELL, `${label} in ${unit}`, bounds);
       return {[key]: count === undefined ? undefined : toDays(count, unit)};
     }
   };
 }
 
-const createPeriodColumn = (label: string): Column => ({
+const createPeriodColumn = (label: string): FormColumn => ({
   name: "per",
   label: `${label} period`,
   control: "select",
@@ -64,14 +72,15 @@ const createPeriodColumn = (label: string): Column => ({
 });
 
 /** A rate below 1 keeps its percent sign, because 0.5 alone could mean 50%. */
-const formatRate = (percent: number): string => numberText(percent) + (percent && Math.abs(percent) < 1 ? "%" : "");
+const formatRate = (percent: number): string =>
+  formatNumberCell(percent) + (percent && Math.abs(percent) < 1 ? "%" : "");
 
 /** An annual rate is stored as `growthPercent`, and a monthly rate as `clustersPercent`. */
-const growthRateForm: Form = {
+const growthRateForm: SettingForm = {
   label: "Growth rate (%)",
   layout: "inline",
   columns: () => [
-    {name: "value", label: "Growth rate (%)", placeholder: `${ASSUMED_PERCENT} (default)`},
+    {name: "value", label: "Growth rate (%)", placeholder: `${DEFAULT_GROWTH_PERCENT} (default)`},
     createPeriodColumn("Growth rate")
   ],
   toRows({scenario: {growthPercent, clustersPercent, per}}) {
@@ -79,36 +88,36 @@ const growthRateForm: Form = {
     return [{value: clustersPercent === "auto" ? "" : formatRate(clustersPercent), per}];
   },
   toChanges(rows) {
-    const rate = readCell(rows, VALUE_CELL, "Growth rate", {...fields.growthPercent, percents: true});
+    const rate = parseNumberCell(rows, VALUE_CELL, "Growth rate", {...fields.growthPercent, percents: true});
     if (rows[0]?.per === "year") return {growthPercent: rate, clustersPercent: undefined, per: undefined};
     if (rate === undefined) throw new FormError("Growth rate is required for monthly growth, such as 2.", VALUE_CELL);
     return {growthPercent: undefined, clustersPercent: rate, per: "month"};
   }
 };
 
-const newClustersForm: Form = {
+const newClustersForm: SettingForm = {
   label: "New clusters",
   layout: "inline",
   columns: () => [{name: "value", label: "New clusters"}, createPeriodColumn("New clusters")],
-  toRows: ({scenario}) => [{value: numberText(scenario.clustersNumber), per: scenario.per}],
+  toRows: ({scenario}) => [{value: formatNumberCell(scenario.clustersNumber), per: scenario.per}],
   toChanges: (rows) => ({
-    clustersNumber: readCell(rows, VALUE_CELL, "New clusters", fields.clustersNumber),
+    clustersNumber: parseNumberCell(rows, VALUE_CELL, "New clusters", fields.clustersNumber),
     per: rows[0]?.per === "month" ? "month" : undefined
   })
 };
 
 const commonCurrencies = ["USD", "EUR", "GBP", "CHF", "CAD", "AUD", "JPY", "INR", "SEK", "BRL"];
 
-const currencyForm: Form = {
+const currencyForm: SettingForm = {
   label: fields.currency.label,
   layout: "cards",
   columns: (_, [row]) => [
-    {name: "code", label: "Currency code", options: optionsOf(commonCurrencies), placeholder: USD.code},
+    {name: "code", label: "Currency code", options: toFormOptions(commonCurrencies), placeholder: USD.code},
     {name: "value", label: "Exchange rate (per 1 USD)", placeholder: isUsd(row?.code) ? "1" : ""}
   ],
   toRows({scenario}) {
-    const currency = displayCurrency(scenario);
-    return [currency === USD ? {code: "", value: ""} : {code: currency.code, value: numberText(currency.rate)}];
+    const currency = getDisplayCurrency(scenario);
+    return [currency === USD ? {code: "", value: ""} : {code: currency.code, value: formatNumberCell(currency.rate)}];
   },
   toChanges(rows, {scenario}) {
     const {label} = fields.currency;
@@ -118,12 +127,12 @@ const currencyForm: Form = {
     // A link can name a currency that is not an ISO code, and its rate stays editable.
     const code = typed in scenario.currency ? typed : typed.toUpperCase();
     if (!/^[A-Z]{3}$/.test(code) && !(code in scenario.currency)) {
-      const message = `${label} must be a three-letter code, such as EUR, got ${quoted(typed)}.`;
+      const message = `${label} must be a three-letter code, such as EUR, got ${quoteForMessage(typed)}.`;
       throw new FormError(message, {row: 0, column: "code"});
     }
     const {min, max} = fields.currency;
     const requirement = "must be a positive number, such as 0.92";
-    const rate = readCell(rows, VALUE_CELL, `${label}: Exchange rate`, {min, max, takes: requirement});
+    const rate = parseNumberCell(rows, VALUE_CELL, `${label}: Exchange rate`, {min, max, takes: requirement});
     if (rate === undefined)
       throw new FormError(`${label} needs an exchange rate: the value of 1 USD in ${code}.`, VALUE_CELL);
     return {currency: {[code]: rate}};
@@ -138,4 +147,4 @@ export const unitForms = {
   growthPercent: growthRateForm,
   clustersNumber: newClustersForm,
   currency: currencyForm
-} satisfies Record<string, Form>;
+} satisfies Record<string, SettingForm>;

@@ -5,7 +5,7 @@ import type {Scenario} from "../../scenario/fields.js";
 /** The properties of a sizing basis. cluster/basis.ts defines how each basis builds its BOM lines. */
 interface Traits {
   /** Whether the guide's scale tiers size the plan, in which case the guide's targets and notices apply. */
-  readonly byTier: boolean;
+  readonly usesScaleTiers: boolean;
   /** Whether nodes grow with their load. If so, limits use the largest available node instead of the planned node. */
   readonly nodesGrow: boolean;
   /** Whether the plan models the platform. If not, the guide's cluster cap replaces the platform's limits. */
@@ -13,9 +13,9 @@ interface Traits {
 }
 
 const traits: Readonly<Record<Scenario["basis"], Traits>> = {
-  guide: {byTier: true, nodesGrow: false, hasPlatform: false},
-  demand: {byTier: false, nodesGrow: true, hasPlatform: true},
-  larger: {byTier: true, nodesGrow: false, hasPlatform: true}
+  guide: {usesScaleTiers: true, nodesGrow: false, hasPlatform: false},
+  demand: {usesScaleTiers: false, nodesGrow: true, hasPlatform: true},
+  larger: {usesScaleTiers: true, nodesGrow: false, hasPlatform: true}
 };
 
-export const traitsOf = ({basis}: Pick<Scenario, "basis">): Traits => traits[basis];
+export const getSizingBasisTraits = ({basis}: Pick<Scenario, "basis">): Traits => traits[basis];

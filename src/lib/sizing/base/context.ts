@@ -1,25 +1,25 @@
 // Defines the context that every sizing formula reads its inputs from. Also converts a share of the fleet into counts
 // of machines and Kubernetes objects.
 
-import type {Constant, LimitRow, ObjectKind} from "../../catalog/demand-schemas.js";
+import type {UncertainParameterRow, ScalingLimitRow, ObjectKind} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {hasReached} from "../../catalog/versions.js";
+import {isVersionAtLeast} from "../../catalog/versions.js";
 import {
   type DemandFigure,
   demandFigures,
-  factsOf,
+  getProviderFacts,
   type Provider,
-  perLabels,
-  perUnits
+  objectCountUnitLabels,
+  objectCountUnits
 } from "../../catalog/vocabulary.js";
-import {clampedDifference, sumOfProducts, sumValues} from "../../engine/common-formulas.js";
+import {clampedDifferenceFormula, sumOfProductsFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Estimate} from "../../engine/estimates.js";
 import type {Formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
-  currentEvaluator,
+  getActiveEvaluator,
   type Evaluator,
-  estimateOf,
+  toEstimate,
   figure,
   fromScenario,
   fromTable,
@@ -28,10 +28,10 @@ import {
   type Value,
   withLocation
 } from "../../engine/value.js";
-import {estimateIn, rowById, ruleValue} from "../../model/catalog-lookup.js";
-import type {ClusterClass, Field} from "../../scenario/field-kinds.js";
+import {lookUpEstimate, getRowById, getRuleValue} from "../../model/catalog-lookup.js";
+import type {ClusterProfile, FieldDefinition} from "../../scenario/field-kinds.js";
 import {type FieldKey, fields, type Scenario} from "../../scenario/fields.js";
-import {sumOfClasses} from "../../scenario/parse.js";
+import {sumProfileTotals} from "../../scenario/parse.js";
 
 const CONSTANTS_FILE = "demand/constants.csv";
 const LIMITS_FILE = "limits.csv";
@@ -53,55 +53,57 @@ export interface SizingContext {
 
 /** Returns the lookups that do not depend on the scenario. They are cached per catalog and shared between plans. */
 const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBeforeV15: boolean) => ({
-  constant: memoize((id: string) => constantOf(constantFor(id, isBeforeV15, catalog), catalog)),
-  rule: memoize((id: string) => ruleValue(catalog, id)),
-  limit: memoize((id: string) => fromTable(LIMITS_FILE, limitRowOf(id, catalog), "value")),
+  constant: memoize((id: string) => getDemandConstant(resolveConstantId(id, isBeforeV15, catalog), catalog)),
+  rule: memoize((id: string) => getRuleValue(catalog, id)),
+  limit: memoize((id: string) => fromTable(LIMITS_FILE, getLimitRow(id, catalog), "value")),
   getUnitCounts: memoize((provider: Provider) => computeUnitCounts(catalog, provider))
 }));
 
 /** Returns the sizing context of a scenario. All callers share one instance, so it can serve as a memoization key. */
 export const createSizingContext = memoize(
   (scenario: Scenario, catalog: Catalog): SizingContext => {
-    const isBeforeV15 = isOfRun2023(scenario.capiVersion);
-    const {constant, rule, limit, getUnitCounts} = getCatalogLookups(catalog, currentEvaluator(), isBeforeV15);
+    const isBeforeV15 = isBeforeCapiV15(scenario.capiVersion);
+    const {constant, rule, limit, getUnitCounts} = getCatalogLookups(catalog, getActiveEvaluator(), isBeforeV15);
     const input = memoize((key: FieldKey) => {
-      const {label, unit = ""}: Field = fields[key];
+      const {label, unit = ""}: FieldDefinition = fields[key];
       return fromScenario(key, label, unit, Number(scenario[key]));
     });
     return {scenario, catalog, constant, rule, limit, counts: getUnitCounts(scenario.provider), input};
   },
-  (scenario, catalog) => [currentEvaluator(), catalog, scenario]
+  (scenario, catalog) => [getActiveEvaluator(), catalog, scenario]
 );
 
 /** Returns whether a Cluster API version is older than v1.5, like the releases that Metal3 benchmarked in 2023. */
-export const isOfRun2023 = memoize((capiVersion: string) => !hasReached(capiVersion, "v1.5"));
+export const isBeforeCapiV15 = memoize((capiVersion: string) => !isVersionAtLeast(capiVersion, "v1.5"));
 
 /** Returns the ID of a constant's row. Cluster API versions before v1.5 use its `-to-v1.4` variant if there is one. */
-export function constantFor(id: string, isBeforeV15: boolean, {constants}: Catalog): string {
+export function resolveConstantId(id: string, isBeforeV15: boolean, {constants}: Catalog): string {
   const baseId = id.replace(/-to-v1\.4$/, "");
   return (isBeforeV15 && constants.find((row) => row.id === `${baseId}-to-v1.4`)?.id) || baseId;
 }
 
-export function limitRowOf(id: string, catalog: Catalog): LimitRow {
-  return rowById(catalog.limits, id, LIMITS_FILE);
+export function getLimitRow(id: string, catalog: Catalog): ScalingLimitRow {
+  return getRowById(catalog.limits, id, LIMITS_FILE);
 }
 
-export function constantRowOf(id: string, catalog: Catalog): Constant {
-  return rowById(catalog.constants, id, CONSTANTS_FILE);
+export function getDemandConstantRow(id: string, catalog: Catalog): UncertainParameterRow {
+  return getRowById(catalog.constants, id, CONSTANTS_FILE);
 }
 
-export function constantOf(id: string, catalog: Catalog): Estimate<Value> {
-  return estimateIn(CONSTANTS_FILE, catalog.constants, id);
+export function getDemandConstant(id: string, catalog: Catalog): Estimate<Value> {
+  return lookUpEstimate(CONSTANTS_FILE, catalog.constants, id);
 }
 
 /** Computes a demand figure from a formula or a tagged template, with the label and unit registered for its key. */
-export function figureOf(key: DemandFigure): (template: TemplateStringsArray, ...terms: Operand[]) => Estimate<Value>;
-export function figureOf(key: DemandFigure, rule: Formula, ...terms: Operand[]): Estimate<Value>;
-export function figureOf(key: DemandFigure, rule?: Formula, ...terms: Operand[]): unknown {
+export function demandFigure(
+  key: DemandFigure
+): (template: TemplateStringsArray, ...terms: Operand[]) => Estimate<Value>;
+export function demandFigure(key: DemandFigure, rule: Formula, ...terms: Operand[]): Estimate<Value>;
+export function demandFigure(key: DemandFigure, rule?: Formula, ...terms: Operand[]): unknown {
   const {label, unit} = demandFigures[key];
-  if (rule) return estimateOf(figure(label, unit, rule, ...terms));
+  if (rule) return toEstimate(figure(label, unit, rule, ...terms));
   return (template: TemplateStringsArray, ...operands: Operand[]) =>
-    estimateOf(figure(label, unit)(template, ...operands));
+    toEstimate(figure(label, unit)(template, ...operands));
 }
 
 const defaultSizeRules = {
@@ -118,15 +120,20 @@ const machineSizeLabels = {
 } as const;
 
 /** Returns the vCPU or memory (GiB) of a workload cluster machine: the scenario's value, or else the default. */
-export function machineSize(key: "workerVcpu" | keyof typeof defaultSizeRules, context: SizingContext): Value {
+export function getWorkloadMachineSize(
+  key: "workerVcpu" | keyof typeof defaultSizeRules,
+  context: SizingContext
+): Value {
   const entered = context.scenario.machineSizes[key];
   if (entered !== undefined) return fromScenario("machineSizes", machineSizeLabels[key], "", entered);
   return key === "workerVcpu" ? context.constant("vcpu-per-worker").likely : context.rule(defaultSizeRules[key]);
 }
 
 /** Returns the vCPU per workload cluster worker: the scenario's value, or else a range of typical sizes. */
-export const workerVcpu = (context: SizingContext): Operand =>
-  context.scenario.machineSizes.workerVcpu ? machineSize("workerVcpu", context) : context.constant("vcpu-per-worker");
+export const getWorkloadWorkerVcpu = (context: SizingContext): Operand =>
+  context.scenario.machineSizes.workerVcpu
+    ? getWorkloadMachineSize("workerVcpu", context)
+    : context.constant("vcpu-per-worker");
 
 /** A management cluster's share of the fleet, broken down into control plane machines, workers and their groups. */
 export interface ClusterLoad extends FleetShare {
@@ -153,7 +160,7 @@ export function computeClusterLoad(fleetShare: FleetShare, context: SizingContex
     ? countProfileShare(fleetShare, context)
     : countUniformClusters(fleetShare, context);
 
-  const workers = figure("Workers", "machines", clampedDifference, machines, controlPlaneMachines);
+  const workers = figure("Workers", "machines", clampedDifferenceFormula, machines, controlPlaneMachines);
   return withPools({id, region, clusters, machines, controlPlaneMachines, workers, machineDeployments}, context);
 }
 
@@ -175,10 +182,10 @@ function countUniformClusters({clusters, machines}: FleetShare, {input}: SizingC
 }
 
 function countProfileShare({clusters, machines}: FleetShare, {scenario: {classes}}: SizingContext) {
-  const sums = sumOfClasses(classes);
+  const sums = sumProfileTotals(classes);
   const total = (quantity: string, unit: string, number: number) =>
     fromScenario("classes", `${quantity} in all cluster profiles`, unit, number);
-  const sumOverProfiles = (getCount: (row: ClusterClass) => number) =>
+  const sumOverProfiles = (getCount: (row: ClusterProfile) => number) =>
     classes.reduce((sum, row) => sum + row.clusters * getCount(row), 0);
   const controlPlane = sumOverProfiles((row) => row.controlPlaneMachines);
   const deployments = sumOverProfiles(({machineDeployments, workers}) => Math.min(machineDeployments, workers));
@@ -194,22 +201,22 @@ function countProfileShare({clusters, machines}: FleetShare, {scenario: {classes
 }
 
 /** Returns how many of `clusters` belong to the given cluster profiles, assuming the fleet's mix of profiles. */
-export function clustersOfClasses(
+export function countClustersInProfiles(
   label: string,
   clusters: Value,
   profileDescription: string,
-  profiles: readonly ClusterClass[],
+  profiles: readonly ClusterProfile[],
   {classes}: Scenario
 ): Value {
-  const total = (description: string, rows: readonly ClusterClass[]) =>
-    fromScenario("classes", `Clusters in ${description}`, "clusters", sumOfClasses(rows).clusters);
+  const total = (description: string, rows: readonly ClusterProfile[]) =>
+    fromScenario("classes", `Clusters in ${description}`, "clusters", sumProfileTotals(rows).clusters);
   return figure(label, "clusters")`
     {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", classes)}
     × {matching fleet clusters}${total(`profiles ${profileDescription}`, profiles)}`;
 }
 
 /** Returns the load of the whole fleet, as if one management cluster managed all of it. */
-export const fleetLoad = (context: SizingContext): ClusterLoad =>
+export const computeFleetLoad = (context: SizingContext): ClusterLoad =>
   computeClusterLoad(
     {id: "fleet", region: "", clusters: context.input("clusters"), machines: context.input("machines")},
     context
@@ -225,12 +232,14 @@ function withPools(load: ClusterLoad, {scenario, catalog}: SizingContext): Clust
   const {provider, workersIn} = scenario;
   if (workersIn === "machine-deployments") return load;
   const kind = workersIn === "pool-machines" ? "machine-pools" : workersIn;
-  const units = kindsOf(catalog, provider).flatMap((row) => (row.provider === provider ? [row.per] : []));
+  const units = listProviderObjectKinds(catalog, provider).flatMap((row) =>
+    row.provider === provider ? [row.per] : []
+  );
   if (!units.includes(poolUnits[kind])) return load;
 
   const none = (label: string) => fromScenario("workersIn", label, "objects", 0);
   const wantsMachineObjects =
-    workersIn === "pool-machines" || (kind === "machine-pools" && factsOf(provider).poolsHaveMachines);
+    workersIn === "pool-machines" || (kind === "machine-pools" && getProviderFacts(provider).poolsHaveMachines);
   const hasMachines = wantsMachineObjects && units.includes("poolMachine");
   const machineObjects = hasMachines ? load.workers : none("Machine objects in pools");
 
@@ -242,7 +251,7 @@ function withPools(load: ClusterLoad, {scenario, catalog}: SizingContext): Clust
 }
 
 /** Returns the load with `machines` reduced to those that have a Machine object. Pool machines may have none. */
-export function withMachineObjects(load: ClusterLoad): ClusterLoad {
+export function restrictToMachineObjects(load: ClusterLoad): ClusterLoad {
   const {id, region, clusters, controlPlaneMachines, workers, machineDeployments, pools} = load;
   if (!pools) return load;
   const machines = sumValues("Machine objects", "machines", [controlPlaneMachines, pools.machineObjects]);
@@ -250,19 +259,19 @@ export function withMachineObjects(load: ClusterLoad): ClusterLoad {
 }
 
 /** The size of a fleet, or of a share of it, in workload clusters and machines. */
-export interface PartLoad {
+export interface ClusterAndMachineCounts {
   readonly clusters: Value;
   readonly machines: Value;
 }
 
 /** The workload clusters and machines that one management cluster manages. */
-export interface FleetShare extends PartLoad {
+export interface FleetShare extends ClusterAndMachineCounts {
   /** The ID of the management cluster, such as "mc1". */
   readonly id: string;
   readonly region: string;
 }
 
-type LoadUnit = (typeof perUnits)[number];
+type LoadUnit = (typeof objectCountUnits)[number];
 
 /** One value for each unit that objects are counted by, such as cluster, MachineDeployment or worker. */
 export type ValuePerLoadUnit = Readonly<Record<LoadUnit, Value>>;
@@ -289,17 +298,17 @@ const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
  * Returns the kB that an object kind stores per cluster, machine or other unit. A row with a count of zero gives the
  * bytes that its unit adds to an object of another row.
  */
-export function sizeOfKind(row: ObjectKind): Value {
+export function computeObjectKindKB(row: ObjectKind): Value {
   const size = figure(`${row.type} size`, "kB");
   const bytes = fromTable(OBJECT_KINDS_FILE, row, "bytes");
   return row.count ? size`(${fromTable(OBJECT_KINDS_FILE, row, "count")} × ${bytes}) / 1000` : size`${bytes} / 1000`;
 }
 
 /** Returns the bytes that an object kind stores per cluster, machine or other unit, as a plain number. */
-export const bytesOfKind = ({count, bytes}: ObjectKind): number => (count || 1) * bytes;
+export const computeObjectKindBytes = ({count, bytes}: ObjectKind): number => (count || 1) * bytes;
 
 function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
-  const kinds = kindsOf(catalog, provider);
+  const kinds = listProviderObjectKinds(catalog, provider);
   const customResources = kinds.filter(({customResource}) => customResource);
   const native = kinds.filter(({customResource}) => !customResource);
   const secrets = kinds.filter(({type}) => type === "Secret");
@@ -309,10 +318,10 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
     objects: sumByUnit("Objects", "objects", kinds, count),
     customResources: sumByUnit("Custom resources", "objects", customResources, count),
     secrets: sumByUnit("Secrets", "objects", secrets, count),
-    customKB: sumByUnit("Custom resource size", "kB", customResources, sizeOfKind),
-    nativeKB: sumByUnit("Built-in object size", "kB", native, sizeOfKind),
+    customKB: sumByUnit("Custom resource size", "kB", customResources, computeObjectKindKB),
+    nativeKB: sumByUnit("Built-in object size", "kB", native, computeObjectKindKB),
     providerObjects: sumByUnit("Provider objects", "objects", listProviderResourceKinds(catalog, provider), count),
-    cachedKB: sumByUnit("Provider cache size", "kB", listCachedKinds(catalog, provider), sizeOfKind),
+    cachedKB: sumByUnit("Provider cache size", "kB", listCachedKinds(catalog, provider), computeObjectKindKB),
     series: sumByUnit("Series", "series", catalog.seriesPerObject, (row) =>
       fromTable("demand/series-per-object.csv", row, "series")
     )
@@ -325,13 +334,13 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
     value: (row: R) => Value
   ): ValuePerLoadUnit {
     const terms = (per: LoadUnit) => rows.flatMap((row) => (row.per === per ? [withLocation(row.id, value(row))] : []));
-    const sum = (per: LoadUnit) => sumValues(`${quantity} per ${perLabels[per]}`, unit, terms(per));
-    return Object.fromEntries(perUnits.map((per) => [per, sum(per)])) as ValuePerLoadUnit;
+    const sum = (per: LoadUnit) => sumValues(`${quantity} per ${objectCountUnitLabels[per]}`, unit, terms(per));
+    return Object.fromEntries(objectCountUnits.map((per) => [per, sum(per)])) as ValuePerLoadUnit;
   }
 }
 
 /** Returns the number of clusters, machines, MachineDeployments and pools in a load, omitting units it does not use. */
-export function unitsOf(load: ClusterLoad): Partial<ValuePerLoadUnit> {
+export function countLoadUnits(load: ClusterLoad): Partial<ValuePerLoadUnit> {
   const {clusters: cluster, controlPlaneMachines: controlPlaneMachine, pools} = load;
   if (!pools) return {cluster, machineDeployment: load.machineDeployments, controlPlaneMachine, worker: load.workers};
   const {kind, count, machineObjects} = pools;
@@ -341,26 +350,26 @@ export function unitsOf(load: ClusterLoad): Partial<ValuePerLoadUnit> {
 }
 
 /** Multiplies each per-unit count by the load's number of that unit and sums them. Pass a formula to convert units. */
-export function countIn(
+export function sumPerUnitCounts(
   {label, unit}: {label: string; unit: string},
   counts: ValuePerLoadUnit,
   load: ClusterLoad,
-  rule = sumOfProducts
+  rule = sumOfProductsFormula
 ): Value {
-  const units = unitsOf(load);
+  const units = countLoadUnits(load);
   const terms: Value[] = [];
-  for (const per of perUnits) if (units[per] !== undefined) terms.push(counts[per], units[per]);
+  for (const per of objectCountUnits) if (units[per] !== undefined) terms.push(counts[per], units[per]);
   return figure(label, unit, rule, ...terms);
 }
 
 /** Returns the object kinds that a provider's clusters create. The array is cached, so it can be a memoization key. */
-export const kindsOf = memoize(
+export const listProviderObjectKinds = memoize(
   ({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] =>
     objectKinds.filter((row) => row.provider === null || row.provider === provider)
 );
 
 function listProviderResourceKinds(catalog: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] {
-  return kindsOf(catalog, provider).filter((row) => row.provider === provider && row.customResource);
+  return listProviderObjectKinds(catalog, provider).filter((row) => row.provider === provider && row.customResource);
 }
 
 /** Returns the kinds that a provider's manager keeps in memory: its custom resources and the other kinds it caches. */
@@ -370,7 +379,7 @@ function listCachedKinds(
 ): readonly ObjectKind[] {
   const providerKinds = listProviderResourceKinds(catalog, provider);
   const others = catalog.cachedKinds.filter((row) => row.provider === null || row.provider === provider);
-  return kindsOf(catalog, provider).filter(
+  return listProviderObjectKinds(catalog, provider).filter(
     (row) => providerKinds.includes(row) || others.some(({type}) => type === row.type)
   );
 }
@@ -381,10 +390,10 @@ function listCachedKinds(
  *
  * @param id the prefix of the `-per-cluster` and `-per-machine` constants
  */
-export function creationLoad(
+export function estimateCreationLoad(
   quantity: {readonly label: string; readonly unit: string},
   id: string,
-  {clusters, machines}: PartLoad,
+  {clusters, machines}: ClusterAndMachineCounts,
   {constant}: SizingContext
 ): Estimate<Value> {
   return figure(quantity.label, quantity.unit)`

@@ -2,14 +2,14 @@
 // the sizing context of the canary.
 
 import {groups, range, sum} from "d3-array";
-import {apportion, regionSeats} from "../../engine/apportion.js";
+import {apportionByWeight, createWeightedShareFormula} from "../../engine/apportion.js";
 import {memoize} from "../../engine/memoize.js";
 import {branchOn, figure, fromScenario, representativeNumber} from "../../engine/value.js";
-import type {ClusterClass, Environment, Region} from "../../scenario/field-kinds.js";
+import type {ClusterProfile, Environment, Region} from "../../scenario/field-kinds.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {sumOfClasses} from "../../scenario/parse.js";
+import {sumProfileTotals} from "../../scenario/parse.js";
 import {formatList} from "../../text/format.js";
-import {createSizingContext, type PartLoad, type SizingContext} from "./context.js";
+import {createSizingContext, type ClusterAndMachineCounts, type SizingContext} from "./context.js";
 
 /** Environments that share management clusters and are sized as a separate fleet. An unsplit fleet is named "". */
 export interface Subfleet {
@@ -27,20 +27,21 @@ interface SubfleetMember extends Pick<Environment, "regions" | "classes"> {
 }
 
 /** Returns whether the scenario divides the fleet by environment or by customer. */
-export const isSplit = ({environments, customers}: Scenario): boolean =>
+export const hasEnvironmentsOrCustomers = ({environments, customers}: Scenario): boolean =>
   environments.length > 0 || customers !== "none";
 
 /** Returns whether at least two environments have separate management clusters. */
-export const areSeparate = ({environments}: Pick<Scenario, "environments">): boolean =>
+export const hasSeparatelyManagedEnvironments = ({environments}: Pick<Scenario, "environments">): boolean =>
   environments.filter(({sharesWith}) => !sharesWith).length > 1;
 
 /** Returns whether the plan includes a canary, a small management cluster that is upgraded first. */
-export const hasCanary = (scenario: Scenario): boolean =>
-  scenario.upgradeFirst === "canary" || (scenario.upgradeFirst === "auto" && areSeparate(scenario));
+export const hasCanaryCluster = (scenario: Scenario): boolean =>
+  scenario.upgradeFirst === "canary" ||
+  (scenario.upgradeFirst === "auto" && hasSeparatelyManagedEnvironments(scenario));
 
 /** Returns the subfleets that have separate management clusters, production first. Empty subfleets are omitted. */
-export const subfleetsOf = (context: SizingContext): Subfleet[] =>
-  isSplit(context.scenario) ? buildSubfleets(context) : [{name: "", context}];
+export const splitIntoSubfleets = (context: SizingContext): Subfleet[] =>
+  hasEnvironmentsOrCustomers(context.scenario) ? buildSubfleets(context) : [{name: "", context}];
 
 const buildSubfleets = memoize((context: SizingContext): Subfleet[] => {
   const {scenario} = context;
@@ -95,7 +96,7 @@ function listMembers({environments, customers}: Scenario): SubfleetMember[] {
  */
 function allocateProfiles(
   members: readonly SubfleetMember[],
-  classes: readonly ClusterClass[]
+  classes: readonly ClusterProfile[]
 ): Map<SubfleetMember, number[]> {
   const allocations = classes.map(({name, clusters}) => {
     const candidates = [
@@ -103,7 +104,7 @@ function allocateProfiles(
       members.filter((other) => !other.classes)
     ];
     const recipients = candidates.find(({length}) => length) ?? members;
-    const counts = apportion(
+    const counts = apportionByWeight(
       clusters,
       recipients.map(({weight}) => weight)
     );
@@ -112,9 +113,15 @@ function allocateProfiles(
   return new Map(members.map((member) => [member, allocations.map((countFor) => countFor(member))]));
 }
 
-function sumProfileLoad({name, classes}: {name: string; classes: readonly ClusterClass[]}): PartLoad | undefined {
-  const sums = sumOfClasses(classes);
-  const total = (quantity: string, key: keyof PartLoad) =>
+function sumProfileLoad({
+  name,
+  classes
+}: {
+  name: string;
+  classes: readonly ClusterProfile[];
+}): ClusterAndMachineCounts | undefined {
+  const sums = sumProfileTotals(classes);
+  const total = (quantity: string, key: keyof ClusterAndMachineCounts) =>
     fromScenario("environments", `${quantity} in ${name}`, key, sums[key]);
   return classes.length
     ? {clusters: total("Workload clusters", "clusters"), machines: total("Machines", "machines")}
@@ -125,10 +132,16 @@ function sumProfileLoad({name, classes}: {name: string; classes: readonly Cluste
 function divideLoadByWeight(
   owners: readonly {name: string; weight: number}[],
   {input}: SizingContext
-): (PartLoad | undefined)[] {
+): (ClusterAndMachineCounts | undefined)[] {
   const weights = owners.map(({name, weight}) => fromScenario("environments", `Relative size of ${name}`, "", weight));
   const counts = owners.map(({name}, index) =>
-    figure(`Workload clusters in ${name}`, "clusters", regionSeats(index, "environment"), input("clusters"), ...weights)
+    figure(
+      `Workload clusters in ${name}`,
+      "clusters",
+      createWeightedShareFormula(index, "environment"),
+      input("clusters"),
+      ...weights
+    )
   );
   const hasClusters = counts.map((count) => branchOn((clusters) => clusters > 0, count));
   const nonzeroCounts = counts.filter((_, index) => hasClusters[index]);
@@ -140,7 +153,7 @@ function divideLoadByWeight(
 
   return counts.map((clusters, index) => {
     if (!hasClusters[index]) return undefined;
-    const allocate = regionSeats(hasClusters.slice(0, index).filter(Boolean).length, "environment");
+    const allocate = createWeightedShareFormula(hasClusters.slice(0, index).filter(Boolean).length, "environment");
     const allocatedExtra = figure(
       "Additional machines in this environment",
       "machines",
@@ -176,7 +189,7 @@ function computeRegionShares(
 
 /** Creates the context of a subfleet. Its size stays linked to the fleet's inputs in explanations and simulations. */
 function createSubfleetContext(
-  load: PartLoad,
+  load: ClusterAndMachineCounts,
   fields: Partial<Scenario>,
   {scenario, catalog}: SizingContext
 ): SizingContext {
@@ -195,7 +208,7 @@ function createSubfleetContext(
  * Creates the sizing context of the canary: the fleet's platform with one workload cluster and no headroom. Settings
  * and measurements that describe the full-size management clusters are reset.
  */
-export function canaryContext(context: SizingContext): SizingContext {
+export function createCanaryContext(context: SizingContext): SizingContext {
   const clusters = fromScenario("upgradeFirst", "Workload clusters managed by the canary", "clusters", 1);
   const automaticTiers = {
     etcdNodes: "auto",
@@ -219,13 +232,14 @@ export function canaryContext(context: SizingContext): SizingContext {
 }
 
 /** Returns the context that sized a management cluster: that of the canary, its subfleet or the whole fleet. */
-export function contextOfPart(
+export function findManagementClusterContext(
   id: string,
   {environments}: {readonly environments?: readonly {readonly ids: readonly string[]}[]},
   context: SizingContext
 ): SizingContext {
-  if (id === "canary") return canaryContext(context);
+  if (id === "canary") return createCanaryContext(context);
   return (
-    (environments && subfleetsOf(context)[environments.findIndex(({ids}) => ids.includes(id))]?.context) ?? context
+    (environments && splitIntoSubfleets(context)[environments.findIndex(({ids}) => ids.includes(id))]?.context) ??
+    context
   );
 }

@@ -1,10 +1,10 @@
 // Reads sizes from the two guides: the scale tiers and BOM tables of the NKP scaling guide (source S001), and the
 // control plane sizing ladder (source S000).
 
-import type {BillRow, Edition, Rung, Tier} from "../../catalog/schemas.js";
+import type {GuideBillRow, NkpEditionRow, ControlPlaneSizePoint, GuideTierRow} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {type TierId, tierIds} from "../../catalog/vocabulary.js";
-import {ceilingOfRatio, product} from "../../engine/common-formulas.js";
+import {type GuideTierId, guideTierIds} from "../../catalog/vocabulary.js";
+import {ceilRatioFormula, productFormula} from "../../engine/common-formulas.js";
 import type {Range} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
@@ -12,23 +12,23 @@ import {
   branchOn,
   figure,
   fromTable,
-  type NumberColumn,
-  numberOf,
+  type NumericColumnKey,
+  toConcreteNumber,
   representativeNumber,
   type Value
 } from "../../engine/value.js";
-import {BILL, type BillLineSpec, sizedRow} from "../../model/bill.js";
-import {rowById} from "../../model/catalog-lookup.js";
+import {GUIDE_BILL_FILE, type BillLineSpec, createLineSpecFromGuideRow} from "../../model/bill.js";
+import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
-import type {PartLoad, SizingContext} from "./context.js";
+import type {ClusterAndMachineCounts, SizingContext} from "./context.js";
 
 const TIERS_FILE = "guide/tiers.csv";
 
 /** The scale tier of a fleet in the NKP scaling guide, and the fleet's position within that tier. */
-export interface FleetTier {
-  readonly id: TierId;
-  readonly byClusters: TierId;
-  readonly byMachines: TierId;
+export interface FleetScaleTier {
+  readonly id: GuideTierId;
+  readonly byClusters: GuideTierId;
+  readonly byMachines: GuideTierId;
   /** The fleet's position within its scale tier, from 0 to 1. It is always 1 in the Extreme tier. */
   readonly position: Value;
   /** Whether the cluster count and the machine count fall into different tiers. The larger tier applies. */
@@ -41,7 +41,7 @@ export interface FleetTier {
  * Returns a fleet's scale tier: the larger of its tiers by clusters and by machines. Source: S001, Scale Tiers
  * Overview.
  */
-export const tierOf = memoize(({catalog, input}: SizingContext): FleetTier => {
+export const classifyFleetScaleTier = memoize(({catalog, input}: SizingContext): FleetScaleTier => {
   const clusters = input("clusters");
   const machines = input("machines");
   const byClusters = branchOn((count) => tierByClusters(count, catalog), clusters);
@@ -54,7 +54,7 @@ export const tierOf = memoize(({catalog, input}: SizingContext): FleetTier => {
     id: tier.id,
     byClusters: byClusters.id,
     byMachines: byMachines.id,
-    position: positionIn(tier, clusters, machines),
+    position: computePositionInScaleTier(tier, clusters, machines),
     conflict: byClusters !== byMachines,
     boundary: [
       selectTier(clusterCount + 1, machineCount, catalog),
@@ -64,51 +64,54 @@ export const tierOf = memoize(({catalog, input}: SizingContext): FleetTier => {
 });
 
 /** Returns the scale tier of a fleet: the larger of its tier by clusters and its tier by machines. */
-export function findScaleTier({clusters, machines}: Pick<Scenario, "clusters" | "machines">, catalog: Catalog): TierId {
+export function findScaleTier(
+  {clusters, machines}: Pick<Scenario, "clusters" | "machines">,
+  catalog: Catalog
+): GuideTierId {
   return selectTier(clusters, machines, catalog).id;
 }
 
-function selectTier(clusters: number, machines: number, catalog: Catalog): Tier {
+function selectTier(clusters: number, machines: number, catalog: Catalog): GuideTierRow {
   return takeLargerTier(tierByClusters(clusters, catalog), tierByMachines(machines, catalog));
 }
 
 const unboundedTierFormula = formula("1, because the scale tier has no upper bound", "value", "lower bound");
 
 /** Returns a fleet's position within a scale tier, from 0 to 1, by clusters or machines, whichever is higher. */
-export function positionIn(tier: Tier, clusters: Value, machines: Value): Value {
+export function computePositionInScaleTier(tier: GuideTierRow, clusters: Value, machines: Value): Value {
   const share = (name: "clusters" | "machines", value: Value) => {
     const from = `${name}From` as const;
     const to = `${name}To` as const;
     const low = fromTable(TIERS_FILE, tier, from);
     const label = `Position in the scale tier, by ${name}`;
     if (tier[to] === null) return figure(label, "", unboundedTierFormula, value, low);
-    return figure(label, "", position, value, low, fromTable(TIERS_FILE, tier, to));
+    return figure(label, "", positionInRangeFormula, value, low, fromTable(TIERS_FILE, tier, to));
   };
   return figure(`Position in the ${tier.label} scale tier`, "")`
     max(${share("clusters", clusters)}, ${share("machines", machines)})`;
 }
 
-export const tierNamed = (id: TierId, {tiers}: Catalog): Tier => rowById(tiers, id, TIERS_FILE);
+export const getScaleTierRow = (id: GuideTierId, {tiers}: Catalog): GuideTierRow => getRowById(tiers, id, TIERS_FILE);
 
-function tierByClusters(clusters: number, {tiers}: Catalog): Tier {
+function tierByClusters(clusters: number, {tiers}: Catalog): GuideTierRow {
   return firstOrLast(tiers, (tier) => tier.clustersTo !== null && clusters <= tier.clustersTo);
 }
 
-function tierByMachines(machines: number, {tiers}: Catalog): Tier {
+function tierByMachines(machines: number, {tiers}: Catalog): GuideTierRow {
   return firstOrLast(tiers, ({machinesBelow, machinesTo}) =>
     machinesBelow === null ? machinesTo !== null && machines <= machinesTo : machines < machinesBelow
   );
 }
 
-const firstOrLast = (tiers: readonly Tier[], fits: (tier: Tier) => boolean) =>
-  (tiers.find(fits) ?? tiers.at(-1)) as Tier;
+const firstOrLast = (tiers: readonly GuideTierRow[], fits: (tier: GuideTierRow) => boolean) =>
+  (tiers.find(fits) ?? tiers.at(-1)) as GuideTierRow;
 
-function takeLargerTier(a: Tier, b: Tier): Tier {
+function takeLargerTier(a: GuideTierRow, b: GuideTierRow): GuideTierRow {
   return a.rank >= b.rank ? a : b;
 }
 
 /** The layout and number of management clusters that the guide recommends for an XL or Extreme fleet. */
-export interface Advice {
+export interface GuideLayoutAdvice {
   readonly isHierarchical: boolean;
   /** The management clusters required by the fleet's cluster count and by its machine count, in that order. */
   readonly counts: readonly [Value, Value];
@@ -118,15 +121,15 @@ export interface Advice {
  * Returns the guide's layout recommendation, or `undefined` up to the Large tier, where it uses one management
  * cluster. Source: S001, XL and Extreme diagrams.
  */
-export function guideAdvice(context: SizingContext): Advice | undefined {
-  const {id} = tierOf(context);
-  if (!isBeyondLarge(id)) return undefined;
+export function computeGuideLayoutAdvice(context: SizingContext): GuideLayoutAdvice | undefined {
+  const {id} = classifyFleetScaleTier(context);
+  if (!isAboveLargeTier(id)) return undefined;
 
   const countBy = (load: "clusters" | "machines", maxRuleId: string) =>
     figure(
       `Management clusters required for the fleet's ${load}`,
       "clusters",
-      ceilingOfRatio,
+      ceilRatioFormula,
       context.input(load),
       context.rule(maxRuleId)
     );
@@ -137,13 +140,13 @@ export function guideAdvice(context: SizingContext): Advice | undefined {
   return {isHierarchical: id === "extreme", counts};
 }
 
-export const isBeyondLarge = (tier: TierId): tier is "xl" | "extreme" => tier === "xl" || tier === "extreme";
+export const isAboveLargeTier = (tier: GuideTierId): tier is "xl" | "extreme" => tier === "xl" || tier === "extreme";
 
 const EDITIONS_FILE = "guide/editions.csv";
 
 /** The guide table that sizes a management cluster, and the cluster's position (0 to 1) within the table's ranges. */
 export interface GuidePosition {
-  readonly tier: Exclude<TierId, "extreme">;
+  readonly tier: Exclude<GuideTierId, "extreme">;
   readonly position: Value;
 }
 
@@ -152,9 +155,9 @@ export interface GuidePosition {
  * XL or Extreme fleet, a share of at least 167 clusters or 3,333 machines uses the XL regional table.
  * Source: S001; both thresholds are in rules.csv.
  */
-export function tableFor(
-  {clusters, machines}: PartLoad,
-  fleetTier: TierId,
+export function selectGuideTable(
+  {clusters, machines}: ClusterAndMachineCounts,
+  fleetTier: GuideTierId,
   {catalog, rule}: SizingContext
 ): GuidePosition {
   const fromClusters = rule("xl-rows-from-clusters");
@@ -167,14 +170,14 @@ export function tableFor(
   const isBelow = (clusterCount: number, minClusters: number, machineCount: number, minMachines: number) =>
     clusterCount < minClusters && machineCount < minMachines;
   const isBelowXlRange = branchOn(isBelow, clusters, fromClusters, machines, fromMachines);
-  if (!isBeyondLarge(tier.id) && (isBelowXlRange || !isBeyondLarge(fleetTier)))
-    return {tier: tier.id, position: positionIn(tier, clusters, machines)};
+  if (!isAboveLargeTier(tier.id) && (isBelowXlRange || !isAboveLargeTier(fleetTier)))
+    return {tier: tier.id, position: computePositionInScaleTier(tier, clusters, machines)};
 
   const positionBy = (name: "clusters" | "machines", load: Value, from: Value) =>
     figure(
       `Position in the guide's XL range, by ${name}`,
       "",
-      position,
+      positionInRangeFormula,
       load,
       from,
       rule(`xl-${name}-per-management-cluster`)
@@ -187,12 +190,12 @@ export function tableFor(
 }
 
 /** Returns the distinct guide tables that size the management clusters, smallest first. */
-export function tablesOf(tables: readonly GuidePosition[]): GuidePosition["tier"][] {
-  const used = new Set<TierId>(tables.map(({tier}) => tier));
-  return tierIds.filter((id): id is GuidePosition["tier"] => used.has(id));
+export function listUsedGuideTables(tables: readonly GuidePosition[]): GuidePosition["tier"][] {
+  const used = new Set<GuideTierId>(tables.map(({tier}) => tier));
+  return guideTierIds.filter((id): id is GuidePosition["tier"] => used.has(id));
 }
 
-export const columns = {
+export const sizeDimensionLabels = {
   nodes: {name: "nodes", unit: "nodes"},
   vcpu: {name: "vCPU per node", unit: "vCPU"},
   memoryGiB: {name: "memory per node", unit: "GiB"},
@@ -200,10 +203,10 @@ export const columns = {
 } as const;
 
 /** One of the four numbers that size a node group: node count, vCPU, memory or disk. */
-export type SizeDimension = keyof typeof columns;
-export const columnIds = Object.keys(columns) as SizeDimension[];
+export type SizeDimension = keyof typeof sizeDimensionLabels;
+export const sizeDimensions = Object.keys(sizeDimensionLabels) as SizeDimension[];
 
-export function eachColumn<T>(compute: (column: SizeDimension) => T): Readonly<Record<SizeDimension, T>> {
+export function mapSizeDimensions<T>(compute: (column: SizeDimension) => T): Readonly<Record<SizeDimension, T>> {
   return {
     nodes: compute("nodes"),
     vcpu: compute("vcpu"),
@@ -213,16 +216,16 @@ export function eachColumn<T>(compute: (column: SizeDimension) => T): Readonly<R
 }
 
 /** Returns the BOM lines of one management cluster from a guide table, including the NKP edition's overhead. */
-export function guideRows({tier, position}: GuidePosition, context: SizingContext): BillLineSpec[] {
+export function buildGuideBillLines({tier, position}: GuidePosition, context: SizingContext): BillLineSpec[] {
   const overhead = computeEditionOverhead(context);
   const rows = context.catalog.bill.filter(({table}) => table === tier);
   return rows.map((row) => {
-    const sizes = eachColumn(sizer(row, position, row.hostsEtcd, overhead));
-    return sizedRow(row, sizes, sizes.nodes);
+    const sizes = mapSizeDimensions(createGuideRowSizer(row, position, row.hostsEtcd, overhead));
+    return createLineSpecFromGuideRow(row, sizes, sizes.nodes);
   });
 }
 
-export const unrounded = formula("{low} + {share} × ({high} − {low})", "share", "low", "high");
+export const linearInterpolationFormula = formula("{low} + {share} × ({high} − {low})", "share", "low", "high");
 
 const interpolatedOdd = formula("next odd(round({low} + {position} × ({high} − {low})))", "position", "low", "high");
 
@@ -234,17 +237,17 @@ const interpolatedWithOverhead = formula(
  * Returns a function that reads a size range from a guide row. The bounds come from the guide, and the planned value
  * is interpolated between them at `share` (0 to 1).
  */
-export function sizer(
-  row: BillRow,
+export function createGuideRowSizer(
+  row: GuideBillRow,
   share: Value,
   needsOddNodeCount = false,
   overhead?: Range<Value>
 ): (dimension: SizeDimension) => Range<Value> {
   return (column: SizeDimension): Range<Value> => {
-    const {name, unit} = columns[column];
+    const {name, unit} = sizeDimensionLabels[column];
     const label = `${row.component}: ${name}`;
-    const low = fromTable(BILL, row, `${column}Low`);
-    const high = fromTable(BILL, row, `${column}High`);
+    const low = fromTable(GUIDE_BILL_FILE, row, `${column}Low`);
+    const high = fromTable(GUIDE_BILL_FILE, row, `${column}High`);
 
     if (overhead && (column === "vcpu" || column === "memoryGiB"))
       return {
@@ -252,7 +255,7 @@ export function sizer(
         plan: figure(label, unit, interpolatedWithOverhead, low, share, high, overhead.plan),
         high: figure(label, unit, withOverhead, high, overhead.high)
       };
-    const rule = needsOddNodeCount && column === "nodes" ? interpolatedOdd : interpolated;
+    const rule = needsOddNodeCount && column === "nodes" ? interpolatedOdd : roundedInterpolationFormula;
     return {low, plan: figure(label, unit, rule, share, low, high), high};
   };
 }
@@ -263,14 +266,18 @@ const withOverhead = formula("round({size} × (1 + {overhead percentage} / 100))
  * Returns the NKP edition's overhead in percent, planned at the midpoint, or `undefined` if it has none. Source: S001.
  */
 function computeEditionOverhead({scenario, catalog, rule}: SizingContext): Range<Value> | undefined {
-  const row = editionRow(scenario.edition, catalog);
+  const row = findNkpEditionRow(scenario.edition, catalog);
   if (!row || row.overheadHigh === 0) return undefined;
   const low = fromTable(EDITIONS_FILE, row, "overheadLow");
   const high = fromTable(EDITIONS_FILE, row, "overheadHigh");
-  return {low, plan: figure(`${row.label} overhead`, "%", unrounded, rule("edition-plan-share"), low, high), high};
+  return {
+    low,
+    plan: figure(`${row.label} overhead`, "%", linearInterpolationFormula, rule("edition-plan-share"), low, high),
+    high
+  };
 }
 
-export function editionRow(edition: Scenario["edition"], catalog: Catalog): Edition | undefined {
+export function findNkpEditionRow(edition: Scenario["edition"], catalog: Catalog): NkpEditionRow | undefined {
   return catalog.editions.find(({id}) => id === edition);
 }
 
@@ -286,7 +293,7 @@ interface LadderReplicaSizing {
 }
 
 /** The control plane sizes that the sizing tables of source S000 give for a fleet size. */
-export interface LadderRung {
+export interface ControlPlaneLadderSizing {
   /** Whether the fleet is smaller than the first table row, whose sizes are then used. */
   readonly clamped: boolean;
   /** Whether the fleet exceeds the last table row. There, S000 gives no sizes and recommends sharding everything. */
@@ -297,39 +304,57 @@ export interface LadderRung {
   readonly source: string;
 }
 
-export const upToOdd = formula("up to odd({low} + {position} × ({high} − {low}))", "position", "low", "high");
+export const oddInterpolationFormula = formula(
+  "up to odd({low} + {position} × ({high} − {low}))",
+  "position",
+  "low",
+  "high"
+);
 
 /**
  * Interpolates control plane sizes between the ladder's rows on a logarithmic scale, by clusters or machines,
  * whichever requires more. etcd members are rounded up to an odd number. Source: S000, Resource Sizing Tables.
  */
-export function rungAt(clusters: Value, machines: Value, catalog: Catalog): LadderRung {
+export function interpolateControlPlaneLadder(
+  clusters: Value,
+  machines: Value,
+  catalog: Catalog
+): ControlPlaneLadderSizing {
   const byClusters = locateOnLadder(clusters, "clusters", catalog);
   const byMachines = locateOnLadder(machines, "machines", catalog);
-  const depth = ({index, share}: typeof byClusters) => index + numberOf(share);
+  const depth = ({index, share}: typeof byClusters) => index + toConcreteNumber(share);
   const {index, share} = depth(byMachines) > depth(byClusters) ? byMachines : byClusters;
   const [low, high] = getAdjacentLadderRows(index, catalog);
 
-  const interpolate = (label: string, unit: string, column: NumberColumn<Rung>, rule = interpolated) =>
-    figure(label, unit, rule, share, fromTable(LADDER_FILE, low, column), fromTable(LADDER_FILE, high, column));
+  const interpolate = (
+    label: string,
+    unit: string,
+    column: NumericColumnKey<ControlPlaneSizePoint>,
+    rule = roundedInterpolationFormula
+  ) => figure(label, unit, rule, share, fromTable(LADDER_FILE, low, column), fromTable(LADDER_FILE, high, column));
   const sizeReplicas = (name: string, columnPrefix: "etcd" | "apiServer", replicaName: string, count: Value) => {
     const vcpu = interpolate(`vCPU per ${replicaName}`, "vCPU", `${columnPrefix}Vcpu`);
     const memoryGiB = interpolate(`Memory per ${replicaName}`, "GiB", `${columnPrefix}MemoryGiB`);
-    const totalVcpu = figure(`${name}: total vCPU`, "vCPU", product, count, vcpu);
+    const totalVcpu = figure(`${name}: total vCPU`, "vCPU", productFormula, count, vcpu);
     return {
       count,
       vcpu,
       memoryGiB,
       totalVcpu,
-      totalMemoryGiB: figure(`${name}: total memory`, "GiB", product, count, memoryGiB)
+      totalMemoryGiB: figure(`${name}: total memory`, "GiB", productFormula, count, memoryGiB)
     };
   };
 
   const last = catalog.ladder.at(-1) ?? high;
   return {
-    clamped: numberOf(clusters) < low.clusters && numberOf(machines) < low.machines,
-    sharded: numberOf(clusters) > last.clusters || numberOf(machines) > last.machines,
-    etcd: sizeReplicas("etcd", "etcd", "etcd member", interpolate("etcd members", "members", "etcdMembers", upToOdd)),
+    clamped: toConcreteNumber(clusters) < low.clusters && toConcreteNumber(machines) < low.machines,
+    sharded: toConcreteNumber(clusters) > last.clusters || toConcreteNumber(machines) > last.machines,
+    etcd: sizeReplicas(
+      "etcd",
+      "etcd",
+      "etcd member",
+      interpolate("etcd members", "members", "etcdMembers", oddInterpolationFormula)
+    ),
     apiServer: sizeReplicas(
       "API server",
       "apiServer",
@@ -344,15 +369,22 @@ export function rungAt(clusters: Value, machines: Value, catalog: Catalog): Ladd
   };
 }
 
-export const position = formula("max(0, min(1, ({value} − {lower bound}) / ({upper bound} − {lower bound})))");
+export const positionInRangeFormula = formula(
+  "max(0, min(1, ({value} − {lower bound}) / ({upper bound} − {lower bound})))"
+);
 
-export const interpolated = formula("round({low} + {position} × ({high} − {low}))", "position", "low", "high");
+export const roundedInterpolationFormula = formula(
+  "round({low} + {position} × ({high} − {low}))",
+  "position",
+  "low",
+  "high"
+);
 
 const logPosition = formula("max(0, min(1, ln({value} / {lower bound}) / ln({upper bound} / {lower bound})))");
 
 /** Returns the index of the ladder row at or below a value, and the value's position (0 to 1) toward the next row. */
 function locateOnLadder(value: Value, column: "clusters" | "machines", catalog: Catalog) {
-  const size = numberOf(value);
+  const size = toConcreteNumber(value);
   const below = catalog.ladder.findLastIndex((rung) => rung[column] <= size);
   const index = Math.min(Math.max(0, below), catalog.ladder.length - 2);
   const [low, high] = getAdjacentLadderRows(index, catalog);
@@ -360,7 +392,7 @@ function locateOnLadder(value: Value, column: "clusters" | "machines", catalog: 
   return {index, share: figure(`Position between sizing table rows, by ${column}`, "", logPosition, value, ...anchors)};
 }
 
-function getAdjacentLadderRows(index: number, {ladder}: Catalog): [Rung, Rung] {
+function getAdjacentLadderRows(index: number, {ladder}: Catalog): [ControlPlaneSizePoint, ControlPlaneSizePoint] {
   const low = ladder[index];
   const high = ladder[index + 1];
   if (!low || !high) throw new Error(`${LADDER_FILE}: at least two rows are required`);

@@ -1,37 +1,37 @@
 // Defines how demand is compared with a limit, and summarizes each limit across the fleet's management clusters.
 
 import {group} from "d3-array";
-import type {LimitRow} from "../../catalog/demand-schemas.js";
+import type {ScalingLimitRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {type LimitClass, limitClasses, limitSubjectName} from "../../catalog/vocabulary.js";
+import {type LimitClass, limitClasses, formatLimitSubject} from "../../catalog/vocabulary.js";
 import {sumValues} from "../../engine/common-formulas.js";
-import type {Estimate, Level} from "../../engine/estimates.js";
+import type {Estimate, EstimateLevel} from "../../engine/estimates.js";
 import {type Formula, formula} from "../../engine/formula.js";
 import {
   branchOn,
   type Evaluated,
   figure,
   fromScenario,
-  numberOf,
+  toConcreteNumber,
   representativeNumber,
   type Value,
   withLocation
 } from "../../engine/value.js";
-import {ruleRow} from "../../model/catalog-lookup.js";
+import {getRuleRow} from "../../model/catalog-lookup.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {formatShort} from "../../text/format.js";
-import {traitsOf} from "./basis-traits.js";
-import {limitRowOf, type SizingContext} from "./context.js";
+import {formatRoundedNumber} from "../../text/format.js";
+import {getSizingBasisTraits} from "./basis-traits.js";
+import {getLimitRow, type SizingContext} from "./context.js";
 
 interface ClusterLimitUsages {
   readonly id: string;
   readonly region: string;
-  readonly uses: readonly LimitUse[];
+  readonly uses: readonly LimitUsage[];
 }
 
 /** The number of management clusters that a class of limits requires. */
-export interface NeededClusters {
+export interface RequiredManagementClusters {
   readonly managementClusters: Value;
   /** The ID of the limit that requires the most management clusters, or "" if the class has no such limit. */
   readonly limit: string;
@@ -40,10 +40,10 @@ export interface NeededClusters {
 /**
  * Rounds summed utilization up to a management cluster count: ten clusters at 95% need ten, one at 240% needs three.
  */
-export const wholeParts = formula("max(1, ceil({total share of usable capacity}))");
+export const requiredClustersFormula = formula("max(1, ceil({total share of usable capacity}))");
 
 /** Returns each limit once, for the management cluster closest to it, sorted by descending utilization. */
-export function limitsOf(clusters: readonly ClusterLimitUsages[], context: SizingContext): LimitValues[] {
+export function summarizeFleetLimits(clusters: readonly ClusterLimitUsages[], context: SizingContext): LimitValues[] {
   const value = ({utilisation: utilization}: {utilisation: Value}) => representativeNumber(utilization);
   const usages = clusters.flatMap(({id, region, uses: usages}) => usages.map((usage) => ({id, region, use: usage})));
 
@@ -53,18 +53,18 @@ export function limitsOf(clusters: readonly ClusterLimitUsages[], context: Sizin
   ).sort((a, b) => value(b) - value(a) || limitClasses.indexOf(a.class) - limitClasses.indexOf(b.class));
 }
 
-type LocatedLimitUsage = Omit<ClusterLimitUsages, "uses"> & {readonly use: LimitUse};
+type LocatedLimitUsage = Omit<ClusterLimitUsages, "uses"> & {readonly use: LimitUsage};
 
 function summarizeLimit(id: string, items: readonly LocatedLimitUsage[], context: SizingContext): LimitValues {
-  const worst = fullestOf(items, ({use: usage}) => usage.filled);
-  const {row, words: wording, of: subject, usable, unit, source, said: attribution, withoutFlags} = worst.use;
+  const worst = selectByMaxValue(items, ({use: usage}) => usage.filled);
+  const {row, wordingRow: wording, of: subject, usable, unit, source, attribution, withoutFlags} = worst.use;
 
   return {
     id,
-    label: limitLabel(row, context.scenario),
+    label: formatLimitLabel(row, context.scenario),
     managementCluster: worst.id,
     of: subject,
-    noun: wording.noun.replace("{of}", limitSubjectName(subject)) + formatNodeSizeSuffix(wording, context.scenario),
+    noun: wording.noun.replace("{of}", formatLimitSubject(subject)) + formatNodeSizeSuffix(wording, context.scenario),
     usable,
     unit,
     ...describeUtilization(worst.use, context),
@@ -78,29 +78,32 @@ function summarizeLimit(id: string, items: readonly LocatedLimitUsage[], context
   };
 }
 
-const computeUtilization = (level: Level, {words: wording, demand, capacity}: LimitUse) =>
-  figure(`Utilization: ${wording.label}`, "ratio", share, demand[level], capacity);
+const computeUtilization = (level: EstimateLevel, {wordingRow: wording, demand, capacity}: LimitUsage) =>
+  figure(`Utilization: ${wording.label}`, "ratio", utilizationFormula, demand[level], capacity);
 
-function describeUtilization(usage: LimitUse, context: SizingContext): LimitUtilization {
-  const {demand, capacity, said: attribution, words: wording, of: subject} = usage;
+function describeUtilization(usage: LimitUsage, context: SizingContext): LimitUtilization {
+  const {demand, capacity, attribution, wordingRow: wording, of: subject} = usage;
   const sentence =
-    attribution.sentence.replace("{of}", limitSubjectName(subject)) + formatNodeSizeSuffix(wording, context.scenario);
+    attribution.sentence.replace("{of}", formatLimitSubject(subject)) + formatNodeSizeSuffix(wording, context.scenario);
   const utilization = computeUtilization("likely", usage);
-  const status = statusAt(representativeNumber(utilization), tightFrom(context.scenario, context.catalog));
+  const status = classifyUtilization(
+    representativeNumber(utilization),
+    getTightUtilizationThreshold(context.scenario, context.catalog)
+  );
   return {demand: demand.likely, capacity, utilisation: utilization, status, sentence};
 }
 
 /** Returns the label of a limit. For a node CPU or memory limit, it also states which node size applies. */
-export function limitLabel(row: LimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
+export function formatLimitLabel(row: ScalingLimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
   return row.label + formatNodeSizeSuffix(row, scenario);
 }
 
 const nodeLimitIds: readonly string[] = ["api-memory", "api-cpu", "controller-memory", "controller-cpu"];
 
 /** Returns the label suffix that names the node size a limit is measured against, or "" for other limits. */
-function formatNodeSizeSuffix({id}: LimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
+function formatNodeSizeSuffix({id}: ScalingLimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
   if (!nodeLimitIds.includes(id)) return "";
-  if (traitsOf(scenario).nodesGrow) return " at the largest node size";
+  if (getSizingBasisTraits(scenario).nodesGrow) return " at the largest node size";
   return scenario.ownNodes.controlPlanes ? " on your nodes" : " at the planned node size";
 }
 
@@ -111,21 +114,24 @@ function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[
   const needs = Array.from(group(items, ({region}) => region).values(), (inRegion) => {
     const shares = inRegion.map(({id, use: usage}) => withLocation(id, usage.filled));
     const total = sumValues(`Share of usable capacity, summed over management clusters: ${label}`, "ratio", shares);
-    return figure(`Management clusters required: ${label}`, "clusters", wholeParts, total);
+    return figure(`Management clusters required: ${label}`, "clusters", requiredClustersFormula, total);
   });
   return sumValues(`Management clusters required in all regions: ${label}`, "clusters", needs);
 }
 
 /** Returns the management clusters that each class of limits requires, ignoring limits that a flag can raise. */
-export function neededOf(limits: readonly LimitValues[], {catalog}: SizingContext): Record<LimitClass, NeededClusters> {
-  const findStrictest = (name: LimitClass): NeededClusters => {
+export function findRequiredClustersByLimitClass(
+  limits: readonly LimitValues[],
+  {catalog}: SizingContext
+): Record<LimitClass, RequiredManagementClusters> {
+  const findStrictest = (name: LimitClass): RequiredManagementClusters => {
     const candidates = limits.flatMap(({id, needs, class: limitClass}) =>
-      limitClass === name && needs !== null && limitRowOf(id, catalog).mend === "clusters" ? [{id, needs}] : []
+      limitClass === name && needs !== null && getLimitRow(id, catalog).mend === "clusters" ? [{id, needs}] : []
     );
     if (!candidates.length)
       return {managementClusters: fromScenario("layout", "No limit of this type", "clusters", 1), limit: ""};
 
-    const strictest = fullestOf(candidates, ({needs}) => needs);
+    const strictest = selectByMaxValue(candidates, ({needs}) => needs);
     return {managementClusters: strictest.needs, limit: strictest.id};
   };
 
@@ -138,7 +144,7 @@ interface LimitUtilization {
   readonly demand: Value;
   readonly capacity: Value;
   readonly utilisation: Value;
-  readonly status: Status;
+  readonly status: UtilizationStatus;
   /** The template that describes the usage, such as "{demand} namespaces; Kubernetes is tested to {capacity}". */
   readonly sentence: string;
 }
@@ -175,27 +181,27 @@ export interface LimitValues extends LimitCapacity, LimitUtilization {
 }
 
 /** A limit and its usage in a finished plan, with plain numbers. */
-export type Limit = Evaluated<LimitValues>;
+export type PlanLimit = Evaluated<LimitValues>;
 
-type LimitAttribution = Pick<LimitRow, "by" | "sentence">;
+type LimitAttribution = Pick<ScalingLimitRow, "by" | "sentence">;
 
 /** One management cluster's demand on one limit. */
-export interface LimitUse extends LimitCapacity {
+export interface LimitUsage extends LimitCapacity {
   readonly demand: Estimate<Value>;
-  readonly row: LimitRow;
+  readonly row: ScalingLimitRow;
   /** The row that supplies the wording. For a limit on both object count and bytes, it is the closer of the two. */
-  readonly words: LimitRow;
+  readonly wordingRow: ScalingLimitRow;
   /** The attribution of the capacity and the template that describes the usage. */
-  readonly said: LimitAttribution;
-  readonly withoutFlags?: LimitUse;
+  readonly attribution: LimitAttribution;
+  readonly withoutFlags?: LimitUsage;
   /** The ratio of demand to usable capacity. Above 1, an automatic plan adds management clusters. */
   readonly filled: Value;
 }
 
 /** Divides usage by capacity. A capacity of zero is replaced with a tiny number, so the result is finite. */
-export const share: Formula = {
+export const utilizationFormula: Formula = {
   names: ["usage", "capacity"],
-  write: (demand, capacity) => `${demand} / ${capacity}`,
+  format: (demand, capacity) => `${demand} / ${capacity}`,
   apply: (demand, capacity) => demand / Math.max(capacity, SMALLEST_CAPACITY)
 };
 
@@ -204,7 +210,7 @@ export const share: Formula = {
  * relieve, and not to a policy cap, which may be used in full.
  */
 function computeUsableCapacity(
-  {label, mend: remedy, class: limitClass}: LimitRow,
+  {label, mend: remedy, class: limitClass}: ScalingLimitRow,
   capacity: Value,
   unit: string,
   context: SizingContext
@@ -216,7 +222,7 @@ function computeUsableCapacity(
 }
 
 /** Compares demand with the capacity of the limit `id`. By default, the usable capacity excludes the headroom. */
-export function limitUseOf(
+export function createLimitUsage(
   id: string,
   demand: Estimate<Value>,
   capacity: Value,
@@ -228,28 +234,28 @@ export function limitUseOf(
     source,
     said: attribution
   }: {of?: string; usable?: Value | undefined; source?: string; said?: LimitAttribution} = {}
-): LimitUse {
+): LimitUsage {
   const {catalog} = context;
-  const row = limitRowOf(id, catalog);
+  const row = getLimitRow(id, catalog);
   const usableCapacity = usable ?? computeUsableCapacity(row, capacity, unit, context);
   const label = `${usableCapacity === capacity ? "Utilization" : "Share of usable capacity"}: ${row.label}`;
 
   return {
     row,
-    words: row,
-    said: attribution ?? row,
+    wordingRow: row,
+    attribution: attribution ?? row,
     of: subject,
     demand,
     capacity,
     usable: usableCapacity,
     unit,
-    filled: figure(label, "ratio", share, demand.likely, usableCapacity),
+    filled: figure(label, "ratio", utilizationFormula, demand.likely, usableCapacity),
     source: source ?? row.source
   };
 }
 
 /** Returns the item with the highest value, or the first one in a tie. The list must not be empty. */
-export function fullestOf<T>(items: readonly T[], value: (item: T) => Value): T {
+export function selectByMaxValue<T>(items: readonly T[], value: (item: T) => Value): T {
   const [only] = items;
   if (only !== undefined && items.length === 1) return only;
   const index = branchOn((...values) => values.indexOf(Math.max(...values)), ...items.map(value));
@@ -257,47 +263,54 @@ export function fullestOf<T>(items: readonly T[], value: (item: T) => Value): T 
 }
 
 /** Whether usage is comfortably below a limit ("ok"), close to it ("tight") or above it ("over"). */
-export type Status = "ok" | "tight" | "over";
+export type UtilizationStatus = "ok" | "tight" | "over";
 
 /**
  * Returns the utilization ratio at which a limit becomes tight, which is where usage starts to consume the headroom.
  * With zero headroom, the threshold comes from rules.csv, so that there is still time to act.
  */
-export function tightFrom({headroomPercent}: Pick<Scenario, "headroomPercent">, catalog: Catalog): number {
-  return headroomPercent ? 1 - headroomPercent / 100 : ruleRow(catalog, "utilisation-tight").value;
+export function getTightUtilizationThreshold(
+  {headroomPercent}: Pick<Scenario, "headroomPercent">,
+  catalog: Catalog
+): number {
+  return headroomPercent ? 1 - headroomPercent / 100 : getRuleRow(catalog, "utilisation-tight").value;
 }
 
 /** Classifies a utilization ratio as ok, tight or over. `tight` is the ratio at which the tight range starts. */
-export function statusAt(utilization: number, tight: number): Status {
+export function classifyUtilization(utilization: number, tight: number): UtilizationStatus {
   if (utilization > 1) return "over";
   return utilization < tight ? "ok" : "tight";
 }
 
 /** Returns whether a hard limit is exceeded and no flag can raise it. */
-export function isFatal(limit: Pick<Limit, "id" | "class" | "status">, catalog: Catalog): boolean {
-  return limit.class === "hard" && limit.status === "over" && limitRowOf(limit.id, catalog).mend !== "flags";
+export function isFatalLimitBreach(limit: Pick<PlanLimit, "id" | "class" | "status">, catalog: Catalog): boolean {
+  return limit.class === "hard" && limit.status === "over" && getLimitRow(limit.id, catalog).mend !== "flags";
 }
 
 /** Returns a scenario whose limits are measured against the actual node sizes instead of the largest available node. */
-export function withFixedNodes(scenario: Scenario): Scenario {
-  return traitsOf(scenario).nodesGrow ? {...scenario, basis: "larger"} : scenario;
+export function withFixedNodeSizes(scenario: Scenario): Scenario {
+  return getSizingBasisTraits(scenario).nodesGrow ? {...scenario, basis: "larger"} : scenario;
 }
 
 /** Formats the usage of a limit, such as "60 namespaces; Kubernetes is tested to 10,000". */
-export function limitUsed({sentence, demand, capacity}: Pick<Limit, "sentence" | "demand" | "capacity">): string {
+export function formatLimitUsage({
+  sentence,
+  demand,
+  capacity
+}: Pick<PlanLimit, "sentence" | "demand" | "capacity">): string {
   // Keep the decimals if rounding would hide the difference, as with 10.4 minutes against a limit of 10.
   const areClose = Math.round(demand) === Math.round(capacity);
-  const formatAmount = (number: number) => formatShort(number < 10 || areClose ? number : Math.round(number));
+  const formatAmount = (number: number) => formatRoundedNumber(number < 10 || areClose ? number : Math.round(number));
   return sentence.replace("{demand}", formatAmount(demand)).replace("{capacity}", formatAmount(capacity));
 }
 
 type LimitUsageText = Pick<LimitValues, "sentence" | "demand" | "capacity">;
 
-/** Returns the fields that `limitUsed()` formats, with demand and capacity as plain numbers. */
-export const plainUse = ({sentence, demand, capacity}: LimitUsageText): Evaluated<LimitUsageText> => ({
+/** Returns the fields that `formatLimitUsage()` formats, with demand and capacity as plain numbers. */
+export const toNumericLimitUsage = ({sentence, demand, capacity}: LimitUsageText): Evaluated<LimitUsageText> => ({
   sentence,
-  demand: numberOf(demand),
-  capacity: numberOf(capacity)
+  demand: toConcreteNumber(demand),
+  capacity: toConcreteNumber(capacity)
 });
 
 /** Below this utilization ratio, a plan is described as far from its limits. */
@@ -305,8 +318,8 @@ const FAR_UTILIZATION = 0.5;
 
 /** The limit that a plan is closest to, with its status and a sentence that describes it. */
 export interface ClosestLimitAssessment {
-  readonly status: Status;
-  readonly nearest: Limit | undefined;
+  readonly status: UtilizationStatus;
+  readonly nearest: PlanLimit | undefined;
   readonly message: string;
 }
 
@@ -316,14 +329,17 @@ export interface ClosestLimitAssessment {
  *
  * @param limits the plan's limits, sorted by descending utilization
  */
-export function limitVerdict(limits: readonly Limit[], catalog: Pick<Catalog, "sentences">): ClosestLimitAssessment {
+export function assessClosestLimit(
+  limits: readonly PlanLimit[],
+  catalog: Pick<Catalog, "sentences">
+): ClosestLimitAssessment {
   const exceededEtcdQuota = limits.find(({id, withoutFlags}) => id === "etcd-db" && withoutFlags?.status === "over");
   const nearest = exceededEtcdQuota ? {...exceededEtcdQuota, ...exceededEtcdQuota.withoutFlags} : limits[0];
   if (!nearest) return {status: "ok", nearest, message: formatMessage(catalog, "verdict/none")};
 
   const distance = nearest.utilisation < FAR_UTILIZATION ? "far" : "near";
   const message = formatMessage(catalog, `verdict/${nearest.status === "over" ? "over" : distance}`, {
-    use: limitUsed(nearest)
+    use: formatLimitUsage(nearest)
   });
   return {status: nearest.status, nearest, message};
 }

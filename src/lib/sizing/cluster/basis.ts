@@ -3,11 +3,21 @@
 import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {SizingContext} from "../base/context.js";
-import {type Advice, type GuidePosition, guideAdvice, guideRows} from "../base/guide.js";
+import {
+  type GuideLayoutAdvice,
+  type GuidePosition,
+  computeGuideLayoutAdvice,
+  buildGuideBillLines
+} from "../base/guide.js";
 import type {DemandValues} from "../demand/demand.js";
-import type {TargetValues} from "../demand/targets.js";
-import {raiseGuideRowsToDemand, targetsByDemand} from "../nodes/node-groups.js";
-import {type Fleet, fleetControlLines, guideLayers, thanosLines} from "./shared-services.js";
+import type {PerformanceTargetValues} from "../demand/targets.js";
+import {raiseGuideRowsToDemand, raiseIopsTargetToDemand} from "../nodes/node-groups.js";
+import {
+  type GlobalTierInput,
+  buildFleetControllerLines,
+  buildGuideGlobalTierLines,
+  buildThanosLines
+} from "./shared-services.js";
 
 /** The inputs for sizing one management cluster. Demand is lazy, so only a strategy that reads it computes it. */
 interface Load {
@@ -17,43 +27,50 @@ interface Load {
 }
 
 /** The steps of sizing that differ between calculated sizing, the guide, and the larger of the two. */
-export interface Basis {
+export interface SizingStrategy {
   /** Returns the layout and management cluster count to start from, or `undefined` to start from the minimum. */
-  readonly advice: (context: SizingContext) => Advice | undefined;
+  readonly advice: (context: SizingContext) => GuideLayoutAdvice | undefined;
   /** The conditions that add management clusters: an exceeded limit, or a cluster above the maximum size. */
-  readonly raisedBy: readonly ("limits" | "size")[];
+  readonly scaleOutTriggers: readonly ("limits" | "size")[];
   readonly rows: (load: Load, context: SizingContext) => readonly BillLineSpec[];
-  readonly targets: (published: readonly TargetValues[], load: Load, context: SizingContext) => readonly TargetValues[];
+  readonly targets: (
+    published: readonly PerformanceTargetValues[],
+    load: Load,
+    context: SizingContext
+  ) => readonly PerformanceTargetValues[];
   /** Returns the BOM lines of the global tier. */
-  readonly layers: (fleet: Fleet, context: SizingContext) => BillLineValues[];
+  readonly globalTierLines: (fleet: GlobalTierInput, context: SizingContext) => BillLineValues[];
 }
 
-const guide: Basis = {
-  advice: guideAdvice,
-  raisedBy: [],
-  rows: ({table}, context) => guideRows(table, context),
+const guide: SizingStrategy = {
+  advice: computeGuideLayoutAdvice,
+  scaleOutTriggers: [],
+  rows: ({table}, context) => buildGuideBillLines(table, context),
   targets: (published) => published,
-  layers: guideLayers
+  globalTierLines: buildGuideGlobalTierLines
 };
 
-const demand: Basis = {
+const demand: SizingStrategy = {
   advice: () => undefined,
-  raisedBy: ["limits", "size"],
+  scaleOutTriggers: ["limits", "size"],
   rows: ({asked: calculatedRows}) => calculatedRows(),
-  targets: (published, load, context) => targetsByDemand(published, load.demand(), context),
-  layers: (fleet, context) => [...fleetControlLines(fleet, context), ...thanosLines(fleet, context)]
+  targets: (published, load, context) => raiseIopsTargetToDemand(published, load.demand(), context),
+  globalTierLines: (fleet, context) => [
+    ...buildFleetControllerLines(fleet, context),
+    ...buildThanosLines(fleet, context)
+  ]
 };
 
-const larger: Basis = {
+const larger: SizingStrategy = {
   ...guide,
-  raisedBy: ["limits"],
+  scaleOutTriggers: ["limits"],
   rows: (load, context) => raiseGuideRowsToDemand(guide.rows(load, context), load.demand(), context),
-  layers: (fleet, context) => {
-    const lines = guide.layers(fleet, context);
-    return lines.length ? lines : thanosLines(fleet, context);
+  globalTierLines: (fleet, context) => {
+    const lines = guide.globalTierLines(fleet, context);
+    return lines.length ? lines : buildThanosLines(fleet, context);
   }
 };
 
-const bases: Readonly<Record<Scenario["basis"], Basis>> = {guide, demand, larger};
+const bases: Readonly<Record<Scenario["basis"], SizingStrategy>> = {guide, demand, larger};
 
-export const basisOf = ({scenario}: SizingContext): Basis => bases[scenario.basis];
+export const getSizingStrategy = ({scenario}: SizingContext): SizingStrategy => bases[scenario.basis];

@@ -1,62 +1,76 @@
 // Compares one management cluster's demand with every limit in limits.csv. Each limit has one check function.
 
-import type {LimitRow, ObjectKind} from "../../catalog/demand-schemas.js";
+import type {ScalingLimitRow, ObjectKind} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {factsOf, managerNames, providers, type Role, type TierId} from "../../catalog/vocabulary.js";
-import {largest, percentOf, sumOfProducts, thousandthsOfProducts} from "../../engine/common-formulas.js";
-import {certain, type Estimate} from "../../engine/estimates.js";
+import {
+  getProviderFacts,
+  controllerManagerNames,
+  providers,
+  type BillRole,
+  type GuideTierId
+} from "../../catalog/vocabulary.js";
+import {
+  maxFormula,
+  applyPercentFormula,
+  sumOfProductsFormula,
+  sumOfProductsInThousandsFormula
+} from "../../engine/common-formulas.js";
+import {fixedEstimate, type Estimate} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOnFields,
   type Evaluated,
-  estimateOf,
+  toEstimate,
   figure,
   fromScenario,
   fromTable,
   type Value
 } from "../../engine/value.js";
 import type {BillLineSpec} from "../../model/bill.js";
-import type {Field} from "../../scenario/field-kinds.js";
+import type {FieldDefinition} from "../../scenario/field-kinds.js";
 import {type FieldKey, fields} from "../../scenario/fields.js";
-import {traitsOf} from "../base/basis-traits.js";
+import {getSizingBasisTraits} from "../base/basis-traits.js";
 import {
-  bytesOfKind,
+  computeObjectKindBytes,
   type ClusterLoad,
-  kindsOf,
-  limitRowOf,
+  listProviderObjectKinds,
+  getLimitRow,
   type SizingContext,
-  sizeOfKind,
-  unitsOf,
+  computeObjectKindKB,
+  countLoadUnits,
   type ValuePerLoadUnit
 } from "../base/context.js";
-import {fullestOf, type LimitUse, limitUseOf} from "../base/limits.js";
+import {selectByMaxValue, type LimitUsage, createLimitUsage} from "../base/limits.js";
 import type {Resources} from "../base/resources.js";
-import {type DemandValues, percentOfGib} from "../demand/demand.js";
-import {PLATFORMS, resolvePlatform, tenantsOf} from "../demand/platform.js";
-import {largestNode} from "../nodes/node-groups.js";
-import {prometheusShardCount} from "../nodes/node-sizes.js";
-import type {Layout} from "../placement/placement.js";
+import {type DemandValues, percentOfGiBInMBFormula} from "../demand/demand.js";
+import {PLATFORMS_FILE, resolvePlatform, listOtherOperatorLoads} from "../demand/platform.js";
+import {getMaxNodeSize} from "../nodes/node-groups.js";
+import {countPrometheusShards} from "../nodes/node-sizes.js";
+import type {ManagementLayout} from "../placement/placement.js";
 
 /** The role, node count and node size of a BOM line, which is all that limit checks need. */
-export type SizedNodes = Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
+export type SizedNodeGroup = Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
 
 interface LimitCheckInput {
   readonly demand: DemandValues;
-  readonly rows: readonly SizedNodes[];
-  readonly layout: Layout;
-  readonly fleetTier: TierId;
+  readonly rows: readonly SizedNodeGroup[];
+  readonly layout: ManagementLayout;
+  readonly fleetTier: GuideTierId;
   readonly shards: Value;
   readonly context: SizingContext;
 }
 
 /** Returns the usage of the limits that adding management clusters relieves. These limits decide the cluster count. */
-export function scaleOutLimitUsage(checkInput: LimitCheckInput): LimitUse[] {
+export function computeScaleOutLimitUsage(checkInput: LimitCheckInput): LimitUsage[] {
   return listScaleOutChecks(checkInput.context.catalog).flatMap(([, check]) => check(checkInput) ?? []);
 }
 
 /** Returns a management cluster's usage of every applicable limit, reusing the scale-out results if they are given. */
-export function limitUsage(checkInput: LimitCheckInput, scaleOutUsages = scaleOutLimitUsage(checkInput)): LimitUse[] {
+export function computeLimitUsage(
+  checkInput: LimitCheckInput,
+  scaleOutUsages = computeScaleOutLimitUsage(checkInput)
+): LimitUsage[] {
   return listChecks(checkInput.context.catalog).flatMap(([id, check]) => {
     const use = isScaleOutLimit(id, checkInput.context.catalog)
       ? scaleOutUsages.find(({row}) => row.id === id)
@@ -65,12 +79,12 @@ export function limitUsage(checkInput: LimitCheckInput, scaleOutUsages = scaleOu
   });
 }
 
-const isScaleOutLimit = (id: string, catalog: Catalog) => limitRowOf(id, catalog).mend === "clusters";
+const isScaleOutLimit = (id: string, catalog: Catalog) => getLimitRow(id, catalog).mend === "clusters";
 const listScaleOutChecks = memoize((catalog: Catalog) =>
   listChecks(catalog).filter(([id]) => isScaleOutLimit(id, catalog))
 );
 
-type Check = (checkInput: LimitCheckInput) => LimitUse | undefined;
+type Check = (checkInput: LimitCheckInput) => LimitUsage | undefined;
 type Checks = readonly (readonly [id: string, check: Check])[];
 
 const listChecks = memoize((catalog: Catalog) => [...checks, ...catalog.limits.flatMap(createUserLimitChecks)]);
@@ -95,7 +109,7 @@ const checks: Checks = [
   ],
   ["etcd-writes", checkEtcdWrites],
   ["series", checkPrometheusSeries],
-  ...[...new Set(providers.flatMap((id) => factsOf(id).maker?.limit ?? []))].map(
+  ...[...new Set(providers.flatMap((id) => getProviderFacts(id).maker?.limit ?? []))].map(
     (id) => [id, createProviderMachineCheck(id)] as const
   ),
   ["nodes-per-workload-cluster", checkNodesPerWorkloadCluster],
@@ -104,11 +118,17 @@ const checks: Checks = [
   ["platform-machines", createVendorSupportCheck("platform-machines", "machines", "machinesTo")]
 ];
 
-function checkEtcdDatabase({demand, context}: LimitCheckInput): LimitUse {
+function checkEtcdDatabase({demand, context}: LimitCheckInput): LimitUsage {
   const {rule, limit, scenario} = context;
   const compareWithQuota = (which: string, quota: Value) => {
-    const capacity = figure(`Alert threshold for ${which} etcd quota`, "MB", percentOfGib, rule("quota-alarm"), quota);
-    return limitUseOf("etcd-db", demand.etcdDbMB, capacity, "MB", context);
+    const capacity = figure(
+      `Alert threshold for ${which} etcd quota`,
+      "MB",
+      percentOfGiBInMBFormula,
+      rule("quota-alarm"),
+      quota
+    );
+    return createLimitUsage("etcd-db", demand.etcdDbMB, capacity, "MB", context);
   };
 
   const planned = compareWithQuota("the largest", limit("etcd-db"));
@@ -121,18 +141,18 @@ function checkEtcdDatabase({demand, context}: LimitCheckInput): LimitUse {
 }
 
 /** Checks the series per Prometheus shard, not the total, because a large Prometheus is sharded. */
-function checkPrometheusSeries({demand, rows, context}: LimitCheckInput): LimitUse {
-  const shardCount = prometheusShardCount(demand, metricsAt(rows) === "observability", context);
+function checkPrometheusSeries({demand, rows, context}: LimitCheckInput): LimitUsage {
+  const shardCount = countPrometheusShards(demand, findPrometheusNodeRole(rows) === "observability", context);
   const seriesPerShard = figure(
     "Series per Prometheus shard",
     "series"
   )`{total series}${demand.series} / {shards}${shardCount}`;
-  return limitUseOf("series", seriesPerShard, context.limit("series"), "series", context);
+  return createLimitUsage("series", seriesPerShard, context.limit("series"), "series", context);
 }
 
-function checkNamespaces({demand, layout, shards, context}: LimitCheckInput): LimitUse {
+function checkNamespaces({demand, layout, shards, context}: LimitCheckInput): LimitUsage {
   const count = layout === "sharded" ? shards : demand.clusters;
-  return limitUseOf("namespaces", certain(count), context.limit("namespaces"), "namespaces", context);
+  return createLimitUsage("namespaces", fixedEstimate(count), context.limit("namespaces"), "namespaces", context);
 }
 
 const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");
@@ -141,22 +161,22 @@ const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");
  * Returns the node size that a limit is measured against. Under calculated sizing, nodes grow with their load, so it
  * is the largest available node. Otherwise, it is the planned node.
  */
-function getNodeSizeForLimits({vcpu, memoryGiB}: SizedNodes, context: SizingContext): Resources {
-  if (traitsOf(context.scenario).nodesGrow) return largestNode(context);
+function getNodeSizeForLimits({vcpu, memoryGiB}: SizedNodeGroup, context: SizingContext): Resources {
+  if (getSizingBasisTraits(context.scenario).nodesGrow) return getMaxNodeSize(context);
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan};
 }
 
-function checkApiMemory({demand, rows, context}: LimitCheckInput): LimitUse | undefined {
+function checkApiMemory({demand, rows, context}: LimitCheckInput): LimitUsage | undefined {
   const {limit} = context;
   const row = rows.find(({role}) => role === "control-plane");
   if (!row) return undefined;
   const capacity = figure("Usable memory", "GiB")`
     {max. utilization}${limit("api-memory")}% × {node size}${getNodeSizeForLimits(row, context).memoryGiB}`;
-  return limitUseOf("api-memory", apiMemoryOf(demand, row.hostsEtcd), capacity, "GiB", context);
+  return createLimitUsage("api-memory", estimateControlPlaneMemoryGiB(demand, row.hostsEtcd), capacity, "GiB", context);
 }
 
 /** Returns the memory (GiB) of one API server, plus one etcd member if it runs on the same node. */
-export function apiMemoryOf(demand: DemandValues, hostsEtcd = true): Estimate<Value> {
+export function estimateControlPlaneMemoryGiB(demand: DemandValues, hostsEtcd = true): Estimate<Value> {
   const memory = [demand.apiServerMemoryGB, ...(hostsEtcd ? [demand.etcdMemoryGiB] : [])];
   return figure("API server and etcd memory", "GiB", memoryGib, ...memory);
 }
@@ -164,53 +184,53 @@ export function apiMemoryOf(demand: DemandValues, hostsEtcd = true): Estimate<Va
 /** Computes the usable capacity of a node group with one node down. */
 const usableOfNodes = formula("{max. utilization}% × max(1, {nodes} − 1) × {node size}");
 
-function checkApiCpu({demand, rows, context}: LimitCheckInput): LimitUse | undefined {
+function checkApiCpu({demand, rows, context}: LimitCheckInput): LimitUsage | undefined {
   const {limit} = context;
   const row = rows.find(({role}) => role === "control-plane");
   if (!row) return undefined;
   const size = getNodeSizeForLimits(row, context).vcpu;
   const capacity = figure("Usable CPU (N+1)", "cores", usableOfNodes, limit("api-cpu"), row.nodes.plan, size);
-  return limitUseOf("api-cpu", demand.apiServerCores, capacity, "cores", context);
+  return createLimitUsage("api-cpu", demand.apiServerCores, capacity, "cores", context);
 }
 
 /** Checks the controller manager that is closest to its client QPS limit, skipping managers that have no limit. */
-function checkClientQps({demand, context}: LimitCheckInput): LimitUse | undefined {
+function checkClientQps({demand, context}: LimitCheckInput): LimitUsage | undefined {
   const {limit} = context;
   const usesWith = (qps: "tunedQps" | "defaultQps") =>
     demand.controllers.flatMap((controller) => {
       const {id, callsPerSecond, [qps]: qpsLimit} = controller;
       if (qpsLimit === null) return [];
       const capacity = figure(
-        `${managerNames[id]} client QPS limit`,
+        `${controllerManagerNames[id]} client QPS limit`,
         "calls/s",
-        percentOf,
+        applyPercentFormula,
         limit("client-qps"),
         qpsLimit
       );
-      return [limitUseOf("client-qps", callsPerSecond, capacity, "calls/s", context, {of: id})];
+      return [createLimitUsage("client-qps", callsPerSecond, capacity, "calls/s", context, {of: id})];
     });
   return withFlags(usesWith("tunedQps"), usesWith("defaultQps"));
 }
 
 /** Returns the highest usage with tuned flags, with the highest usage at the default flags attached. */
-function withFlags(tuned: readonly LimitUse[], untuned: readonly LimitUse[]): LimitUse | undefined {
+function withFlags(tuned: readonly LimitUsage[], untuned: readonly LimitUsage[]): LimitUsage | undefined {
   if (!tuned.length) return undefined;
-  const fullest = (uses: readonly LimitUse[]) => fullestOf(uses, ({filled: usableShare}) => usableShare);
+  const fullest = (uses: readonly LimitUsage[]) => selectByMaxValue(uses, ({filled: usableShare}) => usableShare);
   return {...fullest(tuned), withoutFlags: fullest(untuned)};
 }
 
 /**
  * Checks the manager that is slowest to catch up after a restart, when it lists all objects at its client QPS limit.
  */
-function checkRestartTime({demand, context}: LimitCheckInput): LimitUse | undefined {
+function checkRestartTime({demand, context}: LimitCheckInput): LimitUsage | undefined {
   const {limit, input, rule} = context;
   const usesWith = (restart: "tunedRestartMinutes" | "restartMinutes", period: Value) => {
-    const capacity = figure("Time until the next resync", "min", percentOf, limit("client-wave"), period);
+    const capacity = figure("Time until the next resync", "min", applyPercentFormula, limit("client-wave"), period);
     return demand.controllers.flatMap(({id, [restart]: minutes}) =>
-      minutes ? [limitUseOf("client-wave", minutes, capacity, "min", context, {of: id})] : []
+      minutes ? [createLimitUsage("client-wave", minutes, capacity, "min", context, {of: id})] : []
     );
   };
-  const longest = figure("Longest sync period", "min", largest, input("syncPeriodMin"), rule("longest-sync-period"));
+  const longest = figure("Longest sync period", "min", maxFormula, input("syncPeriodMin"), rule("longest-sync-period"));
   return withFlags(usesWith("tunedRestartMinutes", longest), usesWith("restartMinutes", input("syncPeriodMin")));
 }
 
@@ -222,7 +242,7 @@ export interface ControllerNodeGroup<R> {
 }
 
 /** Finds the node group that runs the controllers. Returns `undefined` if they run on the control plane. */
-export function controllersAt<R extends {readonly role: string}>(
+export function findControllerNodeGroup<R extends {readonly role: string}>(
   rows: readonly R[]
 ): ControllerNodeGroup<R> | undefined {
   const dedicated = rows.find(({role}) => role === "controllers");
@@ -234,9 +254,9 @@ export function controllersAt<R extends {readonly role: string}>(
 }
 
 /** Returns the role of the nodes that run Prometheus. */
-export function metricsAt(rows: readonly {readonly role: Role}[]): Role {
+export function findPrometheusNodeRole(rows: readonly {readonly role: BillRole}[]): BillRole {
   const dedicated = rows.find(({role}) => role === "observability");
-  return dedicated?.role ?? controllersAt(rows)?.row.role ?? "control-plane";
+  return dedicated?.role ?? findControllerNodeGroup(rows)?.row.role ?? "control-plane";
 }
 
 function sumControllerAndPrometheusMemory(demand: DemandValues): Estimate<Value> {
@@ -258,47 +278,47 @@ function createControllerCheck(
   withPrometheus: (demand: DemandValues) => Estimate<Value>
 ): Check {
   return ({demand, rows, context}) => {
-    const group = controllersAt(rows);
+    const group = findControllerNodeGroup(rows);
     if (!group) return undefined;
 
     const nodeSize = getNodeSizeForLimits(group.row, context)[size];
     const unit = size === "vcpu" ? "cores" : "GiB";
     const terms = [context.limit(id), group.row.nodes.plan, nodeSize];
     const capacity = figure("Usable capacity (N+1)", unit, usableOfNodes, ...terms);
-    return limitUseOf(id, group.shared ? withPrometheus(demand) : demand[demandKey], capacity, unit, context);
+    return createLimitUsage(id, group.shared ? withPrometheus(demand) : demand[demandKey], capacity, unit, context);
   };
 }
 
-function checkEtcdWrites({demand, context}: LimitCheckInput): LimitUse {
-  return limitUseOf("etcd-writes", demand.peakWritesPerSecond, context.limit("etcd-writes"), "writes/s", context);
+function checkEtcdWrites({demand, context}: LimitCheckInput): LimitUsage {
+  return createLimitUsage("etcd-writes", demand.peakWritesPerSecond, context.limit("etcd-writes"), "writes/s", context);
 }
 
 /** Creates a check of a provider's machine limit. Each management cluster has its own vCenter or Prism Central. */
 function createProviderMachineCheck(id: string): Check {
   return ({demand, context}) =>
-    factsOf(context.scenario.provider).maker?.limit === id
-      ? limitUseOf(id, demand.prismVms, context.limit(id), "machines", context)
+    getProviderFacts(context.scenario.provider).maker?.limit === id
+      ? createLimitUsage(id, demand.prismVms, context.limit(id), "machines", context)
       : undefined;
 }
 
-function checkNodesPerWorkloadCluster({demand, context}: LimitCheckInput): LimitUse {
+function checkNodesPerWorkloadCluster({demand, context}: LimitCheckInput): LimitUsage {
   const {limit, scenario} = context;
   const largest = Math.max(0, ...scenario.classes.map((row) => row.controlPlaneMachines + row.workers));
   const nodes = scenario.classes.length
     ? fromScenario("classes", "Nodes per cluster in the largest profile", "nodes", largest)
     : figure("Nodes per workload cluster", "nodes", averageFormula, demand.machines, demand.clusters);
   const id = "nodes-per-workload-cluster";
-  return limitUseOf(id, certain(nodes), limit(id), "nodes", context);
+  return createLimitUsage(id, fixedEstimate(nodes), limit(id), "nodes", context);
 }
 
 /** Checks the scenario's cap on clusters per management cluster, or the guide's cap if the platform is not modeled. */
-function checkClusterCap({demand, fleetTier, context}: LimitCheckInput): LimitUse | undefined {
+function checkClusterCap({demand, fleetTier, context}: LimitCheckInput): LimitUsage | undefined {
   const {scenario, rule, limit, input} = context;
   const id = "clusters-per-management-cluster";
-  if (scenario.policyCap === "auto" && traitsOf(scenario).hasPlatform) return undefined;
+  if (scenario.policyCap === "auto" && getSizingBasisTraits(scenario).hasPlatform) return undefined;
   const userCap = scenario.policyCap === "auto" ? undefined : input("policyCap");
   const cap = userCap ?? (fleetTier === "xl" ? rule("xl-policy-cap") : limit(id));
-  return limitUseOf(id, certain(demand.clusters), cap, "clusters", context);
+  return createLimitUsage(id, fixedEstimate(demand.clusters), cap, "clusters", context);
 }
 
 /** Creates a check of the platform vendor's supported maximum. It may be used in full, so no headroom applies. */
@@ -309,15 +329,15 @@ function createVendorSupportCheck(
 ): Check {
   return ({demand, context}) => {
     const {row} = resolvePlatform(context);
-    if (!traitsOf(context.scenario).hasPlatform || row[maxColumn] === null) return undefined;
+    if (!getSizingBasisTraits(context.scenario).hasPlatform || row[maxColumn] === null) return undefined;
     const capacity = figure(
       `Supported ${load}`,
       load,
-      percentOf,
+      applyPercentFormula,
       context.limit(id),
-      fromTable(PLATFORMS, row, maxColumn)
+      fromTable(PLATFORMS_FILE, row, maxColumn)
     );
-    return limitUseOf(id, certain(demand[load]), capacity, load, context, {
+    return createLimitUsage(id, fixedEstimate(demand[load]), capacity, load, context, {
       of: row.label,
       usable: capacity,
       source: row.supportedIn
@@ -326,15 +346,15 @@ function createVendorSupportCheck(
 }
 
 /** Creates the check for a limit whose capacity is a scenario field. It applies only if that field is set. */
-function createUserLimitChecks({id, field: key}: LimitRow): Checks {
-  const field: Field | undefined = fields[key as FieldKey];
+function createUserLimitChecks({id, field: key}: ScalingLimitRow): Checks {
+  const field: FieldDefinition | undefined = fields[key as FieldKey];
   if (field?.type !== "number" || !field.caps) return [];
   const {caps, unit} = field;
   const check: Check = ({demand, context}) => {
     const {scenario, limit, input} = context;
     if (scenario[key as FieldKey] === "none") return undefined;
-    const capacity = figure("Your limit", unit, percentOf, limit(id), input(key as FieldKey));
-    return limitUseOf(id, estimateOf(demand[caps]), capacity, unit, context);
+    const capacity = figure("Your limit", unit, applyPercentFormula, limit(id), input(key as FieldKey));
+    return createLimitUsage(id, toEstimate(demand[caps]), capacity, unit, context);
   };
   return [[id, check]];
 }
@@ -373,12 +393,12 @@ export interface ResourceTypeUsage {
  * Finds the custom resource type that is closest to its limit on object count or total size. The search uses plain
  * numbers, and only the result is built as an explainable value.
  */
-export function fullestType(
+export function findResourceTypeClosestToLimit(
   load: ClusterLoad,
   maximums: PerTypeLimits,
   objectKinds: readonly ObjectKind[]
 ): ResourceTypeUsage {
-  const units = unitsOf(load);
+  const units = countLoadUnits(load);
   const types = listResourceTypes(objectKinds);
   const encodedType = branchOnFields(units, (counts) => encodeClosestType(types, counts, maximums));
   const {
@@ -397,12 +417,17 @@ export function fullestType(
     const total = figure(
       `${type} objects`,
       "objects",
-      sumOfProducts,
+      sumOfProductsFormula,
       ...buildOperands((row) => fromTable(OBJECT_KINDS_FILE, row, "count"))
     );
     return {type, by: "count", all: total, isOfMachines};
   }
-  const total = figure(`Size of all ${type} objects`, "MB", thousandthsOfProducts, ...buildOperands(sizeOfKind));
+  const total = figure(
+    `Size of all ${type} objects`,
+    "MB",
+    sumOfProductsInThousandsFormula,
+    ...buildOperands(computeObjectKindKB)
+  );
   return {type, by: "megabytes", all: total, isOfMachines};
 }
 
@@ -423,7 +448,7 @@ function encodeClosestType(
     let bytes = 0;
     for (const row of rows) {
       count += row.count * (counts[row.per] ?? 0);
-      bytes += bytesOfKind(row) * (counts[row.per] ?? 0);
+      bytes += computeObjectKindBytes(row) * (counts[row.per] ?? 0);
     }
 
     const benchmarkedCount = isOfMachines && maximums.ofMachines;
@@ -462,50 +487,56 @@ const findLargestBenchmark = (kind: string, {catalog}: SizingContext) =>
  * Compares an object count with the largest count that a benchmark has run successfully. Returns `undefined` if no
  * benchmark for this kind exceeds the recommended limit.
  */
-export function objectsAgainstRun(
+export function compareObjectCountWithBenchmark(
   kind: string,
   objects: Value,
   subject: string,
   context: SizingContext
-): LimitUse | undefined {
+): LimitUsage | undefined {
   const row = findLargestBenchmark(kind, context);
   if (!row) return undefined;
   const capacity = fromTable(LARGEST_RUNS_FILE, row, "objects");
   const details = {of: subject, source: row.source, said: row, usable: row.whole ? capacity : undefined};
-  return limitUseOf("objects-per-type", certain(objects), capacity, "objects", context, details);
+  return createLimitUsage("objects-per-type", fixedEstimate(objects), capacity, "objects", context, details);
 }
 
 /**
  * Checks the resource type that is closest to its count or size limit. Another operator's objects count as one type,
  * because nearly all of them are, such as Argo CD Applications. A benchmark of a count also covers those objects' size.
  */
-function checkObjectsPerType(checkInput: LimitCheckInput): LimitUse | undefined {
+function checkObjectsPerType(checkInput: LimitCheckInput): LimitUsage | undefined {
   const byCount = "objects-per-type";
   const byBytes = "bytes-per-type";
   const {demand, context} = checkInput;
   const clusterApiUsage = checkClosestType(checkInput, byCount, byBytes);
 
-  const others = tenantsOf(demand, context).flatMap(({id, label: subject, objects, megabytes}) => {
-    const benchmarkUsage = objectsAgainstRun(id, objects, subject, context);
+  const others = listOtherOperatorLoads(demand, context).flatMap(({id, label: subject, objects, megabytes}) => {
+    const benchmarkUsage = compareObjectCountWithBenchmark(id, objects, subject, context);
     if (benchmarkUsage) return [benchmarkUsage];
     return [
-      limitUseOf(byCount, certain(objects), context.limit(byCount), "objects", context, {of: subject}),
-      limitUseOf(byBytes, certain(megabytes), context.limit(byBytes), "MB", context, {of: subject})
+      createLimitUsage(byCount, fixedEstimate(objects), context.limit(byCount), "objects", context, {of: subject}),
+      createLimitUsage(byBytes, fixedEstimate(megabytes), context.limit(byBytes), "MB", context, {of: subject})
     ];
   });
 
   if (!clusterApiUsage || !others.length) return clusterApiUsage;
-  const found = fullestOf([clusterApiUsage, ...others], ({filled: usableShare}) => usableShare);
-  return {...found, row: limitRowOf(byCount, context.catalog)};
+  const found = selectByMaxValue([clusterApiUsage, ...others], ({filled: usableShare}) => usableShare);
+  return {...found, row: getLimitRow(byCount, context.catalog)};
 }
 
 /** Checks the total of all custom resources, because they share one etcd regardless of which operator defines them. */
-function checkCustomResources({demand, context}: LimitCheckInput): LimitUse {
-  return limitUseOf("custom-resources", demand.customResources, context.limit("custom-resources"), "objects", context);
+function checkCustomResources({demand, context}: LimitCheckInput): LimitUsage {
+  return createLimitUsage(
+    "custom-resources",
+    demand.customResources,
+    context.limit("custom-resources"),
+    "objects",
+    context
+  );
 }
 
 /** Checks objects per namespace in the sharded layout. Other layouts are assumed to use one namespace per cluster. */
-function checkObjectsPerNamespace(checkInput: LimitCheckInput): LimitUse | undefined {
+function checkObjectsPerNamespace(checkInput: LimitCheckInput): LimitUsage | undefined {
   return checkInput.layout === "sharded"
     ? checkClosestType(checkInput, "objects-per-namespace", "bytes-per-namespace", checkInput.shards)
     : undefined;
@@ -518,12 +549,12 @@ function checkClosestType(
   id: string,
   byBytes: string,
   shards?: Value
-): LimitUse | undefined {
+): LimitUsage | undefined {
   const {scenario, catalog, limit} = context;
   const run = shards === undefined ? findLargestBenchmark("machine", context) : undefined;
   const maximums = {
-    count: limitRowOf(id, catalog).value,
-    megabytes: limitRowOf(byBytes, catalog).value,
+    count: getLimitRow(id, catalog).value,
+    megabytes: getLimitRow(byBytes, catalog).value,
     ...(run && {ofMachines: run.objects})
   };
 
@@ -532,14 +563,14 @@ function checkClosestType(
     by,
     all: total,
     isOfMachines
-  } = fullestType(demand, maximums, kindsOf(catalog, scenario.provider));
+  } = findResourceTypeClosestToLimit(demand, maximums, listProviderObjectKinds(catalog, scenario.provider));
   const unit = by === "count" ? "objects" : "MB";
   const amount =
     shards === undefined ? total : figure(`${subject} objects per shard`, unit, averageFormula, total, shards);
-  const benchmarkUsage = run && isOfMachines && objectsAgainstRun("machine", amount, subject, context);
+  const benchmarkUsage = run && isOfMachines && compareObjectCountWithBenchmark("machine", amount, subject, context);
   if (benchmarkUsage) return benchmarkUsage;
 
   const capacity = by === "count" ? id : byBytes;
-  const use = limitUseOf(capacity, certain(amount), limit(capacity), unit, context, {of: subject});
-  return {...use, row: limitRowOf(id, catalog)};
+  const use = createLimitUsage(capacity, fixedEstimate(amount), limit(capacity), unit, context, {of: subject});
+  return {...use, row: getLimitRow(id, catalog)};
 }

@@ -1,61 +1,73 @@
 // Breaks down the CPU and memory of the management clusters by component, from the API server to platform add-ons.
 
 import {groups} from "d3-array";
-import type {ComponentRow} from "../../catalog/platform-schemas.js";
+import type {PlatformComponentRow} from "../../catalog/platform-schemas.js";
 import {
   type componentTopics,
-  managerNames,
+  controllerManagerNames,
   operatorNames,
   type PlatformId,
   type platformGroups,
-  type Role
+  type BillRole
 } from "../../catalog/vocabulary.js";
-import {clampedDifference, largest, product, sumValues} from "../../engine/common-formulas.js";
+import {clampedDifferenceFormula, maxFormula, productFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Estimate, Range} from "../../engine/estimates.js";
 import {
   defineLazyProperties,
-  estimateOf,
+  toEstimate,
   figure,
   fromScenario,
   fromTable,
   type Operand,
-  rangeOf,
+  toValueRange,
   type Value,
   withLocation
 } from "../../engine/value.js";
 import type {BillLineSpec} from "../../model/bill.js";
-import {estimateIn} from "../../model/catalog-lookup.js";
+import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import type {SizingContext} from "../base/context.js";
-import {type AmountKey, amountBy, amountUnits, amountWords, mapResources, type Resources} from "../base/resources.js";
+import {
+  type ResourceKey,
+  applyFormulaToResources,
+  resourceUnits,
+  resourceLabels,
+  mapResources,
+  type Resources
+} from "../base/resources.js";
 import type {DemandValues} from "../demand/demand.js";
 import {
-  type Component,
-  objectsPerCluster,
-  PLATFORMS,
-  type Platform,
-  requestOf,
-  requestRange,
+  type PlatformComponent,
+  getComponentObjectsPerCluster,
+  PLATFORMS_FILE,
+  type ResolvedPlatform,
+  estimateComponentRequests,
+  estimateComponentRequestRange,
   resolvePlatform
 } from "../demand/platform.js";
-import {isSizedByMaker, makersUse, measuredUse, vendorSizes} from "../nodes/node-groups.js";
-import {monitoringRequests} from "../nodes/node-sizes.js";
-import {controllersAt, metricsAt} from "./limit-usage.js";
+import {
+  hasVendorSizing,
+  estimateVendorPlatformUsage,
+  interpolateMeasuredPlatformUsage,
+  lookUpVendorNodeSize
+} from "../nodes/node-groups.js";
+import {estimateMonitoringRequests} from "../nodes/node-sizes.js";
+import {findControllerNodeGroup, findPrometheusNodeRole} from "./limit-usage.js";
 import type {SizedManagementCluster} from "./size-cluster.js";
 
 /** One component's CPU (cores) and memory (GiB) requests or usage, summed over all management clusters. */
-interface PlatformPart extends Readonly<Record<AmountKey, Range<Value>>> {
+interface PlatformPart extends Readonly<Record<ResourceKey, Range<Value>>> {
   readonly id: string;
   readonly name: string;
   readonly group: (typeof platformGroups)[number];
   /** The purpose of a platform component, such as logs. It is null for entries that are not platform components. */
   readonly topic: (typeof componentTopics)[number] | null;
   /** The role of the nodes that run the component, or null if it runs on every node. */
-  readonly role: Role | null;
+  readonly role: BillRole | null;
   readonly source: string;
 }
 
 /** The platform of a plan and the resources that each component uses on the management clusters. */
-export interface PlannedPlatform {
+export interface PlatformBreakdown {
   /** The resolved platform ID, which is never "auto". */
   readonly id: PlatformId;
   readonly name: string;
@@ -73,7 +85,10 @@ interface ClusterNodes {
   readonly rows: readonly Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes">[];
 }
 
-export function plannedPlatform(sized: readonly SizedManagementCluster[], context: SizingContext): PlannedPlatform {
+export function buildPlatformBreakdown(
+  sized: readonly SizedManagementCluster[],
+  context: SizingContext
+): PlatformBreakdown {
   const clusterNodes = sized.map(({part: component, demand, rows, context}) => ({
     part: component,
     demand: demand(),
@@ -97,43 +112,43 @@ export function plannedPlatform(sized: readonly SizedManagementCluster[], contex
 
 /** Estimates Argo CD's sync time on the management cluster with the most applications. */
 function estimateArgoSyncMinutes(
-  {components}: Platform,
+  {components}: ResolvedPlatform,
   clusterNodes: readonly ClusterNodes[],
   context: SizingContext
-): PlannedPlatform["syncMinutes"] {
+): PlatformBreakdown["syncMinutes"] {
   const applicationsPerCluster = components.some(({row}) => row.id === "argo-cd")
-    ? objectsPerCluster("argo-cd", context)
+    ? getComponentObjectsPerCluster("argo-cd", context)
     : null;
   if (!applicationsPerCluster) return null;
   const clusters = findMaxPerCluster("clusters", clusterNodes);
 
   const minutes = (id: string) =>
-    estimateOf(figure("Sync time for all applications", "min")`
-      {seconds per application}${estimateIn("rollout/constants.csv", context.catalog.rolloutConstants, id)}
+    toEstimate(figure("Sync time for all applications", "min")`
+      {seconds per application}${lookUpEstimate("rollout/constants.csv", context.catalog.rolloutConstants, id)}
       × {applications per cluster}${applicationsPerCluster} × {clusters}${clusters} / 60`);
   return {byDefault: minutes("argo-sync"), tuned: minutes("argo-sync-tuned")};
 }
 
 /** Returns the vendor's minimum resources. If they depend on fleet size, the largest management cluster decides. */
 function getVendorMinimum(
-  {row}: Platform,
+  {row}: ResolvedPlatform,
   clusterNodes: readonly ClusterNodes[],
   context: SizingContext
-): PlannedPlatform["minimum"] {
+): PlatformBreakdown["minimum"] {
   const {source} = row;
-  if (row.vcpu !== null) return {...mapResources((key) => fromTable(PLATFORMS, row, key)), source};
+  if (row.vcpu !== null) return {...mapResources((key) => fromTable(PLATFORMS_FILE, row, key)), source};
 
   if (row.sizedBy !== "sizes") return null;
-  const size = vendorSizes(
+  const size = lookUpVendorNodeSize(
     row.id,
     {clusters: findMaxPerCluster("clusters", clusterNodes), machines: findMaxPerCluster("machines", clusterNodes)},
     context
   );
-  return {...amountBy<Value>(`${row.label} vendor minimum`, product, size.nodes, size), source};
+  return {...applyFormulaToResources<Value>(`${row.label} vendor minimum`, productFormula, size.nodes, size), source};
 }
 
 const findMaxPerCluster = (key: "clusters" | "machines", clusterNodes: readonly ClusterNodes[]) =>
-  figure(`Max. ${key} per management cluster`, key, largest, ...clusterNodes.map(({demand}) => demand[key]));
+  figure(`Max. ${key} per management cluster`, key, maxFormula, ...clusterNodes.map(({demand}) => demand[key]));
 
 /** Sums each component over the management clusters, which can run different components in different environments. */
 function sumAcrossClusters(byCluster: readonly {readonly id: string; readonly parts: readonly PlatformPart[]}[]) {
@@ -144,9 +159,9 @@ function sumAcrossClusters(byCluster: readonly {readonly id: string; readonly pa
   return groups(combined, ({part: component}) => `${component.group}/${component.id}/${component.name}`).map(
     ([, matching]) => {
       const {part: component} = matching[0] as (typeof combined)[number];
-      const total = (key: AmountKey) => {
+      const total = (key: ResourceKey) => {
         const terms = matching.map(({place, part: component}) => withLocation(place, component[key]));
-        return sumValues(`${component.name}: total ${amountWords[key]}`, amountUnits[key], terms);
+        return sumValues(`${component.name}: total ${resourceLabels[key]}`, resourceUnits[key], terms);
       };
       return {...component, ...mapResources(total)};
     }
@@ -154,11 +169,11 @@ function sumAcrossClusters(byCluster: readonly {readonly id: string; readonly pa
 }
 
 interface ClusterWithPlatform extends ClusterNodes {
-  readonly platform: Platform;
+  readonly platform: ResolvedPlatform;
   readonly context: SizingContext;
 }
 
-function listComponents(cluster: ClusterNodes, platform: Platform, context: SizingContext): PlatformPart[] {
+function listComponents(cluster: ClusterNodes, platform: ResolvedPlatform, context: SizingContext): PlatformPart[] {
   const details = {...cluster, platform, context};
   const coreComponents = [...listControlPlaneComponents(details), ...listClusterApiComponents(details)];
   const {demand, rows} = cluster;
@@ -168,7 +183,10 @@ function listComponents(cluster: ClusterNodes, platform: Platform, context: Sizi
     ...coreComponents,
     ...computePlatformRemainder(coreComponents, details),
     ...platform.components.map((entry) =>
-      createEntry({...identifyComponent(entry.row), group: "platform", role}, requestRange(entry, demand, context))
+      createEntry(
+        {...identifyComponent(entry.row), group: "platform", role},
+        estimateComponentRequestRange(entry, demand, context)
+      )
     ),
     ...platform.onNodes.map((entry) =>
       createEntry({...identifyComponent(entry.row), group: "node", role: null}, sumPerNodeRequests(entry, details))
@@ -177,7 +195,7 @@ function listComponents(cluster: ClusterNodes, platform: Platform, context: Sizi
 }
 
 /** Returns the role of the nodes that run the controllers, which is the control plane if there are no workers. */
-const findControllerRole = (rows: ClusterNodes["rows"]) => controllersAt(rows)?.row.role ?? "control-plane";
+const findControllerRole = (rows: ClusterNodes["rows"]) => findControllerNodeGroup(rows)?.row.role ?? "control-plane";
 
 function listControlPlaneComponents(details: ClusterWithPlatform): PlatformPart[] {
   const group = "control-plane";
@@ -197,7 +215,7 @@ function listControlPlaneComponents(details: ClusterWithPlatform): PlatformPart[
 function listClusterApiComponents({demand, rows, platform, context}: ClusterWithPlatform): PlatformPart[] {
   const role = findControllerRole(rows);
   const running = [
-    ...demand.controllers.map((entry) => ({...entry, name: managerNames[entry.id]})),
+    ...demand.controllers.map((entry) => ({...entry, name: controllerManagerNames[entry.id]})),
     ...demand.operators.map((entry) => ({...entry, name: operatorNames[entry.id]}))
   ];
   const managers = running.map(({id, name, cores: vcpu, memoryGiB}) =>
@@ -205,12 +223,12 @@ function listClusterApiComponents({demand, rows, platform, context}: ClusterWith
   );
 
   if (platform.row.sizedBy === "use") return managers;
-  const monitoring = {group: "monitoring", role: metricsAt(rows)} as const;
+  const monitoring = {group: "monitoring", role: findPrometheusNodeRole(rows)} as const;
   const metrics = {id: "prometheus", name: "Prometheus and kube-state-metrics", ...monitoring};
-  return [...managers, createEntry(metrics, monitoringRequests(platform, demand, context))];
+  return [...managers, createEntry(metrics, estimateMonitoringRequests(platform, demand, context))];
 }
 
-const identifyComponent = ({id, label: name, topic, source}: ComponentRow) => ({id, name, topic, source});
+const identifyComponent = ({id, label: name, topic, source}: PlatformComponentRow) => ({id, name, topic, source});
 
 type ComponentIdentity = Pick<PlatformPart, "id" | "name" | "group" | "role"> &
   Partial<Pick<PlatformPart, "topic" | "source">>;
@@ -219,7 +237,7 @@ function createEntry(
   {id, name, group, topic = null, role, source = "headroom"}: ComponentIdentity,
   amount: Resources<Operand>
 ): PlatformPart {
-  return {id, name, group, topic, role, ...mapResources((key) => rangeOf(amount[key])), source};
+  return {id, name, group, topic, role, ...mapResources((key) => toValueRange(amount[key])), source};
 }
 
 function sumNodes(rows: ClusterNodes["rows"]): Range<Value> {
@@ -230,9 +248,15 @@ function sumNodes(rows: ClusterNodes["rows"]): Range<Value> {
 function sumApiServerUsage({demand, rows, context}: ClusterWithPlatform): Resources<Operand> {
   const {rule} = context;
   const servers = sumNodes(rows.filter(isControlPlane));
-  const requests = figure("Total API server CPU requests", "cores", product, servers, rule("api-server-request"));
+  const requests = figure(
+    "Total API server CPU requests",
+    "cores",
+    productFormula,
+    servers,
+    rule("api-server-request")
+  );
   return {
-    vcpu: figure("Total API server CPU", "cores", largest, requests, demand.apiServerCores),
+    vcpu: figure("Total API server CPU", "cores", maxFormula, requests, demand.apiServerCores),
     memoryGiB: figure("Total API server memory", "GiB")`
       ({replicas}${servers} × {memory per replica}${demand.apiServerMemoryGB}) GB in GiB`
   };
@@ -241,7 +265,7 @@ function sumApiServerUsage({demand, rows, context}: ClusterWithPlatform): Resour
 const isControlPlane = ({role}: ClusterNodes["rows"][number]) => role === "control-plane";
 
 const multiplyByNodes = (name: string, nodes: Operand, perNode: Resources<Operand>) =>
-  amountBy(name, product, nodes, perNode);
+  applyFormulaToResources(name, productFormula, nodes, perNode);
 
 function sumEtcdUsage({demand, rows, context}: ClusterWithPlatform): Resources<Operand> {
   const perNode: Resources<Operand> = {vcpu: context.rule("etcd-request"), memoryGiB: demand.etcdMemoryGiB};
@@ -258,12 +282,15 @@ function sumSchedulerAndManagerRequests({rows, context}: ClusterWithPlatform): R
   return multiplyByNodes("Controller managers and schedulers", sumNodes(rows.filter(isControlPlane)), perNode);
 }
 
-function sumPerNodeRequests(entry: Component, {demand, rows, context}: ClusterWithPlatform): Resources<Operand> {
+function sumPerNodeRequests(
+  entry: PlatformComponent,
+  {demand, rows, context}: ClusterWithPlatform
+): Resources<Operand> {
   const managementRows = rows.filter(({role}) => role !== "hosted-control-planes");
   return multiplyByNodes(
     `${entry.row.label} on all nodes`,
     sumNodes(managementRows),
-    requestOf(entry, demand, context)
+    estimateComponentRequests(entry, demand, context)
   );
 }
 
@@ -276,17 +303,19 @@ function computePlatformRemainder(
   if (row.sizedBy !== "sizes" && row.sizedBy !== "use") return [];
 
   const isMeasured = row.sizedBy === "use";
-  const role = isMeasured || isSizedByMaker(platform, "control-plane", context) ? "control-plane" : "platform";
+  const role = isMeasured || hasVendorSizing(platform, "control-plane", context) ? "control-plane" : "platform";
   const isInside = ({group}: PlatformPart) => (group === "control-plane") === (role === "control-plane");
-  const combined = isMeasured ? measuredUse(row.id, demand, context) : makersUse(row.id, demand, context);
+  const combined = isMeasured
+    ? interpolateMeasuredPlatformUsage(row.id, demand, context)
+    : estimateVendorPlatformUsage(row.id, demand, context);
   const inside = others.filter(isInside);
 
   const remainder = mapResources((key) => {
-    const label = `${row.label}: ${amountWords[key]}`;
-    const unit = amountUnits[key];
+    const label = `${row.label}: ${resourceLabels[key]}`;
+    const unit = resourceUnits[key];
     const values = inside.map((entry) => entry[key].plan);
     const known = sumValues(`${label} already listed for other components`, unit, values);
-    return figure(label, unit, clampedDifference, combined[key], known);
+    return figure(label, unit, clampedDifferenceFormula, combined[key], known);
   });
 
   const {id, label: name, source} = row;

@@ -1,9 +1,9 @@
 // Builds the BOM lines of the global tier, which serves all management clusters: the fleet controller, Thanos and
 // object storage.
 
-import type {Role} from "../../catalog/vocabulary.js";
-import {apportion} from "../../engine/apportion.js";
-import {smallest} from "../../engine/common-formulas.js";
+import type {BillRole} from "../../catalog/vocabulary.js";
+import {apportionByWeight} from "../../engine/apportion.js";
+import {minFormula} from "../../engine/common-formulas.js";
 import type {Range} from "../../engine/estimates.js";
 import {type Formula, formula} from "../../engine/formula.js";
 import {
@@ -11,62 +11,89 @@ import {
   figure,
   fromScenario,
   fromTable,
-  numberOf,
+  toConcreteNumber,
   type Operand,
-  rangeOf,
+  toValueRange,
   type Value
 } from "../../engine/value.js";
-import {BILL, type BillLineSpec, type BillLineValues, sizedRow, withTotals} from "../../model/bill.js";
-import {rowById} from "../../model/catalog-lookup.js";
-import {GLOBAL} from "../../scenario/parse.js";
+import {
+  GUIDE_BILL_FILE,
+  type BillLineSpec,
+  type BillLineValues,
+  createLineSpecFromGuideRow,
+  createLineSpecWithTotals
+} from "../../model/bill.js";
+import {getRowById} from "../../model/catalog-lookup.js";
+import {GLOBAL_REGION} from "../../scenario/parse.js";
 import type {FleetShare, SizingContext} from "../base/context.js";
-import {columns, eachColumn, interpolated, isBeyondLarge, positionIn, sizer, tierNamed, tierOf} from "../base/guide.js";
-import {amountBy, type Resources} from "../base/resources.js";
+import {
+  sizeDimensionLabels,
+  mapSizeDimensions,
+  roundedInterpolationFormula,
+  isAboveLargeTier,
+  computePositionInScaleTier,
+  createGuideRowSizer,
+  getScaleTierRow,
+  classifyFleetScaleTier
+} from "../base/guide.js";
+import {applyFormulaToResources, type Resources} from "../base/resources.js";
 import type {FleetDemand} from "../demand/demand.js";
-import {machinesFilled, machinesFor, roundedUp, smallestNodes} from "../nodes/node-sizes.js";
-import type {Placement} from "../placement/placement.js";
-import {noWrites, samplesPerSecond, writesFor} from "./disk-writes.js";
+import {
+  fractionalNodeCountFormula,
+  replicatedNodeCountFormula,
+  roundUpSizeFormula,
+  getMinimumWorkerGroup
+} from "../nodes/node-sizes.js";
+import type {ManagementPlacement} from "../placement/placement.js";
+import {noDiskWriteRequirements, computeSamplesPerSecond, estimateComponentDiskWrites} from "./disk-writes.js";
 
 /** The placement and total demand of the management clusters, from which the global tier is sized. */
-export interface Fleet {
-  readonly management: Placement;
+export interface GlobalTierInput {
+  readonly management: ManagementPlacement;
   readonly parts: readonly FleetShare[];
   readonly demand: () => FleetDemand;
 }
 
 /** Returns whether a BOM has a federation controller ("hierarchical"), a fleet controller ("fleet") or neither. */
-export function layerOf({bill}: {readonly bill: readonly {readonly role: Role}[]}): "none" | "fleet" | "hierarchical" {
-  const has = (wanted: Role) => bill.some(({role}) => role === wanted);
+export function classifyGlobalTier({
+  bill
+}: {
+  readonly bill: readonly {readonly role: BillRole}[];
+}): "none" | "fleet" | "hierarchical" {
+  const has = (wanted: BillRole) => bill.some(({role}) => role === wanted);
   return has("federation-controller") ? "hierarchical" : has("fleet-control-plane") ? "fleet" : "none";
 }
 
-const hasOneManagementCluster = ({clusters}: Placement) => branchOn((count) => count < 2, clusters);
+const hasOneManagementCluster = ({clusters}: ManagementPlacement) => branchOn((count) => count < 2, clusters);
 
 /**
  * Returns the guide's global tier: a fleet controller if there are several management clusters, plus federated
  * observability above the Large scale tier.
  * Source: S001, Fleet Controller, Federated Observability and Extreme tables.
  */
-export function guideLayers({management, parts: fleetShares}: Fleet, context: SizingContext): BillLineValues[] {
+export function buildGuideGlobalTierLines(
+  {management, parts: fleetShares}: GlobalTierInput,
+  context: SizingContext
+): BillLineValues[] {
   if (hasOneManagementCluster(management)) return [];
   const {catalog, input} = context;
-  const isFederated = isBeyondLarge(tierOf(context).id);
-  const position = positionIn(tierNamed("xl", catalog), input("clusters"), input("machines"));
+  const isFederated = isAboveLargeTier(classifyFleetScaleTier(context).id);
+  const position = computePositionInScaleTier(getScaleTierRow("xl", catalog), input("clusters"), input("machines"));
   const line = createGuideLineBuilder(position, context);
 
   if (isFederated && management.layout === "hierarchical") {
     const hubs = countHubs(management, context);
     return [
-      line("extreme/federation-controller", {id: "federation-controller", region: GLOBAL}),
-      line("extreme/central-observability", {id: "central-observability", region: GLOBAL}),
+      line("extreme/federation-controller", {id: "federation-controller", region: GLOBAL_REGION}),
+      line("extreme/central-observability", {id: "central-observability", region: GLOBAL_REGION}),
       ...distributeHubs(management, hubs).map((place) => line("extreme/regional-observability", place, hubs)),
       buildGuideObjectStorageLine(position, context, input("clusters"))
     ];
   }
 
   const controller = [
-    line("fleet/control-plane", {id: "fleet-control-plane", region: GLOBAL}),
-    line("fleet/workers", {id: "fleet-workers", region: GLOBAL})
+    line("fleet/control-plane", {id: "fleet-control-plane", region: GLOBAL_REGION}),
+    line("fleet/workers", {id: "fleet-workers", region: GLOBAL_REGION})
   ];
   if (!isFederated) return controller;
   return [
@@ -75,8 +102,8 @@ export function guideLayers({management, parts: fleetShares}: Fleet, context: Si
       line("federated/prometheus", {id: `${id}-prometheus`, region, managementCluster: id}, management.clusters),
       line("federated/thanos-sidecar", {id: `${id}-thanos-sidecar`, region, managementCluster: id}, management.clusters)
     ]),
-    line("federated/thanos-query", {id: "thanos-query", region: GLOBAL}),
-    line("federated/thanos-store", {id: "thanos-store", region: GLOBAL}),
+    line("federated/thanos-query", {id: "thanos-query", region: GLOBAL_REGION}),
+    line("federated/thanos-store", {id: "thanos-store", region: GLOBAL_REGION}),
     buildGuideObjectStorageLine(position, context)
   ];
 }
@@ -89,12 +116,12 @@ interface LineLocation {
 
 function createGuideLineBuilder(position: Value, context: SizingContext) {
   return (rowId: string, place: LineLocation, instanceCount?: Value): BillLineValues => {
-    const row = rowById(context.catalog.bill, rowId, BILL);
-    const sizes = eachColumn(sizer(row, position));
+    const row = getRowById(context.catalog.bill, rowId, GUIDE_BILL_FILE);
+    const sizes = mapSizeDimensions(createGuideRowSizer(row, position));
     const countInstances = () =>
-      describeInstanceCount(row.component, fromTable(BILL, row, "instancesLow"), instanceCount);
+      describeInstanceCount(row.component, fromTable(GUIDE_BILL_FILE, row, "instancesLow"), instanceCount);
     const instances = row.instancesLow === null ? undefined : countInstances();
-    return buildLineAt(place, instances, (count = sizes.nodes) => sizedRow(row, sizes, count));
+    return buildLineAt(place, instances, (count = sizes.nodes) => createLineSpecFromGuideRow(row, sizes, count));
   };
 }
 
@@ -104,9 +131,9 @@ function buildLineAt(
   row: (count?: Range<Value>) => BillLineSpec
 ): BillLineValues {
   const {id, region, managementCluster = null} = place;
-  const count = instances === undefined ? undefined : rangeOf(instances);
+  const count = instances === undefined ? undefined : toValueRange(instances);
   const counted = {...(count && {instances: count.plan}), ...row(count)};
-  return {id, region, managementCluster, ...counted, ...noWrites};
+  return {id, region, managementCluster, ...counted, ...noDiskWriteRequirements};
 }
 
 const onePerLineFormula = formula("1, listed on one BOM line per instance", "count");
@@ -117,9 +144,9 @@ function describeInstanceCount(component: string, singleInstance: Value, instanc
     : figure(`${component}: instances`, "instances", onePerLineFormula, instanceCount);
 }
 
-function distributeHubs({regions}: Placement, hubs: Value): LineLocation[] {
-  const shares = regions.map(({managementClusters}) => numberOf(managementClusters) || Number.MIN_VALUE);
-  const hubsByRegion = apportion(numberOf(hubs), shares);
+function distributeHubs({regions}: ManagementPlacement, hubs: Value): LineLocation[] {
+  const shares = regions.map(({managementClusters}) => toConcreteNumber(managementClusters) || Number.MIN_VALUE);
+  const hubsByRegion = apportionByWeight(toConcreteNumber(hubs), shares);
   let hub = 0;
   return regions.flatMap(({name}, index) =>
     Array.from({length: hubsByRegion[index] ?? 0}, () => ({id: `hub${++hub}-observability`, region: name}))
@@ -130,7 +157,7 @@ function distributeHubs({regions}: Placement, hubs: Value): LineLocation[] {
  * Counts observability hubs: one per region and at least three, capped at the management clusters. Source: S001,
  * Extreme.
  */
-function countHubs({regions, clusters}: Placement, context: SizingContext): Value {
+function countHubs({regions, clusters}: ManagementPlacement, context: SizingContext): Value {
   const {rule} = context;
   const count = fromScenario("regions", "Number of regions", "regions", regions.length);
   const wanted = figure("Recommended hubs", "hubs")`max(${rule("hubs-at-least")}, ${count})`;
@@ -146,12 +173,13 @@ const interpolatedScaled = formula(
 /** Returns the guide's object storage line. If `clusters` is given, storage grows once they exceed the row's rating. */
 function buildGuideObjectStorageLine(position: Value, context: SizingContext, clusters?: Value): BillLineValues {
   const {catalog, rule} = context;
-  const row = rowById(catalog.bill, "federated/object-storage", BILL);
-  const low = fromTable(BILL, row, "objectTBLow");
-  const high = fromTable(BILL, row, "objectTBHigh");
+  const row = getRowById(catalog.bill, "federated/object-storage", GUIDE_BILL_FILE);
+  const low = fromTable(GUIDE_BILL_FILE, row, "objectTBLow");
+  const high = fromTable(GUIDE_BILL_FILE, row, "objectTBHigh");
   const size = (sizeFormula: Formula, ...terms: Value[]) => figure(row.component, "TB", sizeFormula, ...terms);
-  const line = createGuideLineBuilder(position, context)(row.id, {id: "object-storage", region: GLOBAL});
-  if (clusters === undefined) return {...line, objectTB: {low, plan: size(interpolated, position, low, high), high}};
+  const line = createGuideLineBuilder(position, context)(row.id, {id: "object-storage", region: GLOBAL_REGION});
+  if (clusters === undefined)
+    return {...line, objectTB: {low, plan: size(roundedInterpolationFormula, position, low, high), high}};
   const covered = rule("object-storage-clusters");
   const plan = size(interpolatedScaled, low, position, high, clusters, covered);
   return {
@@ -175,7 +203,7 @@ const thanosVcpu = formula(
 );
 
 /** The global tier roles that run their own API server, and therefore their own etcd. */
-const controlPlanes: readonly Role[] = ["fleet-control-plane", "federation-controller"];
+const controlPlanes: readonly BillRole[] = ["fleet-control-plane", "federation-controller"];
 
 /** The count and size of a global tier component. Without `nodes`, it runs as pods and is counted in instances. */
 interface ComponentSize {
@@ -190,12 +218,15 @@ interface ComponentSize {
  * Returns the fleet controller's BOM lines under calculated sizing. A hierarchical layout with centralized metrics
  * also gets one Thanos per hub. Each management cluster's Prometheus runs on its platform workers and is not included.
  */
-export function fleetControlLines({management, demand}: Fleet, context: SizingContext): BillLineValues[] {
+export function buildFleetControllerLines(
+  {management, demand}: GlobalTierInput,
+  context: SizingContext
+): BillLineValues[] {
   const {rule, scenario} = context;
   const isGlobal = management.layout === "hierarchical";
   if (!(isGlobal || scenario.fleetController) || hasOneManagementCluster(management)) return [];
 
-  const workers = smallestNodes(context);
+  const workers = getMinimumWorkerGroup(context);
   const control = {...workers, nodes: rule("control-plane-nodes")};
   return [
     isGlobal
@@ -207,22 +238,22 @@ export function fleetControlLines({management, demand}: Fleet, context: SizingCo
 }
 
 /** Returns the BOM lines for Thanos and its object storage, or no lines if metrics are not centralized. */
-export function thanosLines({demand}: Fleet, context: SizingContext): BillLineValues[] {
+export function buildThanosLines({demand}: GlobalTierInput, context: SizingContext): BillLineValues[] {
   if (!context.scenario.centraliseMetrics) return [];
 
   const {rule} = context;
   const fleet = demand();
   const singleInstance = fromScenario("centraliseMetrics", "One shared instance", "instances", 1);
   const replicated = sizeThanosInstances(fleet, context);
-  const instanceRange = rangeOf(replicated.instances);
+  const instanceRange = toValueRange(replicated.instances);
 
   const samples = figure("Sample rate of all Prometheus replicas", "samples/s")`
     {replicas}${rule("prometheus-replicas")}
-    × {samples/s per replica}${samplesPerSecond(fleet.series.likely, context)}`;
+    × {samples/s per replica}${computeSamplesPerSecond(fleet.series.likely, context)}`;
   const samplesPerStore = figure("Sample rate per Thanos Store instance", "samples/s")`
     {replicas}${rule("thanos-instances")} × {total samples/s}${samples} / {instances}${replicated.instances.likely}`;
 
-  const disk = figure("Thanos Compactor disk, rounded up", "GB", roundedUp, fleet.compactorDiskGB);
+  const disk = figure("Thanos Compactor disk, rounded up", "GB", roundUpSizeFormula, fleet.compactorDiskGB);
   const compactor = figure("Thanos Compactor disk, at least the minimum size", "GB")`
     max(${rule("compactor-disk-floor")}, ${disk})`;
   const noCompute = {vcpu: none("vCPU"), memoryGiB: none("GiB"), storageGB: none("GB"), instances: singleInstance};
@@ -235,20 +266,20 @@ export function thanosLines({demand}: Fleet, context: SizingContext): BillLineVa
     {
       ...buildGlobalLine("thanos-store", "Thanos Store", {...replicated, storageGB: rule("node-storage-floor")}),
       instanceRange,
-      ...writesFor("thanos-store", samplesPerStore, context)
+      ...estimateComponentDiskWrites("thanos-store", samplesPerStore, context)
     },
     {
       ...buildGlobalLine("thanos-compactor", "Thanos Compactor", {
         ...sizeCompactor(fleet, context),
         storageGB: compactor
       }),
-      ...writesFor("thanos-compactor", samples, context)
+      ...estimateComponentDiskWrites("thanos-compactor", samples, context)
     },
     {
       ...buildGlobalLine("object-storage", "Object storage", noCompute),
       storageClass: "object",
-      objectTB: rangeOf(fleet.objectStorageTB),
-      ...writesFor("object-storage", samples, context)
+      objectTB: toValueRange(fleet.objectStorageTB),
+      ...estimateComponentDiskWrites("object-storage", samples, context)
     }
   ];
 }
@@ -262,11 +293,11 @@ function sizeThanosInstances({series}: FleetDemand, context: SizingContext) {
     ({node memory}${rule("node-memory-floor")} − {base memory}${rule("thanos-memory")})
     / {memory per million series}${rule("thanos-memory-per-million-series")} × 1,000,000)`;
 
-  const instances = figure("Instances", "instances", machinesFor, replicas, series, maxSeries);
+  const instances = figure("Instances", "instances", replicatedNodeCountFormula, replicas, series, maxSeries);
   const fractionalInstances = figure(
     "Instances before rounding",
     "instances",
-    machinesFilled,
+    fractionalNodeCountFormula,
     replicas,
     series,
     maxSeries
@@ -285,7 +316,7 @@ function sizeThanosInstances({series}: FleetDemand, context: SizingContext) {
 function sizeCompactor({series}: FleetDemand, context: SizingContext) {
   const size = sizeThanosInstance(series, context);
   const maxSize = {vcpu: context.rule("node-vcpu-cap"), memoryGiB: context.rule("node-memory-cap")};
-  return amountBy<Operand>("Thanos Compactor", smallest, size, maxSize);
+  return applyFormulaToResources<Operand>("Thanos Compactor", minFormula, size, maxSize);
 }
 
 function sizeThanosInstance(series: Operand, {rule}: SizingContext, hubs: readonly Value[] = []): Resources<Operand> {
@@ -298,15 +329,19 @@ function sizeThanosInstance(series: Operand, {rule}: SizingContext, hubs: readon
   };
 }
 
-function buildGlobalLine(id: Role, component: string, unit: ComponentSize): BillLineValues {
-  return buildComponentLine({id, region: GLOBAL, role: id, component}, unit);
+function buildGlobalLine(id: BillRole, component: string, unit: ComponentSize): BillLineValues {
+  return buildComponentLine({id, region: GLOBAL_REGION, role: id, component}, unit);
 }
 
 function none(unit: string): Value {
   return fromScenario("layout", "None required", unit, 0);
 }
 
-function buildHubLines(management: Placement, {series}: FleetDemand, context: SizingContext): BillLineValues[] {
+function buildHubLines(
+  management: ManagementPlacement,
+  {series}: FleetDemand,
+  context: SizingContext
+): BillLineValues[] {
   const hubs = countHubs(management, context);
   const unit = {...sizeThanosInstance(series, context, [hubs]), storageGB: context.rule("node-storage-floor")};
   const identity = {role: "regional-observability", component: "Regional observability"} as const;
@@ -326,8 +361,8 @@ function buildComponentLine(
     unit.nodes === undefined
       ? (unit.instances ?? describeInstanceCount(component, singleInstance, instanceCount))
       : undefined;
-  const sizes = eachColumn((column) => rangeOf(unit[column] ?? none(columns[column].unit)));
+  const sizes = mapSizeDimensions((column) => toValueRange(unit[column] ?? none(sizeDimensionLabels[column].unit)));
   const hostsEtcd = controlPlanes.includes(role);
   const row = {role, component, hostsEtcd, storageClass: "SSD", basis: "demand", source: "headroom"} as const;
-  return buildLineAt({id, region}, instances, (count = sizes.nodes) => withTotals(row, sizes, count));
+  return buildLineAt({id, region}, instances, (count = sizes.nodes) => createLineSpecWithTotals(row, sizes, count));
 }

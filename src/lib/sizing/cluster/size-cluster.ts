@@ -5,9 +5,9 @@ import {flatGroup, group} from "d3-array";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOn,
-  cacheKey,
-  currentEvaluator,
-  estimateOf,
+  getValueCacheKey,
+  getActiveEvaluator,
+  toEstimate,
   figure,
   fromScenario,
   holdsForAllSamples,
@@ -16,19 +16,19 @@ import {
   withLocation
 } from "../../engine/value.js";
 import type {BillLineSpec} from "../../model/bill.js";
-import type {FleetShare, PartLoad, SizingContext} from "../base/context.js";
-import {type GuidePosition, tableFor, tierOf} from "../base/guide.js";
-import {fullestOf, type LimitUse, share} from "../base/limits.js";
-import {type DemandValues, demandAt, demandOf} from "../demand/demand.js";
-import {hostedRow} from "../demand/hosted-control-planes.js";
-import {platformRequests, resolvePlatform} from "../demand/platform.js";
-import {knownTargets, type TargetValues} from "../demand/targets.js";
-import {largerRow, managementNodeCount, sizeNodeGroupsByDemand} from "../nodes/node-groups.js";
-import {monitoringRequests, selectDedicatedTiers} from "../nodes/node-sizes.js";
-import type {Placement} from "../placement/placement.js";
-import {basisOf} from "./basis.js";
-import {type DiskWrites, disksOf} from "./disk-writes.js";
-import {apiMemoryOf, limitUsage, scaleOutLimitUsage} from "./limit-usage.js";
+import type {FleetShare, ClusterAndMachineCounts, SizingContext} from "../base/context.js";
+import {type GuidePosition, selectGuideTable, classifyFleetScaleTier} from "../base/guide.js";
+import {selectByMaxValue, type LimitUsage, utilizationFormula} from "../base/limits.js";
+import {type DemandValues, reassignDemandToCluster, estimateClusterDemand} from "../demand/demand.js";
+import {buildHostedControlPlaneLine} from "../demand/hosted-control-planes.js";
+import {sumPlatformRequests, resolvePlatform} from "../demand/platform.js";
+import {selectPerformanceTargets, type PerformanceTargetValues} from "../demand/targets.js";
+import {takeLargerBillLine, managementNodeCount, sizeNodeGroupsByDemand} from "../nodes/node-groups.js";
+import {estimateMonitoringRequests, selectDedicatedTiers} from "../nodes/node-sizes.js";
+import type {ManagementPlacement} from "../placement/placement.js";
+import {getSizingStrategy} from "./basis.js";
+import {type DiskWriteRequirements, createDiskWriteEstimator} from "./disk-writes.js";
+import {estimateControlPlaneMemoryGiB, computeLimitUsage, computeScaleOutLimitUsage} from "./limit-usage.js";
 
 /** A management cluster sized for its share of the fleet. Its function properties are computed on first use. */
 export interface SizedManagementCluster {
@@ -41,18 +41,18 @@ export interface SizedManagementCluster {
   readonly asked: () => readonly BillLineSpec[];
   /** Returns the BOM lines under the scenario's sizing basis. */
   readonly rows: () => readonly BillLineSpec[];
-  readonly rowsWithDisks: () => readonly (BillLineSpec & DiskWrites)[];
-  readonly targets: () => readonly TargetValues[];
-  readonly uses: () => readonly LimitUse[];
+  readonly rowsWithDisks: () => readonly (BillLineSpec & DiskWriteRequirements)[];
+  readonly targets: () => readonly PerformanceTargetValues[];
+  readonly limitUsages: () => readonly LimitUsage[];
   /** Returns the usage of only those limits that adding management clusters relieves. */
-  readonly mendable: () => readonly LimitUse[];
+  readonly scaleOutUsages: () => readonly LimitUsage[];
   /** The cluster's load relative to the maximum size of a management cluster. Above 1, the plan adds clusters. */
   readonly grown: Value;
   /** Whether the nodes were enlarged to match the standard management cluster. */
   readonly isStandard?: boolean;
 }
 
-type LayoutSetting = Pick<Placement, "layout" | "shards">;
+type LayoutSetting = Pick<ManagementPlacement, "layout" | "shards">;
 
 /** Sizes one management cluster. `known` supplies results that should be used instead of being computed. */
 function sizeOneCluster(
@@ -61,26 +61,28 @@ function sizeOneCluster(
   context: SizingContext,
   known: Partial<Pick<SizedManagementCluster, "demand" | "asked">> = {}
 ): SizedManagementCluster {
-  const basis = basisOf(context);
-  const fleetTier = tierOf(context).id;
-  const table = tableFor(fleetShare, fleetTier, context);
-  const {demand = lazy(() => demandOf(fleetShare, managementNodeCount(context), context))} = known;
+  const basis = getSizingStrategy(context);
+  const fleetTier = classifyFleetScaleTier(context).id;
+  const table = selectGuideTable(fleetShare, fleetTier, context);
+  const {demand = lazy(() => estimateClusterDemand(fleetShare, managementNodeCount(context), context))} = known;
   const {asked: calculatedRows = lazy(() => sizeNodeGroupsByDemand(demand(), context))} = known;
   const load = {table, demand, asked: calculatedRows};
 
-  const rows = lazy(() => basis.rows(load, context).concat(hostedRow(fleetShare, context) ?? []));
-  const targets = lazy(() => basis.targets(knownTargets(table.tier, fleetShare.clusters, context), load, context));
+  const rows = lazy(() => basis.rows(load, context).concat(buildHostedControlPlaneLine(fleetShare, context) ?? []));
+  const targets = lazy(() =>
+    basis.targets(selectPerformanceTargets(table.tier, fleetShare.clusters, context), load, context)
+  );
   const rowsWithDisks = lazy(() => {
-    const disks = disksOf(rows(), demand(), targets, context);
+    const disks = createDiskWriteEstimator(rows(), demand(), targets, context);
     return rows().map((row) => ({...row, ...disks(row)}));
   });
 
   const limitInput = () => ({...setting, demand: demand(), rows: rows(), fleetTier, context});
-  const scaleOutUsages = lazy(() => scaleOutLimitUsage(limitInput()));
-  const limitUsages = lazy(() => limitUsage(limitInput(), scaleOutUsages()));
+  const scaleOutUsages = lazy(() => computeScaleOutLimitUsage(limitInput()));
+  const limitUsages = lazy(() => computeLimitUsage(limitInput(), scaleOutUsages()));
 
   const sizeLabel = "Workload clusters relative to the largest benchmarked hub";
-  const sizeRatio = figure(sizeLabel, "ratio", share, fleetShare.clusters, context.rule("hub-clusters"));
+  const sizeRatio = figure(sizeLabel, "ratio", utilizationFormula, fleetShare.clusters, context.rule("hub-clusters"));
   return {
     part: fleetShare,
     context,
@@ -90,8 +92,8 @@ function sizeOneCluster(
     rows,
     rowsWithDisks,
     targets,
-    uses: limitUsages,
-    mendable: scaleOutUsages,
+    limitUsages,
+    scaleOutUsages,
     grown: sizeRatio
   };
 }
@@ -100,7 +102,7 @@ function sizeOneCluster(
 const MIN_STANDARDIZED_CLUSTERS = 3;
 
 /** The standard management cluster, and whether the plan's management clusters should be built to its size. */
-export interface Standard {
+export interface StandardClusterSizing {
   readonly one: () => SizedManagementCluster;
   /** Whether to use the standard size. It applies only if limits require this many management clusters. */
   readonly applies: boolean;
@@ -111,7 +113,7 @@ export function sizeManagementClusters(
   fleetShares: readonly FleetShare[],
   {layout, shards}: LayoutSetting,
   context: SizingContext,
-  standard?: Standard
+  standard?: StandardClusterSizing
 ): SizedManagementCluster[] {
   const setting = {layout, shards};
   if (fleetShares.length === 1) return fleetShares.map((fleetShare) => sizeOneCluster(fleetShare, setting, context)); // This is the common case.
@@ -120,8 +122,8 @@ export function sizeManagementClusters(
   const groups = flatGroup(
     fleetShares,
     ({region}) => Math.min(MIN_STANDARDIZED_CLUSTERS, inRegions.get(region)?.length ?? 1),
-    ({clusters}) => cacheKey(clusters),
-    ({machines}) => cacheKey(machines)
+    ({clusters}) => getValueCacheKey(clusters),
+    ({machines}) => getValueCacheKey(machines)
   );
 
   const sizedByShare = new Map<FleetShare, SizedManagementCluster>();
@@ -132,7 +134,11 @@ export function sizeManagementClusters(
       sized = raiseToStandardSize(sized, standard.one(), setting, context);
     const {demand} = sized;
     for (const fleetShare of equalShares)
-      sizedByShare.set(fleetShare, {...sized, part: fleetShare, demand: lazy(() => demandAt(demand(), fleetShare))});
+      sizedByShare.set(fleetShare, {
+        ...sized,
+        part: fleetShare,
+        demand: lazy(() => reassignDemandToCluster(demand(), fleetShare))
+      });
   }
   return fleetShares.map((fleetShare) => sizedByShare.get(fleetShare) as SizedManagementCluster);
 }
@@ -177,10 +183,11 @@ function raiseToStandardSize(
  * Sizes the standard management cluster: one filled to its usable capacity, at the machines per cluster in rules.csv.
  * Its size does not depend on the fleet size, so a growing fleet adds identical clusters and never needs less hardware.
  */
-export const standardManagementCluster = memoize(
+export const sizeStandardManagementCluster = memoize(
   (context: SizingContext): SizedManagementCluster => {
     const setting = {layout: "multi", shards: fromScenario("layout", "Not sharded", "shards", 1)} as const;
-    const size = (load: PartLoad) => sizeOneCluster({id: "standard", region: "", ...load}, setting, context);
+    const size = (load: ClusterAndMachineCounts) =>
+      sizeOneCluster({id: "standard", region: "", ...load}, setting, context);
     // Each machine is one object of its type, so the object limit is a good first guess.
     const machines = context.limit("objects-per-type");
     const clusters = figure("Workload clusters at the object limit", "clusters")`
@@ -189,19 +196,22 @@ export const standardManagementCluster = memoize(
     // The first step is exact if usage is proportional to load. The second corrects for an empty cluster's base usage.
     return scaleToLimit(scaleToLimit(size({clusters, machines}), size), size);
   },
-  ({scenario, catalog}) => [currentEvaluator(), catalog, JSON.stringify({...scenario, clusters: 0, machines: 0})],
+  ({scenario, catalog}) => [getActiveEvaluator(), catalog, JSON.stringify({...scenario, clusters: 0, machines: 0})],
   16
 );
 
 /** The API server loads that bound a management cluster's size. Workers can be added and Prometheus can be sharded. */
-const sizeDrivers = [(demand: DemandValues) => apiMemoryOf(demand), ({apiServerCores}: DemandValues) => apiServerCores];
+const sizeDrivers = [
+  (demand: DemandValues) => estimateControlPlaneMemoryGiB(demand),
+  ({apiServerCores}: DemandValues) => apiServerCores
+];
 
 /** Scales a management cluster's load so that it uses all usable capacity of its tightest scale-out limit. */
 function scaleToLimit(
   cluster: SizedManagementCluster,
-  size: (load: PartLoad) => SizedManagementCluster
+  size: (load: ClusterAndMachineCounts) => SizedManagementCluster
 ): SizedManagementCluster {
-  const {filled: used} = fullestOf(cluster.mendable(), ({filled: usableShare}) => usableShare);
+  const {filled: used} = selectByMaxValue(cluster.scaleOutUsages(), ({filled: usableShare}) => usableShare);
   if (holdsForAllSamples((share) => Math.abs(share - 1) < 1e-9, used)) return cluster;
 
   const scaleToCapacity = (label: string, unit: string, load: Value) => figure(
@@ -219,9 +229,9 @@ function scaleToLimit(
 function compareWithStandard(actual: DemandValues, standard: DemandValues): Value {
   const likely = sizeDrivers.map((load) => [load(actual).likely, load(standard).likely]);
   const shares = likely.map((both) =>
-    figure("Load relative to a standard management cluster", "ratio", share, ...both)
+    figure("Load relative to a standard management cluster", "ratio", utilizationFormula, ...both)
   );
-  return fullestOf(shares, (ratio) => ratio);
+  return selectByMaxValue(shares, (ratio) => ratio);
 }
 
 /**
@@ -230,11 +240,11 @@ function compareWithStandard(actual: DemandValues, standard: DemandValues): Valu
 function fitsStandard(actual: DemandValues, standard: DemandValues, used: Value, context: SizingContext): boolean {
   const platform = resolvePlatform(context);
   const listRequests = (demand: DemandValues) => {
-    const metrics = monitoringRequests(platform, demand, context);
+    const metrics = estimateMonitoringRequests(platform, demand, context);
     const {controllerCores, controllerMemoryGiB} = demand;
     const tierRequests = [metrics.vcpu, metrics.memoryGiB, controllerCores, controllerMemoryGiB];
-    const requests = platformRequests(platform, demand, context);
-    return [requests.vcpu, requests.memoryGiB, ...tierRequests.map((amount) => estimateOf(amount).likely)];
+    const requests = sumPlatformRequests(platform, demand, context);
+    return [requests.vcpu, requests.memoryGiB, ...tierRequests.map((amount) => toEstimate(amount).likely)];
   };
 
   const actualRequests = listRequests(actual);
@@ -250,5 +260,8 @@ function fitsStandard(actual: DemandValues, standard: DemandValues, used: Value,
  */
 function mergeWithStandardLine(standard: BillLineSpec, actual: BillLineSpec, fits: boolean): BillLineSpec {
   const {nodes, vcpu, memoryGiB} = standard;
-  return largerRow(standard, fits && actual.role === "platform" ? {...actual, nodes, vcpu, memoryGiB} : actual);
+  return takeLargerBillLine(
+    standard,
+    fits && actual.role === "platform" ? {...actual, nodes, vcpu, memoryGiB} : actual
+  );
 }

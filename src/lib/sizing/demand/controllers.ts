@@ -1,38 +1,43 @@
 // Estimates the CPU, memory, API calls and restart time of Cluster API's controller managers and related operators.
 
-import type {Reconciler} from "../../catalog/demand-schemas.js";
-import {defaultRow, hasReached} from "../../catalog/versions.js";
+import type {ReconcilerRow} from "../../catalog/demand-schemas.js";
+import {findControllerDefaultRow, isVersionAtLeast} from "../../catalog/versions.js";
 import {
   type CapiComponent,
   type CapiSetting,
   demandFigures,
-  factsOf,
-  type Manager,
-  managerNames,
-  managerOf,
-  managers,
+  getProviderFacts,
+  type ControllerManagerId,
+  controllerManagerNames,
+  getProviderManager,
+  controllerManagerIds,
   type OperatorId,
   type Provider,
   providerManagers
 } from "../../catalog/vocabulary.js";
-import {largest, sumOfProducts, sumValues, thousandthsOfProducts} from "../../engine/common-formulas.js";
-import {certain, type Estimate} from "../../engine/estimates.js";
+import {
+  maxFormula,
+  sumOfProductsFormula,
+  sumValues,
+  sumOfProductsInThousandsFormula
+} from "../../engine/common-formulas.js";
+import {fixedEstimate, type Estimate} from "../../engine/estimates.js";
 import {formula, variadicFormula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {figure, fromScenario, fromTable, type Value} from "../../engine/value.js";
-import {estimateIn} from "../../model/catalog-lookup.js";
+import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import {capiVersions, type Scenario} from "../../scenario/fields.js";
-import {newestFitting} from "../../scenario/scenario.js";
+import {findLatestCompatibleProviderVersion} from "../../scenario/scenario.js";
 import {
   type ClusterLoad,
-  clustersOfClasses,
-  countIn,
-  creationLoad,
-  figureOf,
+  countClustersInProfiles,
+  sumPerUnitCounts,
+  estimateCreationLoad,
+  demandFigure,
   type SizingContext
 } from "../base/context.js";
-import {tierOf} from "../base/guide.js";
-import {hostedClusters} from "./hosted-control-planes.js";
+import {classifyFleetScaleTier} from "../base/guide.js";
+import {countHostedControlPlanes} from "./hosted-control-planes.js";
 
 type TotalKey = "reconcilesPerSecond" | "controllerQps" | "controllerMemoryGiB" | "controllerCores";
 
@@ -58,13 +63,13 @@ export interface ControllerResourceDemand {
 
 /** The resources of each Cluster API controller manager, with the totals that nodes are sized for. */
 export interface ControllerPodDemand {
-  readonly pods: readonly PodDemand<Manager>[];
+  readonly pods: readonly PodDemand<ControllerManagerId>[];
   readonly sizes: ControllerResourceDemand;
 }
 
 /** The API traffic, resources and restart time of one controller manager. */
 interface ManagerDemand {
-  readonly id: Manager;
+  readonly id: ControllerManagerId;
   readonly callsPerSecond: Estimate<Value>;
   /** The manager's default client QPS limit, or null if it has none. */
   readonly defaultQps: Value | null;
@@ -84,7 +89,7 @@ interface ManagerDemand {
 /** The reconcile rate of one reconciler, and the concurrency that it needs. */
 export interface ReconcilerDemand {
   readonly id: string;
-  readonly manager: Reconciler["manager"];
+  readonly manager: ReconcilerRow["manager"];
   /** The command-line flag that sets the reconciler's concurrency. */
   readonly flag: string;
   readonly perSecond: Value;
@@ -107,9 +112,9 @@ export interface ControllerActivity {
 }
 
 /** Estimates the CPU and memory of Cluster API's controller managers and related operators. Sources: S002, S003. */
-export function podsOf(load: ClusterLoad, context: SizingContext): ControllerPodDemand {
+export function estimateControllerPods(load: ClusterLoad, context: SizingContext): ControllerPodDemand {
   const reconciles = computeProviderReconcileRate(load, context);
-  const pods = managers.map((id) => estimateManagerPod(id, reconciles, load, context));
+  const pods = controllerManagerIds.map((id) => estimateManagerPod(id, reconciles, load, context));
   const operators = estimateOperators(load, context);
   const combined = [...pods, ...operators];
 
@@ -127,8 +132,8 @@ export function podsOf(load: ClusterLoad, context: SizingContext): ControllerPod
 /**
  * Estimates the managers' reconcile rates, API calls and restart times. Sources: S002 and Cluster API's flag defaults.
  */
-export function controllersOf(
-  pods: readonly PodDemand<Manager>[],
+export function estimateControllerActivity(
+  pods: readonly PodDemand<ControllerManagerId>[],
   load: ClusterLoad,
   context: SizingContext
 ): ControllerActivity {
@@ -140,32 +145,32 @@ export function controllersOf(
   return {
     reconcilesPerSecond: sumDemand(
       "reconcilesPerSecond",
-      reconcilers.map(({perSecond}) => certain(perSecond))
+      reconcilers.map(({perSecond}) => fixedEstimate(perSecond))
     ),
     controllerQps: sumDemand(
       "controllerQps",
       controllers.map(({callsPerSecond}) => callsPerSecond)
     ),
-    restartDrainMinutes: figureOf("restartDrainMinutes", largest, ...restarts),
-    probesPerSecond: figureOf("probesPerSecond")`
+    restartDrainMinutes: demandFigure("restartDrainMinutes", maxFormula, ...restarts),
+    probesPerSecond: demandFigure("probesPerSecond")`
       {probes per cluster every 10 s}${constant("probes-per-cluster")} × {clusters}${load.clusters} / 10`,
-    workloadConnections: figureOf("workloadConnections")`
+    workloadConnections: demandFigure("workloadConnections")`
       ${constant("connections-per-cluster")} × ${load.clusters}`,
     controllers,
     reconcilers
   };
 }
 
-export const perSync = formula("{objects} / ({sync period in minutes} × 60)");
+export const resyncRateFormula = formula("{objects} / ({sync period in minutes} × 60)");
 
 /**
  * Computes the reconciler workers needed to stay at the target utilization (Little's law), but at least the default.
  */
-export const workersFor = formula(
+export const reconcilerConcurrencyFormula = formula(
   "max({default}, ceil({reconciles/s} × {seconds per reconcile} / {target utilization}%))"
 );
 
-function estimateReconciler(row: Reconciler, load: ClusterLoad, context: SizingContext): ReconcilerDemand {
+function estimateReconciler(row: ReconcilerRow, load: ClusterLoad, context: SizingContext): ReconcilerDemand {
   const {constant, rule} = context;
   const objects = countReconciledObjects(row, getWatchedLoad(row.manager, load, context));
   const perSecond = computeResyncRate(`Reconcile rate (${row.id})`, objects, row.manager, context);
@@ -178,11 +183,17 @@ function estimateReconciler(row: Reconciler, load: ClusterLoad, context: SizingC
     flag: row.flag,
     perSecond,
     defaultConcurrency: workers,
-    concurrency: figure(`Reconciler concurrency (${row.id})`, "workers", workersFor, minWorkers, ...loadOperands)
+    concurrency: figure(
+      `Reconciler concurrency (${row.id})`,
+      "workers",
+      reconcilerConcurrencyFormula,
+      minWorkers,
+      ...loadOperands
+    )
   };
 }
 
-function countReconciledObjects({counts, id}: Reconciler, load: ClusterLoad): Value {
+function countReconciledObjects({counts, id}: ReconcilerRow, load: ClusterLoad): Value {
   if (counts === "cluster") return load.clusters;
   if (counts === "machine") return load.machines;
   if (counts === "machineDeployment") return load.machineDeployments;
@@ -193,28 +204,28 @@ function countReconciledObjects({counts, id}: Reconciler, load: ClusterLoad): Va
 const steadyCpuUnits = {core: "cluster", kcp: "cluster", cabpk: "machine", infrastructure: "reconcile"} as const;
 
 function estimateManagerPod(
-  id: Manager,
+  id: ControllerManagerId,
   reconcile: Value,
   load: ClusterLoad,
   context: SizingContext
-): PodDemand<Manager> {
+): PodDemand<ControllerManagerId> {
   const {constant, input} = context;
   const watched = getWatchedLoad(id, load, context);
   const counts = {cluster: watched.clusters, machine: watched.machines, reconcile};
-  const creation = {label: `${managerNames[id]} CPU time to create all machines`, unit: "s"};
+  const creation = {label: `${controllerManagerNames[id]} CPU time to create all machines`, unit: "s"};
   return {
     id,
     memoryGiB: estimatePeakMemory(id, load, context),
-    cores: figure(`${managerNames[id]} CPU`, "cores")`
+    cores: figure(`${controllerManagerNames[id]} CPU`, "cores")`
       {steady-state millicores per unit}${constant(`${id}-cpu-per-${steadyCpuUnits[id]}`)} × {units}${counts[steadyCpuUnits[id]]}
       / 1000
-      + {CPU seconds to create all machines}${creationLoad(creation, `${id}-seconds`, watched, context)}
+      + {CPU seconds to create all machines}${estimateCreationLoad(creation, `${id}-seconds`, watched, context)}
       / ({upgrade window in hours}${input("upgradeWindowHours")} × 3600)`
   };
 }
 
 function estimateManager(
-  {id, memoryGiB, cores}: PodDemand<Manager>,
+  {id, memoryGiB, cores}: PodDemand<ControllerManagerId>,
   reconcilers: readonly ReconcilerDemand[],
   load: ClusterLoad,
   context: SizingContext
@@ -226,7 +237,7 @@ function estimateManager(
     id,
     ...qps,
     memoryGiB,
-    restMemoryGiB: figure(`${managerNames[id]} steady-state memory`, "GiB")`
+    restMemoryGiB: figure(`${controllerManagerNames[id]} steady-state memory`, "GiB")`
       {retained share}${constant("manager-memory-at-rest")} × {peak memory}${memoryGiB}
       + (1 − {retained share}) × {base memory}${constant(`${id}-memory`)} / 1024`,
     cores,
@@ -235,12 +246,12 @@ function estimateManager(
   };
 }
 
-export function managersMemory(load: ClusterLoad, context: SizingContext): Estimate<Value>[] {
-  return managers.map((id) => estimatePeakMemory(id, load, context));
+export function estimateManagerMemoryGiB(load: ClusterLoad, context: SizingContext): Estimate<Value>[] {
+  return controllerManagerIds.map((id) => estimatePeakMemory(id, load, context));
 }
 
 /** Returns whether a manager reconciles whole clusters. Only those have measurements of working memory and restarts. */
-const reconcilesClusters = (id: Manager) => id === "core" || id === "kcp";
+const reconcilesClusters = (id: ControllerManagerId) => id === "core" || id === "kcp";
 
 const peakMemory = formula(
   "({base memory} + {cache memory}[ + {memory per active cluster} × min({clusters}, {concurrency})]) / 1024"
@@ -250,33 +261,37 @@ const peakMemory = formula(
  * Estimates a manager's peak memory in GiB, reached while creating clusters or after starting. Its limit must cover
  * this.
  */
-function estimatePeakMemory(id: Manager, load: ClusterLoad, context: SizingContext): Estimate<Value> {
+function estimatePeakMemory(id: ControllerManagerId, load: ClusterLoad, context: SizingContext): Estimate<Value> {
   const {constant} = context;
   const work = reconcilesClusters(id)
     ? [constant("memory-per-busy-cluster"), load.clusters, constant("busy-clusters")]
     : [];
   const baseAndCache = [constant(`${id}-memory`), estimateCacheMemory(id, load, context)];
-  return figure(`${managerNames[id]} memory`, "GiB", peakMemory, ...baseAndCache, ...work);
+  return figure(`${controllerManagerNames[id]} memory`, "GiB", peakMemory, ...baseAndCache, ...work);
 }
 
 /**
  * Estimates a manager's cache in MiB. The provider's depends on its objects; the others cache all clusters and
  * machines.
  */
-function estimateCacheMemory(id: Manager, load: ClusterLoad, {constant, counts}: SizingContext): Estimate<Value> {
+function estimateCacheMemory(
+  id: ControllerManagerId,
+  load: ClusterLoad,
+  {constant, counts}: SizingContext
+): Estimate<Value> {
   const memoryPer = (unit: string) => constant(`${id}-memory-per-${unit}`);
-  const memory = figure(`${managerNames[id]} cache memory`, "MiB");
+  const memory = figure(`${controllerManagerNames[id]} cache memory`, "MiB");
   if (id !== "infrastructure")
     return memory`${memoryPer("cluster")} × ${load.clusters} + ${memoryPer("machine")} × ${load.machines}`;
   const size = {label: "Provider cache size", unit: "MB"};
-  return memory`${memoryPer("byte")} × ${countIn(size, counts.cachedKB, load, thousandthsOfProducts)} MB in GiB × 1024`;
+  return memory`${memoryPer("byte")} × ${sumPerUnitCounts(size, counts.cachedKB, load, sumOfProductsInThousandsFormula)} MB in GiB × 1024`;
 }
 
-export const restartCalls = formula(
+export const restartApiCallsFormula = formula(
   "{startup calls} + {calls per cluster} × {clusters} + {calls per machine} × {machines}"
 );
 
-export const restartTime = variadicFormula(
+export const restartMinutesFormula = variadicFormula(
   (start, calls, msPerCall, qps) =>
     `(${start} + ${calls} × ${qps === undefined ? `${msPerCall} / 1000` : `max(${msPerCall} / 1000, 1 / ${qps})`}) / 60`,
   ["startup seconds", "calls", "ms per call", "client QPS limit"]
@@ -286,7 +301,7 @@ export const restartTime = variadicFormula(
  * Estimates the minutes a restarted manager needs to reconcile all existing objects, or null if it was never measured.
  */
 function estimateRestartMinutes(
-  id: Manager,
+  id: ControllerManagerId,
   qps: Value | null,
   {clusters, machines}: ClusterLoad,
   context: SizingContext
@@ -295,8 +310,14 @@ function estimateRestartMinutes(
 
   const constant = (name: string) => context.constant(`${id}-restart-${name}`);
   const loadOperands = [constant("calls-per-cluster"), clusters, constant("calls-per-machine"), machines];
-  const name = managerNames[id];
-  const calls = figure(`${name} API calls after a restart`, "calls", restartCalls, constant("calls"), ...loadOperands);
+  const name = controllerManagerNames[id];
+  const calls = figure(
+    `${name} API calls after a restart`,
+    "calls",
+    restartApiCallsFormula,
+    constant("calls"),
+    ...loadOperands
+  );
 
   const startupSeconds = context.constant("manager-start");
   const estimateWarmUp = () => figure(`${name} warm-up time`, "s")`
@@ -308,14 +329,16 @@ function estimateRestartMinutes(
     constant("ms-per-call"),
     ...(qps === null ? [] : [qps])
   ];
-  return figure(`${name} restart time`, "min", restartTime, ...terms);
+  return figure(`${name} restart time`, "min", restartMinutesFormula, ...terms);
 }
 
-export const qpsFor = formula("max({default}, ceil({calls/s} / {target utilization}%)[, {default in newer versions}])");
+export const tunedClientQpsFormula = formula(
+  "max({default}, ceil({calls/s} / {target utilization}%)[, {default in newer versions}])"
+);
 
 /** Estimates a manager's idle API call rate and its default and tuned QPS limits. A null limit means unlimited. */
 function estimateApiCalls(
-  id: Manager,
+  id: ControllerManagerId,
   reconcilers: readonly ReconcilerDemand[],
   load: ClusterLoad,
   context: SizingContext
@@ -326,7 +349,12 @@ function estimateApiCalls(
       ? [computeProviderApiReconcileRate(load, context)]
       : reconcilers.filter(({manager}) => manager === id).map(({perSecond}) => perSecond);
   const calls = rates.flatMap((rate) => [rate, constant("calls-per-reconcile")]);
-  const callsPerSecond = figure(`${managerNames[id]} API call rate`, "calls/s", sumOfProducts, ...calls);
+  const callsPerSecond = figure(
+    `${controllerManagerNames[id]} API call rate`,
+    "calls/s",
+    sumOfProductsFormula,
+    ...calls
+  );
   const {likely} = callsPerSecond;
 
   const defaultQps = getFlagDefault(id, "qps", context);
@@ -334,21 +362,27 @@ function estimateApiCalls(
   if (!defaultQps || !hasFlag) return {callsPerSecond, defaultQps, tunedQps: defaultQps};
 
   const terms = [defaultQps, likely, rule("qps-used"), ...listNewerQpsDefaults(id, context)];
-  const tunedQps = figure(`${managerNames[id]} client QPS (tuned)`, "calls/s", qpsFor, ...terms);
+  const tunedQps = figure(
+    `${controllerManagerNames[id]} client QPS (tuned)`,
+    "calls/s",
+    tunedClientQpsFormula,
+    ...terms
+  );
   return {callsPerSecond, defaultQps, tunedQps};
 }
 
 const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiComponent) =>
-  defaultRow(catalog, component, "qps", capiVersions.at(-1) ?? "")
+  findControllerDefaultRow(catalog, component, "qps", capiVersions.at(-1) ?? "")
 );
 
 /**
  * Returns the newest release's default QPS, which came from scale tests, as a minimum for older releases. It applies
  * to Cluster API's own managers from the Medium scale tier on; otherwise the list is empty.
  */
-function listNewerQpsDefaults(id: Manager, context: SizingContext): Value[] {
-  const component = componentOf(id, context.scenario);
-  if (!component || hasOwnVersion(component) || tierOf(context).id === "small") return [];
+function listNewerQpsDefaults(id: ControllerManagerId, context: SizingContext): Value[] {
+  const component = resolveManagerComponent(id, context.scenario);
+  if (!component || isVersionedSeparatelyFromCapi(component) || classifyFleetScaleTier(context).id === "small")
+    return [];
   const row = newestQps(context.catalog, component);
   return row ? [fromTable("capi/flag-defaults.csv", row, "value")] : [];
 }
@@ -365,45 +399,48 @@ function computeProviderApiReconcileRate(load: ClusterLoad, context: SizingConte
 
 function computeProviderReconcileRate(load: ClusterLoad, context: SizingContext): Value {
   const {counts} = context;
-  const objects = countIn({label: "Provider objects", unit: "objects"}, counts.providerObjects, load);
+  const objects = sumPerUnitCounts({label: "Provider objects", unit: "objects"}, counts.providerObjects, load);
   return computeResyncRate("Provider reconcile rate", objects, "infrastructure", context);
 }
 
-function computeResyncRate(label: string, objects: Value, manager: Manager, context: SizingContext): Value {
-  return figure(label, "reconciles/s", perSync, objects, syncPeriod(manager, context));
+function computeResyncRate(label: string, objects: Value, manager: ControllerManagerId, context: SizingContext): Value {
+  return figure(label, "reconciles/s", resyncRateFormula, objects, syncPeriod(manager, context));
 }
 
 /**
  * Returns the component in capi/flag-defaults.csv that implements a manager, or `undefined` for an unknown provider.
  * The in-memory provider has been part of CAPD since v1.10.
  */
-export function componentOf(
-  manager: Manager,
+export function resolveManagerComponent(
+  manager: ControllerManagerId,
   {provider, capiVersion}: {provider: Provider; capiVersion: string}
 ): CapiComponent | undefined {
   if (manager !== "infrastructure") return manager;
-  if (factsOf(provider).isUnknown) return undefined;
-  return managerOf(provider) ?? (hasReached(capiVersion, "v1.10") ? "capd" : "capim");
+  if (getProviderFacts(provider).isUnknown) return undefined;
+  return getProviderManager(provider) ?? (isVersionAtLeast(capiVersion, "v1.10") ? "capd" : "capim");
 }
 
-export function hasOwnVersion(component: string): boolean {
+export function isVersionedSeparatelyFromCapi(component: string): boolean {
   return (providerManagers as readonly string[]).includes(component);
 }
 
-export function isOfProvider(component: string): boolean {
-  return hasOwnVersion(component) || component === "capim" || component === "capd";
+export function isInfrastructureProviderComponent(component: string): boolean {
+  return isVersionedSeparatelyFromCapi(component) || component === "capim" || component === "capd";
 }
 
 /** Returns a manager's sync period in minutes: the scenario's value, or controller-runtime's default if it is fixed. */
-function syncPeriod(manager: Manager, context: SizingContext): Value {
-  const fixed = manager === "infrastructure" && factsOf(context.scenario.provider).hasFixedSyncPeriod;
+function syncPeriod(manager: ControllerManagerId, context: SizingContext): Value {
+  const fixed = manager === "infrastructure" && getProviderFacts(context.scenario.provider).hasFixedSyncPeriod;
   return (fixed ? getFlagDefault(manager, "sync-period-min", context) : undefined) ?? context.input("syncPeriodMin");
 }
 
 const findFlagDefaultRow = memoize(
-  ({scenario, catalog}: SizingContext, manager: Manager, setting: CapiSetting, reconciler: string) => {
-    const component = componentOf(manager, scenario);
-    return component && defaultRow(catalog, component, setting, versionOf(component, scenario), reconciler);
+  ({scenario, catalog}: SizingContext, manager: ControllerManagerId, setting: CapiSetting, reconciler: string) => {
+    const component = resolveManagerComponent(manager, scenario);
+    return (
+      component &&
+      findControllerDefaultRow(catalog, component, setting, resolveComponentVersion(component, scenario), reconciler)
+    );
   },
   ({catalog, scenario: {provider, capiVersion, providerVersion}}, ...lookupKeys) => [
     catalog,
@@ -414,30 +451,40 @@ const findFlagDefaultRow = memoize(
   ]
 );
 
-function getFlagDefault(manager: Manager, setting: CapiSetting, context: SizingContext, reconciler = ""): Value | null {
+function getFlagDefault(
+  manager: ControllerManagerId,
+  setting: CapiSetting,
+  context: SizingContext,
+  reconciler = ""
+): Value | null {
   const row = findFlagDefaultRow(context, manager, setting, reconciler);
   return row && row.value !== null ? fromTable("capi/flag-defaults.csv", row, "value") : null;
 }
 
-export type Versions = Pick<Scenario, "capiVersion" | "provider" | "providerVersion">;
+export type CapiVersionSelection = Pick<Scenario, "capiVersion" | "provider" | "providerVersion">;
 
 /** Returns the version of a Cluster API component. "newest" resolves to the latest compatible provider release. */
-export function versionOf(component: CapiComponent, {capiVersion, provider, providerVersion}: Versions): string {
-  if (!hasOwnVersion(component)) return capiVersion;
-  return providerVersion === "newest" ? (newestFitting(provider, capiVersion) ?? "") : providerVersion;
+export function resolveComponentVersion(
+  component: CapiComponent,
+  {capiVersion, provider, providerVersion}: CapiVersionSelection
+): string {
+  if (!isVersionedSeparatelyFromCapi(component)) return capiVersion;
+  return providerVersion === "newest"
+    ? (findLatestCompatibleProviderVersion(provider, capiVersion) ?? "")
+    : providerVersion;
 }
 
 /**
  * Returns the load that a manager watches. The control plane manager sees only clusters with control plane machines.
  */
-function getWatchedLoad(manager: Manager, load: ClusterLoad, {scenario}: SizingContext): ClusterLoad {
+function getWatchedLoad(manager: ControllerManagerId, load: ClusterLoad, {scenario}: SizingContext): ClusterLoad {
   const {classes, controlPlaneMachines} = scenario;
   if (manager !== "kcp") return load;
 
   const kubeadmProfiles = classes.filter((row) => row.controlPlaneMachines > 0);
   if (classes.length ? kubeadmProfiles.length === classes.length : controlPlaneMachines > 0) return load;
   if (kubeadmProfiles.length) {
-    const clusters = clustersOfClasses(
+    const clusters = countClustersInProfiles(
       "Clusters with control plane machines",
       load.clusters,
       "with control plane machines",
@@ -462,20 +509,20 @@ export interface InfrastructureDemand {
   readonly ipAddresses: Estimate<Value>;
 }
 
-export function infrastructureOf(load: ClusterLoad, context: SizingContext): InfrastructureDemand {
-  const machines = certain(load.machines);
-  const {seconds, atOnce} = paceOf(context);
+export function estimateInfrastructureDemand(load: ClusterLoad, context: SizingContext): InfrastructureDemand {
+  const machines = fixedEstimate(load.machines);
+  const {seconds, atOnce} = getProvisioningPace(context);
   return {
     createSeconds: seconds,
-    createdAtOnce: certain(atOnce),
-    provisioningHours: figureOf("provisioningHours")`
+    createdAtOnce: fixedEstimate(atOnce),
+    provisioningHours: demandFigure("provisioningHours")`
       {machines}${machines} × {seconds per machine}${seconds} / ({concurrency}${atOnce} × 3600)`,
-    ipAddresses: figureOf("ipAddresses")`${context.constant("addresses-per-machine")} × ${machines}`
+    ipAddresses: demandFigure("ipAddresses")`${context.constant("addresses-per-machine")} × ${machines}`
   };
 }
 
 /** The speed at which an infrastructure provider creates machines. */
-export interface CreationPace {
+export interface ProvisioningPace {
   /** The provisioning time of one machine. */
   readonly seconds: Estimate<Value>;
   /** The number of machines that the provider creates concurrently. */
@@ -483,9 +530,12 @@ export interface CreationPace {
 }
 
 /** Returns the provisioning time and concurrency for one management cluster, from the scenario or published figures. */
-export function paceOf({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): CreationPace {
+export function getProvisioningPace({
+  scenario,
+  catalog
+}: Pick<SizingContext, "scenario" | "catalog">): ProvisioningPace {
   const {provider, prismCreateSeconds, prismConcurrency} = scenario;
-  const published = (id: string) => estimateIn("rollout/constants.csv", catalog.rolloutConstants, id);
+  const published = (id: string) => lookUpEstimate("rollout/constants.csv", catalog.rolloutConstants, id);
   const concurrencyId = `created-at-once-${provider}`;
   const concurrencyLabel = "Provisioning concurrency per management cluster";
 
@@ -493,7 +543,7 @@ export function paceOf({scenario, catalog}: Pick<SizingContext, "scenario" | "ca
     seconds:
       prismCreateSeconds === "auto"
         ? published(`create-${provider}`)
-        : certain(fromScenario("prismCreateSeconds", "Provisioning time per machine", "s", prismCreateSeconds)),
+        : fixedEstimate(fromScenario("prismCreateSeconds", "Provisioning time per machine", "s", prismCreateSeconds)),
     atOnce:
       prismConcurrency === "auto"
         ? published(catalog.rolloutConstants.some(({id}) => id === concurrencyId) ? concurrencyId : "created-at-once")
@@ -529,7 +579,7 @@ function estimateOperators(load: ClusterLoad, context: SizingContext): PodDemand
     cores: figure(`${name} CPU`, "cores", rule, ...cores)
   });
 
-  const hosts = certain(load.machines);
+  const hosts = fixedEstimate(load.machines);
   const estimateMetal3 = () => [
     operator(
       "ironic",
@@ -547,7 +597,7 @@ function estimateOperators(load: ClusterLoad, context: SizingContext): PodDemand
     operator("ipam", "IPAM controller", [constant("ipam-memory")], [constant("ipam-cpu")])
   ];
 
-  const hosted = scenario.hostedControlPlanes === "kamaji" ? hostedClusters(load, context) : null;
+  const hosted = scenario.hostedControlPlanes === "kamaji" ? countHostedControlPlanes(load, context) : null;
   const estimateKamaji = (clusters: Estimate<Value>) =>
     operator(
       "kamaji",
@@ -557,7 +607,7 @@ function estimateOperators(load: ClusterLoad, context: SizingContext): PodDemand
     );
 
   return [
-    ...(factsOf(scenario.provider).hostOperator ? estimateMetal3() : []),
-    ...(hosted === null ? [] : [estimateKamaji(certain(hosted))])
+    ...(getProviderFacts(scenario.provider).hostOperator ? estimateMetal3() : []),
+    ...(hosted === null ? [] : [estimateKamaji(fixedEstimate(hosted))])
   ];
 }

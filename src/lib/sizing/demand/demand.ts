@@ -1,59 +1,59 @@
 // Estimates what a share of the fleet demands of its management cluster: etcd storage, API server CPU and memory,
 // controllers and metrics.
 
-import type {Constant} from "../../catalog/demand-schemas.js";
+import type {UncertainParameterRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
   demandFigures,
-  type FleetFigure,
+  type FleetWideFigureKey,
   fleetFigureKeys,
   measurableFigures,
   operatorIds
 } from "../../catalog/vocabulary.js";
-import {largest, sum, sumValues, thousandthsOfProducts} from "../../engine/common-formulas.js";
-import {certain, type Estimate} from "../../engine/estimates.js";
-import {formula, inGroups, variadicFormula} from "../../engine/formula.js";
+import {maxFormula, sumFormula, sumValues, sumOfProductsInThousandsFormula} from "../../engine/common-formulas.js";
+import {fixedEstimate, type Estimate} from "../../engine/estimates.js";
+import {formula, formatOperandGroups, variadicFormula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   defineLazyProperties,
   type Evaluated,
-  estimateOf,
+  toEstimate,
   evaluateAsNumbers,
   figure,
   fromScenario,
   fromTable,
   lazy,
-  numberOf,
+  toConcreteNumber,
   type Operand,
   type Value,
   withLocation
 } from "../../engine/value.js";
-import {rowById} from "../../model/catalog-lookup.js";
+import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {
   type ClusterLoad,
   computeClusterLoad,
-  constantFor,
-  countIn,
+  resolveConstantId,
+  sumPerUnitCounts,
   createSizingContext,
-  creationLoad,
+  estimateCreationLoad,
   type FleetShare,
-  figureOf,
-  fleetLoad,
-  isOfRun2023,
+  demandFigure,
+  computeFleetLoad,
+  isBeforeCapiV15,
   type SizingContext,
-  withMachineObjects,
-  workerVcpu
+  restrictToMachineObjects,
+  getWorkloadWorkerVcpu
 } from "../base/context.js";
 import {
   type ControllerActivity,
   type ControllerResourceDemand,
-  controllersOf,
+  estimateControllerActivity,
   type InfrastructureDemand,
-  infrastructureOf,
-  podsOf
+  estimateInfrastructureDemand,
+  estimateControllerPods
 } from "./controllers.js";
-import {type TenantDemand, tenantDemandOf} from "./platform.js";
+import {type OtherOperatorDemand, estimateOtherOperatorDemand} from "./platform.js";
 
 type MeasurableFigure = (typeof measurableFigures)[number];
 
@@ -121,10 +121,10 @@ export interface DemandValues
 }
 
 /** The estimated load on one management cluster, with plain numbers. */
-export type Demand = Evaluated<DemandValues>;
+export type ManagementClusterDemand = Evaluated<DemandValues>;
 
 /** The demand figures combined over all management clusters. */
-export type FleetDemand = Readonly<Record<FleetFigure, Estimate<Value>>>;
+export type FleetDemand = Readonly<Record<FleetWideFigureKey, Estimate<Value>>>;
 
 /** The demand figures that node sizing does not need, and that are therefore computed on first access. */
 type LazyDemandKey = keyof ControllerActivity | keyof InfrastructureDemand | keyof LongTermMetricsDemand | "shards";
@@ -134,12 +134,12 @@ type LazyDemandKey = keyof ControllerActivity | keyof InfrastructureDemand | key
  *
  * @param nodes the number of nodes in the management cluster itself
  */
-export function demandOf(fleetShare: FleetShare, nodes: Value, context: SizingContext): DemandValues {
+export function estimateClusterDemand(fleetShare: FleetShare, nodes: Value, context: SizingContext): DemandValues {
   const load = computeClusterLoad(fleetShare, context);
-  const objectLoad = withMachineObjects(load);
-  const {pods, sizes} = podsOf(objectLoad, context);
+  const objectLoad = restrictToMachineObjects(load);
+  const {pods, sizes} = estimateControllerPods(objectLoad, context);
   const {pools, ...counts} = load;
-  const machines = {prismVms: certain(load.machines), ...(pools && {pools})};
+  const machines = {prismVms: fixedEstimate(load.machines), ...(pools && {pools})};
   const metrics = estimateMonitoringDemand(objectLoad, nodes, context);
 
   // Object.assign is much faster than spreading this many fields.
@@ -151,8 +151,8 @@ export function demandOf(fleetShare: FleetShare, nodes: Value, context: SizingCo
     machines
   );
 
-  const activity = lazy(() => controllersOf(pods, objectLoad, context));
-  const infrastructure = lazy(() => infrastructureOf(load, context));
+  const activity = lazy(() => estimateControllerActivity(pods, objectLoad, context));
+  const infrastructure = lazy(() => estimateInfrastructureDemand(load, context));
   const longTermMetrics = lazy(() => estimateLongTermMetrics(metrics.series, context));
 
   return defineLazyProperties(applyCalibration(sized, context), {
@@ -182,39 +182,39 @@ function applyCalibration<Sized extends Pick<DemandValues, MeasurableFigure>>(
     const times = scenario.measured[key];
     if (times === undefined) return [];
     const factor = fromScenario("measured", "Calibration factor (measured / modeled)", "times", times);
-    return [[key, figureOf(key)`{modeled value}${demand[key]} × {calibration factor}${factor}`]];
+    return [[key, demandFigure(key)`{modeled value}${demand[key]} × {calibration factor}${factor}`]];
   });
   return measured.length ? {...demand, ...Object.fromEntries(measured)} : demand;
 }
 
 /** Returns the same demand under the ID and region of another management cluster with an equal share of the fleet. */
-export function demandAt(demand: DemandValues, fleetShare: FleetShare): DemandValues {
+export function reassignDemandToCluster(demand: DemandValues, fleetShare: FleetShare): DemandValues {
   return demand.id === fleetShare.id && demand.clusters === fleetShare.clusters ? demand : {...demand, ...fleetShare};
 }
 
 /** Counts the shards needed for pairs of load and capacity per shard, taking the highest result. */
 const shardCountFormula = variadicFormula(
-  (...terms) => `max(1, ${inGroups(2, terms, (load, capacity) => `ceil(${load} / ${capacity})`).join(", ")})`
+  (...terms) => `max(1, ${formatOperandGroups(2, terms, (load, capacity) => `ceil(${load} / ${capacity})`).join(", ")})`
 );
 
 /** Counts shards by clusters. The high estimate also keeps each resource type within the per-namespace object limit. */
 function estimateShards({clusters, machines}: ClusterLoad, {rule, limit}: SizingContext): Estimate<Value> {
   const byClusters = [clusters, rule("clusters-per-shard")];
-  const strict = figureOf("shards", shardCountFormula, ...byClusters, machines, limit("objects-per-namespace"));
-  return {...figureOf("shards", shardCountFormula, ...byClusters), high: strict.high};
+  const strict = demandFigure("shards", shardCountFormula, ...byClusters, machines, limit("objects-per-namespace"));
+  return {...demandFigure("shards", shardCountFormula, ...byClusters), high: strict.high};
 }
 
 /**
  * Combines the demand of all management clusters. Most figures are summed, and some use the maximum. For example, the
  * Thanos Compactor processes one Prometheus's blocks at a time, so it needs disk only for the largest.
  */
-export function fleetDemand(parts: readonly DemandValues[]): FleetDemand {
+export function aggregateFleetDemand(parts: readonly DemandValues[]): FleetDemand {
   const [only] = parts;
-  const total = (key: FleetFigure) => {
+  const total = (key: FleetWideFigureKey) => {
     if (only && parts.length === 1) return only[key];
     const {label, unit, fleet: aggregation} = demandFigures[key];
     const values = parts.map((fleetShare) => withLocation(fleetShare.id, fleetShare[key]));
-    return figure(`${label}, fleet-wide`, unit, aggregation === "largest" ? largest : sum, ...values);
+    return figure(`${label}, fleet-wide`, unit, aggregation === "largest" ? maxFormula : sumFormula, ...values);
   };
   return Object.fromEntries(fleetFigureKeys.map((key) => [key, total(key)])) as FleetDemand;
 }
@@ -222,10 +222,10 @@ export function fleetDemand(parts: readonly DemandValues[]): FleetDemand {
 const measuredAs = {objects: "objects", series: "series", "database MB": "etcdDbMB"} as const;
 
 /** Returns the highest value of a unit among the management clusters, with its explanation path. */
-function findMaxInUnit(unit: NonNullable<Constant["measuredUnit"]>, parts: readonly DemandValues[]) {
+function findMaxInUnit(unit: NonNullable<UncertainParameterRow["measuredUnit"]>, parts: readonly DemandValues[]) {
   const isCount = unit === "clusters" || unit === "machines";
   const values = parts.map((fleetShare) => ({
-    value: numberOf(isCount ? fleetShare[unit] : fleetShare[measuredAs[unit]].likely),
+    value: toConcreteNumber(isCount ? fleetShare[unit] : fleetShare[measuredAs[unit]].likely),
     path: `demand.managementClusters.${fleetShare.id}.${isCount ? unit : `${measuredAs[unit]}.likely`}`
   }));
   return values.reduce((highest, next) => (next.value > highest.value ? next : highest));
@@ -238,7 +238,7 @@ type PlanWithDemand = {
 
 /** A demand constant, and how a plan compares with the range over which the constant was measured. */
 export interface MeasuredRangeComparison {
-  readonly constant: Constant;
+  readonly constant: UncertainParameterRow;
   /** The plan's highest value in the measured unit and its explanation path, or null if the constant has no range. */
   readonly here: {readonly value: number; readonly path: string} | null;
   /** Whether the plan uses the constant above its measured range. */
@@ -249,14 +249,14 @@ export interface MeasuredRangeComparison {
  * Compares a plan with the measured range of every demand constant. A constant for an operator or a Cluster API
  * version that the plan does not use is never reported as exceeded.
  */
-export function measuredRanges(
+export function compareWithMeasuredRanges(
   {demand: {managementClusters: parts}, scenario}: PlanWithDemand,
   catalog: Catalog
 ): MeasuredRangeComparison[] {
   const getMax = memoize(findMaxInUnit);
   const absent = operatorIds.filter((name) => !parts.some(({operators}) => operators.some(({id}) => id === name)));
-  const isUsed = ({id}: Constant) =>
-    constantFor(id, isOfRun2023(scenario.capiVersion), catalog) === id &&
+  const isUsed = ({id}: UncertainParameterRow) =>
+    resolveConstantId(id, isBeforeCapiV15(scenario.capiVersion), catalog) === id &&
     !absent.some((name) => id.startsWith(`${name}-`));
 
   return catalog.constants.map((constant) => {
@@ -270,14 +270,16 @@ export function measuredRanges(
 }
 
 /** Computes an etcd member's memory in GiB. It grows with the database, because etcd maps the database into memory. */
-export const etcdMemory = formula("({base memory} + {memory per database byte} × {database size}) MB in GiB");
+export const etcdMemoryFormula = formula("({base memory} + {memory per database byte} × {database size}) MB in GiB");
 
 function estimateControlPlaneDemand(load: ClusterLoad, nodes: Value, context: SizingContext): ControlPlaneDemand {
   const {constant, rule, input} = context;
-  const otherOperators = tenantDemandOf(load, context);
+  const otherOperators = estimateOtherOperatorDemand(load, context);
   const counted = (key: "objects" | "customResources", ...additional: Value[]) => {
     const {label, unit} = demandFigures[key];
-    return certain(sumValues(label, unit, [countIn({label, unit}, context.counts[key], load), ...additional]));
+    return fixedEstimate(
+      sumValues(label, unit, [sumPerUnitCounts({label, unit}, context.counts[key], load), ...additional])
+    );
   };
 
   const objects = counted(
@@ -285,9 +287,14 @@ function estimateControlPlaneDemand(load: ClusterLoad, nodes: Value, context: Si
     ...(otherOperators ? [otherOperators.customResources, otherOperators.nativeObjects] : [])
   );
   const sizes = estimateStoredSizes(load, otherOperators, context);
-  const writes = creationLoad({label: "Writes to create all machines", unit: "writes"}, "writes", load, context);
+  const writes = estimateCreationLoad(
+    {label: "Writes to create all machines", unit: "writes"},
+    "writes",
+    load,
+    context
+  );
   const database = estimateDatabaseSize(writes, sizes, otherOperators, context);
-  const etcdQuotaGiB = certain(context.limit("etcd-db"));
+  const etcdQuotaGiB = fixedEstimate(context.limit("etcd-db"));
   const steadyWritesPerSecond = estimateSteadyWrites(load, nodes, otherOperators, context);
   const memory = [constant("etcd-memory"), constant("etcd-memory-per-byte"), database.etcdDbMB];
 
@@ -297,10 +304,10 @@ function estimateControlPlaneDemand(load: ClusterLoad, nodes: Value, context: Si
     logicalMB: sizes.logicalMB,
     ...database,
     etcdQuotaGiB,
-    etcdAlarmMB: figureOf("etcdAlarmMB", percentOfGib, rule("quota-alarm"), etcdQuotaGiB),
-    etcdMemoryGiB: figureOf("etcdMemoryGiB", etcdMemory, ...memory),
+    etcdAlarmMB: demandFigure("etcdAlarmMB", percentOfGiBInMBFormula, rule("quota-alarm"), etcdQuotaGiB),
+    etcdMemoryGiB: demandFigure("etcdMemoryGiB", etcdMemoryFormula, ...memory),
     steadyWritesPerSecond,
-    peakWritesPerSecond: figureOf("peakWritesPerSecond")`
+    peakWritesPerSecond: demandFigure("peakWritesPerSecond")`
       {steady-state writes/s}${steadyWritesPerSecond} + {writes to replace all machines}${writes}
       / ({upgrade window in hours}${input("upgradeWindowHours")} × 3600)`,
     ...estimateApiServerDemand(load, writes, objects, sizes, otherOperators, context)
@@ -319,7 +326,7 @@ interface StoredSizes {
 
 function estimateStoredSizes(
   load: ClusterLoad,
-  otherOperators: TenantDemand | null,
+  otherOperators: OtherOperatorDemand | null,
   context: SizingContext
 ): StoredSizes {
   const {constant, counts, input} = context;
@@ -327,7 +334,7 @@ function estimateStoredSizes(
   const sized = (label: string, kBPerUnit: typeof counts.customKB) =>
     figure(label, "MB")`
       ${size}
-      × ${countIn({label: `${label} (benchmarked)`, unit: "MB"}, kBPerUnit, load, thousandthsOfProducts)}`;
+      × ${sumPerUnitCounts({label: `${label} (benchmarked)`, unit: "MB"}, kBPerUnit, load, sumOfProductsInThousandsFormula)}`;
 
   const clusterApiMB = sized("Custom resource size", counts.customKB);
   const builtInMB = sized("Built-in object size", counts.nativeKB);
@@ -343,10 +350,10 @@ function estimateStoredSizes(
   const nativeMB = otherOperators
     ? addSize("Total built-in object size (Secrets, pods and others)", withSets, otherOperators.nativeMB)
     : withSets;
-  return {clusterApiMB, nativeMB, logicalMB: figureOf("logicalMB")`${customMB} + ${nativeMB}`};
+  return {clusterApiMB, nativeMB, logicalMB: demandFigure("logicalMB")`${customMB} + ${nativeMB}`};
 }
 
-export const percentOfGib = formula("{threshold}% × {quota} GiB in MB");
+export const percentOfGiBInMBFormula = formula("{threshold}% × {quota} GiB in MB");
 
 /**
  * Estimates the size of the etcd database. Provisioning bursts and other operators add revisions that are not yet
@@ -355,7 +362,7 @@ export const percentOfGib = formula("{threshold}% × {quota} GiB in MB");
 function estimateDatabaseSize(
   writes: Estimate<Value>,
   {logicalMB}: StoredSizes,
-  otherOperators: TenantDemand | null,
+  otherOperators: OtherOperatorDemand | null,
   context: SizingContext
 ) {
   const {constant} = context;
@@ -382,9 +389,9 @@ function estimateDatabaseSize(
   );
 
   return {
-    etcdDbMB: figureOf("etcdDbMB")`{empty database size}${base} + {storage overhead factor}${bolt}
+    etcdDbMB: demandFigure("etcdDbMB")`{empty database size}${base} + {storage overhead factor}${bolt}
       × ({object data}${logicalMB} + {uncompacted revisions}${revisionsMB})`,
-    etcdCleanMB: figureOf(
+    etcdCleanMB: demandFigure(
       "etcdCleanMB"
     )`{empty database size}${base} + {storage overhead factor}${bolt} × {object data}${logicalMB}`
   };
@@ -397,18 +404,18 @@ const oldRevisions = formula(
 function estimateSteadyWrites(
   load: ClusterLoad,
   nodes: Value,
-  otherOperators: TenantDemand | null,
+  otherOperators: OtherOperatorDemand | null,
   context: SizingContext
 ): Estimate<Value> {
   const {constant} = context;
   // Outside upgrades, the writes are node leases, leader leases, events and machine status patches.
-  const clusterApiWrites = figureOf("steadyWritesPerSecond")`
+  const clusterApiWrites = demandFigure("steadyWritesPerSecond")`
     {lease writes/s per node}${constant("node-lease-writes")} × {nodes}${nodes}
     + {lease writes/s per leader}${constant("leader-lease-writes")} × {leaders}${constant("leaders")}
     + ({hourly events per machine}${constant("events-per-machine-hour")}
     + {hourly patches per machine}${constant("patches-per-machine-hour")}) × {machines}${load.machines} / 3600`;
   return otherOperators
-    ? figureOf("steadyWritesPerSecond")`${clusterApiWrites} + ${otherOperators.writesPerSecond}`
+    ? demandFigure("steadyWritesPerSecond")`${clusterApiWrites} + ${otherOperators.writesPerSecond}`
     : clusterApiWrites;
 }
 
@@ -426,7 +433,7 @@ function estimateApiServerDemand(
   writes: Estimate<Value>,
   objects: Estimate<Value>,
   sizes: StoredSizes,
-  otherOperators: TenantDemand | null,
+  otherOperators: OtherOperatorDemand | null,
   context: SizingContext
 ): ApiServerDemand {
   const {constant, input} = context;
@@ -439,7 +446,7 @@ function estimateApiServerDemand(
     const definitions = [constant("api-base-heap"), crds, constant("heap-per-crd")];
     const live = figure("API server live heap", "MB", liveHeap, ...definitions, ...heap);
     // The terms are the binary (MB), the live heap with garbage collection overhead (MB) and in-flight LISTs (kB).
-    return figureOf(key)`
+    return demandFigure(key)`
       ({base memory}${constant("api-program")} + {RSS-to-heap ratio}${constant("heap-factor")} × {live heap}${live}
       + {LIST memory per machine}${constant("list-memory-per-machine")} × {machines}${load.machines} / 1000) / 1000`;
   };
@@ -448,10 +455,10 @@ function estimateApiServerDemand(
   return {
     apiServerMemoryGB: memory("apiServerMemoryGB", cachedMB, estimateWatchHistoryHeap(writes, context)),
     apiServerRestartMemoryGB: memory("apiServerRestartMemoryGB", cachedMB),
-    apiServerCores: figureOf("apiServerCores")`
+    apiServerCores: demandFigure("apiServerCores")`
       {idle cores}${constant("api-base-cores")}
       + {cores per 1,000 objects}${constant("api-cores-per-1000-objects")} × {objects}${objects} / 1000
-      + {CPU seconds to create all machines}${creationLoad(quantity, "api-seconds", load, context)}
+      + {CPU seconds to create all machines}${estimateCreationLoad(quantity, "api-seconds", load, context)}
       / ({upgrade window in hours}${input("upgradeWindowHours")} × 3600)`
   };
 }
@@ -460,7 +467,7 @@ function estimateApiServerDemand(
  * Computes the heap (MB) of cached objects. Custom resources are decoded once per served version; built-in objects
  * once.
  */
-export const decodedObjects = variadicFormula(
+export const decodedObjectHeapFormula = variadicFormula(
   (versions, kBPerUnit, custom, other, native, tenants) =>
     `${kBPerUnit} × ${tenants === undefined ? `${versions} × ${custom}` : `(${versions} × ${custom} + ${tenants})`} + ${other} × ${native}`,
   [
@@ -475,13 +482,13 @@ export const decodedObjects = variadicFormula(
 
 function estimateCachedObjectHeap(
   {clusterApiMB, nativeMB}: StoredSizes,
-  otherOperators: TenantDemand | null,
+  otherOperators: OtherOperatorDemand | null,
   context: SizingContext
 ): Estimate<Value> {
   const {constant} = context;
   const custom = [servedVersions(context), constant("heap-per-custom-byte"), clusterApiMB];
   const native = [constant("heap-per-native-byte"), nativeMB, ...(otherOperators ? [otherOperators.customMB] : [])];
-  const decoded = figure("Decoded objects", "MB", decodedObjects, ...custom, ...native);
+  const decoded = figure("Decoded objects", "MB", decodedObjectHeapFormula, ...custom, ...native);
   if (!otherOperators) return decoded;
 
   const watches = figure("Watch memory for other operators", "MB")`
@@ -513,7 +520,7 @@ function servedVersions({scenario: {capiVersion}, catalog}: SizingContext): Valu
   return fromTable(CAPI_VERSIONS_FILE, row, "servedVersions");
 }
 
-export const samplesTB = formula(
+export const objectStorageTBFormula = formula(
   "{series} / {scrape interval in seconds} × {days} × 86,400 × {bytes per sample} × {downsampling factor} × {replicas} / 10^12"
 );
 
@@ -521,7 +528,7 @@ export const samplesTB = formula(
  * Computes the storage of all Thanos resolutions as a multiple of the raw samples. The 5-minute and 1-hour resolutions
  * store several aggregates per sample, but neither exceeds the raw data. Source: Thanos, issue 813.
  */
-export const withDownsampled = formula(
+export const downsamplingFactorFormula = formula(
   "1 + min(1, {resolutions} − 1) × min(1, {aggregates} × {scrape interval in seconds} / 300) + max(0, {resolutions} − 2) × min(1, {aggregates} × {scrape interval in seconds} / 3600)",
   "aggregates",
   "scrape interval in seconds",
@@ -532,7 +539,7 @@ export const withDownsampled = formula(
  * Computes the disk space (GB) that Prometheus needs for its retention period. Source: Prometheus documentation,
  * storage.
  */
-export const samplesGB = formula(
+export const prometheusDiskGBFormula = formula(
   "{series} / {scrape interval in seconds} × {days} × 86,400 × {bytes per sample} / 10^9"
 );
 
@@ -540,13 +547,13 @@ export const samplesGB = formula(
  * Computes the memory (GB) for a number of series. The churn factor covers recently ended series that are still in
  * memory.
  */
-export const memoryForSeries = formula(
+export const seriesMemoryGBFormula = formula(
   "{base memory in MB} / 1000 + {kB per series} × {series}[ × {churn factor}] / 10^6"
 );
 
 function estimateMonitoringDemand(load: ClusterLoad, nodes: Value, context: SizingContext): MonitoringDemand {
   const {constant, input} = context;
-  const capiSeries = certain(countIn(demandFigures.capiSeries, context.counts.series, load));
+  const capiSeries = fixedEstimate(sumPerUnitCounts(demandFigures.capiSeries, context.counts.series, load));
   const series = estimateTotalSeries(load, nodes, capiSeries, context);
   const stateMetrics = [constant("state-metrics-memory"), constant("state-metrics-memory-per-series"), capiSeries];
   const prometheus = [constant("prometheus-memory"), constant("prometheus-memory-per-series"), series];
@@ -555,11 +562,11 @@ function estimateMonitoringDemand(load: ClusterLoad, nodes: Value, context: Sizi
   return {
     capiSeries,
     series,
-    stateMetricsMemoryGB: figureOf("stateMetricsMemoryGB", memoryForSeries, ...stateMetrics),
-    prometheusMemoryGB: figureOf("prometheusMemoryGB", memoryForSeries, ...prometheus, input("seriesChurn")),
-    prometheusCores: figureOf("prometheusCores")`
+    stateMetricsMemoryGB: demandFigure("stateMetricsMemoryGB", seriesMemoryGBFormula, ...stateMetrics),
+    prometheusMemoryGB: demandFigure("prometheusMemoryGB", seriesMemoryGBFormula, ...prometheus, input("seriesChurn")),
+    prometheusCores: demandFigure("prometheusCores")`
       {cores per million series}${constant("prometheus-cores-per-million-series")} × {series}${series} / 1,000,000`,
-    prometheusDiskGB: figureOf("prometheusDiskGB", samplesGB, ...diskOperands)
+    prometheusDiskGB: demandFigure("prometheusDiskGB", prometheusDiskGBFormula, ...diskOperands)
   };
 }
 
@@ -573,7 +580,7 @@ function estimateLongTermMetrics(
   const resolutions = figure(
     "Downsampling factor (all resolutions / raw samples)",
     "times",
-    withDownsampled,
+    downsamplingFactorFormula,
     ...aggregates
   );
   const days = figure("Days of samples in object storage", "days")`
@@ -581,16 +588,20 @@ function estimateLongTermMetrics(
   const stored = [series, scrape, days, bytes, resolutions, rule("prometheus-replicas")];
 
   return {
-    objectStorageTB: figureOf("objectStorageTB", samplesTB, ...stored),
+    objectStorageTB: demandFigure("objectStorageTB", objectStorageTBFormula, ...stored),
     // The compactor needs disk for two blocks of its longest time span.
-    compactorDiskGB: figureOf("compactorDiskGB")`
+    compactorDiskGB: demandFigure("compactorDiskGB")`
       max({minimum}${rule("compactor-disk-floor")}, 2 × {series}${series} / {scrape interval in seconds}${scrape}
       × {days}${rule("compactor-days")} × 86,400 × {bytes per sample}${bytes} / 10^9)`
   };
 }
 
 /** Returns the series counts scraped within a management cluster: Cluster API objects, its components and its nodes. */
-export function scrapedSeries(capiSeries: Estimate<Value>, nodes: Value, {constant}: SizingContext): Operand[] {
+export function listScrapedSeriesCounts(
+  capiSeries: Estimate<Value>,
+  nodes: Value,
+  {constant}: SizingContext
+): Operand[] {
   const nodeSeries = figure("Series from management nodes", "series")`
     ${constant("series-per-management-node")} × ${nodes}`;
   return [capiSeries, constant("own-series"), nodeSeries];
@@ -602,13 +613,13 @@ function estimateTotalSeries(
   capiSeries: Estimate<Value>,
   context: SizingContext
 ): Estimate<Value> {
-  const terms = scrapedSeries(capiSeries, nodes, context);
-  if (context.scenario.centraliseMetrics) terms.push(sentSeries(load, context));
-  return figureOf("series", sum, ...terms);
+  const terms = listScrapedSeriesCounts(capiSeries, nodes, context);
+  if (context.scenario.centraliseMetrics) terms.push(estimateWorkloadClusterSeries(load, context));
+  return demandFigure("series", sumFormula, ...terms);
 }
 
 /** Estimates the total series that a management cluster's workload clusters send when metrics are centralized. */
-export function sentSeries(load: ClusterLoad, context: SizingContext): Operand {
+export function estimateWorkloadClusterSeries(load: ClusterLoad, context: SizingContext): Operand {
   if (context.scenario.seriesPerCluster === "auto") return estimateSeriesFromClusterSize(load, context);
   return figure("Series from workload clusters", "series")`${context.input("seriesPerCluster")} × ${load.clusters}`;
 }
@@ -624,7 +635,7 @@ function estimateSeriesFromClusterSize(load: ClusterLoad, context: SizingContext
   const {scenario, catalog, constant} = context;
   const {clusters, workers, controlPlaneMachines} = load;
   const row = (id: string) =>
-    fromTable(ACM_OBSERVABILITY_FILE, rowById(catalog.acmObservability, id, ACM_OBSERVABILITY_FILE), "value");
+    fromTable(ACM_OBSERVABILITY_FILE, getRowById(catalog.acmObservability, id, ACM_OBSERVABILITY_FILE), "value");
 
   const machines = figure("Machines in workload clusters", "machines")`${workers} + ${controlPlaneMachines}`;
   const nodes = figure("Nodes in Red Hat's reference cluster", "nodes")`
@@ -636,12 +647,12 @@ function estimateSeriesFromClusterSize(load: ClusterLoad, context: SizingContext
   const additionalSeries = figure("Series from additional machines", "series")`
     max(0, {machines}${machines} − {reference nodes}${nodes} × {clusters}${clusters})
     × ({series per worker}${row("series-per-worker")}
-    + {vCPU per worker}${workerVcpu(context)} × {series per vCPU}${row("series-per-vcpu")})`;
+    + {vCPU per worker}${getWorkloadWorkerVcpu(context)} × {series per vCPU}${row("series-per-vcpu")})`;
   const pods = figure("Series from pods", "series")`
     ({machines}${machines} − {clusters}${clusters})
     × {pods per machine}${constant("pods-per-node")} × {series per pod}${row("series-per-pod")}`;
 
-  const filtered = figure("Series from workload clusters", "series", sum, baseSeries, additionalSeries, pods);
+  const filtered = figure("Series from workload clusters", "series", sumFormula, baseSeries, additionalSeries, pods);
   if (scenario.metricsFilter === "filtered") return filtered;
   return figure("Series from workload clusters (unfiltered)", "series")`
     {filtered series}${filtered} × {unfiltered-to-filtered ratio}${constant("unfiltered-series")}`;
@@ -650,10 +661,10 @@ function estimateSeriesFromClusterSize(load: ClusterLoad, context: SizingContext
 /**
  * Returns the average series per workload cluster if metrics were centralized: the scenario's value, or an estimate.
  */
-export function seriesPerCluster(scenario: Scenario, catalog: Catalog): number {
+export function estimateSeriesPerWorkloadCluster(scenario: Scenario, catalog: Catalog): number {
   const {likely} = evaluateAsNumbers(() => {
     const context = createSizingContext(scenario, catalog);
-    return estimateOf(sentSeries(fleetLoad(context), context));
+    return toEstimate(estimateWorkloadClusterSeries(computeFleetLoad(context), context));
   });
   return Math.round(likely / scenario.clusters);
 }

@@ -1,28 +1,33 @@
 // Sizes the workers that run hosted control planes, which are workload control planes that run as pods on the
 // management cluster.
 
-import type {HostedRow} from "../../catalog/demand-schemas.js";
-import {factsOf} from "../../catalog/vocabulary.js";
-import {largest, productOf, smallest, sumOfProducts} from "../../engine/common-formulas.js";
-import {type Bound, eachBound, fixedRange} from "../../engine/estimates.js";
-import {formula, inGroups, variadicFormula} from "../../engine/formula.js";
-import {figure, fromScenario, fromTable, numberOf, type Value} from "../../engine/value.js";
-import {type BillLineSpec, withTotals} from "../../model/bill.js";
-import {clustersOfClasses, type PartLoad, type SizingContext} from "../base/context.js";
+import type {HostedControlPlaneRow} from "../../catalog/demand-schemas.js";
+import {getProviderFacts} from "../../catalog/vocabulary.js";
+import {maxFormula, variadicProductFormula, minFormula, sumOfProductsFormula} from "../../engine/common-formulas.js";
+import {type RangeBound, buildRange, fixedRange} from "../../engine/estimates.js";
+import {formula, formatOperandGroups, variadicFormula} from "../../engine/formula.js";
+import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../../engine/value.js";
+import {type BillLineSpec, createLineSpecWithTotals} from "../../model/bill.js";
+import {countClustersInProfiles, type ClusterAndMachineCounts, type SizingContext} from "../base/context.js";
 
 const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
 
 /**
  * Counts the workload clusters whose control planes run as pods on their management cluster. Returns null if none do.
  */
-export function hostedClusters({clusters}: Pick<PartLoad, "clusters">, context: SizingContext): Value | null {
+export function countHostedControlPlanes(
+  {clusters}: Pick<ClusterAndMachineCounts, "clusters">,
+  context: SizingContext
+): Value | null {
   const {scenario} = context;
   const {classes, hostedControlPlanes, controlPlaneMachines} = scenario;
   if (hostedControlPlanes === "managed") return null;
   if (!classes.length) return controlPlaneMachines === 0 ? clusters : null;
   const hosted = classes.filter((row) => row.controlPlaneMachines === 0);
   const label = "Clusters with a hosted control plane";
-  return hosted.length ? clustersOfClasses(label, clusters, "without control plane machines", hosted, scenario) : null;
+  return hosted.length
+    ? countClustersInProfiles(label, clusters, "without control plane machines", hosted, scenario)
+    : null;
 }
 
 const labels = {
@@ -38,8 +43,13 @@ const labels = {
 /**
  * Returns one hosted control plane's pods, cores or other resource: the scenario's value, or else the published one.
  */
-export function eachOf(figure: Exclude<keyof typeof labels, "nodeVolumes">, context: SizingContext): Value {
-  return getEnteredValue(figure, context) ?? fromTable(HOSTED_CONTROL_PLANES_FILE, flavourOf(context), figure);
+export function getPerHostedControlPlaneValue(
+  figure: Exclude<keyof typeof labels, "nodeVolumes">,
+  context: SizingContext
+): Value {
+  return (
+    getEnteredValue(figure, context) ?? fromTable(HOSTED_CONTROL_PLANES_FILE, getHostedControlPlaneRow(context), figure)
+  );
 }
 
 function getEnteredValue(figure: keyof typeof labels, {scenario}: SizingContext): Value | undefined {
@@ -48,12 +58,15 @@ function getEnteredValue(figure: keyof typeof labels, {scenario}: SizingContext)
   return entered === undefined ? undefined : fromScenario("hostedFigures", label, unit, entered);
 }
 
-function listHostedSizes({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): readonly HostedRow[] {
+function listHostedSizes({
+  scenario,
+  catalog
+}: Pick<SizingContext, "scenario" | "catalog">): readonly HostedControlPlaneRow[] {
   return catalog.hostedFlavours.filter(({flavour: flavor}) => flavor === scenario.hostedControlPlanes);
 }
 
 /** Returns the catalog row for the smallest size of the scenario's hosted control plane implementation. */
-export function flavourOf(context: Pick<SizingContext, "scenario" | "catalog">): HostedRow {
+export function getHostedControlPlaneRow(context: Pick<SizingContext, "scenario" | "catalog">): HostedControlPlaneRow {
   const [first] = listHostedSizes(context);
   if (!first) throw new Error(`${HOSTED_CONTROL_PLANES_FILE}: no row for ${context.scenario.hostedControlPlanes}`);
   return first;
@@ -76,7 +89,7 @@ const hostedColumns = {
 const tieredRequestsFormula = variadicFormula((clusters = "", workers = "", first = "", ...larger) => {
   const inSize = (size = "", passed = "", bound = "") =>
     `min(${clusters} × ${size}, ${workers} × ${passed} / ${bound})`;
-  const others = inGroups(3, larger, inSize);
+  const others = formatOperandGroups(3, larger, inSize);
   return `max(${[`${clusters} × ${first}`, ...others].join(", ")})`;
 });
 
@@ -84,18 +97,19 @@ type Request = keyof typeof hostedColumns;
 
 function sumRequests(
   requestKey: Request,
-  bound: Bound,
+  bound: RangeBound,
   hosted: Value,
-  {clusters, machines}: PartLoad,
+  {clusters, machines}: ClusterAndMachineCounts,
   context: SizingContext
 ) {
   const {scenario} = context;
   const [, unit] = labels[requestKey];
   const label = `Hosted control plane ${requestKey === "cores" ? "CPU" : "memory"} requests`;
   const entered = getEnteredValue(requestKey, context);
-  if (entered !== undefined) return figure(label, unit, productOf, hosted, entered);
+  if (entered !== undefined) return figure(label, unit, variadicProductFormula, hosted, entered);
 
-  const cell = (row: HostedRow) => fromTable(HOSTED_CONTROL_PLANES_FILE, row, hostedColumns[requestKey][bound]);
+  const cell = (row: HostedControlPlaneRow) =>
+    fromTable(HOSTED_CONTROL_PLANES_FILE, row, hostedColumns[requestKey][bound]);
   if (scenario.classes.length) {
     const total = (description: string, number: number) =>
       fromScenario("classes", `Clusters in ${description}`, "clusters", number);
@@ -104,7 +118,7 @@ function sumRequests(
       total(`profile ${row.name}`, row.clusters),
       cell(findSizeForWorkers(row.workers, context))
     ]);
-    const inFleet = figure(label, unit, sumOfProducts, ...terms);
+    const inFleet = figure(label, unit, sumOfProductsFormula, ...terms);
     return figure(`${label} in this management cluster`, unit)`
       {clusters}${clusters} / {fleet clusters}${total("all cluster profiles", scenario.clusters)}
       × {fleet requests}${inFleet}`;
@@ -112,19 +126,31 @@ function sumRequests(
 
   const sizes = listHostedSizes(context);
   const larger = sizes.slice(1).flatMap((row, index) => {
-    const previous = sizes[index] as HostedRow;
+    const previous = sizes[index] as HostedControlPlaneRow;
     return [
       cell(row),
       cell(bound === "high" ? row : previous),
       fromTable(HOSTED_CONTROL_PLANES_FILE, previous, "workersTo")
     ];
   });
-  return figure(label, unit, tieredRequestsFormula, hosted, machines, cell(flavourOf(context)), ...larger);
+  return figure(
+    label,
+    unit,
+    tieredRequestsFormula,
+    hosted,
+    machines,
+    cell(getHostedControlPlaneRow(context)),
+    ...larger
+  );
 }
 
-function findSizeForWorkers(workers: number, context: Pick<SizingContext, "scenario" | "catalog">): HostedRow {
+function findSizeForWorkers(
+  workers: number,
+  context: Pick<SizingContext, "scenario" | "catalog">
+): HostedControlPlaneRow {
   return (
-    listHostedSizes(context).find(({workersTo}) => workersTo === null || workers <= workersTo) ?? flavourOf(context)
+    listHostedSizes(context).find(({workersTo}) => workersTo === null || workers <= workersTo) ??
+    getHostedControlPlaneRow(context)
   );
 }
 
@@ -132,7 +158,9 @@ function findSizeForWorkers(workers: number, context: Pick<SizingContext, "scena
  * Returns the vendor's control plane size for a cluster with the average worker count, if the plan provides much less
  * by assuming a mix of two sizes. Otherwise returns `undefined`.
  */
-export function sizeIfAlike(context: Pick<SizingContext, "scenario" | "catalog">): HostedRow | undefined {
+export function findUnderestimatedHostedSize(
+  context: Pick<SizingContext, "scenario" | "catalog">
+): HostedControlPlaneRow | undefined {
   const {clusters, machines, classes, hostedFigures} = context.scenario;
   const workers = machines / clusters;
   const size = findSizeForWorkers(workers, context);
@@ -148,12 +176,13 @@ function sizeHostedNode(context: SizingContext) {
   const {rule, catalog, scenario} = context;
   const row = catalog.rolloutConstants.find(({id}) => id === `node-volumes-${scenario.provider}`);
   const volumes = getEnteredValue("nodeVolumes", context) ?? (row && fromTable("rollout/constants.csv", row, "likely"));
-  const volumesPerControlPlane = eachOf("volumes", context);
+  const volumesPerControlPlane = getPerHostedControlPlaneValue("volumes", context);
   const node = {vcpu: rule("hosted-node-vcpu"), memoryGiB: rule("hosted-node-memory"), pods: rule("hosted-node-pods")};
 
   const byPods = figure("Control planes per node, limited by pods", "")`
-    ${node.pods} / max(1, ${eachOf("pods", context)})`;
-  if (volumes === undefined || !numberOf(volumesPerControlPlane)) return {...node, volumes, controlPlanes: byPods};
+    ${node.pods} / max(1, ${getPerHostedControlPlaneValue("pods", context)})`;
+  if (volumes === undefined || !toConcreteNumber(volumesPerControlPlane))
+    return {...node, volumes, controlPlanes: byPods};
 
   const byVolumes = figure(
     "Control planes per node, limited by volumes",
@@ -164,8 +193,8 @@ function sizeHostedNode(context: SizingContext) {
     labels[requestKey][1]
   )`
     min({standard size}${standardSize}, max({minimum size}${rule(minRuleId)}, ceil({control planes}${byVolumes}
-    × {request per control plane}${eachOf(requestKey, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
-  const controlPlanes = figure("Control planes per node", "", smallest, byPods, byVolumes);
+    × {request per control plane}${getPerHostedControlPlaneValue(requestKey, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
+  const controlPlanes = figure("Control planes per node", "", minFormula, byPods, byVolumes);
   if (row && row.low < row.likely) return {...node, volumes, controlPlanes}; // Smaller nodes would attach fewer volumes.
 
   const vcpu = shrinkToFit("cores", "node-vcpu-floor", node.vcpu);
@@ -186,12 +215,18 @@ const nodeCountFormula = formula(
   "{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])"
 );
 
-export const hostedPods = (clusters: Value, context: SizingContext): Value =>
-  figure("Hosted control plane pods", "pods", productOf, clusters, eachOf("pods", context));
+export const countHostedControlPlanePods = (clusters: Value, context: SizingContext): Value =>
+  figure(
+    "Hosted control plane pods",
+    "pods",
+    variadicProductFormula,
+    clusters,
+    getPerHostedControlPlaneValue("pods", context)
+  );
 
 /** The hosted control planes' total usage of one node resource, and the number of nodes that it requires. */
 export interface HostedResourceLoad {
-  readonly of: "pods" | "vcpu" | "memoryGiB" | "volumes" | "routers";
+  readonly resource: "pods" | "vcpu" | "memoryGiB" | "volumes" | "routers";
   readonly name: string;
   readonly used: Value;
   /** The required node count, before rounding up. */
@@ -199,32 +234,35 @@ export interface HostedResourceLoad {
 }
 
 /** Returns the hosted control planes' usage of each node resource, pods first. The list is empty if none are hosted. */
-export function hostedLoads(
-  load: PartLoad,
+export function computeHostedResourceLoads(
+  load: ClusterAndMachineCounts,
   context: SizingContext,
-  bound: Bound = "plan",
+  bound: RangeBound = "plan",
   areAllUpgraded = false
 ): HostedResourceLoad[] {
-  const clusters = hostedClusters(load, context);
+  const clusters = countHostedControlPlanes(load, context);
   if (clusters === null) return [];
 
   const {rule, scenario} = context;
   const node = sizeHostedNode(context);
   const cell = (column: "surgePercent" | "atOnce" | "routers") =>
-    fromTable(HOSTED_CONTROL_PLANES_FILE, flavourOf(context), column);
+    fromTable(HOSTED_CONTROL_PLANES_FILE, getHostedControlPlaneRow(context), column);
   const surge = figure("Pod surge during upgrades", "ratio")`
     {surge per control plane}${cell("surgePercent")}%
     × min(1, {concurrent upgrades}${areAllUpgraded ? clusters : cell("atOnce")} / max(1, {control planes}${clusters}))`;
   const getRequests = (requestKey: Request) => sumRequests(requestKey, bound, clusters, load, context);
-  const volumes = figure("Hosted control plane volumes", "volumes")`${clusters} × ${eachOf("volumes", context)}`;
-  const routers = figure("Hosted control plane routers", "pods", productOf, clusters, cell("routers"));
+  const volumes = figure(
+    "Hosted control plane volumes",
+    "volumes"
+  )`${clusters} × ${getPerHostedControlPlaneValue("volumes", context)}`;
+  const routers = figure("Hosted control plane routers", "pods", variadicProductFormula, clusters, cell("routers"));
   const targetUtilization = rule("hosted-node-use");
   const podUtilization = fromScenario("hostedControlPlanes", "Usable share of the pod limit", "%", 100);
   // With other providers, router pods share their node's network interfaces.
-  const hasInterfaces = factsOf(scenario.provider).routersNeedInterfaces;
+  const hasInterfaces = getProviderFacts(scenario.provider).routersNeedInterfaces;
 
   const resources = [
-    ["pods", "pods", hostedPods(clusters, context), node.pods, podUtilization, surge],
+    ["pods", "pods", countHostedControlPlanePods(clusters, context), node.pods, podUtilization, surge],
     ["vcpu", "cores", getRequests("cores"), node.vcpu, targetUtilization, surge],
     ["memoryGiB", "memory", getRequests("memoryGiB"), node.memoryGiB, targetUtilization, surge],
     ["volumes", "volumes", volumes, node.volumes],
@@ -233,34 +271,41 @@ export function hostedLoads(
   return resources.flatMap(([resource, name, used, size, ...shares]) => {
     if (size === undefined) return [];
     const nodes = figure(`Nodes required for ${name}`, "nodes", nodeCountFormula, used, size, ...shares);
-    return {of: resource, name, used, nodes};
+    return {resource, name, used, nodes};
   });
 }
 
 const component = "Hosted control plane workers";
 
 /** Returns the workers that the scarcest resource requires, plus one spare. Source: OKD, hosted control planes. */
-export function hostedNodes(loads: readonly HostedResourceLoad[]): Value {
+export function countHostedControlPlaneNodes(loads: readonly HostedResourceLoad[]): Value {
   const fractionalNodes = figure(
     "Nodes required for hosted control planes",
     "nodes",
-    largest,
+    maxFormula,
     ...loads.map(({nodes}) => nodes)
   );
   return figure(`${component}: nodes`, "nodes")`ceil({required nodes}${fractionalNodes}) + 1`;
 }
 
 /** Returns the BOM line for the workers that run hosted control planes, or null if none are hosted. */
-export function hostedRow(load: PartLoad, context: SizingContext): BillLineSpec | null {
-  if (hostedClusters(load, context) === null) return null;
-  const nodes = eachBound((bound) => hostedNodes(hostedLoads(load, context, bound)));
+export function buildHostedControlPlaneLine(
+  load: ClusterAndMachineCounts,
+  context: SizingContext
+): BillLineSpec | null {
+  if (countHostedControlPlanes(load, context) === null) return null;
+  const nodes = buildRange((bound) => countHostedControlPlaneNodes(computeHostedResourceLoads(load, context, bound)));
   const {vcpu, memoryGiB, controlPlanes} = sizeHostedNode(context);
   const disk = figure(`${component}: disk per node`, "GB")`{minimum disk}${context.rule("node-storage-floor")}
-    + ceil({control planes}${controlPlanes} × {disk per control plane}${eachOf("storageGB", context)})`;
+    + ceil({control planes}${controlPlanes} × {disk per control plane}${getPerHostedControlPlaneValue("storageGB", context)})`;
 
   const sizes = {nodes, vcpu: fixedRange(vcpu), memoryGiB: fixedRange(memoryGiB), storageGB: fixedRange(disk)};
   const identity = {role: "hosted-control-planes", component, hostsEtcd: false, storageClass: "SSD"} as const;
-  return withTotals({...identity, basis: "demand", source: flavourOf(context).source}, sizes, nodes);
+  return createLineSpecWithTotals(
+    {...identity, basis: "demand", source: getHostedControlPlaneRow(context).source},
+    sizes,
+    nodes
+  );
 }
 
 /** The number and total size of the Kubernetes objects that hosted control planes add to a management cluster. */
@@ -269,10 +314,10 @@ export interface HostedControlPlaneObjects {
   readonly megabytes: Value;
 }
 
-export function hostedObjects(clusters: Value, context: SizingContext): HostedControlPlaneObjects {
+export function estimateHostedControlPlaneObjects(clusters: Value, context: SizingContext): HostedControlPlaneObjects {
   const objects = figure("Hosted control plane objects", "objects")`
-    {pods}${hostedPods(clusters, context)} × {objects per pod}${context.rule("hosted-objects-per-pod")}`;
+    {pods}${countHostedControlPlanePods(clusters, context)} × {objects per pod}${context.rule("hosted-objects-per-pod")}`;
   const megabytes = figure("Size of hosted control plane objects", "MB")`
-    (${objects} × ${fromTable(HOSTED_CONTROL_PLANES_FILE, flavourOf(context), "objectKB")}) / 1000`;
+    (${objects} × ${fromTable(HOSTED_CONTROL_PLANES_FILE, getHostedControlPlaneRow(context), "objectKB")}) / 1000`;
   return {objects, megabytes};
 }

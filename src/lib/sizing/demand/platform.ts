@@ -1,21 +1,37 @@
 // Resolves the platform that runs on the management clusters, and estimates the requests of its components and the
 // objects that other operators store.
 
-import type {TenantRow} from "../../catalog/demand-schemas.js";
-import type {ComponentRow, PlatformRow, WatcherRow} from "../../catalog/platform-schemas.js";
-import {componentIds, factsOf, type PlatformId, platformIds, tenantIds} from "../../catalog/vocabulary.js";
-import {product, productOf, sum, sumValues, thousandthsOfProducts} from "../../engine/common-formulas.js";
-import type {Estimate, Level} from "../../engine/estimates.js";
+import type {OperatorApiLoadRow} from "../../catalog/demand-schemas.js";
+import type {PlatformComponentRow, PlatformRow, WatcherPodRow} from "../../catalog/platform-schemas.js";
+import {componentIds, getProviderFacts, type PlatformId, platformIds, tenantIds} from "../../catalog/vocabulary.js";
+import {
+  productFormula,
+  variadicProductFormula,
+  sumFormula,
+  sumValues,
+  sumOfProductsInThousandsFormula
+} from "../../engine/common-formulas.js";
+import type {Estimate, EstimateLevel} from "../../engine/estimates.js";
 import {formula, variadicFormula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
-import {currentEvaluator, figure, fromScenario, fromTable, type Operand, type Value} from "../../engine/value.js";
-import {rowById} from "../../model/catalog-lookup.js";
+import {getActiveEvaluator, figure, fromScenario, fromTable, type Operand, type Value} from "../../engine/value.js";
+import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {type ClusterLoad, countIn, type SizingContext} from "../base/context.js";
-import {amountBy, amountUnits, amountWords, mapResources, type Resources} from "../base/resources.js";
-import {hostedClusters, hostedObjects, hostedPods} from "./hosted-control-planes.js";
+import {type ClusterLoad, sumPerUnitCounts, type SizingContext} from "../base/context.js";
+import {
+  applyFormulaToResources,
+  resourceUnits,
+  resourceLabels,
+  mapResources,
+  type Resources
+} from "../base/resources.js";
+import {
+  countHostedControlPlanes,
+  estimateHostedControlPlaneObjects,
+  countHostedControlPlanePods
+} from "./hosted-control-planes.js";
 
-export const PLATFORMS = "platform/platforms.csv";
+export const PLATFORMS_FILE = "platform/platforms.csv";
 const COMPONENTS_FILE = "platform/components.csv";
 
 export const defaultWorkerSize = ({rule}: SizingContext): Resources => ({
@@ -24,23 +40,23 @@ export const defaultWorkerSize = ({rule}: SizingContext): Resources => ({
 });
 
 /** A platform component that is installed on the management clusters. */
-export interface Component {
-  readonly row: ComponentRow;
+export interface PlatformComponent {
+  readonly row: PlatformComponentRow;
   /** The number of instances, or `undefined` for a single one. */
   readonly count: Value | undefined;
   /** The component's pods whose memory grows with the objects that they watch. */
-  readonly watchers: readonly WatcherRow[];
+  readonly watchers: readonly WatcherPodRow[];
 }
 
 /** A platform with the components that the scenario enables, and the requests that do not depend on the fleet. */
-export interface Platform {
+export interface ResolvedPlatform {
   readonly row: PlatformRow;
   /** The components that run once per management cluster, except Prometheus. */
-  readonly components: readonly Component[];
+  readonly components: readonly PlatformComponent[];
   /** The platform's own Prometheus, if it has one. Its size also depends on the estimated demand. */
-  readonly prometheus: Component | undefined;
+  readonly prometheus: PlatformComponent | undefined;
   /** The components that run on every node. */
-  readonly onNodes: readonly Component[];
+  readonly onNodes: readonly PlatformComponent[];
   /** The total requests of the components that do not grow with the fleet. */
   readonly fixed: Resources;
   /** The total requests, per node, of the components that run on every node. */
@@ -50,16 +66,16 @@ export interface Platform {
 }
 
 /** Returns the scenario's platform. "auto" resolves to the provider's platform in the chosen edition, or to Argo CD. */
-export function platformIdOf({platform, provider, edition}: Scenario): PlatformId {
+export function resolvePlatformId({platform, provider, edition}: Scenario): PlatformId {
   if (platform !== "auto") return platform;
-  const entered = factsOf(provider).platform ?? "argo-cd";
+  const entered = getProviderFacts(provider).platform ?? "argo-cd";
   return platformIds.find((id) => id === `${entered}-${edition}`) ?? (entered as PlatformId);
 }
 
 export const resolvePlatform = memoize(buildPlatform, ({scenario, catalog}) => [
-  currentEvaluator(),
+  getActiveEvaluator(),
   catalog,
-  platformIdOf(scenario),
+  resolvePlatformId(scenario),
   scenario.components,
   scenario.tenants
 ]);
@@ -75,10 +91,10 @@ function listEnabledComponentIds({components, tenants}: Scenario, {sizedBy, comp
   });
 }
 
-function buildPlatform({scenario, catalog}: SizingContext): Platform {
-  const row = rowById(catalog.platforms, platformIdOf(scenario), PLATFORMS);
+function buildPlatform({scenario, catalog}: SizingContext): ResolvedPlatform {
+  const row = getRowById(catalog.platforms, resolvePlatformId(scenario), PLATFORMS_FILE);
   const enabled = listEnabledComponentIds(scenario, row).map((componentId) => ({
-    row: rowById(catalog.components, componentId, COMPONENTS_FILE),
+    row: getRowById(catalog.components, componentId, COMPONENTS_FILE),
     count: getInstanceCount(componentId, scenario.components[componentId]),
     watchers: catalog.watchers.filter(({components}) => components.includes(componentId))
   }));
@@ -86,7 +102,8 @@ function buildPlatform({scenario, catalog}: SizingContext): Platform {
   const onHub = enabled.filter(({row}) => row.per === "hub");
   const components = onHub.filter(({row}) => row.standsFor === null);
   const onNodes = enabled.filter(({row}) => row.per === "node");
-  const total = (label: string, list: readonly Component[]) => amountBy<Value>(label, sum, ...list.map(ownRequest));
+  const total = (label: string, list: readonly PlatformComponent[]) =>
+    applyFormulaToResources<Value>(label, sumFormula, ...list.map(getComponentBaseRequests));
   const steady = components.filter((component) => !growsWithFleet(component));
   const volumes = components.map(({row, count}) =>
     multiplyByInstances(count, fromTable(COMPONENTS_FILE, row, "storageGB"), row, "GB")
@@ -99,7 +116,7 @@ function buildPlatform({scenario, catalog}: SizingContext): Platform {
     onNodes,
     fixed: total(`${row.label} fixed requests`, steady),
     eachNode: total("Per-node overhead", onNodes),
-    storageGB: figure("Platform volumes", "GB", sum, ...volumes)
+    storageGB: figure("Platform volumes", "GB", sumFormula, ...volumes)
   };
 }
 
@@ -107,7 +124,7 @@ function getInstanceCount(id: string, count: number | undefined): Value | undefi
   return count === undefined || count === 1 ? undefined : fromScenario("components", `Instances of ${id}`, "", count);
 }
 
-function growsWithFleet({row, watchers}: Component): boolean {
+function growsWithFleet({row, watchers}: PlatformComponent): boolean {
   const {coresPerCluster, coresPerObject, memoryGiBPerCluster, memoryGiBPerObject} = row;
   return coresPerCluster + coresPerObject + memoryGiBPerCluster + memoryGiBPerObject + watchers.length > 0;
 }
@@ -117,14 +134,19 @@ const requestColumns = {
   memoryGiB: ["memoryGiB", "memoryGiBPerCluster", "memoryGiBPerObject"]
 } as const;
 
-function multiplyByInstances(count: Value | undefined, perInstance: Value, {label}: ComponentRow, unit: string): Value {
-  return count === undefined ? perInstance : figure(label, unit, product, count, perInstance);
+function multiplyByInstances(
+  count: Value | undefined,
+  perInstance: Value,
+  {label}: PlatformComponentRow,
+  unit: string
+): Value {
+  return count === undefined ? perInstance : figure(label, unit, productFormula, count, perInstance);
 }
 
 /** Returns the CPU and memory that all instances of a component request before any load is added. */
-export function ownRequest({row, count}: Component): Resources {
+export function getComponentBaseRequests({row, count}: PlatformComponent): Resources {
   return mapResources((key) =>
-    multiplyByInstances(count, fromTable(COMPONENTS_FILE, row, requestColumns[key][0]), row, amountUnits[key])
+    multiplyByInstances(count, fromTable(COMPONENTS_FILE, row, requestColumns[key][0]), row, resourceUnits[key])
   );
 }
 
@@ -135,12 +157,17 @@ const growingRequestFormula = formula(
 );
 
 /** Estimates the likely CPU and memory that a platform component requests on one management cluster. */
-export function requestOf(component: Component, load: HubLoad, context: SizingContext): Resources {
+export function estimateComponentRequests(
+  component: PlatformComponent,
+  load: HubLoad,
+  context: SizingContext
+): Resources {
   const {row, count} = component;
   if (component.watchers.length) return estimateRequestsWithCaches(component, load, context, "likely");
-  if (!growsWithFleet(component)) return ownRequest(component);
+  if (!growsWithFleet(component)) return getComponentBaseRequests(component);
 
-  const objects = row.coresPerObject + row.memoryGiBPerObject > 0 ? objectsOn(row, load.clusters, context) : undefined;
+  const objects =
+    row.coresPerObject + row.memoryGiBPerObject > 0 ? countComponentObjects(row, load.clusters, context) : undefined;
   return mapResources((key) => {
     const [baseColumn, perCluster, perObject] = requestColumns[key];
     const cell = (column: typeof baseColumn | typeof perCluster | typeof perObject) =>
@@ -148,13 +175,18 @@ export function requestOf(component: Component, load: HubLoad, context: SizingCo
     const replicas =
       row.replicasFrom === null || objects === undefined
         ? cell(baseColumn)
-        : figure(`${row.label}: base ${amountWords[key]} for all replicas`, amountUnits[key])`
+        : figure(`${row.label}: base ${resourceLabels[key]} for all replicas`, resourceUnits[key])`
           {request for 3 replicas}${cell(baseColumn)} × (1 + 2 × min(1, {objects}${objects}
           / {object threshold for 3 replicas}${fromTable(COMPONENTS_FILE, row, "replicasFrom")})) / 3`;
     const forObject = key === "memoryGiB" ? scaleMemoryPerObject(row.id, cell(perObject), context) : cell(perObject);
     const terms = [replicas, cell(perCluster), load.clusters, ...(objects === undefined ? [] : [forObject, objects])];
-    const perInstance = figure(`${row.label}: ${amountWords[key]}`, amountUnits[key], growingRequestFormula, ...terms);
-    return multiplyByInstances(count, perInstance, row, amountUnits[key]);
+    const perInstance = figure(
+      `${row.label}: ${resourceLabels[key]}`,
+      resourceUnits[key],
+      growingRequestFormula,
+      ...terms
+    );
+    return multiplyByInstances(count, perInstance, row, resourceUnits[key]);
   });
 }
 
@@ -163,7 +195,7 @@ const isGitops = (id: string) => id === "argo-cd" || id === "flux";
 /** Scales benchmarked memory per object by the scenario's objects per application, or by its custom object size. */
 function scaleMemoryPerObject(id: string, measured: Value, context: SizingContext): Value {
   if (id !== "own" && !isGitops(id)) return measured;
-  const customOperatorRow = rowById(context.catalog.tenants, "own", TENANTS_FILE);
+  const customOperatorRow = getRowById(context.catalog.tenants, "own", TENANTS_FILE);
 
   const actualSize = isGitops(id)
     ? context.input("objectsPerApplication")
@@ -181,40 +213,52 @@ function scaleMemoryPerObject(id: string, measured: Value, context: SizingContex
  * Counts the objects that a pod watches: all objects, or only Secrets. Hosted control planes add about one Secret per
  * pod.
  */
-export function watchedBy({watches}: WatcherRow, load: HubLoad, context: SizingContext): Value {
+export function countWatchedObjects({watches}: WatcherPodRow, load: HubLoad, context: SizingContext): Value {
   if (watches === "objects") return load.objects.likely;
-  const secrets = countIn({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
-  const hosted = hostedClusters(load, context);
-  return hosted === null ? secrets : figure("All Secrets", "objects", sum, secrets, hostedPods(hosted, context));
+  const secrets = sumPerUnitCounts({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
+  const hosted = countHostedControlPlanes(load, context);
+  return hosted === null
+    ? secrets
+    : figure("All Secrets", "objects", sumFormula, secrets, countHostedControlPlanePods(hosted, context));
 }
 
 const memoryWithCaches = variadicFormula(
-  (baseMemory, ...kB) => `${baseMemory} + (${thousandthsOfProducts.write(...kB)}) MB in GiB`
+  (baseMemory, ...kB) => `${baseMemory} + (${sumOfProductsInThousandsFormula.format(...kB)}) MB in GiB`
 );
 
 function estimateRequestsWithCaches(
-  component: Component,
+  component: PlatformComponent,
   load: HubLoad,
   context: SizingContext,
-  level: Level
+  level: EstimateLevel
 ): Resources {
   const {row, count, watchers} = component;
-  const kB = watchers.flatMap((pod) => [fromTable("platform/watchers.csv", pod, level), watchedBy(pod, load, context)]);
+  const kB = watchers.flatMap((pod) => [
+    fromTable("platform/watchers.csv", pod, level),
+    countWatchedObjects(pod, load, context)
+  ]);
   const baseMemory = fromTable(COMPONENTS_FILE, row, "memoryGiB");
   const perInstance = figure(`${row.label}: memory`, "GiB", memoryWithCaches, baseMemory, ...kB);
-  return {vcpu: ownRequest(component).vcpu, memoryGiB: multiplyByInstances(count, perInstance, row, "GiB")};
+  return {
+    vcpu: getComponentBaseRequests(component).vcpu,
+    memoryGiB: multiplyByInstances(count, perInstance, row, "GiB")
+  };
 }
 
 /** Estimates a component's CPU and memory requests as low, likely and high values, or as single values if certain. */
-export function requestRange(component: Component, load: HubLoad, context: SizingContext): Resources<Operand> {
-  const likely = requestOf(component, load, context);
+export function estimateComponentRequestRange(
+  component: PlatformComponent,
+  load: HubLoad,
+  context: SizingContext
+): Resources<Operand> {
+  const likely = estimateComponentRequests(component, load, context);
   const {label, timesLow, timesHigh} = component.row;
   if (timesLow === 1 && timesHigh === 1 && !component.watchers.length) return likely;
 
-  const estimateAt = (level: Level, end: "timesLow" | "timesHigh") =>
+  const estimateAt = (level: EstimateLevel, end: "timesLow" | "timesHigh") =>
     component.watchers.length
       ? estimateRequestsWithCaches(component, load, context, level)
-      : amountBy<Value>(label, product, fromTable(COMPONENTS_FILE, component.row, end), likely);
+      : applyFormulaToResources<Value>(label, productFormula, fromTable(COMPONENTS_FILE, component.row, end), likely);
   const low = estimateAt("low", "timesLow");
   const high = estimateAt("high", "timesHigh");
   return mapResources((key) => ({low: low[key], likely: likely[key], high: high[key]}));
@@ -224,7 +268,7 @@ export function requestRange(component: Component, load: HubLoad, context: Sizin
  * Returns the objects that a component stores on the management cluster per workload cluster, or null if it stores
  * none. The scenario's value applies first. Argo CD and Flux default to the number of applications per cluster.
  */
-export function objectsPerCluster(id: string, context: SizingContext): Value | null {
+export function getComponentObjectsPerCluster(id: string, context: SizingContext): Value | null {
   const {scenario, input} = context;
   const entered = scenario.tenants[id];
   if (entered !== undefined)
@@ -233,35 +277,41 @@ export function objectsPerCluster(id: string, context: SizingContext): Value | n
   return isInstalled && scenario.applicationsPerCluster > 0 ? input("applicationsPerCluster") : null;
 }
 
-export function objectsOn({id, label}: ComponentRow, clusters: Value, context: SizingContext): Value {
-  const countPerCluster = objectsPerCluster(id, context) ?? zero(`${label} objects`, "objects");
-  return figure(`${label} objects`, "objects", productOf, countPerCluster, clusters);
+export function countComponentObjects(
+  {id, label}: PlatformComponentRow,
+  clusters: Value,
+  context: SizingContext
+): Value {
+  const countPerCluster = getComponentObjectsPerCluster(id, context) ?? zero(`${label} objects`, "objects");
+  return figure(`${label} objects`, "objects", variadicProductFormula, countPerCluster, clusters);
 }
 
 /** Returns the total requests of the platform's components on one management cluster, excluding Prometheus. */
-export function platformRequests(platform: Platform, load: HubLoad, context: SizingContext): Resources {
-  const growing = platform.components.filter(growsWithFleet).map((component) => requestOf(component, load, context));
+export function sumPlatformRequests(platform: ResolvedPlatform, load: HubLoad, context: SizingContext): Resources {
+  const growing = platform.components
+    .filter(growsWithFleet)
+    .map((component) => estimateComponentRequests(component, load, context));
   if (!growing.length) return platform.fixed;
-  return amountBy<Value>(`${platform.row.label} requests`, sum, platform.fixed, ...growing);
+  return applyFormulaToResources<Value>(`${platform.row.label} requests`, sumFormula, platform.fixed, ...growing);
 }
 
 /**
  * Returns the CPU and memory to reserve for the platform on shared nodes: its requests plus headroom, but at least
  * the capacity of the vendor's minimum workers with one down. Returns `undefined` if it has no components.
  */
-export function roomForPlatform(load: HubLoad, context: SizingContext): Resources | undefined {
+export function computePlatformReservation(load: HubLoad, context: SizingContext): Resources | undefined {
   const platform = resolvePlatform(context);
   const {row} = platform;
   if (!platform.components.length) return undefined;
 
-  const requests = platformRequests(platform, load, context);
+  const requests = sumPlatformRequests(platform, load, context);
   const standardSize = defaultWorkerSize(context);
   return mapResources((key) => {
-    const size = (suffix: string) => figure(`${row.label}: ${amountWords[key]}${suffix}`, amountUnits[key]);
+    const size = (suffix: string) => figure(`${row.label}: ${resourceLabels[key]}${suffix}`, resourceUnits[key]);
     const withHeadroom = size(" including headroom")`
       {requests}${requests[key]} / (1 − {headroom}${context.input("headroomPercent")}%)`;
     if (row.workers === null) return withHeadroom;
-    const workers = fromTable(PLATFORMS, row, "workers");
+    const workers = fromTable(PLATFORMS_FILE, row, "workers");
     const vendorMinimum = size(" at the vendor minimum")`({nodes}${workers} − 1) × {node size}${standardSize[key]}`;
     return size("")`max(${withHeadroom}, ${vendorMinimum})`;
   });
@@ -270,7 +320,7 @@ export function roomForPlatform(load: HubLoad, context: SizingContext): Resource
 const TENANTS_FILE = "demand/tenants.csv";
 
 /** The load that other operators and hosted control planes add to a management cluster's etcd and API servers. */
-export interface TenantDemand {
+export interface OtherOperatorDemand {
   readonly customResources: Value;
   /** The size of the other operators' custom resources. */
   readonly customMB: Value;
@@ -286,14 +336,14 @@ export interface TenantDemand {
 /**
  * Sums the load of operators other than Cluster API and of hosted control planes. Returns null if there are neither.
  */
-export function tenantDemandOf(load: ClusterLoad, context: SizingContext): TenantDemand | null {
-  const operators = tenantsOf(load, context);
-  const hosted = hostedClusters(load, context);
+export function estimateOtherOperatorDemand(load: ClusterLoad, context: SizingContext): OtherOperatorDemand | null {
+  const operators = listOtherOperatorLoads(load, context);
+  const hosted = countHostedControlPlanes(load, context);
   if (!operators.length && hosted === null) return null;
 
   const total = (label: string, unit: string, getValue: (tenant: OperatorLoad) => Value) =>
     operators.length ? sumValues(label, unit, operators.map(getValue)) : zero(label, unit);
-  const native = hosted === null ? null : hostedObjects(hosted, context);
+  const native = hosted === null ? null : estimateHostedControlPlaneObjects(hosted, context);
   return {
     customResources: total("Objects from other operators", "objects", ({objects}) => objects),
     customMB: total("Size of other operators' objects", "MB", ({megabytes}) => megabytes),
@@ -313,9 +363,12 @@ export function tenantDemandOf(load: ClusterLoad, context: SizingContext): Tenan
 const zero = (label: string, unit: string) => fromScenario("tenants", label, unit, 0);
 
 /** Returns the load of each operator, other than Cluster API, that stores objects on a management cluster. */
-export function tenantsOf({clusters}: Pick<ClusterLoad, "clusters">, context: SizingContext): OperatorLoad[] {
+export function listOtherOperatorLoads(
+  {clusters}: Pick<ClusterLoad, "clusters">,
+  context: SizingContext
+): OperatorLoad[] {
   return tenantIds.flatMap((id) => {
-    const countPerCluster = objectsPerCluster(id, context);
+    const countPerCluster = getComponentObjectsPerCluster(id, context);
     return countPerCluster === null ? [] : [estimateOperatorLoad(id, countPerCluster, clusters, context)];
   });
 }
@@ -346,9 +399,9 @@ function estimateOperatorLoad(
   clusters: Value,
   context: SizingContext
 ): OperatorLoad {
-  const row: TenantRow = rowById(context.catalog.tenants, id, TENANTS_FILE);
+  const row: OperatorApiLoadRow = getRowById(context.catalog.tenants, id, TENANTS_FILE);
   const {label} = row;
-  const objects = figure(`${label} objects`, "objects", productOf, countPerCluster, clusters);
+  const objects = figure(`${label} objects`, "objects", variadicProductFormula, countPerCluster, clusters);
   const megabytes = figure(`Size of ${label} objects`, "MB")`
     (${objects} × ${getOperatorParameter(row, "meanKB", "kB", context)}) / 1000`;
   const watches = getOperatorParameter(row, "watchers", "watches", context);
@@ -361,7 +414,7 @@ function estimateOperatorLoad(
     objects,
     megabytes,
     crds: getOperatorParameter(row, "crds", "definitions", context),
-    watchers: figure(`${label} watches`, "watches", productOf, watches, clusters),
+    watchers: figure(`${label} watches`, "watches", variadicProductFormula, watches, clusters),
     writesPerSecond: figure(`${label} writes`, "writes/s", hourlyWrites, writes, objects, writesPerCluster, clusters),
     // Each rewrite of an object leaves the previous revision in etcd until the next compaction.
     writtenMBPerSecond: figure(`${label} write throughput`, "MB/s", hourlyWrites, writes, megabytes)
@@ -371,7 +424,7 @@ function estimateOperatorLoad(
 const tenantColumnLabels = {meanKB: "average object size", crds: "CRDs", watchers: "watches per cluster"} as const;
 
 function getOperatorParameter(
-  row: TenantRow,
+  row: OperatorApiLoadRow,
   column: "meanKB" | "crds" | "watchers",
   unit: string,
   {scenario}: SizingContext

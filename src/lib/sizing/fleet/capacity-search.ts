@@ -5,7 +5,7 @@
 // result is still a count that fits while the next one does not, but it depends on which counts were tested.
 
 import {fields} from "../../scenario/fields.js";
-import {isWithin} from "./cluster-count.js";
+import {isWithinUsableCapacity} from "./cluster-count.js";
 
 /** The largest fleet that can be planned. A search returns this count if nothing runs out. */
 export const MAX_CLUSTERS = fields.clusters.max;
@@ -104,7 +104,7 @@ interface UtilizationSample {
 const EMPTY_FLEET: UtilizationSample = {clusters: 0, utilization: new Map()};
 
 function exceedsCapacity(utilization: UtilizationById | undefined): boolean {
-  return !utilization || ![...utilization.values()].every(isWithin);
+  return !utilization || ![...utilization.values()].every(isWithinUsableCapacity);
 }
 
 /**

@@ -2,29 +2,34 @@
 // See docs/contributing/fleet-sizing.md.
 
 import {group, sum} from "d3-array";
-import {branchOn, branchOnFields, holdsForAllSamples, lazy, numberOf} from "../../engine/value.js";
+import {branchOn, branchOnFields, holdsForAllSamples, lazy, toConcreteNumber} from "../../engine/value.js";
 import {fields, type Scenario} from "../../scenario/fields.js";
 import type {FleetShare, SizingContext} from "../base/context.js";
-import {tablesOf} from "../base/guide.js";
-import {wholeParts} from "../base/limits.js";
-import {basisOf} from "../cluster/basis.js";
-import {objectsAgainstRun} from "../cluster/limit-usage.js";
+import {listUsedGuideTables} from "../base/guide.js";
+import {requiredClustersFormula} from "../base/limits.js";
+import {getSizingStrategy} from "../cluster/basis.js";
+import {compareObjectCountWithBenchmark} from "../cluster/limit-usage.js";
 import {
   type SizedManagementCluster,
   sizeManagementClusters,
-  standardManagementCluster
+  sizeStandardManagementCluster
 } from "../cluster/size-cluster.js";
-import {type Management, type Placement, placeManagementClusters, splitFleet} from "../placement/placement.js";
+import {
+  type ManagementTopology,
+  type ManagementPlacement,
+  placeManagementClusters,
+  splitFleet
+} from "../placement/placement.js";
 
 /** Returns a copy of a context with some scenario fields replaced. Its `input()` still returns the original values. */
-export const withFields = (context: SizingContext, overrides: Partial<Scenario>): SizingContext => ({
+export const withScenarioOverrides = (context: SizingContext, overrides: Partial<Scenario>): SizingContext => ({
   ...context,
   scenario: {...context.scenario, ...overrides}
 });
 
 /** Sizes a subfleet, adding management clusters until no limit requires more. */
 export function solveClusterCount(context: SizingContext): SizedSubfleet {
-  const standard = lazy(() => standardManagementCluster(context));
+  const standard = lazy(() => sizeStandardManagementCluster(context));
   return addClustersUntilWithinLimits(sizeAtClusterCount(standard, context), standard);
 }
 
@@ -41,7 +46,7 @@ export function addClustersUntilWithinLimits(
 
 /** A subfleet sized at one management cluster count. */
 export interface SizedSubfleet {
-  readonly management: Management;
+  readonly management: ManagementTopology;
   /** Each management cluster's share of the subfleet, in the same order as `sized`. */
   readonly parts: FleetShare[];
   readonly sized: SizedManagementCluster[];
@@ -54,33 +59,33 @@ export function sizeAtClusterCount(
   context: SizingContext,
   solvedCount?: number
 ): SizedSubfleet {
-  const basis = basisOf(context);
+  const basis = getSizingStrategy(context);
   const placement = placeManagementClusters(context, basis.advice(context), solvedCount);
   const parts = splitFleet(placement);
 
-  const applies = basis.raisedBy.includes("size") && isCountRequiredByLimits(placement, context);
-  const standard = applies || isRaisedBy("size", context) ? {one: getStandard, applies} : undefined;
+  const applies = basis.scaleOutTriggers.includes("size") && isCountRequiredByLimits(placement, context);
+  const standard = applies || canScaleOutFor("size", context) ? {one: getStandard, applies} : undefined;
   const sized = sizeManagementClusters(parts, placement, context, standard);
 
-  const management = {...placement, sizedAs: tablesOf(sized.map(({table}) => table))};
+  const management = {...placement, sizedAs: listUsedGuideTables(sized.map(({table}) => table))};
   return {management, parts, sized, context};
 }
 
 /** Returns whether limits require at least the placed number of management clusters, whether it is solved or fixed. */
-function isCountRequiredByLimits({raised, clusters}: Placement, context: SizingContext): boolean {
+function isCountRequiredByLimits({raised, clusters}: ManagementPlacement, context: SizingContext): boolean {
   if (context.scenario.managementClusters === "auto") return raised;
   if (holdsForAllSamples((count) => count === 1, clusters)) return false;
-  const solved = solveClusterCount(withFields(context, {managementClusters: "auto"})).management;
+  const solved = solveClusterCount(withScenarioOverrides(context, {managementClusters: "auto"})).management;
   return (
     solved.raised && branchOn((fixedCount, requiredCount) => fixedCount <= requiredCount, clusters, solved.clusters)
   );
 }
 
 /** Returns whether `reason` may add management clusters. It never may if the scenario or its layout fixes the count. */
-export function isRaisedBy(reason: "limits" | "size", context: SizingContext): boolean {
+export function canScaleOutFor(reason: "limits" | "size", context: SizingContext): boolean {
   const {managementClusters, layout} = context.scenario;
   const isFixed = managementClusters !== "auto" || layout === "single" || layout === "sharded";
-  return !isFixed && basisOf(context).raisedBy.includes(reason);
+  return !isFixed && getSizingStrategy(context).scaleOutTriggers.includes(reason);
 }
 
 /**
@@ -96,23 +101,26 @@ export function isRaisedBy(reason: "limits" | "size", context: SizingContext): b
  */
 function nextClusterCount({management, sized, context}: SizedSubfleet): number | undefined {
   const {scenario} = context;
-  const count = numberOf(management.clusters);
+  const count = toConcreteNumber(management.clusters);
   const maxCount = Math.min(fields.managementClusters.max, scenario.clusters);
-  if (!isRaisedBy("limits", context) || count >= maxCount) return undefined;
+  if (!canScaleOutFor("limits", context) || count >= maxCount) return undefined;
 
-  const hasMaxSize = isRaisedBy("size", context);
+  const hasMaxSize = canScaleOutFor("size", context);
   const regions = scenario.regions.length;
   const lacksClusterPerRegion = scenario.layout !== "multi" && regions <= maxCount && count < regions;
-  const isTooLarge = ({grown: sizeRatio}: SizedManagementCluster) => branchOn((ratio) => !isWithin(ratio), sizeRatio);
+  const isTooLarge = ({grown: sizeRatio}: SizedManagementCluster) =>
+    branchOn((ratio) => !isWithinUsableCapacity(ratio), sizeRatio);
   if (lacksClusterPerRegion && hasMaxSize && sized.some(isTooLarge))
     return Math.min(maxCount, computeMinCountBySize(management, context));
 
-  const parts = sized.map(({part: {region}, mendable: scaleOutUsages, grown: sizeRatio}) => {
+  const parts = sized.map(({part: {region}, scaleOutUsages, grown: sizeRatio}) => {
     const uses = scaleOutUsages().map(({row, filled: usableShare}) => ({id: row.id, filled: usableShare}));
     return {region, uses: hasMaxSize ? [...uses, {id: "size", filled: sizeRatio}] : uses};
   });
   return branchOnFields(parts, (clusterUsages) => {
-    const over = clusterUsages.filter(({uses}) => !uses.every(({filled: usableShare}) => isWithin(usableShare)));
+    const over = clusterUsages.filter(
+      ({uses}) => !uses.every(({filled: usableShare}) => isWithinUsableCapacity(usableShare))
+    );
     if (!over.length) return undefined;
     const regionsOver = new Set(over.map(({region}) => region)).size;
     return lacksClusterPerRegion
@@ -134,17 +142,17 @@ function computeRequiredCount(parts: readonly UsesInRegion[]): number {
     for (const {uses} of inRegion)
       for (const use of uses) totalByLimit.set(use.id, (totalByLimit.get(use.id) ?? 0) + use.filled);
     for (const [id, sum] of totalByLimit)
-      requiredByLimit.set(id, (requiredByLimit.get(id) ?? 0) + wholeParts.apply(sum));
+      requiredByLimit.set(id, (requiredByLimit.get(id) ?? 0) + requiredClustersFormula.apply(sum));
   }
   return Math.max(...requiredByLimit.values());
 }
 
 /** Returns a lower bound on the count: per region, one cluster or as many as its clusters or Machine objects fill. */
-function computeMinCountBySize({regions}: Placement, context: SizingContext): number {
+function computeMinCountBySize({regions}: ManagementPlacement, context: SizingContext): number {
   const hasMachineObjects = context.scenario.workersIn === "machine-deployments";
   const regionLoads = regions.map(({workloadClusters: clusters, machines}) => ({
     clusters,
-    filled: (hasMachineObjects && objectsAgainstRun("machine", machines, "", context)?.filled) || 0
+    filled: (hasMachineObjects && compareObjectCountWithBenchmark("machine", machines, "", context)?.filled) || 0
   }));
   return branchOnFields(
     {inEach: regionLoads, hub: context.rule("hub-clusters")},
@@ -156,4 +164,4 @@ function computeMinCountBySize({regions}: Placement, context: SizingContext): nu
 }
 
 /** Returns whether a ratio of demand to usable capacity is at most 1, allowing for floating-point error. */
-export const isWithin = (usableShare: number): boolean => usableShare <= 1 + 1e-9;
+export const isWithinUsableCapacity = (usableShare: number): boolean => usableShare <= 1 + 1e-9;

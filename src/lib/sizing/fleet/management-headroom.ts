@@ -12,21 +12,21 @@ import {
   type Value
 } from "../../engine/value.js";
 import {createSizingContext} from "../base/context.js";
-import {subfleetsOf} from "../base/environments.js";
-import {standardManagementCluster} from "../cluster/size-cluster.js";
-import {raisedTo, scaleScenario} from "../placement/placement.js";
+import {splitIntoSubfleets} from "../base/environments.js";
+import {sizeStandardManagementCluster} from "../cluster/size-cluster.js";
+import {createSolvedCountFormula, scaleScenario} from "../placement/placement.js";
 import {findCapacityByInterpolation, MAX_CLUSTERS, type UtilizationById} from "./capacity-search.js";
 import {
   addClustersUntilWithinLimits,
-  isRaisedBy,
+  canScaleOutFor,
   type SizedSubfleet,
   sizeAtClusterCount,
-  withFields
+  withScenarioOverrides
 } from "./cluster-count.js";
-import type {ManagedFleet} from "./subfleets.js";
+import type {SizedFleet} from "./subfleets.js";
 
 /** The capacity of a plan's management clusters, at the current number of machines per workload cluster. */
-export interface RoomToGrow {
+export interface ManagementHeadroom {
   /** The percentage of every limit that stays unused. */
   readonly freePercent: Value;
   /** The largest number of workload clusters that the management clusters support with that headroom. */
@@ -46,18 +46,18 @@ interface NextStep {
 const NO_LIMIT_ID = "";
 
 /** Returns the formula that explains a capacity in workload clusters, which is found by a search. */
-export function carriedClusters(count: number): Formula {
+export function createCapacityFormula(count: number): Formula {
   return {
     prose: "searched",
     names: ["clusters", "machines", "headroom"],
-    write: (clusters, machines, headroomPercent) =>
+    format: (clusters, machines, headroomPercent) =>
       `largest cluster count that leaves ${headroomPercent}% of every limit unused, at the current machines per cluster (${machines} / ${clusters})`,
     apply: () => count
   };
 }
 
 /** Returns the capacity of a plan's management clusters. The search sizes several fleets, so it runs on first use. */
-export function managementHeadroom(planned: ManagedFleet): RoomToGrow {
+export function computeManagementHeadroom(planned: SizedFleet): ManagementHeadroom {
   const {context, management} = planned;
   const {input} = context;
   const search = lazy(() => {
@@ -71,14 +71,14 @@ export function managementHeadroom(planned: ManagedFleet): RoomToGrow {
     {
       freePercent: () => input("headroomPercent"),
       clusters: () => {
-        const formula = carriedClusters(search().clusters);
+        const formula = createCapacityFormula(search().clusters);
         const fleet = [input("clusters"), input("machines"), input("headroomPercent")];
         return figure("Capacity in workload clusters", "clusters", formula, ...fleet);
       },
       next: () => {
         const nextStep = search().next();
         if (!nextStep) return null;
-        const formula = raisedTo(nextStep.managementClusters);
+        const formula = createSolvedCountFormula(nextStep.managementClusters);
         const required = figure(
           "Management clusters required once capacity is exceeded",
           "clusters",
@@ -101,21 +101,21 @@ interface CapacitySearchResult {
 
 /** Searches for the capacity, starting from the current utilization. Each environment keeps its management clusters. */
 function searchCapacity(
-  {context: {scenario, catalog}, subfleets}: ManagedFleet,
+  {context: {scenario, catalog}, subfleets}: SizedFleet,
   utilization: UtilizationById | undefined
 ): CapacitySearchResult {
-  const currentSubfleets = subfleetsOf(createSizingContext(scenario, catalog));
+  const currentSubfleets = splitIntoSubfleets(createSizingContext(scenario, catalog));
   const sizeSubfleetsAt = memoize((clusters: number) =>
-    subfleetsOf(createSizingContext(scaleScenario(scenario, clusters), catalog)).map(({name, context}) => {
+    splitIntoSubfleets(createSizingContext(scaleScenario(scenario, clusters), catalog)).map(({name, context}) => {
       const index = currentSubfleets.findIndex((subfleet) => subfleet.name === name);
       const current = subfleets[index];
-      const standard = lazy(() => standardManagementCluster(currentSubfleets[index]?.context ?? context));
+      const standard = lazy(() => sizeStandardManagementCluster(currentSubfleets[index]?.context ?? context));
       if (!current) return {standard, installedCount: 0, sized: sizeAtClusterCount(standard, context)};
 
       const {layout, managementClusters} = current.context.scenario;
       const installedCount = countManagementClusters(current);
       const raisedCount = current.management.raised ? Math.min(installedCount, context.scenario.clusters) : undefined;
-      const fixedContext = name ? withFields(context, {layout, managementClusters}) : context;
+      const fixedContext = name ? withScenarioOverrides(context, {layout, managementClusters}) : context;
       return {standard, installedCount, sized: sizeAtClusterCount(standard, fixedContext, raisedCount)};
     })
   );
@@ -154,10 +154,10 @@ function measureUtilization(subfleets: readonly InstalledSubfleet[]): Utilizatio
 
     // Every management cluster must manage at least one workload cluster.
     const canScaleOut = count < subfleet.context.scenario.clusters;
-    const isLimitedBySize = canScaleOut && isRaisedBy("size", subfleet.context);
+    const isLimitedBySize = canScaleOut && canScaleOutFor("size", subfleet.context);
     for (const cluster of subfleet.sized) {
       if (isLimitedBySize) record(NO_LIMIT_ID, cluster.grown);
-      for (const {row, filled} of cluster.uses()) if (row.mend !== "flags") record(row.id, filled);
+      for (const {row, filled} of cluster.limitUsages()) if (row.mend !== "flags") record(row.id, filled);
     }
   }
   return utilization;

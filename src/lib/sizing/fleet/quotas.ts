@@ -1,11 +1,11 @@
 // Checks a fleet against its infrastructure provider's quotas, and describes the increases to request.
 
 import {greatest, group} from "d3-array";
-import type {ProviderLimitRow, Taker} from "../../catalog/operations-schemas.js";
-import {bookOf} from "../../catalog/price-books.js";
+import type {ProviderLimitRow, QuotaConsumer} from "../../catalog/operations-schemas.js";
+import {getProviderPriceBookId} from "../../catalog/price-books.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {factsOf, type Provider} from "../../catalog/vocabulary.js";
-import {clampedDifference, sum, sumValues} from "../../engine/common-formulas.js";
+import {getProviderFacts, type Provider} from "../../catalog/vocabulary.js";
+import {clampedDifferenceFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOn,
@@ -17,24 +17,30 @@ import {
   type Value
 } from "../../engine/value.js";
 import type {BillLineValues} from "../../model/bill.js";
-import {estimateIn} from "../../model/catalog-lookup.js";
+import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import {formatMessage} from "../../model/messages.js";
 import {fields, type Scenario} from "../../scenario/fields.js";
-import {GLOBAL} from "../../scenario/parse.js";
+import {GLOBAL_REGION} from "../../scenario/parse.js";
 import {formatList} from "../../text/format.js";
 import type {MessageParams} from "../../text/message-template.js";
 import {
   computeClusterLoad,
   createSizingContext,
-  machineSize,
+  getWorkloadMachineSize,
   type SizingContext,
-  withMachineObjects
+  restrictToMachineObjects
 } from "../base/context.js";
-import {fullestOf, type Status, share, statusAt, tightFrom} from "../base/limits.js";
-import {paceOf} from "../demand/controllers.js";
-import {eachOf, hostedClusters} from "../demand/hosted-control-planes.js";
-import {managedClusters, managedInRegions, type RegionLoad} from "../placement/placement.js";
-import type {FiguresValues} from "./size-fleet.js";
+import {
+  selectByMaxValue,
+  type UtilizationStatus,
+  utilizationFormula,
+  classifyUtilization,
+  getTightUtilizationThreshold
+} from "../base/limits.js";
+import {getProvisioningPace} from "../demand/controllers.js";
+import {getPerHostedControlPlaneValue, countHostedControlPlanes} from "../demand/hosted-control-planes.js";
+import {countCloudManagedClusters, distributeCloudManagedClusters, type RegionLoad} from "../placement/placement.js";
+import type {FleetFigureValues} from "./size-fleet.js";
 
 const QUOTAS_FILE = "providers/*/quotas.csv";
 
@@ -47,7 +53,7 @@ interface QuotaPlace {
   readonly capacity: Value;
   readonly isEntered: boolean;
   readonly utilisation: Value;
-  readonly status: Status;
+  readonly status: UtilizationStatus;
   /**
    * The number of the first workload cluster that exceeds the quota. It is above the maximum fleet size if none does.
    */
@@ -70,7 +76,7 @@ export interface QuotaValues extends QuotaPlace {
 }
 
 /** A provider quota and the fleet's usage of it, with plain numbers. */
-export type Quota = Evaluated<QuotaValues>;
+export type ProviderQuota = Evaluated<QuotaValues>;
 
 /**
  * A quota that cannot be checked, because its size is unknown or the plan does not model its usage (`demand` is null).
@@ -86,16 +92,16 @@ interface QuotaCheckInput {
 }
 
 type RegionalManagementUsage = {readonly region: string} & Readonly<
-  Record<Exclude<Taker, "calls" | "balancers">, Value>
+  Record<Exclude<QuotaConsumer, "calls" | "balancers">, Value>
 >;
 
-type SizedPlan = Pick<FiguresValues, "scenario" | "management" | "bill">;
+type SizedPlan = Pick<FleetFigureValues, "scenario" | "management" | "bill">;
 
 /**
  * Returns the management plane's totals per region. It is empty if the plane is priced outside the fleet's provider.
  */
-export function managersIn({scenario, management, bill}: SizedPlan): RegionalManagementUsage[] {
-  if (bookOf(scenario.provider) !== scenario.priceBook) return [];
+export function sumManagementPlaneByRegion({scenario, management, bill}: SizedPlan): RegionalManagementUsage[] {
+  if (getProviderPriceBookId(scenario.provider) !== scenario.priceBook) return [];
   const runsOnMachines = ({role}: BillLineValues) =>
     !scenario.managedControlPlane || (role !== "control-plane" && role !== "etcd");
 
@@ -105,7 +111,7 @@ export function managersIn({scenario, management, bill}: SizedPlan): RegionalMan
         ? figure("Management clusters, including the canary", "clusters")`{management clusters}${planned} + 1`
         : planned;
     const lines = bill.filter(
-      (line) => (line.region === region || (line.region === GLOBAL && !index)) && runsOnMachines(line)
+      (line) => (line.region === region || (line.region === GLOBAL_REGION && !index)) && runsOnMachines(line)
     );
     if (!lines.length) return [];
 
@@ -124,8 +130,8 @@ export interface ProviderQuotaReport {
 }
 
 /** Checks a fleet against its provider's quotas. The quota that a growing fleet would exhaust first is listed first. */
-export function quotasOf(fleet: QuotaCheckInput, catalog: Catalog): ProviderQuotaReport {
-  const rows = quotaRows(catalog.providerLimits, fleet.scenario.provider);
+export function checkProviderQuotas(fleet: QuotaCheckInput, catalog: Catalog): ProviderQuotaReport {
+  const rows = listProviderQuotaRows(catalog.providerLimits, fleet.scenario.provider);
   const context = createSizingContext(fleet.scenario, catalog);
   const consumers = rows.length ? listConsumers(fleet, context) : [];
   const found = rows.map((row) => checkQuota(row, consumers, context));
@@ -134,7 +140,7 @@ export function quotasOf(fleet: QuotaCheckInput, catalog: Catalog): ProviderQuot
   return {quotas: checked.map(({quota}) => quota), unchecked: found.flatMap(({unchecked}) => unchecked ?? [])};
 }
 
-export const quotaRows = memoize((limits: Catalog["providerLimits"], provider: Provider) =>
+export const listProviderQuotaRows = memoize((limits: Catalog["providerLimits"], provider: Provider) =>
   limits.filter((row) => row.provider === provider && row.remedy)
 );
 
@@ -149,8 +155,8 @@ interface QuotaConsumers {
 }
 
 function listConsumers({scenario, regions, managers}: QuotaCheckInput, {input}: SizingContext): QuotaConsumers[] {
-  const managed = managedClusters(scenario);
-  const inRegions = managedInRegions(managed, scenario.regions);
+  const managed = countCloudManagedClusters(scenario);
+  const inRegions = distributeCloudManagedClusters(managed, scenario.regions);
   return [
     {id: "", machines: input("machines"), clusters: input("clusters"), managed, managers},
     ...regions.map(({name: id, machines, workloadClusters: clusters}, index) => ({
@@ -173,7 +179,7 @@ function checkQuota(row: ProviderLimitRow, consumers: readonly QuotaConsumers[],
 
   const needs = used.map((place) => computeQuotaDemand(row, place, context));
   const withoutCapacity = needs.filter(({capacity}) => !capacity);
-  const largestUnchecked = withoutCapacity.length ? fullestOf(withoutCapacity, ({demand}) => demand) : undefined;
+  const largestUnchecked = withoutCapacity.length ? selectByMaxValue(withoutCapacity, ({demand}) => demand) : undefined;
   const unchecked = largestUnchecked && {
     id,
     label,
@@ -185,7 +191,7 @@ function checkQuota(row: ProviderLimitRow, consumers: readonly QuotaConsumers[],
 
   const compared = needs.flatMap((need) => (need.capacity ? compareWithQuota(row, need, need.capacity, context) : []));
   if (!compared.length) return {unchecked};
-  const fullest = fullestOf(compared, ({place}) => place.utilisation);
+  const fullest = selectByMaxValue(compared, ({place}) => place.utilisation);
   const remedy = row.remedy || "ask";
   const places = compared.map(({place}) => place);
   const quota: QuotaValues = {...fullest.place, id, label, noun, region: fullest.place.id, remedy, places, source};
@@ -193,7 +199,7 @@ function checkQuota(row: ProviderLimitRow, consumers: readonly QuotaConsumers[],
 }
 
 const isPositive = (count: number) => count > 0;
-const getConsumerKind = ({against}: ProviderLimitRow) => against.replace("-per-region", "") as Taker;
+const getConsumerKind = ({against}: ProviderLimitRow) => against.replace("-per-region", "") as QuotaConsumer;
 
 /** Counts the workload cluster units that consume a quota, such as clusters, machines, load balancers or vCPU. */
 function countConsumingUnits(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): Value {
@@ -203,26 +209,26 @@ function countConsumingUnits(row: ProviderLimitRow, place: QuotaConsumers, conte
   if (consumerKind === "machines") return machines;
   if (consumerKind === "balancers") {
     const clusterCount = countConsumingClusters(row, place);
-    const hosted = hostedClusters(place, context);
+    const hosted = countHostedControlPlanes(place, context);
     if (hosted === null) return clusterCount;
     return figure("API server load balancers", "load balancers")`
       max(0, {clusters}${clusterCount} − {hosted control planes}${hosted})
-      + {hosted control planes} × {load balancers per hosted control plane}${eachOf("balancers", context)}`;
+      + {hosted control planes} × {load balancers per hosted control plane}${getPerHostedControlPlaneValue("balancers", context)}`;
   }
 
   const load = computeClusterLoad({id, region: id, clusters, machines}, context);
-  if (consumerKind === "calls") return withMachineObjects(load).machines;
+  if (consumerKind === "calls") return restrictToMachineObjects(load).machines;
   const sizeKey = consumerKind === "vcpu" ? "Vcpu" : "GiB";
   return figure(`Workload cluster total: ${row.unit}`, row.unit)`
-    {workers}${load.workers} × {worker size}${machineSize(`worker${sizeKey}`, context)}
+    {workers}${load.workers} × {worker size}${getWorkloadMachineSize(`worker${sizeKey}`, context)}
     + {control plane machines}${load.controlPlaneMachines}
-    × {control plane machine size}${machineSize(`controlPlane${sizeKey}`, context)}`;
+    × {control plane machine size}${getWorkloadMachineSize(`controlPlane${sizeKey}`, context)}`;
 }
 
 function countConsumingClusters({managed, unit}: ProviderLimitRow, place: QuotaConsumers): Value {
   if (!managed) return place.clusters;
   if (managed === "clusters") return place.managed;
-  return figure(`Clusters with their own ${unit}`, "clusters", clampedDifference, place.clusters, place.managed);
+  return figure(`Clusters with their own ${unit}`, "clusters", clampedDifferenceFormula, place.clusters, place.managed);
 }
 
 /** Returns the quota that `count` units consume. For an API rate quota, the calls are spread over the sync period. */
@@ -247,8 +253,8 @@ function computeOtherUsage(row: ProviderLimitRow, place: QuotaConsumers, context
 
   const isShared =
     consumerKind === "balancers" &&
-    hostedClusters(place, context) !== null &&
-    !branchOn(isPositive, eachOf("balancers", context));
+    countHostedControlPlanes(place, context) !== null &&
+    !branchOn(isPositive, getPerHostedControlPlaneValue("balancers", context));
   // The management plane's API calls are ignored: it has few machines, and Cluster API may not manage them.
   const managementUnits =
     appliesToManagement && consumerKind !== "calls"
@@ -268,9 +274,9 @@ function computeOtherUsage(row: ProviderLimitRow, place: QuotaConsumers, context
 
 /** Returns the provider API calls per second while machines are being created at full concurrency. */
 function computeProvisioningCallRate(row: ProviderLimitRow, context: SizingContext): Value {
-  const minutes = estimateIn("rollout/constants.csv", context.catalog.rolloutConstants, "node-add").likely;
+  const minutes = lookUpEstimate("rollout/constants.csv", context.catalog.rolloutConstants, "node-add").likely;
   return figure(`${row.limit}: used during provisioning`, row.unit)`
-    {calls per machine}${fromTable(QUOTAS_FILE, row, "creating")} × {concurrency}${paceOf(context).atOnce}
+    {calls per machine}${fromTable(QUOTAS_FILE, row, "creating")} × {concurrency}${getProvisioningPace(context).atOnce}
     / (60 × {minutes per machine}${minutes})`;
 }
 
@@ -293,7 +299,7 @@ function computeQuotaDemand(row: ProviderLimitRow, place: QuotaConsumers, contex
   const workloadUsage = computeUsage(row, "workload clusters", count, context);
   const otherUsage = computeOtherUsage(row, place, context);
   const label = `${row.limit}: required${place.id && ` in ${place.id}`}`;
-  const demand = figure(label, row.unit, sum, workloadUsage, otherUsage);
+  const demand = figure(label, row.unit, sumFormula, workloadUsage, otherUsage);
 
   const entered = quota[`${row.id}@${place.id}`] ?? quota[row.id];
   const byDefault = row.value === null ? undefined : fromTable(QUOTAS_FILE, row, "value");
@@ -315,8 +321,11 @@ function compareWithQuota(
 ) {
   const {id, workloadUsage, otherUsage, demand, clusters, isEntered} = need;
   const name = `${row.limit}${id && ` in ${id}`}`;
-  const utilization = figure(`Utilization: ${name}`, "ratio", share, demand, capacity);
-  const status = statusAt(representativeNumber(utilization), tightFrom(scenario, catalog));
+  const utilization = figure(`Utilization: ${name}`, "ratio", utilizationFormula, demand, capacity);
+  const status = classifyUtilization(
+    representativeNumber(utilization),
+    getTightUtilizationThreshold(scenario, catalog)
+  );
 
   const endsAt = branchOn(isPositive, workloadUsage)
     ? figure(`First cluster to exceed the quota: ${name}`, "")`
@@ -334,18 +343,18 @@ function compareWithQuota(
 
 /** Returns the provider manager's sync period in minutes. Some providers cap it below the scenario's sync period. */
 function resyncMinutes({scenario, input, rule}: SizingContext): Value {
-  const {syncPeriodRule, manager} = factsOf(scenario.provider);
+  const {syncPeriodRule, manager} = getProviderFacts(scenario.provider);
   if (!syncPeriodRule) return input("syncPeriodMin");
   return figure(`${manager?.toUpperCase()} sync period`, "min")`
     min(${rule(syncPeriodRule)}, ${input("syncPeriodMin")})`;
 }
 
-export const quotasOver = <Q extends {readonly status: Status}>(quotas: readonly Q[]): Q[] =>
+export const filterExceededQuotas = <Q extends {readonly status: UtilizationStatus}>(quotas: readonly Q[]): Q[] =>
   quotas.filter(({status}) => status === "over");
 
 /** A quota that needs action. The remedy "look" means that its size is unknown and the user should look it up. */
-export interface Needed extends Pick<Quota, "noun" | "capacity" | "isEntered" | "region" | "demand"> {
-  readonly remedy: Quota["remedy"] | "look";
+export interface QuotaShortfall extends Pick<ProviderQuota, "noun" | "capacity" | "isEntered" | "region" | "demand"> {
+  readonly remedy: ProviderQuota["remedy"] | "look";
 }
 
 type QuotaScenario = Pick<Scenario, "provider" | "regions" | "syncPeriodMin">;
@@ -354,7 +363,11 @@ type QuotaScenario = Pick<Scenario, "provider" | "regions" | "syncPeriodMin">;
  * Describes how to resolve quota shortfalls, with one sentence per region and remedy. Of the quotas that require more
  * accounts, only the one that requires the most is mentioned, because that many accounts also satisfy the others.
  */
-export function quotasText(quotas: readonly Needed[], scenario: QuotaScenario, catalog: Catalog): string {
+export function formatQuotaShortfalls(
+  quotas: readonly QuotaShortfall[],
+  scenario: QuotaScenario,
+  catalog: Catalog
+): string {
   const accounts = quotas.filter(({remedy}) => remedy === "account");
   const mostAccounts = greatest(accounts, ({demand, capacity}) => demand / capacity);
   const mentioned = quotas.filter((quota) => quota.remedy !== "account" || quota === mostAccounts);
@@ -362,7 +375,7 @@ export function quotasText(quotas: readonly Needed[], scenario: QuotaScenario, c
   const requests = Array.from(
     group(mentioned, (quota) => `${buildMessageParams(quota, scenario).region || ""}/${quota.remedy}`),
     ([, shortfalls]) => {
-      const [first] = shortfalls as [Needed, ...Needed[]];
+      const [first] = shortfalls as [QuotaShortfall, ...QuotaShortfall[]];
       const needed = formatList(
         shortfalls.map((quota) => formatMessage(catalog, "quota/needed", buildMessageParams(quota, scenario)))
       );
@@ -373,10 +386,10 @@ export function quotasText(quotas: readonly Needed[], scenario: QuotaScenario, c
 }
 
 function buildMessageParams(
-  {noun, capacity, isEntered, demand, region}: Needed,
+  {noun, capacity, isEntered, demand, region}: QuotaShortfall,
   scenario: QuotaScenario
 ): MessageParams {
-  const {holder = "account", askedOf = "the provider"} = factsOf(scenario.provider).quotas ?? {};
+  const {holder = "account", askedOf = "the provider"} = getProviderFacts(scenario.provider).quotas ?? {};
   const isNamed = scenario.regions.length > 1 || region !== fields.regions.default[0]?.name;
   return {
     noun,

@@ -3,7 +3,7 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import {type LimitClass, tierIds} from "../../catalog/vocabulary.js";
+import {type LimitClass, guideTierIds} from "../../catalog/vocabulary.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import {fixedRange, type Range} from "../../engine/estimates.js";
 import {
@@ -17,33 +17,43 @@ import {
 } from "../../engine/value.js";
 import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {traitsOf} from "../base/basis-traits.js";
+import {getSizingBasisTraits} from "../base/basis-traits.js";
 import {createSizingContext, type SizingContext} from "../base/context.js";
-import {type FleetTier, tierOf} from "../base/guide.js";
-import {type LimitValues, limitsOf, type NeededClusters, neededOf} from "../base/limits.js";
-import {basisOf} from "../cluster/basis.js";
-import {type DiskWrites, etcdWrites, noWrites, writeTargets} from "../cluster/disk-writes.js";
-import {type PlannedPlatform, plannedPlatform} from "../cluster/platform-breakdown.js";
+import {type FleetScaleTier, classifyFleetScaleTier} from "../base/guide.js";
+import {
+  type LimitValues,
+  summarizeFleetLimits,
+  type RequiredManagementClusters,
+  findRequiredClustersByLimitClass
+} from "../base/limits.js";
+import {getSizingStrategy} from "../cluster/basis.js";
+import {
+  type DiskWriteRequirements,
+  estimateEtcdDiskWrites,
+  noDiskWriteRequirements,
+  buildDiskWriteTargets
+} from "../cluster/disk-writes.js";
+import {type PlatformBreakdown, buildPlatformBreakdown} from "../cluster/platform-breakdown.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
-import {type DemandValues, type FleetDemand, fleetDemand} from "../demand/demand.js";
-import {knownTargets, type TargetValues} from "../demand/targets.js";
-import type {Management} from "../placement/placement.js";
-import {managementHeadroom, type RoomToGrow} from "./management-headroom.js";
-import {type ManagedFleet, managedFleet} from "./subfleets.js";
+import {type DemandValues, type FleetDemand, aggregateFleetDemand} from "../demand/demand.js";
+import {selectPerformanceTargets, type PerformanceTargetValues} from "../demand/targets.js";
+import type {ManagementTopology} from "../placement/placement.js";
+import {computeManagementHeadroom, type ManagementHeadroom} from "./management-headroom.js";
+import {type SizedFleet, sizeAllSubfleets} from "./subfleets.js";
 
 /** The sizing results of a plan, before prices, quotas and notices are added. */
-export interface FiguresValues {
+export interface FleetFigureValues {
   readonly schema: "headroom.plan/2";
   readonly dataVersion: string;
   readonly scenario: Scenario;
-  readonly tier: FleetTier;
-  readonly management: Management;
+  readonly tier: FleetScaleTier;
+  readonly management: ManagementTopology;
   readonly bill: readonly BillLineValues[];
   /** The components that run on the management clusters. It is absent when the guide alone sizes the plan. */
-  readonly platform?: PlannedPlatform;
-  readonly totals: Totals;
+  readonly platform?: PlatformBreakdown;
+  readonly totals: BillTotals;
   /** The hardware totals under the guide's sizing and under calculated sizing, regardless of the plan's basis. */
-  readonly bases: Readonly<Record<SizingBasis, Totals>>;
+  readonly bases: Readonly<Record<SizingBasis, BillTotals>>;
   readonly demand: {
     readonly fleet: FleetDemand;
     readonly managementClusters: readonly DemandValues[];
@@ -54,26 +64,26 @@ export interface FiguresValues {
   /** The ID of the limit with the highest utilization. */
   readonly binding: string;
   /** The number of management clusters that each class of limits requires. */
-  readonly needed: Readonly<Record<LimitClass, NeededClusters>>;
-  readonly room: RoomToGrow;
+  readonly needed: Readonly<Record<LimitClass, RequiredManagementClusters>>;
+  readonly room: ManagementHeadroom;
   /** The performance targets of the largest management cluster, ranked by guide table and then by cluster count. */
-  readonly targets: readonly TargetValues[];
+  readonly targets: readonly PerformanceTargetValues[];
 }
 
 /** The sizing results of a plan, with plain numbers. */
-export type Figures = Evaluated<FiguresValues>;
+export type FleetFigures = Evaluated<FleetFigureValues>;
 
 type SizingBasis = "guide" | "demand";
 
 /** The sizing results of a fleet, with the intermediate state that notices need. */
 export interface FleetSizing {
-  readonly figures: FiguresValues;
+  readonly figures: FleetFigureValues;
   /**
    * The BOMs under the guide's sizing and under calculated sizing. They are lazy, because simulations never need them.
    */
   readonly bills: Readonly<Record<SizingBasis, () => readonly BillLineValues[]>>;
   readonly sized: readonly SizedManagementCluster[];
-  readonly subfleets: ManagedFleet["subfleets"];
+  readonly subfleets: SizedFleet["subfleets"];
   readonly context: SizingContext;
 }
 
@@ -82,7 +92,7 @@ export interface FleetSizing {
  */
 export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
   const context = createSizingContext(scenario, catalog);
-  const managed = managedFleet(context);
+  const managed = sizeAllSubfleets(context);
   const {management, sized} = managed;
   const demand = collectDemand(managed);
 
@@ -91,8 +101,8 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
     basis === scenario.basis ? bill : lazy(() => buildBillWithoutDiskWrites({...scenario, basis}, catalog));
   const bills = {guide: getBillForBasis("guide"), demand: getBillForBasis("demand")};
   const limits = lazy(() =>
-    limitsOf(
-      sized.map(({part: {id, region}, uses}) => ({id, region, uses: uses()})),
+    summarizeFleetLimits(
+      sized.map(({part: {id, region}, limitUsages: uses}) => ({id, region, uses: uses()})),
       context
     )
   );
@@ -101,57 +111,68 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
     schema: "headroom.plan/2",
     dataVersion: catalog.version,
     scenario,
-    tier: tierOf(context),
+    tier: classifyFleetScaleTier(context),
     management
   } as const;
-  const figures: FiguresValues = defineLazyProperties(eager, {
+  const figures: FleetFigureValues = defineLazyProperties(eager, {
     bill,
-    ...(traitsOf(scenario).hasPlatform && {
-      platform: () => plannedPlatform(sized.concat(managed.canary ?? []), context)
+    ...(getSizingBasisTraits(scenario).hasPlatform && {
+      platform: () => buildPlatformBreakdown(sized.concat(managed.canary ?? []), context)
     }),
     totals: () => sumBill(bill()),
     bases: () => defineLazyProperties({}, {guide: () => sumBill(bills.guide()), demand: () => sumBill(bills.demand())}),
     demand: () => demand,
     limits,
     binding: () => limits()[0]?.id ?? "",
-    needed: () => neededOf(limits(), context),
-    room: () => managementHeadroom(managed),
-    targets: () => [...(largestPart(sized)?.targets() ?? []), ...writeTargets(bill())]
+    needed: () => findRequiredClustersByLimitClass(limits(), context),
+    room: () => computeManagementHeadroom(managed),
+    targets: () => [...(findLargestManagementCluster(sized)?.targets() ?? []), ...buildDiskWriteTargets(bill())]
   });
   return {figures, sized, subfleets: managed.subfleets, bills, context};
 }
 
-function collectDemand({sized, canary}: ManagedFleet): FiguresValues["demand"] {
+function collectDemand({sized, canary}: SizedFleet): FleetFigureValues["demand"] {
   const managementClusters = lazy(() => sized.map((cluster) => cluster.demand()));
   return defineLazyProperties(
     {},
-    {fleet: () => fleetDemand(managementClusters()), managementClusters, ...(canary && {canary: canary.demand})}
+    {
+      fleet: () => aggregateFleetDemand(managementClusters()),
+      managementClusters,
+      ...(canary && {canary: canary.demand})
+    }
   );
 }
 
 function buildBill(
-  {management, parts: fleetShares, sized, context, canary}: ManagedFleet,
-  demand: FiguresValues["demand"],
-  getRows: (cluster: SizedManagementCluster) => readonly (BillLineSpec & DiskWrites)[]
+  {management, parts: fleetShares, sized, context, canary}: SizedFleet,
+  demand: FleetFigureValues["demand"],
+  getRows: (cluster: SizedManagementCluster) => readonly (BillLineSpec & DiskWriteRequirements)[]
 ): BillLineValues[] {
   const clusterLines = sized.concat(canary ?? []).flatMap((cluster) => {
     const {id, region} = cluster.part;
     return getRows(cluster).map((row) => ({id: `${id}-${row.role}`, region, managementCluster: id, ...row}));
   });
 
-  const globalLines = basisOf(context).layers({management, parts: fleetShares, demand: () => demand.fleet}, context);
+  const globalLines = getSizingStrategy(context).globalTierLines(
+    {management, parts: fleetShares, demand: () => demand.fleet},
+    context
+  );
   return [...clusterLines, ...globalLines.map((line) => withEtcdTargets(line, management.clusters, context))];
 }
 
 /** Returns a scenario's BOM without disk write requirements, which would force a guide plan to estimate demand. */
 function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): BillLineValues[] {
-  const managed = managedFleet(createSizingContext(scenario, catalog));
-  return buildBill(managed, collectDemand(managed), (cluster) => cluster.rows().map((row) => ({...row, ...noWrites})));
+  const managed = sizeAllSubfleets(createSizingContext(scenario, catalog));
+  return buildBill(managed, collectDemand(managed), (cluster) =>
+    cluster.rows().map((row) => ({...row, ...noDiskWriteRequirements}))
+  );
 }
 
 /** Returns the largest management cluster, ranked by guide table, then workload clusters, then machines. */
-export function largestPart(sized: readonly SizedManagementCluster[]): SizedManagementCluster | undefined {
-  const rank = ({table}: SizedManagementCluster) => tierIds.indexOf(table.tier);
+export function findLargestManagementCluster(
+  sized: readonly SizedManagementCluster[]
+): SizedManagementCluster | undefined {
+  const rank = ({table}: SizedManagementCluster) => guideTierIds.indexOf(table.tier);
   const compare = (a: Value, b: Value) => representativeNumber(a) - representativeNumber(b);
   return greatest(
     sized,
@@ -161,7 +182,7 @@ export function largestPart(sized: readonly SizedManagementCluster[]): SizedMana
 }
 
 /** The hardware totals of a BOM. */
-export interface Totals {
+export interface BillTotals {
   readonly nodes: Range<Value>;
   readonly vcpu: Range<Value>;
   readonly memoryGiB: Range<Value>;
@@ -169,7 +190,7 @@ export interface Totals {
   readonly objectTB: Range<Value>;
 }
 
-function sumBill(bill: readonly BillLineValues[]): Totals {
+function sumBill(bill: readonly BillLineValues[]): BillTotals {
   const total = (
     label: string,
     unit: string,
@@ -197,13 +218,13 @@ function sumBill(bill: readonly BillLineValues[]): Totals {
  */
 function withEtcdTargets(line: BillLineValues, managementClusters: Value, context: SizingContext): BillLineValues {
   if (!line.hostsEtcd) return line;
-  return {...line, ...etcdWrites(knownTargets("small", managementClusters, context), context)};
+  return {...line, ...estimateEtcdDiskWrites(selectPerformanceTargets("small", managementClusters, context), context)};
 }
 
 /**
  * Returns whether a plan includes Thanos. From the Large tier on, the guide (S001) deploys it even without a BOM line.
  */
-export function usesThanos({scenario, tier, bill}: Pick<Figures, "scenario" | "tier" | "bill">): boolean {
-  const isImpliedByGuide = traitsOf(scenario).byTier && tier.id !== "small" && tier.id !== "medium";
+export function usesThanos({scenario, tier, bill}: Pick<FleetFigures, "scenario" | "tier" | "bill">): boolean {
+  const isImpliedByGuide = getSizingBasisTraits(scenario).usesScaleTiers && tier.id !== "small" && tier.id !== "medium";
   return isImpliedByGuide || bill.some(({role}) => role === "thanos-query" || role === "central-observability");
 }

@@ -1,36 +1,49 @@
 // Solves the management cluster count of each subfleet, then merges the subfleets and adds the canary.
 
 import {greatestIndex, leastIndex, sum} from "d3-array";
-import {sumOver, sumValues} from "../../engine/common-formulas.js";
-import {lazy, numberOf, withLocation} from "../../engine/value.js";
+import {sumValuesBy, sumValues} from "../../engine/common-formulas.js";
+import {lazy, toConcreteNumber, withLocation} from "../../engine/value.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {SizingContext} from "../base/context.js";
-import {canaryContext, hasCanary, isSplit, type Subfleet, subfleetsOf} from "../base/environments.js";
-import {tablesOf} from "../base/guide.js";
+import {
+  createCanaryContext,
+  hasCanaryCluster,
+  hasEnvironmentsOrCustomers,
+  type Subfleet,
+  splitIntoSubfleets
+} from "../base/environments.js";
+import {listUsedGuideTables} from "../base/guide.js";
 import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
-import {demandAt} from "../demand/demand.js";
-import {type ManagedRegion, type Management, placeManagementClusters, splitFleet} from "../placement/placement.js";
-import {type SizedSubfleet, solveClusterCount, withFields} from "./cluster-count.js";
+import {reassignDemandToCluster} from "../demand/demand.js";
+import {
+  type ManagedRegion,
+  type ManagementTopology,
+  placeManagementClusters,
+  splitFleet
+} from "../placement/placement.js";
+import {type SizedSubfleet, solveClusterCount, withScenarioOverrides} from "./cluster-count.js";
 
 /** All management clusters of a fleet, sized and numbered across its subfleets. */
-export interface ManagedFleet extends Omit<SizedSubfleet, "management"> {
-  readonly management: Management;
+export interface SizedFleet extends Omit<SizedSubfleet, "management"> {
+  readonly management: ManagementTopology;
   /** The subfleets that have separate management clusters. An unsplit fleet has exactly one. */
   readonly subfleets: readonly SizedSubfleet[];
   readonly canary: SizedManagementCluster | undefined;
 }
 
 /** Sizes the management clusters of every subfleet. A canary, if any, goes in the first management cluster's region. */
-export function managedFleet(context: SizingContext): ManagedFleet {
+export function sizeAllSubfleets(context: SizingContext): SizedFleet {
   const {scenario} = context;
-  const definitions = subfleetsOf(context);
-  const subfleets = isSplit(scenario) ? solveEachSubfleet(definitions, scenario) : [solveClusterCount(context)];
-  const {management, parts, sized} = isSplit(scenario)
+  const definitions = splitIntoSubfleets(context);
+  const subfleets = hasEnvironmentsOrCustomers(scenario)
+    ? solveEachSubfleet(definitions, scenario)
+    : [solveClusterCount(context)];
+  const {management, parts, sized} = hasEnvironmentsOrCustomers(scenario)
     ? mergeSubfleets(subfleets, definitions, scenario)
     : (subfleets[0] as SizedSubfleet);
-  if (!hasCanary(scenario)) return {management, parts, sized, context, subfleets, canary: undefined};
+  if (!hasCanaryCluster(scenario)) return {management, parts, sized, context, subfleets, canary: undefined};
 
-  const canarySizingContext = canaryContext(context);
+  const canarySizingContext = createCanaryContext(context);
   const region = parts[0]?.region ?? "";
   const fleetShare = {
     id: "canary",
@@ -58,10 +71,13 @@ function solveEachSubfleet(
   const required = subfleets.map(({context}) => solveClusterCount(context));
   if (fixedCount === "auto" || layout === "single" || layout === "sharded") return required;
 
-  const getCounts = (solved: readonly SizedSubfleet[]) => solved.map(({management}) => numberOf(management.clusters));
+  const getCounts = (solved: readonly SizedSubfleet[]) =>
+    solved.map(({management}) => toConcreteNumber(management.clusters));
   const isTooMany = layout !== "auto" && sum(getCounts(required)) > fixedCount;
   const counts = getCounts(
-    isTooMany ? subfleets.map(({context}) => solveClusterCount(withFields(context, {layout: "auto"}))) : required
+    isTooMany
+      ? subfleets.map(({context}) => solveClusterCount(withScenarioOverrides(context, {layout: "auto"})))
+      : required
   );
 
   const clustersPerManager = (added: number) =>
@@ -74,7 +90,10 @@ function solveEachSubfleet(
   return subfleets.map(({context}, index) => {
     const managementClusters = counts[index] ?? 1;
     return solveClusterCount(
-      withFields(context, {managementClusters, ...(managementClusters === 1 && isTooMany && {layout: "auto"})})
+      withScenarioOverrides(context, {
+        managementClusters,
+        ...(managementClusters === 1 && isTooMany && {layout: "auto"})
+      })
     );
   });
 }
@@ -100,19 +119,19 @@ function mergeSubfleets(
     const inRegion = subfleetRegions.filter((region) => region.name === name);
     return {
       name,
-      managementClusters: sumOver(
+      managementClusters: sumValuesBy(
         `Management clusters in ${name}`,
         "clusters",
         inRegion,
         (entry) => entry.managementClusters
       ),
-      workloadClusters: sumOver(
+      workloadClusters: sumValuesBy(
         `Workload clusters in ${name}`,
         "clusters",
         inRegion,
         (entry) => entry.workloadClusters
       ),
-      machines: sumOver(`Machines in ${name}`, "machines", inRegion, (entry) => entry.machines),
+      machines: sumValuesBy(`Machines in ${name}`, "machines", inRegion, (entry) => entry.machines),
       managedFrom: (inRegion.find(({managedFrom}) => managedFrom === name) ?? inRegion[0])?.managedFrom ?? name
     };
   });
@@ -122,14 +141,15 @@ function mergeSubfleets(
     .flatMap((entry) => entry.sized)
     .map((entry, index) => {
       const fleetShare = parts[index] ?? entry.part;
-      return {...entry, part: fleetShare, demand: lazy(() => demandAt(entry.demand(), fleetShare))};
+      return {...entry, part: fleetShare, demand: lazy(() => reassignDemandToCluster(entry.demand(), fleetShare))};
     });
 
   const placements = solved.map(({management}) => management);
-  const {layout, shards} = placements.find((entry) => entry.layout !== "single") ?? (placements[0] as Management);
+  const {layout, shards} =
+    placements.find((entry) => entry.layout !== "single") ?? (placements[0] as ManagementTopology);
   const counts = placements.map(({clusters}, index) => withLocation(definitions[index]?.name ?? "", clusters));
   const clusters = sumValues("Management clusters in all environments", "clusters", counts);
-  const sizedAs = tablesOf(sized.map(({table}) => table));
+  const sizedAs = listUsedGuideTables(sized.map(({table}) => table));
   const raised = placements.some((entry) => entry.raised);
   return {management: {layout, clusters, regions, raised, shards, sizedAs, environments}, parts, sized};
 }

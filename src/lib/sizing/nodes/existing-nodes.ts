@@ -4,12 +4,12 @@ import {fixedRange} from "../../engine/estimates.js";
 import type {Evaluated} from "../../engine/value.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
 import type {BillLineSpec} from "../../model/bill.js";
-import {withTotals} from "../../model/bill.js";
+import {createLineSpecWithTotals} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {eachColumn} from "../base/guide.js";
+import {mapSizeDimensions} from "../base/guide.js";
 
 /** The control plane nodes or the workers of an existing management cluster. Sizes are per node. */
-export interface OwnNodes {
+export interface ExistingNodeGroup {
   readonly nodes: number;
   readonly role: "control-plane" | "worker";
   readonly vcpu: number;
@@ -18,8 +18,8 @@ export interface OwnNodes {
 }
 
 /** Returns the existing node groups for which the scenario gives a node count, vCPU and memory. */
-export function ownNodesOf({ownNodes: existing}: Pick<Scenario, "ownNodes">): OwnNodes[] {
-  const toGroup = (role: OwnNodes["role"], nodes = 0, vcpu = 0, memoryGiB = 0): OwnNodes[] =>
+export function listExistingNodeGroups({ownNodes: existing}: Pick<Scenario, "ownNodes">): ExistingNodeGroup[] {
+  const toGroup = (role: ExistingNodeGroup["role"], nodes = 0, vcpu = 0, memoryGiB = 0): ExistingNodeGroup[] =>
     nodes && vcpu && memoryGiB ? [{nodes, role, vcpu, memoryGiB, storageGB: 0}] : [];
   return [
     ...toGroup("control-plane", existing.controlPlanes, existing.controlPlaneVcpu, existing.controlPlaneGiB),
@@ -27,12 +27,16 @@ export function ownNodesOf({ownNodes: existing}: Pick<Scenario, "ownNodes">): Ow
   ];
 }
 
-export function rowOf(existing: OwnNodes): Evaluated<BillLineSpec> {
+export function existingNodeGroupToBillLine(existing: ExistingNodeGroup): Evaluated<BillLineSpec> {
   const isControlPlane = existing.role === "control-plane";
   const row = {role: isControlPlane ? "control-plane" : "platform", hostsEtcd: isControlPlane} as const;
   const provenance = {storageClass: "", basis: "demand", source: "headroom"} as const;
-  const sizes = eachColumn((column) => fixedRange(existing[column]));
+  const sizes = mapSizeDimensions((column) => fixedRange(existing[column]));
   return evaluateAsNumbers(() =>
-    withTotals({...row, component: isControlPlane ? "Control plane" : "Workers", ...provenance}, sizes, sizes.nodes)
+    createLineSpecWithTotals(
+      {...row, component: isControlPlane ? "Control plane" : "Workers", ...provenance},
+      sizes,
+      sizes.nodes
+    )
   );
 }

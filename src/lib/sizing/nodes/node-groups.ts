@@ -1,11 +1,11 @@
 // Assembles the node groups of one management cluster into BOM lines, combining calculated sizes with those from the
 // guide, the platform vendor and benchmarks.
 
-import type {MakerSize, PlatformUse} from "../../catalog/platform-schemas.js";
-import {priceFile} from "../../catalog/price-books.js";
-import type {PlatformId, Role} from "../../catalog/vocabulary.js";
-import {largest, sum, sumValues} from "../../engine/common-formulas.js";
-import {bounds, type Range} from "../../engine/estimates.js";
+import type {VendorNodeSizeRow, MeasuredPlatformUsageRow} from "../../catalog/platform-schemas.js";
+import {getPriceTablePath} from "../../catalog/price-books.js";
+import type {PlatformId, BillRole} from "../../catalog/vocabulary.js";
+import {maxFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
+import {rangeBounds, type Range} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {
   branchOn,
@@ -13,42 +13,47 @@ import {
   fromTable,
   holdsForAllSamples,
   type Operand,
-  rangeOf,
+  toValueRange,
   representativeNumber,
   type Value
 } from "../../engine/value.js";
-import {type BillLineSpec, withTotals} from "../../model/bill.js";
+import {type BillLineSpec, createLineSpecWithTotals} from "../../model/bill.js";
 import {formatList} from "../../text/format.js";
-import type {PartLoad, SizingContext} from "../base/context.js";
-import {columnIds, columns, eachColumn, type SizeDimension} from "../base/guide.js";
+import type {ClusterAndMachineCounts, SizingContext} from "../base/context.js";
+import {sizeDimensions, sizeDimensionLabels, mapSizeDimensions, type SizeDimension} from "../base/guide.js";
 import {
-  type AmountKey,
-  amountBy,
-  amountUnits,
-  amountWords,
-  eachAmount,
+  type ResourceKey,
+  applyFormulaToResources,
+  resourceUnits,
+  resourceLabels,
+  buildResourceFigures,
   mapResources,
   type Resources
 } from "../base/resources.js";
 import type {DemandValues} from "../demand/demand.js";
-import {type Platform, platformRequests, resolvePlatform, roomForPlatform} from "../demand/platform.js";
-import type {TargetValues} from "../demand/targets.js";
 import {
-  controllerSizes,
-  controlPlaneSizes,
-  type Dedicated,
-  etcdMembersOf,
-  etcdSizes,
-  metricsDisk,
-  metricsSizes,
+  type ResolvedPlatform,
+  sumPlatformRequests,
+  resolvePlatform,
+  computePlatformReservation
+} from "../demand/platform.js";
+import type {PerformanceTargetValues} from "../demand/targets.js";
+import {
+  sizeControllerNodes,
+  sizeControlPlaneNodes,
+  type DedicatedTierSelection,
+  getEtcdMemberCount,
+  sizeDedicatedEtcdNodes,
+  sizeMetricsNodeDisk,
+  sizeSharedMetricsNodes,
   type NodeSizingInput,
-  platformWorkerSizes,
-  prometheusSizes,
-  type Sizes,
+  sizePlatformWorkers,
+  sizeDedicatedPrometheusNodes,
+  type NodeGroupSize,
   selectDedicatedTiers,
-  sharedRequests,
-  smallFleetSizes,
-  workerSizes
+  listSharedNodeRequests,
+  sizeAllInOneNodes,
+  sizeWorkersWithoutPlatform
 } from "./node-sizes.js";
 
 const isAtMost = (lower: number, upper: number) => lower <= upper;
@@ -63,13 +68,13 @@ type NodeGroupIdentity = Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
 export function sizeNodeGroupsByDemand(
   demand: DemandValues,
   context: SizingContext,
-  dedicated: Dedicated = selectDedicatedTiers(demand, context)
+  dedicated: DedicatedTierSelection = selectDedicatedTiers(demand, context)
 ): BillLineSpec[] {
-  const largest = largestNode(context);
-  const members = etcdMembersOf(context);
+  const largest = getMaxNodeSize(context);
+  const members = getEtcdMemberCount(context);
   const platform = resolvePlatform(context);
   const {label, source} = platform.row;
-  const buildLine = (row: NodeGroupIdentity, sizes: (group: NodeSizingInput) => Sizes) =>
+  const buildLine = (row: NodeGroupIdentity, sizes: (group: NodeSizingInput) => NodeGroupSize) =>
     buildCalculatedLine({...row, storageClass: "SSD"}, sizes({row, demand, context, largest, dedicated}));
 
   const runsOnControlPlane = isPlatformOnControlPlane(platform, context);
@@ -81,11 +86,11 @@ export function sizeNodeGroupsByDemand(
   const hasDedicatedNodes = dedicated.etcd || dedicated.observability || dedicated.controllers;
   const allInOne = {...controlPlane, component: `Control plane, etcd and ${label}`};
   const allInOneSize =
-    !hasDedicatedNodes && smallFleetSizes({row: allInOne, demand, context, largest, dedicated}, platform);
+    !hasDedicatedNodes && sizeAllInOneNodes({row: allInOne, demand, context, largest, dedicated}, platform);
   if (allInOneSize)
     return [{...buildLine(allInOne, () => allInOneSize), unsharedVcpu: context.rule("node-vcpu-floor")}];
 
-  const sizeControlPlane = (group: NodeSizingInput) => controlPlaneSizes(group, hostsEtcd ? members : undefined);
+  const sizeControlPlane = (group: NodeSizingInput) => sizeControlPlaneNodes(group, hostsEtcd ? members : undefined);
   const rows = [
     runsOnControlPlane
       ? {
@@ -96,19 +101,27 @@ export function sizeNodeGroupsByDemand(
   ];
 
   if (dedicated.etcd)
-    rows.push(buildLine({role: "etcd", component: "etcd", hostsEtcd: true}, (group) => etcdSizes(group, members)));
+    rows.push(
+      buildLine({role: "etcd", component: "etcd", hostsEtcd: true}, (group) => sizeDedicatedEtcdNodes(group, members))
+    );
   if (dedicated.observability)
-    rows.push(buildLine({role: "observability", component: "Prometheus", hostsEtcd: false}, prometheusSizes));
+    rows.push(
+      buildLine({role: "observability", component: "Prometheus", hostsEtcd: false}, sizeDedicatedPrometheusNodes)
+    );
   if (dedicated.controllers)
-    rows.push(buildLine({role: "controllers", component: "Controllers", hostsEtcd: false}, controllerSizes));
+    rows.push(buildLine({role: "controllers", component: "Controllers", hostsEtcd: false}, sizeControllerNodes));
   if (runsOnControlPlane) return rows;
 
   const workers = {role: "platform", component: "Platform workers", hostsEtcd: false} as const;
-  if (isSizedByMaker(platform, "platform", context)) {
+  if (hasVendorSizing(platform, "platform", context)) {
     const row = {...workers, component: `${label} workers`};
-    rows.push({...buildLine(row, (group) => sizeVendorWorkers(workerSizes(group), group, platform)), source});
-  } else if (platform.components.length) rows.push(buildLine(workers, (group) => platformWorkerSizes(group, platform)));
-  else if (!(dedicated.observability && dedicated.controllers)) rows.push(buildLine(workers, workerSizes));
+    rows.push({
+      ...buildLine(row, (group) => sizeVendorWorkers(sizeWorkersWithoutPlatform(group), group, platform)),
+      source
+    });
+  } else if (platform.components.length) rows.push(buildLine(workers, (group) => sizePlatformWorkers(group, platform)));
+  else if (!(dedicated.observability && dedicated.controllers))
+    rows.push(buildLine(workers, sizeWorkersWithoutPlatform));
   return rows;
 }
 
@@ -128,8 +141,8 @@ export function raiseGuideRowsToDemand(
 
   const platform = resolvePlatform(context);
   const runsOnControlPlane = isPlatformOnControlPlane(platform, context);
-  const hasVendorWorkers = isSizedByMaker(platform, "platform", context);
-  const platformReservation = hasVendorWorkers ? undefined : roomForPlatform(demand, context);
+  const hasVendorWorkers = hasVendorSizing(platform, "platform", context);
+  const platformReservation = hasVendorWorkers ? undefined : computePlatformReservation(demand, context);
   const runsControllers = ({role}: BillLineSpec) =>
     role === "controllers" || (!dedicated && role !== "control-plane" && role !== "etcd");
 
@@ -139,80 +152,97 @@ export function raiseGuideRowsToDemand(
     if (runsOnControlPlane && row.role === "control-plane") return applyVendorSizing(calculated, group, platform, null);
     return hasVendorWorkers && runsControllers(row) ? sizeVendorWorkers(calculated, group, platform) : calculated;
   };
-  return rows.map((row) => largerRow(row, buildCalculatedLine(row, sizeByDemand(row))));
+  return rows.map((row) => takeLargerBillLine(row, buildCalculatedLine(row, sizeByDemand(row))));
 }
 
-function sizeGroupByRole(group: NodeSizingInput, guideNodes: Operand, observabilityRunsControllers: boolean): Sizes {
+function sizeGroupByRole(
+  group: NodeSizingInput,
+  guideNodes: Operand,
+  observabilityRunsControllers: boolean
+): NodeGroupSize {
   const {role} = group.row;
-  if (role === "etcd") return etcdSizes(group, guideNodes);
-  if (role === "control-plane") return controlPlaneSizes(group);
-  if (role === "controllers") return controllerSizes(group);
-  return metricsSizes(group, role === "platform" || observabilityRunsControllers);
+  if (role === "etcd") return sizeDedicatedEtcdNodes(group, guideNodes);
+  if (role === "control-plane") return sizeControlPlaneNodes(group);
+  if (role === "controllers") return sizeControllerNodes(group);
+  return sizeSharedMetricsNodes(group, role === "platform" || observabilityRunsControllers);
 }
 
 function buildCalculatedLine(
   row: NodeSizingInput["row"] & Pick<BillLineSpec, "storageClass">,
-  sizes: Sizes
+  sizes: NodeGroupSize
 ): BillLineSpec {
-  const ranges = eachColumn((column): Range<Value> => {
-    const {low, plan, high} = rangeOf(sizes[column]);
+  const ranges = mapSizeDimensions((column): Range<Value> => {
+    const {low, plan, high} = toValueRange(sizes[column]);
     // A higher estimate can yield more but smaller nodes. Keep each bound at least as large as the previous one.
     const atLeast = (before: Value, value: Value) =>
       holdsForAllSamples(isAtMost, before, value)
         ? value
-        : figure(`${row.component}: ${columns[column].name}`, columns[column].unit, largest, before, value);
+        : figure(
+            `${row.component}: ${sizeDimensionLabels[column].name}`,
+            sizeDimensionLabels[column].unit,
+            maxFormula,
+            before,
+            value
+          );
     // Storage is divided among the nodes, so the low estimate can have fewer, larger disks. Do not plan for those.
     const isDivided = column === "storageGB" && !holdsForAllSamples(isAtMost, low, plan);
     const likely = isDivided ? plan : atLeast(low, plan);
     return {low: isDivided ? plan : low, plan: likely, high: atLeast(likely, high)};
   });
-  return withTotals({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
+  return createLineSpecWithTotals({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
 }
 
 /** Returns a BOM line with the larger of two lines' values in every dimension, keeping low ≤ plan ≤ high. */
-export function largerRow(guide: BillLineSpec, demand: BillLineSpec): BillLineSpec {
+export function takeLargerBillLine(guide: BillLineSpec, demand: BillLineSpec): BillLineSpec {
   const isEnough = (column: SizeDimension, bound: keyof Range) =>
     holdsForAllSamples(isAtMost, demand[column][bound], guide[column][bound]);
-  if (columnIds.every((column) => bounds.every((bound) => isEnough(column, bound)))) return guide;
-  const byDemand = columnIds.some(
+  if (sizeDimensions.every((column) => rangeBounds.every((bound) => isEnough(column, bound)))) return guide;
+  const byDemand = sizeDimensions.some(
     (column) => representativeNumber(demand[column].plan) > representativeNumber(guide[column].plan)
   );
 
-  const ranges = eachColumn((column): Range<Value> => {
-    const label = `${guide.component}: ${columns[column].name}`;
+  const ranges = mapSizeDimensions((column): Range<Value> => {
+    const label = `${guide.component}: ${sizeDimensionLabels[column].name}`;
     const takeMax = (bound: keyof Range, ...before: Value[]) =>
-      figure(label, columns[column].unit, largest, guide[column][bound], demand[column][bound], ...before);
+      figure(
+        label,
+        sizeDimensionLabels[column].unit,
+        maxFormula,
+        guide[column][bound],
+        demand[column][bound],
+        ...before
+      );
     const low = takeMax("low");
     const plan = takeMax("plan", low);
     return {low, plan, high: takeMax("high", plan)};
   });
 
   const {basis, source} = byDemand ? demand : guide;
-  return {...withTotals(guide, ranges, ranges.nodes), basis, source};
+  return {...createLineSpecWithTotals(guide, ranges, ranges.nodes), basis, source};
 }
 
 /** Returns the management cluster node count that demand estimates assume for lease renewals and node metrics. */
 export function managementNodeCount(context: SizingContext): Value {
   const {rule} = context;
-  return sumValues("Management nodes", "nodes", [etcdMembersOf(context), rule("controller-nodes")]);
+  return sumValues("Management nodes", "nodes", [getEtcdMemberCount(context), rule("controller-nodes")]);
 }
 
 /** Returns the largest available node: the price book's largest instance, or the largest on-premises VM. */
-export function largestNode({scenario, catalog, rule}: SizingContext): Resources {
+export function getMaxNodeSize({scenario, catalog, rule}: SizingContext): Resources {
   const {priceBook} = scenario;
   if (priceBook === "onprem") return {vcpu: rule("largest-vcpu-onprem"), memoryGiB: rule("largest-memory-onprem")};
   const largest = catalog.largestInstances[priceBook];
-  return mapResources((column) => fromTable(priceFile(priceBook, "shapes"), largest, column));
+  return mapResources((column) => fromTable(getPriceTablePath(priceBook, "shapes"), largest, column));
 }
 
 /**
  * Returns the targets with the IOPS target raised to etcd's estimated write load, if that exceeds the published value.
  */
-export function targetsByDemand(
-  targets: readonly TargetValues[],
+export function raiseIopsTargetToDemand(
+  targets: readonly PerformanceTargetValues[],
   demand: DemandValues,
   {rule}: SizingContext
-): TargetValues[] {
+): PerformanceTargetValues[] {
   return targets.map((target) => {
     if (target.metric !== "iops" || typeof target.value === "string") return target;
     const value = figure("etcd disk IOPS", "IOPS")`
@@ -229,14 +259,18 @@ const VENDOR_SIZES_FILE = "platform/sizes.csv";
 const PLATFORM_USAGE_FILE = "platform/use.csv";
 
 /** Returns whether the platform vendor publishes node sizes for a role. */
-export function isSizedByMaker({row}: Platform, role: Role, {catalog}: SizingContext): boolean {
+export function hasVendorSizing({row}: ResolvedPlatform, role: BillRole, {catalog}: SizingContext): boolean {
   return row.sizedBy === "sizes" && catalog.makerSizes.some((size) => size.platform === row.id && size.role === role);
 }
 
 /**
  * Returns the vendor's published node size for a fleet size, extrapolated linearly beyond the largest published size.
  */
-export function vendorSizes(id: PlatformId, {clusters, machines}: PartLoad, context: SizingContext): Sizes<Value> {
+export function lookUpVendorNodeSize(
+  id: PlatformId,
+  {clusters, machines}: ClusterAndMachineCounts,
+  context: SizingContext
+): NodeGroupSize<Value> {
   const {catalog} = context;
   const row = branchOn((count, nodes) => findVendorSizeRow(id, count, nodes, catalog.makerSizes), clusters, machines);
   const cell = (column: "nodes" | "vcpu" | "memoryGiB" | "storageGB" | "clustersTo" | "machinesTo") =>
@@ -246,20 +280,24 @@ export function vendorSizes(id: PlatformId, {clusters, machines}: PartLoad, cont
   const isWithin =
     holdsForAllSamples(isAtMost, clusters, clustersTo) && holdsForAllSamples(isAtMost, machines, machinesTo);
 
-  const size = (column: AmountKey) =>
+  const size = (column: ResourceKey) =>
     isWithin
       ? cell(column)
-      : figure(`${row.label}: extrapolated ${amountWords[column]}`, amountUnits[column])`
+      : figure(`${row.label}: extrapolated ${resourceLabels[column]}`, resourceUnits[column])`
         ceil({vendor size}${cell(column)} × max(1, {clusters}${clusters} / {rated clusters}${clustersTo},
         {machines}${machines} / {rated machines}${machinesTo}))`;
   return {nodes: cell("nodes"), vcpu: size("vcpu"), memoryGiB: size("memoryGiB"), storageGB: cell("storageGB")};
 }
 
 /** Estimates a platform's total CPU and memory usage as a fixed percentage of the nodes that its vendor recommends. */
-export function makersUse(id: PlatformId, load: PartLoad, context: SizingContext): Resources {
-  const size = vendorSizes(id, load, context);
+export function estimateVendorPlatformUsage(
+  id: PlatformId,
+  load: ClusterAndMachineCounts,
+  context: SizingContext
+): Resources {
+  const size = lookUpVendorNodeSize(id, load, context);
   const used = formula("{utilization}% × {nodes} × {node size}");
-  return amountBy<Value>(
+  return applyFormulaToResources<Value>(
     "Platform usage at the vendor's sizing",
     used,
     context.rule("maker-size-used"),
@@ -268,7 +306,12 @@ export function makersUse(id: PlatformId, load: PartLoad, context: SizingContext
   );
 }
 
-function findVendorSizeRow(id: PlatformId, clusters: number, machines: number, sizes: readonly MakerSize[]): MakerSize {
+function findVendorSizeRow(
+  id: PlatformId,
+  clusters: number,
+  machines: number,
+  sizes: readonly VendorNodeSizeRow[]
+): VendorNodeSizeRow {
   const platformSizes = sizes.filter(({platform}) => platform === id);
   const found =
     platformSizes.find((row) => clusters <= row.clustersTo && machines <= row.machinesTo) ?? platformSizes.at(-1);
@@ -277,9 +320,9 @@ function findVendorSizeRow(id: PlatformId, clusters: number, machines: number, s
 }
 
 /** Interpolates a platform's total CPU and memory usage between benchmarks, extrapolating beyond the last two. */
-export function measuredUse(
+export function interpolateMeasuredPlatformUsage(
   id: PlatformId,
-  {clusters}: Pick<PartLoad, "clusters">,
+  {clusters}: Pick<ClusterAndMachineCounts, "clusters">,
   {catalog}: SizingContext
 ): Resources {
   const points = catalog.platformUse.filter(({platform}) => platform === id);
@@ -288,8 +331,9 @@ export function measuredUse(
   const [from, to] = points.slice(end < 0 ? -2 : end - 1);
   if (!from || !to) throw new Error(`${PLATFORM_USAGE_FILE}: at least two rows are required`);
 
-  return eachAmount("Platform usage", (tag, key) => {
-    const use = (row: PlatformUse) => fromTable(PLATFORM_USAGE_FILE, row, key === "vcpu" ? "cores" : "memoryGiB");
+  return buildResourceFigures("Platform usage", (tag, key) => {
+    const use = (row: MeasuredPlatformUsageRow) =>
+      fromTable(PLATFORM_USAGE_FILE, row, key === "vcpu" ? "cores" : "memoryGiB");
     return tag`{lower benchmark usage}${use(from)}
       + ({clusters}${clusters} − {lower benchmark clusters}${fromTable(PLATFORM_USAGE_FILE, from, "clusters")})
       / ({upper benchmark clusters}${fromTable(PLATFORM_USAGE_FILE, to, "clusters")} − {lower benchmark clusters})
@@ -298,8 +342,8 @@ export function measuredUse(
 }
 
 /** Returns whether the platform runs on the control plane nodes, so that the cluster has no workers. */
-function isPlatformOnControlPlane(platform: Platform, context: SizingContext): boolean {
-  return platform.row.sizedBy === "use" || isSizedByMaker(platform, "control-plane", context);
+function isPlatformOnControlPlane(platform: ResolvedPlatform, context: SizingContext): boolean {
+  return platform.row.sizedBy === "use" || hasVendorSizing(platform, "control-plane", context);
 }
 
 /**
@@ -307,22 +351,22 @@ function isPlatformOnControlPlane(platform: Platform, context: SizingContext): b
  * `others` holds the requests that the vendor's or the measured figures do not include.
  */
 function applyVendorSizing(
-  calculated: Sizes,
+  calculated: NodeGroupSize,
   group: NodeSizingInput,
-  {row}: Platform,
+  {row}: ResolvedPlatform,
   otherRequests: Resources<Operand> | null
-): Sizes {
+): NodeGroupSize {
   const {demand, context, largest: maxSize} = group;
   const {component} = group.row;
   const headroomPercent = context.input("headroomPercent");
-  const size = (key: AmountKey, suffix: string) =>
-    figure(`${component}: ${amountWords[key]}${suffix}`, amountUnits[key]);
-  const enlarge = (key: AmountKey, required: Operand) => size(key, ", capped at the largest node size")`
+  const size = (key: ResourceKey, suffix: string) =>
+    figure(`${component}: ${resourceLabels[key]}${suffix}`, resourceUnits[key]);
+  const enlarge = (key: ResourceKey, required: Operand) => size(key, ", capped at the largest node size")`
     min(${size(key, " including the platform")`max(${calculated[key]}, ${required})`}, ${maxSize[key]})`;
 
   if (row.sizedBy === "use") {
-    const use = measuredUse(row.id, demand, context);
-    const sizeForUsage = (key: AmountKey) => {
+    const use = interpolateMeasuredPlatformUsage(row.id, demand, context);
+    const sizeForUsage = (key: ResourceKey) => {
       const requests = otherRequests ? size(key, " used by all pods")`${use[key]} + ${otherRequests[key]}` : use[key];
       return size(key, " required per node")`
         ceil({total usage}${requests} / (({nodes}${calculated.nodes} − 1) × (1 − {headroom}${headroomPercent}%)))`;
@@ -330,10 +374,10 @@ function applyVendorSizing(
     return {...calculated, ...mapResources((key) => enlarge(key, sizeForUsage(key)))};
   }
 
-  const vendor = vendorSizes(row.id, demand, context);
-  const used = otherRequests && makersUse(row.id, demand, context);
+  const vendor = lookUpVendorNodeSize(row.id, demand, context);
+  const used = otherRequests && estimateVendorPlatformUsage(row.id, demand, context);
   // Enlarge the nodes if the other requests do not fit in the capacity that the platform leaves free.
-  const withOthers = (key: AmountKey) =>
+  const withOthers = (key: ResourceKey) =>
     used
       ? size(key, " based on vendor sizing")`
         max({vendor size}${vendor[key]}, ceil(({platform usage}${used[key]} + {other pod requests}${otherRequests[key]})
@@ -347,26 +391,34 @@ function applyVendorSizing(
   };
 }
 
-function sizeControlPlaneWithPlatform(calculated: Sizes, group: NodeSizingInput, platform: Platform): Sizes {
+function sizeControlPlaneWithPlatform(
+  calculated: NodeGroupSize,
+  group: NodeSizingInput,
+  platform: ResolvedPlatform
+): NodeGroupSize {
   const {demand, context} = group;
   const {component} = group.row;
-  const requests = [platformRequests(platform, demand, context), ...sharedRequests(group, platform)];
+  const requests = [sumPlatformRequests(platform, demand, context), ...listSharedNodeRequests(group, platform)];
   const sizes = applyVendorSizing(
     calculated,
     group,
     platform,
-    amountBy<Operand>("Non-platform pod requests", sum, ...requests)
+    applyFormulaToResources<Operand>("Non-platform pod requests", sumFormula, ...requests)
   );
   const disk = figure(`${component}: disk including metrics`, "GB");
-  return {...sizes, storageGB: disk`max(${sizes.storageGB}, ${metricsDisk(group)})`};
+  return {...sizes, storageGB: disk`max(${sizes.storageGB}, ${sizeMetricsNodeDisk(group)})`};
 }
 
-function sizeVendorWorkers(calculated: Sizes, group: NodeSizingInput, platform: Platform): Sizes {
+function sizeVendorWorkers(
+  calculated: NodeGroupSize,
+  group: NodeSizingInput,
+  platform: ResolvedPlatform
+): NodeGroupSize {
   const hasComponents = platform.components.length > 0;
   return applyVendorSizing(
     calculated,
     group,
     platform,
-    hasComponents ? platformRequests(platform, group.demand, group.context) : null
+    hasComponents ? sumPlatformRequests(platform, group.demand, group.context) : null
   );
 }

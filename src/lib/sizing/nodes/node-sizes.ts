@@ -1,41 +1,47 @@
 // Sizes each kind of node group in a management cluster from its demand, and decides which tiers get dedicated nodes.
 
 import type {Catalog} from "../../catalog/tables.js";
-import {type Role, roleName} from "../../catalog/vocabulary.js";
-import {largest, product, sum} from "../../engine/common-formulas.js";
-import {type Estimate, eachLevel} from "../../engine/estimates.js";
+import {type BillRole, getRoleDisplayName} from "../../catalog/vocabulary.js";
+import {maxFormula, productFormula, sumFormula} from "../../engine/common-formulas.js";
+import {type Estimate, buildEstimate} from "../../engine/estimates.js";
 import {type Formula, formula, variadicFormula} from "../../engine/formula.js";
-import {nextOdd} from "../../engine/formula-compiler.js";
+import {roundUpToOdd} from "../../engine/formula-compiler.js";
 import {
   branchOn,
-  estimateOf,
+  toEstimate,
   type FormulaTag,
   figure,
   fromScenario,
   fromTable,
   holdsForAllSamples,
   type Operand,
-  type Result,
+  type FormulaResult,
   type Value
 } from "../../engine/value.js";
 import type {BillLineSpec} from "../../model/bill.js";
 import type {FieldKey} from "../../scenario/fields.js";
-import {type SizingContext, withMachineObjects} from "../base/context.js";
-import {columns, type SizeDimension} from "../base/guide.js";
-import {type AmountKey, amountBy, eachAmount, mapResources, type Resources} from "../base/resources.js";
-import {managersMemory} from "../demand/controllers.js";
+import {type SizingContext, restrictToMachineObjects} from "../base/context.js";
+import {sizeDimensionLabels, type SizeDimension} from "../base/guide.js";
+import {
+  type ResourceKey,
+  applyFormulaToResources,
+  buildResourceFigures,
+  mapResources,
+  type Resources
+} from "../base/resources.js";
+import {estimateManagerMemoryGiB} from "../demand/controllers.js";
 import type {DemandValues} from "../demand/demand.js";
 import {
   defaultWorkerSize,
-  ownRequest,
-  PLATFORMS,
-  type Platform,
-  platformRequests,
+  getComponentBaseRequests,
+  PLATFORMS_FILE,
+  type ResolvedPlatform,
+  sumPlatformRequests,
   resolvePlatform
 } from "../demand/platform.js";
 
 /** The node count of a node group, with the vCPU, memory (GiB) and disk (GB) of each node. */
-export type Sizes<T = Operand> = Readonly<Record<SizeDimension, T>>;
+export type NodeGroupSize<T = Operand> = Readonly<Record<SizeDimension, T>>;
 
 /** The inputs for sizing one node group of a management cluster. */
 export interface NodeSizingInput {
@@ -46,34 +52,34 @@ export interface NodeSizingInput {
   readonly platformRoom?: Resources | undefined;
   readonly largest: Resources;
   /** The tiers that run on dedicated nodes, and therefore add no load to shared nodes. */
-  readonly dedicated?: Dedicated;
+  readonly dedicated?: DedicatedTierSelection;
   readonly demand: DemandValues;
   readonly context: SizingContext;
 }
 
 /** Maps each tier that can have dedicated nodes to the scenario field that controls the choice. */
-export const dedicatedFields = {
+export const dedicatedTierFields = {
   etcd: "etcdNodes",
   observability: "observabilityNodes",
   controllers: "controllerNodes"
-} as const satisfies Partial<Record<Role, FieldKey>>;
+} as const satisfies Partial<Record<BillRole, FieldKey>>;
 
 /** A tier that can run on either shared or dedicated nodes. */
-export type DedicatedTier = keyof typeof dedicatedFields;
+export type DedicatedTier = keyof typeof dedicatedTierFields;
 
 /** Records whether each of etcd, observability and the controllers runs on dedicated nodes. */
-export type Dedicated = Readonly<Record<DedicatedTier, boolean>>;
+export type DedicatedTierSelection = Readonly<Record<DedicatedTier, boolean>>;
 
 /** Returns the number of etcd members: the scenario's value, or by default three, which tolerates one failure. */
-export function etcdMembersOf({scenario, rule, input}: SizingContext): Value {
+export function getEtcdMemberCount({scenario, rule, input}: SizingContext): Value {
   return scenario.etcdMembers === "auto" ? rule("control-plane-nodes") : input("etcdMembers");
 }
 
 /** Returns the CPU and memory of a standard worker that pods may use, after per-node overhead and headroom. */
-function allocatableOnWorker({eachNode}: Platform, context: SizingContext): Resources {
+function allocatableOnWorker({eachNode}: ResolvedPlatform, context: SizingContext): Resources {
   const standardSize = defaultWorkerSize(context);
   const headroomPercent = context.input("headroomPercent");
-  return amountBy<Value>(
+  return applyFormulaToResources<Value>(
     "Usable capacity of a standard worker",
     allocatableFormula,
     standardSize,
@@ -99,17 +105,17 @@ function estimateTierLoad(tier: DedicatedTier, demand: DemandValues, context: Si
         nodes: context.rule("controller-nodes")
       };
     case "etcd": {
-      const members = etcdMembersOf(context);
+      const members = getEtcdMemberCount(context);
       return {
-        vcpu: figure("Total etcd CPU", "cores", product, members, context.rule("etcd-request")),
-        memoryGiB: figure("Total etcd memory", "GiB", product, members, demand.etcdMemoryGiB.likely)
+        vcpu: figure("Total etcd CPU", "cores", productFormula, members, context.rule("etcd-request")),
+        memoryGiB: figure("Total etcd memory", "GiB", productFormula, members, demand.etcdMemoryGiB.likely)
       };
     }
     case "observability": {
-      const requests = monitoringRequests(resolvePlatform(context), demand, context);
+      const requests = estimateMonitoringRequests(resolvePlatform(context), demand, context);
       return {
-        vcpu: estimateOf(requests.vcpu).likely,
-        memoryGiB: estimateOf(requests.memoryGiB).likely,
+        vcpu: toEstimate(requests.vcpu).likely,
+        memoryGiB: toEstimate(requests.memoryGiB).likely,
         nodes: context.rule("prometheus-replicas")
       };
     }
@@ -137,7 +143,12 @@ export function workerFillRatio(tier: DedicatedTier, demand: DemandValues, conte
 
   const terms = [load.vcpu, capacity.vcpu, load.memoryGiB, capacity.memoryGiB];
   if (load.nodes !== undefined) terms.push(load.nodes);
-  return figure(`${roleName(tier)}: load per node relative to a standard worker`, "ratio", fillRatioFormula, ...terms);
+  return figure(
+    `${getRoleDisplayName(tier)}: load per node relative to a standard worker`,
+    "ratio",
+    fillRatioFormula,
+    ...terms
+  );
 }
 
 const fillRatioFormula = formula("max({cores} / {usable cores}, {memory} / {usable memory})[ / {nodes}]");
@@ -145,12 +156,12 @@ const fillRatioFormula = formula("max({cores} / {usable cores}, {memory} / {usab
 /**
  * Decides which tiers get dedicated nodes. Unless the scenario chooses, a tier gets them once it nearly fills a worker.
  */
-export function selectDedicatedTiers(demand: DemandValues, context: SizingContext): Dedicated {
+export function selectDedicatedTiers(demand: DemandValues, context: SizingContext): DedicatedTierSelection {
   // The measured usage of a platform already includes its monitoring.
   const isMeasured = resolvePlatform(context).row.sizedBy === "use";
   const reachesThreshold = (share: number, percent: number) => share >= percent / 100;
   const isDedicated = (tier: DedicatedTier) => {
-    const chosen = context.scenario[dedicatedFields[tier]];
+    const chosen = context.scenario[dedicatedTierFields[tier]];
     if (chosen !== "auto") return chosen === "own";
     if (isMeasured && tier === "observability") return false;
     return branchOn(reachesThreshold, workerFillRatio(tier, demand, context), context.rule("own-nodes-from"));
@@ -163,19 +174,19 @@ export function selectDedicatedTiers(demand: DemandValues, context: SizingContex
 }
 
 /** Counts the nodes for a replicated load. The replicas are spread over all nodes, so the count grows one at a time. */
-export const machinesFor = formula("max({replicas}, ceil({replicas} × {load} / {node capacity}))");
+export const replicatedNodeCountFormula = formula("max({replicas}, ceil({replicas} × {load} / {node capacity}))");
 
 /**
  * Counts the nodes for a replicated load without rounding up. Sizing by this count keeps nodes from shrinking as it
  * grows.
  */
-export const machinesFilled = formula("max({replicas}, {replicas} × {load} / {node capacity})");
+export const fractionalNodeCountFormula = formula("max({replicas}, {replicas} × {load} / {node capacity})");
 
 type MetricsDemand = Pick<DemandValues, "series" | "prometheusMemoryGB" | "prometheusCores" | "stateMetricsMemoryGB">;
 
 function allocatableOnMetricsNode(context: SizingContext): Resources {
   const maxSize = {vcpu: context.rule("metrics-node-vcpu"), memoryGiB: context.rule("node-memory-cap")};
-  return amountBy<Value>(
+  return applyFormulaToResources<Value>(
     "Capacity of the largest Prometheus node",
     formula("{node size} − {per-node overhead}"),
     maxSize,
@@ -184,12 +195,16 @@ function allocatableOnMetricsNode(context: SizingContext): Resources {
 }
 
 /** Counts dedicated Prometheus nodes. Two nodes grow until they reach the maximum size, and then nodes are added. */
-function countPrometheusNodes(demand: MetricsDemand, context: SizingContext, count = machinesFor): Estimate<Value> {
+function countPrometheusNodes(
+  demand: MetricsDemand,
+  context: SizingContext,
+  count = replicatedNodeCountFormula
+): Estimate<Value> {
   const needed = computePrometheusReplicaCapacity({demand, context});
   const capacity = allocatableOnMetricsNode(context);
   const replicas = context.rule("prometheus-replicas");
   const nodes = mapResources((key) => figure("Prometheus nodes", "nodes", count, replicas, needed[key], capacity[key]));
-  return estimateOf(figure("Prometheus nodes", "nodes", largest, nodes.vcpu, nodes.memoryGiB));
+  return toEstimate(figure("Prometheus nodes", "nodes", maxFormula, nodes.vcpu, nodes.memoryGiB));
 }
 
 /**
@@ -197,7 +212,7 @@ function countPrometheusNodes(demand: MetricsDemand, context: SizingContext, cou
  * there is no sharding while two nodes can each hold all series. Beyond that, there are as many shards as nodes and
  * each node runs two shard replicas, so an odd number of nodes is fully used.
  */
-export function prometheusShardCount(
+export function countPrometheusShards(
   demand: MetricsDemand,
   isOnDedicatedNodes: boolean,
   context: SizingContext
@@ -229,24 +244,24 @@ function dimensionFigure<T extends readonly Operand[]>(
   column: SizeDimension,
   rule: Formula,
   ...terms: T
-): Result<T>;
+): FormulaResult<T>;
 function dimensionFigure({row}: NodeSizingInput, column: SizeDimension, rule?: Formula, ...terms: Operand[]): unknown {
-  const {name, unit} = columns[column];
+  const {name, unit} = sizeDimensionLabels[column];
   const label = `${row.component}: ${name} (calculated)`;
   return rule ? figure(label, unit, rule, ...terms) : figure(label, unit);
 }
 
-function clampNodeSize(group: NodeSizingInput, column: AmountKey, size: Operand): Operand {
+function clampNodeSize(group: NodeSizingInput, column: ResourceKey, size: Operand): Operand {
   const kind = column === "vcpu" ? "vcpu" : "memory";
   const {rule} = group.context;
   return dimensionFigure(group, column)`
     min(max({minimum}${rule(`node-${kind}-floor`)}, {required size}${size}), {maximum}${group.largest[column]})`;
 }
 
-export const roundedUp = formula("ceil({size})");
+export const roundUpSizeFormula = formula("ceil({size})");
 
 /** Sizes dedicated etcd nodes for a given number of members. The vCPU comes from etcd's hardware recommendations. */
-export function etcdSizes(group: NodeSizingInput, members: Operand): Sizes {
+export function sizeDedicatedEtcdNodes(group: NodeSizingInput, members: Operand): NodeGroupSize {
   const {demand, context} = group;
   const memory = figure("Memory required per etcd member", "GiB")`
     max({minimum}${context.rule("etcd-memory-floor")},
@@ -254,7 +269,7 @@ export function etcdSizes(group: NodeSizingInput, members: Operand): Sizes {
   return {
     nodes: members,
     vcpu: selectEtcdVcpu(group),
-    memoryGiB: dimensionFigure(group, "memoryGiB", roundedUp, memory),
+    memoryGiB: dimensionFigure(group, "memoryGiB", roundUpSizeFormula, memory),
     storageGB: sizeEtcdDisk(group)
   };
 }
@@ -283,23 +298,23 @@ const perNodeLoadFormula = formula("ceil({total} / ({nodes} − 1)[ + {per-node 
 const perNodeLoadWithEtcdFormula = formula("round({total} / ({nodes} − 1) + {etcd vCPU}), sized for N+1");
 
 /** Counts the nodes of the maximum size that can carry a load with one node down, subject to a minimum count. */
-export const nodesAtCap: Formula = {
+export const nodeCountAtMaxSizeFormula: Formula = {
   names: ["minimum nodes", "total", "largest node size", "per-node overhead"],
-  write: (nodes, shared, cap, fixed) =>
+  format: (nodes, shared, cap, fixed) =>
     `max(${nodes}, ceil(${shared} / ${fixed === undefined ? cap : `(${cap} − ${fixed})`}) + 1)`,
   apply: (nodes, shared, cap, fixed = 0) =>
     cap > fixed ? Math.max(nodes, Math.ceil(shared / (cap - fixed) - 1e-9) + 1) : nodes
 };
 
 /** Counts the maximum-size nodes for a load with one node down, rounded up to an odd number for etcd quorum. */
-export const oddNodesAtCap: Formula = {
-  names: nodesAtCap.names,
-  write: (...terms) => `next odd(${nodesAtCap.write(...terms)})`,
-  apply: (...terms) => nextOdd(nodesAtCap.apply(...(terms as [number, number, number, number])))
+export const oddNodeCountAtMaxSizeFormula: Formula = {
+  names: nodeCountAtMaxSizeFormula.names,
+  format: (...terms) => `next odd(${nodeCountAtMaxSizeFormula.format(...terms)})`,
+  apply: (...terms) => roundUpToOdd(nodeCountAtMaxSizeFormula.apply(...(terms as [number, number, number, number])))
 };
 
 /** Sizes control plane nodes to carry the API server load with one node down. `members` fixes the node count. */
-export function controlPlaneSizes(group: NodeSizingInput, members?: Value): Sizes {
+export function sizeControlPlaneNodes(group: NodeSizingInput, members?: Value): NodeGroupSize {
   const {row, demand, context} = group;
   const {rule, limit} = context;
   const etcd = row.hostsEtcd ? [selectEtcdVcpu(group)] : [];
@@ -309,14 +324,14 @@ export function controlPlaneSizes(group: NodeSizingInput, members?: Value): Size
 
   const nodes = members ?? group.shared ?? rule("control-plane-nodes");
   const storage = row.hostsEtcd ? [sizeEtcdDisk(group)] : [];
-  const countFormula = row.hostsEtcd ? oddNodesAtCap : nodesAtCap;
+  const countFormula = row.hostsEtcd ? oddNodeCountAtMaxSizeFormula : nodeCountAtMaxSizeFormula;
   const vcpuFormula = row.hostsEtcd ? perNodeLoadWithEtcdFormula : perNodeLoadFormula;
 
   return {
     nodes: members ?? dimensionFigure(group, "nodes", countFormula, nodes, cores, group.largest.vcpu, ...etcd),
     vcpu: clampNodeSize(group, "vcpu", dimensionFigure(group, "vcpu", vcpuFormula, cores, nodes, ...etcd)),
-    memoryGiB: clampNodeSize(group, "memoryGiB", dimensionFigure(group, "memoryGiB", roundedUp, gib)),
-    storageGB: dimensionFigure(group, "storageGB", largest, rule("node-storage-floor"), ...storage)
+    memoryGiB: clampNodeSize(group, "memoryGiB", dimensionFigure(group, "memoryGiB", roundUpSizeFormula, gib)),
+    storageGB: dimensionFigure(group, "storageGB", maxFormula, rule("node-storage-floor"), ...storage)
   };
 }
 
@@ -328,20 +343,20 @@ function computeControllerCapacity({demand, platformRoom, context: {limit}}: Nod
     memoryGiB: figure("Memory required for controllers", "GiB", withHeadroom, gib, limit("controller-memory"))
   };
   return platformRoom
-    ? amountBy<Operand>("Controller and platform requirements", sum, capacity, platformRoom)
+    ? applyFormulaToResources<Operand>("Controller and platform requirements", sumFormula, capacity, platformRoom)
     : capacity;
 }
 
 /** Sizes controller nodes for N+1: two nodes, or more if the load exceeds the maximum node size. */
-export function controllerSizes(group: NodeSizingInput): Sizes {
+export function sizeControllerNodes(group: NodeSizingInput): NodeGroupSize {
   const {rule} = group.context;
   const capacity = computeControllerCapacity(group);
   const nodes = group.shared ?? rule("controller-nodes");
   const nodesByResource = mapResources((key) =>
-    dimensionFigure(group, "nodes", nodesAtCap, nodes, capacity[key], group.largest[key])
+    dimensionFigure(group, "nodes", nodeCountAtMaxSizeFormula, nodes, capacity[key], group.largest[key])
   );
   return {
-    nodes: dimensionFigure(group, "nodes", largest, nodesByResource.vcpu, nodesByResource.memoryGiB),
+    nodes: dimensionFigure(group, "nodes", maxFormula, nodesByResource.vcpu, nodesByResource.memoryGiB),
     ...mapResources((key) =>
       clampNodeSize(group, key, dimensionFigure(group, key, perNodeLoadFormula, capacity[key], nodes))
     ),
@@ -372,16 +387,16 @@ function computePrometheusReplicaCapacity({
 }
 
 /** Returns the disk size (GB) of a shared node, including a Prometheus volume unless Prometheus has dedicated nodes. */
-export function metricsDisk(group: NodeSizingInput): Operand {
+export function sizeMetricsNodeDisk(group: NodeSizingInput): Operand {
   const {demand, context, dedicated} = group;
   if (dedicated?.observability) return context.rule("node-storage-floor");
-  return sizeDiskWithVolumes(group, prometheusVolume(demand.prometheusDiskGB, context));
+  return sizeDiskWithVolumes(group, sizePrometheusVolumeGB(demand.prometheusDiskGB, context));
 }
 
 function sizeDiskWithVolumes(group: NodeSizingInput, volumes: Operand): Operand {
   const {rule} = group.context;
-  const both = dimensionFigure(group, "storageGB", sum, volumes, rule("node-system-storage"));
-  return dimensionFigure(group, "storageGB", largest, rule("node-storage-floor"), both);
+  const both = dimensionFigure(group, "storageGB", sumFormula, volumes, rule("node-system-storage"));
+  return dimensionFigure(group, "storageGB", maxFormula, rule("node-storage-floor"), both);
 }
 
 /** Counts the nodes for the Prometheus replicas. A replica needs several if its load exceeds the maximum node size. */
@@ -391,39 +406,39 @@ function countReplicaNodes(group: NodeSizingInput, need: Resources<Operand>): Op
       {replicas}${group.context.rule("prometheus-replicas")}
       × max(1, ceil({replica size}${need[key]} / {largest node size}${group.largest[key]}))`
   );
-  return dimensionFigure(group, "nodes", largest, nodes.vcpu, nodes.memoryGiB);
+  return dimensionFigure(group, "nodes", maxFormula, nodes.vcpu, nodes.memoryGiB);
 }
 
 /** Sizes nodes that each run one Prometheus replica and, if `withControllers` is set, also share the controllers. */
-export function metricsSizes(group: NodeSizingInput, withControllers: boolean): Sizes {
+export function sizeSharedMetricsNodes(group: NodeSizingInput, withControllers: boolean): NodeGroupSize {
   const metrics = computePrometheusReplicaCapacity(group);
   const capacity = computeControllerCapacity(group);
   const nodes = group.shared ?? group.context.rule("controller-nodes");
-  const size = (key: AmountKey) =>
+  const size = (key: ResourceKey) =>
     withControllers
       ? dimensionFigure(group, key, perNodeLoadFormula, capacity[key], nodes, metrics[key])
-      : dimensionFigure(group, key, roundedUp, metrics[key]);
+      : dimensionFigure(group, key, roundUpSizeFormula, metrics[key]);
 
   // With one of two nodes down, the other runs a Prometheus replica and all controllers.
   const peakNodeLoad = withControllers
-    ? amountBy("Prometheus and controller requirements", sum, metrics, capacity)
+    ? applyFormulaToResources("Prometheus and controller requirements", sumFormula, metrics, capacity)
     : metrics;
   return {
     nodes: countReplicaNodes(group, peakNodeLoad),
     ...mapResources((key) => clampNodeSize(group, key, size(key))),
-    storageGB: metricsDisk(group)
+    storageGB: sizeMetricsNodeDisk(group)
   };
 }
 
-export function prometheusSizes(group: NodeSizingInput): Sizes {
+export function sizeDedicatedPrometheusNodes(group: NodeSizingInput): NodeGroupSize {
   const {demand, context} = group;
   const metrics = computePrometheusReplicaCapacity(group);
   const {eachNode} = resolvePlatform(context);
   const replicas = context.rule("prometheus-replicas");
   const nodes = countPrometheusNodes(demand, context);
-  const shards = prometheusShardCount(demand, true, context);
-  const fractionalNodes = countPrometheusNodes(demand, context, machinesFilled);
-  const size = (key: AmountKey) => dimensionFigure(group, key)`
+  const shards = countPrometheusShards(demand, true, context);
+  const fractionalNodes = countPrometheusNodes(demand, context, fractionalNodeCountFormula);
+  const size = (key: ResourceKey) => dimensionFigure(group, key)`
     ceil({replicas}${replicas} × {replica size}${metrics[key]} / {nodes before rounding}${fractionalNodes}
     + {per-node overhead}${eachNode[key]})`;
 
@@ -431,7 +446,7 @@ export function prometheusSizes(group: NodeSizingInput): Sizes {
   const dataPerShard = figure("Data per Prometheus shard on a full node", "GB")`
     {total data}${demand.prometheusDiskGB} / {shards}${shards} × {nodes}${nodes} / {nodes before rounding}${fractionalNodes}`;
   const volumes = figure("Prometheus volume capacity per node", "GB")`
-    {replicas}${replicas} × {shards}${shards} / {nodes}${nodes} × {volume size}${prometheusVolume(dataPerShard, context)}`;
+    {replicas}${replicas} × {shards}${shards} / {nodes}${nodes} × {volume size}${sizePrometheusVolumeGB(dataPerShard, context)}`;
 
   return {
     nodes,
@@ -441,13 +456,13 @@ export function prometheusSizes(group: NodeSizingInput): Sizes {
 }
 
 /** Sizes the workers of a cluster without platform components. They run the tiers that have no dedicated nodes. */
-export function workerSizes(group: NodeSizingInput): Sizes {
+export function sizeWorkersWithoutPlatform(group: NodeSizingInput): NodeGroupSize {
   const {dedicated, context} = group;
-  if (!dedicated?.observability) return metricsSizes(group, !dedicated?.controllers);
-  return dedicated.controllers ? smallestNodes(context) : controllerSizes(group);
+  if (!dedicated?.observability) return sizeSharedMetricsNodes(group, !dedicated?.controllers);
+  return dedicated.controllers ? getMinimumWorkerGroup(context) : sizeControllerNodes(group);
 }
 
-export function smallestNodes({rule}: SizingContext): Sizes<Value> {
+export function getMinimumWorkerGroup({rule}: SizingContext): NodeGroupSize<Value> {
   return {
     nodes: rule("controller-nodes"),
     vcpu: rule("node-vcpu-floor"),
@@ -460,15 +475,15 @@ export function smallestNodes({rule}: SizingContext): Sizes<Value> {
  * Returns the requests of the controllers and of monitoring, for those that run on shared nodes. Monitoring is omitted
  * if the platform's measured usage already includes it.
  */
-export function sharedRequests(
+export function listSharedNodeRequests(
   {demand, context, dedicated}: NodeSizingInput,
-  platform: Platform
+  platform: ResolvedPlatform
 ): Resources<Operand>[] {
   const controllers = {vcpu: demand.controllerCores, memoryGiB: demand.controllerMemoryGiB};
   const isMonitoringCounted = dedicated?.observability || platform.row.sizedBy === "use";
   return [
     ...(dedicated?.controllers ? [] : [controllers]),
-    ...(isMonitoringCounted ? [] : [monitoringRequests(platform, demand, context)])
+    ...(isMonitoringCounted ? [] : [estimateMonitoringRequests(platform, demand, context)])
   ];
 }
 
@@ -483,20 +498,20 @@ const diskWithVolumes = formula("{base disk} + ceil({platform volumes} / {worker
 const enlargedDiskFormula = formula("({base disk} + ceil({platform volumes} / {workers})) × {size multiplier}");
 
 /** Sizes platform workers: enough standard workers for all requests and per-node overhead, plus one spare. */
-export function platformWorkerSizes(group: NodeSizingInput, platform: Platform): Sizes {
+export function sizePlatformWorkers(group: NodeSizingInput, platform: ResolvedPlatform): NodeGroupSize {
   const {demand, context} = group;
   const {rule} = context;
   const standardSize = defaultWorkerSize(context);
   const capacity = allocatableOnWorker(platform, context);
-  const requests = [platformRequests(platform, demand, context), ...sharedRequests(group, platform)];
+  const requests = [sumPlatformRequests(platform, demand, context), ...listSharedNodeRequests(group, platform)];
   const totalRequests = mapResources((key) =>
-    dimensionFigure(group, key, sum, ...requests.map((amount) => amount[key]))
+    dimensionFigure(group, key, sumFormula, ...requests.map((amount) => amount[key]))
   );
 
   const multiplier = workerSizeMultiplier(group, standardSize.memoryGiB, capacity.memoryGiB);
   const isStandardSize = holdsForAllSamples((factor) => factor === 1, multiplier);
   const minimum =
-    platform.row.workers === null ? rule("controller-nodes") : fromTable(PLATFORMS, platform.row, "workers");
+    platform.row.workers === null ? rule("controller-nodes") : fromTable(PLATFORMS_FILE, platform.row, "workers");
   const multiplierOperand = isStandardSize ? [] : [multiplier];
   const count = isStandardSize ? standardWorkerCountFormula : enlargedWorkerCountFormula;
   const disk = isStandardSize ? diskWithVolumes : enlargedDiskFormula;
@@ -505,13 +520,13 @@ export function platformWorkerSizes(group: NodeSizingInput, platform: Platform):
   return {
     nodes: dimensionFigure(group, "nodes", count, minimum, ...multiplierOperand, ...loads),
     ...mapResources((key) =>
-      isStandardSize ? standardSize[key] : dimensionFigure(group, key, product, multiplier, standardSize[key])
+      isStandardSize ? standardSize[key] : dimensionFigure(group, key, productFormula, multiplier, standardSize[key])
     ),
     storageGB: dimensionFigure(
       group,
       "storageGB",
       disk,
-      metricsDisk(group),
+      sizeMetricsNodeDisk(group),
       platform.storageGB,
       minimum,
       ...multiplierOperand
@@ -526,7 +541,7 @@ export function platformWorkerSizes(group: NodeSizingInput, platform: Platform):
  *
  * @returns `undefined` if the fleet or platform requires a separate control plane and workers
  */
-export function smallFleetSizes(group: NodeSizingInput, platform: Platform): Sizes | undefined {
+export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlatform): NodeGroupSize | undefined {
   const {demand, context} = group;
   const {scenario, rule, input} = context;
   const {sizedBy, workers} = platform.row;
@@ -537,14 +552,14 @@ export function smallFleetSizes(group: NodeSizingInput, platform: Platform): Siz
   const to = rule("usual-fleet-clusters");
   if (!branchOn((clusters, end) => clusters < end, demand.clusters, to)) return undefined;
 
-  const requests = [platformRequests(platform, demand, context), ...sharedRequests(group, platform)];
-  const nodes = etcdMembersOf(context);
+  const requests = [sumPlatformRequests(platform, demand, context), ...listSharedNodeRequests(group, platform)];
+  const nodes = getEtcdMemberCount(context);
   const headroomPercent = input("headroomPercent");
   const controlPlaneUsage = {
     vcpu: dimensionFigure(
       group,
       "vcpu",
-      sum,
+      sumFormula,
       ...["api-server", "control-plane", "etcd"].map((id) => rule(`${id}-request`))
     ),
     memoryGiB: dimensionFigure(
@@ -553,18 +568,18 @@ export function smallFleetSizes(group: NodeSizingInput, platform: Platform): Siz
     )`{API server memory}${demand.apiServerMemoryGB} GB in GiB + {etcd memory}${demand.etcdMemoryGiB}`
   };
 
-  const floor = smallestNodes(context);
+  const floor = getMinimumWorkerGroup(context);
   const futureWorkers = figure("Workers required once the fleet grows", "nodes")`
     min({standard count}${rule("control-plane-nodes")},
-    {calculated count}${estimateOf(platformWorkerSizes(group, platform).nodes).likely})`;
-  const standardSize = eachAmount(
+    {calculated count}${toEstimate(sizePlatformWorkers(group, platform).nodes).likely})`;
+  const standardSize = buildResourceFigures(
     "Standard worker capacity per node",
     (tag, key) => tag`
       floor({workers}${futureWorkers} × {worker size}${defaultWorkerSize(context)[key]} / {nodes}${nodes})`
   );
 
   const sizes = mapResources((key) => {
-    const totalRequests = dimensionFigure(group, key, sum, ...requests.map((amount) => amount[key]));
+    const totalRequests = dimensionFigure(group, key, sumFormula, ...requests.map((amount) => amount[key]));
     const needed = dimensionFigure(group, key)`
       ceil(max({total requests}${totalRequests} / ({nodes}${nodes} × (1 − {headroom}${headroomPercent}%)), {total requests} / ({nodes} − 1))
       + {per-node overhead}${platform.eachNode[key]} + {control plane usage}${controlPlaneUsage[key]})`;
@@ -574,10 +589,10 @@ export function smallFleetSizes(group: NodeSizingInput, platform: Platform): Siz
       / ({standard fleet threshold}${to} − {small fleet threshold})))`;
   });
 
-  const exceedsSeparateLayout = (key: AmountKey) =>
+  const exceedsSeparateLayout = (key: ResourceKey) =>
     branchOn(
       (size, minimum, worker) => size > minimum + worker,
-      estimateOf(sizes[key]).likely,
+      toEstimate(sizes[key]).likely,
       floor[key],
       standardSize[key]
     );
@@ -586,7 +601,14 @@ export function smallFleetSizes(group: NodeSizingInput, platform: Platform): Siz
   return {
     nodes,
     ...sizes,
-    storageGB: dimensionFigure(group, "storageGB", diskWithVolumes, metricsDisk(group), platform.storageGB, nodes)
+    storageGB: dimensionFigure(
+      group,
+      "storageGB",
+      diskWithVolumes,
+      sizeMetricsNodeDisk(group),
+      platform.storageGB,
+      nodes
+    )
   };
 }
 
@@ -602,10 +624,10 @@ function workerSizeMultiplier(
 ): Value {
   if (dedicated?.controllers) return fromScenario("controllerNodes", "Worker size multiplier", "", 1);
   const managers = [
-    ...managersMemory(withMachineObjects(demand), context),
+    ...estimateManagerMemoryGiB(restrictToMachineObjects(demand), context),
     ...demand.operators.map(({memoryGiB}) => memoryGiB)
   ];
-  const pod = figure("Largest pod memory", "GiB", largest, ...managers.map(({likely}) => likely));
+  const pod = figure("Largest pod memory", "GiB", maxFormula, ...managers.map(({likely}) => likely));
   return figure("Worker size multiplier", "")`
     2^max(0, min(floor(log2({largest node size}${maxSize.memoryGiB} / {standard worker size}${standardSize})),
     ceil(log2({largest pod memory}${pod} / {usable worker memory}${capacity}))))`;
@@ -618,7 +640,11 @@ const ETCD_CLASSES_FILE = "upstream/etcd-hardware-classes.csv";
 /**
  * Returns the smallest of etcd's example hardware classes that covers a database size and request rate, or the largest.
  */
-export function etcdClassFor(databaseMB: number, requestsPerSecond: number, {etcdClasses}: Catalog): EtcdClass {
+export function findEtcdHardwareClass(
+  databaseMB: number,
+  requestsPerSecond: number,
+  {etcdClasses}: Catalog
+): EtcdClass {
   const holds = ({dataMBTo, requestsPerSecondBelow}: EtcdClass) =>
     (dataMBTo === null || databaseMB <= dataMBTo) &&
     (requestsPerSecondBelow === null || requestsPerSecond < requestsPerSecondBelow);
@@ -628,11 +654,11 @@ export function etcdClassFor(databaseMB: number, requestsPerSecond: number, {etc
 }
 
 /** Creates a formula that returns an etcd hardware class's vCPU unchanged and explains why the class was selected. */
-export function vcpuOfClass(id: string): Formula {
+export function createEtcdClassVcpuFormula(id: string): Formula {
   return {
     prose: "looked-up",
     names: ["vCPU", "peak"],
-    write: (vcpu, requests) =>
+    format: (vcpu, requests) =>
       `${vcpu} from etcd's ${id} hardware class, selected for a load of ${requests} requests/s`,
     apply: (vcpu) => vcpu
   };
@@ -640,13 +666,13 @@ export function vcpuOfClass(id: string): Formula {
 
 /** Returns the vCPU per etcd member, based on the request rate alone. Stored data affects only memory and disk. */
 function selectEtcdVcpu({demand, context: {catalog}}: NodeSizingInput): Estimate<Value> {
-  return eachLevel((level) => {
+  return buildEstimate((level) => {
     const requests = demand.peakWritesPerSecond[level];
-    const row = branchOn((perSecond) => etcdClassFor(0, perSecond, catalog), requests);
+    const row = branchOn((perSecond) => findEtcdHardwareClass(0, perSecond, catalog), requests);
     return figure(
       "vCPU per etcd member",
       "vCPU",
-      vcpuOfClass(row.id),
+      createEtcdClassVcpuFormula(row.id),
       fromTable(ETCD_CLASSES_FILE, row, "vcpu"),
       requests
     );
@@ -654,11 +680,11 @@ function selectEtcdVcpu({demand, context: {catalog}}: NodeSizingInput): Estimate
 }
 
 /** Returns the Prometheus volume size in whole GB, such that the retained data fills only the target share of it. */
-export function prometheusVolume<Retained extends Operand>(
+export function sizePrometheusVolumeGB<Retained extends Operand>(
   retainedGB: Retained,
   {rule}: Pick<SizingContext, "rule">
-): Result<[Retained]>;
-export function prometheusVolume(retainedGB: Operand, {rule}: Pick<SizingContext, "rule">): Operand {
+): FormulaResult<[Retained]>;
+export function sizePrometheusVolumeGB(retainedGB: Operand, {rule}: Pick<SizingContext, "rule">): Operand {
   const needed = figure(
     "Disk required per Prometheus instance",
     "GB",
@@ -666,24 +692,31 @@ export function prometheusVolume(retainedGB: Operand, {rule}: Pick<SizingContext
     retainedGB,
     rule("prometheus-disk-share")
   );
-  return figure("Prometheus volume size", "GB", roundedUp, needed);
+  return figure("Prometheus volume size", "GB", roundUpSizeFormula, needed);
 }
 
 /**
  * Returns the total monitoring requests: the estimated demand, or the platform's Prometheus requests if they are
  * higher.
  */
-export function monitoringRequests(
-  {prometheus}: Platform,
+export function estimateMonitoringRequests(
+  {prometheus}: ResolvedPlatform,
   demand: DemandValues,
   {rule}: SizingContext
 ): Resources<Operand> {
   const replicas = rule("prometheus-replicas");
   const estimated = {
-    vcpu: figure("CPU of all Prometheus replicas", "cores", product, replicas, demand.prometheusCores),
+    vcpu: figure("CPU of all Prometheus replicas", "cores", productFormula, replicas, demand.prometheusCores),
     memoryGiB: figure("Memory of all Prometheus replicas and kube-state-metrics", "GiB")`
       ({replicas}${replicas} × {memory per replica}${demand.prometheusMemoryGB}
       + {kube-state-metrics memory}${demand.stateMetricsMemoryGB}) GB in GiB`
   };
-  return prometheus ? amountBy<Operand>("Monitoring requests", largest, ownRequest(prometheus), estimated) : estimated;
+  return prometheus
+    ? applyFormulaToResources<Operand>(
+        "Monitoring requests",
+        maxFormula,
+        getComponentBaseRequests(prometheus),
+        estimated
+      )
+    : estimated;
 }

@@ -1,25 +1,30 @@
 // Chooses the layout, distributes management clusters over regions, and gives each one its share of the fleet.
 
-import type {TierId} from "../../catalog/vocabulary.js";
-import {apportion, evenShare, regionSeats, seatsOf} from "../../engine/apportion.js";
-import {ceilingOfRatio, sum, sumValues} from "../../engine/common-formulas.js";
+import type {GuideTierId} from "../../catalog/vocabulary.js";
+import {
+  apportionByWeight,
+  createEvenShareFormula,
+  createWeightedShareFormula,
+  apportionByWeightCached
+} from "../../engine/apportion.js";
+import {ceilRatioFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
-import {branchOn, figure, fromScenario, holdsForAllSamples, numberOf, type Value} from "../../engine/value.js";
-import type {ClusterClass} from "../../scenario/field-kinds.js";
-import {fields, type layouts, type Scenario} from "../../scenario/fields.js";
-import {sumOfClasses} from "../../scenario/parse.js";
+import {branchOn, figure, fromScenario, holdsForAllSamples, toConcreteNumber, type Value} from "../../engine/value.js";
+import type {ClusterProfile} from "../../scenario/field-kinds.js";
+import {fields, type layoutIds, type Scenario} from "../../scenario/fields.js";
+import {sumProfileTotals} from "../../scenario/parse.js";
 import {upperFirst} from "../../text/format.js";
-import type {FleetShare, PartLoad, SizingContext} from "../base/context.js";
-import type {Advice} from "../base/guide.js";
+import type {FleetShare, ClusterAndMachineCounts, SizingContext} from "../base/context.js";
+import type {GuideLayoutAdvice} from "../base/guide.js";
 import {restoreExceedsOutageBudget} from "./recovery-time.js";
 
 /** The arrangement of the management clusters, after "auto" has been resolved. */
-export type Layout = Exclude<(typeof layouts)[number], "auto">;
+export type ManagementLayout = Exclude<(typeof layoutIds)[number], "auto">;
 
 /** The number of management clusters, their layout and their distribution over regions. */
-export interface Placement {
-  readonly layout: Layout;
+export interface ManagementPlacement {
+  readonly layout: ManagementLayout;
   readonly clusters: Value;
   readonly regions: readonly ManagedRegion[];
   /** The number of controller namespace shards in each management cluster. It is 1 unless the layout is sharded. */
@@ -31,15 +36,15 @@ export interface Placement {
 }
 
 /** A group of environments that share management clusters, with the layout of that group. */
-interface ManagedEnvironment extends Pick<Placement, "layout" | "regions">, RegionLoad {
+interface ManagedEnvironment extends Pick<ManagementPlacement, "layout" | "regions">, RegionLoad {
   /** The IDs of the group's management clusters. */
   readonly ids: readonly string[];
 }
 
 /** The final placement of a plan's management clusters, including the canary. */
-export interface Management extends Placement {
+export interface ManagementTopology extends ManagementPlacement {
   /** The distinct guide tables that size the management clusters, smallest first. */
-  readonly sizedAs: readonly Exclude<TierId, "extreme">[];
+  readonly sizedAs: readonly Exclude<GuideTierId, "extreme">[];
   /** The region of the canary management cluster, if there is one. The BOM includes it, but `clusters` does not. */
   readonly canary?: string;
 }
@@ -61,21 +66,21 @@ export interface ManagedRegion extends RegionLoad {
 function resolveLayout(
   context: SizingContext,
   count: Scenario["managementClusters"],
-  advice: Advice | undefined
-): Layout {
+  advice: GuideLayoutAdvice | undefined
+): ManagementLayout {
   const {scenario} = context;
   if (scenario.layout !== "auto") return scenario.layout;
   if (advice?.isHierarchical) return "hierarchical";
   const needsSeveral =
     count === "auto" ? needsClusterPerRegion(scenario) || needsSecondManagementCluster(context) : count > 1;
-  if (!(advice || needsSeveral || hasResidencyElsewhere(scenario))) return "single";
+  if (!(advice || needsSeveral || hasResidencyOutsideFirstRegion(scenario))) return "single";
   return scenario.regions.length > 1 ? "regional" : "multi";
 }
 
 /**
  * Returns whether a data residency rule applies outside the first region, where a single management cluster would run.
  */
-export function hasResidencyElsewhere({residency, regions}: Pick<Scenario, "residency" | "regions">): boolean {
+export function hasResidencyOutsideFirstRegion({residency, regions}: Pick<Scenario, "residency" | "regions">): boolean {
   return residency.length > 0 && regions.slice(1).some(({name}) => residency.includes(name));
 }
 
@@ -96,16 +101,16 @@ export const needsSecondManagementCluster = (context: SizingContext): boolean =>
   context.scenario.upgradeFirst === "part" || restoreExceedsOutageBudget(context);
 
 /** Returns whether a layout puts all management clusters in the first region. */
-export function inOneRegion(layout: Layout): boolean {
+export function isSingleRegionLayout(layout: ManagementLayout): boolean {
   return layout === "single" || layout === "sharded" || layout === "multi";
 }
 
 /** Creates a formula that returns the management cluster count found by the solver and explains how it was chosen. */
-export function raisedTo(count: number): Formula {
+export function createSolvedCountFormula(count: number): Formula {
   return {
     prose: "searched",
     names: ["initial count"],
-    write: (initialCount) =>
+    format: (initialCount) =>
       `smallest count (at least ${initialCount}) that preserves headroom on every limit that scaling out relieves`,
     apply: () => count
   };
@@ -116,14 +121,23 @@ export function raisedTo(count: number): Formula {
  *
  * @param solvedCount the count to use instead of the initial one, when limits require more management clusters
  */
-export function placeManagementClusters(context: SizingContext, advice?: Advice, solvedCount?: number): Placement {
+export function placeManagementClusters(
+  context: SizingContext,
+  advice?: GuideLayoutAdvice,
+  solvedCount?: number
+): ManagementPlacement {
   const {scenario} = context;
   const layout = resolveLayout(context, solvedCount ?? scenario.managementClusters, advice);
   const initialCount = countManagementClusters(layout, advice, context);
   const clusters =
     solvedCount === undefined
       ? initialCount
-      : figure("Management clusters required to stay within limits", "clusters", raisedTo(solvedCount), initialCount);
+      : figure(
+          "Management clusters required to stay within limits",
+          "clusters",
+          createSolvedCountFormula(solvedCount),
+          initialCount
+        );
 
   return {
     layout,
@@ -134,7 +148,11 @@ export function placeManagementClusters(context: SizingContext, advice?: Advice,
   };
 }
 
-function countManagementClusters(layout: Layout, advice: Advice | undefined, context: SizingContext): Value {
+function countManagementClusters(
+  layout: ManagementLayout,
+  advice: GuideLayoutAdvice | undefined,
+  context: SizingContext
+): Value {
   const {input} = context;
   if (layout === "single" || layout === "sharded")
     return fromScenario("layout", `One management cluster (${upperFirst(layout)} layout)`, "clusters", 1);
@@ -144,7 +162,7 @@ function countManagementClusters(layout: Layout, advice: Advice | undefined, con
     min(${initialCount}, ${input("clusters")})`;
 }
 
-function computeInitialCount(advice: Advice | undefined, context: SizingContext): Value {
+function computeInitialCount(advice: GuideLayoutAdvice | undefined, context: SizingContext): Value {
   const {managementClusters, regions, upgradeFirst} = context.scenario;
   if (managementClusters !== "auto")
     return fromScenario("managementClusters", "Management clusters (your setting)", "clusters", managementClusters);
@@ -165,7 +183,11 @@ function computeInitialCount(advice: Advice | undefined, context: SizingContext)
 }
 
 /** Distributes management clusters in proportion to the regions' shares, or puts all in the first region. */
-function distributeManagementClusters(layout: Layout, clusters: Value, context: SizingContext): ManagedRegion[] {
+function distributeManagementClusters(
+  layout: ManagementLayout,
+  clusters: Value,
+  context: SizingContext
+): ManagedRegion[] {
   const {scenario, input} = context;
   const {regions} = scenario;
   const first = regions[0]?.name ?? "";
@@ -180,12 +202,12 @@ function distributeManagementClusters(layout: Layout, clusters: Value, context: 
       }
     ];
 
-  const isMultiRegion = !inOneRegion(layout);
+  const isMultiRegion = !isSingleRegionLayout(layout);
   const countsByRegion = isMultiRegion ? branchOn((count) => allocateToRegions(count, regions), clusters) : [1];
   const shares = getRegionShares(regions);
   const none = fromScenario("layout", "No management clusters outside the first region", "clusters", 0);
   const allocation = (name: string, index: number) =>
-    figure(`Management clusters in ${name}`, "clusters", regionSeats(index), clusters, ...shares);
+    figure(`Management clusters in ${name}`, "clusters", createWeightedShareFormula(index), clusters, ...shares);
 
   return getRegionLoads(context).map(({name, ...load}, index) => ({
     name,
@@ -196,7 +218,10 @@ function distributeManagementClusters(layout: Layout, clusters: Value, context: 
 }
 
 /** Divides clusters and machines among regions by their shares. A region that gets no clusters gets no machines. */
-export function regionLoads(regions: Scenario["regions"], fleet: PartLoad): RegionLoad[] {
+export function distributeFleetAcrossRegions(
+  regions: Scenario["regions"],
+  fleet: ClusterAndMachineCounts
+): RegionLoad[] {
   const shares = getRegionShares(regions);
   const counts = branchOn((count) => allocateToRegions(count, regions), fleet.clusters);
   const populated = regions.flatMap((_, index) => (counts[index] ? [index] : []));
@@ -204,7 +229,7 @@ export function regionLoads(regions: Scenario["regions"], fleet: PartLoad): Regi
 
   return regions.map(({name}, index) => {
     const allocation = (quantity: string, unit: string, total: Value, weights: readonly Value[], at: number) =>
-      figure(`${quantity} in ${name}`, unit, regionSeats(at), total, ...weights);
+      figure(`${quantity} in ${name}`, unit, createWeightedShareFormula(at), total, ...weights);
     return {
       name,
       workloadClusters: allocation("Workload clusters", "clusters", fleet.clusters, shares, index),
@@ -217,7 +242,7 @@ export function regionLoads(regions: Scenario["regions"], fleet: PartLoad): Regi
 
 /** Returns the load per region. It is cached, because it is the same for every management cluster count tried. */
 const getRegionLoads = memoize(({scenario, input}: SizingContext) =>
-  regionLoads(scenario.regions, {clusters: input("clusters"), machines: input("machines")})
+  distributeFleetAcrossRegions(scenario.regions, {clusters: input("clusters"), machines: input("machines")})
 );
 
 function getRegionShares(regions: Scenario["regions"]): Value[] {
@@ -225,7 +250,7 @@ function getRegionShares(regions: Scenario["regions"]): Value[] {
 }
 
 function allocateToRegions(total: number, regions: Scenario["regions"]): readonly number[] {
-  return seatsOf(total, ...regions.map(({share}) => share));
+  return apportionByWeightCached(total, ...regions.map(({share}) => share));
 }
 
 /** Returns the index of a region's managing region: itself, else the closest earlier one, else the first later one. */
@@ -234,16 +259,19 @@ function findManagingRegionIndex(index: number, countsByRegion: readonly number[
   return countsByRegion.findIndex(Boolean);
 }
 
-function countShards(layout: Layout, {scenario: {shards}, rule, input}: SizingContext): Value {
+function countShards(layout: ManagementLayout, {scenario: {shards}, rule, input}: SizingContext): Value {
   if (layout !== "sharded") return fromScenario("layout", "Not sharded", "shards", 1);
   if (shards !== "auto") return fromScenario("shards", "Namespace shards (your setting)", "shards", shards);
-  return figure("Namespace shards", "shards", ceilingOfRatio, input("clusters"), rule("clusters-per-shard"));
+  return figure("Namespace shards", "shards", ceilRatioFormula, input("clusters"), rule("clusters-per-shard"));
 }
 
 /**
  * Returns each management cluster's share of the fleet. Shares within a region are as even as possible, largest first.
  */
-export function splitFleet({regions, environments}: Pick<Placement, "regions" | "environments">): FleetShare[] {
+export function splitFleet({
+  regions,
+  environments
+}: Pick<ManagementPlacement, "regions" | "environments">): FleetShare[] {
   let numbered = 0;
   const splitRegion = (region: ManagedRegion, _: number, regions: readonly ManagedRegion[]) => {
     const managed = regions.filter(({managedFrom}) => managedFrom === region.name);
@@ -252,10 +280,10 @@ export function splitFleet({regions, environments}: Pick<Placement, "regions" | 
     const clusters = total("clusters", ({workloadClusters}) => workloadClusters);
     const machines = total("machines", ({machines}) => machines);
 
-    const count = numberOf(region.managementClusters);
+    const count = toConcreteNumber(region.managementClusters);
     return Array.from({length: count}, (_, index) => {
       const divideEvenly = (label: string, unit: string, whole: Value) =>
-        count === 1 ? whole : figure(label, unit, evenShare(index), whole, region.managementClusters);
+        count === 1 ? whole : figure(label, unit, createEvenShareFormula(index), whole, region.managementClusters);
       const id = `mc${++numbered}`;
       return {
         id,
@@ -271,7 +299,7 @@ export function splitFleet({regions, environments}: Pick<Placement, "regions" | 
 }
 
 /** Lists the regions, once per subfleet, because a region can be managed locally in one and remotely in another. */
-export const managedRegions = <Region>(management: {
+export const listManagedRegions = <Region>(management: {
   readonly regions: readonly Region[];
   readonly environments?: readonly {readonly regions: readonly Region[]}[];
 }): readonly Region[] => management.environments?.flatMap(({regions}) => regions) ?? management.regions;
@@ -282,21 +310,21 @@ export const managedRegions = <Region>(management: {
  */
 export function scaleScenario(scenario: Scenario, clusters: number): Scenario {
   const {max} = fields.machines;
-  const classes = scenario.classes.length ? scaleClasses(scenario.classes, clusters) : [];
+  const classes = scenario.classes.length ? scaleClusterProfiles(scenario.classes, clusters) : [];
   const uniformMachines = Math.min(
     max,
     Math.max(clusters, Math.round((scenario.machines / scenario.clusters) * clusters))
   );
-  const machines = classes.length ? sumOfClasses(classes).machines : uniformMachines;
+  const machines = classes.length ? sumProfileTotals(classes).machines : uniformMachines;
   return machines > max
     ? {...scenario, classes: [], clusters, machines: max}
     : {...scenario, classes, clusters, machines};
 }
 
 /** Scales cluster profiles to a total cluster count and drops empty ones. No profile shrinks as the total grows. */
-export function scaleClasses(classes: readonly ClusterClass[], clusters: number): ClusterClass[] {
+export function scaleClusterProfiles(classes: readonly ClusterProfile[], clusters: number): ClusterProfile[] {
   const weights = classes.map((row) => row.clusters);
-  const allocation = apportion(clusters, weights);
+  const allocation = apportionByWeight(clusters, weights);
   return classes.flatMap((row, index) => (allocation[index] ? {...row, clusters: allocation[index]} : []));
 }
 
@@ -304,7 +332,7 @@ export const hasNoControlPlaneMachines = ({controlPlaneMachines}: {readonly cont
   controlPlaneMachines === 0;
 
 /** Counts the workload clusters whose control plane is run by a cloud service, such as EKS. */
-export function managedClusters(scenario: Scenario): Value {
+export function countCloudManagedClusters(scenario: Scenario): Value {
   const {classes, clusters, hostedControlPlanes} = scenario;
   const none = (field: "hostedControlPlanes" | "controlPlaneMachines" | "classes") =>
     fromScenario(field, "No cloud-managed control planes", "clusters", 0);
@@ -318,14 +346,20 @@ export function managedClusters(scenario: Scenario): Value {
     .filter(hasNoControlPlaneMachines)
     .map((profile) => fromScenario("classes", `Clusters in profile ${profile.name}`, "clusters", profile.clusters));
   if (managed.length < 2) return managed[0] ?? none("classes");
-  return figure("Clusters with a managed control plane", "clusters", sum, ...managed);
+  return figure("Clusters with a managed control plane", "clusters", sumFormula, ...managed);
 }
 
 /** Divides the clusters with a cloud-managed control plane among regions, in the same proportions as the fleet. */
-export function managedInRegions(clusters: Value, regions: Scenario["regions"]): Value[] {
+export function distributeCloudManagedClusters(clusters: Value, regions: Scenario["regions"]): Value[] {
   if (regions.length < 2) return [clusters];
   const shares = getRegionShares(regions);
   return regions.map(({name}, index) =>
-    figure(`Clusters with a managed control plane in ${name}`, "clusters", regionSeats(index), clusters, ...shares)
+    figure(
+      `Clusters with a managed control plane in ${name}`,
+      "clusters",
+      createWeightedShareFormula(index),
+      clusters,
+      ...shares
+    )
   );
 }

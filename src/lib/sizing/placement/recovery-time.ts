@@ -1,16 +1,16 @@
 // Estimates how long it takes to manage all workload clusters again after management clusters fail (the RTO).
 
-import type {ClusterctlRow} from "../../catalog/schemas.js";
+import type {ClusterctlRateLimitRow} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {compareVersions, minorOf} from "../../catalog/versions.js";
+import {compareVersions, toMinorVersion} from "../../catalog/versions.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import type {Estimate} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
-import {branchOn, estimateOf, figure, fromScenario, fromTable, type Operand, type Value} from "../../engine/value.js";
-import {layoutConstant} from "../../model/catalog-lookup.js";
-import {creationLoad, type SizingContext} from "../base/context.js";
-import {type DemandValues, demandOf} from "../demand/demand.js";
-import {platformIdOf} from "../demand/platform.js";
+import {branchOn, toEstimate, figure, fromScenario, fromTable, type Operand, type Value} from "../../engine/value.js";
+import {getLayoutConstant} from "../../model/catalog-lookup.js";
+import {estimateCreationLoad, type SizingContext} from "../base/context.js";
+import {type DemandValues, estimateClusterDemand} from "../demand/demand.js";
+import {resolvePlatformId} from "../demand/platform.js";
 import {managementNodeCount} from "../nodes/node-groups.js";
 
 /**
@@ -18,7 +18,7 @@ import {managementNodeCount} from "../nodes/node-groups.js";
  * as large as the largest of them, and each survivor runs one restore at a time. If none survives, replacements are
  * built first, in parallel.
  */
-export function recoveryMinutes(
+export function estimateRecoveryMinutes(
   largest: DemandValues,
   failedCount: number,
   survivorCount: number,
@@ -40,7 +40,7 @@ export function recoveryMinutes(
       × ceil({failed}${count("Failed management clusters", failedCount)}
       / {surviving}${count("Surviving management clusters", survivorCount)})`
     : sumValues("Rebuild and recovery time", "min", [
-        layoutConstant("build-management-cluster", catalog),
+        getLayoutConstant("build-management-cluster", catalog),
         minutesPerCluster
       ]);
 
@@ -48,28 +48,34 @@ export function recoveryMinutes(
 }
 
 /** Computes the seconds to reconcile all restored objects. After one sync period, resyncs add to the remaining work. */
-export const takeoverTime = formula(
+export const initialReconcileSecondsFormula = formula(
   "{reconcile seconds} + {resync overhead} × max(0, {reconcile seconds} − {sync period in minutes} × 60)"
 );
 
 function estimateInitialReconcileSeconds(load: DemandValues, context: SizingContext): Estimate<Value> {
-  const work = creationLoad(
+  const work = estimateCreationLoad(
     {label: "Time to reconcile all restored objects", unit: "s"},
     "takeover-seconds",
     load,
     context
   );
   const resyncs = [context.constant("takeover-resyncs"), context.input("syncPeriodMin")];
-  return figure("Initial reconciliation time, including resyncs", "s", takeoverTime, work, ...resyncs);
+  return figure(
+    "Initial reconciliation time, including resyncs",
+    "s",
+    initialReconcileSecondsFormula,
+    work,
+    ...resyncs
+  );
 }
 
 /** Returns whether the platform needs its own restore, in addition to Cluster API's, and the catalog has data on it. */
-export const restoresItself = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
-  catalog.layoutConstants.some(({id}) => id === `${platformIdOf(scenario)}-objects`);
+export const platformHasSeparateBackup = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
+  catalog.layoutConstants.some(({id}) => id === `${resolvePlatformId(scenario)}-objects`);
 
 function estimatePlatformRestoreMinutes({clusters}: DemandValues, context: SizingContext): Estimate<Value>[] {
-  if (!restoresItself(context)) return [];
-  const constant = (id: string) => layoutConstant(`${platformIdOf(context.scenario)}-${id}`, context.catalog);
+  if (!platformHasSeparateBackup(context)) return [];
+  const constant = (id: string) => getLayoutConstant(`${resolvePlatformId(context.scenario)}-${id}`, context.catalog);
   const objects = figure("Platform objects", "objects")`
     {base objects}${constant("objects")} + {objects per cluster}${constant("objects-per-cluster")}
     × {clusters}${clusters}`;
@@ -79,29 +85,37 @@ function estimatePlatformRestoreMinutes({clusters}: DemandValues, context: Sizin
 
 /** Estimates the minutes to restore objects with sequential API calls, bound by the client rate limit or by latency. */
 function estimateRestoreMinutes(label: string, objects: Operand, {scenario, catalog}: SizingContext): Estimate<Value> {
-  const constant = (id: string) => layoutConstant(id, catalog);
-  const qps = fromTable("layouts/clusterctl.csv", clusterctlLimit(scenario.capiVersion, catalog), "qps");
-  return estimateOf(figure(label, "min")`
+  const constant = (id: string) => getLayoutConstant(id, catalog);
+  const qps = fromTable("layouts/clusterctl.csv", findClusterctlRateLimit(scenario.capiVersion, catalog), "qps");
+  return toEstimate(figure(label, "min")`
     {objects}${objects} × {calls per object}${constant("restore-calls")}
     × max({throttling factor}${constant("move-limit-holds")}
     × 1,000 / {client QPS limit}${qps}, {ms per call}${constant("call-ms")}) / 60,000`);
 }
 
 /** Returns clusterctl's client rate limit for the latest patch release of a minor version. */
-export function clusterctlLimit(version: string, {clusterctl}: Catalog): ClusterctlRow {
-  const row = clusterctl.findLast(({since}) => compareVersions(minorOf(since), version) <= 0) ?? clusterctl[0];
+export function findClusterctlRateLimit(version: string, {clusterctl}: Catalog): ClusterctlRateLimitRow {
+  const row = clusterctl.findLast(({since}) => compareVersions(toMinorVersion(since), version) <= 0) ?? clusterctl[0];
   if (!row) throw new Error("layouts/clusterctl.csv: no rows");
   return row;
 }
 
 /** Estimates the minutes to rebuild and restore a single management cluster that manages the whole fleet. */
-export function recoveryOfOne(context: SizingContext): Estimate<Value> {
+export function estimateSingleClusterRecoveryMinutes(context: SizingContext): Estimate<Value> {
   const wholeFleet = {id: "mc1", region: "", clusters: context.input("clusters"), machines: context.input("machines")};
-  return recoveryMinutes(demandOf(wholeFleet, managementNodeCount(context), context), 1, 0, context);
+  return estimateRecoveryMinutes(
+    estimateClusterDemand(wholeFleet, managementNodeCount(context), context),
+    1,
+    0,
+    context
+  );
 }
 
 /** Returns whether rebuilding a single management cluster would likely take longer than the tolerated outage. */
 export function restoreExceedsOutageBudget(context: SizingContext): boolean {
   const {outageMinutes} = context.scenario;
-  return outageMinutes !== "none" && branchOn((minutes) => minutes > outageMinutes, recoveryOfOne(context).likely);
+  return (
+    outageMinutes !== "none" &&
+    branchOn((minutes) => minutes > outageMinutes, estimateSingleClusterRecoveryMinutes(context).likely)
+  );
 }

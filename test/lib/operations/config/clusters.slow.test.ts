@@ -1,9 +1,9 @@
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
-import {clusterClassFiles} from "../../../../src/lib/operations/config/clusters/cluster-class.js";
-import {clusterSizes} from "../../../../src/lib/operations/config/clusters/sizes.js";
-import {clusterTemplates} from "../../../../src/lib/operations/config/clusters/templates.js";
-import {filesFor} from "../../../../src/lib/operations/config/files.js";
+import {generateClusterClassFiles} from "../../../../src/lib/operations/config/clusters/cluster-class.js";
+import {listWorkloadClusterSizes} from "../../../../src/lib/operations/config/clusters/sizes.js";
+import {generateClusterTemplates} from "../../../../src/lib/operations/config/clusters/templates.js";
+import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
 import {capiVersions} from "../../../../src/lib/scenario/fields.js";
 import {everyCase, fleetContextFor, knownProviders} from "../../../fleet-context.js";
 import {tries} from "../../../tries.js";
@@ -20,7 +20,7 @@ const parseObjects = (text: string) => parseAllDocuments(substituteVariables(tex
 describe("cluster templates", () => {
   test("use the v1beta2 API from Cluster API v1.11 on, and v1beta1 before", () => {
     for (const capi of capiVersions) {
-      const [file] = clusterTemplates(fleetContextFor({clusters: 60}, {capi}));
+      const [file] = generateClusterTemplates(fleetContextFor({clusters: 60}, {capi}));
       const isNew = Number(capi.split(".")[1]) >= 11;
       expect(parseObjects(file?.text ?? "")[0].apiVersion).toBe(`cluster.x-k8s.io/v1beta${isNew ? 2 : 1}`);
       expect(file?.text.includes("apiGroup:"), capi).toBe(isNew);
@@ -29,7 +29,7 @@ describe("cluster templates", () => {
 
   test("split the planned machines between the control plane and MachineDeployments", () => {
     const machines = (scenario: Parameters<typeof fleetContextFor>[0]) =>
-      clusterTemplates(fleetContextFor(scenario)).map(({path, text}) => [
+      generateClusterTemplates(fleetContextFor(scenario)).map(({path, text}) => [
         path,
         ...parseObjects(text).flatMap(({spec}) => (spec?.replicas === undefined ? [] : [spec.replicas]))
       ]);
@@ -50,7 +50,9 @@ describe("cluster templates", () => {
 
   test("use the in-memory cluster kind that each Cluster API version supports", () => {
     const kindAt = (capi: string) => {
-      const [file] = clusterTemplates(fleetContextFor({clusters: 60, provider: "in-memory"}, {capi, provider: ""}));
+      const [file] = generateClusterTemplates(
+        fleetContextFor({clusters: 60, provider: "in-memory"}, {capi, provider: ""})
+      );
       return file && parseObjects(file.text)[1].kind;
     };
     expect(["v1.4", "v1.5", "v1.9", "v1.10", "v1.14"].map(kindAt)).toEqual([
@@ -66,7 +68,7 @@ describe("cluster templates", () => {
 describe("ClusterClass files", () => {
   test("have resolvable references and patch paths for every provider", () => {
     for (const provider of knownProviders) {
-      const [file, cluster] = clusterClassFiles(fleetContextFor({clusters: 60, provider}));
+      const [file, cluster] = generateClusterClassFiles(fleetContextFor({clusters: 60, provider}));
       const [{metadata, spec}, ...templates] = parseObjects(file?.text ?? "");
       expect(parseObjects(cluster?.text ?? "")[0].spec.topology.classRef.name, provider).toBe(metadata.name);
       const names = new Set(templates.map(({kind, metadata: {name}}) => `${kind}/${name}`));
@@ -114,7 +116,7 @@ describe("cluster template variables", () => {
 describe("cluster sizes", () => {
   test("always have an odd number of control plane machines", () => {
     for (const machines of [60, 90, 120, 150, 240, 1_200])
-      for (const {controlPlaneMachines} of clusterSizes(
+      for (const {controlPlaneMachines} of listWorkloadClusterSizes(
         fleetContextFor({clusters: 60, machines, controlPlaneMachines: 5}).plan
       ))
         expect(controlPlaneMachines % 2).toBe(1);
@@ -123,7 +125,7 @@ describe("cluster sizes", () => {
 
 const hosted = {clusters: 300, machines: 3_000, controlPlaneMachines: 0} as const;
 const generateFiles = (scenario: Parameters<typeof fleetContextFor>[0]) =>
-  new Map(filesFor(fleetContextFor(scenario)).map(({path, text}) => [path, text]));
+  new Map(generateConfigFiles(fleetContextFor(scenario)).map(({path, text}) => [path, text]));
 
 describe("generated files for hosted control planes", () => {
   test("replace cluster templates with HyperShift or Kubermatic instructions", () => {

@@ -1,10 +1,11 @@
 import {describe, expect, test} from "vitest";
-import {clusterNamespaces} from "../../../../src/lib/operations/config/context.js";
-import {filesFor} from "../../../../src/lib/operations/config/files.js";
+import {listWorkloadClusterNamespaces} from "../../../../src/lib/operations/config/context.js";
+import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
 import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 
-const listNamespaces = (input: ScenarioInput) => clusterNamespaces(fleetContextFor({...input, platform: "argo-cd"}));
+const listNamespaces = (input: ScenarioInput) =>
+  listWorkloadClusterNamespaces(fleetContextFor({...input, platform: "argo-cd"}));
 
 describe("workload cluster namespaces", () => {
   test("are split at 1,500 machines each, as KEP-95 advises", () => {
@@ -21,8 +22,8 @@ describe("workload cluster namespaces", () => {
 
   test("are the default workspace on NKP, which the backup script covers", () => {
     const context = fleetContextFor({clusters: 900, machines: 18_000});
-    expect(clusterNamespaces(context)).toEqual(["kommander-default-workspace"]);
-    const backup = filesFor(context).find(({path}) => path === "backup/clusters.sh");
+    expect(listWorkloadClusterNamespaces(context)).toEqual(["kommander-default-workspace"]);
+    const backup = generateConfigFiles(context).find(({path}) => path === "backup/clusters.sh");
     expect(backup?.text).toContain("left=(kommander-default-workspace)");
   });
 });

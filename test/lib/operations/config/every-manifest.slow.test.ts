@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
-import {schedulerFile} from "../../../../src/lib/operations/config/control-plane.js";
+import {generateSchedulerConfig} from "../../../../src/lib/operations/config/control-plane.js";
 import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {contextFor} from "../../../config-context.js";
 import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
@@ -59,7 +59,7 @@ describe("generated manifests", () => {
   });
 
   test("include a valid scheduler configuration for 1,000 nodes", () => {
-    const file = schedulerFile(contextFor({clusters: 400, machines: 9_000}), 1_000);
+    const file = generateSchedulerConfig(contextFor({clusters: 400, machines: 9_000}), 1_000);
     expect(manifestProblem(parse(file?.text ?? ""))).toBeUndefined();
   });
 });

@@ -1,9 +1,14 @@
 import {describe, expect, test} from "vitest";
 import type {Provider} from "../../../../src/lib/catalog/vocabulary.js";
-import {checkText} from "../../../../src/lib/operations/config/check/check.js";
+import {checkConfigText} from "../../../../src/lib/operations/config/check/check.js";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
 import type {ConfigVersions} from "../../../../src/lib/operations/config/context.js";
-import {componentVersion, flagOf, isDeprecated, isKnown} from "../../../../src/lib/operations/config/flags.js";
+import {
+  getComponentVersion,
+  findFlagAtVersion,
+  isFlagDeprecated,
+  isFlagSupported
+} from "../../../../src/lib/operations/config/flags.js";
 import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {allVersions, contextFor, flagFiles, tables} from "../../../config-context.js";
 
@@ -41,9 +46,9 @@ describe("generated flags at every version", () => {
       for (const {files, versions} of generateOutputs(provider))
         for (const file of files) {
           for (const {component, name} of file.values) {
-            const version = componentVersion(component, versions) ?? "";
-            const flag = flagOf(tables, component, name, version);
-            if (!flag || isDeprecated(flag, version)) expect.fail(`${file.path}: ${component} ${version} ${name}`);
+            const version = getComponentVersion(component, versions) ?? "";
+            const flag = findFlagAtVersion(tables, component, name, version);
+            if (!flag || isFlagDeprecated(flag, version)) expect.fail(`${file.path}: ${component} ${version} ${name}`);
           }
           const id = `${JSON.stringify(versions)} ${file.text}`;
           if (file.language !== "markdown" && !checked.has(id)) expectValidFlags(file, versions);
@@ -60,9 +65,9 @@ describe("generated flags at every version", () => {
       for (const [, flag = ""] of text.matchAll(tuned)) expect(given, `${path} ${flag}`).toContain(flag);
     else
       for (const [, name = ""] of text.matchAll(/^ {2}(--[\w-]+)=/gm))
-        expect(isKnown(tables, "etcd", name, versions.etcd), `${path} ${name}`).toBe(true);
+        expect(isFlagSupported(tables, "etcd", name, versions.etcd), `${path} ${name}`).toBe(true);
     if (path.endsWith("-arguments.yaml") || path.endsWith("patch-controllers.sh"))
-      expect(checkText(withName(path, text), versions, tables).findings, path).toEqual([]);
+      expect(checkConfigText(withName(path, text), versions, tables).findings, path).toEqual([]);
   }
 
   test("are omitted when they equal the default", () => {

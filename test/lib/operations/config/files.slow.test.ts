@@ -1,11 +1,11 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import type {FleetContext} from "../../../../src/lib/operations/config/context.js";
-import {filesFor, partsIn} from "../../../../src/lib/operations/config/files.js";
-import {distinctValues} from "../../../../src/lib/operations/config/notices.js";
-import {parts} from "../../../../src/lib/operations/config/parts.js";
-import {versionsFor} from "../../../../src/lib/operations/config/versions.js";
+import type {FleetConfigContext} from "../../../../src/lib/operations/config/context.js";
+import {generateConfigFiles, detectOptionalFileGroups} from "../../../../src/lib/operations/config/files.js";
+import {listDistinctSettings} from "../../../../src/lib/operations/config/notices.js";
+import {OPTIONAL_FILE_GROUPS} from "../../../../src/lib/operations/config/parts.js";
+import {resolveConfigVersions} from "../../../../src/lib/operations/config/versions.js";
 import {explain} from "../../../../src/lib/plan/explain.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
@@ -24,13 +24,14 @@ describe("generated file paths", () => {
   });
 });
 
-const listPaths = (context: FleetContext, ...wanted: string[]) => filesFor(context, wanted).map(({path}) => path);
+const listPaths = (context: FleetConfigContext, ...wanted: string[]) =>
+  generateConfigFiles(context, wanted).map(({path}) => path);
 
 describe("generated configuration files", () => {
   test("number at most 20 for a small fleet", () => {
     for (const provider of providers)
       for (const platform of [{}, {platform: "argo-cd"}, {platform: "flux"}] as const) {
-        const small = filesFor(fleetContextFor({clusters: 8, provider, ...platform}));
+        const small = generateConfigFiles(fleetContextFor({clusters: 8, provider, ...platform}));
         expect(small.length, provider).toBeLessThanOrEqual(20);
       }
   });
@@ -46,14 +47,14 @@ describe("generated configuration files", () => {
   test("only grow when an optional part is added, and reveal which part it was", () => {
     const context = fleetContextFor({clusters: 60, provider: "aws"});
     const planned = listPaths(context);
-    expect(partsIn(new Set(planned), context)).toEqual([]);
+    expect(detectOptionalFileGroups(new Set(planned), context)).toEqual([]);
     const inPlanOrNone = ["compare", "kubeadm", "shards", "thanos"];
     const all = listPaths(context, "all");
-    for (const {name} of parts.filter(({name}) => !inPlanOrNone.includes(name))) {
+    for (const {name} of OPTIONAL_FILE_GROUPS.filter(({name}) => !inPlanOrNone.includes(name))) {
       const paths = listPaths(context, name);
       expect(paths).toEqual(expect.arrayContaining(planned));
       expect(all).toEqual(expect.arrayContaining(paths));
-      expect(partsIn(new Set(paths), context)).toEqual([name]);
+      expect(detectOptionalFileGroups(new Set(paths), context)).toEqual([name]);
     }
   });
 
@@ -70,7 +71,7 @@ describe("generated configuration files", () => {
   test("fail with the data file's name if a provider's template is missing", () => {
     const context = fleetContextFor({clusters: 8, provider: "vsphere"});
     const without = (table: "providerTemplates" | "infrastructure") => () =>
-      filesFor({
+      generateConfigFiles({
         ...context,
         tables: {...tables, [table]: tables[table].filter(({provider}) => provider !== "vsphere")}
       });
@@ -81,7 +82,7 @@ describe("generated configuration files", () => {
   test("list each Deployment's requests and limits exactly once", () => {
     for (const {name: caseName, files} of everyCase()) {
       const unsharded = files().filter(({path}) => !path.startsWith("shards/"));
-      const rows = distinctValues(unsharded).filter(({component}) => component === "deployment");
+      const rows = listDistinctSettings(unsharded).filter(({component}) => component === "deployment");
       const labels = rows.map(({of, name}) => `${of} ${name}`);
       expect([caseName, labels.length, labels.filter((row) => row.startsWith("undefined"))]).toEqual([
         caseName,
@@ -106,7 +107,7 @@ describe("generated configuration files", () => {
           .map(([name, value]) => [name.slice(2), value])
       );
       expect(linked).toEqual(chosen);
-      expect(versionsFor(opened.scenario, linked, tables)).toEqual(context.versions);
+      expect(resolveConfigVersions(opened.scenario, linked, tables)).toEqual(context.versions);
     }
   });
 

@@ -5,9 +5,9 @@ import {unzipSync} from "fflate";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
-import {slug, slugs} from "../../../../src/lib/operations/config/context.js";
-import {gitopsFiles} from "../../../../src/lib/operations/config/gitops.js";
-import {zipFiles} from "../../../../src/lib/operations/config/zip.js";
+import {toKubernetesSlug, toUniqueSlugs} from "../../../../src/lib/operations/config/context.js";
+import {generateGitOpsTree} from "../../../../src/lib/operations/config/gitops.js";
+import {zipConfigFiles} from "../../../../src/lib/operations/config/zip.js";
 import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
 
 const textOf = (files: readonly ConfigFile[], path: string) => files.find((file) => file.path === path)?.text ?? "";
@@ -15,7 +15,7 @@ const textOf = (files: readonly ConfigFile[], path: string) => files.find((file)
 describe("GitOps files", () => {
   test("include a valid Argo CD ApplicationSet and the AppProject that it requires", () => {
     for (const {context} of everyCase()) {
-      const files = gitopsFiles(context, false);
+      const files = generateGitOpsTree(context, false);
       const set = parse(textOf(files, "argo-cd/application-set.yaml"));
       expect(() => new ApplicationSet(set).validate()).not.toThrow();
       expect(() => new AppProject(parse(textOf(files, "argo-cd/project.yaml"))).validate()).not.toThrow();
@@ -94,13 +94,13 @@ describe("GitOps files", () => {
     const profileTemplate = files.find(({path}) => path === "clusters/template-u672c-u756a.yaml");
     expect(profileTemplate?.text).toMatch(/^# Template for a workload cluster in the 本番 profile \(2 machines\)/);
     expect(textOf(files, "README.md")).toContain("`u672c-u756a` (本番)");
-    expect(Object.keys(unzipSync(zipFiles(files))).sort()).toEqual(paths.sort());
+    expect(Object.keys(unzipSync(zipConfigFiles(files))).sort()).toEqual(paths.sort());
   });
 });
 
 describe("name slugs", () => {
   test("are valid Kubernetes names", () => {
-    expect(["US-West 1", "Süd", "--", "a.b/c", "ÄÖÜ!"].map(slug)).toEqual([
+    expect(["US-West 1", "Süd", "--", "a.b/c", "ÄÖÜ!"].map(toKubernetesSlug)).toEqual([
       "us-west-1",
       "su-d",
       "unnamed",
@@ -110,6 +110,6 @@ describe("name slugs", () => {
   });
 
   test("get a numeric suffix when they collide", () => {
-    expect(slugs(["A b", "a-b", "a b"])).toEqual(["a-b", "a-b-2", "a-b-3"]);
+    expect(toUniqueSlugs(["A b", "a-b", "a b"])).toEqual(["a-b", "a-b-2", "a-b-3"]);
   });
 });

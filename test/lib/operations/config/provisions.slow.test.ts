@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {variable} from "../../../../src/lib/operations/config/context.js";
-import {alertRules} from "../../../../src/lib/operations/config/monitoring/alerts.js";
-import {panelQuery} from "../../../../src/lib/operations/config/monitoring/dashboard.js";
+import {formatVariableReference} from "../../../../src/lib/operations/config/context.js";
+import {buildAlertRules} from "../../../../src/lib/operations/config/monitoring/alerts.js";
+import {buildPanelQuery} from "../../../../src/lib/operations/config/monitoring/dashboard.js";
 import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {everyFile, fleetContextFor} from "../../../fleet-context.js";
 
@@ -139,10 +139,12 @@ describe("generated cluster and controller manifests", () => {
         documents(path, {...fleet, provider}).map(({kind, spec}) => ({kind, spec: spec?.template?.spec ?? spec}))
       );
     const clusters = specs("aws").filter(({kind}) => /^AWSCluster(Template)?$/.test(kind));
-    expect(clusters.map(({spec}) => spec.imageLookupOrg)).toEqual(Array(2).fill(variable("AWS_IMAGE_ACCOUNT")));
+    expect(clusters.map(({spec}) => spec.imageLookupOrg)).toEqual(
+      Array(2).fill(formatVariableReference("AWS_IMAGE_ACCOUNT"))
+    );
     const ids = specs("azure").flatMap(({kind, spec}) => (kind === "AzureMachineTemplate" ? [spec.image.id] : []));
     const placeholder = "MACHINE_IMAGE"; // A ClusterClass patch replaces this placeholder.
-    expect(ids).toEqual([...Array(2).fill(variable("AZURE_IMAGE_ID")), placeholder, placeholder]);
+    expect(ids).toEqual([...Array(2).fill(formatVariableReference("AZURE_IMAGE_ID")), placeholder, placeholder]);
   });
 
   test("give AWS nodes a root volume larger than the 10 GB that CAPA's tests require", () => {
@@ -271,8 +273,8 @@ describe("generated monitoring and add-on manifests", () => {
     const monitors = paths.flatMap((path) => documents(path, fleet));
     const names = monitors.map(({metadata}) => metadata.name);
     const exprs = [
-      ...alertRules(context).map(({expr}) => expr),
-      ...context.tables.panels.map((panel) => panelQuery(panel, context))
+      ...buildAlertRules(context).map(({expr}) => expr),
+      ...context.tables.panels.map((panel) => buildPanelQuery(panel, context))
     ];
     const prefixes = new Set(exprs.flatMap(metricsIn).map((metric) => metric.slice(0, metric.indexOf("_"))));
     expect(prefixes.size).toBeGreaterThan(8);

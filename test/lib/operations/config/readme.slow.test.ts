@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {filesFor} from "../../../../src/lib/operations/config/files.js";
+import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
 import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {everyCase, everyFile, fleetContextFor, knownProviders} from "../../../fleet-context.js";
 
@@ -24,7 +24,7 @@ describe("generated Markdown", () => {
 
 const fleet = {clusters: 140, machines: 3_100, platform: "argo-cd"} as const;
 const generateFiles = (input: ScenarioInput) =>
-  new Map(filesFor(fleetContextFor({...fleet, ...input})).map(({path, text}) => [path, text]));
+  new Map(generateConfigFiles(fleetContextFor({...fleet, ...input})).map(({path, text}) => [path, text]));
 const generateReadme = (input: ScenarioInput) => generateFiles(input).get("README.md") ?? "";
 
 function expectInOrder(text: string, steps: readonly string[]): void {
@@ -39,7 +39,7 @@ describe("generated README.md", () => {
     // The README explains how to create these files.
     const createdByUser = ["values.sh", "management.sh", "operator.yaml", "cluster.yaml", "iam.yaml", "clouds.yaml"];
     for (const {name, context} of everyCase()) {
-      const files = filesFor(context);
+      const files = generateConfigFiles(context);
       const steps = files[0]?.text.replace(/^> .*$/gm, "") ?? "";
       const paths = [...createdByUser, ...files.map(({path}) => path)];
       const absent = [...steps.matchAll(FILE)].map(([, path = ""]) => path).filter((path) => !paths.includes(path));

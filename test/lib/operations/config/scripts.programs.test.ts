@@ -14,9 +14,9 @@ import {hostname, tmpdir} from "node:os";
 import {dirname, join} from "node:path";
 import {afterAll, describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
-import {backupFiles} from "../../../../src/lib/operations/config/backup.js";
-import {scaleTest} from "../../../../src/lib/operations/config/clusters/creation.js";
-import {etcdMaintenance} from "../../../../src/lib/operations/config/control-plane.js";
+import {generateBackupFiles} from "../../../../src/lib/operations/config/backup.js";
+import {generateScaleTestScript} from "../../../../src/lib/operations/config/clusters/creation.js";
+import {generateEtcdMaintenanceScript} from "../../../../src/lib/operations/config/control-plane.js";
 import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
 
@@ -85,7 +85,7 @@ echo "$arguments" >>"$LOG"
 `;
 
 function maintain(env: Readonly<Record<string, string>> = {}) {
-  const script = writeExecutable("maintain.sh", etcdMaintenance(fleetContextFor({clusters: 60})).text);
+  const script = writeExecutable("maintain.sh", generateEtcdMaintenanceScript(fleetContextFor({clusters: 60})).text);
   const log = join(folder, "etcd.log");
   writeFileSync(log, "");
   const ETCD = writeExecutable("etcdctl", ETCDCTL);
@@ -162,7 +162,7 @@ function createClusters(
 ) {
   const script = writeExecutable(
     "scale/create-clusters.sh",
-    scaleTest(fleetContextFor({...scenario, platform: "flux"})).text.replaceAll(' 300"', ' 0"')
+    generateScaleTestScript(fleetContextFor({...scenario, platform: "flux"})).text.replaceAll(' 300"', ' 0"')
   );
   const STATE = join(folder, state);
   mkdirSync(STATE, {recursive: true});
@@ -202,7 +202,7 @@ describe("create-clusters.sh", () => {
 
   test("times out after twice the planned batch duration", () => {
     const timeoutMinutes = (scenario: Parameters<typeof fleetContextFor>[0]) =>
-      /TIMEOUT:-(\d+)m/.exec(scaleTest(fleetContextFor(scenario)).text)?.[1];
+      /TIMEOUT:-(\d+)m/.exec(generateScaleTestScript(fleetContextFor(scenario)).text)?.[1];
     // The last 300 clusters arrive in 6 batches of 50, with 20 machines each. At 10 machines a minute, a batch takes
     // 100 min. A machine then gets 10 min to start.
     expect(timeoutMinutes({clusters: 400, machines: 8_000})).toBe("220");
@@ -301,8 +301,8 @@ describe("controllers/install.sh", () => {
 const backupScript = (name: string, scenario: Parameters<typeof fleetContextFor>[0]) =>
   writeExecutable(
     name,
-    backupFiles(fleetContextFor({...scenario, platform: "flux"})).find(({path}) => path === `backup/${name}`)?.text ??
-      ""
+    generateBackupFiles(fleetContextFor({...scenario, platform: "flux"})).find(({path}) => path === `backup/${name}`)
+      ?.text ?? ""
   );
 
 const SAVE = `#!/usr/bin/env bash
@@ -448,7 +448,7 @@ describe("backup/clusters.sh", () => {
     ])
       mkdirSync(join(saved, path), {recursive: true});
     const context = fleetContextFor({clusters: 4, machines: 16, layout: "sharded", shards: 2, platform: "flux"});
-    const readme = backupFiles(context).find(({path}) => path === "backup/README.md")?.text ?? "";
+    const readme = generateBackupFiles(context).find(({path}) => path === "backup/README.md")?.text ?? "";
     const [, commands = ""] = /```bash\n([^`]*--from-directory[^`]*)```/.exec(readme) ?? [];
     const clusterctl = 'clusterctl() { [[ "$1 $2" == "move --from-directory" ]] && ls "$3"; }\n';
     const {stdout} = run("bash", ["-c", clusterctl + commands.replaceAll("FOLDER", saved)]);
@@ -543,7 +543,7 @@ describe("backup/hold-managers.sh", () => {
   test("finds the Metal3 IPAM lease in the right namespace for each version", () => {
     const context = fleetContextFor({clusters: 60, provider: "metal3"});
     for (const minor of [4, 5, 6, 7, 8, 9, 10, 11, 12, 13]) {
-      const files = backupFiles({...context, versions: {...context.versions, provider: `v1.${minor}`}});
+      const files = generateBackupFiles({...context, versions: {...context.versions, provider: `v1.${minor}`}});
       expect(files.find(({path}) => path.endsWith("hold-managers.sh"))?.text, `v1.${minor}`).toContain(
         `  ${minor < 10 ? "capm3" : "metal3-ipam"}-system/controller-leader-election-ipam-capm3`
       );

@@ -2,16 +2,16 @@ import {readFileSync, statSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {filesFor} from "../../../../src/lib/operations/config/files.js";
+import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
 import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {fleetContextFor, knownProviders} from "../../../fleet-context.js";
 import {folderOfFile} from "../../../temporary.js";
-import {fleetFolder} from "./stand-ins.js";
+import {createFleetFolder} from "./stand-ins.js";
 
 const parent = folderOfFile();
 
 const generateText = (input: ScenarioInput, path: string) =>
-  filesFor(fleetContextFor(input)).find((file) => file.path === path)?.text ?? "";
+  generateConfigFiles(fleetContextFor(input)).find((file) => file.path === path)?.text ?? "";
 const success = {status: 0, stderr: ""};
 const classes = [
   {name: "Edge", clusters: 40, controlPlaneMachines: 1, workers: 2, machineDeployments: 1},
@@ -21,12 +21,12 @@ const hosted = {name: "Hosted", clusters: 5, controlPlaneMachines: 0, workers: 7
 
 /** Creates a fleet folder whose management cluster meets the README's prerequisites. */
 function createReadyFleet(input: ScenarioInput, ...wanted: string[]) {
-  const fleet = fleetFolder(parent, {clusters: 8, platform: "argo-cd", ...input}, wanted);
-  fleet.give("default-class");
-  fleet.give("issuer", "https://issuer.example.com/");
-  fleet.give("machines", "aws:///eu-west-1a/i-0123");
-  fleet.give("host-operator");
-  fleet.give("hosts-fleet-clusters", "available\n".repeat(20));
+  const fleet = createFleetFolder(parent, {clusters: 8, platform: "argo-cd", ...input}, wanted);
+  fleet.setClusterState("default-class");
+  fleet.setClusterState("issuer", "https://issuer.example.com/");
+  fleet.setClusterState("machines", "aws:///eu-west-1a/i-0123");
+  fleet.setClusterState("host-operator");
+  fleet.setClusterState("hosts-fleet-clusters", "available\n".repeat(20));
   return fleet;
 }
 
@@ -37,14 +37,14 @@ describe("README.md setup steps", () => {
       const readme = readFileSync(join(fleet.folder, "README.md"), "utf8");
       const steps = readme.split("## Three steps")[1]?.match(/^(?:\.\/|export CONTROL).*$/gm) ?? [];
       for (const _ of ["new", "again"]) expect(fleet.run(["set -e", ...steps].join("\n"))).toMatchObject(success);
-      expect(fleet.has("clusters")).toBe("fleet-clusters first\n");
+      expect(fleet.readClusterState("clusters")).toBe("fleet-clusters first\n");
       expect(fleet.calls(/clusterctl init/)).toEqual([expect.stringMatching(/--core cluster-api:v1\.\d+\.\d+ /)]);
     });
 });
 
 describe("up.sh", () => {
   test("lists all missing prerequisites before it changes anything", () => {
-    const fleet = fleetFolder(parent, {clusters: 60, provider: "metal3", managementClusters: 2});
+    const fleet = createFleetFolder(parent, {clusters: 60, provider: "metal3", managementClusters: 2});
     const {status, stderr} = fleet.run("./up.sh", {IMAGE_URL: "", KUBE_VIP_IMAGE: "", HELM: "no-helm"});
     expect([status, ...stderr.trimEnd().split("\n")]).toEqual([
       1,
@@ -61,21 +61,21 @@ describe("up.sh", () => {
 
   test("requires available Metal3 hosts only before the first cluster is created", () => {
     const fleet = createReadyFleet({provider: "metal3"});
-    fleet.give("hosts-fleet-clusters", "available\n".repeat(19));
+    fleet.setClusterState("hosts-fleet-clusters", "available\n".repeat(19));
     for (const script of ["./up.sh", "./cluster.sh first"])
       expect(fleet.run(script)).toMatchObject({status: 1, stderr: expect.stringContaining("No namespace has 20")});
     expect(fleet.run("RESTORING=1 ./up.sh")).toMatchObject(success);
-    fleet.give("clusters", "fleet-clusters first");
+    fleet.setClusterState("clusters", "fleet-clusters first");
     expect(fleet.run("./up.sh && ./cluster.sh first")).toMatchObject(success);
   });
 
   test("probes for a load balancer only if one is required and no Service has one", () => {
     const fleet = createReadyFleet({clusters: 300, provider: "vsphere", centraliseMetrics: true});
-    fleet.give("no-load-balancer");
-    fleet.giveCloud("no-image");
+    fleet.setClusterState("no-load-balancer");
+    fleet.addCloudState("no-image");
     expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: the machine image .*\nMissing: .* LoadBalancer, .*\n$/);
     expect(fleet.calls(/headroom-probe| init /).at(-1)).toContain("delete service");
-    fleet.give("addresses", '{"ip":"10.0.0.9"}');
+    fleet.setClusterState("addresses", '{"ip":"10.0.0.9"}');
     expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: the machine image .*\n$/);
     expect(fleet.calls(/create service/)).toHaveLength(1);
     expect(generateText({clusters: 8, provider: "vsphere"}, "up.sh")).not.toContain("headroom-probe");
@@ -97,7 +97,10 @@ describe("up.sh", () => {
 
   test("does not reinstall an existing Argo CD or Prometheus", () => {
     const fleet = createReadyFleet({provider: "vsphere"});
-    fleet.give("images", "quay.io/argoproj/argocd:v3.4.0 quay.io/prometheus-operator/prometheus-operator:v0.92.0");
+    fleet.setClusterState(
+      "images",
+      "quay.io/argoproj/argocd:v3.4.0 quay.io/prometheus-operator/prometheus-operator:v0.92.0"
+    );
     expect(fleet.run("./up.sh")).toMatchObject(success);
     expect(fleet.calls(/helm upgrade|prometheus\.yaml/)).toEqual([]);
     const [, label = ""] = /--selector !(\S+)/.exec(fleet.calls(/objects\.yaml/).join()) ?? [];
@@ -127,21 +130,21 @@ describe("up.sh", () => {
     expect(fleet.run("./up.sh && ./cluster.sh own && ./cluster.sh aks hosted")).toMatchObject(success);
     const subscription = "/subscriptions/azure_subscription_id";
     const identities = "azure_identity_resource_group/providers/Microsoft.ManagedIdentity/userAssignedIdentities";
-    expect(fleet.cloud().match(/(?<=^assignment ).*/gm)).toEqual([
+    expect(fleet.readCloudState().match(/(?<=^assignment ).*/gm)).toEqual([
       `cluster_identity_name: own-role of ${subscription}`,
       `own-cloud-provider: Contributor of ${subscription}/resourceGroups/own`,
       `cluster_identity_name: Contributor of ${subscription}/resourceGroups/own`,
       `cluster_identity_name: Managed Identity Operator of ${subscription}/resourceGroups/${identities}/own-cloud-provider`,
       `cluster_identity_name: Contributor of ${subscription}/resourceGroups/aks`
     ]);
-    const actions = fleet.cloud().match(/(?<=^action ).*/gm);
+    const actions = fleet.readCloudState().match(/(?<=^action ).*/gm);
     expect(actions).toContain("Microsoft.Compute/skus/read");
     expect(actions?.filter((action) => !/^Microsoft\.Compute\/[\w/]+\/read$/.test(action))).toEqual([]);
     expect(fleet.calls(/federated/).map((call) => /serviceaccount:(\S+)/.exec(call)?.[1])).toEqual([
       "capz-system:capz-manager",
       "capz-system:azureserviceoperator-default"
     ]);
-    fleet.give("issuer", "https://kubernetes.default.svc.cluster.local");
+    fleet.setClusterState("issuer", "https://kubernetes.default.svc.cluster.local");
     expect(fleet.run("./up.sh").stderr).toMatch(/^Missing: an OIDC issuer that Azure can reach/);
   });
 });
@@ -149,11 +152,11 @@ describe("up.sh", () => {
 describe("cluster.sh", () => {
   test("picks a namespace with enough Metal3 hosts, and fails if there is none", () => {
     const fleet = createReadyFleet({provider: "metal3", clusters: 140, machines: 2_800});
-    fleet.give("hosts-fleet-clusters-1", `${"available\n".repeat(19)}provisionedother\navailabletaken`);
+    fleet.setClusterState("hosts-fleet-clusters-1", `${"available\n".repeat(19)}provisionedother\navailabletaken`);
     expect(fleet.run("./cluster.sh first").stderr).toMatch(/^No namespace has 20 available BareMetalHosts/);
-    fleet.give("hosts-fleet-clusters-2", "available\n".repeat(20));
+    fleet.setClusterState("hosts-fleet-clusters-2", "available\n".repeat(20));
     expect(fleet.run("./cluster.sh first")).toMatchObject(success);
-    expect(fleet.has("clusters")).toBe("fleet-clusters-2 first\n");
+    expect(fleet.readClusterState("clusters")).toBe("fleet-clusters-2 first\n");
   });
 
   test("creates each cluster profile from its own template, or from the EKS flavor", () => {
@@ -167,7 +170,7 @@ describe("cluster.sh", () => {
   });
 
   test("sizes each NKP profile and keeps the kubeconfig private and out of Git", () => {
-    const fleet = fleetFolder(parent, {classes});
+    const fleet = createFleetFolder(parent, {classes});
     const addresses = {CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10", LOAD_BALANCER_RANGE: "10.0.0.20-10.0.0.29"};
     expect(fleet.run("./up.sh && ./up.sh && ./cluster.sh a && ./cluster.sh b core", addresses)).toMatchObject(success);
     expect(fleet.calls(/nkp create/)).toEqual([
@@ -186,14 +189,18 @@ describe("cluster.sh", () => {
 
 describe("management.sh", () => {
   test("pivots to AWS once storage is ready, only once, and without the user's keys", () => {
-    const fleet = fleetFolder(parent, {clusters: 60, provider: "aws"}, ["bootstrap"]);
+    const fleet = createFleetFolder(parent, {clusters: 60, provider: "aws"}, ["bootstrap"]);
     const types = {MANAGEMENT_CONTROL_PLANE_TYPE: "m6i.xlarge", MANAGEMENT_WORKER_TYPE: "m6i.xlarge"};
     expect(fleet.run("./up.sh").stderr).toContain("Missing: AWS_CONTROLLER_IAM_ROLE or AWS_B64ENCODED_CREDENTIALS");
     expect([fleet.run("./management.sh", types).status, fleet.calls(/ move /)]).toEqual([1, []]);
-    for (const stateFile of ["driver", "default-class", "machines"]) fleet.give(stateFile, "aws://true", "management");
+    for (const stateFile of ["driver", "default-class", "machines"])
+      fleet.setClusterState(stateFile, "aws://true", "management");
     expect(fleet.run("./management.sh", types)).toMatchObject(success);
     expect(fleet.calls(/^first: .*(patch deployment|helm upgrade)/)).toEqual([]); // kind is too small for these.
-    expect([fleet.has("credentials"), fleet.has("credentials", "management")]).toEqual(["keys\n", "Cg==\n"]);
+    expect([fleet.readClusterState("credentials"), fleet.readClusterState("credentials", "management")]).toEqual([
+      "keys\n",
+      "Cg==\n"
+    ]);
     expect(fleet.run("KUBECONFIG=$PWD/secrets/management.kubeconfig ./management.sh", types)).toMatchObject(success);
     expect(fleet.calls(/ move /)).toHaveLength(1);
   });
@@ -259,7 +266,7 @@ describe("up.sh preflight checks", () => {
   for (const name of ["aws", "azure", "gcp", "metal3", "nutanix", "openstack", "vsphere", "nkp"] as const)
     test(`report a missing ${name} image without passing passwords as arguments`, () => {
       const fleet = createReadyFleet(name === "nkp" ? {provider: "nutanix", platform: name} : {provider: name});
-      fleet.giveCloud("no-image");
+      fleet.addCloudState("no-image");
       expect(fleet.run("./up.sh")).toMatchObject({
         status: 1,
         stderr: expect.stringMatching(/^Missing: the (machine )?image .*\n$/)
@@ -269,7 +276,7 @@ describe("up.sh preflight checks", () => {
 
   test("skip the image check with a message if the image server is unreachable", () => {
     const fleet = createReadyFleet({provider: "metal3"});
-    fleet.giveCloud("no-answer http://images.example.com/node.qcow2");
+    fleet.addCloudState("no-answer http://images.example.com/node.qcow2");
     expect(fleet.run("./up.sh")).toMatchObject({
       ...success,
       stdout: expect.stringMatching(/^Skipped the machine image check/)
@@ -280,7 +287,7 @@ describe("up.sh preflight checks", () => {
     const fleet = createReadyFleet({provider: "vsphere", clusters: 900, basis: "guide", managementClusters: 1});
     const fill = (members: string) =>
       `sed -i -E 's/etcd-([${members}])\\.example\\.com/10.0.0.1\\1/' regions/*/mc1/etcd-*`;
-    fleet.giveCloud("no-answer http://10.0.0.11:2381/health");
+    fleet.addCloudState("no-answer http://10.0.0.11:2381/health");
     expect(fleet.run(`${fill("0134")} && ./up.sh`).stderr.split("\n")).toEqual([
       expect.stringMatching(/^Missing: a healthy etcd member at 10.0.0.11:2381/),
       expect.stringMatching(/^Missing: an etcd address to replace etcd-2.example.com in regions.*etcd-metrics.yaml/),

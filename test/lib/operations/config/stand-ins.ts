@@ -3,9 +3,9 @@
 import {type SpawnSyncReturns, spawnSync} from "node:child_process";
 import {appendFileSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync} from "node:fs";
 import {join, resolve} from "node:path";
-import {filesFor} from "../../../../src/lib/operations/config/files.js";
+import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
 import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {writeFiles} from "../../../../src/system/write-files.js";
+import {writeFilesToDirectory} from "../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../fleet-context.js";
 
 /**
@@ -120,13 +120,13 @@ const sampleValues: Readonly<Record<string, string>> = {
 export interface FleetFolder {
   readonly folder: string;
   /** Writes a state file of a fake cluster. */
-  give(stateFile: string, text?: string, cluster?: string): void;
+  setClusterState(stateFile: string, text?: string, cluster?: string): void;
   /** Returns the state of the fake cloud, one fact per line. */
-  cloud(): string;
+  readCloudState(): string;
   /** Adds a fact to the state of the fake cloud. */
-  giveCloud(fact: string): void;
+  addCloudState(fact: string): void;
   /** Reads a state file of a fake cluster. */
-  has(stateFile: string, cluster?: string): string;
+  readClusterState(stateFile: string, cluster?: string): string;
   /** Returns the logged calls to fake programs that match the pattern. */
   calls(pattern?: RegExp): string[];
   /** Runs a shell command in the folder, with optional extra environment variables. */
@@ -134,13 +134,13 @@ export interface FleetFolder {
 }
 
 /** Generates a fleet's files under `parent`, installs the fake programs, and sets the required variables. */
-export function fleetFolder(parent: string, input: ScenarioInput, wanted: readonly string[] = []): FleetFolder {
+export function createFleetFolder(parent: string, input: ScenarioInput, wanted: readonly string[] = []): FleetFolder {
   const root = mkdtempSync(join(parent, "fleet-"));
   const folder = join(root, "fleet");
   const state = join(root, "state");
   const bin = join(root, "bin");
-  const files = filesFor(fleetContextFor(input), wanted);
-  writeFiles(folder, files);
+  const files = generateConfigFiles(fleetContextFor(input), wanted);
+  writeFilesToDirectory(folder, files);
 
   for (const directory of [state, bin]) mkdirSync(directory);
   for (const [name, text] of Object.entries(programs))
@@ -158,13 +158,13 @@ export function fleetFolder(parent: string, input: ScenarioInput, wanted: readon
 
   return {
     folder,
-    give(stateFile: string, text = "true", cluster = "first") {
+    setClusterState(stateFile: string, text = "true", cluster = "first") {
       mkdirSync(join(state, cluster), {recursive: true});
       writeFileSync(join(state, cluster, stateFile), `${text}\n`);
     },
-    cloud: () => readFileSync(cloud, "utf8"),
-    giveCloud: (fact: string) => appendFileSync(cloud, `${fact}\n`),
-    has: (stateFile: string, cluster = "first") => readFileSync(join(state, cluster, stateFile), "utf8"),
+    readCloudState: () => readFileSync(cloud, "utf8"),
+    addCloudState: (fact: string) => appendFileSync(cloud, `${fact}\n`),
+    readClusterState: (stateFile: string, cluster = "first") => readFileSync(join(state, cluster, stateFile), "utf8"),
     calls: (pattern = /./) =>
       readFileSync(join(state, "calls"), "utf8")
         .split("\n")

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
-import {type FleetContext, sitesOf} from "../../../../src/lib/operations/config/context.js";
+import {type FleetConfigContext, listManagementClusterSites} from "../../../../src/lib/operations/config/context.js";
 import {everyFile, fleetContextFor} from "../../../fleet-context.js";
 
 interface Requests {
@@ -59,10 +59,10 @@ const sumRequests = (workloads: readonly Workload[]) => ({
  * Lists the largest management cluster's worker workloads: every shard's controllers, Prometheus and
  * kube-state-metrics.
  */
-function listWorkerWorkloads(files: readonly ConfigFile[], context: FleetContext): Workload[] {
+function listWorkerWorkloads(files: readonly ConfigFile[], context: FleetConfigContext): Workload[] {
   const {plan} = context;
   const id = plan.ladder.largestManagementCluster;
-  const sitePath = sitesOf(plan).find((site) => site.id === id)?.path;
+  const sitePath = listManagementClusterSites(plan).find((site) => site.id === id)?.path;
   const values = parse(files.find(({path}) => path === "monitoring/stack-values.yaml")?.text ?? "");
   const {requests} = values["kube-state-metrics"].resources;
   return [

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
-import {templateYaml, toYaml} from "../../../../src/lib/operations/config/yaml.js";
+import {toClusterctlTemplateYaml, toYaml} from "../../../../src/lib/operations/config/yaml.js";
 import {everyFile, fleetContextFor, knownProviders} from "../../../fleet-context.js";
 import {sampleCases} from "../../../tries.js";
 
@@ -42,7 +42,7 @@ function expectSameInBothVersions(files: readonly ConfigFile[]): void {
 describe("YAML serializers", () => {
   test.each(ambiguous)("keep %s a string in keys and values", (word) => {
     const content = {[word]: word, inline: {[word]: [word]}};
-    for (const text of [toYaml(content), templateYaml([content])])
+    for (const text of [toYaml(content), toClusterctlTemplateYaml([content])])
       for (const version of ["1.1", "1.2"] as const) expect(parseDeep(text, version)).toEqual([content]);
   });
 

@@ -2,7 +2,7 @@ import {spawnSync} from "node:child_process";
 import {readFileSync, writeFileSync} from "node:fs";
 import {join, resolve} from "node:path";
 import {describe, expect, test} from "vitest";
-import {readCluster} from "../../../../src/lib/operations/health-check/cluster.js";
+import {parseClusterSnapshot} from "../../../../src/lib/operations/health-check/cluster.js";
 import {folderOfTest} from "../../../temporary.js";
 
 const EARLIER = "the file of an earlier run";
@@ -50,7 +50,7 @@ describe("headroom-cluster.sh", () => {
     expect(stdout).toMatch(new RegExp(`^Reading the cluster [(]context: ${context}[)][.]`));
     expect(stdout).toContain("Skipped (could not be read): node sizes");
     expect(calls.filter((call) => call !== `--context ${context} get`)).toHaveLength(args.length ? 0 : 1);
-    expect(readCluster(file).kubernetes).toBe("v1.35.2");
+    expect(parseClusterSnapshot(file).kubernetes).toBe("v1.35.2");
     expect(file).not.toContain(context);
   });
 
@@ -77,7 +77,7 @@ describe("headroom-cluster.sh", () => {
       ].join(" ")
     );
     expect(status).toBe(0);
-    expect(Object.fromEntries(readCluster(file).objects)).toEqual({
+    expect(Object.fromEntries(parseClusterSnapshot(file).objects)).toEqual({
       pods: 7,
       "clusters.cluster.x-k8s.io": 140,
       "machines.cluster.x-k8s.io": 3_100
@@ -91,7 +91,7 @@ describe("headroom-cluster.sh", () => {
     const types = [type("management.cattle.io", 12_345), type("example.com", 12_345), type("cattle.io", 0).repeat(3)];
     const clusters = `echo 'apiserver_resource_objects{group="cluster.x-k8s.io",resource="clusters"} 900';`;
     const {file} = run(version + metrics("pods").replace("printf", () => `${types.join(" ")} ${clusters} printf`));
-    expect(readCluster(file).objects.size).toBe(401);
+    expect(parseClusterSnapshot(file).objects.size).toBe(401);
     expect(53 * file.length).toBeLessThan(1e6);
   });
 
@@ -99,6 +99,6 @@ describe("headroom-cluster.sh", () => {
     const pools = `'apiserver_storage_objects{resource="machinepools.cluster.x-k8s.io"} 3' 'process_start`;
     const counts = metrics("clusters.cluster.x-k8s.io").replace("'process_start", pools);
     const {file} = run(`${version} ${counts} *"get machinepools"*) printf '%s\\n' 4 10 4;;`);
-    expect(readCluster(file).pools).toEqual({count: 3, replicas: 18});
+    expect(parseClusterSnapshot(file).pools).toEqual({count: 3, replicas: 18});
   });
 });

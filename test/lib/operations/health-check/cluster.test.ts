@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
-import {readCluster, scenarioOf} from "../../../../src/lib/operations/health-check/cluster.js";
-import {resultsOf} from "../../../../src/lib/operations/health-check/measurements.js";
+import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../../src/lib/operations/health-check/cluster.js";
+import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, verify} from "../../../library.js";
 import {lines, written} from "../../../own-cluster.js";
 
 describe("cluster snapshots", () => {
   test("are parsed into nodes, controller flags and measurements", () => {
-    const snapshot = readCluster(written(lines));
+    const snapshot = parseClusterSnapshot(written(lines));
     expect(snapshot.nodes.map(({nodes, role, vcpu, memoryGiB}) => [nodes, role, vcpu, Math.round(memoryGiB)])).toEqual([
       [3, "control-plane", 4, 16],
       [4, "worker", 8, 31]
@@ -21,7 +21,11 @@ describe("cluster snapshots", () => {
   });
 
   test("convert to a scenario with the cluster's fleet, nodes and measurements", () => {
-    const {measured, ownNodes, ...found} = scenarioOf(readCluster(written(lines)), verify().queries, catalog);
+    const {measured, ownNodes, ...found} = inferScenarioFromSnapshot(
+      parseClusterSnapshot(written(lines)),
+      verify().queries,
+      catalog
+    );
     expect(found).toEqual({
       clusters: 140,
       machines: 3_100,
@@ -48,7 +52,7 @@ describe("cluster snapshots", () => {
       written(["headroom-cluster 1", "unread metrics"])
     ].map((text) => {
       try {
-        return readCluster(text);
+        return parseClusterSnapshot(text);
       } catch (error) {
         return String(error);
       }
@@ -68,13 +72,17 @@ describe("cluster snapshots", () => {
   });
 
   test("set the memory limit from the cluster's actual node size", () => {
-    const snapshot = readCluster(written(lines));
+    const snapshot = parseClusterSnapshot(written(lines));
     const {queries, sentences} = verify();
-    const {measured} = resultsOf({own: snapshot}, plan(scenarioOf(snapshot, queries, catalog), catalog), {
-      queries,
-      sentences,
-      catalog
-    });
+    const {measured} = runHealthCheck(
+      {own: snapshot},
+      plan(inferScenarioFromSnapshot(snapshot, queries, catalog), catalog),
+      {
+        queries,
+        sentences,
+        catalog
+      }
+    );
     const memory = measured?.limits.find(({id}) => id === "api-memory");
     expect(memory?.label).toBe("Control plane memory on your nodes");
     expect(memory?.capacity).toBeCloseTo(0.6 * 16); // data/limits.csv allows 60% of the node's memory.

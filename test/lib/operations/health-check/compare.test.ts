@@ -1,24 +1,32 @@
 import {describe, expect, test} from "vitest";
-import {measuredAgainst} from "../../../../src/lib/operations/health-check/compare.js";
-import {readPrometheus} from "../../../../src/lib/operations/health-check/prometheus.js";
-import {asInputs, failures, verdict} from "../../../../src/lib/operations/health-check/verdict.js";
+import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
+import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
+import {
+  applyMeasuredInputs,
+  listHealthCheckFailures,
+  formatHealthCheckVerdict
+} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
-import {bases, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
+import {sizingMethodIds, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {catalog, verify} from "../../../library.js";
-import {healthy, vector} from "./answers.js";
+import {healthyResponses, vectorResponse} from "./answers.js";
 
 const {queries} = verify();
 const fleet = plan({clusters: 300, basis: "guide"}, catalog);
 const compareWithPlan = (answers: object, planned = fleet, managementCluster?: string) =>
-  measuredAgainst(planned, readPrometheus(JSON.stringify(answers), queries), {...verify(), catalog, managementCluster});
+  compareMeasurementsWithPlan(planned, parsePrometheusResults(JSON.stringify(answers), queries), {
+    ...verify(),
+    catalog,
+    managementCluster
+  });
 const inputs = (answers: object, input: ScenarioInput) => {
   const planned = plan(input, catalog);
-  return asInputs(compareWithPlan(answers, planned).values, planned, input);
+  return applyMeasuredInputs(compareWithPlan(answers, planned).values, planned, input);
 };
 
 describe("comparison of measurements with the plan", () => {
   test("classifies each measurement as below, inside or above the modeled range", () => {
-    const {demand, reconcilers} = compareWithPlan(healthy);
+    const {demand, reconcilers} = compareWithPlan(healthyResponses);
     const positions = demand.filter(({measured}) => measured !== null).map(({id, place}) => `${id} ${place}`);
     expect(positions).toMatchInlineSnapshot(`
     [
@@ -48,29 +56,29 @@ describe("comparison of measurements with the plan", () => {
 
   test("checks memory and CPU against the planned node size", () => {
     const input: ScenarioInput = {clusters: 900, machines: 14_000, provider: "vsphere", basis: "demand"};
-    const answers = {"api-memory": vector(["40e9"]), "api-cpu": vector(["4"])};
+    const answers = {"api-memory": vectorResponse(["40e9"]), "api-cpu": vectorResponse(["4"])};
     const unpriced = plan(input, catalog);
     const controlPlane = unpriced.bill.find(({id}) => id === "mc1-control-plane");
     const [memory, cpu] = compareWithPlan(answers, unpriced).limits;
     expect(memory).toMatchObject({label: "Control plane memory at the planned node size", status: "over"});
     expect(memory?.capacity).toBeCloseTo(0.6 * (controlPlane?.memoryGiB.plan ?? 0), 9);
     expect(cpu?.capacity).toBeCloseTo(0.7 * 2 * (controlPlane?.vcpu.plan ?? 0), 9);
-    expect(verdict(unpriced, {measured: compareWithPlan(answers, unpriced)}, verify())).toMatch(
+    expect(formatHealthCheckVerdict(unpriced, {measured: compareWithPlan(answers, unpriced)}, verify())).toMatch(
       /^Failed: .*control plane node .*[\d.]+ GiB.*; the limit is [\d.]+ .*at the planned node size/
     );
   });
 
   test("exceeds no hard limit when usage matches the plan", () => {
-    for (const basis of bases)
+    for (const basis of sizingMethodIds)
       for (const clusters of [10, 60, 300, 900, 3_000, 9_000]) {
         const planned = plan({clusters, basis}, catalog);
         for (const {id, apiServerMemoryGB, apiServerCores, controllerMemoryGiB, controllerCores} of planned.demand
           .managementClusters) {
           const answers = {
-            "api-memory": vector([String(apiServerMemoryGB.likely * 1e9)]),
-            "api-cpu": vector([String(apiServerCores.likely)]),
-            "controller-memory": vector([String(controllerMemoryGiB.likely * 2 ** 30)]),
-            "controller-cpu": vector([String(controllerCores.likely)])
+            "api-memory": vectorResponse([String(apiServerMemoryGB.likely * 1e9)]),
+            "api-cpu": vectorResponse([String(apiServerCores.likely)]),
+            "controller-memory": vectorResponse([String(controllerMemoryGiB.likely * 2 ** 30)]),
+            "controller-cpu": vectorResponse([String(controllerCores.likely)])
           };
           const {limits} = compareWithPlan(answers, planned, id);
           const over = limits.filter(({utilisation}) => utilisation > 1).map((limit) => [limit.id, limit.utilisation]);
@@ -80,7 +88,7 @@ describe("comparison of measurements with the plan", () => {
   });
 
   test("passes a healthy cluster despite a failed advisory check", () => {
-    const good = compareWithPlan(healthy);
+    const good = compareWithPlan(healthyResponses);
     expect(good.targets.filter(({measured}) => measured !== null).map(({id, status}) => `${id} ${status}`)).toEqual([
       "quota-alarm pass",
       "fsync-p99 pass",
@@ -92,19 +100,19 @@ describe("comparison of measurements with the plan", () => {
       decides: false,
       why: "cluster; within the upper threshold of 100"
     });
-    expect(verdict(fleet, {measured: good}, verify())).toMatchInlineSnapshot(
+    expect(formatHealthCheckVerdict(fleet, {measured: good}, verify())).toMatchInlineSnapshot(
       `"No checks failed. The cluster meets 4 measured targets and is within 2 hard limits. Another 4 targets were not measured."`
     );
   });
 
   test("fails on a missed target or an exceeded hard limit", () => {
     const bad = compareWithPlan({
-      ...healthy,
-      "fsync-p99": vector(["0.04"]),
-      "etcd-size": vector(["7e9"]),
-      "etcd-writes": vector(["5000"])
+      ...healthyResponses,
+      "fsync-p99": vectorResponse(["0.04"]),
+      "etcd-size": vectorResponse(["7e9"]),
+      "etcd-writes": vectorResponse(["5000"])
     });
-    expect(failures({measured: bad}, verify())).toMatchInlineSnapshot(`
+    expect(listHealthCheckFailures({measured: bad}, verify())).toMatchInlineSnapshot(`
     [
       "WAL fsync p99 measured 40 ms (target: at most 5 ms)",
       "the etcd database is 7,000 MB; the limit is 6,442 MB (75% of the planned 8 GiB quota; your actual quota is unknown)",
@@ -114,13 +122,13 @@ describe("comparison of measurements with the plan", () => {
 
   test("fails on measurements that would trigger an alert or saturate the API server", () => {
     const unhealthy = {
-      ...healthy,
-      "leader-changes": vector(["40"]),
-      "api-rejected": vector(["55", {priority_level: "workload-low"}], ["0"]),
-      "in-flight": vector(["1010"])
+      ...healthyResponses,
+      "leader-changes": vectorResponse(["40"]),
+      "api-rejected": vectorResponse(["55", {priority_level: "workload-low"}], ["0"]),
+      "in-flight": vectorResponse(["1010"])
     };
     const measured = compareWithPlan(unhealthy);
-    expect(verdict(fleet, {measured}, verify())).toMatch(
+    expect(formatHealthCheckVerdict(fleet, {measured}, verify())).toMatch(
       /^Failed: etcd leader changes .* 40 changes.*; Rejected API requests .*55 calls/
     );
     // EtcdFrequentLeaderChanges fires above 3 changes in ten minutes. APIServerRejectsRequests fires on any rejection.
@@ -136,12 +144,12 @@ describe("comparison of measurements with the plan", () => {
 
   test("passes measurements that are exactly at the alert thresholds", () => {
     const atThresholds = {
-      ...healthy,
-      "leader-changes": vector(["3"]),
-      "api-rejected": vector(["0"]),
-      "in-flight": vector(["600"])
+      ...healthyResponses,
+      "leader-changes": vectorResponse(["3"]),
+      "api-rejected": vectorResponse(["0"]),
+      "in-flight": vectorResponse(["600"])
     };
-    expect(verdict(fleet, {measured: compareWithPlan(atThresholds)}, verify())).toMatch(
+    expect(formatHealthCheckVerdict(fleet, {measured: compareWithPlan(atThresholds)}, verify())).toMatch(
       /^No checks failed\. The cluster meets 6 measured targets/
     );
   });
@@ -157,15 +165,17 @@ describe("comparison of measurements with the plan", () => {
       },
       catalog
     );
-    expect(compareWithPlan(healthy, regional).managementCluster).toBe(regional.ladder.largestManagementCluster);
-    expect(compareWithPlan(healthy, regional, "mc2").managementCluster).toBe("mc2");
-    expect(() => compareWithPlan(healthy, regional, "mc9")).toThrowErrorMatchingInlineSnapshot(
+    expect(compareWithPlan(healthyResponses, regional).managementCluster).toBe(
+      regional.ladder.largestManagementCluster
+    );
+    expect(compareWithPlan(healthyResponses, regional, "mc2").managementCluster).toBe("mc2");
+    expect(() => compareWithPlan(healthyResponses, regional, "mc9")).toThrowErrorMatchingInlineSnapshot(
       `[Error: management cluster "mc9" is not in the plan. The plan has mc1, mc2, mc3]`
     );
   });
 
   test("converts the measurements to scenario inputs", () => {
-    const input = inputs(healthy, {clusters: 300, name: "east", provider: "aws"});
+    const input = inputs(healthyResponses, {clusters: 300, name: "east", provider: "aws"});
     expect(input).toMatchInlineSnapshot(`
     {
       "clusters": 310,

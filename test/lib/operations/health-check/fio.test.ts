@@ -1,6 +1,10 @@
 import {describe, expect, test} from "vitest";
-import {checkFio, p99Of, readFio} from "../../../../src/lib/operations/health-check/fio.js";
-import {verdict} from "../../../../src/lib/operations/health-check/verdict.js";
+import {
+  checkFioAgainstTargets,
+  getFlushP99Ms,
+  parseFioResults
+} from "../../../../src/lib/operations/health-check/fio.js";
+import {formatHealthCheckVerdict} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, verify} from "../../../library.js";
 import {concurrentJob, fioFile, fioJob} from "./fio-results.js";
@@ -8,12 +12,13 @@ import {concurrentJob, fioFile, fioJob} from "./fio-results.js";
 const large = plan({clusters: 300, basis: "guide"}, catalog);
 /** Parses a file with exactly one result, and returns that result with its first etcd-style (WAL) job. */
 const readOne = (text: string) => {
-  const [result, ...others] = readFio(text);
+  const [result, ...others] = parseFioResults(text);
   const [wal] = result?.wal ?? [];
   if (!result || !wal || others.length) throw new Error("not one result");
   return {...result, wal, jobs: result.wal};
 };
-const check = (planned: typeof large, ...jobs: unknown[]) => checkFio(readFio(fioFile(...jobs)), planned, verify());
+const check = (planned: typeof large, ...jobs: unknown[]) =>
+  checkFioAgainstTargets(parseFioResults(fioFile(...jobs)), planned, verify());
 
 describe("fio target checks", () => {
   test("compare p99 latency and IOPS with the scale tier's targets", () => {
@@ -31,7 +36,7 @@ describe("fio target checks", () => {
     ]);
     expect(rows.find(({id}) => id === "sequential-iops")).toMatchObject({measured: 800, target: 500, margin: 0.6});
     expect(notes).toEqual(["Job etcd-wal flushed 9,999 times"]);
-    expect(verdict(large, {fio: {rows, notes}}, verify())).toBe(
+    expect(formatHealthCheckVerdict(large, {fio: {rows, notes}}, verify())).toBe(
       "No checks failed. The cluster meets 3 measured targets."
     );
   });
@@ -48,7 +53,7 @@ describe("fio target checks", () => {
       fioJob({name: "r", read: {total_ios: 1}})
     );
     expect(rows.find(({id}) => id === "iops")).toMatchObject({measured: null, margin: null, status: "not measured"});
-    expect(verdict(large, {fio: {rows, notes}}, verify())).toBe(
+    expect(formatHealthCheckVerdict(large, {fio: {rows, notes}}, verify())).toBe(
       "No checks failed. The cluster meets 2 measured targets. Another 1 target was not measured."
     );
     expect(notes).toMatchInlineSnapshot(`
@@ -73,7 +78,7 @@ describe("fio job parsing", () => {
       1.84
     ]);
     expect(wal.percentiles[0]).toEqual({percent: 50, ms: 1});
-    expect(p99Of(wal)).toBe(4);
+    expect(getFlushP99Ms(wal)).toBe(4);
     expect(concurrent?.iops).toBe(9_000);
     expect(leftOut).toEqual([]);
   });
@@ -96,7 +101,11 @@ const nodes = [45, 3, 2].map((p99, index) => fioJob({iops: [900, 300, 900][index
 describe("fio target checks with multiple results", () => {
   test("use the worst node for each target, regardless of order", () => {
     const rows = (jobs: typeof nodes) =>
-      checkFio(readFio(jobs.map((job) => fioFile(job, concurrentJob)).join("\n")), large, verify()).rows;
+      checkFioAgainstTargets(
+        parseFioResults(jobs.map((job) => fioFile(job, concurrentJob)).join("\n")),
+        large,
+        verify()
+      ).rows;
     const decisiveRows = (jobs: typeof nodes) =>
       rows(jobs).flatMap(({id, measured, why, decides}) => (decides ? [[id, measured, why]] : []));
     expect(decisiveRows(nodes)).toEqual([
@@ -116,7 +125,7 @@ describe("fio target checks with multiple results", () => {
 
   test("can fail but not pass the IOPS target if a node lacks the concurrent job", () => {
     const iops = (...files: string[]) =>
-      checkFio(readFio(files.join("\n")), large, verify()).rows.find(({id}) => id === "iops");
+      checkFioAgainstTargets(parseFioResults(files.join("\n")), large, verify()).rows.find(({id}) => id === "iops");
     const slow = fioJob({name: "concurrent", flushes: 0, iops: 10, options: {rw: "randwrite", direct: "1"}});
     expect(iops(fioFile(fioJob(), concurrentJob), fioFile(fioJob()))).toMatchObject({
       status: "not measured",
@@ -135,7 +144,7 @@ describe("fio output parsing", () => {
       withHost("etcd-2", fioJob({sync: {50: 1, 99: 9}}))
     ];
     const sum = withHost("etcd-2", {jobname: "All clients", error: 0, write: {total_ios: 5}});
-    const results = readFio(JSON.stringify({"fio version": "fio-3.33", client_stats: [...stats, sum]}));
+    const results = parseFioResults(JSON.stringify({"fio version": "fio-3.33", client_stats: [...stats, sum]}));
     expect(results.map(({name, wal, concurrent}) => [name, wal.length, concurrent?.iops])).toEqual([
       ["etcd-1", 1, 9_000],
       ["etcd-2", 1, undefined]
@@ -143,7 +152,7 @@ describe("fio output parsing", () => {
   });
 
   // The samples are from fio 3.33 with --status-interval=1. Each has a write count and a runtime in milliseconds.
-  const read = (reports: string[]) => readFio(reports.join("\n")).map(({wal}) => wal.map(p99Of));
+  const read = (reports: string[]) => parseFioResults(reports.join("\n")).map(({wal}) => wal.map(getFlushP99Ms));
   const report = ([writes, runtime]: readonly number[], p99: number) => {
     const job = fioJob({writes, sync: {50: 1, 99: p99}});
     return fioFile({...job, write: {...job.write, runtime}});
@@ -171,8 +180,10 @@ describe("fio output parsing", () => {
 
   test("rejects a file with one invalid result and identifies that result", () => {
     const reads = fioFile(fioJob({read: {total_ios: 5}}));
-    expect(() => readFio(`${fioFile(fioJob())}\n${reads}`)).toThrowError("result 2: job etcd-wal includes reads");
-    expect(() => readFio(`${fioFile(fioJob())}\n${fioFile(fioJob()).slice(0, 300)}`)).toThrowError(
+    expect(() => parseFioResults(`${fioFile(fioJob())}\n${reads}`)).toThrowError(
+      "result 2: job etcd-wal includes reads"
+    );
+    expect(() => parseFioResults(`${fioFile(fioJob())}\n${fioFile(fioJob()).slice(0, 300)}`)).toThrowError(
       "result 2 of 2: invalid JSON: the file appears to be truncated"
     );
   });
@@ -194,25 +205,25 @@ describe("fio output parsing", () => {
     const lat_ns = {...sync.lat_ns, N: undefined, min: 1, max: 9};
     const old = {...job, write: {...write, bw_bytes: undefined, bw: 1_000}, sync: {lat_ns}};
     const {wal} = readOne(fioFile(old).replace("fio-3.33", "fio-3.4"));
-    expect([p99Of(wal), wal.megabytesPerSecond]).toEqual([4, 1.024]);
+    expect([getFlushP99Ms(wal), wal.megabytesPerSecond]).toEqual([4, 1.024]);
     expect(wal.evidence).toEqual({});
     const idle = {...old, sync: {lat_ns: {...lat_ns, max: 0}}};
-    expect(() => readFio(fioFile(idle))).toThrowError("never flushes");
-    expect(() => readFio(fioFile({...old, sync: undefined}))).toThrowError(
+    expect(() => parseFioResults(fioFile(idle))).toThrowError("never flushes");
+    expect(() => parseFioResults(fioFile({...old, sync: undefined}))).toThrowError(
       "job etcd-wal has no flush latencies. Use fio 3.4 or later"
     );
-    expect(() => readFio(fioFile(fioJob()).replace("fio-3.33", "fio-2.16"))).toThrowError(
+    expect(() => parseFioResults(fioFile(fioJob()).replace("fio-3.33", "fio-2.16"))).toThrowError(
       "fio-2.16 is not supported. Use fio-3.1 or later"
     );
   });
 
   test("accepts output that has only the 99th percentile", () => {
-    expect(p99Of(readOne(fioFile(fioJob({sync: {99: 45}}))).wal)).toBe(45);
+    expect(getFlushP99Ms(readOne(fioFile(fioJob({sync: {99: 45}}))).wal)).toBe(45);
   });
 
   test("uses write latencies as flush latencies for --sync=dsync", () => {
     const {sync, write, ...job} = fioJob({options: {rw: "write", sync: "dsync"}});
     const {wal} = readOne(fioFile({...job, write: {...write, clat_ns: sync.lat_ns}, sync: {lat_ns: {N: 0}}}));
-    expect([p99Of(wal), wal.evidence]).toEqual([4, {sync: "dsync"}]);
+    expect([getFlushP99Ms(wal), wal.evidence]).toEqual([4, {sync: "dsync"}]);
   });
 });

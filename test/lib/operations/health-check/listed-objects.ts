@@ -7,7 +7,7 @@ export interface ListedObject {
 }
 
 /** Builds an object as kubectl lists it. `managed` fills its managed fields and so controls its size. */
-export function listed(
+export function createListedObject(
   apiVersion: string,
   kind: string,
   labels: Record<string, string> = {},
@@ -25,16 +25,16 @@ const replicate = (count: number, object: ListedObject, name = object.metadata.n
 
 const controlPlane = {"cluster.x-k8s.io/control-plane": ""};
 /** The objects of three AWS clusters with eight machines each. */
-export const items = [
-  ...replicate(3, listed("cluster.x-k8s.io/v1beta2", "Cluster")),
-  ...replicate(9, listed("cluster.x-k8s.io/v1beta2", "Machine", controlPlane)),
-  ...replicate(15, listed("cluster.x-k8s.io/v1beta2", "Machine"), "worker"),
-  ...replicate(6, listed("cluster.x-k8s.io/v1beta2", "MachineDeployment")),
-  ...replicate(3, listed("infrastructure.cluster.x-k8s.io/v1beta2", "AWSCluster")),
-  ...replicate(24, listed("infrastructure.cluster.x-k8s.io/v1beta2", "AWSMachine")),
-  ...replicate(24, listed("bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfig", {}, "x".repeat(2_000)))
+export const sampleObjects = [
+  ...replicate(3, createListedObject("cluster.x-k8s.io/v1beta2", "Cluster")),
+  ...replicate(9, createListedObject("cluster.x-k8s.io/v1beta2", "Machine", controlPlane)),
+  ...replicate(15, createListedObject("cluster.x-k8s.io/v1beta2", "Machine"), "worker"),
+  ...replicate(6, createListedObject("cluster.x-k8s.io/v1beta2", "MachineDeployment")),
+  ...replicate(3, createListedObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSCluster")),
+  ...replicate(24, createListedObject("infrastructure.cluster.x-k8s.io/v1beta2", "AWSMachine")),
+  ...replicate(24, createListedObject("bootstrap.cluster.x-k8s.io/v1beta2", "KubeadmConfig", {}, "x".repeat(2_000)))
 ];
 
 /** Returns the objects as kubectl's JSON list. */
-export const list = (objects: readonly unknown[]): string =>
+export const toKubectlList = (objects: readonly unknown[]): string =>
   JSON.stringify({apiVersion: "v1", kind: "List", items: objects}, null, 4);

@@ -2,22 +2,22 @@ import {execFileSync} from "node:child_process";
 import {chmodSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {fleetOf} from "../../../../lab/capi-tables.js";
-import {measuredAgainst} from "../../../../src/lib/operations/health-check/compare.js";
-import {resultsOf} from "../../../../src/lib/operations/health-check/measurements.js";
+import {labFleetToScenario} from "../../../../lab/capi-tables.js";
+import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
+import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
 import {
-  answersOfList,
-  countObjects,
-  readObjectLists,
-  storedByKind
+  objectCountsToQueryResults,
+  summarizeObjectLists,
+  parseObjectLists,
+  estimateStorageByKind
 } from "../../../../src/lib/operations/health-check/objects.js";
-import {readPrometheus} from "../../../../src/lib/operations/health-check/prometheus.js";
-import {asInputs} from "../../../../src/lib/operations/health-check/verdict.js";
+import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
+import {applyMeasuredInputs} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, reference, verify} from "../../../library.js";
 import {folderOfTest} from "../../../temporary.js";
-import {vector} from "./answers.js";
-import {items, list} from "./listed-objects.js";
+import {vectorResponse} from "./answers.js";
+import {sampleObjects, toKubectlList} from "./listed-objects.js";
 
 /** Converts a kind in the model to the plural name used in etcd keys. */
 const plural = (type: string) => `${type.toLowerCase()}s`;
@@ -25,9 +25,9 @@ const plural = (type: string) => `${type.toLowerCase()}s`;
 describe("modeled etcd objects", () => {
   test("match the counts and sizes measured on a real Cluster API for each kind", () => {
     for (const run of reference.capiRuns.filter(({state, clusters}) => state === "rest" && clusters > 0)) {
-      const [load] = plan(fleetOf(run), catalog).demand.managementClusters;
+      const [load] = plan(labFleetToScenario(run), catalog).demand.managementClusters;
       if (!load) throw new Error("no management cluster");
-      const kinds = storedByKind(load, "in-memory", catalog);
+      const kinds = estimateStorageByKind(load, "in-memory", catalog);
       for (const {type, count, megabytes} of kinds.filter(({customResource}) => customResource)) {
         const measured = reference.capiObjects.find(
           (row) => row.run === run.id && row.type.split(".")[0] === plural(type)
@@ -47,11 +47,11 @@ describe("modeled etcd objects", () => {
 
 const {queries} = verify();
 const fleet = plan({clusters: 2, machines: 10}, catalog);
-const readList = (text: string) => countObjects(readObjectLists(text));
+const readList = (text: string) => summarizeObjectLists(parseObjectLists(text));
 
 describe("object list parsing", () => {
   test("reports the count and size of each kind, largest first", () => {
-    const {kinds, controlPlaneMachines} = readList(list(items));
+    const {kinds, controlPlaneMachines} = readList(toKubectlList(sampleObjects));
     expect(kinds.map(({kind, count}) => `${count} ${kind}`)).toEqual([
       "24 KubeadmConfig",
       "24 AWSMachine",
@@ -60,12 +60,12 @@ describe("object list parsing", () => {
       "3 AWSCluster",
       "3 Cluster"
     ]);
-    expect(kinds[0]?.bytes).toBe(24 * JSON.stringify(items.at(-1)).length);
+    expect(kinds[0]?.bytes).toBe(24 * JSON.stringify(sampleObjects.at(-1)).length);
     expect(controlPlaneMachines).toBe(9);
   });
 
   test("accepts the bare array that jq .items prints", () => {
-    expect(readList(JSON.stringify(items)).kinds).toEqual(readList(list(items)).kinds);
+    expect(readList(JSON.stringify(sampleObjects)).kinds).toEqual(readList(toKubectlList(sampleObjects)).kinds);
   });
 
   test("combines multiple lists without counting an object twice", () => {
@@ -75,7 +75,9 @@ describe("object list parsing", () => {
       metadata: {name, namespace: "fleet", ...(uid && {uid})}
     });
     const countLists = (...lists: readonly (readonly object[])[]) => {
-      const {kinds, ...all} = countObjects(readObjectLists(lists.map((objects) => list(objects)).join("\n")));
+      const {kinds, ...all} = summarizeObjectLists(
+        parseObjectLists(lists.map((objects) => toKubectlList(objects)).join("\n"))
+      );
       return [all.lists, kinds[0]?.count, all.repeated];
     };
     expect(countLists([machine("a"), machine("b")], [machine("c")])).toEqual([2, 3, 0]);
@@ -150,7 +152,7 @@ describe("headroom-objects.sh output", () => {
       `cluster.x-k8s.io/v1beta2 Cluster uid-c ${JSON.stringify(objects[0]).length} 0`,
       `cluster.x-k8s.io/v1beta2 Machine uid-m1 ${JSON.stringify(objects[1]).length} 1`
     ]);
-    expect(readList(output)).toEqual(readList(list(objects)));
+    expect(readList(output)).toEqual(readList(toKubectlList(objects)));
     expect(readList(output).controlPlaneMachines).toBe(1);
     expect(readList(output + output)).toMatchObject({lists: 2, repeated: 4});
   });
@@ -169,7 +171,7 @@ describe("headroom-objects.sh output", () => {
 
 describe("object lists in a health check", () => {
   test("supply the results of the object count queries", () => {
-    const byQuery = answersOfList(readList(list(items)));
+    const byQuery = objectCountsToQueryResults(readList(toKubectlList(sampleObjects)));
     const values = [...byQuery].map(([id, answer]) => [id, "samples" in answer && answer.samples[0]?.value]);
     expect(Object.fromEntries(values)).toEqual({
       clusters: 3,
@@ -180,23 +182,36 @@ describe("object lists in a health check", () => {
       "largest-type": 24,
       provider: 24
     });
-    const machinesAlone = answersOfList(readList(list(items.slice(3, 27))));
+    const machinesAlone = objectCountsToQueryResults(readList(toKubectlList(sampleObjects.slice(3, 27))));
     expect([...machinesAlone.keys()]).toEqual(["machines", "control-plane-machines", "largest-type"]);
   });
 
   test("combine with Prometheus results and take precedence for scenario inputs", () => {
-    const answers = readPrometheus(JSON.stringify({clusters: vector(["7"]), "etcd-size": vector(["9e6"])}), queries);
-    const measured = measuredAgainst(fleet, answers, {...verify(), catalog}, readList(list(items)));
+    const answers = parsePrometheusResults(
+      JSON.stringify({clusters: vectorResponse(["7"]), "etcd-size": vectorResponse(["9e6"])}),
+      queries
+    );
+    const measured = compareMeasurementsWithPlan(
+      fleet,
+      answers,
+      {...verify(), catalog},
+      readList(toKubectlList(sampleObjects))
+    );
     expect(measured?.values.flatMap(({query, value}) => (value === null ? [] : [`${query.id} ${value}`]))).toContain(
       "etcd-size 9"
     );
-    const input = asInputs(measured?.values ?? [], fleet, {clusters: 2});
+    const input = applyMeasuredInputs(measured?.values ?? [], fleet, {clusters: 2});
     expect(input).toMatchObject({clusters: 3, machines: 24, machineDeployments: 2, provider: "aws"});
-    expect(resultsOf({}, fleet, {...verify(), catalog}).measured).toBeUndefined();
+    expect(runHealthCheck({}, fleet, {...verify(), catalog}).measured).toBeUndefined();
   });
 
   test("are compared with the planned count of each kind that the plan includes", () => {
-    const kinds = measuredAgainst(fleet, [], {...verify(), catalog}, readList(list(items))).kinds;
+    const kinds = compareMeasurementsWithPlan(
+      fleet,
+      [],
+      {...verify(), catalog},
+      readList(toKubectlList(sampleObjects))
+    ).kinds;
     expect(kinds.map(({kind, count, planned}) => [kind, count, planned?.count ?? null])).toEqual([
       ["KubeadmConfig", 24, 10],
       ["AWSMachine", 24, null],

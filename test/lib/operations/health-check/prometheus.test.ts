@@ -1,46 +1,46 @@
 import {describe, expect, test} from "vitest";
-import {measuredValues} from "../../../../src/lib/operations/health-check/limits.js";
-import {readPrometheus} from "../../../../src/lib/operations/health-check/prometheus.js";
+import {resolveMeasuredValues} from "../../../../src/lib/operations/health-check/limits.js";
+import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {verify} from "../../../library.js";
-import {healthy, vector} from "./answers.js";
+import {healthyResponses, vectorResponse} from "./answers.js";
 
 const {queries} = verify();
 const read = (content: unknown, name = "") =>
-  readPrometheus(typeof content === "string" ? content : JSON.stringify(content), queries, name);
+  parsePrometheusResults(typeof content === "string" ? content : JSON.stringify(content), queries, name);
 const readOne = (content: unknown, name = "") => {
   const [answers, ...others] = read(content, name);
   if (!answers || others.length) throw new Error("not one result");
   return answers;
 };
 const valueIn = (content: unknown, id: string) => {
-  const found = measuredValues(queries, read(content)).find(({query}) => query.id === id);
+  const found = resolveMeasuredValues(queries, read(content)).find(({query}) => query.id === id);
   return found?.problem || found?.value;
 };
 
 describe("Prometheus result parsing", () => {
   test("reads results keyed by query ID and converts them to each query's unit", () => {
-    const byQuery = readOne({...healthy, mine: vector(["1"])});
-    expect(byQuery.size).toBe(Object.keys(healthy).length);
-    expect(valueIn(healthy, "etcd-size")).toBe(700);
-    expect(valueIn(healthy, "fsync-p99")).toBeCloseTo(3.1, 9);
-    expect(valueIn(healthy, "reconciles")).toBeCloseTo(11.6, 9);
-    expect(valueIn(healthy, "queue-depth")).toBe(71);
+    const byQuery = readOne({...healthyResponses, mine: vectorResponse(["1"])});
+    expect(byQuery.size).toBe(Object.keys(healthyResponses).length);
+    expect(valueIn(healthyResponses, "etcd-size")).toBe(700);
+    expect(valueIn(healthyResponses, "fsync-p99")).toBeCloseTo(3.1, 9);
+    expect(valueIn(healthyResponses, "reconciles")).toBeCloseTo(11.6, 9);
+    expect(valueIn(healthyResponses, "queue-depth")).toBe(71);
   });
 
   test("matches a list of results by query ID or query text", () => {
     const [first] = queries;
     const list = [
-      {query: first?.query, answer: vector(["7"])},
-      {id: "etcd-size", answer: vector(["5e8"])},
-      {query: "up", answer: vector(["1"])}
+      {query: first?.query, answer: vectorResponse(["7"])},
+      {id: "etcd-size", answer: vectorResponse(["5e8"])},
+      {query: "up", answer: vectorResponse(["1"])}
     ];
     expect([...readOne(list).keys()]).toEqual(["clusters", "etcd-size"]);
     expect(() => readOne(list.slice(2))).toThrow("no result matches a Headroom query (found up)");
   });
 
   test("matches a single result by its file name", () => {
-    expect([...readOne(vector(["5e8"]), "/tmp/answers/etcd-size.json").keys()]).toEqual(["etcd-size"]);
-    expect([...readOne(vector(["5e8"]), "C:\\answers\\etcd-size.json").keys()]).toEqual(["etcd-size"]);
+    expect([...readOne(vectorResponse(["5e8"]), "/tmp/answers/etcd-size.json").keys()]).toEqual(["etcd-size"]);
+    expect([...readOne(vectorResponse(["5e8"]), "C:\\answers\\etcd-size.json").keys()]).toEqual(["etcd-size"]);
   });
 
   test("accepts range results, partial responses and promtool output", () => {
@@ -71,25 +71,27 @@ describe("Prometheus result parsing", () => {
   });
 
   test("keeps the worst value across multiple results, which for a quota is the lowest", () => {
-    const quota = (gib: number) => vector([String(gib * 2 ** 30)]);
-    const first = {"etcd-size": vector(["9e8"]), "etcd-quota": quota(8), "queue-depth": vector(["4"])};
+    const quota = (gib: number) => vectorResponse([String(gib * 2 ** 30)]);
+    const first = {"etcd-size": vectorResponse(["9e8"]), "etcd-quota": quota(8), "queue-depth": vectorResponse(["4"])};
     const second = {
-      "etcd-size": vector(["5e8"]),
+      "etcd-size": vectorResponse(["5e8"]),
       "etcd-quota": quota(2),
-      "queue-depth": vector(["NaN"]),
-      series: vector(["7"])
+      "queue-depth": vectorResponse(["NaN"]),
+      series: vectorResponse(["7"])
     };
     for (const order of [
       [first, second],
       [second, first]
     ]) {
       const answers = read(order.map((set) => JSON.stringify(set)).join("\n"));
-      const value = (id: string) => measuredValues(queries, answers).find(({query}) => query.id === id)?.value;
+      const value = (id: string) => resolveMeasuredValues(queries, answers).find(({query}) => query.id === id)?.value;
       expect([answers.length, ...["etcd-size", "etcd-quota", "queue-depth", "series"].map(value)]).toEqual([
         2, 900, 2, 4, 7
       ]);
     }
-    const repeatedResults = ["5e8", "9e8"].map((size) => ({id: "etcd-size", answer: vector([size])}));
-    expect(measuredValues(queries, read(repeatedResults)).find(({query}) => query.id === "etcd-size")?.value).toBe(900);
+    const repeatedResults = ["5e8", "9e8"].map((size) => ({id: "etcd-size", answer: vectorResponse([size])}));
+    expect(
+      resolveMeasuredValues(queries, read(repeatedResults)).find(({query}) => query.id === "etcd-size")?.value
+    ).toBe(900);
   });
 });

@@ -7,11 +7,16 @@ import {join} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {promisify} from "node:util";
 import {describe, expect, onTestFinished, test} from "vitest";
-import {freePort, inWorkspace, startServer, type Workspace} from "../../../../lab/processes.js";
-import {measuredAgainst} from "../../../../src/lib/operations/health-check/compare.js";
-import {checkFio, fioCommand, p99Of, readFio} from "../../../../src/lib/operations/health-check/fio.js";
-import {promqlScript, readPrometheus} from "../../../../src/lib/operations/health-check/prometheus.js";
-import {asInputs} from "../../../../src/lib/operations/health-check/verdict.js";
+import {reserveFreePort, runInWorkspace, startServer, type LabWorkspace} from "../../../../lab/processes.js";
+import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
+import {
+  checkFioAgainstTargets,
+  buildFioCommand,
+  getFlushP99Ms,
+  parseFioResults
+} from "../../../../src/lib/operations/health-check/fio.js";
+import {buildPromqlScript, parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
+import {applyMeasuredInputs} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, verify} from "../../../library.js";
 import {folderOfFile} from "../../../temporary.js";
@@ -31,23 +36,25 @@ describe("disk benchmark with a real fio", () => {
       "concurrent/size": "8m",
       "concurrent/runtime": "1"
     };
-    const {command} = fioCommand(fioOptions, small);
+    const {command} = buildFioCommand(fioOptions, small);
     execFileSync("bash", ["-c", command], {stdio: "ignore"});
-    const results = readFio(readFileSync(small.output, "utf8"));
+    const results = parseFioResults(readFileSync(small.output, "utf8"));
     const [{wal: [wal] = [], concurrent = undefined, leftOut = undefined} = {}] = results;
     if (!wal) throw new Error("no job");
     expect([results.length, wal.name, concurrent?.name, leftOut]).toEqual([1, "etcd-wal", "concurrent", []]);
     expect(wal.writes).toBe(455); // 1 MiB holds 455 whole writes of 2,300 bytes.
     expect(wal.percentiles.map(({percent}) => percent)).toEqual(expect.arrayContaining([50, 90, 95, 99, 99.9, 99.99]));
-    expect(p99Of(wal)).toBeGreaterThan(0);
-    expect(checkFio(results, fleet, verify()).rows.every(({status}) => status !== "not measured")).toBe(true);
+    expect(getFlushP99Ms(wal)).toBeGreaterThan(0);
+    expect(checkFioAgainstTargets(results, fleet, verify()).rows.every(({status}) => status !== "not measured")).toBe(
+      true
+    );
   });
 
   test("rejects the output of the guide's mixed read/write command and suggests a fix", () => {
     const output = join(folder, "randrw.json");
     const options = ["--name=etcd-test", "--rw=randrw", "--bs=4k", "--size=1m", `--directory=${folder}`];
     execFileSync("fio", [...options, "--output-format=json", `--output=${output}`], {stdio: "ignore"});
-    expect(() => readFio(readFileSync(output, "utf8"))).toThrowErrorMatchingInlineSnapshot(
+    expect(() => parseFioResults(readFileSync(output, "utf8"))).toThrowErrorMatchingInlineSnapshot(
       `[Error: job etcd-test includes reads, but the etcd test must only write. Use --rw=write --fdatasync=1]`
     );
   });
@@ -56,7 +63,7 @@ describe("disk benchmark with a real fio", () => {
 describe("headroom-promql.sh", () => {
   test("passes bash -n and shellcheck", () => {
     const script = join(folder, "headroom-promql.sh");
-    writeFileSync(script, promqlScript(fleet, verify(), catalog));
+    writeFileSync(script, buildPromqlScript(fleet, verify(), catalog));
     expect(spawnSync("bash", ["-n", script], {encoding: "utf8"}).stderr).toBe("");
     expect(spawnSync("shellcheck", [script], {encoding: "utf8"}).stdout).toBe("");
   });
@@ -72,11 +79,11 @@ describe("headroom-promql.sh", () => {
   }, 120_000);
 
   test("collects results from a real Prometheus that can be compared with a plan", async () => {
-    await inWorkspace(2, async (workspace) => {
+    await runInWorkspace(2, async (workspace) => {
       const answers = await runQueryScript(await startPrometheus(workspace), "a token");
       expect(answers.map(({size}) => size)).toEqual([queries.length]);
       for (const [id, answer] of answers[0] ?? []) expect([id, "error" in answer && answer.error]).toEqual([id, false]);
-      const measured = measuredAgainst(fleet, answers, {...verify(), catalog});
+      const measured = compareMeasurementsWithPlan(fleet, answers, {...verify(), catalog});
       const valueFor = (id: string) => measured.values.find(({query}) => query.id === id)?.value;
       expect(stableQueryIds.map((id) => `${id} ${valueFor(id)}`)).toMatchInlineSnapshot(`
       [
@@ -116,7 +123,7 @@ describe("headroom-promql.sh", () => {
         ["Reconcile rate (topology/cluster)", true],
         ["Reconcile rate (machine)", true]
       ]);
-      expect(asInputs(measured.values, fleet, {clusters: 300})).toMatchObject({
+      expect(applyMeasuredInputs(measured.values, fleet, {clusters: 300})).toMatchObject({
         clusters: 12,
         machines: 240,
         machineDeployments: 2,
@@ -148,15 +155,15 @@ const stableQueryIds = [
 async function runQueryScript(address: string, token = "") {
   const script = join(folder, "ask.sh");
   const output = join(folder, "answers.json");
-  writeFileSync(script, promqlScript(fleet, verify(), catalog));
+  writeFileSync(script, buildPromqlScript(fleet, verify(), catalog));
   await promisify(execFile)("bash", [script, address, output], {env: {...process.env, PROMETHEUS_TOKEN: token}});
-  return readPrometheus(readFileSync(output, "utf8"), queries);
+  return parsePrometheusResults(readFileSync(output, "utf8"), queries);
 }
 
 /** Starts a Prometheus on loopback that scrapes the sample metrics and itself. Returns its URL after a few scrapes. */
-async function startPrometheus(workspace: Workspace): Promise<string> {
+async function startPrometheus(workspace: LabWorkspace): Promise<string> {
   const page = await servePage(workspace);
-  const listen = `127.0.0.1:${await freePort()}`;
+  const listen = `127.0.0.1:${await reserveFreePort()}`;
   const jobs = [
     {job_name: "management", static_configs: [{targets: [page.address]}]},
     {job_name: "prometheus", static_configs: [{targets: [listen]}]}
@@ -175,7 +182,7 @@ async function startPrometheus(workspace: Workspace): Promise<string> {
   return `http://${listen}`;
 }
 
-async function servePage({atEnd}: Workspace) {
+async function servePage({onClose: atEnd}: LabWorkspace) {
   const startTime = Date.now();
   let scrapes = 0;
   const server = createServer((_, response) => {

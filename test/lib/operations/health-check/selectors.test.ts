@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {managerNamespace} from "../../../../src/lib/operations/config/context.js";
+import {formatShardControllerNamespace} from "../../../../src/lib/operations/config/context.js";
 import {tables} from "../../../config-context.js";
 import {operations, verify} from "../../../library.js";
 
@@ -14,7 +14,7 @@ function findLabelPatterns(label: string): RegExp[] {
 
 describe("PromQL label selectors", () => {
   test("match the controller namespaces of every provider and shard", () => {
-    const namespaces = [...tables.managers.map(({namespace}) => namespace), managerNamespace(3)];
+    const namespaces = [...tables.managers.map(({namespace}) => namespace), formatShardControllerNamespace(3)];
     const patterns = findLabelPatterns("(?:exported_)?namespace").filter((pattern) => pattern.test("capi-system"));
     expect(patterns.length).toBeGreaterThan(0);
     for (const pattern of patterns) {

@@ -2,19 +2,32 @@
 // result.
 
 import {greatest, group, sum} from "d3-array";
-import type {Flag} from "../../../catalog/flag-schemas.js";
-import {type ConfigComponent, completeComponents, configComponents} from "../../../catalog/flags.js";
+import type {ComponentFlagRow} from "../../../catalog/flag-schemas.js";
+import {type ConfigComponent, fullyCatalogedComponents, configComponents} from "../../../catalog/flags.js";
 import type {ConfigTables} from "../../../catalog/tables.js";
-import {hasReached, minorOf} from "../../../catalog/versions.js";
+import {isVersionAtLeast, toMinorVersion} from "../../../catalog/versions.js";
 import {formatCount, formatList} from "../../../text/format.js";
 import type {ConfigVersions} from "../context.js";
-import {componentVersion, isDeprecated, isThere, rowsOf, versionKey} from "../flags.js";
-import {etcdOf} from "../versions.js";
-import {type AccountUse, type FlagUse, findFlags, isListed, type UnknownContainer, wrongFlagOf} from "./find.js";
-import {checkValue, hasEffect, settled, type ValueProblem} from "./values.js";
+import {
+  getComponentVersion,
+  isFlagDeprecated,
+  existsInVersion,
+  listFlagHistory,
+  getComponentVersionKey
+} from "../flags.js";
+import {findKubernetesVersionRow} from "../versions.js";
+import {
+  type ServiceAccountReference,
+  type FlagUse,
+  findFlagsInText,
+  isFlagInCatalog,
+  type UnknownContainer,
+  findKnownFlagMistake
+} from "./find.js";
+import {validateFlagValue, isEffectiveFlagValue, expandShellDefaults, type FlagValueProblem} from "./values.js";
 
 /** The result of checking the flags and service accounts in a configuration text. */
-export interface CheckedText {
+export interface ConfigCheckResult {
   /** The errors and warnings, ordered by line number. */
   readonly findings: readonly FlagFinding[];
   /** The number of findings that are errors. The remaining findings are warnings. */
@@ -43,7 +56,7 @@ export interface FlagFinding extends Pick<FlagUse, "component" | "name" | "value
     | "too-new"
     | "removed"
     | (typeof WARNING_PROBLEMS)[number]
-    | ValueProblem["problem"];
+    | FlagValueProblem["problem"];
   /** The flag to use instead. It is "nothing" if the flag should be removed, and "" if no replacement is known. */
   readonly replacement: string;
   readonly message: string;
@@ -72,23 +85,27 @@ interface FlagResult extends Pick<FlagUse, "component" | "name" | "version"> {
 }
 
 /** The component versions that flags are checked against. */
-export interface CheckVersions extends ConfigVersions {
+export interface ConfigCheckVersions extends ConfigVersions {
   /** The versions that the user set explicitly, which override any version named in the text. */
   readonly asked?: readonly (keyof ConfigVersions)[];
 }
 
 /** Finds the flags and service accounts in a manifest, script or unit file, and validates them for these versions. */
-export function checkText(text: string, versions: CheckVersions, {flagRanges, ...others}: ConfigTables): CheckedText {
+export function checkConfigText(
+  text: string,
+  versions: ConfigCheckVersions,
+  {flagRanges, ...others}: ConfigTables
+): ConfigCheckResult {
   // Ignore a flag's bounds if the text sets the feature gate that lifts them.
-  const expandedText = settled(text);
+  const expandedText = expandShellDefaults(text);
   const tables = {...others, flagRanges: flagRanges.filter(({unless}) => !unless || !expandedText.includes(unless))};
 
-  const found = findFlags(text, tables);
+  const found = findFlagsInText(text, tables);
   const lists = found.loose.map((flags) => ({flags, component: guessComponent(flags, tables)}));
   const guessed = lists.flatMap(({flags, component}) => (component ? flags.map((flag) => ({...flag, component})) : []));
   const uses = [...found.flags, ...guessed].map((use) => checkFlagUse(use, versions, tables));
 
-  const known = uses.filter((use) => isListed(use, tables) || isComplete(use.component));
+  const known = uses.filter((use) => isFlagInCatalog(use, tables) || isComplete(use.component));
   const accounts = found.accounts.filter(({namespace}) => tables.managers.some((row) => row.namespace === namespace));
   const findings = [
     ...uses.flatMap(({finding}) => finding ?? []),
@@ -115,20 +132,23 @@ export function checkText(text: string, versions: CheckVersions, {flagRanges, ..
 }
 
 /** Returns the errors and warnings for flags that have already been parsed. */
-export const checkFlags = (uses: readonly FlagUse[], versions: CheckVersions, tables: ConfigTables): FlagFinding[] =>
-  uses.flatMap((use) => checkFlagUse(use, versions, tables).finding ?? []);
+export const validateFlagUses = (
+  uses: readonly FlagUse[],
+  versions: ConfigCheckVersions,
+  tables: ConfigTables
+): FlagFinding[] => uses.flatMap((use) => checkFlagUse(use, versions, tables).finding ?? []);
 
-function checkFlagUse(original: FlagUse, versions: CheckVersions, tables: ConfigTables): FlagResult {
+function checkFlagUse(original: FlagUse, versions: ConfigCheckVersions, tables: ConfigTables): FlagResult {
   const use = {...original, version: resolveVersion(original, versions, tables)};
   const {component, name, value, line, isGuess, version} = use;
   const oldest = tables.oldestVersions.find(({components}) => components.includes(component))?.version;
-  const isTooOld = version !== undefined && oldest !== undefined && !hasReached(version, oldest);
+  const isTooOld = version !== undefined && oldest !== undefined && !isVersionAtLeast(version, oldest);
 
-  const spans = rowsOf(tables, component, name);
-  const flag = spans.find((span) => version !== undefined && isThere(span, version)) ?? spans.at(-1);
+  const spans = listFlagHistory(tables, component, name);
+  const flag = spans.find((span) => version !== undefined && existsInVersion(span, version)) ?? spans.at(-1);
   const nameFinding = checkName(use, isTooOld, spans, tables);
   const valueFinding =
-    (nameFinding && !isWarning(nameFinding)) || isTooOld || !flag ? undefined : checkValue(use, flag, tables);
+    (nameFinding && !isWarning(nameFinding)) || isTooOld || !flag ? undefined : validateFlagValue(use, flag, tables);
 
   const problem = valueFinding && valueFinding !== "open" ? valueFinding : nameFinding;
   const finding = problem && {component, name, value, line, isGuess, replacement: "", ...problem};
@@ -137,24 +157,25 @@ function checkFlagUse(original: FlagUse, versions: CheckVersions, tables: Config
 
 type NameProblem = Pick<FlagFinding, "problem" | "message"> & Partial<Pick<FlagFinding, "replacement" | "source">>;
 
-function checkName(use: FlagUse, isTooOld: boolean, spans: readonly Flag[], tables: ConfigTables) {
+function checkName(use: FlagUse, isTooOld: boolean, spans: readonly ComponentFlagRow[], tables: ConfigTables) {
   const problem = isTooOld ? undefined : findNameProblem(use, spans);
-  const wrong = wrongFlagOf(use, tables);
+  const wrong = findKnownFlagMistake(use, tables);
   const source = wrong?.source ?? spans[0]?.source ?? "";
-  if (!wrong || !(wrong.always || problem) || (!problem && hasEffect(use))) return problem && {...problem, source};
+  if (!wrong || !(wrong.always || problem) || (!problem && isEffectiveFlagValue(use)))
+    return problem && {...problem, source};
 
   const {replacement, why} = wrong;
   const instead = replacement === "nothing" ? "Remove the flag" : `Use ${replacement} instead`;
   const message = `${use.name} in ${formatComponent(use)}: ${why}. ${instead}`;
   const isAccepted = spans.some((span) =>
-    use.version && !isTooOld ? isThere(span, use.version) : isTooOld || !span.removed
+    use.version && !isTooOld ? existsInVersion(span, use.version) : isTooOld || !span.removed
   );
   return {problem: isAccepted ? (problem?.problem ?? "ignored") : "wrong", replacement, message, source} as const;
 }
 
 const formatComponent = ({component, version}: FlagUse) => `${component}${version ? ` ${version}` : ""}`;
 
-function findNameProblem(use: FlagUse, spans: readonly Flag[]): NameProblem | undefined {
+function findNameProblem(use: FlagUse, spans: readonly ComponentFlagRow[]): NameProblem | undefined {
   const {component, name, version} = use;
   const label = formatComponent(use);
   if (!spans.length && isComplete(component))
@@ -163,12 +184,12 @@ function findNameProblem(use: FlagUse, spans: readonly Flag[]): NameProblem | un
   if (!spans.length) return {problem: "not-listed", message: unlisted};
 
   if (!version) return undefined;
-  const flag = spans.find((span) => isThere(span, version));
+  const flag = spans.find((span) => existsInVersion(span, version));
   if (flag)
-    return isDeprecated(flag, version)
+    return isFlagDeprecated(flag, version)
       ? {problem: "deprecated", message: `${name} is deprecated in ${label}`}
       : undefined;
-  if (spans.some(({since}) => hasReached(version, since)))
+  if (spans.some(({since}) => isVersionAtLeast(version, since)))
     return {
       problem: "removed",
       message: `${name} was removed in ${spans.at(-1)?.removed}, so ${label} would fail to start`
@@ -177,12 +198,12 @@ function findNameProblem(use: FlagUse, spans: readonly Flag[]): NameProblem | un
   return {problem: "too-new", message: `${name} was added in ${since}, so ${label} would fail to start`};
 }
 
-const isComplete = (component: ConfigComponent) => completeComponents.some((complete) => complete === component);
+const isComplete = (component: ConfigComponent) => fullyCatalogedComponents.some((complete) => complete === component);
 
 /** Returns the component that accepts the most flags in a list, or `undefined` if none accepts more than half. */
 function guessComponent(flags: readonly Pick<FlagUse, "name">[], tables: ConfigTables): ConfigComponent | undefined {
   const countListed = (component: ConfigComponent) =>
-    flags.filter(({name}) => isListed({component, name}, tables)).length;
+    flags.filter(({name}) => isFlagInCatalog({component, name}, tables)).length;
   const best = greatest(configComponents, countListed);
   return best && countListed(best) * 2 > flags.length ? best : undefined;
 }
@@ -191,17 +212,27 @@ function guessComponent(flags: readonly Pick<FlagUse, "name">[], tables: ConfigT
  * Returns the version to check a flag against: the one that the user set, else that of its image or cluster, else the
  * plan's. Returns `undefined` if it is unknown, as for the etcd of a Kubernetes version that the catalog lacks.
  */
-function resolveVersion({component, version, kubernetes}: FlagUse, versions: CheckVersions, tables: ConfigTables) {
-  const key = versionKey(component, versions);
+function resolveVersion(
+  {component, version, kubernetes}: FlagUse,
+  versions: ConfigCheckVersions,
+  tables: ConfigTables
+) {
+  const key = getComponentVersionKey(component, versions);
   const isExplicit = key !== undefined && versions.asked?.includes(key);
   if (!isExplicit && version !== undefined) return version;
   const followsClusterVersion = kubernetes !== undefined && /^(?:etcd$|kubelet$|kube-(?!state))/.test(component);
-  if (isExplicit || !followsClusterVersion) return componentVersion(component, versions);
-  return (component === "etcd" ? etcdOf(tables, minorOf(kubernetes))?.etcd : kubernetes) || undefined;
+  if (isExplicit || !followsClusterVersion) return getComponentVersion(component, versions);
+  return (
+    (component === "etcd" ? findKubernetesVersionRow(tables, toMinorVersion(kubernetes))?.etcd : kubernetes) ||
+    undefined
+  );
 }
 
 /** Reports a service account name that published guides get wrong, or that is really the name of a Deployment. */
-function checkAccount({namespace, name, line}: AccountUse, {wrongFlags, managers}: ConfigTables): FlagFinding[] {
+function checkAccount(
+  {namespace, name, line}: ServiceAccountReference,
+  {wrongFlags, managers}: ConfigTables
+): FlagFinding[] {
   const original = `${namespace}/${name}`;
   const knownMistake = wrongFlags.find((row) => row.what === "service-account" && row.name === original);
   const manager = managers.find(
@@ -230,7 +261,7 @@ const summarizeComponent = (
   notKnown: [...new Set(uses.flatMap(({isTooOld, version}) => (isTooOld && version) || []))]
 });
 
-function formatSummary(result: Omit<CheckedText, "sentence">): string {
+function formatSummary(result: Omit<ConfigCheckResult, "sentence">): string {
   const {findings, wrong, checked, accounts, unlisted, unknown, isEmpty} = result;
   const older = new Set(checked.flatMap(({notKnown}) => notKnown));
   const unvalidated = sum(checked, ({openValues}) => openValues.length);
@@ -262,7 +293,7 @@ function formatSummary(result: Omit<CheckedText, "sentence">): string {
 const MAX_LISTED_CONTAINERS = 20;
 
 /** Formats the lines that list which components were checked and which values and containers were skipped. */
-export function checkedLines({checked, unknown}: Pick<CheckedText, "checked" | "unknown">): string[] {
+export function formatCheckCoverage({checked, unknown}: Pick<ConfigCheckResult, "checked" | "unknown">): string[] {
   const more = unknown.length - MAX_LISTED_CONTAINERS;
   return [
     ...checked.map(({component, versions, notKnown, flags}) => {

@@ -3,10 +3,10 @@
 
 import type {ConfigComponent} from "../../../catalog/flags.js";
 import type {ConfigTables} from "../../../catalog/tables.js";
-import {factsOf, managerOf, ownProviders} from "../../../catalog/vocabulary.js";
-import {rowsOf} from "../flags.js";
-import {type Line, plain, scanDocuments} from "./lines.js";
-import {managerFlag, providerName} from "./operator.js";
+import {getProviderFacts, getProviderManager, providersWithManager} from "../../../catalog/vocabulary.js";
+import {listFlagHistory} from "../flags.js";
+import {type ConfigLine, stripNamePunctuation, scanConfigDocuments} from "./lines.js";
+import {operatorFieldToFlag, getOperatorProviderLabel} from "./operator.js";
 
 /** One occurrence of a command-line flag in a configuration text. */
 export interface FlagUse {
@@ -54,9 +54,9 @@ const PROXY = "grpc-proxy";
 /** Builds the map from names to components. A shell function that the text defines hides a program of the same name. */
 function indexComponentNames(text: string, {componentNames, managers}: ConfigTables): ComponentsByName {
   const functions = [...text.matchAll(/^[ \t]*([\w-]+)[ \t]*\(\)/gm)].map(([, name = ""]) => name);
-  const providers = ownProviders.flatMap((id) =>
-    [managerOf(id), factsOf(id).image, `infrastructure-${id}`].flatMap((name) =>
-      name ? [[name, managerOf(id)] as const] : []
+  const providers = providersWithManager.flatMap((id) =>
+    [getProviderManager(id), getProviderFacts(id).image, `infrastructure-${id}`].flatMap((name) =>
+      name ? [[name, getProviderManager(id)] as const] : []
     )
   );
   return new Map<string, ConfigComponent | undefined>([
@@ -70,11 +70,11 @@ function indexComponentNames(text: string, {componentNames, managers}: ConfigTab
 type ComponentFlag = Pick<FlagUse, "component" | "name">;
 
 /** Returns whether the catalog lists a flag for its component, either in some version or as a known mistake. */
-export const isListed = ({component, name}: ComponentFlag, tables: ConfigTables): boolean =>
-  rowsOf(tables, component, name).length > 0 || wrongFlagOf({component, name}, tables) !== undefined;
+export const isFlagInCatalog = ({component, name}: ComponentFlag, tables: ConfigTables): boolean =>
+  listFlagHistory(tables, component, name).length > 0 || findKnownFlagMistake({component, name}, tables) !== undefined;
 
 /** Returns the catalog entry that marks a flag as a known mistake, or `undefined` if there is none. */
-export const wrongFlagOf = (
+export const findKnownFlagMistake = (
   {component, name}: ComponentFlag,
   {wrongFlags}: ConfigTables
 ): ConfigTables["wrongFlags"][number] | undefined =>
@@ -86,34 +86,34 @@ interface FoundFlags {
   loose: LooseFlag[][];
   unknown: UnknownContainer[];
   /** The service accounts that the text refers to but does not define. */
-  accounts: AccountUse[];
+  accounts: ServiceAccountReference[];
 }
 
 /**
  * Finds the flags in a text. Each flag is attributed to the program that precedes it on its line, or else to the
  * enclosing container, workload or key.
  */
-export function findFlags(text: string, tables: ConfigTables): FoundFlags {
+export function findFlagsInText(text: string, tables: ConfigTables): FoundFlags {
   const names = indexComponentNames(text, tables);
   const flags: FlagUse[] = [];
   const unknown = new Map<string, UnknownContainer>();
   const loose = new Map<string, LooseFlag[]>();
-  const accounts: AccountUse[] = [];
+  const accounts: ServiceAccountReference[] = [];
   const defined = new Set<string>();
 
-  const addUnknown = (name: string, {number}: Line) => {
+  const addUnknown = (name: string, {number}: ConfigLine) => {
     const {line, flags} = unknown.get(name) ?? {line: number, flags: 0};
     unknown.set(name, {name, flags: flags + 1, line});
   };
 
-  const scanLine = (line: Line, documentVersion?: string) => {
+  const scanLine = (line: ConfigLine, documentVersion?: string) => {
     const {value, above} = line;
     if (/xtraArgs\b/.test(value)) addUnknown("inline extraArgs", line);
     for (const {before, isWeak, name, value, hasValue} of parseFlags(line)) {
       const owner = findOwner(line, before, names);
       const {component, program} = owner ?? {};
       const use = {name, value, hasValue, line: line.number, isGuess: program !== undefined};
-      const belongsToComponent = component && ((!isWeak && !program) || isListed({component, name}, tables));
+      const belongsToComponent = component && ((!isWeak && !program) || isFlagInCatalog({component, name}, tables));
       if (belongsToComponent) flags.push({component, ...use, ...findVersions(line, component, names, documentVersion)});
       else if (isWeak) continue;
       else if (owner) addUnknown(program ?? owner.name, line);
@@ -127,7 +127,7 @@ export function findFlags(text: string, tables: ConfigTables): FoundFlags {
     accounts.push(...findAccounts(line, defined));
   };
 
-  for (const lines of scanDocuments(text, (word) => names.has(word))) {
+  for (const lines of scanConfigDocuments(text, (word) => names.has(word))) {
     const documentVersion = findKubernetesVersion(lines.find(findKubernetesVersion));
     for (const line of lines) scanLine(line, documentVersion);
   }
@@ -146,8 +146,8 @@ const FLAG = new RegExp(
  * Returns the flags on a line. etcd also accepts a single dash, so such words are marked `isWeak`, and count as flags
  * only if the catalog lists them.
  */
-function parseFlags(line: Line) {
-  const text = managerFlag(line) ?? normalizeFlags(line);
+function parseFlags(line: ConfigLine) {
+  const text = operatorFieldToFlag(line) ?? normalizeFlags(line);
   if (!text.includes("-")) return [];
   const first = text.search(/(?<![\w./$-])--[A-Za-z]/);
   const before = first < 0 ? text : text.slice(0, first);
@@ -168,7 +168,7 @@ const PAIR = /^["']?(\w[\w.-]*)["']?(?:=|:\s*)/;
 const PAIRS = /(?:^[{[]|,\s)\s*["']?(\w[\w.-]*)["']?(?:=|:\s*)/g;
 
 /** Returns a line's text, with flag map entries and ETCD_* variables rewritten as command-line flags. */
-function normalizeFlags({key, value, above, siblings}: Line): string {
+function normalizeFlags({key, value, above, siblings}: ConfigLine): string {
   const variable = (_: string, name: string) => ` etcd -${name.toLowerCase().replaceAll("_", "-")}=`;
   if (/\bETCD_/.test(key + value)) return `${key}=${value}`.replace(/\bETCD_([A-Z][A-Z_]*)=/g, variable);
   if (key.startsWith("--")) return `${key}=${value}`;
@@ -177,14 +177,14 @@ function normalizeFlags({key, value, above, siblings}: Line): string {
   if (!map || !FLAG_MAP.test(map.key)) return value;
   if (!key) return value.replace(PAIR, "--$1=");
   const other = siblings.get("value");
-  if (key === "name" && other) return `--${plain(value)}=${other.value}`;
+  if (key === "name" && other) return `--${stripNamePunctuation(value)}=${other.value}`;
   return key === "value" && siblings.has("name") ? "" : `--${key}=${value}`;
 }
 
 /** Matches generic keys that do not identify the component that the nested flags belong to. */
 const GENERIC_KEY = /^(?:|args|command|containers|spec|template|patch|op|value|extraArgs)$/;
 
-function findOwner(line: Line, before: string, names: ComponentsByName): Owner | undefined {
+function findOwner(line: ConfigLine, before: string, names: ComponentsByName): Owner | undefined {
   const {heading} = line;
   const directOwner =
     findProgram(before, names) ?? (heading ? {name: heading, component: names.get(heading)} : undefined);
@@ -192,7 +192,7 @@ function findOwner(line: Line, before: string, names: ComponentsByName): Owner |
   let outermost = "";
 
   let isInMap = false;
-  for (let ancestor: Line | undefined = line; ancestor; ancestor = ancestor.above) {
+  for (let ancestor: ConfigLine | undefined = line; ancestor; ancestor = ancestor.above) {
     isInMap ||= FLAG_MAP.test(ancestor.key);
     const command = ancestor === line || ancestor.key ? undefined : findProgram(ancestor.value, names);
     if (ancestor.above?.key === "additionalDeployments") return {name: `Deployment ${ancestor.key}`};
@@ -250,10 +250,10 @@ function keyOwner(key: string, isInMap: boolean, names: ComponentsByName): Owner
   return component && {name: key, component};
 }
 
-function containerOwner({key, siblings}: Line, names: ComponentsByName): Owner | undefined {
+function containerOwner({key, siblings}: ConfigLine, names: ComponentsByName): Owner | undefined {
   if (!/^(?:args|command)$/.test(key)) return undefined;
   const image = parseImage(siblings).name;
-  const name = plain(siblings.get("name")?.value) || image;
+  const name = stripNamePunctuation(siblings.get("name")?.value) || image;
   const component = names.get(image) ?? names.get(name);
   if (component) return findTool(component, siblings.get("command"), names) ?? {name, component};
   return name && name !== "manager" ? {name: `container ${name}`} : undefined;
@@ -263,7 +263,11 @@ function containerOwner({key, siblings}: Line, names: ComponentsByName): Owner |
 const LAUNCHER = /(?:^|\/)(?:go-runner|tini|dumb-init|[\w.-]*entrypoint|[\w.-]+\.sh)$/;
 
 /** Returns the tool, such as etcdctl, that a container runs instead of its image's main program, or `undefined`. */
-function findTool(component: ConfigComponent, command: Line | undefined, names: ComponentsByName): Owner | undefined {
+function findTool(
+  component: ConfigComponent,
+  command: ConfigLine | undefined,
+  names: ComponentsByName
+): Owner | undefined {
   // Cluster API controllers are skipped, because their binaries can have any name.
   if (!command || !programs.some((program) => program === component)) return undefined;
   const [start = ""] = (command.value || (command.first ?? "")).split(/(?<![\w./-])--\w/);
@@ -276,14 +280,14 @@ function findTool(component: ConfigComponent, command: Line | undefined, names: 
  * Identifies a component by the name of a Deployment or patch target. Source manifests and charts use a generic name,
  * so their labels are checked too.
  */
-function workloadOwner({siblings}: Line, names: ComponentsByName): Owner | undefined {
-  const metadata = (siblings.get("metadata") ?? siblings.get("target"))?.below;
-  const raw = plain(metadata?.get("name")?.value);
+function workloadOwner({siblings}: ConfigLine, names: ComponentsByName): Owner | undefined {
+  const metadata = (siblings.get("metadata") ?? siblings.get("target"))?.children;
+  const raw = stripNamePunctuation(metadata?.get("name")?.value);
   if (!metadata || !raw) return undefined;
   const name = raw.replace(/^\{\{.*\}\}-/, "").replace(/(-controller-manager)-.*$/, "$1");
-  const labels = [...(metadata.get("labels")?.below.values() ?? [])].map(({value}) => plain(value));
-  const kind = plain((siblings.get("kind") ?? metadata.get("kind"))?.value);
-  const provider = providerName(kind, name);
+  const labels = [...(metadata.get("labels")?.children.values() ?? [])].map(({value}) => stripNamePunctuation(value));
+  const kind = stripNamePunctuation((siblings.get("kind") ?? metadata.get("kind"))?.value);
+  const provider = getOperatorProviderLabel(kind, name);
   const known = [provider ?? name, ...(name === "controller-manager" ? labels : [])].find((word) => names.has(word));
   return {name: `${kind} ${raw}`, component: names.get(known ?? "")};
 }
@@ -292,8 +296,9 @@ function workloadOwner({siblings}: Line, names: ComponentsByName): Owner | undef
  * Returns the name and version in a line's sibling `image` field. The name is the last path segment other than CAPX's
  * `controller`, without a repackager's prefix or an architecture suffix.
  */
-function parseImage(siblings: Line["siblings"]) {
-  const [, path = "", tag = ""] = /^([^@]*?)(?::([^:/@]*))?(?:@.*)?$/.exec(plain(siblings.get("image")?.value)) ?? [];
+function parseImage(siblings: ConfigLine["siblings"]) {
+  const [, path = "", tag = ""] =
+    /^([^@]*?)(?::([^:/@]*))?(?:@.*)?$/.exec(stripNamePunctuation(siblings.get("image")?.value)) ?? [];
   const name = path.split("/").findLast((segment) => segment !== "controller") ?? "";
   return {name: name.replace(/^(?:hardened|mirrored-coreos)-|-(?:amd64|arm64)$/g, ""), version: parseVersion(tag)};
 }
@@ -308,7 +313,9 @@ function parseVersion(text = ""): string | undefined {
 const CLUSTER_IMAGE = /(?:kindest\/node|\/kube-apiserver|\/kubelet|rancher\/k3s):([^@]*)/;
 const CLUSTER_VERSION = /^(?:kube|kubernetes|k3s|rke2)_version$/;
 
-function findKubernetesVersion({key, value}: Pick<Line, "key" | "value"> = {key: "", value: ""}): string | undefined {
+function findKubernetesVersion(
+  {key, value}: Pick<ConfigLine, "key" | "value"> = {key: "", value: ""}
+): string | undefined {
   if (key === "image") return parseVersion(CLUSTER_IMAGE.exec(value)?.[1]);
   return CLUSTER_VERSION.test(key) ? parseVersion(value) : undefined;
 }
@@ -316,10 +323,10 @@ function findKubernetesVersion({key, value}: Pick<Line, "key" | "value"> = {key:
 /**
  * Returns the component version from the enclosing image or operator provider, and the cluster's Kubernetes version.
  */
-function findVersions(line: Line, component: ConfigComponent, names: ComponentsByName, documentVersion?: string) {
+function findVersions(line: ConfigLine, component: ConfigComponent, names: ComponentsByName, documentVersion?: string) {
   let version: string | undefined;
   let kubernetes: string | undefined;
-  for (let ancestor: Line | undefined = line; ancestor; ancestor = ancestor.above) {
+  for (let ancestor: ConfigLine | undefined = line; ancestor; ancestor = ancestor.above) {
     const {key, siblings} = ancestor;
     const image = parseImage(siblings);
     const isCombinedImage = component.startsWith("kube") && /^(?:hyperkube|kubernetes)$/.test(image.name);
@@ -335,14 +342,17 @@ function findVersions(line: Line, component: ConfigComponent, names: ComponentsB
 }
 
 /** A reference to a service account in a configuration text, with its line number. */
-export interface AccountUse {
+export interface ServiceAccountReference {
   readonly namespace: string;
   readonly name: string;
   readonly line: number;
 }
 
 /** Returns the service accounts that a line names as a user or subject, and adds those that it defines to `defined`. */
-function findAccounts({key, value, number: line, above, siblings}: Line, defined: Set<string>): AccountUse[] {
+function findAccounts(
+  {key, value, number: line, above, siblings}: ConfigLine,
+  defined: Set<string>
+): ServiceAccountReference[] {
   const users = value.includes("system:")
     ? [...value.matchAll(/system:serviceaccount:([a-z0-9-]+):([a-z0-9.-]+)/g)]
     : [];
@@ -350,8 +360,8 @@ function findAccounts({key, value, number: line, above, siblings}: Line, defined
   if (key !== "name" || !(above?.key ? above.siblings : siblings).get("kind")?.value.includes("ServiceAccount"))
     return [];
 
-  const namespace = plain(siblings.get("namespace")?.value);
-  const name = plain(value);
+  const namespace = stripNamePunctuation(siblings.get("namespace")?.value);
+  const name = stripNamePunctuation(value);
   if (above?.key === "metadata") defined.add(`${namespace}/${name}`);
   return namespace ? [{namespace, name, line}] : [];
 }

@@ -4,7 +4,7 @@
 import {tryParseJson} from "../../../text/parse.js";
 
 /** A line of a configuration text, linked to its parent, siblings and children by indentation. */
-export interface Line {
+export interface ConfigLine {
   readonly number: number;
   /** The text before the line's colon, or "" if the line has no key. */
   readonly key: string;
@@ -12,13 +12,13 @@ export interface Line {
   readonly value: string;
   readonly depth: number;
   /** The enclosing line, or `undefined` for the root. */
-  readonly above?: Line | undefined;
+  readonly above?: ConfigLine | undefined;
   /** The lines that have the same parent, by key. */
-  readonly siblings: ReadonlyMap<string, Line>;
+  readonly siblings: ReadonlyMap<string, ConfigLine>;
   /** The most recent component name that appeared alone on a line in the same block, or "". */
   readonly heading: string;
-  below: Map<string, Line>;
-  headingBelow: string;
+  children: Map<string, ConfigLine>;
+  childHeading: string;
   /** The value of this line's first child. */
   first?: string;
 }
@@ -29,7 +29,7 @@ const PROSE =
 const KEY = /^["']?([^\s"':{}[\]]+)["']?:(?:\s+(.*))?$/;
 
 /** Lines without children share this empty map, because a map for each line would dominate memory use. */
-const NO_CHILDREN = new Map<string, Line>();
+const NO_CHILDREN = new Map<string, ConfigLine>();
 
 /** A list with more lines than this is assumed to hold whole objects, so its items can be processed separately. */
 const LONG_LIST_LINES = 2_000;
@@ -39,10 +39,13 @@ const LONG_LIST_LINES = 2_000;
  *
  * @param isHeading returns whether a word on a line by itself names the component of the flags that follow
  */
-export function* scanDocuments(text: string, isHeading: (word: string) => boolean): Generator<readonly Line[]> {
-  let lines: Line[] = [];
+export function* scanConfigDocuments(
+  text: string,
+  isHeading: (word: string) => boolean
+): Generator<readonly ConfigLine[]> {
+  let lines: ConfigLine[] = [];
   const root = {number: 0, key: "", value: "", depth: -1, siblings: NO_CHILDREN, heading: ""};
-  let last: Line = {...root, below: NO_CHILDREN, headingBelow: ""};
+  let last: ConfigLine = {...root, children: NO_CHILDREN, childHeading: ""};
   let proseDepth = Number.POSITIVE_INFINITY;
 
   for (const {number, content, depth} of expandQuotedFiles(splitFragments(text))) {
@@ -56,27 +59,27 @@ export function* scanDocuments(text: string, isHeading: (word: string) => boolea
     const value = raw.replace(/^[[\]{},]+$/, ""); // brackets alone open or close a block
 
     // A repeated key starts a new document.
-    const isNew = parent.below === NO_CHILDREN || parent.below.has(key);
+    const isNew = parent.children === NO_CHILDREN || parent.children.has(key);
     if (isNew) {
-      parent.below = new Map();
-      parent.headingBelow = "";
+      parent.children = new Map();
+      parent.childHeading = "";
     }
-    if ((!key && number - parent.number > LONG_LIST_LINES) || (!parent.above && !parent.below.size)) {
+    if ((!key && number - parent.number > LONG_LIST_LINES) || (!parent.above && !parent.children.size)) {
       yield lines;
       lines = [];
     }
 
-    const {below: siblings, headingBelow: heading} = parent;
-    last = {number, key, value, depth, above: parent, siblings, heading, below: NO_CHILDREN, headingBelow: ""};
+    const {children: siblings, childHeading: heading} = parent;
+    last = {number, key, value, depth, above: parent, siblings, heading, children: NO_CHILDREN, childHeading: ""};
     if (key) siblings.set(key, last);
     parent.first ??= value;
-    if (isHeading(plain(content))) parent.headingBelow = plain(content);
+    if (isHeading(stripNamePunctuation(content))) parent.childHeading = stripNamePunctuation(content);
     lines.push(last);
   }
   yield lines;
 }
 
-type Fragment = Pick<Line, "number" | "depth"> & {readonly content: string};
+type Fragment = Pick<ConfigLine, "number" | "depth"> & {readonly content: string};
 
 /** Expands a file that is embedded in a JSON string into separate lines, as if it were a YAML block scalar. */
 function* expandQuotedFiles(fragments: Iterable<Fragment>): Generator<Fragment> {
@@ -188,5 +191,5 @@ function* splitJsonLines(text: string): Generator<string> {
 const MAX_NAME_LENGTH = 253;
 
 /** Strips quotes, whitespace and trailing punctuation from a name. Returns "" if the text is too long to be a name. */
-export const plain = (text = ""): string =>
+export const stripNamePunctuation = (text = ""): string =>
   text.length > 2 * MAX_NAME_LENGTH ? "" : text.replace(/^["'\s]+|["',:\s]+$/g, "");

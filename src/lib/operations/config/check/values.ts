@@ -1,21 +1,23 @@
 // Validates flag values: their syntax, their allowed range, and the names of feature gates and admission plugins.
 
-import type {Flag} from "../../../catalog/flag-schemas.js";
+import type {ComponentFlagRow} from "../../../catalog/flag-schemas.js";
 import type {ConfigTables} from "../../../catalog/tables.js";
-import {hasReached} from "../../../catalog/versions.js";
-import {factsNamed} from "../../../catalog/vocabulary.js";
-import {type FlagRange, isThere, rangesOf} from "../flags.js";
+import {isVersionAtLeast} from "../../../catalog/versions.js";
+import {findProviderFacts} from "../../../catalog/vocabulary.js";
+import {type FlagRange, existsInVersion, listFlagRanges} from "../flags.js";
 import type {FlagUse} from "./find.js";
 
 /** An invalid flag value. The component cannot parse a `bad-value`, and rejects `out-of-range` and `unknown-gate`. */
-export interface ValueProblem {
+export interface FlagValueProblem {
   readonly problem: "bad-value" | "out-of-range" | "unknown-gate";
   readonly message: string;
   readonly source: string;
 }
 
 /** The syntax that Go's flag and pflag packages accept for each flag type. */
-const TYPE_FORMATS: Readonly<Partial<Record<Flag["type"], {readonly pattern: RegExp; readonly takes: string}>>> = {
+const TYPE_FORMATS: Readonly<
+  Partial<Record<ComponentFlagRow["type"], {readonly pattern: RegExp; readonly takes: string}>>
+> = {
   int: {pattern: /^[+-]?(?:\d[\d_]*|0[xX][\da-fA-F]+)$/, takes: "an integer"},
   float: {pattern: /^[+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?$/, takes: "a number"},
   bool: {pattern: /^(?:1|0|t|f|T|F|true|false|TRUE|FALSE|True|False)$/, takes: "true or false"},
@@ -37,10 +39,12 @@ const CUSTOM_FORMATS = new Map([
 ]);
 
 /** Returns whether a flag that is normally ignored has one of the values that its component still honors. */
-export const hasEffect = ({name, value}: FlagUse): boolean => CUSTOM_FORMATS.get(name)?.heeded.test(value) ?? false;
+export const isEffectiveFlagValue = ({name, value}: FlagUse): boolean =>
+  CUSTOM_FORMATS.get(name)?.heeded.test(value) ?? false;
 
 /** Replaces each `${NAME:=value}` or `${NAME:-value}` in a text with its default value. */
-export const settled = (text: string): string => text.replace(/\$\{\w+:?[-=]["']?([^${}"']+)["']?\}/g, "$1");
+export const expandShellDefaults = (text: string): string =>
+  text.replace(/\$\{\w+:?[-=]["']?([^${}"']+)["']?\}/g, "$1");
 
 /** Returns whether a value contains a placeholder for a shell, a template or the reader to fill in. */
 const hasPlaceholder = (value: string) => /\$|\{\{|<[^<>]*>/.test(value);
@@ -49,9 +53,13 @@ const hasPlaceholder = (value: string) => /\$|\{\{|<[^<>]*>/.test(value);
  * Returns the problem with a flag's value, `undefined` if it is valid, or "open" if it cannot be validated, as for a
  * path.
  */
-export function checkValue(use: FlagUse, flag: Flag, tables: ConfigTables): ValueProblem | "open" | undefined {
+export function validateFlagValue(
+  use: FlagUse,
+  flag: ComponentFlagRow,
+  tables: ConfigTables
+): FlagValueProblem | "open" | undefined {
   const {component, name, hasValue = true} = use;
-  const value = settled(use.value);
+  const value = expandShellDefaults(use.value);
   if (!hasValue) return flag.type === "bool" ? undefined : "open";
 
   const known = listAcceptedNames(use, tables);
@@ -64,7 +72,7 @@ export function checkValue(use: FlagUse, flag: Flag, tables: ConfigTables): Valu
     return {problem: "bad-value", message, source: flag.source};
   }
 
-  const ranges = rangesOf(use, tables);
+  const ranges = listFlagRanges(use, tables);
   for (const row of ranges) {
     const expected = row.among.length ? checkChoices(row.among, value) : checkBounds(row, flag.type, value);
     const message = `${name} in ${component} must be ${expected}, got ${JSON.stringify(value)}. ${row.why}`;
@@ -76,8 +84,8 @@ export function checkValue(use: FlagUse, flag: Flag, tables: ConfigTables): Valu
 const checkChoices = (among: readonly string[], value: string) =>
   value.split(",").every((entry) => !entry || among.includes(entry)) ? undefined : `one of ${among.join(", ")}`;
 
-function checkBounds({min, max}: FlagRange, type: Flag["type"], value: string): string | undefined {
-  const amount = type === "duration" ? secondsOf(value) : Number(value.replaceAll("_", ""));
+function checkBounds({min, max}: FlagRange, type: ComponentFlagRow["type"], value: string): string | undefined {
+  const amount = type === "duration" ? parseDurationSeconds(value) : Number(value.replaceAll("_", ""));
   const unit = type === "duration" ? " s" : "";
   if (min !== null && amount < min) return `at least ${min}${unit}`;
   return max !== null && amount > max ? `at most ${max}${unit}` : undefined;
@@ -86,14 +94,14 @@ function checkBounds({min, max}: FlagRange, type: Flag["type"], value: string): 
 const SECONDS_PER_UNIT: Readonly<Record<string, number>> = {h: 3_600, m: 60, s: 1, ms: 1e-3};
 
 /** Converts a Go duration such as "1h30m" to seconds. Units below a millisecond count as zero. */
-export function secondsOf(duration: string): number {
+export function parseDurationSeconds(duration: string): number {
   const terms = [...duration.matchAll(/([\d.]+)([a-zµμ]+)/g)];
   const sum = terms.reduce((total, [, amount, unit = ""]) => total + Number(amount) * (SECONDS_PER_UNIT[unit] ?? 0), 0);
   return duration.startsWith("-") ? -sum : sum;
 }
 
 /** A feature gate or admission plugin, with the range of versions that support it. */
-type AcceptedName = Pick<Flag, "name" | "since" | "removed" | "source">;
+type AcceptedName = Pick<ComponentFlagRow, "name" | "since" | "removed" | "source">;
 
 /**
  * Returns the feature gates or admission plugins that a flag accepts in any version. The list is empty for other flags,
@@ -113,15 +121,15 @@ function listAcceptedNames(
 
   const gates = name === "--feature-gates" ? featureGates.filter((row) => row.component === owner) : [];
   const accepted = name === "--enable-admission-plugins" ? admissionPlugins : gates;
-  if (version !== undefined && !accepted.some(({since}) => hasReached(version, since))) return [];
+  if (version !== undefined && !accepted.some(({since}) => isVersionAtLeast(version, since))) return [];
 
   // Some providers also accept the core gates of whichever Cluster API version they were built with.
-  const acceptsCoreGates = gates.length > 0 && factsNamed(component)?.takesCoreGates;
+  const acceptsCoreGates = gates.length > 0 && findProviderFacts(component)?.takesCoreGates;
   const coreGates = acceptsCoreGates ? featureGates.filter((row) => row.component === "core") : [];
   return [...accepted, ...coreGates.map((row) => ({...row, since: "v0.0", removed: null}))];
 }
 
-function checkNames(use: FlagUse, known: readonly AcceptedName[]): ValueProblem | undefined {
+function checkNames(use: FlagUse, known: readonly AcceptedName[]): FlagValueProblem | undefined {
   const {component, name, version, value} = use;
   const label = `${name} in ${component}${version ? ` ${version}` : ""}`;
   const isGates = name === "--feature-gates";
@@ -130,7 +138,7 @@ function checkNames(use: FlagUse, known: readonly AcceptedName[]): ValueProblem 
     const row = known.find((entry) => entry.name === itemName.replace(/^kube:/, ""));
     const source = row?.source ?? known[0]?.source ?? "";
     const isAll = isGates && /^All(?:Alpha|Beta)$/.test(itemName);
-    if (!isAll && !(row && (version === undefined || isThere(row, version)))) {
+    if (!isAll && !(row && (version === undefined || existsInVersion(row, version)))) {
       const span = row ? ` (added in ${row.since}${row.removed ? `, removed in ${row.removed}` : ""})` : "";
       const message = `${label} does not accept the ${isGates ? "feature gate" : "plugin"} ${JSON.stringify(itemName)}${span}. The component would fail to start`;
       return {problem: isGates ? "unknown-gate" : "out-of-range", message, source};

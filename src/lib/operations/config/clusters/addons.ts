@@ -1,28 +1,33 @@
 // Generates the HelmChartProxy objects and notes for the add-ons that workload clusters require.
 
-import type {Addon} from "../../../catalog/flag-schemas.js";
-import {type ConfigFile, configFile} from "../config-file.js";
+import type {ClusterAddonRow} from "../../../catalog/flag-schemas.js";
+import {type ConfigFile, createConfigFile} from "../config-file.js";
 import type {ConfigContext} from "../context.js";
-import {argumentOf} from "../flags.js";
-import {hasTemplates} from "../providers.js";
-import {objectsOf, settingsOf, type TemplateParams, templateYaml} from "../yaml.js";
+import {formatFlagArgument} from "../flags.js";
+import {needsClusterTemplates} from "../providers.js";
+import {
+  renderNamedObjects,
+  renderComponentSettings,
+  type ManifestTemplateParams,
+  toClusterctlTemplateYaml
+} from "../yaml.js";
 
 const PATH = "clusters/addons.yaml";
 
 /**
  * Returns the add-ons that the provider's clusters require, such as the CNI, cloud controller manager and CSI driver.
  */
-export function addonsOf({plan, tables}: Pick<ConfigContext, "plan" | "tables">): Addon[] {
+export function listRequiredAddons({plan, tables}: Pick<ConfigContext, "plan" | "tables">): ClusterAddonRow[] {
   return tables.addons.filter(({provider}) => provider === plan.scenario.provider);
 }
 
 /** Returns the cluster labels that select these add-ons for installation. */
-export function addonLabels(addons: readonly Addon[]): Readonly<Record<string, string>> {
+export function buildAddonSelectorLabels(addons: readonly ClusterAddonRow[]): Readonly<Record<string, string>> {
   return Object.fromEntries(addons.flatMap(({addon, label}) => (label ? [[addon, label]] : [])));
 }
 
 /** Returns the comment lines for a cluster template that list each add-on and how it is installed. */
-export function addonLines(addons: readonly Addon[]): string[] {
+export function formatAddonComments(addons: readonly ClusterAddonRow[]): string[] {
   const lines = addons.map(({addon, name, by, note}) => {
     const installation = {
       HelmChartProxy: `, installed by the HelmChartProxy in ${PATH}`,
@@ -35,16 +40,16 @@ export function addonLines(addons: readonly Addon[]): string[] {
   return ["Required add-ons:", ...lines];
 }
 
-export function addonFiles(context: ConfigContext): ConfigFile[] {
-  const charts = addonsOf(context).filter(({by}) => by === "HelmChartProxy");
-  if (!charts.length || !hasTemplates(context)) return [];
+export function generateAddonFiles(context: ConfigContext): ConfigFile[] {
+  const charts = listRequiredAddons(context).filter(({by}) => by === "HelmChartProxy");
+  if (!charts.length || !needsClusterTemplates(context)) return [];
 
   const files = charts.map((row) => buildChartProxies(row, context));
   const where = context.plan.management.shards > 1 ? "each shard's namespace" : "the clusters' namespace";
   return [
-    configFile({
+    createConfigFile({
       path: PATH,
-      text: templateYaml(files.flatMap(({objects}) => objects)),
+      text: toClusterctlTemplateYaml(files.flatMap(({objects}) => objects)),
       about: `Helm charts for the workload clusters: ${charts.map(({name}) => name).join(", ")}. The Cluster API Add-on Provider for Helm installs them on clusters with matching labels. Run clusterctl init --addon helm, fill in the chart versions with clusterctl generate yaml --from FILE, and apply the result in ${where}.`,
       values: files.flatMap(({values}) => values)
     })
@@ -52,16 +57,18 @@ export function addonFiles(context: ConfigContext): ConfigFile[] {
 }
 
 /** Builds the HelmChartProxy objects for an add-on. Order does not matter: a chart is retried until its CRDs exist. */
-function buildChartProxies(row: Addon, context: ConfigContext) {
+function buildChartProxies(row: ClusterAddonRow, context: ConfigContext) {
   const {id, addon, provider, crdChart, release} = row;
   const {tables} = context;
-  const values = id === "aws/ccm" ? settingsOf("aws-ccm", context) : [];
+  const values = id === "aws/ccm" ? renderComponentSettings("aws-ccm", context) : [];
   const {mtu, isRouted} = tables.providerTemplates.find((template) => template.provider === provider) ?? {};
-  const params = {isRouted, mtu, arguments: values.map(argumentOf)};
-  const text = templateYaml(objectsOf(tables, `values/${addon === "cni" ? addon : id}`, params), {once: true});
+  const params = {isRouted, mtu, arguments: values.map(formatFlagArgument)};
+  const text = toClusterctlTemplateYaml(renderNamedObjects(tables, `values/${addon === "cni" ? addon : id}`, params), {
+    once: true
+  });
 
-  const proxy = (overrides: TemplateParams) =>
-    objectsOf(tables, "chart-proxy", {...row, labels: addonLabels([row]), ...overrides});
+  const proxy = (overrides: ManifestTemplateParams) =>
+    renderNamedObjects(tables, "chart-proxy", {...row, labels: buildAddonSelectorLabels([row]), ...overrides});
   const definitions = crdChart ? proxy({chart: crdChart, release: `${release}-definitions`, values: undefined}) : [];
   return {objects: [...definitions, ...proxy({values: text})], values};
 }

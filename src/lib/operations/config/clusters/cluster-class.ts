@@ -1,35 +1,35 @@
 // Generates a ClusterClass for the plan's provider, and a Cluster that uses it for each cluster size.
 
-import {hasReached} from "../../../catalog/versions.js";
-import {type ConfigFile, configFile} from "../config-file.js";
-import {type FleetContext, variable} from "../context.js";
-import {templateYaml} from "../yaml.js";
-import {addonLines, addonsOf} from "./addons.js";
-import {CLASS_FILE, clusterSizes} from "./sizes.js";
+import {isVersionAtLeast} from "../../../catalog/versions.js";
+import {type ConfigFile, createConfigFile} from "../config-file.js";
+import {type FleetConfigContext, formatVariableReference} from "../context.js";
+import {toClusterctlTemplateYaml} from "../yaml.js";
+import {formatAddonComments, listRequiredAddons} from "./addons.js";
+import {CLUSTER_CLASS_FILE_NAME, listWorkloadClusterSizes} from "./sizes.js";
 import {
-  type ClusterContext,
-  clusterContextOf,
-  credentialsNote,
-  type Infrastructure,
-  isBelowShare,
-  mostUnhealthy
+  type ClusterObjectBuilder,
+  createClusterObjectBuilder,
+  formatCredentialsNote,
+  type InfrastructureTemplate,
+  isTooSmallForUnhealthyPercent,
+  computeMaxUnhealthy
 } from "./templates.js";
 
 const DEFAULT_WORKER = "default-worker";
 
 /** Generates the ClusterClass and a Cluster for each size. Sizes without control plane machines are skipped. */
-export function clusterClassFiles(context: FleetContext): ConfigFile[] {
-  const builder = clusterContextOf(context);
-  const sizes = clusterSizes(context.plan).filter(({controlPlaneMachines}) => controlPlaneMachines > 0);
+export function generateClusterClassFiles(context: FleetConfigContext): ConfigFile[] {
+  const builder = createClusterObjectBuilder(context);
+  const sizes = listWorkloadClusterSizes(context.plan).filter(({controlPlaneMachines}) => controlPlaneMachines > 0);
   if (!builder || !sizes.length || !supportsClusterClass(builder.infrastructure, context)) return [];
 
-  const {api, infrastructure, make: render} = builder;
+  const {api, infrastructure, render} = builder;
   const name = `${infrastructure.provider}-standard`;
-  const comments = addonLines(addonsOf(context));
+  const comments = formatAddonComments(listRequiredAddons(context));
   return [
-    configFile({
-      path: `clusterclass/${CLASS_FILE}.yaml`,
-      text: templateYaml(buildClassObjects(name, builder), buildPlaceholders(infrastructure)),
+    createConfigFile({
+      path: `clusterclass/${CLUSTER_CLASS_FILE_NAME}.yaml`,
+      text: toClusterctlTemplateYaml(buildClassObjects(name, builder), buildPlaceholders(infrastructure)),
       about: `A ClusterClass for Cluster API ${context.versions.capi} (${api}). ClusterClass is an alpha feature in every version, so install the controllers with CLUSTER_TOPOLOGY=true. Render this file once with clusterctl generate yaml --from FILE. The ClusterClass patches set the per-cluster values. ${infrastructure.note}`,
       values: builder.values
     }),
@@ -47,10 +47,10 @@ export function clusterClassFiles(context: FleetContext): ConfigFile[] {
           listClassVariables(infrastructure).map((definition) => ({name: definition.name, value: definition.value}))
         )
       });
-      return configFile({
+      return createConfigFile({
         path: `clusterclass/${id}.yaml`,
-        text: templateYaml(topology, {comments}),
-        about: `Creates ${title} from the ClusterClass. Apply it in the same namespace as the ClusterClass. In a sharded layout, use the shard's namespace.${credentialsNote(infrastructure)}`,
+        text: toClusterctlTemplateYaml(topology, {comments}),
+        about: `Creates ${title} from the ClusterClass. Apply it in the same namespace as the ClusterClass. In a sharded layout, use the shard's namespace.${formatCredentialsNote(infrastructure)}`,
         values
       });
     })
@@ -58,27 +58,29 @@ export function clusterClassFiles(context: FleetContext): ConfigFile[] {
 }
 
 /** Returns whether the provider version supports ClusterClass. Some early versions have no cluster template kind. */
-function supportsClusterClass({row}: Infrastructure, {versions}: FleetContext): boolean {
+function supportsClusterClass({row}: InfrastructureTemplate, {versions}: FleetConfigContext): boolean {
   const version = row.by === "capi" ? versions.capi : versions.provider;
-  return row.classSince === null || version === "" || hasReached(version, row.classSince);
+  return row.classSince === null || version === "" || isVersionAtLeast(version, row.classSince);
 }
 
-const listClassVariables = ({patches}: Infrastructure) =>
+const listClassVariables = ({patches}: InfrastructureTemplate) =>
   patches.flatMap(({name, variable: definition}) => (definition ? [{name, ...definition}] : []));
 
 /**
  * Replaces the clusterctl variables that ClusterClass patches set per cluster with plain text, such as
  * CONTROL_PLANE_HOST.
  */
-function buildPlaceholders(infrastructure: Infrastructure) {
+function buildPlaceholders(infrastructure: InfrastructureTemplate) {
   const upper = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
   const replacements = listClassVariables(infrastructure).map(({name, value}) => [value, upper(name)]);
-  return {placeholders: {...Object.fromEntries(replacements), [variable("CLUSTER_NAME")]: "CLUSTER_NAME"}};
+  return {
+    placeholders: {...Object.fromEntries(replacements), [formatVariableReference("CLUSTER_NAME")]: "CLUSTER_NAME"}
+  };
 }
 
 const omitIfEmpty = <T>(items: readonly T[]) => (items.length ? items : undefined);
 
-function buildClassObjects(name: string, {make: render, infrastructure}: ClusterContext): object[] {
+function buildClassObjects(name: string, {render, infrastructure}: ClusterObjectBuilder): object[] {
   const {machines, cluster, classCluster = cluster} = infrastructure;
   const classNames = Object.keys(machines).map((role) => (role === "worker" ? DEFAULT_WORKER : role));
   const workerNames = classNames.filter((role) => role !== "control-plane");
@@ -108,7 +110,7 @@ function buildClassObjects(name: string, {make: render, infrastructure}: Cluster
 /**
  * Builds the ClusterClass patches. Each takes its value from the variable of the same name or from built-in variables.
  */
-const buildPatches = ({patches}: Infrastructure, selectors: ReadonlyMap<string, unknown>) =>
+const buildPatches = ({patches}: InfrastructureTemplate, selectors: ReadonlyMap<string, unknown>) =>
   patches.map(({name, targets}) => ({
     name,
     definitions: targets.map(({in: patched, path, template}) => ({
@@ -126,7 +128,7 @@ const buildPatches = ({patches}: Infrastructure, selectors: ReadonlyMap<string, 
 /**
  * Returns the topology fields of a machine group. A small group overrides the class's percentage-based health check.
  */
-function buildMachineGroup(replicas: number, {make: render}: ClusterContext): object {
-  const [check] = render("class-health-check", {mostUnhealthy: mostUnhealthy(replicas)});
-  return {replicas, ...(isBelowShare(replicas) ? check : {})};
+function buildMachineGroup(replicas: number, {render}: ClusterObjectBuilder): object {
+  const [check] = render("class-health-check", {mostUnhealthy: computeMaxUnhealthy(replicas)});
+  return {replicas, ...(isTooSmallForUnhealthyPercent(replicas) ? check : {})};
 }

@@ -1,15 +1,20 @@
 // Derives the timeouts for creating machines and clusters from the rollout plan, and generates the scale test script.
 
-import {configRuleRow} from "../../../catalog/flags.js";
-import {factsOf} from "../../../catalog/vocabulary.js";
-import {rollout} from "../../../rollout/rollout.js";
+import {getConfigRuleRow} from "../../../catalog/flags.js";
+import {getProviderFacts} from "../../../catalog/vocabulary.js";
+import {estimateRollout} from "../../../rollout/rollout.js";
 import {fields, type Scenario} from "../../../scenario/fields.js";
 import {formatCount} from "../../../text/format.js";
-import {bashList, type ConfigFile, type ConfigValue} from "../config-file.js";
-import {type ConfigContext, clusterNamespaces, type FleetContext, sixDigits} from "../context.js";
-import {clusterApi} from "../versions.js";
-import {plannedValues, scriptFile} from "../yaml.js";
-import {clusterSizes} from "./sizes.js";
+import {formatBashArray, type ConfigFile, type ConfigSetting} from "../config-file.js";
+import {
+  type ConfigContext,
+  listWorkloadClusterNamespaces,
+  type FleetConfigContext,
+  formatSixSignificantDigits
+} from "../context.js";
+import {resolveClusterApiVersion} from "../versions.js";
+import {renderSettingsWithoutDefaults, renderScriptFile} from "../yaml.js";
+import {listWorkloadClusterSizes} from "./sizes.js";
 
 const STEP_MINUTES = 5;
 
@@ -22,7 +27,7 @@ const STEP_MINUTES = 5;
  * group at once. The long timeout can stay after the rollout, because the MachineNotJoining alert fires much earlier.
  * Source: Cluster API, needsRemediation in the health check controller.
  */
-export function startupTime(context: ConfigContext): ConfigValue & {readonly value: number} {
+export function computeNodeStartupTimeout(context: ConfigContext): ConfigSetting & {readonly value: number} {
   const row = findStartupRule(context);
   const wait = batchMinutes(context, "providerMinutes");
   const value = Math.ceil((row.value + wait) / STEP_MINUTES) * STEP_MINUTES;
@@ -32,7 +37,7 @@ export function startupTime(context: ConfigContext): ConfigValue & {readonly val
     value,
     default: 10,
     isDefault: value === 10,
-    why: `${row.value} min for a machine to start, plus ${sixDigits(wait)} min for the provider to create the largest rollout batch. ${row.why}`,
+    why: `${row.value} min for a machine to start, plus ${formatSixSignificantDigits(wait)} min for the provider to create the largest rollout batch. ${row.why}`,
     source: row.source
   };
 }
@@ -46,7 +51,7 @@ interface BatchTimes {
 }
 
 /** Returns the minutes needed to start one machine and to create the slowest rollout batch. */
-export function batchTimes(context: ConfigContext): BatchTimes {
+export function estimateBatchTimes(context: ConfigContext): BatchTimes {
   const {value, source} = findStartupRule(context);
   return {start: value, batch: batchMinutes(context, "longer"), source};
 }
@@ -55,21 +60,21 @@ export function batchTimes(context: ConfigContext): BatchTimes {
  * Returns the timeout for creating one cluster, as a duration such as "60m". Control plane machines start one at a
  * time, and the workers start in parallel with the second.
  */
-export function clusterTimeout(context: ConfigContext): string {
-  const machines = Math.max(2, ...clusterSizes(context.plan).map((size) => size.controlPlaneMachines));
-  return `${configRuleRow(context, "batch-timeout-times").value * machines * findStartupRule(context).value}m`;
+export function computeClusterCreationTimeout(context: ConfigContext): string {
+  const machines = Math.max(2, ...listWorkloadClusterSizes(context.plan).map((size) => size.controlPlaneMachines));
+  return `${getConfigRuleRow(context, "batch-timeout-times").value * machines * findStartupRule(context).value}m`;
 }
 
 function findStartupRule(context: ConfigContext) {
-  return configRuleRow(
+  return getConfigRuleRow(
     context,
-    factsOf(context.plan.scenario.provider).machinesOn === "bare-metal" ? "host-startup" : "vm-startup"
+    getProviderFacts(context.plan.scenario.provider).machinesOn === "bare-metal" ? "host-startup" : "vm-startup"
   );
 }
 
 function batchMinutes({plan, catalog}: ConfigContext, measure: "providerMinutes" | "longer"): number {
   const hasQueue = providerHasQueue(plan.scenario);
-  const times = rollout(plan, catalog)
+  const times = estimateRollout(plan, catalog)
     .batches.phases.filter(({batches}) => batches > 0)
     .map(({batches, providerMinutes, controllerMinutes}) => {
       const queueMinutes = hasQueue ? providerMinutes : 0;
@@ -83,7 +88,7 @@ function batchMinutes({plan, catalog}: ConfigContext, measure: "providerMinutes"
  * creation time.
  */
 function providerHasQueue(scenario: Scenario): boolean {
-  const {machinesOn} = factsOf(scenario.provider);
+  const {machinesOn} = getProviderFacts(scenario.provider);
   const isSet = PROVISIONING_FIELDS.some((key) => scenario[key] !== fields[key].default);
   return machinesOn !== "nothing" && (isSet || machinesOn !== "cloud");
 }
@@ -91,29 +96,29 @@ function providerHasQueue(scenario: Scenario): boolean {
 const PROVISIONING_FIELDS = ["prismConcurrency", "prismCreateSeconds"] as const;
 
 /** Generates the script that creates the planned workload clusters in the rollout's batches. */
-export function scaleTest(context: FleetContext): ConfigFile {
-  const phases = rollout(context.plan, context.catalog).batches.phases.filter(({batches}) => batches > 0);
-  const {start, batch} = batchTimes(context);
-  const times = configRuleRow(context, "batch-timeout-times");
+export function generateScaleTestScript(context: FleetConfigContext): ConfigFile {
+  const phases = estimateRollout(context.plan, context.catalog).batches.phases.filter(({batches}) => batches > 0);
+  const {start, batch} = estimateBatchTimes(context);
+  const times = getConfigRuleRow(context, "batch-timeout-times");
   const timeout = `${Math.ceil((times.value * (start + batch)) / STEP_MINUTES) * STEP_MINUTES}m`;
 
   const phaseParams = phases.map((phase) => ({
     ...phase,
     clusters: formatCount(phase.clusters, "clusters"),
-    hours: sixDigits(phase.hours)
+    hours: formatSixSignificantDigits(phase.hours)
   }));
-  const params = {...times, timeout, start, batch: sixDigits(batch), step: STEP_MINUTES};
+  const params = {...times, timeout, start, batch: formatSixSignificantDigits(batch), step: STEP_MINUTES};
 
-  return scriptFile("scale-test/create-clusters.sh", context, {
+  return renderScriptFile("scale-test/create-clusters.sh", context, {
     planned: {
       timeout: `\${TIMEOUT:-${timeout}}`,
-      condition: clusterApi(context).condition,
-      namespaces: `(${clusterNamespaces(context).join(" ")})`,
-      phases: bashList(phases.map(({clusters, size, pauseSeconds}) => `"${clusters} ${size} ${pauseSeconds}"`))
+      condition: resolveClusterApiVersion(context).condition,
+      namespaces: `(${listWorkloadClusterNamespaces(context).join(" ")})`,
+      phases: formatBashArray(phases.map(({clusters, size, pauseSeconds}) => `"${clusters} ${size} ${pauseSeconds}"`))
     },
     values: [
-      ...plannedValues(context, "scale-test", params),
-      ...phaseParams.flatMap((phase) => plannedValues(context, "phase", phase))
+      ...renderSettingsWithoutDefaults(context, "scale-test", params),
+      ...phaseParams.flatMap((phase) => renderSettingsWithoutDefaults(context, "phase", phase))
     ]
   });
 }

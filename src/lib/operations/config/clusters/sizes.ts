@@ -3,9 +3,9 @@
 import type {Plan} from "../../../plan/plan.js";
 import type {Scenario} from "../../../scenario/fields.js";
 import {formatCount} from "../../../text/format.js";
-import type {ConfigValue} from "../config-file.js";
-import {type ConfigContext, slugs} from "../context.js";
-import {controlPlaneProviderOf} from "../providers.js";
+import type {ConfigSetting} from "../config-file.js";
+import {type ConfigContext, toUniqueSlugs} from "../context.js";
+import {findHostedControlPlaneProvider} from "../providers.js";
 
 /** The replica counts of one kind of cluster that a template is generated for. */
 export interface ClusterSize {
@@ -19,18 +19,18 @@ export interface ClusterSize {
   readonly controlPlaneMachines: number;
   /** The replica count of each MachineDeployment. */
   readonly workers: readonly number[];
-  readonly values: readonly ConfigValue[];
+  readonly values: readonly ConfigSetting[];
 }
 
-export const CLASS_FILE = "cluster-class";
-export const MANAGEMENT_SIZE = "management-cluster";
+export const CLUSTER_CLASS_FILE_NAME = "cluster-class";
+export const MANAGEMENT_CLUSTER_SIZE_ID = "management-cluster";
 
 /** Returns one size for each cluster profile, or the average cluster size if the scenario has no profiles. */
-export function clusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] {
+export function listWorkloadClusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] {
   const {classes, clusters, machines, controlPlaneMachines, machineDeployments} = scenario;
-  const ids = slugs(
+  const ids = toUniqueSlugs(
     classes.map(({name}) => name),
-    [CLASS_FILE, MANAGEMENT_SIZE]
+    [CLUSTER_CLASS_FILE_NAME, MANAGEMENT_CLUSTER_SIZE_ID]
   );
   if (classes.length)
     return classes.map((clusterProfile, index) => {
@@ -47,13 +47,13 @@ export function clusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] 
   return [buildSize({id: "cluster", title: "a workload cluster", why}, shape)];
 }
 
-export const workersOf = ({workers}: Pick<ClusterSize, "workers">): number =>
+export const countClusterWorkers = ({workers}: Pick<ClusterSize, "workers">): number =>
   workers.reduce((sum, count) => sum + count, 0);
 
 /** Returns the cluster sizes that get a template, which excludes those that a control plane provider creates. */
-export function templateSizes(context: ConfigContext): ClusterSize[] {
-  const controlPlaneProvider = controlPlaneProviderOf(context);
-  return clusterSizes(context.plan).filter(
+export function listTemplatedClusterSizes(context: ConfigContext): ClusterSize[] {
+  const controlPlaneProvider = findHostedControlPlaneProvider(context);
+  return listWorkloadClusterSizes(context.plan).filter(
     ({controlPlaneMachines}) => controlPlaneMachines > 0 || !controlPlaneProvider
   );
 }

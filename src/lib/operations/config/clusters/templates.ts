@@ -2,32 +2,32 @@
 // writes a complete template.
 
 import {group} from "d3-array";
-import type {InfrastructureRow} from "../../../catalog/flag-schemas.js";
-import {configRule} from "../../../catalog/flags.js";
+import type {InfrastructureKindsRow} from "../../../catalog/flag-schemas.js";
+import {getConfigRuleValue} from "../../../catalog/flags.js";
 import type {Catalog, ConfigTables} from "../../../catalog/tables.js";
-import {appliesAt, hasReached} from "../../../catalog/versions.js";
-import {managerOf} from "../../../catalog/vocabulary.js";
-import {ruleRow} from "../../../model/catalog-lookup.js";
+import {appliesAt, isVersionAtLeast} from "../../../catalog/versions.js";
+import {getProviderManager} from "../../../catalog/vocabulary.js";
+import {getRuleRow} from "../../../model/catalog-lookup.js";
 import {formatCount, formatNumber} from "../../../text/format.js";
-import {type ConfigFile, type ConfigValue, configFile} from "../config-file.js";
-import {type ConfigContext, type FleetContext, variable} from "../context.js";
-import {metricsLabels} from "../monitoring/prometheus.js";
-import {makesClusters} from "../providers.js";
-import {clusterApi} from "../versions.js";
+import {type ConfigFile, type ConfigSetting, createConfigFile} from "../config-file.js";
+import {type ConfigContext, type FleetConfigContext, formatVariableReference} from "../context.js";
+import {CENTRAL_METRICS_CLUSTER_LABELS} from "../monitoring/prometheus.js";
+import {usesClusterApiForWorkloads} from "../providers.js";
+import {resolveClusterApiVersion} from "../versions.js";
 import {
-  kustomization,
-  objectsOf,
+  createKustomizationFile,
+  renderNamedObjects,
   renderObjectTemplate,
-  scriptFile,
-  type TemplateParams,
-  templateYaml
+  renderScriptFile,
+  type ManifestTemplateParams,
+  toClusterctlTemplateYaml
 } from "../yaml.js";
-import {addonLabels, addonLines, addonsOf} from "./addons.js";
-import {startupTime} from "./creation.js";
-import {type ClusterSize, templateSizes} from "./sizes.js";
+import {buildAddonSelectorLabels, formatAddonComments, listRequiredAddons} from "./addons.js";
+import {computeNodeStartupTimeout} from "./creation.js";
+import {type ClusterSize, listTemplatedClusterSizes} from "./sizes.js";
 
 /** A provider's entry in template.yaml, rendered for the plan. `row` has the API kinds of the provider's version. */
-export type Infrastructure = ConfigTables["providerTemplates"][number] & {row: InfrastructureRow};
+export type InfrastructureTemplate = ConfigTables["providerTemplates"][number] & {row: InfrastructureKindsRow};
 
 /**
  * Returns the provider's API kinds and rendered template for the target versions. Returns `undefined` if the provider
@@ -35,37 +35,38 @@ export type Infrastructure = ConfigTables["providerTemplates"][number] & {row: I
  *
  * @throws Error if a provider table has no entry for the provider
  */
-export function infrastructureOf(context: ConfigContext): Infrastructure | undefined {
+export function resolveInfrastructureTemplate(context: ConfigContext): InfrastructureTemplate | undefined {
   const {plan, catalog, tables, versions} = context;
   const {provider} = plan.scenario;
-  const providerVersion = ({by}: InfrastructureRow) => (by === "capi" ? versions.capi : versions.provider);
+  const providerVersion = ({by}: InfrastructureKindsRow) => (by === "capi" ? versions.capi : versions.provider);
   const row = tables.infrastructure.find(
     (candidate) => candidate.provider === provider && appliesToVersion(candidate, providerVersion(candidate))
   );
   const template = tables.providerTemplates.find(({id}) => id === row?.clusterKind);
-  if (managerOf(provider) && !tables.infrastructure.some((candidate) => candidate.provider === provider))
+  if (getProviderManager(provider) && !tables.infrastructure.some((candidate) => candidate.provider === provider))
     throw new Error(`providers/${provider}/infrastructure.csv: no rows`);
   if (!row) return undefined;
   if (!template) throw new Error(`providers/${provider}/template.yaml: no entry ${row.clusterKind}`);
 
-  const api = clusterApi(context);
+  const api = resolveClusterApiVersion(context);
   const params = {
     version: providerVersion(row),
     api: api.version,
     apiVersion: row.apiVersion,
     machines: formatNumber(plan.scenario.machines),
-    diskGB: systemDisk(catalog).value,
+    diskGB: getSystemDiskRule(catalog).value,
     clusterNameArgument: api.isV1beta2 ? "2/value" : "cluster-name"
   };
   return {row, ...(renderObjectTemplate(template, params) as typeof template)};
 }
 
 /** Returns whether a row applies to a provider version. An empty version selects the newest row. */
-const appliesToVersion = (row: InfrastructureRow, version: string) =>
+const appliesToVersion = (row: InfrastructureKindsRow, version: string) =>
   version === "" ? row.until === null : appliesAt(row, version);
 
 /** Returns the parameter that sets the size of a node's system disk, in GB. */
-export const systemDisk = (catalog: Catalog): Catalog["rules"][number] => ruleRow(catalog, "node-system-storage");
+export const getSystemDiskRule = (catalog: Catalog): Catalog["rules"][number] =>
+  getRuleRow(catalog, "node-system-storage");
 
 const UPSTREAM = "clusters/upstream";
 
@@ -73,13 +74,13 @@ const UPSTREAM = "clusters/upstream";
  * Returns the provider's upstream template for a cluster size, or `undefined` if none fits. An upstream template always
  * has control plane machines and exactly one worker group.
  */
-export function upstreamOf(
+export function findUpstreamTemplate(
   size: Pick<ClusterSize, "controlPlaneMachines" | "workers">,
   context: ConfigContext
-): Infrastructure["upstream"] {
-  const {upstream} = infrastructureOf(context) ?? {};
+): InfrastructureTemplate["upstream"] {
+  const {upstream} = resolveInfrastructureTemplate(context) ?? {};
   const {provider} = context.versions;
-  const isKnown = provider === "" || !upstream?.since || hasReached(provider, upstream.since);
+  const isKnown = provider === "" || !upstream?.since || isVersionAtLeast(provider, upstream.since);
   return isKnown && size.controlPlaneMachines > 0 && size.workers.length === 1 ? upstream : undefined;
 }
 
@@ -87,17 +88,20 @@ export function upstreamOf(
  * Returns the cluster sizes that need a Headroom template. Upstream templates are preferred because providers test
  * them.
  */
-export const sizesOfOurs = (context: ConfigContext): ClusterSize[] =>
-  templateSizes(context).filter((size) => !upstreamOf(size, context));
+export const listSizesWithoutUpstreamTemplate = (context: ConfigContext): ClusterSize[] =>
+  listTemplatedClusterSizes(context).filter((size) => !findUpstreamTemplate(size, context));
 
-export function clusterTemplates(context: FleetContext, sizes = templateSizes(context)): ConfigFile[] {
-  const builder = clusterContextOf(context);
+export function generateClusterTemplates(
+  context: FleetConfigContext,
+  sizes = listTemplatedClusterSizes(context)
+): ConfigFile[] {
+  const builder = createClusterObjectBuilder(context);
   if (!builder) return [];
-  const comments = addonLines(addonsOf(context));
+  const comments = formatAddonComments(listRequiredAddons(context));
   return sizes.map((size) =>
-    configFile({
+    createConfigFile({
       path: `clusters/template-${size.id}.yaml`,
-      text: templateYaml(buildClusterObjects(builder, size), {comments}),
+      text: toClusterctlTemplateYaml(buildClusterObjects(builder, size), {comments}),
       about: describeTemplate(builder, size, context),
       values: [...size.values, ...builder.values]
     })
@@ -105,11 +109,11 @@ export function clusterTemplates(context: FleetContext, sizes = templateSizes(co
 }
 
 /** Generates the manifest of the resources that all clusters in a namespace share, if the provider has any. */
-export function sharedFiles(context: FleetContext): ConfigFile[] {
-  const {shared = []} = infrastructureOf(context) ?? {};
-  if (!shared.length || !makesClusters(context)) return [];
+export function generateSharedClusterResources(context: FleetConfigContext): ConfigFile[] {
+  const {shared = []} = resolveInfrastructureTemplate(context) ?? {};
+  if (!shared.length || !usesClusterApiForWorkloads(context)) return [];
   const about = `Resources shared by all clusters in a namespace (${shared.map(({kind}) => kind).join(", ")}). Fill in the variables and apply this file once per namespace, before you create the first cluster.`;
-  return [configFile({path: "clusters/shared.yaml", text: templateYaml(shared), about})];
+  return [createConfigFile({path: "clusters/shared.yaml", text: toClusterctlTemplateYaml(shared), about})];
 }
 
 const CREDENTIALS = "clusters/credentials.yaml";
@@ -118,32 +122,40 @@ const CREDENTIALS = "clusters/credentials.yaml";
  * Appends the manifest of the provider's credentials Secret to a non-empty list of templates, if the provider needs
  * one.
  */
-export function withCredentials(templates: ConfigFile[], context: FleetContext, path = CREDENTIALS): ConfigFile[] {
-  const {credentials} = infrastructureOf(context) ?? {};
+export function appendCredentialsFile(
+  templates: ConfigFile[],
+  context: FleetConfigContext,
+  path = CREDENTIALS
+): ConfigFile[] {
+  const {credentials} = resolveInfrastructureTemplate(context) ?? {};
   if (!credentials || !templates.length) return templates;
   const about = `Provider credentials for a workload cluster. Never commit this file with the values filled in. Apply it to the cluster's namespace: clusterctl generate yaml --from ${path} | kubectl -n NAMESPACE apply -f -.`;
-  return [...templates, configFile({path, text: templateYaml([credentials]), about})];
+  return [...templates, createConfigFile({path, text: toClusterctlTemplateYaml([credentials]), about})];
 }
 
-export const credentialsNote = ({credentials}: Pick<Infrastructure, "credentials">): string =>
+export const formatCredentialsNote = ({credentials}: Pick<InfrastructureTemplate, "credentials">): string =>
   credentials ? ` The credentials are in ${CREDENTIALS}.` : "";
 
-function describeTemplate({api, infrastructure}: ClusterContext, size: ClusterSize, context: FleetContext): string {
+function describeTemplate(
+  {api, infrastructure}: ClusterObjectBuilder,
+  size: ClusterSize,
+  context: FleetConfigContext
+): string {
   const machines = size.workers.reduce((sum, count) => sum + count, size.controlPlaneMachines);
   const hosted = size.controlPlaneMachines
     ? ""
     : " The cluster requires a control plane provider such as Kamaji. Set CONTROL_PLANE_KIND to that provider's kind in controlplane.cluster.x-k8s.io (such as KamajiControlPlane), and add the control plane object yourself.";
-  const older = upstreamOf(size, context)
+  const older = findUpstreamTemplate(size, context)
     ? ` Use this template only for clusters that were already created from it. For new clusters, use ${UPSTREAM}/template-${size.id}.yaml, which is based on the provider's template.`
     : "";
-  return `Template for ${size.title} (${formatCount(machines, "machines")}). It targets Cluster API ${context.versions.capi} (${api}).${older} Render this file with clusterctl generate yaml --from FILE. The comments before the first object list the required add-ons.${credentialsNote(infrastructure)} ${infrastructure.note}${hosted}`;
+  return `Template for ${size.title} (${formatCount(machines, "machines")}). It targets Cluster API ${context.versions.capi} (${api}).${older} Render this file with clusterctl generate yaml --from FILE. The comments before the first object list the required add-ons.${formatCredentialsNote(infrastructure)} ${infrastructure.note}${hosted}`;
 }
 
 function buildClusterObjects(
-  {make: render, healthCheck}: ClusterContext,
+  {render, healthCheck}: ClusterObjectBuilder,
   {controlPlaneMachines, workers}: ClusterSize
 ): object[] {
-  const name = variable("CLUSTER_NAME");
+  const name = formatVariableReference("CLUSTER_NAME");
   const controlPlaneSelector = {matchLabels: {"cluster.x-k8s.io/control-plane": ""}};
   const taints = workers.length ? undefined : [];
   const controlPlane = () => [
@@ -153,7 +165,7 @@ function buildClusterObjects(
 
   return [
     ...render("cluster", {
-      controlPlaneKind: controlPlaneMachines ? "KubeadmControlPlane" : variable("CONTROL_PLANE_KIND")
+      controlPlaneKind: controlPlaneMachines ? "KubeadmControlPlane" : formatVariableReference("CONTROL_PLANE_KIND")
     }),
     ...(controlPlaneMachines ? controlPlane() : []),
     ...(workers.length ? render("workers") : []),
@@ -166,27 +178,27 @@ function buildClusterObjects(
 }
 
 /** Renders Cluster API objects for the plan's provider and API version. */
-export interface ClusterContext {
+export interface ClusterObjectBuilder {
   /** The API version of Cluster API objects, such as "v1beta2". */
   api: string;
-  infrastructure: Infrastructure;
+  infrastructure: InfrastructureTemplate;
   /** Renders an entry of data/flags/objects.yaml with the common cluster parameters and any overrides. */
-  make: (id: string, overrides?: TemplateParams) => object[];
+  render: (id: string, overrides?: ManifestTemplateParams) => object[];
   /** Renders a MachineHealthCheck. Cluster API applies the label selector only within the same cluster. */
   healthCheck: (name: string, selector: object, replicas: number) => object[];
   /** The settings that every rendered cluster includes. */
-  values: ConfigValue[];
+  values: ConfigSetting[];
 }
 
 /** Creates the renderer for cluster objects, or returns `undefined` if the provider has no template in this version. */
-export function clusterContextOf(context: FleetContext): ClusterContext | undefined {
-  const infrastructure = infrastructureOf(context);
+export function createClusterObjectBuilder(context: FleetConfigContext): ClusterObjectBuilder | undefined {
+  const infrastructure = resolveInfrastructureTemplate(context);
   if (!infrastructure) return undefined;
   const {machines, row} = infrastructure;
-  const api = clusterApi(context);
+  const api = resolveClusterApiVersion(context);
 
-  const startup = startupTime(context);
-  const common: TemplateParams = {
+  const startup = computeNodeStartupTimeout(context);
+  const common: ManifestTemplateParams = {
     annotations: undefined,
     remediation: undefined,
     ...row,
@@ -195,24 +207,25 @@ export function clusterContextOf(context: FleetContext): ClusterContext | undefi
     ...kubeadmValues(infrastructure, api.isV1beta2),
     api: api.version,
     version: context.versions.capi,
-    mostUnhealthy: mostUnhealthy(),
+    mostUnhealthy: computeMaxUnhealthy(),
     // The add-ons select clusters by these labels.
     labels: omitIfEmpty({
-      ...addonLabels(addonsOf(context)),
-      ...(context.plan.scenario.centraliseMetrics ? metricsLabels : {})
+      ...buildAddonSelectorLabels(listRequiredAddons(context)),
+      ...(context.plan.scenario.centraliseMetrics ? CENTRAL_METRICS_CLUSTER_LABELS : {})
     }),
     startupSeconds: startup.value * 60,
     controlPlaneMachine: machines["control-plane"],
     workerMachine: machines.worker
   };
 
-  const render = (id: string, params: TemplateParams = {}) => objectsOf(context.tables, id, {...common, ...params});
+  const render = (id: string, params: ManifestTemplateParams = {}) =>
+    renderNamedObjects(context.tables, id, {...common, ...params});
   return {
     api: api.version,
     infrastructure,
-    make: render,
+    render,
     healthCheck: (name: string, selector: object, replicas: number) =>
-      render("machine-health-check", {name, selector, mostUnhealthy: mostUnhealthy(replicas)}),
+      render("machine-health-check", {name, selector, mostUnhealthy: computeMaxUnhealthy(replicas)}),
     values: [startup, ...diskValue(infrastructure, context)]
   };
 }
@@ -220,18 +233,18 @@ export function clusterContextOf(context: FleetContext): ClusterContext | undefi
 const omitIfEmpty = (fields: object) => (Object.keys(fields).length ? fields : undefined);
 
 /** Returns the node drain and node deletion timeouts, in seconds. */
-function deletionSeconds(context: Pick<FleetContext, "tables">) {
+function deletionSeconds(context: Pick<FleetConfigContext, "tables">) {
   return {
-    drainSeconds: configRule(context, "drain-timeout") * 60,
-    deletionSeconds: configRule(context, "node-deletion-timeout") * 60
+    drainSeconds: getConfigRuleValue(context, "drain-timeout") * 60,
+    deletionSeconds: getConfigRuleValue(context, "node-deletion-timeout") * 60
   };
 }
 
 /** Returns the kubeadm template parameters. `extraArgs` is a list in v1beta2 and a map in earlier API versions. */
 function kubeadmValues(
-  {kubeletArgs, controllerManagerArgs, etcdDataDir, setup, nodeName}: Infrastructure,
+  {kubeletArgs, controllerManagerArgs, etcdDataDir, setup, nodeName}: InfrastructureTemplate,
   isV1beta2: boolean
-): TemplateParams {
+): ManifestTemplateParams {
   const extraArgs = (args: Readonly<Record<string, string>>) =>
     isV1beta2 ? Object.entries(args).map(([name, value]) => ({name, value})) : args;
   return {
@@ -246,9 +259,9 @@ function kubeadmValues(
   };
 }
 
-function diskValue({disk}: Infrastructure, {catalog}: FleetContext): ConfigValue[] {
+function diskValue({disk}: InfrastructureTemplate, {catalog}: FleetConfigContext): ConfigSetting[] {
   if (!disk) return [];
-  const {value, why, source} = systemDisk(catalog);
+  const {value, why, source} = getSystemDiskRule(catalog);
   const isDefault = value === disk.default;
   return [{name: `${disk.field} (GB)`, component: "cluster", value, default: disk.default, isDefault, why, source}];
 }
@@ -259,14 +272,14 @@ const formatExports = (variables: Readonly<Record<string, string>>) =>
 /**
  * Generates a script that downloads the provider's template, and a kustomization that patches it for each cluster size.
  */
-export function upstreamFiles(
-  context: FleetContext,
-  sizes = templateSizes(context),
+export function generateUpstreamTemplatePatches(
+  context: FleetConfigContext,
+  sizes = listTemplatedClusterSizes(context),
   changes: object[] = []
 ): ConfigFile[] {
-  const builder = clusterContextOf(context);
+  const builder = createClusterObjectBuilder(context);
   return sizes.flatMap((size): ConfigFile[] => {
-    const upstream = upstreamOf(size, context);
+    const upstream = findUpstreamTemplate(size, context);
     if (!builder || !upstream) return [];
 
     const params = {provider: context.plan.scenario.provider, values: formatExports(upstream.variables)};
@@ -280,40 +293,44 @@ export function upstreamFiles(
     const about = `Patches the provider's template for ${size.title}. The script build.sh downloads the template to this directory. Rerun build.sh after any change.`;
     const fields = {resources: ["template.yaml", "health-checks.yaml"], patches};
     const files = [
-      scriptFile("clusters/upstream/build.sh", context, {places: params}),
-      kustomization(`${UPSTREAM}/${size.id}`, fields, about, [...size.values, ...builder.values]),
+      renderScriptFile("clusters/upstream/build.sh", context, {places: params}),
+      createKustomizationFile(`${UPSTREAM}/${size.id}`, fields, about, [...size.values, ...builder.values]),
       generateHealthChecks(size, builder)
     ];
-    return upstream.lacksCredentials ? withCredentials(files, context, `${UPSTREAM}/credentials.yaml`) : files;
+    return upstream.lacksCredentials ? appendCredentialsFile(files, context, `${UPSTREAM}/credentials.yaml`) : files;
   });
 }
 
-export function upstreamVariables(context: FleetContext): ConfigFile[] {
-  const upstream = templateSizes(context).flatMap((size) => upstreamOf(size, context) ?? [])[0];
+export function generateUpstreamVariablesFile(context: FleetConfigContext): ConfigFile[] {
+  const upstream = listTemplatedClusterSizes(context).flatMap((size) => findUpstreamTemplate(size, context) ?? [])[0];
   if (!upstream) return [];
   const text = ["# shellcheck shell=bash disable=SC2016", ...formatExports(upstream.variables), ""].join("\n");
   const about =
     "Values that build.sh substitutes into the provider's template. All other template variables are set per cluster. If a value is the same for all clusters, you can add it here. After you edit this file, headroom config no longer overwrites it.";
-  return [configFile({path: `${UPSTREAM}/variables.sh`, text, about})];
+  return [createConfigFile({path: `${UPSTREAM}/variables.sh`, text, about})];
 }
 
-function plannedChanges({controlPlaneMachines, workers}: ClusterSize, builder: ClusterContext, context: FleetContext) {
+function plannedChanges(
+  {controlPlaneMachines, workers}: ClusterSize,
+  builder: ClusterObjectBuilder,
+  context: FleetConfigContext
+) {
   const {only} = builder.infrastructure.upstream ?? {};
   const hasSingleApi =
-    only && builder.api === "v1beta2" && (!only.since || hasReached(context.versions.provider, only.since));
+    only && builder.api === "v1beta2" && (!only.since || isVersionAtLeast(context.versions.provider, only.since));
   const versions = [
     ["v1beta1", "v1.10"] as const,
     ...(builder.api === "v1beta2" ? [["v1beta2", "v1.11"] as const] : [])
   ].filter(([api]) => !hasSingleApi || api === only.api);
   return [
-    ...builder.make("upstream-changes", {controlPlaneMachines, workers: workers[0]}),
+    ...builder.render("upstream-changes", {controlPlaneMachines, workers: workers[0]}),
     ...versions.flatMap(([api, version]) =>
-      objectsOf(context.tables, "upstream-deletion", {...deletionSeconds(context), api, version})
+      renderNamedObjects(context.tables, "upstream-deletion", {...deletionSeconds(context), api, version})
     )
   ];
 }
 
-const isPlainObject = (value: unknown): value is TemplateParams => value?.constructor === Object;
+const isPlainObject = (value: unknown): value is ManifestTemplateParams => value?.constructor === Object;
 const deepMerge = (base: unknown, override: unknown): unknown =>
   isPlainObject(base) && isPlainObject(override)
     ? {
@@ -332,17 +349,17 @@ function mergeByTarget(
 /** Builds a Kustomize patch. Kustomize selects the object by `target`, and ignores the kind and name in the patch. */
 const buildPatch = ({fields, ...target}: {readonly fields?: object}) => ({target, patch: patchText(fields)});
 const patchText = ({metadata, ...fields}: {readonly metadata?: object; readonly $patch?: string} = {}) =>
-  templateYaml([{apiVersion: "v1", kind: "any", metadata: {name: "any", ...metadata}, ...fields}]);
+  toClusterctlTemplateYaml([{apiVersion: "v1", kind: "any", metadata: {name: "any", ...metadata}, ...fields}]);
 
 function generateHealthChecks(
   {id, title, controlPlaneMachines, workers}: ClusterSize,
-  builder: ClusterContext
+  builder: ClusterObjectBuilder
 ): ConfigFile {
-  const name = variable("CLUSTER_NAME");
+  const name = formatVariableReference("CLUSTER_NAME");
   const key = "cluster.x-k8s.io/control-plane";
-  return configFile({
+  return createConfigFile({
     path: `${UPSTREAM}/${id}/health-checks.yaml`,
-    text: templateYaml([
+    text: toClusterctlTemplateYaml([
       ...builder.healthCheck(`${name}-control-plane`, {matchLabels: {[key]: ""}}, controlPlaneMachines),
       ...builder.healthCheck(`${name}-workers`, {matchExpressions: [{key, operator: "DoesNotExist"}]}, workers[0] ?? 0)
     ]),
@@ -360,10 +377,10 @@ const MAX_UNHEALTHY_PERCENT = 40;
  * Returns whether the `maxUnhealthy` percentage of a group is less than one machine. Cluster API rounds it down, so
  * such a group would never be remediated. Source: Cluster API v1.14.0, getMaxUnhealthy.
  */
-export const isBelowShare = (machines: number): boolean => machines * MAX_UNHEALTHY_PERCENT < 100;
+export const isTooSmallForUnhealthyPercent = (machines: number): boolean => machines * MAX_UNHEALTHY_PERCENT < 100;
 
 /**
  * Returns `maxUnhealthy` for a group of this many machines: a percentage, or 1 if the percentage would round to zero.
  */
-export const mostUnhealthy = (machines = Number.POSITIVE_INFINITY): number | string =>
-  isBelowShare(machines) ? 1 : `${MAX_UNHEALTHY_PERCENT}%`;
+export const computeMaxUnhealthy = (machines = Number.POSITIVE_INFINITY): number | string =>
+  isTooSmallForUnhealthyPercent(machines) ? 1 : `${MAX_UNHEALTHY_PERCENT}%`;

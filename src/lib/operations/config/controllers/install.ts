@@ -1,61 +1,81 @@
 // Generates the files that install and tune the Cluster API controllers with Kustomize, clusterctl, kubectl patches or
 // the Cluster API Operator.
 
-import {fileIn} from "../../../catalog/flags.js";
-import {isMinor} from "../../../catalog/versions.js";
-import {type ConfigFile, configFile} from "../config-file.js";
-import {type ConfigContext, isSmall, managerNamespace, shardNumbers, variable} from "../context.js";
-import {argumentOf, changedOf} from "../flags.js";
-import {manifestFile, objectsOf, renderTextTemplate, scriptFile, type TemplateParams, templateYaml} from "../yaml.js";
+import {getBundledFile} from "../../../catalog/flags.js";
+import {isMinorVersion} from "../../../catalog/versions.js";
+import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {
-  helpers,
-  type Installed,
-  installed,
-  managerCredentials,
-  managerExtras,
+  type ConfigContext,
+  isSmallFleet,
+  formatShardControllerNamespace,
+  listShardNumbers,
+  formatVariableReference
+} from "../context.js";
+import {formatFlagArgument, filterNonDefaultSettings} from "../flags.js";
+import {
+  renderManifestFile,
+  renderNamedObjects,
+  renderTextTemplate,
+  renderScriptFile,
+  type ManifestTemplateParams,
+  toClusterctlTemplateYaml
+} from "../yaml.js";
+import {
+  listAuxiliaryProviders,
+  type InstalledProvider,
+  listProvidersToInstall,
+  findControllerCredentials,
+  getProviderControllerExtras,
   type ProductVersion,
-  productsOf,
-  resourceController,
-  signsIn,
-  versionVariable
+  listProductVersions,
+  findResourceControllerManifestUrl,
+  findControllerNeedingCredentials,
+  getVersionVariableName
 } from "./installed.js";
-import {allManagers, manifestsOf, patchFiles} from "./kustomize.js";
-import {affinityOf, missingFlags, replicasOf, resourcesOf, type TunedManager, tunedManagers} from "./settings.js";
+import {generateControllersKustomization, getProviderManifestPath, generateControllerPatches} from "./kustomize.js";
+import {
+  buildControllerAffinity,
+  describeUnsupportedFlags,
+  chooseControllerReplicas,
+  toContainerResources,
+  type TunedController,
+  tuneControllers
+} from "./settings.js";
 
 /**
  * Generates the Kustomize patches and scripts that install the controllers. The clusterctl script is omitted for a
  * sharded plan, because clusterctl supports only one instance of each provider.
  */
-export function kustomizeFiles(context: ConfigContext): ConfigFile[] {
-  const managers = tunedManagers(context);
+export function generateControllerInstallFiles(context: ConfigContext): ConfigFile[] {
+  const managers = tuneControllers(context);
   const params = buildInstallParams(managers, context);
   return [
-    ...patchFiles(managers, context),
+    ...generateControllerPatches(managers, context),
     ...credentialsFile(managers, context),
-    scriptFile("controllers/fetch-components.sh", context, {places: params}),
+    renderScriptFile("controllers/fetch-components.sh", context, {places: params}),
     ...(params.isSharded
-      ? [scriptFile("controllers/install-shards.sh", context, {places: params})]
+      ? [renderScriptFile("controllers/install-shards.sh", context, {places: params})]
       : [
-          allManagers(managers, context),
-          scriptFile("controllers/install.sh", context, {places: params}),
-          patchScript(context)
+          generateControllersKustomization(managers, context),
+          renderScriptFile("controllers/install.sh", context, {places: params}),
+          generateControllerPatchScript(context)
         ]),
-    configFile({
+    createConfigFile({
       path: "controllers/README.md",
-      text: renderTextTemplate(fileIn(context.tables.scripts, "readme/controllers.md"), params),
+      text: renderTextTemplate(getBundledFile(context.tables.scripts, "readme/controllers.md"), params),
       about: "How to apply the patches, which settings keep their defaults and what is not generated."
     })
   ];
 }
 
-function buildInstallParams(managers: readonly TunedManager[], context: ConfigContext): TemplateParams {
+function buildInstallParams(managers: readonly TunedController[], context: ConfigContext): ManifestTemplateParams {
   const {plan, versions} = context;
   const {shards} = plan.management;
-  const products = productsOf(managers, context);
+  const products = listProductVersions(managers, context);
   const clusterctlProducts = products.filter(({variable}) => variable !== "operator");
   const bareMetalOperator = managers.find(({component}) => component === "bmo");
   const infrastructureManagers = managers.filter(({manager}) => manager === "infrastructure");
-  const installedProviders = installed(managers, context);
+  const installedProviders = listProvidersToInstall(managers, context);
   const credentials = credentialCommand(managers, context);
 
   return {
@@ -71,24 +91,26 @@ function buildInstallParams(managers: readonly TunedManager[], context: ConfigCo
     hostOperator: bareMetalOperator?.version,
     hostNamespace: bareMetalOperator?.row.namespace,
     hostDeployment: bareMetalOperator?.row.deployment,
-    resourceController: resourceController(managers, context),
+    resourceController: findResourceControllerManifestUrl(managers, context),
     wanted: installedProviders.map((provider) => `want ${provider.kind} ${provider.flag} ${quotedName(provider)}`),
     fetched: [
       ...installedProviders.filter(({manager}) => manager).map(fetchLine),
       ...(bareMetalOperator
-        ? [`kubectl kustomize "${HOST_OPERATOR}?ref=$operator" >${manifestsOf({manager: bareMetalOperator, name: ""})}`]
+        ? [
+            `kubectl kustomize "${HOST_OPERATOR}?ref=$operator" >${getProviderManifestPath({manager: bareMetalOperator, name: ""})}`
+          ]
         : []),
-      ...helpers(managers, context).map(fetchLine)
+      ...listAuxiliaryProviders(managers, context).map(fetchLine)
     ],
     secrets: withoutCredentials(context),
     credentials,
     credentialsHere: credentials?.replace("controllers/", ""),
     hasInfrastructure: managers.some(({row}) => !row.shardable),
-    hasHelpers: helpers(managers, context).length > 0,
+    hasHelpers: listAuxiliaryProviders(managers, context).length > 0,
     managers: managers.map(describeManager),
     noProvider: !infrastructureManagers.length,
     missing: [
-      ...infrastructureManagers.flatMap((manager) => missingFlags(manager, context)),
+      ...infrastructureManagers.flatMap((manager) => describeUnsupportedFlags(manager, context)),
       ...infrastructureManagers.flatMap(describeBundledComponents)
     ],
     inShards: [
@@ -108,30 +130,31 @@ const HOST_OPERATOR = "https://github.com/metal3-io/baremetal-operator/config";
 const argumentLine = ({variable: name, displayName, version}: ProductVersion, index: number) =>
   `${name}=\${${index + 1}:?"pass the version of ${displayName}: ${version} or a later patch release"}`;
 
-const quotedName = ({manager, name}: Installed) => (manager ? `"${name}:$${versionVariable(manager)}"` : name);
+const quotedName = ({manager, name}: InstalledProvider) =>
+  manager ? `"${name}:$${getVersionVariableName(manager)}"` : name;
 
-const fetchLine = (provider: Installed) =>
-  `clusterctl generate provider ${provider.flag} ${quotedName(provider)} --write-to ${manifestsOf(provider)}`;
+const fetchLine = (provider: InstalledProvider) =>
+  `clusterctl generate provider ${provider.flag} ${quotedName(provider)} --write-to ${getProviderManifestPath(provider)}`;
 
-function describeManager({row, settings: flags, environment}: TunedManager): string {
+function describeManager({row, settings: flags, environment}: TunedController): string {
   const settings = [...flags, ...environment];
-  const changed = changedOf(settings).map(({name, value}) => `\`${name}=${value}\``);
+  const changed = filterNonDefaultSettings(settings).map(({name, value}) => `\`${name}=${value}\``);
   const unchanged = settings.filter(({isDefault}) => isDefault).map(({name, value}) => `\`${name}\` (${value})`);
   const set = changed.length ? `Sets ${changed.join(", ")}.` : "No flags are changed.";
   return `- ${row.deployment}: ${set}${unchanged.length ? ` Left at the default: ${unchanged.join(", ")}.` : ""}`;
 }
 
-const describeBundledComponents = ({row: {deployment, note, singletons}}: TunedManager) =>
+const describeBundledComponents = ({row: {deployment, note, singletons}}: TunedController) =>
   note && singletons.length ? [`- ${deployment}: ${note}. Bundled components are not patched.`] : [];
 
 const CREDENTIALS = "controllers/credentials.yaml";
 
-function credentialsFile(managers: readonly TunedManager[], context: ConfigContext): ConfigFile[] {
-  const credentials = managerCredentials(context);
-  const manager = signsIn(managers, context);
+function credentialsFile(managers: readonly TunedController[], context: ConfigContext): ConfigFile[] {
+  const credentials = findControllerCredentials(context);
+  const manager = findControllerNeedingCredentials(managers, context);
   if (!credentials || !manager) return [];
   const {name, ...content} = credentials.secret;
-  return [manifestFile(CREDENTIALS, context, {places: {...manager.row, name, content}})];
+  return [renderManifestFile(CREDENTIALS, context, {places: {...manager.row, name, content}})];
 }
 
 /**
@@ -139,51 +162,55 @@ function credentialsFile(managers: readonly TunedManager[], context: ConfigConte
  * variables override its configuration file.
  */
 function withoutCredentials(context: ConfigContext): string | undefined {
-  const assignments = managerCredentials(context)?.variables.map((name) => `${name}=none`);
+  const assignments = findControllerCredentials(context)?.variables.map((name) => `${name}=none`);
   return assignments
     ? assignments.join(" ")
-    : managerExtras(context)
+    : getProviderControllerExtras(context)
         .emptyVariables?.map((name) => `${name}=`)
         .join(" ");
 }
 
-function credentialCommand(managers: readonly TunedManager[], context: ConfigContext): string | undefined {
-  const manager = signsIn(managers, context);
+function credentialCommand(managers: readonly TunedController[], context: ConfigContext): string | undefined {
+  const manager = findControllerNeedingCredentials(managers, context);
   if (!manager) return undefined;
   const {namespace, shardable} = manager.row;
-  const shardNamespaces = shardable ? shardNumbers(context).map(managerNamespace) : [];
+  const shardNamespaces = shardable ? listShardNumbers(context).map(formatShardControllerNamespace) : [];
   if (!shardNamespaces.length) return `envsubst <${CREDENTIALS} | kubectl -n ${namespace} apply -f -`;
   return `for namespace in ${[namespace, ...shardNamespaces].join(" ")}; do envsubst <${CREDENTIALS} | kubectl -n "$namespace" apply -f -; done`;
 }
 
 /** Generates the controller patch script, unless the fleet is small and the plan changes no load-related flag. */
-export function plannedPatches(context: ConfigContext): ConfigFile[] {
-  const changed = tunedManagers(context).flatMap((manager) => changedOf([...manager.settings, ...manager.environment]));
+export function generatePatchScriptIfNeeded(context: ConfigContext): ConfigFile[] {
+  const changed = tuneControllers(context).flatMap((manager) =>
+    filterNonDefaultSettings([...manager.settings, ...manager.environment])
+  );
   // These flags do not indicate load: the burst follows the QPS limit, and up.sh enables leader election.
   const isTuned = changed.some(({name}) => !["--kube-api-burst", "--leader-elect"].includes(name));
-  return isTuned || !isSmall(context) ? [patchScript(context)] : [];
+  return isTuned || !isSmallFleet(context) ? [generateControllerPatchScript(context)] : [];
 }
 
 /** Generates the script that patches the planned flags and resources into controllers that are already installed. */
-export function patchScript(context: ConfigContext): ConfigFile {
-  const managers = tunedManagers(context);
-  return scriptFile("controllers/patch-controllers.sh", context, {
+export function generateControllerPatchScript(context: ConfigContext): ConfigFile {
+  const managers = tuneControllers(context);
+  return renderScriptFile("controllers/patch-controllers.sh", context, {
     places: {calls: managers.map((manager) => formatPatchCommand(manager, context))},
     values: managers.flatMap(({settings, environment, resources}) => [...settings, ...environment, ...resources])
   });
 }
 
-function formatPatchCommand(manager: TunedManager, context: ConfigContext): string {
+function formatPatchCommand(manager: TunedController, context: ConfigContext): string {
   const {row, settings, environment, resources} = manager;
   const {namespace, deployment, container} = row;
-  const defaults = settings.filter(({isDefault}) => isDefault).map(argumentOf);
-  const variables = environment.map((value) => (value.isDefault ? `${value.name}-` : argumentOf(value))).join(" ");
+  const defaults = settings.filter(({isDefault}) => isDefault).map(formatFlagArgument);
+  const variables = environment
+    .map((value) => (value.isDefault ? `${value.name}-` : formatFlagArgument(value)))
+    .join(" ");
 
   const patch = [
     `patch_manager ${namespace} ${deployment} ${container}`,
-    `'${JSON.stringify(resourcesOf(resources))}'`,
-    `${replicasOf(manager)} '${JSON.stringify(affinityOf(manager, context))}'`,
-    ...changedOf(settings).map(argumentOf),
+    `'${JSON.stringify(toContainerResources(resources))}'`,
+    `${chooseControllerReplicas(manager)} '${JSON.stringify(buildControllerAffinity(manager, context))}'`,
+    ...filterNonDefaultSettings(settings).map(formatFlagArgument),
     ...(defaults.length ? [["--", ...defaults].join(" ")] : [])
   ].join(" \\\n  ");
 
@@ -198,11 +225,11 @@ function formatPatchCommand(manager: TunedManager, context: ConfigContext): stri
 const TOPOLOGY_COMPONENTS: readonly string[] = ["core", "kcp", "capd", "capim"];
 
 /** Generates the provider objects that make the Cluster API Operator install the tuned controllers. */
-export function operatorProviders(context: ConfigContext): ConfigFile {
-  const managers = tunedManagers(context);
-  const installedProviders = installed(managers, context);
-  const credentials = managerCredentials(context);
-  const authenticatedManager = signsIn(managers, context);
+export function generateOperatorProviderManifest(context: ConfigContext): ConfigFile {
+  const managers = tuneControllers(context);
+  const installedProviders = listProvidersToInstall(managers, context);
+  const credentials = findControllerCredentials(context);
+  const authenticatedManager = findControllerNeedingCredentials(managers, context);
 
   const secret = {name: `${context.plan.scenario.provider}-variables`, namespace: authenticatedManager?.row.namespace};
   const values = [...(credentials?.variables ?? []), ...(credentials?.others ?? [])].map(
@@ -217,7 +244,7 @@ export function operatorProviders(context: ConfigContext): ConfigFile {
     labels: undefined
   }));
   const providers = installedProviders.flatMap(({manager, ...provider}) =>
-    objectsOf(context.tables, "operator-provider", {
+    renderNamedObjects(context.tables, "operator-provider", {
       ...provider,
       version: manager && formatVersion(manager),
       configSecret: manager && manager === authenticatedManager ? secret : undefined,
@@ -226,23 +253,31 @@ export function operatorProviders(context: ConfigContext): ConfigFile {
     })
   );
 
-  return configFile({
+  return createConfigFile({
     path: "operator/providers.yaml",
-    text: templateYaml([...objectsOf(context.tables, "namespaces", {namespaces}), ...providers]),
-    about: `Installs the controllers with the Cluster API Operator, as an alternative to controllers/. First install the operator and cert-manager from their Helm charts, and fill in the latest patch versions.${variables}${resourceController(managers, context) ? " CAPO does not start without the OpenStack Resource Controller. To install it, see controllers/README.md." : ""}`,
+    text: toClusterctlTemplateYaml([...renderNamedObjects(context.tables, "namespaces", {namespaces}), ...providers]),
+    about: `Installs the controllers with the Cluster API Operator, as an alternative to controllers/. First install the operator and cert-manager from their Helm charts, and fill in the latest patch versions.${variables}${findResourceControllerManifestUrl(managers, context) ? " CAPO does not start without the OpenStack Resource Controller. To install it, see controllers/README.md." : ""}`,
     values: installedProviders.flatMap(({manager}) => (manager ? [...manager.settings, ...manager.resources] : []))
   });
 }
 
-const formatVersion = (manager: TunedManager) =>
-  isMinor(manager.version) ? variable(`${versionVariable(manager).toUpperCase()}_VERSION`) : manager.version;
+const formatVersion = (manager: TunedController) =>
+  isMinorVersion(manager.version)
+    ? formatVariableReference(`${getVersionVariableName(manager).toUpperCase()}_VERSION`)
+    : manager.version;
 
-function buildDeploymentSpec(manager: TunedManager, context: ConfigContext): object {
-  const args = Object.fromEntries(changedOf(manager.settings).map(({name, value}) => [name, String(value)]));
+function buildDeploymentSpec(manager: TunedController, context: ConfigContext): object {
+  const args = Object.fromEntries(
+    filterNonDefaultSettings(manager.settings).map(({name, value}) => [name, String(value)])
+  );
   const container = {
     name: manager.row.container,
     ...(Object.keys(args).length ? {args} : {}),
-    resources: resourcesOf(manager.resources)
+    resources: toContainerResources(manager.resources)
   };
-  return {replicas: replicasOf(manager), affinity: affinityOf(manager, context), containers: [container]};
+  return {
+    replicas: chooseControllerReplicas(manager),
+    affinity: buildControllerAffinity(manager, context),
+    containers: [container]
+  };
 }

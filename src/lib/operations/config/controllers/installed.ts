@@ -1,17 +1,17 @@
 // Lists the Cluster API providers to install, with their releases, credentials and dependencies.
 
 import type {Catalog, ConfigTables} from "../../../catalog/tables.js";
-import {hasReached, isMinor} from "../../../catalog/versions.js";
-import {managerOf, ownProviders} from "../../../catalog/vocabulary.js";
-import {hasOwnVersion} from "../../../sizing/demand/controllers.js";
+import {isVersionAtLeast, isMinorVersion} from "../../../catalog/versions.js";
+import {getProviderManager, providersWithManager} from "../../../catalog/vocabulary.js";
+import {isVersionedSeparatelyFromCapi} from "../../../sizing/demand/controllers.js";
 import type {ConfigContext} from "../context.js";
-import {operatorOf} from "../versions.js";
-import type {TunedManager} from "./settings.js";
+import {findCompanionOperatorVersion} from "../versions.js";
+import type {TunedController} from "./settings.js";
 
 type ProviderTemplate = ConfigTables["providerTemplates"][number];
 
 /** A Cluster API provider to install, identified by its operator kind, its clusterctl flag and its name. */
-export interface Installed {
+export interface InstalledProvider {
   readonly kind: string;
   readonly flag: string;
   readonly name: string;
@@ -19,11 +19,11 @@ export interface Installed {
   /**
    * The provider's tuned controller. If it is `undefined`, `release` or else the newest release is installed unchanged.
    */
-  readonly manager?: TunedManager;
+  readonly manager?: TunedController;
   readonly release?: string | undefined;
 }
 
-type ProviderIdentity = Pick<Installed, "kind" | "flag" | "name">;
+type ProviderIdentity = Pick<InstalledProvider, "kind" | "flag" | "name">;
 
 const infrastructure = (name: string): ProviderIdentity => ({
   kind: "InfrastructureProvider",
@@ -35,46 +35,52 @@ const infrastructure = (name: string): ProviderIdentity => ({
  * The Bare Metal Operator is absent: it is not a clusterctl provider, and is installed earlier with a site-specific
  * Ironic.
  */
-const clusterctlNames: Readonly<Partial<Record<TunedManager["component"], ProviderIdentity>>> = {
+const clusterctlNames: Readonly<Partial<Record<TunedController["component"], ProviderIdentity>>> = {
   core: {kind: "CoreProvider", flag: "--core", name: "cluster-api"},
   kcp: {kind: "ControlPlaneProvider", flag: "--control-plane", name: "kubeadm"},
   cabpk: {kind: "BootstrapProvider", flag: "--bootstrap", name: "kubeadm"},
-  ...Object.fromEntries(ownProviders.map((id) => [managerOf(id), infrastructure(id)])),
+  ...Object.fromEntries(providersWithManager.map((id) => [getProviderManager(id), infrastructure(id)])),
   capim: infrastructure("in-memory"),
   capd: infrastructure("docker")
 };
 
-export function installed(managers: readonly TunedManager[], context: ConfigContext): Installed[] {
+export function listProvidersToInstall(
+  managers: readonly TunedController[],
+  context: ConfigContext
+): InstalledProvider[] {
   const tuned = managers.flatMap((manager) => {
     const identity = clusterctlNames[manager.component];
     return identity ? [{...identity, namespace: manager.row.namespace, manager}] : [];
   });
-  return [...tuned, ...helpers(managers, context)];
+  return [...tuned, ...listAuxiliaryProviders(managers, context)];
 }
 
 /** Returns the infrastructure controller's requirements other than credentials, such as an IPAM provider. */
-export const managerExtras = ({
+export const getProviderControllerExtras = ({
   plan,
   tables
 }: Pick<ConfigContext, "plan" | "tables">): NonNullable<ProviderTemplate["extras"]> =>
   tables.providerTemplates.find(({provider}) => provider === plan.scenario.provider)?.extras ?? {};
 
-const findProviderManager = (managers: readonly TunedManager[]) =>
-  managers.find(({component}) => hasOwnVersion(component));
+const findProviderManager = (managers: readonly TunedController[]) =>
+  managers.find(({component}) => isVersionedSeparatelyFromCapi(component));
 
 /** Returns the Helm add-on and IPAM providers that the clusters require. The plan does not tune them. */
-export function helpers(managers: readonly TunedManager[], {plan, tables, versions}: ConfigContext): Installed[] {
+export function listAuxiliaryProviders(
+  managers: readonly TunedController[],
+  {plan, tables, versions}: ConfigContext
+): InstalledProvider[] {
   // This release implements the v1beta2 contract, according to its metadata.yaml.
-  const release = hasReached(versions.capi, "v1.11") ? "v0.6.4" : undefined;
+  const release = isVersionAtLeast(versions.capi, "v1.11") ? "v0.6.4" : undefined;
   const hasCharts = tables.addons.some(
     ({provider, by}) => provider === plan.scenario.provider && by === "HelmChartProxy"
   );
   const providerManager = findProviderManager(managers);
-  const {ipam} = managerExtras({plan, tables});
+  const {ipam} = getProviderControllerExtras({plan, tables});
 
   return [
     ...(hasCharts ? [{kind: "AddonProvider", flag: "--addon", name: "helm", namespace: "caaph-system", release}] : []),
-    ...(providerManager && ipam && hasReached(providerManager.version, ipam.since)
+    ...(providerManager && ipam && isVersionAtLeast(providerManager.version, ipam.since)
       ? [{kind: "IPAMProvider", flag: "--ipam", name: ipam.name, namespace: ipam.namespace}]
       : [])
   ];
@@ -84,15 +90,20 @@ export function helpers(managers: readonly TunedManager[], {plan, tables, versio
  * Returns the release to install. A minor version resolves to its newest patch, which the flag catalog describes, or to
  * its release branch for the Bare Metal Operator.
  */
-export function releaseOf({component, version}: Pick<TunedManager, "component" | "version">, catalog: Catalog): string {
-  if (component === "bmo") return isMinor(version) ? `release-${version.slice(1)}` : version;
-  const product = hasOwnVersion(component) ? component : "capi";
+export function resolveControllerRelease(
+  {component, version}: Pick<TunedController, "component" | "version">,
+  catalog: Catalog
+): string {
+  if (component === "bmo") return isMinorVersion(version) ? `release-${version.slice(1)}` : version;
+  const product = isVersionedSeparatelyFromCapi(component) ? component : "capi";
   return catalog.capiVersions.find((row) => row.component === product && row.version === version)?.patch ?? version;
 }
 
 /** Returns the name of the shell variable that holds a controller's version in the install scripts. */
-export const versionVariable = ({component}: Pick<TunedManager, "component">): "operator" | "provider" | "capi" =>
-  component === "bmo" ? "operator" : hasOwnVersion(component) ? "provider" : "capi";
+export const getVersionVariableName = ({
+  component
+}: Pick<TunedController, "component">): "operator" | "provider" | "capi" =>
+  component === "bmo" ? "operator" : isVersionedSeparatelyFromCapi(component) ? "provider" : "capi";
 
 /** A separately released product whose version the install scripts take as an argument. */
 export interface ProductVersion {
@@ -104,40 +115,45 @@ export interface ProductVersion {
 }
 
 /** Returns the products whose versions the install scripts take as arguments, in argument order. */
-export function productsOf(
-  managers: readonly TunedManager[],
+export function listProductVersions(
+  managers: readonly TunedController[],
   {catalog}: Pick<ConfigContext, "catalog">
 ): ProductVersion[] {
   const products = {capi: "Cluster API", provider: "the provider", operator: "the Bare Metal Operator"};
   return Object.entries(products).flatMap(([variable, displayName]) => {
-    const manager = managers.find((candidate) => versionVariable(candidate) === variable);
-    return manager ? [{variable, displayName, version: releaseOf(manager, catalog)}] : [];
+    const manager = managers.find((candidate) => getVersionVariableName(candidate) === variable);
+    return manager ? [{variable, displayName, version: resolveControllerRelease(manager, catalog)}] : [];
   });
 }
 
 /** Returns the credentials that the infrastructure controller needs, or `undefined` if it needs none. */
-export const managerCredentials = ({
+export const findControllerCredentials = ({
   plan,
   tables
 }: Pick<ConfigContext, "plan" | "tables">): ProviderTemplate["manager"] =>
   tables.providerTemplates.find(({provider, manager}) => provider === plan.scenario.provider && manager)?.manager;
 
 /** Returns the infrastructure controller if it needs credentials, and otherwise `undefined`. */
-export const signsIn = (managers: readonly TunedManager[], context: ConfigContext): TunedManager | undefined =>
-  managerCredentials(context) &&
+export const findControllerNeedingCredentials = (
+  managers: readonly TunedController[],
+  context: ConfigContext
+): TunedController | undefined =>
+  findControllerCredentials(context) &&
   managers.find(({manager, component}) => manager === "infrastructure" && component !== "bmo");
 
 /**
  * Returns the manifest URL of the controller whose CRDs the provider requires, such as the OpenStack Resource
  * Controller. Returns `undefined` if the provider requires none.
  */
-export function resourceController(
-  managers: readonly TunedManager[],
+export function findResourceControllerManifestUrl(
+  managers: readonly TunedController[],
   context: Pick<ConfigContext, "plan" | "tables">
 ): string | undefined {
   const providerManager = findProviderManager(managers);
-  const releases = managerExtras(context).operatorReleases;
+  const releases = getProviderControllerExtras(context).operatorReleases;
   const version =
-    providerManager && releases && operatorOf(providerManager.component, providerManager.version, context.tables);
+    providerManager &&
+    releases &&
+    findCompanionOperatorVersion(providerManager.component, providerManager.version, context.tables);
   return version && `${releases}/${version}/install.yaml`;
 }

@@ -1,22 +1,39 @@
 // Generates the Kustomize patches and overlays that tune and shard the Cluster API controllers.
 
-import {factsNamed} from "../../../catalog/vocabulary.js";
+import {findProviderFacts} from "../../../catalog/vocabulary.js";
 import {formatList} from "../../../text/format.js";
-import {type ConfigFile, type ConfigValue, configFile} from "../config-file.js";
-import {type ConfigContext, managerNamespace, nameSuffix, shardNamespace, shardNumbers} from "../context.js";
-import {argumentOf, changedOf, isKnown, setting} from "../flags.js";
-import {kustomization, manifestFile, objectsOf, toYaml} from "../yaml.js";
-import {helpers, type Installed, managerCredentials, signsIn} from "./installed.js";
-import {affinityOf, replicasOf, resourceSettings, resourcesOf, type TunedManager} from "./settings.js";
+import {type ConfigFile, type ConfigSetting, createConfigFile} from "../config-file.js";
+import {
+  type ConfigContext,
+  formatShardControllerNamespace,
+  formatShardNameSuffix,
+  formatShardWatchNamespace,
+  listShardNumbers
+} from "../context.js";
+import {formatFlagArgument, filterNonDefaultSettings, isFlagSupported, createFlagSetting} from "../flags.js";
+import {createKustomizationFile, renderManifestFile, renderNamedObjects, toYaml} from "../yaml.js";
+import {
+  listAuxiliaryProviders,
+  type InstalledProvider,
+  findControllerCredentials,
+  findControllerNeedingCredentials
+} from "./installed.js";
+import {
+  buildControllerAffinity,
+  chooseControllerReplicas,
+  computeControllerResources,
+  toContainerResources,
+  type TunedController
+} from "./settings.js";
 
 /** Returns a controller's directory under controllers/, which separates shardable controllers from the others. */
-const getDirectory = ({row}: Pick<TunedManager, "row">) => (row.shardable ? "cluster-api" : "infrastructure");
+const getDirectory = ({row}: Pick<TunedController, "row">) => (row.shardable ? "cluster-api" : "infrastructure");
 
 /** The directory for providers that are installed without patches. */
 const AUXILIARY_DIRECTORY = "beside";
 
 /** Returns the path, relative to controllers/, where fetch-components.sh saves a provider's manifests. */
-export const manifestsOf = ({manager, name}: Pick<Installed, "manager" | "name">): string =>
+export const getProviderManifestPath = ({manager, name}: Pick<InstalledProvider, "manager" | "name">): string =>
   `${manager ? `${getDirectory(manager)}/${manager.component}` : `${AUXILIARY_DIRECTORY}/${name}`}-components.yaml`;
 
 const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
@@ -25,50 +42,54 @@ const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
  * Builds a JSON patch that appends arguments, because a strategic merge would replace the existing list. Its first
  * operation fails if another container, such as a proxy, is at the expected index.
  */
-export function argumentOperations(
-  {row}: Pick<TunedManager, "row">,
-  values: readonly ConfigValue[]
+export function buildAppendArgsPatch(
+  {row}: Pick<TunedController, "row">,
+  values: readonly ConfigSetting[]
 ): {op: string; path: string; value: string}[] {
   const container = `/spec/template/spec/containers/${row.containerIndex}`;
   return [
     {op: "test", path: `${container}/name`, value: row.container},
-    ...values.map((value) => ({op: "add", path: `${container}/args/-`, value: argumentOf(value)}))
+    ...values.map((value) => ({op: "add", path: `${container}/args/-`, value: formatFlagArgument(value)}))
   ];
 }
 
-export function targetOf({
+export function buildDeploymentPatchTarget({
   row
-}: Pick<TunedManager, "row">): Record<"group" | "version" | "kind" | "name" | "namespace", string> {
+}: Pick<TunedController, "row">): Record<"group" | "version" | "kind" | "name" | "namespace", string> {
   return {group: "apps", version: "v1", kind: "Deployment", name: row.deployment, namespace: row.namespace};
 }
 
 /** Returns the merge patch, as YAML, that sets a controller's requests, limits and pod placement. */
-function formatMergePatch(manager: TunedManager, resources: readonly ConfigValue[], context: ConfigContext): string {
-  const env = changedOf(manager.environment).map(({name, value}) => ({name, value: String(value)}));
-  const {requests, limits} = resourcesOf(resources);
+function formatMergePatch(
+  manager: TunedController,
+  resources: readonly ConfigSetting[],
+  context: ConfigContext
+): string {
+  const env = filterNonDefaultSettings(manager.environment).map(({name, value}) => ({name, value: String(value)}));
+  const {requests, limits} = toContainerResources(resources);
   const params = {
     ...manager.row,
-    replicas: replicasOf(manager),
-    affinity: affinityOf(manager, context),
+    replicas: chooseControllerReplicas(manager),
+    affinity: buildControllerAffinity(manager, context),
     env: env.length ? env : undefined,
-    resources: {requests, limits: factsNamed(manager.component)?.limitsCpu ? {...limits, cpu: null} : limits}
+    resources: {requests, limits: findProviderFacts(manager.component)?.limitsCpu ? {...limits, cpu: null} : limits}
   };
-  return toYaml(...objectsOf(context.tables, "manager", params));
+  return toYaml(...renderNamedObjects(context.tables, "manager", params));
 }
 
 /**
  * Builds a Kustomize patch that deletes objects. Kustomize selects them by `target`, and ignores the name in the patch.
  */
-export function deletion(
+export function buildDeletePatch(
   kind: string,
   name?: string
 ): {target: {kind: string; name: string | undefined}; patch: string} {
   return {target: {kind, name}, patch: toYaml({$patch: "delete", apiVersion: "v1", kind, metadata: {name: "any"}})};
 }
 
-export function patchFiles(managers: readonly TunedManager[], context: ConfigContext): ConfigFile[] {
+export function generateControllerPatches(managers: readonly TunedController[], context: ConfigContext): ConfigFile[] {
   const folders = [...new Set(managers.map(getDirectory))];
-  const auxiliary = helpers(managers, context);
+  const auxiliary = listAuxiliaryProviders(managers, context);
   return [
     ...managers.flatMap((manager) => generatePatches(manager, context)),
     ...folders.map((folder) => folderKustomization(folder, managers, context)),
@@ -76,24 +97,30 @@ export function patchFiles(managers: readonly TunedManager[], context: ConfigCon
   ];
 }
 
-export function allManagers(managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
-  const folders = [...managers.map(getDirectory), ...helpers(managers, context).map(() => AUXILIARY_DIRECTORY)];
+export function generateControllersKustomization(
+  managers: readonly TunedController[],
+  context: ConfigContext
+): ConfigFile {
+  const folders = [
+    ...managers.map(getDirectory),
+    ...listAuxiliaryProviders(managers, context).map(() => AUXILIARY_DIRECTORY)
+  ];
   const about = "Installs all controllers. Run fetch-components.sh first, then kubectl apply -k controllers.";
-  return kustomization("controllers", {resources: [...new Set(folders)]}, about);
+  return createKustomizationFile("controllers", {resources: [...new Set(folders)]}, about);
 }
 
-function generatePatches(manager: TunedManager, context: ConfigContext): ConfigFile[] {
+function generatePatches(manager: TunedController, context: ConfigContext): ConfigFile[] {
   const {settings, environment, resources, row, component} = manager;
   const path = `controllers/${getDirectory(manager)}/${component}`;
-  const changed = changedOf(settings);
+  const changed = filterNonDefaultSettings(settings);
 
-  const argumentsFile = configFile({
+  const argumentsFile = createConfigFile({
     path: `${path}-arguments.yaml`,
-    text: toYaml(argumentOperations(manager, changed)),
+    text: toYaml(buildAppendArgsPatch(manager, changed)),
     about: `Adds flags to ${row.deployment}. This is a JSON patch, because a merge patch would replace the existing arguments.`,
     values: settings
   });
-  const resourcesFile = configFile({
+  const resourcesFile = createConfigFile({
     path: `${path}-resources.yaml`,
     text: formatMergePatch(manager, resources, context),
     about: `Sets requests, limits and pod placement for ${row.deployment}. The upstream manifest runs a single replica.`,
@@ -102,30 +129,36 @@ function generatePatches(manager: TunedManager, context: ConfigContext): ConfigF
   return changed.length ? [argumentsFile, resourcesFile] : [resourcesFile];
 }
 
-function folderKustomization(folder: string, allTuned: readonly TunedManager[], context: ConfigContext): ConfigFile {
+function folderKustomization(folder: string, allTuned: readonly TunedController[], context: ConfigContext): ConfigFile {
   const managers = allTuned.filter((manager) => getDirectory(manager) === folder);
   const tuned = managers.flatMap((manager) =>
-    generatePatches(manager, context).map(({path}) => ({path: baseName(path), target: targetOf(manager)}))
+    generatePatches(manager, context).map(({path}) => ({
+      path: baseName(path),
+      target: buildDeploymentPatchTarget(manager)
+    }))
   );
 
-  const secret = signsIn(managers, context) && managerCredentials(context)?.secret.name;
-  const resources = managers.map((manager) => baseName(manifestsOf({manager, name: ""})));
-  const patches = [...tuned, ...(secret ? [deletion("Secret", secret)] : [])];
+  const secret = findControllerNeedingCredentials(managers, context) && findControllerCredentials(context)?.secret.name;
+  const resources = managers.map((manager) => baseName(getProviderManifestPath({manager, name: ""})));
+  const patches = [...tuned, ...(secret ? [buildDeletePatch("Secret", secret)] : [])];
   const about = `Patches ${formatList(managers.map(({row}) => row.deployment))} in the manifests that fetch-components.sh downloads to this directory.`;
-  return kustomization(`controllers/${folder}`, {resources, patches}, about);
+  return createKustomizationFile(`controllers/${folder}`, {resources, patches}, about);
 }
 
 /**
  * Generates the kustomization for unpatched providers. It removes any Namespace that a tuned controller also defines,
  * because Kustomize rejects duplicates.
  */
-function auxiliaryKustomization(auxiliary: readonly Installed[], managers: readonly TunedManager[]): ConfigFile {
+function auxiliaryKustomization(
+  auxiliary: readonly InstalledProvider[],
+  managers: readonly TunedController[]
+): ConfigFile {
   const inSharedNamespace = auxiliary.filter(({namespace}) => managers.some(({row}) => row.namespace === namespace));
-  const patches = inSharedNamespace.map(({namespace}) => deletion("Namespace", namespace));
-  const resources = auxiliary.map((provider) => baseName(manifestsOf(provider)));
+  const patches = inSharedNamespace.map(({namespace}) => buildDeletePatch("Namespace", namespace));
+  const resources = auxiliary.map((provider) => baseName(getProviderManifestPath(provider)));
   const about =
     "Additional providers that the clusters require. The script fetch-components.sh downloads them to this directory.";
-  return kustomization(
+  return createKustomizationFile(
     `controllers/${AUXILIARY_DIRECTORY}`,
     {resources, patches: patches.length ? patches : undefined},
     about
@@ -137,16 +170,19 @@ function auxiliaryKustomization(auxiliary: readonly Installed[], managers: reado
  * other namespace that contains its clusters. The upstream instance keeps the CRDs and webhooks, so it must see all
  * namespaces, but it reconciles nothing.
  */
-export function shardFiles(managers: readonly TunedManager[], context: ConfigContext): ConfigFile[] {
+export function generateShardOverlays(managers: readonly TunedController[], context: ConfigContext): ConfigFile[] {
   const shardable = managers.filter(({row}) => row.shardable);
-  const numbers = shardNumbers(context);
-  const namespaces = numbers.flatMap((shard) => [{name: shardNamespace(shard)}, {name: managerNamespace(shard)}]);
+  const numbers = listShardNumbers(context);
+  const namespaces = numbers.flatMap((shard) => [
+    {name: formatShardWatchNamespace(shard)},
+    {name: formatShardControllerNamespace(shard)}
+  ]);
   return [
-    manifestFile("shards/namespaces.yaml", context, {places: {namespaces}}),
+    renderManifestFile("shards/namespaces.yaml", context, {places: {namespaces}}),
     webhookOwner(shardable, context),
     ...numbers.flatMap((shard) => [
       shardKustomization(shard, shardable, context),
-      manifestFile("shards/issuer-names.yaml", context, {path: `shards/shard-${shard}/issuer-names.yaml`})
+      renderManifestFile("shards/issuer-names.yaml", context, {path: `shards/shard-${shard}/issuer-names.yaml`})
     ])
   ];
 }
@@ -162,45 +198,53 @@ const CLUSTER_WIDE_KINDS = [
   "MutatingWebhookConfiguration"
 ];
 
-function shardKustomization(shard: number, managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
+function shardKustomization(shard: number, managers: readonly TunedController[], context: ConfigContext): ConfigFile {
   const settings = managers.map((manager) => shardSettings(shard, manager, context));
   const singletons = managers.flatMap(({row}) => row.singletons.map((singleton) => singleton.split("/")));
   const params = {
     shard,
-    watched: shardNamespace(shard),
-    namespace: managerNamespace(shard),
-    nameSuffix: nameSuffix(shard),
+    watched: formatShardWatchNamespace(shard),
+    namespace: formatShardControllerNamespace(shard),
+    nameSuffix: formatShardNameSuffix(shard),
     patches: [
-      ...[...CLUSTER_WIDE_KINDS.map((kind) => [kind]), ...singletons].map(([kind = "", name]) => deletion(kind, name)),
+      ...[...CLUSTER_WIDE_KINDS.map((kind) => [kind]), ...singletons].map(([kind = "", name]) =>
+        buildDeletePatch(kind, name)
+      ),
       ...managers.map((manager, index) => argumentsPatch(manager, settings[index] ?? []))
     ]
   };
   const path = `shards/shard-${shard}/kustomization.yaml`;
-  return manifestFile("shards/kustomization.yaml", context, {path, places: params, values: settings.flat()});
+  return renderManifestFile("shards/kustomization.yaml", context, {path, places: params, values: settings.flat()});
 }
 
-function shardSettings(shard: number, {component, version, row}: TunedManager, context: ConfigContext): ConfigValue[] {
+function shardSettings(
+  shard: number,
+  {component, version, row}: TunedController,
+  context: ConfigContext
+): ConfigSetting[] {
   const flags = {
-    "--namespace": [shardNamespace(shard), "Restricts the shard's caches and watches to a single namespace"],
+    "--namespace": [formatShardWatchNamespace(shard), "Restricts the shard's caches and watches to a single namespace"],
     "--skip-crd-migration-phases": [
       "StorageVersionMigration,CleanupManagedFields",
       "The webhook instance owns the CRDs and migrates stored objects"
     ]
   };
   return Object.entries(flags)
-    .filter(([name]) => name === "--namespace" || isKnown(context.tables, component, name, version))
-    .map(([name, [value = "", why = ""]]) => setting(context, {component, name, value, why, source: row.source}));
+    .filter(([name]) => name === "--namespace" || isFlagSupported(context.tables, component, name, version))
+    .map(([name, [value = "", why = ""]]) =>
+      createFlagSetting(context, {component, name, value, why, source: row.source})
+    );
 }
 
-const argumentsPatch = (manager: TunedManager, values: readonly ConfigValue[]) => ({
-  target: targetOf(manager),
-  patch: toYaml(argumentOperations(manager, values))
+const argumentsPatch = (manager: TunedController, values: readonly ConfigSetting[]) => ({
+  target: buildDeploymentPatchTarget(manager),
+  patch: toYaml(buildAppendArgsPatch(manager, values))
 });
 
 /** The webhook instance uses this name as a watch filter or namespace that matches nothing, so it never reconciles. */
 const NO_OBJECT = "webhooks-only";
 
-function webhookOwner(managers: readonly TunedManager[], context: ConfigContext): ConfigFile {
+function webhookOwner(managers: readonly TunedController[], context: ConfigContext): ConfigFile {
   const owners = managers.map((manager) => ({
     manager,
     filter: idleSetting(manager, context),
@@ -209,33 +253,38 @@ function webhookOwner(managers: readonly TunedManager[], context: ConfigContext)
 
   const patches = owners.flatMap(({manager, filter, resources}) => [
     argumentsPatch(manager, [filter]),
-    {target: targetOf(manager), patch: formatMergePatch(manager, resources, context)}
+    {target: buildDeploymentPatchTarget(manager), patch: formatMergePatch(manager, resources, context)}
   ]);
   const about =
     "The upstream controller instance, which owns all CRDs and serves the webhooks. It caches the objects of every shard.";
   const values = [...owners.map(({filter}) => filter), ...owners.flatMap(({resources}) => resources)];
-  return kustomization("shards/webhook-owner", {resources: ["../../controllers/cluster-api"], patches}, about, values);
+  return createKustomizationFile(
+    "shards/webhook-owner",
+    {resources: ["../../controllers/cluster-api"], patches},
+    about,
+    values
+  );
 }
 
 /**
  * Returns the flag that stops a controller from reconciling. The Bare Metal Operator has no watch filter, but it can
  * watch an empty namespace because its webhooks read no other objects.
  */
-function idleSetting({component, version, row}: TunedManager, context: ConfigContext): ConfigValue {
-  const hasFilter = isKnown(context.tables, component, "--watch-filter", version);
+function idleSetting({component, version, row}: TunedController, context: ConfigContext): ConfigSetting {
+  const hasFilter = isFlagSupported(context.tables, component, "--watch-filter", version);
   const why = hasFilter
     ? "No object matches this filter, so the instance only serves webhooks. Using --namespace would hide other namespaces from the webhooks"
     : "This namespace is empty, so the instance only serves webhooks. The webhooks read only the object in each request";
   const name = hasFilter ? "--watch-filter" : "--namespace";
-  return setting(context, {component, name, value: NO_OBJECT, why, source: row.source});
+  return createFlagSetting(context, {component, name, value: NO_OBJECT, why, source: row.source});
 }
 
 /**
  * Returns the webhook instance's resources: the CPU of one shard, and the memory of all shards, whose objects it
  * caches.
  */
-function ownerResources(manager: TunedManager, context: ConfigContext): ConfigValue[] {
-  const unsharded = resourceSettings(manager, context, 1);
+function ownerResources(manager: TunedController, context: ConfigContext): ConfigSetting[] {
+  const unsharded = computeControllerResources(manager, context, 1);
   return [
     ...manager.resources.filter(({name}) => name.endsWith(".cpu")),
     ...unsharded.filter(({name}) => name.endsWith(".memory"))

@@ -1,25 +1,25 @@
 // Generates the script that sets memory requests and limits for platform pods whose caches grow with the fleet.
 
-import {configRule} from "../../../catalog/flags.js";
-import {estimateOf, evaluateAsNumbers} from "../../../engine/value.js";
+import {getConfigRuleValue} from "../../../catalog/flags.js";
+import {toEstimate, evaluateAsNumbers} from "../../../engine/value.js";
 import {createSizingContext} from "../../../sizing/base/context.js";
-import {contextOfPart} from "../../../sizing/base/environments.js";
-import {requestRange, resolvePlatform, watchedBy} from "../../../sizing/demand/platform.js";
+import {findManagementClusterContext} from "../../../sizing/base/environments.js";
+import {estimateComponentRequestRange, resolvePlatform, countWatchedObjects} from "../../../sizing/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
-import {type ConfigContext, isSmall, largestDemand} from "../context.js";
-import {scriptFile} from "../yaml.js";
+import {type ConfigContext, isSmallFleet, requireLargestClusterDemand} from "../context.js";
+import {renderScriptFile} from "../yaml.js";
 
 /**
  * Generates limit-memory.sh, unless the fleet is small and has no custom operators. Each limit covers the high estimate
  * of the pod's cache plus its component's request. cert-manager is always included, because clusterctl installs it.
  */
-export function memoryLimits(config: ConfigContext): ConfigFile[] {
+export function generateMemoryLimitScript(config: ConfigContext): ConfigFile[] {
   const {plan, catalog} = config;
-  const demand = largestDemand(config);
-  const context = contextOfPart(demand.id, plan.management, createSizingContext(plan.scenario, catalog));
+  const demand = requireLargestClusterDemand(config);
+  const context = findManagementClusterContext(demand.id, plan.management, createSizingContext(plan.scenario, catalog));
   const {components} = resolvePlatform(context);
-  const floor = configRule(config, "manager-memory-floor");
-  const step = configRule(config, "manager-memory-step");
+  const floor = getConfigRuleValue(config, "manager-memory-floor");
+  const step = getConfigRuleValue(config, "manager-memory-step");
   const formatRounded = (...mib: number[]) => mib.map((amount) => step * Math.ceil(amount / step)).join(" ");
 
   const rows = catalog.components.filter(
@@ -27,7 +27,8 @@ export function memoryLimits(config: ConfigContext): ConfigFile[] {
   );
   const commands = catalog.watchers.flatMap((pod) => {
     const row = rows.findLast(({id}) => pod.components.includes(id));
-    const cacheMiB = (kB: number) => (kB * 1_000 * evaluateAsNumbers(() => watchedBy(pod, demand, context))) / 2 ** 20;
+    const cacheMiB = (kB: number) =>
+      (kB * 1_000 * evaluateAsNumbers(() => countWatchedObjects(pod, demand, context))) / 2 ** 20;
     if (!row) return [];
     return `limit_memory ${pod.selector} ${formatRounded(pod.requestMiB + cacheMiB(pod.likely), floor + 1_024 * row.memoryGiB + cacheMiB(pod.high))}`;
   });
@@ -35,7 +36,11 @@ export function memoryLimits(config: ConfigContext): ConfigFile[] {
   const operators = components.find(({row}) => row.id === "own");
   const gib =
     operators &&
-    evaluateAsNumbers(() => estimateOf(requestRange({...operators, count: undefined}, demand, context).memoryGiB));
+    evaluateAsNumbers(() =>
+      toEstimate(estimateComponentRequestRange({...operators, count: undefined}, demand, context).memoryGiB)
+    );
   const params = {calls: commands, own: gib && formatRounded(1_024 * gib.likely, 1_024 * gib.high)};
-  return isSmall(config) && !operators ? [] : [scriptFile("controllers/limit-memory.sh", config, {places: params})];
+  return isSmallFleet(config) && !operators
+    ? []
+    : [renderScriptFile("controllers/limit-memory.sh", config, {places: params})];
 }

@@ -1,79 +1,99 @@
 // Computes the flags, environment variables, resources and replica count of each Cluster API controller from the plan's
 // demand.
 
-import {configRule} from "../../../catalog/flags.js";
+import {getConfigRuleValue} from "../../../catalog/flags.js";
 import type {CapiDefault} from "../../../catalog/reference-schemas.js";
-import {defaultOf as capiDefault} from "../../../catalog/versions.js";
-import {type CapiComponent, factsNamed, type Manager} from "../../../catalog/vocabulary.js";
+import {getControllerDefault as capiDefault} from "../../../catalog/versions.js";
+import {type CapiComponent, findProviderFacts, type ControllerManagerId} from "../../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../../engine/value.js";
 import type {BillLine} from "../../../model/bill.js";
-import {ruleValue} from "../../../model/catalog-lookup.js";
-import {constantRowOf, limitRowOf} from "../../../sizing/base/context.js";
-import {controllersAt} from "../../../sizing/cluster/limit-usage.js";
-import {paceOf, perSync, qpsFor, workersFor} from "../../../sizing/demand/controllers.js";
-import {formatShort} from "../../../text/format.js";
-import type {ConfigValue} from "../config-file.js";
-import {type ConfigContext, largestDemand, sixDigits} from "../context.js";
-import {defaultOf, flagOf, isDeprecated, isKnown, rangesOf, scaledDefault, setting} from "../flags.js";
-import {instancesOf, isPlansVersion, type ShippedManager, shippedManagers} from "../providers.js";
-import {objectsOf} from "../yaml.js";
+import {getRuleValue} from "../../../model/catalog-lookup.js";
+import {getDemandConstantRow, getLimitRow} from "../../../sizing/base/context.js";
+import {findControllerNodeGroup} from "../../../sizing/cluster/limit-usage.js";
+import {
+  getProvisioningPace,
+  resyncRateFormula,
+  tunedClientQpsFormula,
+  reconcilerConcurrencyFormula
+} from "../../../sizing/demand/controllers.js";
+import {formatRoundedNumber} from "../../../text/format.js";
+import type {ConfigSetting} from "../config-file.js";
+import {type ConfigContext, requireLargestClusterDemand, formatSixSignificantDigits} from "../context.js";
+import {
+  findFlagDefault,
+  findFlagAtVersion,
+  isFlagDeprecated,
+  isFlagSupported,
+  listFlagRanges,
+  findScaleTestedDefault,
+  createFlagSetting
+} from "../flags.js";
+import {
+  countControllerInstances,
+  matchesPlannedController,
+  type ControllerDeployment,
+  listControllerDeployments
+} from "../providers.js";
+import {renderNamedObjects} from "../yaml.js";
 
 /**
  * Enables leader election if the upstream manifest omits it. Otherwise, two CAPM3 pods can assign one host to two
  * machines.
  */
-function leaderSettings({component, version, row}: ShippedManager, context: ConfigContext): ConfigValue[] {
+function leaderSettings({component, version, row}: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
   const name = "--leader-elect";
-  if (row.elects || !isKnown(context.tables, component, name, version)) return [];
+  if (row.elects || !isFlagSupported(context.tables, component, name, version)) return [];
   const why =
     "The upstream manifest omits this flag. Without leader election, two active pods can create duplicate resources";
-  return [setting(context, {component, name, value: true, why, source: row.source})];
+  return [createFlagSetting(context, {component, name, value: true, why, source: row.source})];
 }
 
 /**
  * Sets how many workload cluster connections are reconciled concurrently, using the flag name of the target version.
  */
-function cacheSettings(deployment: ShippedManager, context: ConfigContext): ConfigValue[] {
+function cacheSettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
   const {component, version} = deployment;
   const names = ["--clustercache-concurrency", "--clustercachetracker-concurrency"];
   return names
-    .filter((name) => isKnown(context.tables, component, name, version))
+    .filter((name) => isFlagSupported(context.tables, component, name, version))
     .map((name) => {
       const defaultValue = defaultNumber(name, deployment, context);
-      const scaled = scaledDefault(deployment, "--clustercache-concurrency", context) ?? defaultValue;
+      const scaled = findScaleTestedDefault(deployment, "--clustercache-concurrency", context) ?? defaultValue;
       const why =
         scaled > defaultValue
           ? explainScaledDefault(scaled)
           : "The default, which matches the other concurrency settings";
-      return setting(context, {component, name, value: Math.max(defaultValue, scaled), why, source: "capi"});
+      return createFlagSetting(context, {component, name, value: Math.max(defaultValue, scaled), why, source: "capi"});
     });
 }
 
-function syncSettings(deployment: ShippedManager, context: ConfigContext): ConfigValue[] {
+function syncSettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
   const {component, version} = deployment;
   const name = "--sync-period";
-  if (!isKnown(context.tables, component, name, version)) return [];
+  if (!isFlagSupported(context.tables, component, name, version)) return [];
 
   const {syncPeriodMin} = context.plan.scenario;
-  const limit = syncLimit(deployment, context);
+  const limit = findSyncPeriodCap(deployment, context);
   if (limit) {
     const why = `Capped at ${limit.minutes} minutes instead of the planned ${syncPeriodMin}. ${limit.reason}`;
-    return [setting(context, {component, name, value: `${limit.minutes}m`, why, source: limit.source})];
+    return [createFlagSetting(context, {component, name, value: `${limit.minutes}m`, why, source: limit.source})];
   }
 
-  const restart = largestDemand(context).controllers.find(({id}) => id === deployment.manager)?.tunedRestartMinutes;
+  const restart = requireLargestClusterDemand(context).controllers.find(
+    ({id}) => id === deployment.manager
+  )?.tunedRestartMinutes;
   const catchUp = Math.ceil(restart?.likely ?? 0);
-  const longest = evaluateAsNumbers(() => ruleValue(context.catalog, "longest-sync-period"));
+  const longest = evaluateAsNumbers(() => getRuleValue(context.catalog, "longest-sync-period"));
   if (catchUp > syncPeriodMin && longest > syncPeriodMin) {
-    const multiplier = configRule(context, "sync-period-restarts");
+    const multiplier = getConfigRuleValue(context, "sync-period-restarts");
     const why = `The controller needs ${catchUp} minutes to catch up after a restart, and must finish before the next resync. The period is ${multiplier} times that long, up to ${longest} minutes. Formula: min(${longest}, ${multiplier} × ${catchUp})`;
     const value = `${Math.min(longest, multiplier * catchUp)}m`;
-    return [setting(context, {component, name, value, why, source: "headroom"})];
+    return [createFlagSetting(context, {component, name, value, why, source: "headroom"})];
   }
 
   const why = "Matches the plan's sync period";
   const explain = "scenario.syncPeriodMin";
-  return [setting(context, {component, name, value: `${syncPeriodMin}m`, why, source: "headroom", explain})];
+  return [createFlagSetting(context, {component, name, value: `${syncPeriodMin}m`, why, source: "headroom", explain})];
 }
 
 interface SyncPeriodCap {
@@ -83,12 +103,12 @@ interface SyncPeriodCap {
 }
 
 /** Returns the longest sync period that a controller accepts, or `undefined` if the planned period is within it. */
-export function syncLimit(
-  {component, version}: ShippedManager,
+export function findSyncPeriodCap(
+  {component, version}: ControllerDeployment,
   {plan, tables}: ConfigContext
 ): SyncPeriodCap | undefined {
   const {syncPeriodMin} = plan.scenario;
-  const row = rangesOf({component, name: "--sync-period", version}, tables).find(({max}) => max !== null);
+  const row = listFlagRanges({component, name: "--sync-period", version}, tables).find(({max}) => max !== null);
   if (!row?.max || syncPeriodMin * 60 <= row.max) return undefined;
   return {minutes: row.max / 60, reason: row.why, source: row.source};
 }
@@ -96,37 +116,42 @@ export function syncLimit(
 /** Controllers without per-reconciler concurrency flags use this single flag. */
 const SHARED_CONCURRENCY_FLAG = "--max-concurrent-reconciles";
 
-function concurrencySettings(deployment: ShippedManager, context: ConfigContext): ConfigValue[] {
+function concurrencySettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
   const {component, version} = deployment;
   const rows = context.catalog.capiDefaults.filter(
     (row) => row.component === component && row.what === "concurrency" && row.flag !== ""
   );
   const flags = new Map(rows.map((row) => [row.flag, row]));
   return [...flags.values()].flatMap((row) => {
-    const flag = flagOf(context.tables, component, row.flag, version);
-    return flag && !isDeprecated(flag, version) ? [computeConcurrency(row, deployment, context)] : [];
+    const flag = findFlagAtVersion(context.tables, component, row.flag, version);
+    return flag && !isFlagDeprecated(flag, version) ? [computeConcurrency(row, deployment, context)] : [];
   });
 }
 
-function computeConcurrency(row: CapiDefault, deployment: ShippedManager, context: ConfigContext): ConfigValue {
+function computeConcurrency(row: CapiDefault, deployment: ControllerDeployment, context: ConfigContext): ConfigSetting {
   const {component} = deployment;
   const name = row.flag;
   const defaultValue = defaultNumber(name, deployment, context);
-  if (factsNamed(component)?.hasOneConcurrency) return soleConcurrency(component, name, defaultValue, context);
+  if (findProviderFacts(component)?.hasOneConcurrency) return soleConcurrency(component, name, defaultValue, context);
   if (component === "bmo")
-    return setting(context, {component, name, source: row.source, ...computeBareMetalWorkers(deployment, context)});
+    return createFlagSetting(context, {
+      component,
+      name,
+      source: row.source,
+      ...computeBareMetalWorkers(deployment, context)
+    });
 
   const needed = raiseToProvisioningConcurrency(
     computeWorkers(row.reconciler, defaultValue, deployment, context),
     row,
     context
   );
-  const scaled = scaledDefault(deployment, name, context);
+  const scaled = findScaleTestedDefault(deployment, name, context);
   const isScaled = scaled !== undefined && scaled > needed.value;
   const value = isScaled
     ? {value: scaled, why: explainScaledDefault(scaled)}
     : {value: needed.value, why: needed.why, explain: needed.explain};
-  return setting(context, {component, name, source: row.source, ...value});
+  return createFlagSetting(context, {component, name, source: row.source, ...value});
 }
 
 interface Workers {
@@ -150,8 +175,13 @@ function raiseToProvisioningConcurrency(
   return {value: concurrentCreates, why: `One worker per machine that the provider creates concurrently`};
 }
 
-function computeWorkers(id: string, defaultValue: number, deployment: ShippedManager, context: ConfigContext): Workers {
-  const {id: cluster, reconcilers} = largestDemand(context);
+function computeWorkers(
+  id: string,
+  defaultValue: number,
+  deployment: ControllerDeployment,
+  context: ConfigContext
+): Workers {
+  const {id: cluster, reconcilers} = requireLargestClusterDemand(context);
   const reconciler = reconcilers.find((candidate) => candidate.id === id && candidate.manager === deployment.manager);
   const rate = reconciler?.perSecond ?? providerRate(id, deployment, context);
   if (rate === undefined) {
@@ -159,8 +189,13 @@ function computeWorkers(id: string, defaultValue: number, deployment: ShippedMan
     return {value: defaultValue, why};
   }
 
-  const {value, formula, load} = computeWorkersForRate(rate / instancesOf(deployment, context), defaultValue, context);
-  const matchesPlan = reconciler && isPlansVersion(deployment, context) && value === reconciler.concurrency.likely;
+  const {value, formula, load} = computeWorkersForRate(
+    rate / countControllerInstances(deployment, context),
+    defaultValue,
+    context
+  );
+  const matchesPlan =
+    reconciler && matchesPlannedController(deployment, context) && value === reconciler.concurrency.likely;
   const path = `demand.managementClusters.${cluster}.reconcilers.${id}.concurrency.likely`;
   const why = `Enough workers for ${load}, and at least the default of ${defaultValue}. Formula: ${formula}`;
   return {value, why, explain: matchesPlan ? path : undefined};
@@ -172,31 +207,31 @@ function soleConcurrency(
   name: string,
   defaultValue: number,
   context: ConfigContext
-): ConfigValue {
+): ConfigSetting {
   const concurrentCreates = countConcurrentCreates(context);
-  return setting(context, {
+  return createFlagSetting(context, {
     component,
     name,
     value: Math.max(defaultValue, concurrentCreates),
-    why: `Covers the ${concurrentCreates} machines that ${factsNamed(component)?.maker?.name ?? "the provider"} creates concurrently, and is at least the default of ${defaultValue}`,
+    why: `Covers the ${concurrentCreates} machines that ${findProviderFacts(component)?.maker?.name ?? "the provider"} creates concurrently, and is at least the default of ${defaultValue}`,
     source: "headroom"
   });
 }
 
-const defaultNumber = (name: string, {component, version}: ShippedManager, context: ConfigContext) =>
-  Number(defaultOf(context, component, name, version) ?? 0);
+const defaultNumber = (name: string, {component, version}: ControllerDeployment, context: ConfigContext) =>
+  Number(findFlagDefault(context, component, name, version) ?? 0);
 
 const QPS = "--kube-api-qps";
 const BURST = "--kube-api-burst";
 
-function rateSettings(deployment: ShippedManager, context: ConfigContext): ConfigValue[] {
+function rateSettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
   const {component, version} = deployment;
-  if (!isKnown(context.tables, component, QPS, version)) return [];
+  if (!isFlagSupported(context.tables, component, QPS, version)) return [];
   const rate = computeQpsLimit(deployment, context);
   const defaultBurst = defaultNumber(BURST, deployment, context);
   return [
-    setting(context, {component, name: QPS, ...rate, source: "headroom"}),
-    setting(context, {
+    createFlagSetting(context, {component, name: QPS, ...rate, source: "headroom"}),
+    createFlagSetting(context, {
       component,
       name: BURST,
       value: Math.max(defaultBurst, 2 * rate.value),
@@ -206,20 +241,20 @@ function rateSettings(deployment: ShippedManager, context: ConfigContext): Confi
   ];
 }
 
-function computeQpsLimit(deployment: ShippedManager, context: ConfigContext) {
-  const {id: cluster, controllers} = largestDemand(context);
+function computeQpsLimit(deployment: ControllerDeployment, context: ConfigContext) {
+  const {id: cluster, controllers} = requireLargestClusterDemand(context);
   const controller = controllers.find(({id}) => id === deployment.manager);
-  const calls = likelyCalls(deployment, context);
-  const share = evaluateAsNumbers(() => ruleValue(context.catalog, "qps-used"));
+  const calls = estimateControllerQps(deployment, context);
+  const share = evaluateAsNumbers(() => getRuleValue(context.catalog, "qps-used"));
 
   const defaultValue = defaultNumber(QPS, deployment, context);
-  const needed = qpsFor.apply(defaultValue, calls, share);
-  const scaled = scaledDefault(deployment, QPS, context);
+  const needed = tunedClientQpsFormula.apply(defaultValue, calls, share);
+  const scaled = findScaleTestedDefault(deployment, QPS, context);
   const value = Math.max(needed, scaled ?? 0);
 
-  const formula = qpsFor.write(String(defaultValue), sixDigits(calls), String(share));
-  const why = `Enough for ${formatShort(calls)} requests/s at ${share}% utilization, and at least the default of ${defaultValue}. Formula: ${formula}`;
-  const matchesPlan = isPlansVersion(deployment, context) && value === controller?.tunedQps;
+  const formula = tunedClientQpsFormula.format(String(defaultValue), formatSixSignificantDigits(calls), String(share));
+  const why = `Enough for ${formatRoundedNumber(calls)} requests/s at ${share}% utilization, and at least the default of ${defaultValue}. Formula: ${formula}`;
+  const matchesPlan = matchesPlannedController(deployment, context) && value === controller?.tunedQps;
   return {
     value,
     why: scaled !== undefined && scaled > needed ? explainScaledDefault(scaled) : why,
@@ -232,19 +267,26 @@ const explainScaledDefault = (scaled: number) =>
   `Newer versions raised the default to ${scaled} after scale testing. The plan uses that value in the Medium scale tier and above`;
 
 function computeWorkersForRate(rate: number, defaultValue: number, context: ConfigContext) {
-  const seconds = constantRowOf("seconds-per-reconcile", context.catalog).likely;
-  const busy = evaluateAsNumbers(() => ruleValue(context.catalog, "workers-busy"));
+  const seconds = getDemandConstantRow("seconds-per-reconcile", context.catalog).likely;
+  const busy = evaluateAsNumbers(() => getRuleValue(context.catalog, "workers-busy"));
   return {
-    value: workersFor.apply(defaultValue, rate, seconds, busy),
-    formula: workersFor.write(String(defaultValue), sixDigits(rate), String(seconds), String(busy)),
-    load: `${formatShort(rate)} reconciles/s of ${seconds} s each at ${busy}% utilization`
+    value: reconcilerConcurrencyFormula.apply(defaultValue, rate, seconds, busy),
+    formula: reconcilerConcurrencyFormula.format(
+      String(defaultValue),
+      formatSixSignificantDigits(rate),
+      String(seconds),
+      String(busy)
+    ),
+    load: `${formatRoundedNumber(rate)} reconciles/s of ${seconds} s each at ${busy}% utilization`
   };
 }
 
-function providerRate(id: string, {component}: ShippedManager, context: ConfigContext): number | undefined {
+function providerRate(id: string, {component}: ControllerDeployment, context: ConfigContext): number | undefined {
   const counts = countedBy(component, id, context);
-  const {clusters, machines} = largestDemand(context);
-  return counts && perSync.apply(counts === "cluster" ? clusters : machines, context.plan.scenario.syncPeriodMin);
+  const {clusters, machines} = requireLargestClusterDemand(context);
+  return (
+    counts && resyncRateFormula.apply(counts === "cluster" ? clusters : machines, context.plan.scenario.syncPeriodMin)
+  );
 }
 
 const countedBy = (component: CapiComponent, id: string, {tables}: ConfigContext) =>
@@ -254,12 +296,12 @@ const countedBy = (component: CapiComponent, id: string, {tables}: ConfigContext
  * Returns the Bare Metal Operator's concurrency, where 0 selects a default based on the node's CPU count. It stays
  * below Ironic's provisioning limit, because more workers could start too many hosts.
  */
-function computeBareMetalWorkers(deployment: ShippedManager, context: ConfigContext) {
+function computeBareMetalWorkers(deployment: ControllerDeployment, context: ConfigContext) {
   // The operator polls one host per machine, regardless of the sync period.
-  const perSecond = largestDemand(context).machines / configRule(context, "bmo-poll-seconds");
-  const {value, load} = computeWorkersForRate(perSecond / instancesOf(deployment, context), 0, context);
-  const minDefaultWorkers = configRule(context, "bmo-fewest-workers");
-  const maxDefaultWorkers = configRule(context, "bmo-default-workers");
+  const perSecond = requireLargestClusterDemand(context).machines / getConfigRuleValue(context, "bmo-poll-seconds");
+  const {value, load} = computeWorkersForRate(perSecond / countControllerInstances(deployment, context), 0, context);
+  const minDefaultWorkers = getConfigRuleValue(context, "bmo-fewest-workers");
+  const maxDefaultWorkers = getConfigRuleValue(context, "bmo-default-workers");
   if (value <= minDefaultWorkers) {
     const why = `0 selects the default of at least ${minDefaultWorkers} workers. The plan requires only ${value}`;
     return {value: 0, why};
@@ -274,14 +316,14 @@ function computeBareMetalWorkers(deployment: ShippedManager, context: ConfigCont
  * Returns the likely API requests per second of one controller instance. The Bare Metal Operator calls the API server
  * only for hosts that it is provisioning or cleaning, and polls Ironic for the others.
  */
-export function likelyCalls(deployment: ShippedManager, context: ConfigContext): number {
-  const controller = largestDemand(context).controllers.find(({id}) => id === deployment.manager);
+export function estimateControllerQps(deployment: ControllerDeployment, context: ConfigContext): number {
+  const controller = requireLargestClusterDemand(context).controllers.find(({id}) => id === deployment.manager);
   const calls =
     deployment.component === "bmo"
-      ? (countConcurrentHosts(context) / configRule(context, "bmo-busy-seconds")) *
-        constantRowOf("calls-per-reconcile", context.catalog).likely
+      ? (countConcurrentHosts(context) / getConfigRuleValue(context, "bmo-busy-seconds")) *
+        getDemandConstantRow("calls-per-reconcile", context.catalog).likely
       : (controller?.callsPerSecond.likely ?? 0);
-  return calls / instancesOf(deployment, context);
+  return calls / countControllerInstances(deployment, context);
 }
 
 const LIMIT = "PROVISIONING_LIMIT";
@@ -291,44 +333,46 @@ const LIMIT = "PROVISIONING_LIMIT";
  * higher.
  */
 function countConcurrentHosts(context: ConfigContext): number {
-  const defaultValue = Number(defaultOf(context, "bmo", LIMIT, context.versions.bmo ?? ""));
+  const defaultValue = Number(findFlagDefault(context, "bmo", LIMIT, context.versions.bmo ?? ""));
   return Math.max(defaultValue, countConcurrentCreates(context));
 }
 
 function countConcurrentCreates({plan, catalog}: Pick<ConfigContext, "plan" | "catalog">): number {
-  return evaluateAsNumbers(() => paceOf({scenario: plan.scenario, catalog}).atOnce);
+  return evaluateAsNumbers(() => getProvisioningPace({scenario: plan.scenario, catalog}).atOnce);
 }
 
 /** Returns a controller's environment variables. Only the Bare Metal Operator has a scaling setting without a flag. */
-function environmentSettings({component}: ShippedManager, context: ConfigContext): ConfigValue[] {
+function environmentSettings({component}: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
   if (component !== "bmo") return [];
   const why = `The number of machines that the plan provisions concurrently (${countConcurrentCreates(context)}), and at least the default. Ironic must keep up, so check its response times before you raise this limit`;
-  return [setting(context, {component, name: LIMIT, value: countConcurrentHosts(context), why, source: "bmo"})];
+  return [
+    createFlagSetting(context, {component, name: LIMIT, value: countConcurrentHosts(context), why, source: "bmo"})
+  ];
 }
 
 /** A Cluster API controller with the flags, environment variables and resources that the plan calls for. */
-export interface TunedManager extends ShippedManager {
-  settings: ConfigValue[];
-  environment: ConfigValue[];
-  resources: ConfigValue[];
+export interface TunedController extends ControllerDeployment {
+  settings: ConfigSetting[];
+  environment: ConfigSetting[];
+  resources: ConfigSetting[];
 }
 
 /** Returns each Cluster API controller with its planned flags, environment variables and resources. */
-export function tunedManagers(context: ConfigContext): TunedManager[] {
-  return shippedManagers(context).map((deployment) => ({
+export function tuneControllers(context: ConfigContext): TunedController[] {
+  return listControllerDeployments(context).map((deployment) => ({
     ...deployment,
     settings: [leaderSettings, rateSettings, concurrencySettings, cacheSettings, syncSettings].flatMap(
       (computeSettings) => computeSettings(deployment, context)
     ),
     environment: environmentSettings(deployment, context),
-    resources: resourceSettings(deployment, context)
+    resources: computeControllerResources(deployment, context)
   }));
 }
 
 /** Returns a Markdown list item for each tuning flag that this version of the controller lacks. */
-export function missingFlags(deployment: ShippedManager, context: ConfigContext): string[] {
+export function describeUnsupportedFlags(deployment: ControllerDeployment, context: ConfigContext): string[] {
   const {component, version, row} = deployment;
-  const has = (name: string) => isKnown(context.tables, component, name, version);
+  const has = (name: string) => isFlagSupported(context.tables, component, name, version);
   const describeMissing = (what: string, instead: string) =>
     `- ${row.deployment} ${version} has no flag for ${what}: ${instead}.`;
   return [
@@ -342,20 +386,20 @@ export function missingFlags(deployment: ShippedManager, context: ConfigContext)
   ];
 }
 
-function describeFixedRateLimit({component, version}: ShippedManager, {catalog}: ConfigContext): string {
+function describeFixedRateLimit({component, version}: ControllerDeployment, {catalog}: ConfigContext): string {
   const rate = capiDefault(catalog, component, "qps", version);
   return rate == null
     ? "its requests are throttled only by API Priority and Fairness"
     : `the limit is fixed at ${rate} QPS`;
 }
 
-function describeFixedSyncPeriod({component, version}: ShippedManager, context: ConfigContext): string {
-  if (component === "bmo") return `it polls each host every ${configRule(context, "bmo-poll-seconds")} seconds`;
+function describeFixedSyncPeriod({component, version}: ControllerDeployment, context: ConfigContext): string {
+  if (component === "bmo") return `it polls each host every ${getConfigRuleValue(context, "bmo-poll-seconds")} seconds`;
   const minutes = capiDefault(context.catalog, component, "sync-period-min", version);
   return minutes == null ? "the controller-runtime default applies" : `the period is fixed at ${minutes} minutes`;
 }
 
-type Tuned = Pick<ShippedManager, "row" | "component"> & {readonly settings: readonly ConfigValue[]};
+type Tuned = Pick<ControllerDeployment, "row" | "component"> & {readonly settings: readonly ConfigSetting[]};
 
 const resourceKinds = [
   {
@@ -388,11 +432,11 @@ type ResourceKind = (typeof resourceKinds)[number];
  * Returns the requests and limits of one controller instance. Requests cover the likely demand, and limits cover the
  * high estimate up to the node's capacity.
  */
-export function resourceSettings(
-  deployment: ShippedManager,
+export function computeControllerResources(
+  deployment: ControllerDeployment,
   context: ConfigContext,
-  instances = instancesOf(deployment, context)
-): ConfigValue[] {
+  instances = countControllerInstances(deployment, context)
+): ConfigSetting[] {
   return resourceKinds.flatMap((kind) => computeResourceSettings(kind, deployment, context, instances));
 }
 
@@ -402,7 +446,7 @@ interface ContainerResources {
 }
 
 /** Converts resource settings to the `resources` field of a container. */
-export function resourcesOf(values: readonly ConfigValue[]): ContainerResources {
+export function toContainerResources(values: readonly ConfigSetting[]): ContainerResources {
   const findValue = (end: string) => String(values.find(({name}) => name.endsWith(end))?.value);
   return {
     requests: {cpu: findValue("requests.cpu"), memory: findValue("requests.memory")},
@@ -412,26 +456,26 @@ export function resourcesOf(values: readonly ConfigValue[]): ContainerResources 
 
 function computeResourceSettings(
   kind: ResourceKind,
-  deployment: ShippedManager,
+  deployment: ControllerDeployment,
   context: ConfigContext,
   instances: number
-): ConfigValue[] {
+): ConfigSetting[] {
   const {manager, component, row} = deployment;
   const {key, unit, figure} = kind;
   const {request, limit, whyRequest, whyLimit, isWholeNode} = computeRequestAndLimit(kind, manager, context, instances);
-  const path = `demand.managementClusters.${largestDemand(context).id}.controllers`;
+  const path = `demand.managementClusters.${requireLargestClusterDemand(context).id}.controllers`;
   const share = instances > 1 ? ` per shard (${instances} shards)` : "";
 
   const createSetting = (end: "requests" | "limits", amount: number, why: string, level: Level) => {
     const from = selectDemand(manager, figure, level, context);
     const capNote = isWholeNode && end === "limits" ? ". Capped at the node's capacity" : "";
     const basis = end === "requests" ? "Covers the expected load" : "Covers the high load estimate";
-    return setting(context, {
+    return createFlagSetting(context, {
       component: "deployment",
       of: row.deployment,
       name: `spec.template.spec.containers.resources.${end}.${key}`,
       value: `${amount}${unit}`,
-      why: `${basis}${share}${capNote}${explainBorrowedEstimate(from?.id, component)}. Formula: ${why}, rounded up to a multiple of ${configRule(context, kind.step)}${unit}`,
+      why: `${basis}${share}${capNote}${explainBorrowedEstimate(from?.id, component)}. Formula: ${why}, rounded up to a multiple of ${getConfigRuleValue(context, kind.step)}${unit}`,
       source: "headroom",
       explain: `${path}.${from?.id}.${figure}.${level}`
     });
@@ -451,46 +495,52 @@ type Level = "likely" | "high";
  * Source: S003, Resource usage at 1,000 clusters.
  */
 function selectDemand(
-  manager: Manager,
+  manager: ControllerManagerId,
   figure: ResourceKind["figure"],
   level: Level,
   {plan}: Pick<ConfigContext, "plan">
 ) {
-  const {controllers} = largestDemand({plan});
+  const {controllers} = requireLargestClusterDemand({plan});
   const [controller, core] = [manager, "core"].map((wanted) => controllers.find(({id}) => id === wanted));
   const exceedsCore = controller && core && controller[figure][level] > core[figure][level];
   return manager === "infrastructure" && level === "likely" && exceedsCore ? core : controller;
 }
 
 /** Returns a sentence to append if a controller's estimate is borrowed from another controller, and otherwise "". */
-function explainBorrowedEstimate(from: Manager | undefined, component: CapiComponent): string {
+function explainBorrowedEstimate(from: ControllerManagerId | undefined, component: CapiComponent): string {
   if (from === "core" && component !== "core")
     return ". Capped at the value for the core controller, which used more in a test with 1,000 clusters";
-  const isMeasured = ["core", "kcp", "cabpk"].includes(component) || factsNamed(component)?.measured === "manager";
+  const isMeasured =
+    ["core", "kcp", "cabpk"].includes(component) || findProviderFacts(component)?.measured === "manager";
   return isMeasured ? "" : ". This controller has no benchmark, so the estimate is scaled from CAPM3 by object count";
 }
 
 /**
  * Computes a request that covers one instance's likely demand, and a limit that leaves headroom above its high demand.
  */
-function computeRequestAndLimit(kind: ResourceKind, manager: Manager, context: ConfigContext, instances: number) {
+function computeRequestAndLimit(
+  kind: ResourceKind,
+  manager: ControllerManagerId,
+  context: ConfigContext,
+  instances: number
+) {
   const demandAt = (level: Level) =>
     ((selectDemand(manager, kind.figure, level, context)?.[kind.figure][level] ?? 0) * kind.times) / instances;
-  const rule = (id: string) => configRule(context, id);
+  const rule = (id: string) => getConfigRuleValue(context, id);
   const floor = rule(kind.floor);
   const step = rule(kind.step);
   const multiplier = rule("manager-limit-times");
-  const share = limitRowOf(kind.share, context.catalog).value;
+  const share = getLimitRow(kind.share, context.catalog).value;
   const roundUp = (amount: number) => Math.ceil(amount / step - 1e-9) * step;
 
   const request = roundUp(Math.max(floor, demandAt("likely")));
   const uncappedLimit = roundUp(Math.max(multiplier * request, demandAt("high") / (share / 100)));
-  const whyUncapped = `max(${multiplier} × ${request}, ${sixDigits(demandAt("high"))} / ${share}%)`;
+  const whyUncapped = `max(${multiplier} × ${request}, ${formatSixSignificantDigits(demandAt("high"))} / ${share}%)`;
   const node = managerNode(context)[kind.size].plan * kind.times;
   return {
     request,
     limit: Math.min(uncappedLimit, node),
-    whyRequest: `max(${floor}, ${sixDigits(demandAt("likely"))})`,
+    whyRequest: `max(${floor}, ${formatSixSignificantDigits(demandAt("likely"))})`,
     whyLimit: uncappedLimit > node ? `min(${whyUncapped}, ${node})` : whyUncapped,
     isWholeNode: uncappedLimit > node
   };
@@ -503,7 +553,7 @@ function computeRequestAndLimit(kind: ResourceKind, manager: Manager, context: C
 function managerNode({plan}: Pick<ConfigContext, "plan">): BillLine {
   const {largestManagementCluster: id} = plan.ladder;
   const lines = plan.bill.filter(({managementCluster}) => managementCluster === id);
-  const line = controllersAt(lines)?.row ?? lines[0];
+  const line = findControllerNodeGroup(lines)?.row ?? lines[0];
   if (!line) throw new Error(`the BOM has no nodes for ${id}`);
   return line;
 }
@@ -512,12 +562,12 @@ function managerNode({plan}: Pick<ConfigContext, "plan">): BillLine {
 const SINGLE_REPLICA_COMPONENTS: readonly string[] = ["capd", "capim"];
 
 /** Returns 2 if the controller uses leader election and supports a standby replica, and otherwise 1. */
-export function replicasOf({row, component, settings}: Tuned): number {
+export function chooseControllerReplicas({row, component, settings}: Tuned): number {
   const elects = row.elects !== "" || settings.some(({name, value}) => name === "--leader-elect" && value === true);
   return elects && !SINGLE_REPLICA_COMPONENTS.includes(component) ? 2 : 1;
 }
 
-export const affinityOf = (
-  {row}: Pick<ShippedManager, "row">,
+export const buildControllerAffinity = (
+  {row}: Pick<ControllerDeployment, "row">,
   {tables}: Pick<ConfigContext, "tables">
-): object | undefined => objectsOf(tables, "manager-affinity", {podLabel: row.podLabel})[0];
+): object | undefined => renderNamedObjects(tables, "manager-affinity", {podLabel: row.podLabel})[0];

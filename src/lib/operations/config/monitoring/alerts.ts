@@ -1,23 +1,26 @@
 // Generates the Prometheus alerting rules, with thresholds derived from the plan.
 
 import {group} from "d3-array";
-import {alertBoundOf, BOUND, configRule} from "../../../catalog/flags.js";
+import {parseAlertThreshold, ALERT_THRESHOLD_PATTERN, getConfigRuleValue} from "../../../catalog/flags.js";
 import type {AlertRow} from "../../../catalog/operations-schemas.js";
-import type {Metric} from "../../../catalog/vocabulary.js";
+import type {TargetMetricId} from "../../../catalog/vocabulary.js";
 import {isMetricAvailable} from "../../../plan/plan.js";
-import {rollout} from "../../../rollout/rollout.js";
-import {withWindows} from "../../../sizing/demand/targets.js";
-import {formatCount, formatShort, lowerFirst} from "../../../text/format.js";
+import {estimateRollout} from "../../../rollout/rollout.js";
+import {widenPromqlRangeWindows} from "../../../sizing/demand/targets.js";
+import {formatCount, formatRoundedNumber, lowerFirst} from "../../../text/format.js";
 import {excludeForwardedSeries} from "../../../text/promql.js";
-import {batchTimes} from "../clusters/creation.js";
-import {type ConfigFile, type ConfigValue, plannedValue} from "../config-file.js";
-import {type FleetContext, largestDemand, sixDigits} from "../context.js";
-import {manifestFile} from "../yaml.js";
-import {stateMetricsOf} from "./kube-state-metrics.js";
+import {estimateBatchTimes} from "../clusters/creation.js";
+import {type ConfigFile, type ConfigSetting, createSettingWithoutDefault} from "../config-file.js";
+import {type FleetConfigContext, requireLargestClusterDemand, formatSixSignificantDigits} from "../context.js";
+import {renderManifestFile} from "../yaml.js";
+import {listClusterApiStateMetrics} from "./kube-state-metrics.js";
 
 /** Generates the PrometheusRule manifest. `isServed` filters out alerts whose metrics the target Prometheus lacks. */
-export function prometheusRule(context: FleetContext, isServed = (_expr: string) => true): ConfigFile {
-  const rules = alertRules(context).filter(({expr}) => isServed(expr));
+export function generatePrometheusRuleManifest(
+  context: FleetConfigContext,
+  isServed = (_expr: string) => true
+): ConfigFile {
+  const rules = buildAlertRules(context).filter(({expr}) => isServed(expr));
   const needs = [...new Set(rules.map(({row}) => row.needs).filter(Boolean))].sort();
   const params = {
     managementCluster: context.plan.ladder.largestManagementCluster,
@@ -27,7 +30,7 @@ export function prometheusRule(context: FleetContext, isServed = (_expr: string)
       rules: groupRules.map(toPrometheusRule)
     }))
   };
-  return manifestFile("monitoring/prometheus-rule.yaml", context, {
+  return renderManifestFile("monitoring/prometheus-rule.yaml", context, {
     places: params,
     values: rules.map(({value}) => value)
   });
@@ -42,12 +45,12 @@ function toPrometheusRule({row, expr}: AlertRule) {
 interface AlertRule {
   row: AlertRow;
   expr: string;
-  value: ConfigValue;
+  value: ConfigSetting;
 }
 
 /** Returns the alerts whose metrics exist for the plan's versions and control plane, with the planned thresholds. */
-export function alertRules(context: FleetContext): AlertRule[] {
-  const defined = new Set(stateMetricsOf(context).map(({metric}) => metric));
+export function buildAlertRules(context: FleetConfigContext): AlertRule[] {
+  const defined = new Set(listClusterApiStateMetrics(context).map(({metric}) => metric));
   const hasStateMetrics = ({expr}: AlertRow) => (expr.match(STATE_METRIC) ?? []).every((metric) => defined.has(metric));
   return context.operations.alerts
     .filter((row) => hasStateMetrics(row) && isMetricAvailable(row.expr, context))
@@ -57,10 +60,10 @@ export function alertRules(context: FleetContext): AlertRule[] {
 /** Matches kube-state-metrics series for Cluster API objects. Some depend on conditions that older versions lack. */
 const STATE_METRIC = /\bcapi_(?:cluster|machine)(?!_cache)[a-z]*_[a-z_]*[a-z]/g;
 
-function buildAlertRule(row: AlertRow, context: FleetContext): AlertRule {
+function buildAlertRule(row: AlertRow, context: FleetConfigContext): AlertRule {
   const {scenario} = context.plan;
-  const expr = excludeForwardedSeries(withWindows(row.expr, scenario, context.catalog), scenario);
-  const defaultThreshold = alertBoundOf(row.expr);
+  const expr = excludeForwardedSeries(widenPromqlRangeWindows(row.expr, scenario, context.catalog), scenario);
+  const defaultThreshold = parseAlertThreshold(row.expr);
   const planned = defaultThreshold === undefined ? undefined : thresholds[row.id]?.(context, defaultThreshold);
   const fallback = {
     value: defaultThreshold ?? "any match",
@@ -71,17 +74,18 @@ function buildAlertRule(row: AlertRow, context: FleetContext): AlertRule {
   return {
     row,
     expr: planned ? withBound(expr, planned.value) : expr,
-    value: plannedValue({name: row.alert, component: "prometheus", ...(planned ?? fallback)})
+    value: createSettingWithoutDefault({name: row.alert, component: "prometheus", ...(planned ?? fallback)})
   };
 }
 
-const withBound = (expr: string, bound: number) => expr.replace(BOUND, `$1 ${Number(bound.toPrecision(10))}`);
+const withBound = (expr: string, bound: number) =>
+  expr.replace(ALERT_THRESHOLD_PATTERN, `$1 ${Number(bound.toPrecision(10))}`);
 
-interface Threshold extends Pick<ConfigValue, "why" | "source" | "explain"> {
+interface Threshold extends Pick<ConfigSetting, "why" | "source" | "explain"> {
   readonly value: number;
 }
 
-type ThresholdFunction = (context: FleetContext, defaultThreshold: number) => Threshold | undefined;
+type ThresholdFunction = (context: FleetConfigContext, defaultThreshold: number) => Threshold | undefined;
 
 /**
  * Maps alert ids to functions that derive a threshold from the plan. Other alerts keep their threshold from
@@ -100,12 +104,12 @@ const thresholds: Readonly<Record<string, ThresholdFunction>> = {
   "series-high": seriesThreshold
 };
 
-function findNumericTarget({plan}: FleetContext, metric: Metric) {
+function findNumericTarget({plan}: FleetConfigContext, metric: TargetMetricId) {
   const target = plan.targets.find((candidate) => candidate.metric === metric);
   return target && typeof target.value === "number" ? {...target, value: target.value} : undefined;
 }
 
-function inSeconds(metric: Metric): ThresholdFunction {
+function inSeconds(metric: TargetMetricId): ThresholdFunction {
   return (context) => {
     const target = findNumericTarget(context, metric);
     if (!target) return undefined;
@@ -115,7 +119,7 @@ function inSeconds(metric: Metric): ThresholdFunction {
   };
 }
 
-function quotaShare(context: FleetContext): Threshold | undefined {
+function quotaShare(context: FleetConfigContext): Threshold | undefined {
   const quota = findNumericTarget(context, "quota");
   const alarm = findNumericTarget(context, "quota-alarm");
   if (!quota || !alarm) return undefined;
@@ -124,16 +128,18 @@ function quotaShare(context: FleetContext): Threshold | undefined {
 }
 
 /** Returns the etcd peer latency threshold in seconds, which allows for the planned round-trip time between members. */
-function peerLatency(context: FleetContext, defaultThreshold: number): Threshold {
+function peerLatency(context: FleetConfigContext, defaultThreshold: number): Threshold {
   const {rttMs} = context.plan.scenario;
-  const times = configRule(context, "peer-rtt-times");
+  const times = getConfigRuleValue(context, "peer-rtt-times");
   const why = `In seconds: ${times} times the ${rttMs} ms RTT between etcd members, and at least ${defaultThreshold}`;
   return {value: Math.max(defaultThreshold, (times * rttMs) / 1_000), why, source: "S000", explain: "scenario.rttMs"};
 }
 
 /** Returns the work queue depth threshold. A queue no deeper than the reconcile concurrency is not a backlog. */
-function queueDepth(context: FleetContext, defaultThreshold: number): Threshold {
-  const concurrencies = largestDemand(context).reconcilers.map(({concurrency}) => Math.ceil(concurrency.likely));
+function queueDepth(context: FleetConfigContext, defaultThreshold: number): Threshold {
+  const concurrencies = requireLargestClusterDemand(context).reconcilers.map(({concurrency}) =>
+    Math.ceil(concurrency.likely)
+  );
   const maxConcurrency = Math.max(...concurrencies);
   const why = `The highest reconcile concurrency in the plan (${maxConcurrency}), and at least ${defaultThreshold}`;
   return {value: Math.max(defaultThreshold, maxConcurrency), why, source: "S001"};
@@ -143,7 +149,7 @@ function queueDepth(context: FleetContext, defaultThreshold: number): Threshold 
  * Returns the age at which a machine counts as stuck. It allows two startups, because workers wait for the control
  * plane.
  */
-function machineAge(context: FleetContext): Threshold {
+function machineAge(context: FleetConfigContext): Threshold {
   return ageAfter(2, "the first control plane machine, then the workers", context);
 }
 
@@ -151,7 +157,7 @@ function machineAge(context: FleetContext): Threshold {
  * Returns the age at which a cluster counts as stuck. Control plane machines join one at a time, and workers join with
  * the second.
  */
-function clusterAge(context: FleetContext): Threshold {
+function clusterAge(context: FleetConfigContext): Threshold {
   const {classes, controlPlaneMachines} = context.plan.scenario;
   const counts = classes.length ? classes.map((profile) => profile.controlPlaneMachines) : [controlPlaneMachines];
   const startupOrder = "control plane machines one at a time, with the workers in parallel after the first";
@@ -159,33 +165,33 @@ function clusterAge(context: FleetContext): Threshold {
 }
 
 /** Returns the seconds needed to create one batch of machines and then start `starts` machines in sequence. */
-function ageAfter(starts: number, startupOrder: string, context: FleetContext): Threshold {
-  const {start, batch, source} = batchTimes(context);
+function ageAfter(starts: number, startupOrder: string, context: FleetConfigContext): Threshold {
+  const {start, batch, source} = estimateBatchTimes(context);
   const minutes = Math.ceil(batch + starts * start);
-  const why = `Equals ${formatCount(minutes, "minutes")}. Allows ${formatShort(batch)} min to create a batch of machines, plus ${starts} consecutive startups of ${start} min each (${startupOrder})`;
+  const why = `Equals ${formatCount(minutes, "minutes")}. Allows ${formatRoundedNumber(batch)} min to create a batch of machines, plus ${starts} consecutive startups of ${start} min each (${startupOrder})`;
   return {value: minutes * 60, why, source};
 }
 
 /** Returns a cluster creation threshold that the largest planned rollout batch does not exceed. */
-function largestBatch({plan, catalog}: FleetContext, defaultThreshold: number): Threshold {
-  const sizes = rollout(plan, catalog).batches.phases.filter(({batches}) => batches > 0);
+function largestBatch({plan, catalog}: FleetConfigContext, defaultThreshold: number): Threshold {
+  const sizes = estimateRollout(plan, catalog).batches.phases.filter(({batches}) => batches > 0);
   const maxBatchSize = Math.max(...sizes.map(({size}) => size));
   const why = `High enough that the largest rollout batch (${maxBatchSize}) does not trigger the alert, and at least ${defaultThreshold}`;
   return {value: Math.max(defaultThreshold, maxBatchSize), why, source: "S001"};
 }
 
-function objectsPerType(context: FleetContext): Threshold | undefined {
+function objectsPerType(context: FleetConfigContext): Threshold | undefined {
   const limit = context.plan.limits.find(({id}) => id === "objects-per-type");
   const isTenantResource = context.catalog.tenants.some(({label}) => label === limit?.of);
   // The alert counts only Cluster API objects.
   if (limit?.unit !== "objects" || isTenantResource) return undefined;
   const {capacity, demand, source} = limit;
 
-  const growth = configRule(context, "alert-growth");
+  const growth = getConfigRuleValue(context, "alert-growth");
   const isOver = demand >= capacity;
   const value = isOver ? scaleUp(demand, growth) : capacity;
   const why = isOver
-    ? `The plan is already at or above the limit of ${sixDigits(capacity)}, so the threshold is ${growth} × the planned ${sixDigits(demand)} objects`
+    ? `The plan is already at or above the limit of ${formatSixSignificantDigits(capacity)}, so the threshold is ${growth} × the planned ${formatSixSignificantDigits(demand)} objects`
     : "The recommended maximum per resource type, or the largest count in a published benchmark";
   return {value, why, source, explain: `limits.objects-per-type.${isOver ? "demand" : "capacity"}`};
 }
@@ -193,10 +199,10 @@ function objectsPerType(context: FleetContext): Threshold | undefined {
 /** Multiplies and rounds up, with a tolerance for floating-point error so that 1.1 × 756,000 is 831,600. */
 const scaleUp = (count: number, growth: number) => Math.ceil(count * growth - 1e-9);
 
-function seriesThreshold(context: FleetContext): Threshold {
-  const {id, series: demand} = largestDemand(context);
-  const growth = configRule(context, "alert-growth");
-  const why = `Slightly above the plan's high estimate of the series count. Formula: ceil(${growth} × ${sixDigits(demand.high)})`;
+function seriesThreshold(context: FleetConfigContext): Threshold {
+  const {id, series: demand} = requireLargestClusterDemand(context);
+  const growth = getConfigRuleValue(context, "alert-growth");
+  const why = `Slightly above the plan's high estimate of the series count. Formula: ceil(${growth} × ${formatSixSignificantDigits(demand.high)})`;
   return {
     value: scaleUp(demand.high, growth),
     why,

@@ -1,23 +1,23 @@
 // Generates the Grafana dashboard, with panel thresholds derived from the plan's capacity.
 
-import type {Panel} from "../../../catalog/flag-schemas.js";
-import {fileIn} from "../../../catalog/flags.js";
+import type {DashboardPanelRow} from "../../../catalog/flag-schemas.js";
+import {getBundledFile} from "../../../catalog/flags.js";
 import {isMetricAvailable} from "../../../plan/plan.js";
-import {withWindows} from "../../../sizing/demand/targets.js";
-import {addMatcher, excludeForwardedSeries} from "../../../text/promql.js";
-import {type ConfigFile, configFile} from "../config-file.js";
-import {CLUSTER_LABEL, type FleetContext, largestDemand} from "../context.js";
-import {plannedValues, renderObjectTemplate, type TemplateParams} from "../yaml.js";
+import {widenPromqlRangeWindows} from "../../../sizing/demand/targets.js";
+import {addLabelMatcher, excludeForwardedSeries} from "../../../text/promql.js";
+import {type ConfigFile, createConfigFile} from "../config-file.js";
+import {MANAGEMENT_CLUSTER_LABEL, type FleetConfigContext, requireLargestClusterDemand} from "../context.js";
+import {renderSettingsWithoutDefaults, renderObjectTemplate, type ManifestTemplateParams} from "../yaml.js";
 
 /** Generates the Grafana dashboard JSON. `isServed` filters out panels whose metrics the target Prometheus lacks. */
-export function dashboardFile(context: FleetContext, isServed = (_expr: string) => true): ConfigFile {
+export function generateGrafanaDashboard(context: FleetConfigContext, isServed = (_expr: string) => true): ConfigFile {
   const {panels, manifests} = context.tables;
-  const {about, documents} = fileIn(manifests, "monitoring/dashboard.yaml");
-  const thresholds = plannedValues(context, "dashboard", buildThresholdParams(context));
-  const findThreshold = ({id}: Panel) => thresholds.find(({name}) => name === id);
+  const {about, documents} = getBundledFile(manifests, "monitoring/dashboard.yaml");
+  const thresholds = renderSettingsWithoutDefaults(context, "dashboard", buildThresholdParams(context));
+  const findThreshold = ({id}: DashboardPanelRow) => thresholds.find(({name}) => name === id);
 
   const served = panels.filter((panel) => {
-    const expr = panelQuery(panel, context);
+    const expr = buildPanelQuery(panel, context);
     return isServed(expr) && isMetricAvailable(expr, context);
   });
   const panelParams = served.map((panel, index) => ({
@@ -25,12 +25,12 @@ export function dashboardFile(context: FleetContext, isServed = (_expr: string) 
     number: index + 1,
     x: (index % 2) * 12,
     y: Math.floor(index / 2) * 8,
-    expr: panelQuery(panel, context),
+    expr: buildPanelQuery(panel, context),
     bound: findThreshold(panel)?.value,
     line: panel.type === "timeseries" && findThreshold(panel)
   }));
 
-  return configFile({
+  return createConfigFile({
     path: "monitoring/dashboard.json",
     text: `${JSON.stringify(renderObjectTemplate(documents[0], {panels: panelParams}), null, 2)}\n`,
     about,
@@ -41,25 +41,28 @@ export function dashboardFile(context: FleetContext, isServed = (_expr: string) 
 }
 
 /** Returns a panel's PromQL query, restricted to the management clusters selected in the dashboard. */
-export function panelQuery({id}: Pick<Panel, "id">, {operations, plan, catalog}: FleetContext): string {
+export function buildPanelQuery(
+  {id}: Pick<DashboardPanelRow, "id">,
+  {operations, plan, catalog}: FleetConfigContext
+): string {
   const row = operations.queries.find((query) => query.id === id);
   if (!row) throw new Error(`operations/queries.yaml: no row ${id}`);
-  const query = excludeForwardedSeries(withWindows(row.expr, plan.scenario, catalog), plan.scenario);
-  return addMatcher(query, `${CLUSTER_LABEL}=~"$cluster"`);
+  const query = excludeForwardedSeries(widenPromqlRangeWindows(row.expr, plan.scenario, catalog), plan.scenario);
+  return addLabelMatcher(query, `${MANAGEMENT_CLUSTER_LABEL}=~"$cluster"`);
 }
 
 /**
  * Returns the panel thresholds: the etcd alert size, and the capacity in clusters and machines at the planned cluster
  * size.
  */
-function buildThresholdParams(context: FleetContext): TemplateParams {
+function buildThresholdParams(context: FleetConfigContext): ManifestTemplateParams {
   const {scenario, room: capacity, targets} = context.plan;
   const atCapacity = (count: number) => Math.max(count, Math.floor((capacity.clusters * count) / scenario.clusters));
   const clusters = atCapacity(scenario.clusters);
   const machines = atCapacity(scenario.machines);
 
   const alarm = targets.find(({metric, value}) => metric === "quota-alarm" && typeof value === "number");
-  const {id, etcdAlarmMB} = largestDemand(context);
+  const {id, etcdAlarmMB} = requireLargestClusterDemand(context);
   const bytes = alarm ? Number(alarm.value) * 1_073_741_824 : etcdAlarmMB.likely * 1e6;
   return {...alarm, alarm, id, bytes, clusters, machines, moreClusters: clusters + 1, moreMachines: machines + 1};
 }

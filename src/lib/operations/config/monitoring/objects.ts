@@ -2,34 +2,40 @@
 // applies.
 
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
-import {type ConfigFile, joinedFile} from "../config-file.js";
-import {type FleetContext, hasOwnEtcd, installerOf, isSmall, sitesOf} from "../context.js";
-import {apfFile} from "../control-plane.js";
-import {manifestFile} from "../yaml.js";
-import {prometheusRule} from "./alerts.js";
-import {dashboardFile} from "./dashboard.js";
-import {stackValues, stateMetricsFiles} from "./kube-state-metrics.js";
-import {componentMonitors, monitorFiles, prometheusFiles} from "./prometheus.js";
-import {sidecarFile} from "./thanos.js";
+import {type ConfigFile, joinYamlFiles} from "../config-file.js";
+import {
+  type FleetConfigContext,
+  hasExternalEtcd,
+  findPlatformInstaller,
+  isSmallFleet,
+  listManagementClusterSites
+} from "../context.js";
+import {generateApfManifest} from "../control-plane.js";
+import {renderManifestFile} from "../yaml.js";
+import {generatePrometheusRuleManifest} from "./alerts.js";
+import {generateGrafanaDashboard} from "./dashboard.js";
+import {generateMonitoringHelmValues, generateKubeStateMetricsFiles} from "./kube-state-metrics.js";
+import {generateControlPlaneMonitors, generateControllerMonitors, generatePrometheusManifests} from "./prometheus.js";
+import {generateThanosSidecarServices} from "./thanos.js";
 
 /** This label marks the objects that are skipped if the cluster already runs its own Prometheus. */
-export const OWN_PROMETHEUS = "headroom/own-prometheus";
+export const BUNDLED_PROMETHEUS_LABEL = "headroom/own-prometheus";
 
-const forAnyPrometheus = (context: FleetContext, isServed?: (expr: string) => boolean) => [
-  manifestFile("monitoring/namespace.yaml", context),
-  prometheusRule(context, isServed),
-  ...monitorFiles(context)
+const forAnyPrometheus = (context: FleetConfigContext, isServed?: (expr: string) => boolean) => [
+  renderManifestFile("monitoring/namespace.yaml", context),
+  generatePrometheusRuleManifest(context, isServed),
+  ...generateControllerMonitors(context)
 ];
 
-const forBundledPrometheus = (context: FleetContext) => [
-  componentMonitors(context),
-  manifestFile("monitoring/prometheus-access.yaml", context),
-  ...stateMetricsFiles(context),
-  manifestFile("monitoring/alertmanager.yaml", context)
+const forBundledPrometheus = (context: FleetConfigContext) => [
+  generateControlPlaneMonitors(context),
+  renderManifestFile("monitoring/prometheus-access.yaml", context),
+  ...generateKubeStateMetricsFiles(context),
+  renderManifestFile("monitoring/alertmanager.yaml", context)
 ];
 
 /** Returns whether any limit is more than half used. Below that, API Priority and Fairness tuning has no benefit. */
-const isBusy = ({plan}: FleetContext) => plan.limits.some(({demand, capacity}) => demand > capacity / 2);
+const isBusy = ({plan}: FleetConfigContext) => plan.limits.some(({demand, capacity}) => demand > capacity / 2);
 
 /** Compacts the dashboard JSON to one panel per line, since it goes into a ConfigMap that nobody edits by hand. */
 const compactDashboard = (json: string) => `${JSON.stringify(JSON.parse(json)).replaceAll('{"id":', '\n{"id":')}\n`;
@@ -38,28 +44,31 @@ const compactDashboard = (json: string) => `${JSON.stringify(JSON.parse(json)).r
  * Generates the single manifest that every management cluster applies. If a platform installer provides Prometheus, it
  * includes only the alerts and panels that this Prometheus has metrics for.
  */
-export function managementObjects(context: FleetContext): ConfigFile {
-  const installer = installerOf(context);
+export function generateManagementObjectsManifest(context: FleetConfigContext): ConfigFile {
+  const installer = findPlatformInstaller(context);
   const isServed = (expr: string) => !installer || !new RegExp(installer.unread).test(expr);
-  const alerts = context.operations.alerts.filter(({ofLargeFleets}) => !ofLargeFleets || !isSmall(context));
+  const alerts = context.operations.alerts.filter(({ofLargeFleets}) => !ofLargeFleets || !isSmallFleet(context));
   const alertContext = {
     ...context,
     operations: {...context.operations, alerts},
     ...(installer && {labels: installer.labels})
   };
-  const {text: dashboard, values} = dashboardFile(context, isServed);
-  const params = {...context.versions, isExternal: hasOwnEtcd(context) && !installer};
+  const {text: dashboard, values} = generateGrafanaDashboard(context, isServed);
+  const params = {...context.versions, isExternal: hasExternalEtcd(context) && !installer};
   const about =
     "Alerts, monitors and the dashboard for every management cluster. If the plan requires them, this file also contains the daily etcd snapshot job and API Priority and Fairness settings for Cluster API.";
 
-  return joinedFile("management/objects.yaml", about, [
+  return joinYamlFiles("management/objects.yaml", about, [
     ...forAnyPrometheus(alertContext, isServed),
-    ...(installer ? [] : forBundledPrometheus({...context, labels: {[OWN_PROMETHEUS]: "true"}})),
-    manifestFile("monitoring/dashboard-map.yaml", context, {places: {dashboard: compactDashboard(dashboard)}, values}),
+    ...(installer ? [] : forBundledPrometheus({...context, labels: {[BUNDLED_PROMETHEUS_LABEL]: "true"}})),
+    renderManifestFile("monitoring/dashboard-map.yaml", context, {
+      places: {dashboard: compactDashboard(dashboard)},
+      values
+    }),
     ...(context.plan.scenario.managedControlPlane
       ? []
-      : [manifestFile("backup/etcd-snapshot.yaml", context, {places: params})]),
-    ...(isBusy(context) ? [apfFile(context)] : [])
+      : [renderManifestFile("backup/etcd-snapshot.yaml", context, {places: params})]),
+    ...(isBusy(context) ? [generateApfManifest(context)] : [])
   ]);
 }
 
@@ -67,25 +76,27 @@ export function managementObjects(context: FleetContext): ConfigFile {
  * Generates the monitoring Helm values, the alert routing, and each management cluster's Prometheus with its Thanos
  * Services.
  */
-export function stackFiles(context: FleetContext): ConfigFile[] {
-  const sidecars = usesThanos(context.plan) ? sitesOf(context.plan).map((site) => sidecarFile(site, context)) : [];
+export function generateMonitoringStackFiles(context: FleetConfigContext): ConfigFile[] {
+  const sidecars = usesThanos(context.plan)
+    ? listManagementClusterSites(context.plan).map((site) => generateThanosSidecarServices(site, context))
+    : [];
   return [
-    stackValues(context),
-    manifestFile("alerting/routing.yaml", context, {places: {isLarge: !isSmall(context)}}),
-    ...prometheusFiles(context).map((file, index) =>
-      joinedFile(file.path, file.about, [file, ...sidecars.slice(index, index + 1)])
+    generateMonitoringHelmValues(context),
+    renderManifestFile("alerting/routing.yaml", context, {places: {isLarge: !isSmallFleet(context)}}),
+    ...generatePrometheusManifests(context).map((file, index) =>
+      joinYamlFiles(file.path, file.about, [file, ...sidecars.slice(index, index + 1)])
     )
   ];
 }
 
-const objectFiles = (context: FleetContext) => [...forAnyPrometheus(context), ...forBundledPrometheus(context)];
+const objectFiles = (context: FleetConfigContext) => [...forAnyPrometheus(context), ...forBundledPrometheus(context)];
 
-export const monitoringFiles = (context: FleetContext): ConfigFile[] => [
+export const generateSeparateMonitoringFiles = (context: FleetConfigContext): ConfigFile[] => [
   ...objectFiles(context),
-  dashboardFile(context)
+  generateGrafanaDashboard(context)
 ];
 
-export function monitoringTree(context: FleetContext): ConfigFile {
+export function generateMonitoringKustomization(context: FleetConfigContext): ConfigFile {
   const resources = objectFiles(context).map(({path}) => path.slice(path.indexOf("/") + 1));
-  return manifestFile("monitoring/kustomization.yaml", context, {places: {resources}});
+  return renderManifestFile("monitoring/kustomization.yaml", context, {places: {resources}});
 }

@@ -4,40 +4,44 @@
 import {range} from "d3-array";
 import type {Estimate} from "../../../engine/estimates.js";
 import {evaluateAsNumbers} from "../../../engine/value.js";
-import {ruleRow} from "../../../model/catalog-lookup.js";
-import {allManaged} from "../../../plan/plan.js";
+import {getRuleRow} from "../../../model/catalog-lookup.js";
+import {listAllClusterDemands} from "../../../plan/plan.js";
 import {createSizingContext} from "../../../sizing/base/context.js";
-import type {Demand} from "../../../sizing/demand/demand.js";
+import type {ManagementClusterDemand} from "../../../sizing/demand/demand.js";
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
-import {prometheusShardCount, prometheusVolume} from "../../../sizing/nodes/node-sizes.js";
-import {type ConfigFile, type ConfigValue, plannedValue} from "../config-file.js";
+import {countPrometheusShards, sizePrometheusVolumeGB} from "../../../sizing/nodes/node-sizes.js";
+import {type ConfigFile, type ConfigSetting, createSettingWithoutDefault} from "../config-file.js";
 import {
-  clusterNamespaces,
-  ETCD_METRICS,
+  listWorkloadClusterNamespaces,
+  ETCD_METRICS_FILE_NAME,
   ETCD_METRICS_PORT,
-  type FleetContext,
-  hasOwnEtcd,
-  largestDemand,
-  managerNamespace,
-  memberHosts,
-  type Site,
-  shardNumbers,
-  sitesOf,
-  variable
+  type FleetConfigContext,
+  hasExternalEtcd,
+  requireLargestClusterDemand,
+  formatShardControllerNamespace,
+  listEtcdPlaceholderHosts,
+  type ManagementClusterSite,
+  listShardNumbers,
+  listManagementClusterSites,
+  formatVariableReference
 } from "../context.js";
-import {type ShippedManager, shippedManagers} from "../providers.js";
-import {etcdTargetsVariable} from "../user-values/address-names.js";
-import {manifestFile, manifestText, plannedValues} from "../yaml.js";
+import {type ControllerDeployment, listControllerDeployments} from "../providers.js";
+import {formatEtcdTargetsVariableName} from "../user-values/address-names.js";
+import {renderManifestFile, renderManifestText, renderSettingsWithoutDefaults} from "../yaml.js";
 
 /**
  * Returns the number of Prometheus shards. All management clusters use the same number, because they share one remote
  * write proxy configuration.
  */
-export function prometheusParts(context: Pick<FleetContext, "plan" | "catalog">): number {
+export function countPlannedPrometheusShards(context: Pick<FleetConfigContext, "plan" | "catalog">): number {
   const {plan, catalog} = context;
   const hasDedicatedNodes = plan.bill.some(({role}) => role === "observability");
   return evaluateAsNumbers(() =>
-    prometheusShardCount(largestDemand(context), hasDedicatedNodes, createSizingContext(plan.scenario, catalog))
+    countPrometheusShards(
+      requireLargestClusterDemand(context),
+      hasDedicatedNodes,
+      createSizingContext(plan.scenario, catalog)
+    )
   );
 }
 
@@ -45,9 +49,9 @@ export function prometheusParts(context: Pick<FleetContext, "plan" | "catalog">)
  * Returns the suffixes of the Prometheus pod names, such as 0, 1 and shard-1-0. Source: Prometheus Operator,
  * prometheusNameByShard.
  */
-export function prometheusPods(context: Pick<FleetContext, "plan" | "catalog">): string[] {
-  const replicas = range(ruleRow(context.catalog, "prometheus-replicas").value);
-  return range(prometheusParts(context)).flatMap((shard) =>
+export function listPrometheusPodSuffixes(context: Pick<FleetConfigContext, "plan" | "catalog">): string[] {
+  const replicas = range(getRuleRow(context.catalog, "prometheus-replicas").value);
+  return range(countPlannedPrometheusShards(context)).flatMap((shard) =>
     replicas.map((replica) => (shard ? `shard-${shard}-${replica}` : String(replica)))
   );
 }
@@ -55,26 +59,26 @@ export function prometheusPods(context: Pick<FleetContext, "plan" | "catalog">):
 /** The Prometheus Operator's default scrape timeout is 10 seconds. */
 const TIMEOUT_SECONDS = 10;
 
-const formatInterval = ({plan}: FleetContext) => `${Math.round(plan.scenario.scrapeSeconds)}s`;
+const formatInterval = ({plan}: FleetConfigContext) => `${Math.round(plan.scenario.scrapeSeconds)}s`;
 
 interface ScrapeTiming {
-  places: {interval: string; timeout: string};
-  values: ConfigValue[];
+  params: {interval: string; timeout: string};
+  values: ConfigSetting[];
 }
 
 /** Returns the scrape interval and timeout. The timeout never exceeds the interval, which the operator would reject. */
-export function scrapeTimes(context: FleetContext): ScrapeTiming {
+export function computeScrapeTiming(context: FleetConfigContext): ScrapeTiming {
   const interval = formatInterval(context);
   const params = {interval, timeout: `${Math.min(TIMEOUT_SECONDS, Number.parseInt(interval, 10))}s`};
-  return {places: params, values: plannedValues(context, "monitor", params)};
+  return {params, values: renderSettingsWithoutDefaults(context, "monitor", params)};
 }
 
 /**
  * Generates the PodMonitors and ServiceMonitors for the Cluster API controllers, and the token for secured endpoints.
  */
-export function monitorFiles(context: FleetContext): ConfigFile[] {
-  const {places: params, values} = scrapeTimes(context);
-  const managers = shippedManagers(context);
+export function generateControllerMonitors(context: FleetConfigContext): ConfigFile[] {
+  const {params, values} = computeScrapeTiming(context);
+  const managers = listControllerDeployments(context);
   const byPod = managers.filter(({row}) => row.metricsBy === "pod");
   const secured = byPod.filter(({row}) => row.metricsAuth !== "none");
   const securedParams = {
@@ -84,10 +88,14 @@ export function monitorFiles(context: FleetContext): ConfigFile[] {
     port: secured[0]?.row.metricsPort
   };
 
-  const generateMonitor = (manager: ShippedManager, name: "open-pod-monitor" | "service-monitor", path: string) => {
+  const generateMonitor = (
+    manager: ControllerDeployment,
+    name: "open-pod-monitor" | "service-monitor",
+    path: string
+  ) => {
     const {deployment, podLabel: label, metricsPort: port} = manager.row;
     const monitorParams = {...params, deployment, label, port, namespaces: listNamespaces([manager], context)};
-    return manifestFile(`monitoring/${name}.yaml`, context, {
+    return renderManifestFile(`monitoring/${name}.yaml`, context, {
       path: `monitoring/${path}.yaml`,
       places: monitorParams,
       values
@@ -95,8 +103,10 @@ export function monitorFiles(context: FleetContext): ConfigFile[] {
   };
 
   return [
-    manifestFile("monitoring/token.yaml", context),
-    ...(secured.length ? [manifestFile("monitoring/pod-monitor.yaml", context, {places: securedParams, values})] : []),
+    renderManifestFile("monitoring/token.yaml", context),
+    ...(secured.length
+      ? [renderManifestFile("monitoring/pod-monitor.yaml", context, {places: securedParams, values})]
+      : []),
     ...byPod
       .filter(({row}) => row.metricsAuth === "none")
       .map((manager) => generateMonitor(manager, "open-pod-monitor", `${manager.component}-pod-monitor`)),
@@ -106,14 +116,16 @@ export function monitorFiles(context: FleetContext): ConfigFile[] {
   ];
 }
 
-function listNamespaces(managers: readonly ShippedManager[], context: FleetContext): string[] {
-  const shardNamespaces = managers.some(({row}) => row.shardable) ? shardNumbers(context).map(managerNamespace) : [];
+function listNamespaces(managers: readonly ControllerDeployment[], context: FleetConfigContext): string[] {
+  const shardNamespaces = managers.some(({row}) => row.shardable)
+    ? listShardNumbers(context).map(formatShardControllerNamespace)
+    : [];
   return [...new Set([...managers.map(({row}) => row.namespace), ...shardNamespaces])];
 }
 
-export function componentMonitors(context: FleetContext): ConfigFile {
+export function generateControlPlaneMonitors(context: FleetConfigContext): ConfigFile {
   const managed = context.plan.scenario.managedControlPlane;
-  const externalEtcd = hasOwnEtcd(context);
+  const externalEtcd = hasExternalEtcd(context);
   const etcd = externalEtcd ? "external" : "stacked";
   const monitorParams = {
     managed,
@@ -122,19 +134,19 @@ export function componentMonitors(context: FleetContext): ConfigFile {
     stackedEtcd: !managed && !externalEtcd,
     etcd
   };
-  return manifestFile("monitoring/component-monitors.yaml", context, {places: monitorParams});
+  return renderManifestFile("monitoring/component-monitors.yaml", context, {places: monitorParams});
 }
 
 /** Generates each management cluster's scrape configuration for external etcd, which lists the members by address. */
-export function etcdMetricsFiles(context: FleetContext): ConfigFile[] {
-  if (!hasOwnEtcd(context)) return [];
-  const {places: params, values} = scrapeTimes(context);
-  return sitesOf(context.plan).map(({id, path}) => {
-    const targetsVariable = etcdTargetsVariable(id);
-    const placeholders = memberHosts(context, id).map((host) => `${host}:${ETCD_METRICS_PORT}`);
+export function generateEtcdScrapeConfigs(context: FleetConfigContext): ConfigFile[] {
+  if (!hasExternalEtcd(context)) return [];
+  const {params, values} = computeScrapeTiming(context);
+  return listManagementClusterSites(context.plan).map(({id, path}) => {
+    const targetsVariable = formatEtcdTargetsVariableName(id);
+    const placeholders = listEtcdPlaceholderHosts(context, id).map((host) => `${host}:${ETCD_METRICS_PORT}`);
     const members = context.addresses?.get(targetsVariable) ?? placeholders;
-    return manifestFile("monitoring/etcd-metrics.yaml", context, {
-      path: `${path}/${ETCD_METRICS}`,
+    return renderManifestFile("monitoring/etcd-metrics.yaml", context, {
+      path: `${path}/${ETCD_METRICS_FILE_NAME}`,
       places: {...params, id, members, targetsVariable},
       values
     });
@@ -147,14 +159,14 @@ export function etcdMetricsFiles(context: FleetContext): ConfigFile[] {
  */
 const LOOKBACK_SECONDS = 300;
 
-export function prometheusFiles(context: FleetContext): ConfigFile[] {
-  return sitesOf(context.plan).flatMap((site, index) => {
-    const totalDemand = allManaged(context.plan)[index];
+export function generatePrometheusManifests(context: FleetConfigContext): ConfigFile[] {
+  return listManagementClusterSites(context.plan).flatMap((site, index) => {
+    const totalDemand = listAllClusterDemands(context.plan)[index];
     if (!totalDemand) return [];
-    const demand = computeShardDemand(totalDemand, prometheusParts(context));
+    const demand = computeShardDemand(totalDemand, countPlannedPrometheusShards(context));
     const params = buildPrometheusParams(site, demand, context);
-    const values = plannedValues(context, "prometheus", params);
-    return manifestFile("monitoring/prometheus.yaml", context, {
+    const values = renderSettingsWithoutDefaults(context, "prometheus", params);
+    return renderManifestFile("monitoring/prometheus.yaml", context, {
       path: `${site.path}/prometheus.yaml`,
       places: params,
       values
@@ -162,31 +174,35 @@ export function prometheusFiles(context: FleetContext): ConfigFile[] {
   });
 }
 
-function buildPrometheusParams({id, regionSlug: region}: Site, demand: Demand, context: FleetContext) {
+function buildPrometheusParams(
+  {id, regionSlug: region}: ManagementClusterSite,
+  demand: ManagementClusterDemand,
+  context: FleetConfigContext
+) {
   const {scrapeSeconds, centraliseMetrics} = context.plan.scenario;
-  const shardCount = prometheusParts(context);
+  const shardCount = countPlannedPrometheusShards(context);
   const exceedsLookback = 2 * scrapeSeconds > LOOKBACK_SECONDS;
   return {
     id,
     region,
-    replicas: ruleRow(context.catalog, "prometheus-replicas").value,
+    replicas: getRuleRow(context.catalog, "prometheus-replicas").value,
     parts: shardCount > 1 ? shardCount : undefined,
     ownNodes: context.plan.bill.some(({role}) => role === "observability"),
     interval: formatInterval(context),
     lookback: exceedsLookback ? `${Math.ceil(2 * scrapeSeconds)}s` : undefined,
     retention: `${Math.ceil(context.plan.scenario.prometheusRetentionDays)}d`,
     receives: centraliseMetrics || undefined,
-    ownEtcd: hasOwnEtcd(context),
+    ownEtcd: hasExternalEtcd(context),
     cpu: `${millicores(demand.prometheusCores.likely)}m`,
     ...computeMemory(demand, context),
-    diskShare: ruleRow(context.catalog, "prometheus-disk-share").value,
+    diskShare: getRuleRow(context.catalog, "prometheus-disk-share").value,
     storage: formatVolumeSize(demand, context),
     thanos: usesThanos(context.plan)
   };
 }
 
 /** Returns the CPU, memory and disk demand of one Prometheus shard. */
-function computeShardDemand(demand: Demand, shardCount: number): Demand {
+function computeShardDemand(demand: ManagementClusterDemand, shardCount: number): ManagementClusterDemand {
   const perShard = ({low, likely, high}: Estimate) => ({
     low: low / shardCount,
     likely: likely / shardCount,
@@ -206,27 +222,29 @@ const millicores = (cores: number) => Math.max(100, Math.ceil(cores * 10) * 100)
 /**
  * Returns the memory request and limit. The limit is capped at 90% of a dedicated node, to leave memory for the system.
  */
-function computeMemory(demand: Demand, {plan}: FleetContext) {
+function computeMemory(demand: ManagementClusterDemand, {plan}: FleetConfigContext) {
   const node = plan.bill.find(
     ({role, managementCluster}) => role === "observability" && managementCluster === demand.id
   );
   const {likely, high} = demand.prometheusMemoryGB;
   const maxGB = node ? Math.max(likely, (0.9 * node.memoryGiB.plan * 1_024) / MIB_PER_GB) : high;
-  return memoryPlaces({likely, high: Math.min(high, maxGB)}, 512);
+  return formatMemoryRequestAndLimit({likely, high: Math.min(high, maxGB)}, 512);
 }
 
 /** Returns the volume size that the BOM provides, because a larger claim would not fit on the node's disk. */
-const formatVolumeSize = ({prometheusDiskGB}: Demand, {plan, catalog}: FleetContext) =>
+const formatVolumeSize = ({prometheusDiskGB}: ManagementClusterDemand, {plan, catalog}: FleetConfigContext) =>
   `${Math.max(
     10,
-    evaluateAsNumbers(() => prometheusVolume(prometheusDiskGB.likely, createSizingContext(plan.scenario, catalog)))
+    evaluateAsNumbers(() =>
+      sizePrometheusVolumeGB(prometheusDiskGB.likely, createSizingContext(plan.scenario, catalog))
+    )
   )}G`;
 
 const MIB_PER_GB = 953.674;
 const STEP_MIB = 64;
 
 /** Converts a memory estimate in GB to a request (likely) and a limit (high) such as "512Mi", in steps of 64 MiB. */
-export function memoryPlaces(
+export function formatMemoryRequestAndLimit(
   {likely, high}: Pick<Estimate, "likely" | "high">,
   minMiB: number
 ): {memoryRequest: string; memoryLimit: string} {
@@ -235,7 +253,10 @@ export function memoryPlaces(
 }
 
 /** A workload cluster with these labels gets a metrics agent and a client certificate. */
-export const metricsLabels = {metrics: "central", "metrics-of": variable("CLUSTER_NAME")} as const;
+export const CENTRAL_METRICS_CLUSTER_LABELS = {
+  metrics: "central",
+  "metrics-of": formatVariableReference("CLUSTER_NAME")
+} as const;
 
 /** Prometheus sends at most this many samples per request by default. Source: Prometheus, remote write tuning. */
 const SAMPLES_PER_REQUEST = 2_000;
@@ -243,21 +264,25 @@ const RATE_MULTIPLIER = 10;
 const MIN_REQUESTS_PER_SECOND = 5;
 
 /** Generates a TLS proxy in front of Prometheus and an agent for each workload cluster, if metrics are centralized. */
-export function workloadMetricsFiles(context: FleetContext): ConfigFile[] {
+export function generateRemoteWriteFiles(context: FleetConfigContext): ConfigFile[] {
   if (!context.plan.scenario.centraliseMetrics) return [];
   const rate = computeRateLimit(context);
-  const replicas = range(ruleRow(context.catalog, "prometheus-replicas").value).map((replica) => ({replica}));
-  const several = clusterNamespaces(context).length > 1;
+  const replicas = range(getRuleRow(context.catalog, "prometheus-replicas").value).map((replica) => ({replica}));
+  const several = listWorkloadClusterNamespaces(context).length > 1;
   return [
-    manifestFile("monitoring/remote-write.yaml", context, {
-      places: {rate: rate.value, burst: Number(rate.value) * 10, parts: formatShardRouting(prometheusParts(context))},
+    renderManifestFile("monitoring/remote-write.yaml", context, {
+      places: {
+        rate: rate.value,
+        burst: Number(rate.value) * 10,
+        parts: formatShardRouting(countPlannedPrometheusShards(context))
+      },
       values: [rate]
     }),
-    manifestFile("clusters/metrics-agent.yaml", context, {
+    renderManifestFile("clusters/metrics-agent.yaml", context, {
       places: {
         several,
         single: !several,
-        values: manifestText("clusters/metrics-agent-values.yaml", context, {
+        values: renderManifestText("clusters/metrics-agent-values.yaml", context, {
           interval: formatInterval(context),
           replicas,
           isFiltered: context.plan.scenario.metricsFilter === "filtered"
@@ -268,14 +293,14 @@ export function workloadMetricsFiles(context: FleetContext): ConfigFile[] {
 }
 
 /** Returns the remote write limit per cluster in requests per second: 10× the expected rate, and at least 5. */
-function computeRateLimit(context: FleetContext) {
+function computeRateLimit(context: FleetConfigContext) {
   const {scrapeSeconds} = context.plan.scenario;
-  const {series, clusters} = largestDemand(context);
+  const {series, clusters} = requireLargestClusterDemand(context);
   const seriesPerCluster = Math.ceil(series.high / clusters);
   const needed = seriesPerCluster / scrapeSeconds / SAMPLES_PER_REQUEST;
   const value = Math.max(MIN_REQUESTS_PER_SECOND, Math.ceil(RATE_MULTIPLIER * needed));
   const why = `Requests per second per cluster. Allows ${RATE_MULTIPLIER} times the rate needed to send ${seriesPerCluster} series every ${scrapeSeconds} s at ${SAMPLES_PER_REQUEST} samples per request, and at least ${MIN_REQUESTS_PER_SECOND}`;
-  return plannedValue({name: "limit_req", component: "prometheus", value, why, source: "headroom"});
+  return createSettingWithoutDefault({name: "limit_req", component: "prometheus", value, why, source: "headroom"});
 }
 
 /** Returns the nginx block that routes each cluster to a Prometheus shard by name, or "" if there is only one shard. */

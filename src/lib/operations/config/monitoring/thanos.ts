@@ -1,55 +1,69 @@
 // Generates the Thanos components, their flags and the object store Secret for centralized metrics.
 
 import {range} from "d3-array";
-import {factsOf} from "../../../catalog/vocabulary.js";
+import {getProviderFacts} from "../../../catalog/vocabulary.js";
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
-import {type ConfigFile, type ConfigValue, joinedFile} from "../config-file.js";
-import {type FleetContext, type Site, sitesOf} from "../context.js";
-import {argumentOf, changedOf, componentVersion, isKnown, NEWEST_THANOS} from "../flags.js";
-import {sidecarsVariable} from "../user-values/address-names.js";
-import {clusterApi} from "../versions.js";
-import {manifestFile, manifestText, scriptFile, settingsOf, toYaml} from "../yaml.js";
-import {prometheusPods} from "./prometheus.js";
+import {type ConfigFile, type ConfigSetting, joinYamlFiles} from "../config-file.js";
+import {type FleetConfigContext, type ManagementClusterSite, listManagementClusterSites} from "../context.js";
+import {
+  formatFlagArgument,
+  filterNonDefaultSettings,
+  getComponentVersion,
+  isFlagSupported,
+  LATEST_THANOS_VERSION
+} from "../flags.js";
+import {formatThanosSidecarsVariableName} from "../user-values/address-names.js";
+import {resolveClusterApiVersion} from "../versions.js";
+import {renderManifestFile, renderManifestText, renderScriptFile, renderComponentSettings, toYaml} from "../yaml.js";
+import {listPrometheusPodSuffixes} from "./prometheus.js";
 
 /** Generates one manifest for the fleet-wide Thanos components, plus the setup script and the object store Secret. */
-export function thanosFiles(context: FleetContext): ConfigFile[] {
+export function generateThanosFiles(context: FleetConfigContext): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
   const about =
     "Thanos Query, Store Gateway and Compactor for the whole fleet. Set the sidecar addresses with THANOS_SIDECARS_* in values.sh. Apply this file only to the management cluster that hosts the centralized metrics: kubectl apply --server-side -f thanos.yaml.";
   return [
-    joinedFile("thanos.yaml", about, generateFleetComponents(context)),
-    scriptFile("metrics.sh", context, {places: {api: clusterApi(context).version}}),
+    joinYamlFiles("thanos.yaml", about, generateFleetComponents(context)),
+    renderScriptFile("metrics.sh", context, {places: {api: resolveClusterApiVersion(context).version}}),
     objectStoreSecret(context)
   ];
 }
 
 /** Generates the Thanos manifests for the GitOps tree, with each component in a separate file. */
-export function thanosTree(context: FleetContext): ConfigFile[] {
+export function generateThanosKustomizeTree(context: FleetConfigContext): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
   return [
-    ...sitesOf(context.plan).map((site) => sidecarFile(site, context)),
-    manifestFile("object-store/kustomization.yaml", context),
-    scriptFile("thanos/start-sidecar.sh", context, {values: thanosSettings("thanos-sidecar", context)}),
+    ...listManagementClusterSites(context.plan).map((site) => generateThanosSidecarServices(site, context)),
+    renderManifestFile("object-store/kustomization.yaml", context),
+    renderScriptFile("thanos/start-sidecar.sh", context, {values: computeThanosFlags("thanos-sidecar", context)}),
     ...generateFleetComponents(context),
-    manifestFile("thanos/kustomization.yaml", context)
+    renderManifestFile("thanos/kustomization.yaml", context)
   ];
 }
 
-export function sidecarFile({id, path}: Site, context: FleetContext): ConfigFile {
-  const params = {id, pods: prometheusPods(context).map((pod) => ({pod}))};
-  return manifestFile("monitoring/thanos-sidecar.yaml", context, {path: `${path}/thanos-sidecar.yaml`, places: params});
+export function generateThanosSidecarServices(
+  {id, path}: ManagementClusterSite,
+  context: FleetConfigContext
+): ConfigFile {
+  const params = {id, pods: listPrometheusPodSuffixes(context).map((pod) => ({pod}))};
+  return renderManifestFile("monitoring/thanos-sidecar.yaml", context, {
+    path: `${path}/thanos-sidecar.yaml`,
+    places: params
+  });
 }
 
-function generateFleetComponents(context: FleetContext): ConfigFile[] {
-  const sidecars = sitesOf(context.plan).flatMap(({id}) => {
-    const placeholders = prometheusPods(context).map((pod) => `thanos-sidecar-${pod}.${id}.example.com:10901`);
-    const addresses = context.addresses?.get(sidecarsVariable(id)) ?? placeholders;
+function generateFleetComponents(context: FleetConfigContext): ConfigFile[] {
+  const sidecars = listManagementClusterSites(context.plan).flatMap(({id}) => {
+    const placeholders = listPrometheusPodSuffixes(context).map(
+      (pod) => `thanos-sidecar-${pod}.${id}.example.com:10901`
+    );
+    const addresses = context.addresses?.get(formatThanosSidecarsVariableName(id)) ?? placeholders;
     return addresses.map((address) => ({id, address}));
   });
-  const endpoints = manifestText("thanos/endpoint-list.yaml", context, {sidecars, store: storeAddress(context)});
+  const endpoints = renderManifestText("thanos/endpoint-list.yaml", context, {sidecars, store: storeAddress(context)});
   return [
-    manifestFile("thanos/endpoints.yaml", context, {places: {endpoints}}),
-    manifestFile("thanos/certificate.yaml", context),
+    renderManifestFile("thanos/endpoints.yaml", context, {places: {endpoints}}),
+    renderManifestFile("thanos/certificate.yaml", context),
     ...thanosComponents.map((component) => generateComponent(component, context))
   ];
 }
@@ -57,16 +71,21 @@ function generateFleetComponents(context: FleetContext): ConfigFile[] {
 const objectStores = ["aws", "gcp", "azure"] as const;
 
 /** Returns whether the object store needs no access keys, so that its Secret is safe to commit to Git. */
-export const hasNoKeys = ({plan}: Pick<FleetContext, "plan">): boolean =>
-  factsOf(plan.scenario.provider).objectStore !== undefined;
+export const hasKeylessObjectStore = ({plan}: Pick<FleetConfigContext, "plan">): boolean =>
+  getProviderFacts(plan.scenario.provider).objectStore !== undefined;
 
 /** Generates the object store Secret. Every management cluster needs it, because each Prometheus uploads its blocks. */
-function objectStoreSecret(context: FleetContext): ConfigFile {
+function objectStoreSecret(context: FleetConfigContext): ConfigFile {
   const {plan} = context;
-  const stores = objectStores.map((store) => [store, store === factsOf(plan.scenario.provider).objectStore]);
+  const stores = objectStores.map((store) => [store, store === getProviderFacts(plan.scenario.provider).objectStore]);
   const terabytes = Number(plan.demand.fleet.objectStorageTB.likely.toPrecision(3));
-  return manifestFile("object-store/secret.yaml", context, {
-    places: {terabytes, own: !hasNoKeys(context), keyless: hasNoKeys(context), ...Object.fromEntries(stores)}
+  return renderManifestFile("object-store/secret.yaml", context, {
+    places: {
+      terabytes,
+      own: !hasKeylessObjectStore(context),
+      keyless: hasKeylessObjectStore(context),
+      ...Object.fromEntries(stores)
+    }
   });
 }
 
@@ -76,7 +95,7 @@ const thanosComponents = [
   {name: "compact", role: "thanos-compactor"}
 ] as const;
 
-const countStoreGateways = ({plan}: FleetContext) =>
+const countStoreGateways = ({plan}: FleetConfigContext) =>
   plan.bill.find(({role}) => role === "thanos-store")?.instances ?? 1;
 
 /**
@@ -84,7 +103,7 @@ const countStoreGateways = ({plan}: FleetContext) =>
  * next one's shard, so every block has two replicas. Returns `undefined` for up to two gateways, which each serve all
  * blocks. Source: Thanos, sharding.md.
  */
-function buildStoreSharding(context: FleetContext): Readonly<Record<string, string>> | undefined {
+function buildStoreSharding(context: FleetConfigContext): Readonly<Record<string, string>> | undefined {
   const stores = countStoreGateways(context);
   if (stores <= 2) return undefined;
   const hashRule = {action: "hashmod", source_labels: ["__block_id"], modulus: stores, target_label: "part"};
@@ -102,22 +121,22 @@ function buildStoreSharding(context: FleetContext): Readonly<Record<string, stri
  * Returns the Store Gateway address for Thanos Query. Identical gateways share a Service; sharded ones are found by
  * DNS.
  */
-const storeAddress = (context: FleetContext) =>
+const storeAddress = (context: FleetConfigContext) =>
   `${buildStoreSharding(context) ? "dns+thanos-stores" : "thanos-store"}.monitoring.svc:10901`;
 
-function generateComponent({name, role}: (typeof thanosComponents)[number], context: FleetContext): ConfigFile {
+function generateComponent({name, role}: (typeof thanosComponents)[number], context: FleetConfigContext): ConfigFile {
   const {plan, tables, versions} = context;
-  const version = versions.thanos ?? NEWEST_THANOS;
-  const values = thanosSettings(`thanos-${name}`, context);
+  const version = versions.thanos ?? LATEST_THANOS_VERSION;
+  const values = computeThanosFlags(`thanos-${name}`, context);
   const line = plan.bill.find((candidate) => candidate.role === role);
-  return manifestFile(`thanos/${name}.yaml`, context, {
+  return renderManifestFile(`thanos/${name}.yaml`, context, {
     places: {
       version,
       tag: tables.configVersions.find(({id}) => id === `thanos-${version}`)?.patch ?? `${version}.0`,
       unpriced: !line,
       replicas: line?.instances ?? 1,
       shares: buildStoreSharding(context),
-      flags: changedOf(values).map(formatFlag),
+      flags: filterNonDefaultSettings(values).map(formatFlag),
       cpu: line && String(line.vcpu.plan),
       memory: line && `${line.memoryGiB.plan}Gi`,
       disk: name === "compact" ? Math.ceil(plan.demand.fleet.compactorDiskGB.likely) : (line?.storageGB.plan ?? 100)
@@ -127,7 +146,7 @@ function generateComponent({name, role}: (typeof thanosComponents)[number], cont
 }
 
 /** Formats a flag, and omits the value of an enabled Boolean flag. */
-const formatFlag = (value: ConfigValue) => (value.value === true ? value.name : argumentOf(value));
+const formatFlag = (value: ConfigSetting) => (value.value === true ? value.name : formatFlagArgument(value));
 
 /** Thanos downsamples to 5 minutes after 40 hours, and to 1 hour after 10 days. Source: Thanos, compactor. */
 const DAYS_TO_HOURLY = 10;
@@ -136,15 +155,15 @@ const DAYS_TO_HOURLY = 10;
  * Returns the flags of a Thanos component. Query reads sidecar addresses from a file if its version supports that, and
  * otherwise from flags.
  */
-export function thanosSettings(
+export function computeThanosFlags(
   component: `thanos-${"sidecar" | "query" | "store" | "compact"}`,
-  context: FleetContext
-): ConfigValue[] {
+  context: FleetConfigContext
+): ConfigSetting[] {
   const {objectRetentionDays, resolutions} = context.plan.scenario;
-  const version = componentVersion("thanos-query", context.versions) ?? "";
-  const byFile = isKnown(context.tables, "thanos-query", "--endpoint.sd-config-file", version);
+  const version = getComponentVersion("thanos-query", context.versions) ?? "";
+  const byFile = isFlagSupported(context.tables, "thanos-query", "--endpoint.sd-config-file", version);
   const days = Math.ceil(objectRetentionDays);
-  return settingsOf(component, context, {
+  return renderComponentSettings(component, context, {
     byFile,
     byFlag: !byFile,
     store: storeAddress(context),

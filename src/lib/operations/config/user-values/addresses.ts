@@ -2,9 +2,20 @@
 // Git, so they cannot refer to a shell variable.
 
 import {parseAllDocuments} from "yaml";
-import {ETCD_METRICS, type FleetContext, hasOwnEtcd, type Site, sitesOf} from "../context.js";
-import {prometheusPods} from "../monitoring/prometheus.js";
-import {ETCD_ENDPOINTS, etcdTargetsVariable, GIT_REPOSITORY_URL, sidecarsVariable} from "./address-names.js";
+import {
+  ETCD_METRICS_FILE_NAME,
+  type FleetConfigContext,
+  hasExternalEtcd,
+  type ManagementClusterSite,
+  listManagementClusterSites
+} from "../context.js";
+import {listPrometheusPodSuffixes} from "../monitoring/prometheus.js";
+import {
+  ETCD_ENDPOINTS_VARIABLE,
+  formatEtcdTargetsVariableName,
+  GIT_REPOSITORY_URL_VARIABLE,
+  formatThanosSidecarsVariableName
+} from "./address-names.js";
 
 /** A variable in values.sh that holds addresses which Headroom writes into manifests. */
 export interface AddressSetting {
@@ -28,22 +39,22 @@ const HOST_AND_PORT = /^(?:[\w.+-]+|\[[\da-f:]+\]):\d+$/i;
 const PLACEHOLDER =
   /^(?:https:\/\/git\.example\.com\/fleet\.git|(?:https:\/\/)?(?:etcd-\d+|thanos-sidecar[\w-]*\.[\w-]+)\.example\.com:\d+)$/;
 
-export const isPlaceholder = (address: string): boolean => PLACEHOLDER.test(address);
+export const isPlaceholderAddress = (address: string): boolean => PLACEHOLDER.test(address);
 
 /** Returns the address settings of the generated files with these paths. */
-export function listAddressSettings(paths: readonly string[], context: FleetContext): AddressSetting[] {
-  const sites = sitesOf(context.plan);
+export function listAddressSettings(paths: readonly string[], context: FleetConfigContext): AddressSetting[] {
+  const sites = listManagementClusterSites(context.plan);
   const settings = [
     gitRepository,
     etcdEndpoints(context),
-    ...(hasOwnEtcd(context) ? sites.map((site) => etcdTargets(site, context)) : []),
+    ...(hasExternalEtcd(context) ? sites.map((site) => etcdTargets(site, context)) : []),
     ...sites.map((site) => thanosSidecars(site, context))
   ];
   return settings.filter((setting) => setting.paths.some((path) => paths.includes(path)));
 }
 
 const gitRepository: AddressSetting = {
-  name: GIT_REPOSITORY_URL,
+  name: GIT_REPOSITORY_URL_VARIABLE,
   description: "URL of the Git repository that Argo CD syncs this directory from",
   example: "https://github.com/acme/fleet.git",
   format: /^\S+:\S+$/,
@@ -52,13 +63,13 @@ const gitRepository: AddressSetting = {
   extract(text) {
     const objects = parseObjects(text);
     const urls = [...findStrings(objects, "repoURL"), ...findStrings(objects, "sourceRepos")];
-    return urls.filter((url) => url !== "*" && !isPlaceholder(url)).slice(0, 1);
+    return urls.filter((url) => url !== "*" && !isPlaceholderAddress(url)).slice(0, 1);
   }
 };
 
-function etcdEndpoints(context: FleetContext): AddressSetting {
+function etcdEndpoints(context: FleetConfigContext): AddressSetting {
   return {
-    name: ETCD_ENDPOINTS,
+    name: ETCD_ENDPOINTS_VARIABLE,
     description: "External etcd client URLs for kubeadm",
     example: "https://10.0.0.1:2379 https://10.0.0.2:2379 https://10.0.0.3:2379",
     format: /^https?:\/\/\S+$/,
@@ -68,25 +79,25 @@ function etcdEndpoints(context: FleetContext): AddressSetting {
   };
 }
 
-function etcdTargets({id, path}: Site, context: FleetContext): AddressSetting {
+function etcdTargets({id, path}: ManagementClusterSite, context: FleetConfigContext): AddressSetting {
   return {
-    name: etcdTargetsVariable(id),
+    name: formatEtcdTargetsVariableName(id),
     description: `Metrics addresses of the etcd members in ${id}`,
     example: "10.0.0.1:2381 10.0.0.2:2381 10.0.0.3:2381",
     format: HOST_AND_PORT,
     count: countEtcdMembers(id, context),
-    paths: [`${path}/${ETCD_METRICS}`],
+    paths: [`${path}/${ETCD_METRICS_FILE_NAME}`],
     extract: (text) => findStrings(parseObjects(text), "targets")
   };
 }
 
-function thanosSidecars({id}: Site, context: FleetContext): AddressSetting {
+function thanosSidecars({id}: ManagementClusterSite, context: FleetConfigContext): AddressSetting {
   return {
-    name: sidecarsVariable(id),
+    name: formatThanosSidecarsVariableName(id),
     description: `Load balancer addresses of the thanos-sidecar-* Services in ${id}`,
     example: "10.0.1.1:10901 10.0.1.2:10901",
     format: HOST_AND_PORT,
-    count: prometheusPods(context).length,
+    count: listPrometheusPodSuffixes(context).length,
     paths: ["thanos.yaml", "thanos/endpoints.yaml"],
     extract(text) {
       const lists = findStrings(parseObjects(text), "endpoints.yaml").flatMap(parseObjects);
@@ -99,7 +110,7 @@ function thanosSidecars({id}: Site, context: FleetContext): AddressSetting {
   };
 }
 
-function countEtcdMembers(id: string, {plan}: FleetContext): number {
+function countEtcdMembers(id: string, {plan}: FleetConfigContext): number {
   return plan.bill.find((line) => line.hostsEtcd && line.managementCluster === id)?.nodes.plan ?? 0;
 }
 

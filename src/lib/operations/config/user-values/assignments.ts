@@ -1,6 +1,6 @@
 // Reads variable assignments from a shell file without running it.
 
-export interface Assignment {
+export interface ShellAssignment {
   readonly name: string;
   /** The value without its quotes, and without the `${NAME:-…}` that lets the environment override it. */
   readonly value: string;
@@ -18,7 +18,7 @@ const WORD = `(?:${SINGLE_QUOTED}|${DOUBLE_QUOTED}|\\\\[\\s\\S]|[^\\s'"\\\\;])*`
 const ASSIGNMENT = new RegExp(`^[ \\t]*(?:export[ \\t]+)?([A-Z][A-Z0-9_]*)=(${WORD}).*`, "gm");
 
 /** Returns the assignments to uppercase variables, in file order. */
-export function parseAssignments(text: string): Assignment[] {
+export function parseShellAssignments(text: string): ShellAssignment[] {
   return [...text.matchAll(ASSIGNMENT)].map(({0: statement, 1: name = "", 2: word = "", index}) => ({
     name,
     ...parseValue(name, word),
@@ -27,7 +27,7 @@ export function parseAssignments(text: string): Assignment[] {
   }));
 }
 
-function parseValue(name: string, word: string): Pick<Assignment, "value" | "isLiteral"> {
+function parseValue(name: string, word: string): Pick<ShellAssignment, "value" | "isLiteral"> {
   if (new RegExp(`^${SINGLE_QUOTED}$`).test(word)) return {value: word.slice(1, -1), isLiteral: true};
 
   const unquoted = removeDoubleQuotes(word);
@@ -39,12 +39,15 @@ function parseValue(name: string, word: string): Pick<Assignment, "value" | "isL
 const removeDoubleQuotes = (text: string): string => text.replace(/^"(.*)"$/s, "$1");
 
 /** Returns the last assignment that gives the variable a value, or undefined if there is none. */
-export function findValue(assignments: readonly Assignment[], name: string): Assignment | undefined {
+export function findLastNonEmptyAssignment(
+  assignments: readonly ShellAssignment[],
+  name: string
+): ShellAssignment | undefined {
   return assignments.findLast((assignment) => assignment.name === name && assignment.value !== "");
 }
 
 /** Formats an export that the environment can override. */
-export function formatExport(name: string, value = ""): string {
+export function formatShellExport(name: string, value = ""): string {
   return `export ${name}="\${${name}:-${value}}"`;
 }
 

@@ -1,28 +1,33 @@
 // Decides what `config --out` writes into a folder, so that the user's values survive. `config --diff` reports the same
 // result.
 
-import {errorMessage} from "../../../text/parse.js";
+import {getErrorMessage} from "../../../text/parse.js";
 import type {ConfigFile} from "../config-file.js";
-import type {FleetContext} from "../context.js";
-import {filesFor, isGenerated, listVariables, partsIn} from "../files.js";
+import type {FleetConfigContext} from "../context.js";
+import {generateConfigFiles, hasGeneratedHeader, listShellVariables, detectOptionalFileGroups} from "../files.js";
 import type {ConfigNotice} from "../notices.js";
-import {namesIn} from "../yaml.js";
-import {type AddressSetting, isPlaceholder, listAddressSettings} from "./addresses.js";
-import {type Assignment, findValue, parseAssignments} from "./assignments.js";
+import {findVariableReferences} from "../yaml.js";
+import {type AddressSetting, isPlaceholderAddress, listAddressSettings} from "./addresses.js";
+import {type ShellAssignment, findLastNonEmptyAssignment, parseShellAssignments} from "./assignments.js";
 import {
-  reportAddressCounts,
-  reportEdits,
-  reportKeptFile,
-  reportMigration,
+  reportAddressCountMismatches,
+  reportPreservedEdits,
+  reportFileNotOverwritten,
+  reportMigratedValues,
   reportMissingAddresses,
   reportMissingVariables
 } from "./value-notices.js";
-import {createValuesFile, findEdits, LOADS_VALUES, VALUES_FILE} from "./values-file.js";
+import {
+  generateUserValuesFile,
+  findUserEditedAssignments,
+  SOURCE_VALUES_LINE_PATTERN,
+  USER_VALUES_FILE_NAME
+} from "./values-file.js";
 
 /** Returns the text of a file in the folder, or undefined if the file does not exist. */
-export type ReadFile = (path: string) => string | undefined;
+export type OutputFileReader = (path: string) => string | undefined;
 
-export interface FolderUpdate {
+export interface ConfigFolderUpdate {
   /** The files to write. They include values.sh only if the folder does not have it. */
   readonly files: readonly ConfigFile[];
   /** The paths of generated files that the user has filled in, which are not written. */
@@ -31,82 +36,88 @@ export interface FolderUpdate {
 }
 
 /** Determines which files to write to an output directory. Optional file groups that it already has are updated too. */
-export function planFolderUpdate(
-  context: FleetContext,
+export function planConfigFolderUpdate(
+  context: FleetConfigContext,
   requestedGroups: readonly string[],
-  read: ReadFile
-): FolderUpdate {
+  read: OutputFileReader
+): ConfigFolderUpdate {
   const groups = [...requestedGroups, ...findExistingGroups(context, read)];
-  const defaultFiles = filesFor(context, groups);
-  const variables = listVariables(context);
+  const defaultFiles = generateConfigFiles(context, groups);
+  const variables = listShellVariables(context);
   const settings = listAddressSettings(
     defaultFiles.map(({path}) => path),
     context
   );
 
   // Collect the user's values. values.sh takes precedence over edits to generated files.
-  const valuesText = read(VALUES_FILE);
-  const values = parseAssignments(valuesText ?? "");
+  const valuesText = read(USER_VALUES_FILE_NAME);
+  const values = parseShellAssignments(valuesText ?? "");
   const previous = read("variables.sh") ?? "";
-  const edits = findEdits(previous, variables).filter(({name}) => !findValue(values, name));
+  const edits = findUserEditedAssignments(previous, variables).filter(
+    ({name}) => !findLastNonEmptyAssignment(values, name)
+  );
   const addresses = resolveAddresses(settings, values, read);
 
   // Generate the files with these values.
-  const generated = addresses.size ? filesFor({...context, addresses}, groups) : defaultFiles;
+  const generated = addresses.size ? generateConfigFiles({...context, addresses}, groups) : defaultFiles;
   const keptPaths = generated.filter((file) => isFilledIn(file, read)).map(({path}) => path);
   const files = generated.filter(({path}) => !keptPaths.includes(path));
 
   const isNewFolder = valuesText === undefined && previous === "";
-  const entries = valuesText === undefined ? parseAssignments(previous) : [...values, ...edits];
+  const entries = valuesText === undefined ? parseShellAssignments(previous) : [...values, ...edits];
   const notices = [
     ...(isNewFolder ? [] : reportMissingVariables(variables, entries)),
     ...(isNewFolder ? [] : reportMissingAddresses(settings, addresses, values)),
-    ...reportAddressCounts(settings, addresses),
-    ...keptPaths.map(reportKeptFile)
+    ...reportAddressCountMismatches(settings, addresses),
+    ...keptPaths.map(reportFileNotOverwritten)
   ];
 
   if (valuesText === undefined) {
-    const valuesFile = createValuesFile({variables, settings, addresses, previous});
+    const valuesFile = generateUserValuesFile({variables, settings, addresses, previous});
     return {
       files: [...files.slice(0, 1), valuesFile, ...files.slice(1)], // after the README
       keptPaths,
-      notices: [...reportMigration(edits, [...addresses.keys()], variables), ...notices]
+      notices: [...reportMigratedValues(edits, [...addresses.keys()], variables), ...notices]
     };
   }
   return {
     files: files.map((file) => (file.path === "variables.sh" ? restoreEdits(file, edits) : file)),
     keptPaths,
-    notices: [...reportEdits(edits), ...notices]
+    notices: [...reportPreservedEdits(edits), ...notices]
   };
 }
 
-function findExistingGroups(context: FleetContext, read: ReadFile): string[] {
+function findExistingGroups(context: FleetConfigContext, read: OutputFileReader): string[] {
   if (read("README.md") === undefined && read("variables.sh") === undefined) return [];
 
   // A manifest or script without Headroom's header belongs to the user, even if an optional file has the same path.
   const has = (path: string): boolean => {
     const text = read(path);
-    return text !== undefined && (isGenerated(text) || !/\.(?:yaml|sh)$/.test(path));
+    return text !== undefined && (hasGeneratedHeader(text) || !/\.(?:yaml|sh)$/.test(path));
   };
-  return partsIn({has}, context);
+  return detectOptionalFileGroups({has}, context);
 }
 
 /** Returns the addresses by variable name: from values.sh, or else from a manifest that the user has edited. */
 function resolveAddresses(
   settings: readonly AddressSetting[],
-  values: readonly Assignment[],
-  read: ReadFile
+  values: readonly ShellAssignment[],
+  read: OutputFileReader
 ): Map<string, readonly string[]> {
   const addresses = new Map<string, readonly string[]>();
   for (const setting of settings) {
-    const assignment = findValue(values, setting.name);
+    const assignment = findLastNonEmptyAssignment(values, setting.name);
     const list = assignment ? parseAddresses(assignment, setting, read) : findEditedAddresses(setting, read);
     if (list) addresses.set(setting.name, list);
   }
   return addresses;
 }
 
-function parseAddresses({name, value, isLiteral}: Assignment, setting: AddressSetting, read: ReadFile): string[] {
+function parseAddresses(
+  {name, value, isLiteral}: ShellAssignment,
+  setting: AddressSetting,
+  read: OutputFileReader
+): string[] {
   const {format, example} = setting;
   const list = value.trim().split(/\s+/);
 
@@ -116,28 +127,28 @@ function parseAddresses({name, value, isLiteral}: Assignment, setting: AddressSe
   if (isLiteral && isValid) return list;
 
   const problem = isLiteral ? "is not a valid address" : "must be literal text, because Headroom does not run the file";
-  throw new Error(`${name} in ${VALUES_FILE} ${problem}. Example: ${name}='${example}'`);
+  throw new Error(`${name} in ${USER_VALUES_FILE_NAME} ${problem}. Example: ${name}='${example}'`);
 }
 
-function findEditedAddresses({paths, extract}: AddressSetting, read: ReadFile): string[] | undefined {
+function findEditedAddresses({paths, extract}: AddressSetting, read: OutputFileReader): string[] | undefined {
   const lists = paths.map((path) => {
     const text = read(path) ?? "";
     try {
       return extract(text);
     } catch (error) {
-      throw new Error(`${path} ${errorMessage(error)}`);
+      throw new Error(`${path} ${getErrorMessage(error)}`);
     }
   });
-  return lists.find((list) => !list.every(isPlaceholder));
+  return lists.find((list) => !list.every(isPlaceholderAddress));
 }
 
 /** Returns whether the file is one that users complete in place, and the user has done so. */
-function isFilledIn({path, text}: ConfigFile, read: ReadFile): boolean {
+function isFilledIn({path, text}: ConfigFile, read: OutputFileReader): boolean {
   const hasReplaced = (variable: string) => read(path)?.includes(variable) === false;
   const hasChangedContent = () => normalize(read(path) ?? text) !== normalize(text);
 
   if (path === "object-store/secret.yaml") return hasReplaced("{OBJECT_STORE_BUCKET}") || hasStoredKey(read(path));
-  if (path === "alerting/routing.yaml") return namesIn(text).some((name) => hasReplaced(`{${name}}`));
+  if (path === "alerting/routing.yaml") return findVariableReferences(text).some((name) => hasReplaced(`{${name}}`));
   if (path === "clusters/upstream/variables.sh") return hasChangedContent();
   if (/^regions\/.*\/clusters\/kustomization\.yaml$/.test(path)) return hasChangedContent();
   return false;
@@ -155,7 +166,7 @@ function normalize(text: string): string {
 }
 
 /** Keeps values that the user entered in variables.sh although values.sh exists, because values.sh is never changed. */
-function restoreEdits(file: ConfigFile, edits: readonly Assignment[]): ConfigFile {
+function restoreEdits(file: ConfigFile, edits: readonly ShellAssignment[]): ConfigFile {
   const statements = edits.map(({statement}) => statement);
-  return {...file, text: file.text.replace(LOADS_VALUES, (line) => [line, ...statements].join("\n"))};
+  return {...file, text: file.text.replace(SOURCE_VALUES_LINE_PATTERN, (line) => [line, ...statements].join("\n"))};
 }

@@ -4,13 +4,13 @@ import {formatList} from "../../../text/format.js";
 import type {ConfigNotice} from "../notices.js";
 import type {ShellVariable} from "../setup.js";
 import type {AddressSetting} from "./addresses.js";
-import type {Assignment} from "./assignments.js";
-import {VALUES_FILE} from "./values-file.js";
+import type {ShellAssignment} from "./assignments.js";
+import {USER_VALUES_FILE_NAME} from "./values-file.js";
 
 const uniqueNames = (items: readonly {readonly name: string}[]): string[] => [...new Set(items.map(({name}) => name))];
 
-export function reportMigration(
-  edits: readonly Assignment[],
+export function reportMigratedValues(
+  edits: readonly ShellAssignment[],
   addressNames: readonly string[],
   variables: readonly ShellVariable[]
 ): ConfigNotice[] {
@@ -24,26 +24,26 @@ export function reportMigration(
 
   const notices: ConfigNotice[] = [];
   if (names.length) {
-    const message = `Your values for ${formatList(names)} were copied to the new file ${VALUES_FILE}. Edit them there from now on.`;
+    const message = `Your values for ${formatList(names)} were copied to the new file ${USER_VALUES_FILE_NAME}. Edit them there from now on.`;
     notices.push({level: "note", code: "values-migrated", message});
   }
   if (secrets.length) {
-    const message = `Do not commit ${VALUES_FILE}: it contains ${formatList(secrets)}. Export secrets in your shell instead.`;
+    const message = `Do not commit ${USER_VALUES_FILE_NAME}: it contains ${formatList(secrets)}. Export secrets in your shell instead.`;
     notices.push({level: "warning", code: "values-secret", message});
   }
   return notices;
 }
 
-export function reportEdits(edits: readonly Assignment[]): ConfigNotice[] {
+export function reportPreservedEdits(edits: readonly ShellAssignment[]): ConfigNotice[] {
   if (!edits.length) return [];
-  const message = `Your values for ${formatList(uniqueNames(edits))} were preserved in variables.sh. Move them to ${VALUES_FILE}.`;
+  const message = `Your values for ${formatList(uniqueNames(edits))} were preserved in variables.sh. Move them to ${USER_VALUES_FILE_NAME}.`;
   return [{level: "note", code: "values-misplaced", message}];
 }
 
 /** Reports required variables that have no entry. An empty entry is fine: its value can come from the environment. */
 export function reportMissingVariables(
   variables: readonly ShellVariable[],
-  values: readonly Assignment[]
+  values: readonly ShellAssignment[]
 ): ConfigNotice[] {
   const missing = variables.filter(
     ({name, isRequired, defaultValue}) => isRequired && !defaultValue && !values.some((value) => value.name === name)
@@ -51,7 +51,7 @@ export function reportMissingVariables(
   if (!missing.length) return [];
 
   const names = formatList(missing.map(({name, isSecret}) => (isSecret ? `${name} (secret)` : name)));
-  const message = `This plan needs ${names}. Set each value in ${VALUES_FILE}, or export it in your shell. variables.sh describes each variable.`;
+  const message = `This plan needs ${names}. Set each value in ${USER_VALUES_FILE_NAME}, or export it in your shell. variables.sh describes each variable.`;
   return [{level: "warning", code: "values-missing", message}];
 }
 
@@ -59,17 +59,17 @@ export function reportMissingVariables(
 export function reportMissingAddresses(
   settings: readonly AddressSetting[],
   addresses: ReadonlyMap<string, readonly string[]>,
-  values: readonly Assignment[]
+  values: readonly ShellAssignment[]
 ): ConfigNotice[] {
   const missing = settings.filter(({name}) => !addresses.has(name) && !values.some((value) => value.name === name));
   return missing.map(({name, description, example}) => ({
     level: "warning",
     code: "address-missing",
-    message: `${description}: set ${name} in ${VALUES_FILE}, then rerun this command with --force. Example: ${name}='${example}'`
+    message: `${description}: set ${name} in ${USER_VALUES_FILE_NAME}, then rerun this command with --force. Example: ${name}='${example}'`
   }));
 }
 
-export function reportAddressCounts(
+export function reportAddressCountMismatches(
   settings: readonly AddressSetting[],
   addresses: ReadonlyMap<string, readonly string[]>
 ): ConfigNotice[] {
@@ -77,12 +77,12 @@ export function reportAddressCounts(
     const actualCount = addresses.get(name)?.length ?? count;
     if (actualCount === count) return [];
     const addressCount = `${actualCount} ${actualCount === 1 ? "address" : "addresses"}`;
-    const message = `${name} lists ${addressCount}, but this plan needs ${count}. Update it in ${VALUES_FILE}.`;
+    const message = `${name} lists ${addressCount}, but this plan needs ${count}. Update it in ${USER_VALUES_FILE_NAME}.`;
     return [{level: "warning", code: "address-count", message}];
   });
 }
 
-export function reportKeptFile(path: string): ConfigNotice {
+export function reportFileNotOverwritten(path: string): ConfigNotice {
   const message = `${path} was not overwritten because you edited it. To regenerate it, delete it and rerun with --force.`;
   return {level: "note", code: "file-kept", message};
 }

@@ -1,11 +1,11 @@
 // Creates values.sh, the file that holds the user's values, and finds values that the user entered in variables.sh.
 
-import {type ConfigFile, configFile} from "../config-file.js";
+import {type ConfigFile, createConfigFile} from "../config-file.js";
 import type {ShellVariable} from "../setup.js";
 import type {AddressSetting} from "./addresses.js";
-import {type Assignment, formatExport, parseAssignments, quoteForShell} from "./assignments.js";
+import {type ShellAssignment, formatShellExport, parseShellAssignments, quoteForShell} from "./assignments.js";
 
-export const VALUES_FILE = "values.sh";
+export const USER_VALUES_FILE_NAME = "values.sh";
 
 const HEADER = [
   "# Your values. Headroom creates this file once and never overwrites it.",
@@ -23,7 +23,7 @@ const ADDRESS_HEADER = [
 const PLAN_SECTION = /^# From the plan\n(?:export(?: \w+=true)+\n)?/m;
 
 /** Matches the line of variables.sh that loads values.sh. */
-export const LOADS_VALUES = /^.*BASH_SOURCE.*values\.sh.*$/m;
+export const SOURCE_VALUES_LINE_PATTERN = /^.*BASH_SOURCE.*values\.sh.*$/m;
 
 interface ValuesInput {
   readonly variables: readonly ShellVariable[];
@@ -34,13 +34,13 @@ interface ValuesInput {
 }
 
 /** Returns values.sh with an entry for every variable and address, including the values that the folder already has. */
-export function createValuesFile({variables, settings, addresses, previous}: ValuesInput): ConfigFile {
+export function generateUserValuesFile({variables, settings, addresses, previous}: ValuesInput): ConfigFile {
   const migrated = migrateUserSection(previous, variables);
-  const migratedNames = new Set(parseAssignments(migrated).map(({name}) => name));
+  const migratedNames = new Set(parseShellAssignments(migrated).map(({name}) => name));
 
   const variableLines = variables
     .filter(({name}) => !migratedNames.has(name))
-    .flatMap(({name, comment}) => [`# ${comment}`, formatExport(name)]);
+    .flatMap(({name, comment}) => [`# ${comment}`, formatShellExport(name)]);
 
   const addressLines = settings.flatMap(({name, description, example}) => [
     `# ${description}, such as ${example}.`,
@@ -54,17 +54,17 @@ export function createValuesFile({variables, settings, addresses, previous}: Val
     ...(settings.length ? ["", ...ADDRESS_HEADER, ...addressLines] : [])
   ];
   const about = "Your values, which Headroom never overwrites.";
-  return {...configFile({path: VALUES_FILE, text: `${lines.join("\n")}\n`, about}), isPrivate: true};
+  return {...createConfigFile({path: USER_VALUES_FILE_NAME, text: `${lines.join("\n")}\n`, about}), isPrivate: true};
 }
 
 /** Returns the assignments in variables.sh that the user made or changed. */
-export function findEdits(previous: string, variables: readonly ShellVariable[]): Assignment[] {
-  const assignments = parseAssignments(previous.replace(PLAN_SECTION, ""));
+export function findUserEditedAssignments(previous: string, variables: readonly ShellVariable[]): ShellAssignment[] {
+  const assignments = parseShellAssignments(previous.replace(PLAN_SECTION, ""));
   return assignments.filter((assignment) => assignment.value !== "" && !isDefault(assignment, variables));
 }
 
 /** Returns whether Headroom wrote the value. The comment records the default of the version that wrote the file. */
-function isDefault({name, value, previousLine}: Assignment, variables: readonly ShellVariable[]): boolean {
+function isDefault({name, value, previousLine}: ShellAssignment, variables: readonly ShellVariable[]): boolean {
   const recorded = /^# .* Default: (\S+)$/.exec(previousLine)?.[1];
   return value === (recorded ?? variables.find((variable) => variable.name === name)?.defaultValue);
 }
@@ -78,13 +78,13 @@ function migrateUserSection(previous: string, variables: readonly ShellVariable[
   let text = userSection
     .replace(/^(?:#.*\n)+\n/, "")
     .replace(/^# (?:Fill in what is yours|Set your values in values\.sh).*\n/m, "")
-    .replace(LOADS_VALUES, "");
+    .replace(SOURCE_VALUES_LINE_PATTERN, "");
 
-  for (const assignment of parseAssignments(text)) {
+  for (const assignment of parseShellAssignments(text)) {
     if (isDefault(assignment, variables))
-      text = text.replace(assignment.statement, () => formatExport(assignment.name));
+      text = text.replace(assignment.statement, () => formatShellExport(assignment.name));
   }
 
-  const addedBelow = findEdits(planSection, variables).map(({statement}) => statement);
+  const addedBelow = findUserEditedAssignments(planSection, variables).map(({statement}) => statement);
   return [text.trim(), ...addedBelow].join("\n");
 }

@@ -1,12 +1,12 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments, stringify, visit} from "yaml";
-import {checkFlags, checkText} from "../../../../../src/lib/operations/config/check/check.js";
-import {variable} from "../../../../../src/lib/operations/config/context.js";
+import {validateFlagUses, checkConfigText} from "../../../../../src/lib/operations/config/check/check.js";
+import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
 import {newest, tables} from "../../../../config-context.js";
 import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
 
-const check = (text: string, versions = {}) => checkText(text, {...newest, ...versions}, tables);
+const check = (text: string, versions = {}) => checkConfigText(text, {...newest, ...versions}, tables);
 const listFindings = (text: string, versions = {}) =>
   check(text, versions).findings.map(({line, component, name, problem}) => [line, component, name, problem]);
 const fixture = (name: string) => readFileSync(`test/fixtures/manifests/${name}`, "utf8");
@@ -314,7 +314,7 @@ describe("flag check: findings", () => {
       const context = fleetContextFor(fleet, {capi: "v1.9"});
       let flags = 0;
       for (const {path, text, values} of everyFile(context)) {
-        const {findings, checked} = checkText(text, context.versions, tables);
+        const {findings, checked} = checkConfigText(text, context.versions, tables);
         expect([path, findings.filter(({problem}) => problem !== "not-listed")]).toEqual([path, []]);
         flags += checked.reduce((sum, entry) => sum + entry.flags, 0);
         const isSet = values.some(({name, isDefault}) => name.startsWith("--") && !isDefault);
@@ -329,7 +329,7 @@ describe("flag check: findings", () => {
     for (const {component, name, replacement, what} of tables.wrongFlags) {
       const [finding] =
         what === "flag"
-          ? checkFlags([{component, name, value: "", hasValue: false, line: 0, isGuess: false}], newest, tables)
+          ? validateFlagUses([{component, name, value: "", hasValue: false, line: 0, isGuess: false}], newest, tables)
           : check(`system:serviceaccount:${name.replace("/", ":")}`).findings;
       expect(finding, `${component} ${name}`).toMatchObject({replacement});
       expect(finding?.message).toContain(replacement === "nothing" ? "Remove the flag" : replacement);
@@ -368,8 +368,8 @@ describe("flag check: findings", () => {
   test("validates a variable's default value and skips variables without one", () => {
     const gates = (value: string) => check(`kube-apiserver --feature-gates=${value}`).findings.length;
     const defaults = ['GATES:-"NodeSwap=true"', 'GATES:-""', "GATES", 'GATES:-"NoGate=true"'];
-    expect(defaults.map(variable).map(gates)).toEqual([0, 0, 0, 1]);
-    expect(gates(`NodeSwap=${variable("SWAP:=true")}`)).toBe(0);
+    expect(defaults.map(formatVariableReference).map(gates)).toEqual([0, 0, 0, 1]);
+    expect(gates(`NodeSwap=${formatVariableReference("SWAP:=true")}`)).toBe(0);
   });
 
   test("handles very long or malformed input without hanging or reporting errors", () => {

@@ -1,15 +1,17 @@
 import {describe, expect, test} from "vitest";
 import type {ConfigComponent} from "../../../../../src/lib/catalog/flags.js";
 import {compareVersions} from "../../../../../src/lib/catalog/versions.js";
-import {checkFlags, checkText} from "../../../../../src/lib/operations/config/check/check.js";
-import {variable} from "../../../../../src/lib/operations/config/context.js";
-import {rowsOf} from "../../../../../src/lib/operations/config/flags.js";
+import {validateFlagUses, checkConfigText} from "../../../../../src/lib/operations/config/check/check.js";
+import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
+import {listFlagHistory} from "../../../../../src/lib/operations/config/flags.js";
 import {newest, tables} from "../../../../config-context.js";
 
 const problems = (component: ConfigComponent, name: string, value: string, versions = {}) =>
-  checkFlags([{component, name, value, line: 1, isGuess: false, hasValue: true}], {...newest, ...versions}, tables).map(
-    ({problem}) => problem
-  );
+  validateFlagUses(
+    [{component, name, value, line: 1, isGuess: false, hasValue: true}],
+    {...newest, ...versions},
+    tables
+  ).map(({problem}) => problem);
 
 describe("flag value validation", () => {
   test("rejects values that Go cannot parse as the flag's type", () => {
@@ -30,7 +32,7 @@ describe("flag value validation", () => {
       [
         "core",
         "--sync-period",
-        ["10m", "1h30m", "0", "1.5h", "-1s", variable("SYNC:=10m"), "{{ .sync }}", "$SYNC", "<period>"]
+        ["10m", "1h30m", "0", "1.5h", "-1s", formatVariableReference("SYNC:=10m"), "{{ .sync }}", "$SYNC", "<period>"]
       ],
       ["core", "--kube-api-qps", ["20", "20.5", ".5", "1e3", "-1"]],
       ["core", "--machine-concurrency", ["10", "0x10", "1_000", "+5"]],
@@ -50,7 +52,7 @@ describe("flag value validation", () => {
       isGuess: false,
       hasValue: false
     } as const;
-    expect(checkFlags([flag], newest, tables)).toEqual([]);
+    expect(validateFlagUses([flag], newest, tables)).toEqual([]);
   });
 
   test("accepts values within each documented range and rejects values outside it", () => {
@@ -63,7 +65,7 @@ describe("flag value validation", () => {
         ...(among.length ? ["x"] : [])
       ].map(String);
       for (const component of components) {
-        const rows = rowsOf(tables, component, name);
+        const rows = listFlagHistory(tables, component, name);
         const unit = rows[0]?.type === "duration" ? "s" : "";
         const versions = [
           since ?? (removed ? rows[0]?.since : rows.at(-1)?.since),
@@ -76,7 +78,7 @@ describe("flag value validation", () => {
             .at(-1) ?? "";
         const findProblems = (value: string) => {
           const use = {component, name, value: value + unit, line: 1, isGuess: false, hasValue: true, version} as const;
-          return checkFlags([use], newest, tables).map(({problem}) => problem);
+          return validateFlagUses([use], newest, tables).map(({problem}) => problem);
         };
         expect([component, rows.length > 0]).toEqual([component, true]);
         for (const value of inside)
@@ -98,9 +100,12 @@ describe("flag value validation", () => {
       problems(component, "--feature-gates", value, versions);
     expect(gates("core", "ClusterTopology=true,MachinePool=false")).toEqual([]);
     expect(gates("core", "ClusterTopologies=true")).toEqual(["unknown-gate"]);
-    expect(gates("core", `ClusterTopology=${variable("A:=false")},Nothing=${variable("B:=true")}`)).toEqual([
-      "unknown-gate"
-    ]);
+    expect(
+      gates(
+        "core",
+        `ClusterTopology=${formatVariableReference("A:=false")},Nothing=${formatVariableReference("B:=true")}`
+      )
+    ).toEqual(["unknown-gate"]);
     expect(gates("core", "ClusterTopology=yes")).toEqual(["bad-value"]);
     expect(gates("core", "ClusterTopology")).toEqual(["bad-value"]);
     expect(gates("kcp", "PriorityQueue=true", {capi: "v1.9"})).toEqual(["unknown-gate"]);
@@ -135,22 +140,28 @@ describe("flag value validation", () => {
     expect(plugins("SecurityContextDeny", "v1.29")).toEqual([]);
     expect(plugins("SecurityContextDeny", "v1.30")).toEqual(["out-of-range"]);
     expect(plugins("PodSecurityPolicy", "v1.24")).toEqual([]);
-    expect(plugins(`NodeRestriction,${variable("MORE:=PodSecurity,Priority")}`)).toEqual([]);
-    expect(plugins(`NodeRestriction,${variable("MORE:=PodSecurity,NoPlugin")}`)).toEqual(["out-of-range"]);
-    expect(plugins(`NodeRestriction,${variable("MORE")}`)).toEqual([]);
+    expect(plugins(`NodeRestriction,${formatVariableReference("MORE:=PodSecurity,Priority")}`)).toEqual([]);
+    expect(plugins(`NodeRestriction,${formatVariableReference("MORE:=PodSecurity,NoPlugin")}`)).toEqual([
+      "out-of-range"
+    ]);
+    expect(plugins(`NodeRestriction,${formatVariableReference("MORE")}`)).toEqual([]);
     expect(plugins("")).toEqual([]);
   });
 
   test("rejects a CAPA sync period above 10 minutes unless EKS support is off", () => {
     const capa = (...flags: readonly string[]) => {
       const text = ["capa:", ...flags.map((flag) => `- ${flag}`)].join("\n");
-      return checkText(text, {...newest, infrastructure: "capa", provider: "v2.11"}, tables).findings;
+      return checkConfigText(text, {...newest, infrastructure: "capa", provider: "v2.11"}, tables).findings;
     };
     expect(capa("--sync-period=10m")).toEqual([]);
     expect(capa("--sync-period=10m1s")).toMatchObject([
       {problem: "out-of-range", message: expect.stringMatching("600 s")}
     ]);
-    expect(capa("--sync-period=30m", `--feature-gates=EKS=${variable("CAPA_EKS:=true")},ROSA=false`)).toHaveLength(1);
-    expect(capa("--sync-period=30m", `--feature-gates=ROSA=false,EKS=${variable("CAPA_EKS:=false")}`)).toEqual([]);
+    expect(
+      capa("--sync-period=30m", `--feature-gates=EKS=${formatVariableReference("CAPA_EKS:=true")},ROSA=false`)
+    ).toHaveLength(1);
+    expect(
+      capa("--sync-period=30m", `--feature-gates=ROSA=false,EKS=${formatVariableReference("CAPA_EKS:=false")}`)
+    ).toEqual([]);
   });
 });

@@ -5,9 +5,12 @@ import {RoleBinding} from "kubernetes-models/rbac.authorization.k8s.io/v1/RoleBi
 import {ServiceAccount} from "kubernetes-models/v1/ServiceAccount";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {addonFiles, addonsOf} from "../../../../../src/lib/operations/config/clusters/addons.js";
-import {clusterTemplates, sharedFiles} from "../../../../../src/lib/operations/config/clusters/templates.js";
-import type {FleetContext} from "../../../../../src/lib/operations/config/context.js";
+import {generateAddonFiles, listRequiredAddons} from "../../../../../src/lib/operations/config/clusters/addons.js";
+import {
+  generateClusterTemplates,
+  generateSharedClusterResources
+} from "../../../../../src/lib/operations/config/clusters/templates.js";
+import type {FleetConfigContext} from "../../../../../src/lib/operations/config/context.js";
 import {providers} from "../../../../../src/lib/scenario/fields.js";
 import {clusterObjectProblem} from "../../../../cluster-object-problem.js";
 import {tables} from "../../../../config-context.js";
@@ -15,8 +18,8 @@ import {everyCase, fleetContextFor, knownProviders} from "../../../../fleet-cont
 
 /** Substitutes variables as clusterctl would. */
 const substituteVariables = (text: string) => text.replace(/\$\{([A-Z_]+)\}/g, (_, name: string) => name.toLowerCase());
-const parseChartProxies = (context: FleetContext) =>
-  addonFiles(context).flatMap(({text}) =>
+const parseChartProxies = (context: FleetConfigContext) =>
+  generateAddonFiles(context).flatMap(({text}) =>
     parseAllDocuments(substituteVariables(text)).map((document) => document.toJS())
   );
 /** Reports whether a chart only installs the CRDs for another chart. */
@@ -27,7 +30,7 @@ const createContext = (provider: (typeof providers)[number], versions = {}) =>
 describe("cluster add-ons", () => {
   test("cover the CNI, cloud controller manager and CSI driver for every provider", () => {
     for (const provider of knownProviders)
-      expect([provider, ...addonsOf(createContext(provider)).map(({addon}) => addon)]).toEqual([
+      expect([provider, ...listRequiredAddons(createContext(provider)).map(({addon}) => addon)]).toEqual([
         provider,
         "cni",
         "ccm",
@@ -47,7 +50,7 @@ describe("cluster add-ons", () => {
   test("are valid HelmChartProxies that select the generated clusters by label", () => {
     for (const {name, context} of everyCase()) {
       const proxies = parseChartProxies(context);
-      const labels = clusterTemplates(context).map(
+      const labels = generateClusterTemplates(context).map(
         ({text}) => parseAllDocuments(substituteVariables(text))[0]?.toJS().metadata.labels ?? {}
       );
       for (const proxy of proxies) {
@@ -57,15 +60,19 @@ describe("cluster add-ons", () => {
         const values = parse(proxy.spec.valuesTemplate.replace(/\{\{.*?\}\}/g, "filled-in"));
         expect(Object.keys(values).length).toBeGreaterThan(0);
       }
-      const installed = addonsOf(context).filter(({label}) => label);
+      const installed = listRequiredAddons(context).filter(({label}) => label);
       for (const clusterLabels of labels) expect(Object.keys(clusterLabels)).toHaveLength(installed.length);
     }
   });
 
   test("install the GCP cloud controller manager through a ClusterResourceSet", () => {
-    const objects = sharedFiles(createContext("gcp")).flatMap(({text}) => parseAllDocuments(substituteVariables(text)));
+    const objects = generateSharedClusterResources(createContext("gcp")).flatMap(({text}) =>
+      parseAllDocuments(substituteVariables(text))
+    );
     const [set, map] = objects.map((document) => document.toJS());
-    const [cluster] = parseAllDocuments(substituteVariables(clusterTemplates(createContext("gcp"))[0]?.text ?? ""));
+    const [cluster] = parseAllDocuments(
+      substituteVariables(generateClusterTemplates(createContext("gcp"))[0]?.text ?? "")
+    );
     expect(cluster?.toJS().metadata.labels).toMatchObject(set.spec.clusterSelector.matchLabels);
     expect(set.spec.resources).toEqual([{kind: map.kind, name: map.metadata.name}]);
     const models = {ClusterRole, ClusterRoleBinding, DaemonSet, RoleBinding, ServiceAccount};
@@ -91,14 +98,14 @@ describe("cluster add-ons", () => {
     expect(charts("metal3")).toEqual(calico);
     expect(charts("in-memory")).toEqual([]);
     for (const provider of providers)
-      for (const {text} of addonFiles(createContext(provider)))
+      for (const {text} of generateAddonFiles(createContext(provider)))
         expect(text).not.toMatch(/kind: Secret|password|access_key/);
   });
 });
 
 describe("kubeadm settings in cluster templates", () => {
   const parseKubeadmSpecs = (provider: (typeof providers)[number], capi: string) => {
-    const [file] = clusterTemplates(createContext(provider, {capi}));
+    const [file] = generateClusterTemplates(createContext(provider, {capi}));
     const objects = parseAllDocuments(substituteVariables(file?.text ?? "")).map((document) => document.toJS());
     const plane = objects.find(({kind}) => kind === "KubeadmControlPlane").spec.kubeadmConfigSpec;
     const worker = objects.find(({kind}) => kind === "KubeadmConfigTemplate").spec?.template.spec;

@@ -1,12 +1,12 @@
 import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {filesFor} from "../../../../../src/lib/operations/config/files.js";
+import {generateConfigFiles} from "../../../../../src/lib/operations/config/files.js";
 import type {ScenarioInput} from "../../../../../src/lib/scenario/fields.js";
-import {writeFiles} from "../../../../../src/system/write-files.js";
+import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
 import {folderOfTest} from "../../../../temporary.js";
-import {fleetFolder} from "../stand-ins.js";
+import {createFleetFolder} from "../stand-ins.js";
 
 const PLAN = {clusters: 15, machines: 300, provider: "hetzner", platform: "argo-cd"} as const;
 
@@ -26,7 +26,7 @@ if [[ $* == *jsonpath* ]]; then echo True; fi
 /** Creates a folder that has already made one cluster, so that it has a built template. */
 function createUsedFolder(wanted: readonly string[] = []) {
   const root = folderOfTest();
-  const fleet = fleetFolder(root, PLAN, wanted);
+  const fleet = createFleetFolder(root, PLAN, wanted);
   const programs = {CLUSTERCTL: join(root, "clusterctl"), KUBECTL: join(root, "kubectl")};
   writeFileSync(programs.CLUSTERCTL, CLUSTERCTL, {mode: 0o755});
   writeFileSync(programs.KUBECTL, KUBECTL, {mode: 0o755});
@@ -38,7 +38,9 @@ function createUsedFolder(wanted: readonly string[] = []) {
     return read("out.yaml");
   };
   const regenerate = (changes: ScenarioInput) =>
-    writeFiles(fleet.folder, filesFor(fleetContextFor({...PLAN, ...changes}), wanted), {force: true});
+    writeFilesToDirectory(fleet.folder, generateConfigFiles(fleetContextFor({...PLAN, ...changes}), wanted), {
+      force: true
+    });
 
   expect(createCluster()).toContain("replicas: 17");
   return {run, read, createCluster, regenerate};

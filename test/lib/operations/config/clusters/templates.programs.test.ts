@@ -3,16 +3,16 @@ import {existsSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
-import {upstreamFiles} from "../../../../../src/lib/operations/config/clusters/templates.js";
-import {variable} from "../../../../../src/lib/operations/config/context.js";
-import {writeFiles} from "../../../../../src/system/write-files.js";
+import {generateUpstreamTemplatePatches} from "../../../../../src/lib/operations/config/clusters/templates.js";
+import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
+import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {everyFile, fleetContextFor, knownProviders} from "../../../../fleet-context.js";
 import {folderOfFile} from "../../../../temporary.js";
 
 const folder = folderOfFile();
 
 const listOverlayPaths = (...fleet: Parameters<typeof fleetContextFor>) =>
-  upstreamFiles(fleetContextFor(...fleet)).map(({path}) => path.replace("clusters/upstream/", ""));
+  generateUpstreamTemplatePatches(fleetContextFor(...fleet)).map(({path}) => path.replace("clusters/upstream/", ""));
 
 describe("overlays for upstream provider templates", () => {
   test("are generated for every provider except in-memory", () => {
@@ -134,11 +134,14 @@ const readBuiltFile = (name: string) => readFileSync(join(folder, "clusters/upst
 
 describe("build.sh", () => {
   test("keeps per-cluster values as variables and moves Secrets to a separate file", () => {
-    writeFiles(folder, upstreamFiles(fleetContextFor({clusters: 60, provider: "vsphere"})));
+    writeFilesToDirectory(
+      folder,
+      generateUpstreamTemplatePatches(fleetContextFor({clusters: 60, provider: "vsphere"}))
+    );
     const {status, stderr, calls} = build();
     expect([status, stderr]).toEqual([0, ""]);
     expect(calls).toContain("--infrastructure vsphere:v1.16.1");
-    const name = variable("CLUSTER_NAME");
+    const name = formatVariableReference("CLUSTER_NAME");
     expect(parseAllDocuments(readBuiltFile("template-cluster.yaml")).map((document) => document.toJS())).toEqual([
       {
         apiVersion: "cluster.x-k8s.io/v1beta1",
@@ -147,9 +150,9 @@ describe("build.sh", () => {
         spec: {
           clusterName: name,
           replicas: 0,
-          script: `install ${variable("KUBERNETES_VERSION#v")}`,
-          server: variable("SERVER"),
-          version: variable("KUBERNETES_VERSION")
+          script: `install ${formatVariableReference("KUBERNETES_VERSION#v")}`,
+          server: formatVariableReference("SERVER"),
+          version: formatVariableReference("KUBERNETES_VERSION")
         }
       },
       {
@@ -161,8 +164,11 @@ describe("build.sh", () => {
       {apiVersion: "v1", kind: "ConfigMap", metadata: {name: `${name}-cpi-manifests`}}
     ]);
     // The quotes keep a value such as 007 a string.
-    expect(readBuiltFile("template-cluster.yaml")).toContain(`server: "${variable("SERVER")}"`);
-    const substituted = readBuiltFile("credentials.yaml").replace(variable("PASSWORD"), () => `it's "\\#1"`);
+    expect(readBuiltFile("template-cluster.yaml")).toContain(`server: "${formatVariableReference("SERVER")}"`);
+    const substituted = readBuiltFile("credentials.yaml").replace(
+      formatVariableReference("PASSWORD"),
+      () => `it's "\\#1"`
+    );
     const [login, vcenter] = parseAllDocuments(substituted).map((document) => document.toJS());
     expect(login).toMatchObject({metadata: {name}, stringData: {password: `it's "\\#1"`}});
     // Each cluster in a namespace gets its own Secret, but the object embedded in the Secret keeps its name.
@@ -188,7 +194,7 @@ describe("build.sh", () => {
   test("gives two clusters distinct object names for every provider", () => {
     for (const provider of knownProviders.filter((name) => name !== "in-memory")) {
       const providerFolder = join(folder, provider);
-      writeFiles(providerFolder, everyFile(fleetContextFor({clusters: 60, provider})));
+      writeFilesToDirectory(providerFolder, everyFile(fleetContextFor({clusters: 60, provider})));
       expect([provider, build("", providerFolder).status]).toEqual([provider, 0]);
       const read = (path: string) =>
         existsSync(join(providerFolder, path)) ? [readFileSync(join(providerFolder, path), "utf8")] : [];
@@ -200,7 +206,7 @@ describe("build.sh", () => {
       for (const paths of fileSets) {
         const text = paths.flatMap(read).join("---\n");
         const ids = ["first", "second"].flatMap((name) =>
-          listObjectIds(text.replaceAll(variable("CLUSTER_NAME"), name))
+          listObjectIds(text.replaceAll(formatVariableReference("CLUSTER_NAME"), name))
         );
         expect([provider, paths[0], ids.length > 1]).toEqual([provider, paths[0], true]);
         expect([provider, ids.filter((id, index) => ids.indexOf(id) < index)]).toEqual([provider, []]);

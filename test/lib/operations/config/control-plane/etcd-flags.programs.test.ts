@@ -3,9 +3,9 @@ import {mkdtempSync, rmSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {freePort} from "../../../../../lab/processes.js";
-import {etcdSettings} from "../../../../../src/lib/operations/config/control-plane.js";
-import {argumentOf} from "../../../../../src/lib/operations/config/flags.js";
+import {reserveFreePort} from "../../../../../lab/processes.js";
+import {computeEtcdFlags} from "../../../../../src/lib/operations/config/control-plane.js";
+import {formatFlagArgument} from "../../../../../src/lib/operations/config/flags.js";
 import type {ScenarioInput} from "../../../../../src/lib/scenario/fields.js";
 import {contextFor, tables} from "../../../../config-context.js";
 
@@ -46,7 +46,7 @@ describe("etcd flags against a real etcd 3.4", () => {
 
   for (const [title, scenario] of fleets)
     test(`starts and serves a key with the generated flags (fleet: ${title})`, async () => {
-      const flags = etcdSettings(contextFor(scenario, {etcd: "v3.4"})).map(argumentOf);
+      const flags = computeEtcdFlags(contextFor(scenario, {etcd: "v3.4"})).map(formatFlagArgument);
       await withEtcd(etcdPath, flags, async (url) => {
         await post(`${url}/v3/kv/put`, {key: encode("capacity"), value: encode(title)});
         const {kvs} = await post(`${url}/v3/kv/range`, {key: encode("capacity")});
@@ -55,8 +55,8 @@ describe("etcd flags against a real etcd 3.4", () => {
     });
 
   test("uses the last value of a repeated flag, so appended patches override kubeadm", async () => {
-    const first = await freePort();
-    const last = await freePort();
+    const first = await reserveFreePort();
+    const last = await reserveFreePort();
     const addresses = [first, last].map((port) => `--listen-metrics-urls=http://127.0.0.1:${port}`);
     const quotas = ["--quota-backend-bytes=2147483648", "--quota-backend-bytes=8589934592"];
     await withEtcd(etcdPath, [...addresses, ...quotas], async () => {
@@ -86,8 +86,8 @@ async function withEtcd(
   work: (url: string) => Promise<void>
 ): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "headroom-etcd-"));
-  const url = `http://127.0.0.1:${await freePort()}`;
-  const peer = `http://127.0.0.1:${await freePort()}`;
+  const url = `http://127.0.0.1:${await reserveFreePort()}`;
+  const peer = `http://127.0.0.1:${await reserveFreePort()}`;
   const memberFlags = [
     `--data-dir=${folder}`,
     `--listen-client-urls=${url}`,

@@ -3,10 +3,10 @@ import {chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from "no
 import {join, resolve} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {freePort, inWorkspace, startServer, type Workspace} from "../../../../../lab/processes.js";
-import {filesFor} from "../../../../../src/lib/operations/config/files.js";
-import {managementObjects} from "../../../../../src/lib/operations/config/monitoring/objects.js";
-import {writeFiles} from "../../../../../src/system/write-files.js";
+import {reserveFreePort, runInWorkspace, startServer, type LabWorkspace} from "../../../../../lab/processes.js";
+import {generateConfigFiles} from "../../../../../src/lib/operations/config/files.js";
+import {generateManagementObjectsManifest} from "../../../../../src/lib/operations/config/monitoring/objects.js";
+import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
 
 /** Fake remote commands. Each remote machine is a folder under $MACHINES, named for its address. */
@@ -32,9 +32,9 @@ interface Member {
 }
 
 /** Runs the README's "Start etcd" commands with loopback addresses. */
-async function installMembers({folder}: Workspace) {
+async function installMembers({folder}: LabWorkspace) {
   const context = fleetContextFor({clusters: 900, basis: "guide", etcdMembers: 3, platform: "flux"}, {etcd: "v3.4"});
-  writeFiles(join(folder, "config"), filesFor(context));
+  writeFilesToDirectory(join(folder, "config"), generateConfigFiles(context));
   const programs = join(folder, "programs");
   mkdirSync(programs);
   for (const [name, text] of Object.entries(remoteCommands)) {
@@ -44,7 +44,9 @@ async function installMembers({folder}: Workspace) {
   const members = await Promise.all(
     [1, 2, 3].map(async (number): Promise<Member> => {
       const address = `127.0.0.${number + 1}`;
-      const [client, peer] = [await freePort(), await freePort()].map((port) => `https://${address}:${port}`);
+      const [client, peer] = [await reserveFreePort(), await reserveFreePort()].map(
+        (port) => `https://${address}:${port}`
+      );
       return {address, folder: join(folder, "machines", address), client: client ?? "", peer: peer ?? ""};
     })
   );
@@ -67,11 +69,11 @@ async function installMembers({folder}: Workspace) {
 }
 
 /** Starts the member's systemd unit command on free ports. */
-async function startUnit(workspace: Workspace, {address, folder, client, peer}: Member) {
+async function startUnit(workspace: LabWorkspace, {address, folder, client, peer}: Member) {
   const unit = readFileSync(join(folder, "units/etcd.service"), "utf8");
   const variables = [...unit.matchAll(/"([A-Z_]+)=([^"]*)"/g)].map(([, name, value]) => [name, value]);
   const [program = "", ...flags] = /^ExecStart=(.*)$/m.exec(unit)?.[1]?.trim().split(" ") ?? [];
-  const metrics = `http://${address}:${await freePort()}`;
+  const metrics = `http://${address}:${await reserveFreePort()}`;
   const addressFlags = [
     `--listen-client-urls=${client}`,
     `--advertise-client-urls=${client}`,
@@ -88,7 +90,7 @@ async function startUnit(workspace: Workspace, {address, folder, client, peer}: 
 
 describe("external etcd setup", () => {
   test("builds a working mutual-TLS cluster that can be backed up and defragmented", () =>
-    inWorkspace(3, async (workspace) => {
+    runInWorkspace(3, async (workspace) => {
       // Install the members as the README describes.
       const {members, follow: runInstall} = await installMembers(workspace);
       const readSystemctlLogs = () =>
@@ -134,7 +136,7 @@ describe("external etcd setup", () => {
       expect(readdirSync(FOLDER)).toHaveLength(2);
 
       // The snapshot CronJob for stacked etcd also works, because its certificates have the same names.
-      const job = parseAllDocuments(managementObjects(fleetContextFor({clusters: 8})).text)
+      const job = parseAllDocuments(generateManagementObjectsManifest(fleetContextFor({clusters: 8})).text)
         .map((document) => document.toJS())
         .find(({kind}) => kind === "CronJob").spec.jobTemplate.spec.template.spec;
       const localize = (text: string) =>
@@ -175,7 +177,7 @@ describe("external etcd setup", () => {
 });
 
 /** Creates a fake kubectl that runs etcdctl locally with a member's certificates, and a sleep that returns at once. */
-function fakePods({folder}: Workspace): string {
+function fakePods({folder}: LabWorkspace): string {
   const programs = join(folder, "pods");
   mkdirSync(programs);
   const kubectl = `case "$*" in *"get pods"*) echo pod/etcd-0; exit;; esac

@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
-import {kubeadmFile} from "../../../../../src/lib/operations/config/control-plane.js";
+import {generateKubeadmConfig} from "../../../../../src/lib/operations/config/control-plane.js";
 import {contextFor, kubernetesVersions} from "../../../../config-context.js";
 
 describe("kubeadm configuration", () => {
   test("uses v1beta4 argument lists from Kubernetes v1.31 on, and v1beta3 maps before", () => {
     const stacked = (kubernetes: string) => {
-      return parse(kubeadmFile("stacked", contextFor({clusters: 60, machines: 1_200}, {kubernetes})).text);
+      return parse(generateKubeadmConfig("stacked", contextFor({clusters: 60, machines: 1_200}, {kubernetes})).text);
     };
     for (const kubernetes of kubernetesVersions) {
       const {apiVersion, etcd, apiServer} = stacked(kubernetes);
@@ -26,7 +26,7 @@ describe("kubeadm configuration", () => {
     ] as const) {
       const context = contextFor({clusters: 400, machines: 9_000, basis});
       const line = context.plan.bill.find(({hostsEtcd}) => hostsEtcd);
-      const {etcd} = parse(kubeadmFile("external", context).text);
+      const {etcd} = parse(generateKubeadmConfig("external", context).text);
       expect([etcd.external.endpoints.length, line?.nodes.plan]).toEqual([members, members]);
       expect(etcd).not.toHaveProperty("local");
     }

@@ -3,11 +3,11 @@ import {PriorityLevelConfiguration} from "kubernetes-models/flowcontrol.apiserve
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import {
-  apfFile,
-  apiServerSettings,
-  nominalSeats,
-  seatsOf,
-  sharesToExceed
+  generateApfManifest,
+  computeApiServerFlags,
+  computeNominalApfSeats,
+  allocateApfSeats,
+  findMinApfShares
 } from "../../../../../src/lib/operations/config/control-plane.js";
 import {contextFor, kubernetesVersions} from "../../../../config-context.js";
 
@@ -19,13 +19,15 @@ const fleets = [
 
 describe("API Priority and Fairness configuration", () => {
   test("finds the fewest shares that give more seats than workload-low has", () => {
-    expect(sharesToExceed(600, 100, 245)).toBe(170);
-    expect([nominalSeats(600, 169, 245 + 169), nominalSeats(600, 170, 245 + 170)]).toEqual([245, 246]);
+    expect(findMinApfShares(600, 100, 245)).toBe(170);
+    expect([computeNominalApfSeats(600, 169, 245 + 169), computeNominalApfSeats(600, 170, 245 + 170)]).toEqual([
+      245, 246
+    ]);
   });
 
   test("gives Cluster API more seats without reducing those of other workloads", () => {
     for (const fleet of fleets) {
-      const seats = seatsOf(contextFor(fleet));
+      const seats = allocateApfSeats(contextFor(fleet));
       expect(seats.before).toBe(245);
       expect(seats.ownUnraised).toBeGreaterThan(seats.before);
       expect(seats.own).toBeGreaterThanOrEqual(Math.max(seats.wanted, seats.ownUnraised));
@@ -35,9 +37,10 @@ describe("API Priority and Fairness configuration", () => {
 
   test("sets in-flight limits that add up to the total seats", () => {
     const context = contextFor({clusters: 400, machines: 9_000});
-    const flagValue = (name: string) => Number(apiServerSettings(context).find((value) => value.name === name)?.value);
+    const flagValue = (name: string) =>
+      Number(computeApiServerFlags(context).find((value) => value.name === name)?.value);
     expect(flagValue("--max-requests-inflight") + flagValue("--max-mutating-requests-inflight")).toBe(
-      seatsOf(context).total
+      allocateApfSeats(context).total
     );
     expect(flagValue("--goaway-chance")).toBeGreaterThan(0);
     expect(flagValue("--goaway-chance")).toBeLessThanOrEqual(0.02);
@@ -46,7 +49,7 @@ describe("API Priority and Fairness configuration", () => {
   test("is valid for every supported Kubernetes version", () => {
     for (const kubernetes of kubernetesVersions)
       for (const fleet of fleets) {
-        const {text} = apfFile(contextFor(fleet, {kubernetes}));
+        const {text} = generateApfManifest(contextFor(fleet, {kubernetes}));
         const [level, schema] = parseAllDocuments(text).map((document) => document.toJS());
         new PriorityLevelConfiguration(level).validate();
         new FlowSchema(schema).validate();
@@ -61,7 +64,9 @@ describe("API Priority and Fairness configuration", () => {
 
   test("matches the service accounts of every controller and shard", () => {
     const accounts = (scenario: Parameters<typeof contextFor>[0]) => {
-      const [, schema] = parseAllDocuments(apfFile(contextFor(scenario)).text).map((document) => document.toJS());
+      const [, schema] = parseAllDocuments(generateApfManifest(contextFor(scenario)).text).map((document) =>
+        document.toJS()
+      );
       return schema.spec.rules[0].subjects.map(
         ({serviceAccount}: {serviceAccount: {namespace: string; name: string}}) =>
           `${serviceAccount.namespace}/${serviceAccount.name}`

@@ -4,7 +4,7 @@ import {dirname, join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
 import {providers} from "../../../../../src/lib/scenario/fields.js";
-import {writeFiles} from "../../../../../src/system/write-files.js";
+import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
 import {folderOfFile} from "../../../../temporary.js";
 
@@ -46,7 +46,7 @@ describe("provider credentials", () => {
     );
     for (const provider of providers) {
       const providerFolder = join(folder, provider);
-      writeFiles(providerFolder, everyFile(fleetContextFor({clusters: 60, provider})));
+      writeFilesToDirectory(providerFolder, everyFile(fleetContextFor({clusters: 60, provider})));
       const run = spawnSync(
         "bash",
         [join(providerFolder, "controllers/fetch-components.sh"), "v1.14.0", "v1.0.0", "v0.13.0"],

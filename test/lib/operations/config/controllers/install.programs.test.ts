@@ -5,16 +5,16 @@ import {join} from "node:path";
 import {Deployment} from "kubernetes-models/apps/v1/Deployment";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {factsOf, providerManagers} from "../../../../../src/lib/catalog/vocabulary.js";
+import {getProviderFacts, providerManagers} from "../../../../../src/lib/catalog/vocabulary.js";
 import type {ConfigFile} from "../../../../../src/lib/operations/config/config-file.js";
-import {tunedManagers} from "../../../../../src/lib/operations/config/controllers/settings.js";
-import {changedOf} from "../../../../../src/lib/operations/config/flags.js";
+import {tuneControllers} from "../../../../../src/lib/operations/config/controllers/settings.js";
+import {filterNonDefaultSettings} from "../../../../../src/lib/operations/config/flags.js";
 import {explain} from "../../../../../src/lib/plan/explain.js";
 import {providers} from "../../../../../src/lib/scenario/fields.js";
 import {allVersions, contextFor, controllerFiles, flagFiles} from "../../../../config-context.js";
 import {catalog} from "../../../../library.js";
 
-type Context = Parameters<typeof tunedManagers>[0];
+type Context = Parameters<typeof tuneControllers>[0];
 
 interface PatchOperation {
   readonly op: string;
@@ -26,10 +26,9 @@ const large = {clusters: 400, machines: 9_000};
 const textOf = (files: readonly ConfigFile[], path: string) => files.find((file) => file.path === path)?.text ?? "";
 const getSettings = (context: Context, component: string) =>
   Object.fromEntries(
-    (tunedManagers(context).find((manager) => manager.component === component)?.settings ?? []).map(({name, value}) => [
-      name,
-      value
-    ])
+    (tuneControllers(context).find((manager) => manager.component === component)?.settings ?? []).map(
+      ({name, value}) => [name, value]
+    )
   );
 
 describe("controller tuning", () => {
@@ -67,7 +66,7 @@ describe("controller tuning", () => {
       large,
       {clusters: 15_000, machines: 300_000, managementClusters: 1}
     ])
-      for (const {settings} of tunedManagers(contextFor(fleet)))
+      for (const {settings} of tuneControllers(contextFor(fleet)))
         for (const {name, value, default: defaultValue} of settings)
           if (typeof defaultValue === "number") expect(Number(value), name).toBeGreaterThanOrEqual(defaultValue);
   });
@@ -83,7 +82,7 @@ describe("controller tuning", () => {
     for (const provider of ["vsphere", "openstack", "aws", "gcp", "azure"] as const) {
       const [component, ...names] = flags[provider];
       const findManager = (prismConcurrency: number) =>
-        tunedManagers(contextFor({...large, provider, prismConcurrency})).find(
+        tuneControllers(contextFor({...large, provider, prismConcurrency})).find(
           (manager) => manager.component === component
         );
       for (const name of names) {
@@ -102,7 +101,7 @@ describe("controller tuning", () => {
 
   test("keeps requests and limits within the planned node size", () => {
     const amounts = (context: Context, key: string) =>
-      tunedManagers(context).flatMap(({resources}) =>
+      tuneControllers(context).flatMap(({resources}) =>
         resources.filter(({name}) => name.endsWith(key)).map(({value}) => Number.parseInt(String(value), 10))
       );
     const fleets = [
@@ -183,7 +182,7 @@ describe("controller manifests", () => {
           const operator = parseAllDocuments(textOf(files, "operator/providers.yaml")).map((document) =>
             document.toJS()
           );
-          for (const {component, row} of tunedManagers(context)) {
+          for (const {component, row} of tuneControllers(context)) {
             const folder = `controllers/${row.shardable ? "cluster-api" : "infrastructure"}`;
             const {replicas} = parse(textOf(files, `${folder}/${component}-resources.yaml`)).spec;
             if (replicas === 1) continue;
@@ -225,7 +224,7 @@ describe("controller manifests", () => {
   /** Pairs each provider's oldest and newest version with the oldest and newest Cluster API that support it. */
   function listVersionExtremes() {
     return providers.flatMap((name) => {
-      const {versions} = factsOf(name);
+      const {versions} = getProviderFacts(name);
       return [
         [name, "v1.5", versions[0] ?? ""],
         [name, "v1.14", versions.at(-1) ?? ""]
@@ -237,7 +236,7 @@ describe("controller manifests", () => {
     for (const [name, capi, provider] of listVersionExtremes()) {
       const context = contextFor({...large, provider: name, prismConcurrency: 40}, {capi, provider});
       const files = controllerFiles(context);
-      for (const {component, row, settings} of tunedManagers(context)) {
+      for (const {component, row, settings} of tuneControllers(context)) {
         const folder = `controllers/${row.shardable ? "cluster-api" : "infrastructure"}`;
         const deployment = structuredClone(
           createUpstreamDeployment(row.deployment, row.namespace, row.containerIndex === 1)
@@ -251,7 +250,7 @@ describe("controller manifests", () => {
         new Deployment(deployment as never).validate();
         const manager = containers.find(({name}) => name === "manager");
         expect(manager?.args.slice(0, 2)).toEqual(["--leader-elect", "--sync-period=5m"]);
-        expect(manager?.args).toHaveLength(2 + changedOf(settings).length);
+        expect(manager?.args).toHaveLength(2 + filterNonDefaultSettings(settings).length);
         expect(manager?.resources).toBeDefined();
         expect(containers.find(({name}) => name === "kube-rbac-proxy")?.args ?? ["--v=10"]).toEqual(["--v=10"]);
       }

@@ -6,11 +6,14 @@ import {join} from "node:path";
 import {PrometheusRule} from "@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/PrometheusRule";
 import {describe, expect, test} from "vitest";
 import {parse, stringify} from "yaml";
-import {freePort, inWorkspace, startServer, type Workspace} from "../../../../../lab/processes.js";
-import {alertBoundOf} from "../../../../../src/lib/catalog/flags.js";
+import {reserveFreePort, runInWorkspace, startServer, type LabWorkspace} from "../../../../../lab/processes.js";
+import {parseAlertThreshold} from "../../../../../src/lib/catalog/flags.js";
 import type {AlertRow} from "../../../../../src/lib/catalog/operations-schemas.js";
-import {alertRules, prometheusRule} from "../../../../../src/lib/operations/config/monitoring/alerts.js";
-import {manifestFile} from "../../../../../src/lib/operations/config/yaml.js";
+import {
+  buildAlertRules,
+  generatePrometheusRuleManifest
+} from "../../../../../src/lib/operations/config/monitoring/alerts.js";
+import {renderManifestFile} from "../../../../../src/lib/operations/config/yaml.js";
 import {everyCase, fleetContextFor} from "../../../../fleet-context.js";
 import {operations} from "../../../../library.js";
 import {folderOfFile} from "../../../../temporary.js";
@@ -25,7 +28,7 @@ describe("alert routing in a real Alertmanager", () => {
     const pairs = critical.flatMap((source) =>
       operations.alerts.filter((row) => row !== source).map((row) => [source, row])
     );
-    const muted = await inWorkspace(2, async (workspace) => {
+    const muted = await runInWorkspace(2, async (workspace) => {
       const api = `${await startAlertmanager(workspace)}/api/v2/alerts`;
       const sent = pairs.flatMap((pair, index) => pair.map((row) => ({labels: buildLabels(row, `mc${index}`)})));
       const headers = {"content-type": "application/json"};
@@ -69,7 +72,7 @@ describe("alert routing in a real Alertmanager", () => {
     await new Promise((listening) => receiver.listen(0, "127.0.0.1", () => listening(undefined)));
     try {
       const {port} = receiver.address() as AddressInfo;
-      await inWorkspace(2, async (workspace) => {
+      await runInWorkspace(2, async (workspace) => {
         const url = await startAlertmanager(workspace, `http://127.0.0.1:${port}`, (text) => {
           const {route, ...routing} = parse(inSeconds(text));
           const interval = {group_interval: "1s", repeat_interval: "1ms"};
@@ -103,15 +106,15 @@ const inSeconds = (routing: string) =>
 
 /** Starts Alertmanager on loopback with the generated routing. Each URL variable becomes a path on the receiver. */
 async function startAlertmanager(
-  workspace: Workspace,
+  workspace: LabWorkspace,
   receiver = "http://127.0.0.1:1",
   change = (routing: string) => routing
 ): Promise<string> {
-  const secret = manifestFile("alerting/routing.yaml", fleetContextFor({}), {places: {isLarge: true}}).text;
+  const secret = renderManifestFile("alerting/routing.yaml", fleetContextFor({}), {places: {isLarge: true}}).text;
   const config = join(workspace.folder, "alertmanager.yaml");
   const substituted = parse(secret).stringData["alertmanager.yaml"].replace(/\$\{(\w+)\}/g, `${receiver}/$1`);
   writeFileSync(config, change(substituted));
-  const url = `127.0.0.1:${await freePort()}`;
+  const url = `127.0.0.1:${await reserveFreePort()}`;
   const args = [
     `--config.file=${config}`,
     `--storage.path=${join(workspace.folder, "data")}`,
@@ -152,7 +155,7 @@ const extractRuleGroups = (text: string) => stringify(parse(text).spec);
 
 describe("alert rules", () => {
   test("pass promtool and the PrometheusRule schema for every plan", () => {
-    const texts = [...new Set(everyCase().map(({context}) => prometheusRule(context).text))];
+    const texts = [...new Set(everyCase().map(({context}) => generatePrometheusRuleManifest(context).text))];
     for (const text of texts) expect(() => new PrometheusRule(parse(text)).validate()).not.toThrow();
     const files = Object.fromEntries(texts.map((text, index) => [`rules-${index}.yaml`, extractRuleGroups(text)]));
     expect(promtool(["check", "rules"], files)).toBe("");
@@ -168,7 +171,7 @@ describe("alert rules", () => {
       .filter(([, {fires, silent}]) => fires(1).length > 0 && silent(1).length > 0)
       .map(([id]) => byId.get(id));
     for (const {name, context} of everyCase()) {
-      const rules: Rule[] = parse(prometheusRule(context).text).spec.groups.flatMap(
+      const rules: Rule[] = parse(generatePrometheusRuleManifest(context).text).spec.groups.flatMap(
         ({rules}: {rules: Rule[]}) => rules
       );
       const names = new Set(rules.map(({alert}) => alert));
@@ -208,7 +211,7 @@ describe("alert rules", () => {
 
   function buildUnitTest({alert, expr, labels}: Rule, which: keyof AlertCase, everyMinutes: number) {
     const id = operations.alerts.find((row) => row.alert === alert)?.id ?? "";
-    const series = alertCases[id]?.[which]?.(alertBoundOf(expr) ?? 0);
+    const series = alertCases[id]?.[which]?.(parseAlertThreshold(expr) ?? 0);
     if (!series) return undefined;
     const matchers = Object.entries(labels).map(([label, value]) => `${label}="${value}"`);
     const firing = `count(ALERTS{alertname="${alert}", alertstate="firing", ${matchers.join(", ")}}) > bool 0`;
@@ -232,7 +235,7 @@ describe("alert rules", () => {
 
   for (const [name, scenario] of Object.entries(fleets))
     test(`fire and stay silent as expected under promtool (fleet: ${name})`, () => {
-      const {text} = prometheusRule(fleetContextFor(scenario, {capi: "v1.12"}));
+      const {text} = generatePrometheusRuleManifest(fleetContextFor(scenario, {capi: "v1.12"}));
       const files = unitTests(text, "scrapeSeconds" in scenario ? scenario.scrapeSeconds / 60 : 1);
       const tests = Object.keys(files).filter((file) => file.startsWith("test-"));
       const ran = tests.flatMap((file) =>
@@ -248,7 +251,7 @@ describe("alert rules", () => {
     });
 
   test("count objects by the metric name used before Kubernetes 1.34", () => {
-    const rule = alertRules(fleetContextFor({clusters: 300})).find(({row}) => row.id === "objects-per-type");
+    const rule = buildAlertRules(fleetContextFor({clusters: 300})).find(({row}) => row.id === "objects-per-type");
     const input_series = [
       {series: 'apiserver_storage_objects{resource="machines.cluster.x-k8s.io"}', values: "20001x130"}
     ];
@@ -260,7 +263,7 @@ describe("alert rules", () => {
   test("take their thresholds from the plan", () => {
     const thresholds = (scenario: Parameters<typeof fleetContextFor>[0], versions = {}) =>
       Object.fromEntries(
-        alertRules(fleetContextFor(scenario, versions)).map(({row, expr}) => [row.id, alertBoundOf(expr)])
+        buildAlertRules(fleetContextFor(scenario, versions)).map(({row, expr}) => [row.id, parseAlertThreshold(expr)])
       );
     expect(thresholds({clusters: 300, basis: "guide"})).toMatchObject({
       "etcd-fsync": 0.005,
@@ -275,9 +278,9 @@ describe("alert rules", () => {
 
   test("allow one batch's provisioning time plus startup time before firing", () => {
     const minutes = (scenario: Parameters<typeof fleetContextFor>[0]) => {
-      const rules = alertRules(fleetContextFor(scenario));
+      const rules = buildAlertRules(fleetContextFor(scenario));
       return ["machines-stuck", "cluster-unavailable"].map(
-        (id) => (alertBoundOf(rules.find(({row}) => row.id === id)?.expr ?? "") ?? 0) / 60
+        (id) => (parseAlertThreshold(rules.find(({row}) => row.id === id)?.expr ?? "") ?? 0) / 60
       );
     };
     // A batch has 10 clusters of 5 machines. At 10 machines per 60 s, it takes 5 min. Each machine gets 10 min
@@ -290,7 +293,7 @@ describe("alert rules", () => {
     expect(minutes({clusters: 40, machines: 800, provider: "metal3"})).toEqual([200 + 2 * 60, 200 + 3 * 60]);
   });
 
-  const rules = alertRules(fleetContextFor({clusters: 300}));
+  const rules = buildAlertRules(fleetContextFor({clusters: 300}));
 
   test("do not treat stuck machines as critical", () => {
     expect(rules.find(({row}) => row.id === "machines-stuck")?.row.severity).not.toBe("critical");
@@ -303,8 +306,8 @@ describe("alert rules", () => {
 
   test("keep the reconcile latency threshold below the last histogram bucket of 60 s", () => {
     for (const {context} of everyCase()) {
-      const rule = alertRules(context).find(({row}) => row.id === "reconcile-latency");
-      expect(alertBoundOf(rule?.expr ?? "")).toBeLessThan(60);
+      const rule = buildAlertRules(context).find(({row}) => row.id === "reconcile-latency");
+      expect(parseAlertThreshold(rule?.expr ?? "")).toBeLessThan(60);
     }
   });
 });

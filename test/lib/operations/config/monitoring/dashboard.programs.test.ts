@@ -3,15 +3,18 @@ import {writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {stringify} from "yaml";
-import {dashboardFile, panelQuery} from "../../../../../src/lib/operations/config/monitoring/dashboard.js";
-import {addMatcher} from "../../../../../src/lib/text/promql.js";
+import {
+  generateGrafanaDashboard,
+  buildPanelQuery
+} from "../../../../../src/lib/operations/config/monitoring/dashboard.js";
+import {addLabelMatcher} from "../../../../../src/lib/text/promql.js";
 import {everyCase, fleetContextFor} from "../../../../fleet-context.js";
 import {operations} from "../../../../library.js";
 import {folderOfTest} from "../../../../temporary.js";
 
 describe("Grafana dashboard", () => {
   test("has eight panels in schema 39, with a data source variable", () => {
-    const {text} = dashboardFile(fleetContextFor({clusters: 300}));
+    const {text} = generateGrafanaDashboard(fleetContextFor({clusters: 300}));
     const dashboard = JSON.parse(text);
     expect(dashboard.schemaVersion).toBe(39);
     expect(dashboard.panels).toHaveLength(8);
@@ -22,7 +25,7 @@ describe("Grafana dashboard", () => {
 
   test("is valid JSON with three positive thresholds for every plan", () => {
     for (const {context} of everyCase()) {
-      const {text, values} = dashboardFile(context);
+      const {text, values} = generateGrafanaDashboard(context);
       expect(() => JSON.parse(text)).not.toThrow();
       expect(values).toHaveLength(3);
       for (const {value} of values) expect(Number(value)).toBeGreaterThan(0);
@@ -33,8 +36,8 @@ describe("Grafana dashboard", () => {
     const folder = folderOfTest();
     const context = fleetContextFor({clusters: 300});
     const queries = [
-      ...context.tables.panels.map((panel) => panelQuery(panel, context)),
-      ...operations.queries.map(({expr}) => addMatcher(expr, 'management_cluster=~"mc1"'))
+      ...context.tables.panels.map((panel) => buildPanelQuery(panel, context)),
+      ...operations.queries.map(({expr}) => addLabelMatcher(expr, 'management_cluster=~"mc1"'))
     ];
     const rules = queries.map((expr, index) => ({record: `panel:${index}`, expr: expr.replaceAll("$cluster", "mc1")}));
     const file = join(folder, "panels.yaml");
@@ -44,7 +47,7 @@ describe("Grafana dashboard", () => {
   });
 
   test("uses 20-minute windows for a 5-minute scrape interval", () => {
-    const {text} = dashboardFile(fleetContextFor({clusters: 300, scrapeSeconds: 300}));
+    const {text} = generateGrafanaDashboard(fleetContextFor({clusters: 300, scrapeSeconds: 300}));
     const windows = [...text.matchAll(/\[(\w+)\]/g)].map(([, window]) => window);
     expect(windows.length).toBeGreaterThan(2);
     expect(new Set(windows)).toEqual(new Set(["20m"]));

@@ -6,12 +6,12 @@ import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
-import {alertBoundOf} from "../../../../../src/lib/catalog/flags.js";
-import {stepLists} from "../../../../../src/lib/operations/checklists/checklists.js";
-import {prometheusRule} from "../../../../../src/lib/operations/config/monitoring/alerts.js";
-import {dashboardFile} from "../../../../../src/lib/operations/config/monitoring/dashboard.js";
-import {workloadMetricsFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
-import {promqlScript, readPrometheus} from "../../../../../src/lib/operations/health-check/prometheus.js";
+import {parseAlertThreshold} from "../../../../../src/lib/catalog/flags.js";
+import {buildChecklists} from "../../../../../src/lib/operations/checklists/checklists.js";
+import {generatePrometheusRuleManifest} from "../../../../../src/lib/operations/config/monitoring/alerts.js";
+import {generateGrafanaDashboard} from "../../../../../src/lib/operations/config/monitoring/dashboard.js";
+import {generateRemoteWriteFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
+import {buildPromqlScript, parsePrometheusResults} from "../../../../../src/lib/operations/health-check/prometheus.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
 import {catalog, operations, verify} from "../../../../library.js";
 import {folderOfFile} from "../../../../temporary.js";
@@ -29,7 +29,7 @@ const context = fleetContextFor(
   {clusters: 300, provider: "vsphere", platform: "argo-cd", centraliseMetrics: true, metricsFilter: "all"},
   {capi: "v1.14"}
 );
-const agentValues = parse(parse(workloadMetricsFiles(context)[1]?.text ?? "").spec.valuesTemplate);
+const agentValues = parse(parse(generateRemoteWriteFiles(context)[1]?.text ?? "").spec.valuesTemplate);
 
 /** Adds the agent's external labels to a series. */
 function forward([series, values]: Series): Series {
@@ -50,7 +50,7 @@ function promtool(...args: string[]): string {
 }
 
 describe("alert rules", () => {
-  const groups: {rules: Rule[]}[] = parse(prometheusRule(context).text).spec.groups;
+  const groups: {rules: Rule[]}[] = parse(generatePrometheusRuleManifest(context).text).spec.groups;
   const rules = groups.flatMap((group) => group.rules);
 
   /** Combines each management cluster case with each workload cluster case. Only the first may decide the outcome. */
@@ -58,7 +58,7 @@ describe("alert rules", () => {
     const id = operations.alerts.find((row) => row.alert === alert)?.id ?? "";
     const cases = Object.entries(alertCases[id] ?? {}).map(([name, createSeries]) => ({
       name,
-      series: createSeries(alertBoundOf(expr) ?? 0) as readonly Series[]
+      series: createSeries(parseAlertThreshold(expr) ?? 0) as readonly Series[]
     }));
     expect(
       cases.map(({name}) => name),
@@ -102,7 +102,7 @@ for argument; do if [[ $argument == query=* ]]; then echo "\${argument#query=}" 
   writeFileSync(join(folder, "queries.txt"), "");
 
   // The default plan does not centralize metrics: verify must not depend on being told.
-  writeFileSync(join(folder, "promql.sh"), promqlScript(fleetContextFor({}).plan, verify(), catalog));
+  writeFileSync(join(folder, "promql.sh"), buildPromqlScript(fleetContextFor({}).plan, verify(), catalog));
   const options = {cwd: folder, env: {PATH: `${folder}:${process.env.PATH}`, ...env}};
   expect(spawnSync("bash", ["promql.sh", "http://prometheus.invalid"], options).status).toBe(0);
 
@@ -134,18 +134,18 @@ function expectOnlyLocalSeries(queries: readonly string[]): void {
 
 describe("every selector excludes forwarded series", () => {
   test("in alert rules", () => {
-    const groups: {rules: Rule[]}[] = parse(prometheusRule(context).text).spec.groups;
+    const groups: {rules: Rule[]}[] = parse(generatePrometheusRuleManifest(context).text).spec.groups;
     expectOnlyLocalSeries(groups.flatMap(({rules}) => rules.map(({expr}) => expr)));
   });
 
   test("in dashboard panels", () => {
-    const panels: {targets: {expr: string}[]}[] = JSON.parse(dashboardFile(context).text).panels;
+    const panels: {targets: {expr: string}[]}[] = JSON.parse(generateGrafanaDashboard(context).text).panels;
     expectOnlyLocalSeries(panels.flatMap(({targets}) => targets.map(({expr}) => expr.replaceAll("$cluster", "mc1"))));
   });
 
   test("in checklist queries", () => {
     const ids = operations.steps.filter(({query, command}) => query && !command).map(({id}) => id);
-    const steps = stepLists(context.plan, operations, catalog).flatMap(({groups}) =>
+    const steps = buildChecklists(context.plan, operations, catalog).flatMap(({groups}) =>
       groups.flatMap(({steps}) => steps)
     );
     expectOnlyLocalSeries(steps.filter(({id}) => ids.includes(id)).map(({command}) => command ?? ""));
@@ -169,7 +169,9 @@ describe("verify", () => {
   test("recognizes an answer by the query text that the script sends", () => {
     const answer = {status: "success", data: {resultType: "vector", result: []}};
     const text = JSON.stringify([{query: 'max(etcd_mvcc_db_total_size_in_bytes{cluster=""})', answer}]);
-    expect(readPrometheus(text, verify().queries).flatMap((answers) => [...answers.keys()])).toEqual(["etcd-size"]);
+    expect(parsePrometheusResults(text, verify().queries).flatMap((answers) => [...answers.keys()])).toEqual([
+      "etcd-size"
+    ]);
   });
 });
 

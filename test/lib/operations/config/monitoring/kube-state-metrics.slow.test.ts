@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {clusterTemplates} from "../../../../../src/lib/operations/config/clusters/templates.js";
+import {generateClusterTemplates} from "../../../../../src/lib/operations/config/clusters/templates.js";
 import type {ConfigVersions} from "../../../../../src/lib/operations/config/context.js";
 import {
-  stackValues,
-  stateMetricsFiles
+  generateMonitoringHelmValues,
+  generateKubeStateMetricsFiles
 } from "../../../../../src/lib/operations/config/monitoring/kube-state-metrics.js";
 import {capiVersions} from "../../../../../src/lib/scenario/fields.js";
 import {everyCase, everyFile, fleetContextFor} from "../../../../fleet-context.js";
@@ -36,7 +36,7 @@ interface Resource {
 }
 
 const createFileReader = (versions: Partial<ConfigVersions> = {}) => {
-  const files = stateMetricsFiles(fleetContextFor({clusters: 60}, versions));
+  const files = generateKubeStateMetricsFiles(fleetContextFor({clusters: 60}, versions));
   return (end: string) =>
     parseAllDocuments(files.find(({path}) => path.endsWith(end))?.text ?? "").map((document) => document.toJS());
 };
@@ -100,7 +100,7 @@ describe("kube-state-metrics configuration", () => {
 
   /** Builds sample objects by kind from the generated templates. The Machine comes from its MachineDeployment. */
   function createSampleObjects(capi: string): Map<string, object> {
-    const [file] = clusterTemplates(fleetContextFor({clusters: 60}, {capi}));
+    const [file] = generateClusterTemplates(fleetContextFor({clusters: 60}, {capi}));
     const documents = parseAllDocuments(file?.text ?? "").map((document) => document.toJS());
     const deployment = documents.find(({kind}) => kind === "MachineDeployment");
     const conditions = [{type: "Available", status: "True"}];
@@ -146,13 +146,13 @@ describe("kube-state-metrics configuration", () => {
   });
 
   test("disables the chart's monitors for loopback-only or already scraped components", () => {
-    const values = parse(stackValues(fleetContextFor({clusters: 60})).text);
+    const values = parse(generateMonitoringHelmValues(fleetContextFor({clusters: 60})).text);
     for (const part of ["kubeProxy", "kubeApiServer", "kubelet", "kubeEtcd", "kubeScheduler", "kubeControllerManager"])
       expect(values[part], part).toEqual({enabled: false});
   });
 
   test("mounts the ConfigMap at the path that its flag names", () => {
-    const values = parse(stackValues(fleetContextFor({clusters: 60})).text)["kube-state-metrics"];
+    const values = parse(generateMonitoringHelmValues(fleetContextFor({clusters: 60})).text)["kube-state-metrics"];
     const [map] = createFileReader()("-config.yaml");
     const [[flag, file]] = values.extraArgs.map((argument: string) => argument.split("="));
     expect(flag).toBe("--custom-resource-state-config-file");

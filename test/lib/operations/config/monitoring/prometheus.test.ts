@@ -2,8 +2,11 @@ import {PodMonitor} from "@kubernetes-models/prometheus-operator/monitoring.core
 import {ServiceMonitor} from "@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/ServiceMonitor";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {monitorFiles, prometheusFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
-import {manifestFile} from "../../../../../src/lib/operations/config/yaml.js";
+import {
+  generateControllerMonitors,
+  generatePrometheusManifests
+} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
+import {renderManifestFile} from "../../../../../src/lib/operations/config/yaml.js";
 import type {providers} from "../../../../../src/lib/scenario/fields.js";
 import {everyCase, everyFile, fleetContextFor} from "../../../../fleet-context.js";
 
@@ -39,7 +42,7 @@ describe("Prometheus scrape configuration", () => {
 
   test("passes the operator's monitor schemas for every plan", () => {
     for (const {context} of everyCase())
-      for (const {path, text} of monitorFiles(context)) {
+      for (const {path, text} of generateControllerMonitors(context)) {
         if (path.endsWith("pod-monitor.yaml")) new PodMonitor(parse(text)).validate();
         if (path.endsWith("service-monitor.yaml")) new ServiceMonitor(parse(text)).validate();
       }
@@ -47,7 +50,9 @@ describe("Prometheus scrape configuration", () => {
 
   test("uses a PodMonitor from Cluster API v1.6 on, and a ServiceMonitor for CAPX", () => {
     const paths = (scenario: Parameters<typeof fleetContextFor>[0], versions = {}) =>
-      monitorFiles(fleetContextFor({clusters: 60, ...scenario}, versions)).map(({path}) => path.split("/")[1]);
+      generateControllerMonitors(fleetContextFor({clusters: 60, ...scenario}, versions)).map(
+        ({path}) => path.split("/")[1]
+      );
     expect(paths({})).toEqual(["token.yaml", "pod-monitor.yaml", "service-monitor.yaml"]);
     expect(paths({}, {capi: "v1.5"})).toEqual(["token.yaml", "service-monitor.yaml"]);
     expect(paths({provider: "metal3"}, {provider: "v1.5", capi: "v1.5"})).toEqual([
@@ -58,7 +63,7 @@ describe("Prometheus scrape configuration", () => {
 
   test("uses the metrics port and authentication of each provider version", () => {
     const monitor = (provider: (typeof providers)[number], versions: object, file: string) => {
-      const files = monitorFiles(fleetContextFor({clusters: 60, provider}, versions));
+      const files = generateControllerMonitors(fleetContextFor({clusters: 60, provider}, versions));
       const text = files.find(({path}) => path === `monitoring/${file}`)?.text;
       return text === undefined ? undefined : parse(text).spec;
     };
@@ -95,7 +100,7 @@ describe("Prometheus scrape configuration", () => {
   });
 
   test("authenticates monitors with a service account token from their namespace", () => {
-    const files = monitorFiles(fleetContextFor({clusters: 60}));
+    const files = generateControllerMonitors(fleetContextFor({clusters: 60}));
     const documents = files.flatMap(({text}) => parseAllDocuments(text).map((document) => document.toJS()));
     const findByKind = (kind: string) => documents.find((document) => document.kind === kind);
     const [account, secret, role, binding] = ["ServiceAccount", "Secret", "ClusterRole", "ClusterRoleBinding"].map(
@@ -119,7 +124,7 @@ describe("Prometheus scrape configuration", () => {
   });
 
   test("grants Prometheus service discovery access, but no access to Secrets", () => {
-    const {text} = manifestFile("monitoring/prometheus-access.yaml", fleetContextFor({}));
+    const {text} = renderManifestFile("monitoring/prometheus-access.yaml", fleetContextFor({}));
     const [account, role, binding] = parseAllDocuments(text).map((document) => document.toJS());
     expect(binding.subjects).toEqual([{kind: "ServiceAccount", ...account.metadata}]);
     expect(binding.roleRef.name).toBe(role.metadata.name);
@@ -128,7 +133,7 @@ describe("Prometheus scrape configuration", () => {
     expect(watchedResources).toEqual(expect.arrayContaining(["pods", "services", "endpoints", "endpointslices"]));
     expect(JSON.stringify(role)).not.toContain("secrets");
     for (const {context} of everyCase())
-      for (const {text} of prometheusFiles(context)) {
+      for (const {text} of generatePrometheusManifests(context)) {
         const {metadata, spec} = parse(text);
         expect([spec.serviceAccountName, metadata.namespace]).toEqual([
           account.metadata.name,

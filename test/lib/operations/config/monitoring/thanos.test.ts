@@ -1,8 +1,18 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {flagOf, isDeprecated, NEWEST_THANOS} from "../../../../../src/lib/operations/config/flags.js";
-import {prometheusFiles, workloadMetricsFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
-import {thanosSettings, thanosTree} from "../../../../../src/lib/operations/config/monitoring/thanos.js";
+import {
+  findFlagAtVersion,
+  isFlagDeprecated,
+  LATEST_THANOS_VERSION
+} from "../../../../../src/lib/operations/config/flags.js";
+import {
+  generatePrometheusManifests,
+  generateRemoteWriteFiles
+} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
+import {
+  computeThanosFlags,
+  generateThanosKustomizeTree
+} from "../../../../../src/lib/operations/config/monitoring/thanos.js";
 import {tables} from "../../../../config-context.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
 
@@ -10,23 +20,24 @@ const components = ["thanos-sidecar", "thanos-query", "thanos-store", "thanos-co
 
 describe("Thanos configuration", () => {
   test("uses no unknown or deprecated flags from v0.28 to the newest version", () => {
-    expect(tables.configVersions.filter(({component}) => component === "thanos").at(-1)?.version).toBe(NEWEST_THANOS);
-    for (const thanos of ["v0.28", "v0.37", "v0.38", NEWEST_THANOS])
+    expect(tables.configVersions.filter(({component}) => component === "thanos").at(-1)?.version).toBe(
+      LATEST_THANOS_VERSION
+    );
+    for (const thanos of ["v0.28", "v0.37", "v0.38", LATEST_THANOS_VERSION])
       for (const component of components)
-        for (const {name} of thanosSettings(component, fleetContextFor({clusters: 300}, {thanos}))) {
-          const flag = flagOf(tables, component, name, thanos);
+        for (const {name} of computeThanosFlags(component, fleetContextFor({clusters: 300}, {thanos}))) {
+          const flag = findFlagAtVersion(tables, component, name, thanos);
           expect(flag, `${component} ${name}`).toBeDefined();
-          expect(flag && isDeprecated(flag, thanos), `${component} ${thanos} ${name}`).toBe(false);
+          expect(flag && isFlagDeprecated(flag, thanos), `${component} ${thanos} ${name}`).toBe(false);
         }
   });
 
   test("sets compactor retention and downsampling from the scenario", () => {
     const flags = (scenario: Parameters<typeof fleetContextFor>[0]) =>
       Object.fromEntries(
-        thanosSettings("thanos-compact", fleetContextFor({clusters: 300, ...scenario})).map(({name, value, why}) => [
-          name,
-          `${value}: ${why}`
-        ])
+        computeThanosFlags("thanos-compact", fleetContextFor({clusters: 300, ...scenario})).map(
+          ({name, value, why}) => [name, `${value}: ${why}`]
+        )
       );
     expect(flags({objectRetentionDays: 90})).toMatchObject({
       "--retention.resolution-raw": "90d: Matches the plan's object storage retention",
@@ -40,7 +51,7 @@ describe("Thanos configuration", () => {
 
   test("connects Query to remote sidecars with certificates from one issuer", () => {
     const context = fleetContextFor({clusters: 1_800, machines: 45_000, centraliseMetrics: true});
-    const files = [...prometheusFiles(context), ...thanosTree(context)];
+    const files = [...generatePrometheusManifests(context), ...generateThanosKustomizeTree(context)];
     const documents = (path: string) =>
       parseAllDocuments(files.find((file) => file.path === path)?.text ?? "").map((document) => document.toJS());
     const [issuer, queryCertificate] = documents("thanos/certificate.yaml");
@@ -71,7 +82,11 @@ describe("Thanos configuration", () => {
   test("exposes both replicas of every Prometheus shard to Query", () => {
     const fleet = {clusters: 1_800, machines: 45_000, centraliseMetrics: true, metricsFilter: "all"} as const;
     const context = fleetContextFor(fleet);
-    const files = [...thanosTree(context), ...prometheusFiles(context), ...workloadMetricsFiles(context)];
+    const files = [
+      ...generateThanosKustomizeTree(context),
+      ...generatePrometheusManifests(context),
+      ...generateRemoteWriteFiles(context)
+    ];
     const textOf = (end: string) => files.find(({path}) => path.endsWith(end))?.text ?? "";
     const [{spec}] = parseAllDocuments(textOf("/prometheus.yaml")).map((document) => document.toJS());
     const nodes = context.plan.bill.find(({role}) => role === "observability")?.nodes.plan;
@@ -85,7 +100,7 @@ describe("Thanos configuration", () => {
 
   test("assigns each block shard to two store gateways and queries them all", () => {
     const context = fleetContextFor({clusters: 300, machines: 7_500, centraliseMetrics: true, metricsFilter: "all"});
-    const texts = new Map(thanosTree(context).map(({path, text}) => [path, text]));
+    const texts = new Map(generateThanosKustomizeTree(context).map(({path, text}) => [path, text]));
     const [set, , shares, service] = parseAllDocuments(texts.get("thanos/store.yaml") ?? "").map((document) =>
       document.toJS()
     );

@@ -4,15 +4,15 @@ import {request} from "node:https";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {inWorkspace} from "../../../../../lab/processes.js";
-import {workloadMetricsFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
+import {runInWorkspace} from "../../../../../lab/processes.js";
+import {generateRemoteWriteFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
 import {authority, labelsFound, startMetrics} from "../../../../workload-metrics.js";
 
 describe("workload cluster metrics", () => {
   test("reach Prometheus through nginx only under the sending cluster's own name", async () => {
     const context = fleetContextFor({clusters: 60, provider: "vsphere", centraliseMetrics: true});
-    await inWorkspace(5, async (workspace) => {
+    await runInWorkspace(5, async (workspace) => {
       const {url, door} = await startMetrics(workspace, context, authority(workspace));
       const found = () => labelsFound(url, 'up{cluster="first"}');
       await expect.poll(found, {timeout: 120_000, interval: 1_000}).toMatchObject([{job: "own"}]);
@@ -35,7 +35,7 @@ describe("workload cluster metrics", () => {
   });
 
   const parseRemoteWrites = (metricsFilter: "filtered" | "all") => {
-    const [, agent] = workloadMetricsFiles(fleetContextFor({clusters: 60, centraliseMetrics: true, metricsFilter}));
+    const [, agent] = generateRemoteWriteFiles(fleetContextFor({clusters: 60, centraliseMetrics: true, metricsFilter}));
     return parse(parseAllDocuments(agent?.text ?? "")[0]?.toJS().spec.valuesTemplate).prometheus.prometheusSpec
       .remoteWrite;
   };

@@ -1,6 +1,9 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the strings are shell code
 import {describe, expect, test} from "vitest";
-import {findValue, parseAssignments} from "../../../../../src/lib/operations/config/user-values/assignments.js";
+import {
+  findLastNonEmptyAssignment,
+  parseShellAssignments
+} from "../../../../../src/lib/operations/config/user-values/assignments.js";
 
 describe("shell assignment parsing", () => {
   test.each([
@@ -11,7 +14,7 @@ describe("shell assignment parsing", () => {
     ['A="first\nB=second"', "first\nB=second", true],
     ['A="$HOME/x"', "$HOME/x", false]
   ])("parses the name and value of %j", (statement, value, isLiteral) => {
-    const [assignment, ...others] = parseAssignments(`# B=comment\n${statement}\nlowercase=x\n`);
+    const [assignment, ...others] = parseShellAssignments(`# B=comment\n${statement}\nlowercase=x\n`);
     expect(assignment).toMatchObject({name: "A", value, isLiteral, statement, previousLine: "# B=comment"});
     expect(others).toEqual([]);
   });
@@ -19,6 +22,6 @@ describe("shell assignment parsing", () => {
 
 describe("shell variable lookup", () => {
   test("returns the last value, and ignores an empty export after it", () => {
-    expect(findValue(parseAssignments('A=1\nA=2\nexport A="${A:-}"\n'), "A")?.value).toBe("2");
+    expect(findLastNonEmptyAssignment(parseShellAssignments('A=1\nA=2\nexport A="${A:-}"\n'), "A")?.value).toBe("2");
   });
 });
