@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
 import type {ShapeRow, VolumeRow} from "../../../src/lib/catalog/price-schemas.js";
 import {commitments} from "../../../src/lib/catalog/vocabulary.js";
@@ -17,7 +17,7 @@ import {catalog} from "../../library.js";
 import {aws, azure, clouds, gcp} from "../../price-books.js";
 import {tries} from "../../tries.js";
 
-const small: Need = {
+const smallNode: Need = {
   vcpu: 4,
   memoryGiB: 16,
   storageGB: 0,
@@ -30,85 +30,92 @@ const small: Need = {
 };
 const market = (book: PriceBook, region: string, input: ScenarioInput = {}) =>
   marketOf(book, region, completeScenario({...input, priceBook: book.id}, catalog));
-const fitted = (need: Partial<Need>, where: Market) => fitLine({...small, ...need}, where);
-const chosen = (need: Partial<Need>, where: Market): Candidate => {
-  const found = fitted(need, where).chosen;
+const fitNeed = (need: Partial<Need>, offers: Market) => fitLine({...smallNode, ...need}, offers);
+const chosen = (need: Partial<Need>, offers: Market): Candidate => {
+  const found = fitNeed(need, offers).chosen;
   if (!found) throw new Error("nothing fits");
   return found;
 };
-const reasons = (need: Partial<Need>, where: Market) => fitted(need, where).rejected.map(({reason}) => reason);
+const reasons = (need: Partial<Need>, offers: Market) => fitNeed(need, offers).rejected.map(({reason}) => reason);
 const virginia = market(aws, "us-east-1");
-/** A book with some of its instances only. */
-const only = (book: PriceBook, ...instances: string[]): PriceBook => ({
+/** Returns a copy of the price book that offers only the given instance types. */
+const withInstances = (book: PriceBook, ...instances: string[]): PriceBook => ({
   ...book,
   shapes: book.shapes.filter(({instance}) => instances.includes(instance))
 });
-const volumeIn = (where: Market, name: string) => {
-  const found = where.volumes.find((volume) => volume.name === name);
+const volumeIn = (offers: Market, name: string) => {
+  const found = offers.volumes.find((volume) => volume.name === name);
   if (!found) throw new Error(`${name} has no price`);
   return found;
 };
 
-test("fitLine() takes the cheapest instance and disk for a month of 730 hours", () => {
-  expect(chosen({vcpu: 16, memoryGiB: 64}, market(only(aws, "m6i.4xlarge"), "us-east-1"))).toMatchObject({
-    instance: "m6i.4xlarge",
-    parts: 1,
-    disk: {volume: "none", usdPerMonth: 0},
-    system: {volume: "gp3", sizeGiB: 38}, // 40 GB
-    usdPerMonth: 560.64 + 3.04
+describe("cloud instance and volume selection", () => {
+  test("picks the cheapest instance and disk, priced at 730 hours per month", () => {
+    expect(chosen({vcpu: 16, memoryGiB: 64}, market(withInstances(aws, "m6i.4xlarge"), "us-east-1"))).toMatchObject({
+      instance: "m6i.4xlarge",
+      parts: 1,
+      disk: {volume: "none", usdPerMonth: 0},
+      system: {volume: "gp3", sizeGiB: 38}, // 40 GB
+      usdPerMonth: 560.64 + 3.04
+    });
+    const etcd = chosen({vcpu: 16, memoryGiB: 64, storageGB: 500, iops: 5_000, latencyMs: 5, critical: true}, virginia);
+    expect(etcd).toMatchObject({instance: "m6a.4xlarge", disk: {volume: "gp3", sizeGiB: 466, extraIops: 2_000}});
+    expect(etcd.usdPerMonth).toBeCloseTo(0.6912 * 730 + 466 * 0.08 + 10, 9);
   });
-  const etcd = chosen({vcpu: 16, memoryGiB: 64, storageGB: 500, iops: 5_000, latencyMs: 5, critical: true}, virginia);
-  expect(etcd).toMatchObject({instance: "m6a.4xlarge", disk: {volume: "gp3", sizeGiB: 466, extraIops: 2_000}});
-  expect(etcd.usdPerMonth).toBeCloseTo(0.6912 * 730 + 466 * 0.08 + 10, 9);
-});
 
-test("volumeCost() prices capacity, and IOPS above what is included, tier by tier", () => {
-  const gp3 = volumeIn(virginia, "gp3");
-  expect([0, 3_000, 5_000].map((iops) => volumeCost(gp3, 500, iops))).toEqual([40, 40, 50]);
-  const io2 = 0.125 * 100 + 0.065 * 32_000 + 0.046 * 32_000 + 0.032 * 6_000;
-  expect(volumeCost(volumeIn(virginia, "io2"), 100, 70_000)).toBeCloseTo(io2, 9);
-});
-
-test("fitLine() makes a volume as large as its IOPS ask for", () => {
-  const m6i = market(only(aws, "m6i.4xlarge"), "us-east-1");
-  expect(chosen({storageGB: 10, iops: 20_000}, m6i).disk).toMatchObject({volume: "gp3", sizeGiB: 40});
-  expect(chosen({storageGB: 10, iops: 3_000}, m6i).disk).toMatchObject({volume: "gp3", sizeGiB: 10, extraIops: 0});
-  const iowa = market(only(gcp, "n2-standard-4"), "us-central1");
-  expect(chosen({storageGB: 100, iops: 9_000}, iowa).disk).toMatchObject({volume: "pd-ssd", sizeGiB: 100});
-  expect(chosen({storageGB: 100, iops: 20_000}, iowa).disk).toMatchObject({volume: "pd-ssd", sizeGiB: 467});
-});
-
-test("fitLine() takes the smallest disk of fixed size that is large and fast enough", () => {
-  const fixed = {...azure, volumes: azure.volumes.filter(({iopsBy}) => iopsBy === "fixed")};
-  const where = market(fixed, "eastus2");
-  expect(chosen({storageGB: 130}, where).disk).toEqual({
-    volume: "standard-ssd-e10",
-    sizeGiB: 128,
-    extraIops: 0,
-    usdPerMonth: 9.6
+  test("prices a volume by capacity plus tiered IOPS above the included amount", () => {
+    const gp3 = volumeIn(virginia, "gp3");
+    expect([0, 3_000, 5_000].map((iops) => volumeCost(gp3, 500, iops))).toEqual([40, 40, 50]);
+    const io2 = 0.125 * 100 + 0.065 * 32_000 + 0.046 * 32_000 + 0.032 * 6_000;
+    expect(volumeCost(volumeIn(virginia, "io2"), 100, 70_000)).toBeCloseTo(io2, 9);
   });
-  expect(chosen({storageGB: 130, iops: 3_000}, where).disk).toMatchObject({volume: "premium-ssd-p30", sizeGiB: 1_024});
-});
 
-test("fitLine() puts no etcd and no control plane on shared cores", () => {
-  const iowa = market(only(gcp, "e2-standard-4", "n2d-standard-4"), "us-central1");
-  expect(chosen({}, iowa).instance).toBe("e2-standard-4");
-  expect(chosen({critical: true}, iowa).instance).toBe("n2d-standard-4");
-  expect(reasons({critical: true}, iowa)).toMatchInlineSnapshot(`
+  test("enlarges a volume to reach the required IOPS", () => {
+    const m6i = market(withInstances(aws, "m6i.4xlarge"), "us-east-1");
+    expect(chosen({storageGB: 10, iops: 20_000}, m6i).disk).toMatchObject({volume: "gp3", sizeGiB: 40});
+    expect(chosen({storageGB: 10, iops: 3_000}, m6i).disk).toMatchObject({volume: "gp3", sizeGiB: 10, extraIops: 0});
+    const iowa = market(withInstances(gcp, "n2-standard-4"), "us-central1");
+    expect(chosen({storageGB: 100, iops: 9_000}, iowa).disk).toMatchObject({volume: "pd-ssd", sizeGiB: 100});
+    expect(chosen({storageGB: 100, iops: 20_000}, iowa).disk).toMatchObject({volume: "pd-ssd", sizeGiB: 467});
+  });
+
+  test("picks the smallest fixed-size disk that meets capacity and IOPS", () => {
+    const fixed = {...azure, volumes: azure.volumes.filter(({iopsBy}) => iopsBy === "fixed")};
+    const offers = market(fixed, "eastus2");
+    expect(chosen({storageGB: 130}, offers).disk).toEqual({
+      volume: "standard-ssd-e10",
+      sizeGiB: 128,
+      extraIops: 0,
+      usdPerMonth: 9.6
+    });
+    expect(chosen({storageGB: 130, iops: 3_000}, offers).disk).toMatchObject({
+      volume: "premium-ssd-p30",
+      sizeGiB: 1_024
+    });
+  });
+
+  test("never places etcd or control plane nodes on shared-core instances", () => {
+    const iowa = market(withInstances(gcp, "e2-standard-4", "n2d-standard-4"), "us-central1");
+    expect(chosen({}, iowa).instance).toBe("e2-standard-4");
+    expect(chosen({critical: true}, iowa).instance).toBe("n2d-standard-4");
+    expect(reasons({critical: true}, iowa)).toMatchInlineSnapshot(`
     [
       "e2-standard-4: shared-core instance",
     ]
   `);
-});
+  });
 
-test("fitLine() lets local disks hold data, unless they are temporary or their IOPS are unknown", () => {
-  const local = {...aws, volumes: aws.volumes.filter(({id}) => id === "aws/gp3")};
-  expect(chosen({storageGB: 900, iops: 50_000}, market(local, "us-east-1")).disk.volume).toBe("local");
-  expect(chosen({storageGB: 900, iops: 50_000}, market(local, "us-east-1")).instance).toBe("i4i.xlarge");
-  const within = {disk: {volume: "local"}, system: {volume: "gp3", sizeGiB: 38}};
-  expect(chosen({storageGB: 200}, market(only(local, "m6id.xlarge"), "us-east-1"))).toMatchObject(within);
-  const temporary = market(only({...azure, volumes: []}, "Standard_D4ds_v5"), "eastus2");
-  expect(fitted({storageGB: 100}, temporary)).toMatchInlineSnapshot(`
+  test("stores data on a local disk that is large and fast enough", () => {
+    const local = {...aws, volumes: aws.volumes.filter(({id}) => id === "aws/gp3")};
+    expect(chosen({storageGB: 900, iops: 50_000}, market(local, "us-east-1")).disk.volume).toBe("local");
+    expect(chosen({storageGB: 900, iops: 50_000}, market(local, "us-east-1")).instance).toBe("i4i.xlarge");
+    const within = {disk: {volume: "local"}, system: {volume: "gp3", sizeGiB: 38}};
+    expect(chosen({storageGB: 200}, market(withInstances(local, "m6id.xlarge"), "us-east-1"))).toMatchObject(within);
+  });
+
+  test("rejects an instance whose only disk is temporary", () => {
+    const temporary = market(withInstances({...azure, volumes: []}, "Standard_D4ds_v5"), "eastus2");
+    expect(fitNeed({storageGB: 100}, temporary)).toMatchInlineSnapshot(`
     {
       "chosen": null,
       "fillings": {
@@ -127,45 +134,46 @@ test("fitLine() lets local disks hold data, unless they are temporary or their I
       ],
     }
   `);
-});
-
-test("fitLine() takes an instance only where its connection to the volumes carries the IOPS", () => {
-  const where = market(only(aws, "m6i.xlarge", "m6i.2xlarge"), "us-east-1");
-  expect(chosen({storageGB: 100, iops: 6_000}, where).instance).toBe("m6i.xlarge");
-  expect(chosen({storageGB: 100, iops: 6_001}, where).instance).toBe("m6i.2xlarge");
-  const unstated = market(only(gcp, "n2-standard-4"), "us-central1");
-  expect(chosen({storageGB: 100, iops: 60_000}, unstated).disk.volume).toBe("pd-ssd");
-});
-
-test("fitLine() takes no volume that writes more slowly than the target, where its time is known", () => {
-  expect(
-    chosen({storageGB: 100, latencyMs: 4}, market({...aws, shapes: withoutLocal(aws)}, "us-east-1")).disk.volume
-  ).toBe("gp3");
-  expect(
-    chosen({storageGB: 100, latencyMs: 3}, market({...aws, shapes: withoutLocal(aws)}, "us-east-1")).disk.volume
-  ).toBe("io2");
-  expect(
-    fitted({storageGB: 100, latencyMs: 1}, market({...aws, shapes: withoutLocal(aws)}, "us-east-1"))
-  ).toMatchObject({
-    chosen: null
   });
-  expect(chosen({storageGB: 100, latencyMs: 1}, market(gcp, "us-central1")).disk.volume).toBe("pd-balanced");
-});
 
-test("fitLine() splits a unit that is too large for any instance into the fewest equal parts", () => {
-  const unit = {vcpu: 96, memoryGiB: 384, storageGB: 10_000, divisible: true};
-  expect(chosen(unit, virginia)).toMatchObject({instance: "m6a.24xlarge", parts: 1});
-  const frankfurt = market(only(aws, "m6i.8xlarge"), "eu-central-1");
-  const split = chosen(unit, frankfurt);
-  expect(split).toMatchObject({instance: "m6i.8xlarge", parts: 3, disk: {sizeGiB: 3_105}});
-  expect(split.usdPerMonth).toBeCloseTo(3 * (1.84 * 730 + 3_105 * 0.0952), 6);
-  expect(fitted({...unit, divisible: false}, frankfurt)).toMatchObject({chosen: null});
-});
+  test("skips instances whose volume IOPS limit is too low", () => {
+    const offers = market(withInstances(aws, "m6i.xlarge", "m6i.2xlarge"), "us-east-1");
+    expect(chosen({storageGB: 100, iops: 6_000}, offers).instance).toBe("m6i.xlarge");
+    expect(chosen({storageGB: 100, iops: 6_001}, offers).instance).toBe("m6i.2xlarge");
+    const unstated = market(withInstances(gcp, "n2-standard-4"), "us-central1");
+    expect(chosen({storageGB: 100, iops: 60_000}, unstated).disk.volume).toBe("pd-ssd");
+  });
 
-test("fitLine() takes the discount of a full month off prices on demand only", () => {
-  const n2 = only(gcp, "n2-standard-4");
-  expect(chosen({}, market(n2, "us-central1")).usdPerMonth).toBeCloseTo(0.194236 * (1 - 0.1998) * 730 + 3.8, 9);
-  expect(chosen({}, market(n2, "us-central1", {commitment: "1yr"})).usdPerMonth).toBeCloseTo(0.122364 * 730 + 3.8, 9);
+  test("skips volume types whose known write latency exceeds the target", () => {
+    expect(
+      chosen({storageGB: 100, latencyMs: 4}, market({...aws, shapes: withoutLocal(aws)}, "us-east-1")).disk.volume
+    ).toBe("gp3");
+    expect(
+      chosen({storageGB: 100, latencyMs: 3}, market({...aws, shapes: withoutLocal(aws)}, "us-east-1")).disk.volume
+    ).toBe("io2");
+    expect(
+      fitNeed({storageGB: 100, latencyMs: 1}, market({...aws, shapes: withoutLocal(aws)}, "us-east-1"))
+    ).toMatchObject({
+      chosen: null
+    });
+    expect(chosen({storageGB: 100, latencyMs: 1}, market(gcp, "us-central1")).disk.volume).toBe("pd-balanced");
+  });
+
+  test("splits an oversized service into the fewest equal instances", () => {
+    const unit = {vcpu: 96, memoryGiB: 384, storageGB: 10_000, divisible: true};
+    expect(chosen(unit, virginia)).toMatchObject({instance: "m6a.24xlarge", parts: 1});
+    const frankfurt = market(withInstances(aws, "m6i.8xlarge"), "eu-central-1");
+    const split = chosen(unit, frankfurt);
+    expect(split).toMatchObject({instance: "m6i.8xlarge", parts: 3, disk: {sizeGiB: 3_105}});
+    expect(split.usdPerMonth).toBeCloseTo(3 * (1.84 * 730 + 3_105 * 0.0952), 6);
+    expect(fitNeed({...unit, divisible: false}, frankfurt)).toMatchObject({chosen: null});
+  });
+
+  test("applies the sustained use discount only to on-demand prices", () => {
+    const n2 = withInstances(gcp, "n2-standard-4");
+    expect(chosen({}, market(n2, "us-central1")).usdPerMonth).toBeCloseTo(0.194236 * (1 - 0.1998) * 730 + 3.8, 9);
+    expect(chosen({}, market(n2, "us-central1", {commitment: "1yr"})).usdPerMonth).toBeCloseTo(0.122364 * 730 + 3.8, 9);
+  });
 });
 
 const withoutLocal = ({shapes}: PriceBook) => shapes.filter(({localDisk}) => localDisk === "");
@@ -189,14 +197,19 @@ const terms = fc.record({
   architecture: fc.constantFrom("x86" as const, "arm" as const, "any" as const)
 });
 
-/** The cheapest month by the tables alone: every instance with every disk that it takes. */
-function cheapest(need: Need, book: PriceBook, region: string, {commitment, architecture}: ScenarioInput): number {
+/** Finds the lowest monthly cost by brute force, trying every instance type with every disk that it supports. */
+function findLowestCost(
+  need: Need,
+  book: PriceBook,
+  region: string,
+  {commitment, architecture}: ScenarioInput
+): number {
   const rows = [...book.instances, ...book.services];
   const priceOf = (item: string, term: string | null) =>
     rows.filter((row) => [region, "all"].includes(row.region) && row.item === item && row.term === term);
   const compute = (shape: ShapeRow) => {
-    const asked = commitments.slice(0, commitments.indexOf(commitment ?? "on-demand") + 1).reverse();
-    const row = asked.flatMap((term) => priceOf(shape.instance, term))[0];
+    const eligibleTerms = commitments.slice(0, commitments.indexOf(commitment ?? "on-demand") + 1).reverse();
+    const row = eligibleTerms.flatMap((term) => priceOf(shape.instance, term))[0];
     if (!row) return Number.POSITIVE_INFINITY;
     return row.usd * 730 * (row.term === "on-demand" ? 1 - shape.sustainedUse : 1);
   };
@@ -228,11 +241,11 @@ function cheapest(need: Need, book: PriceBook, region: string, {commitment, arch
     if (!priceOf(`${name}/iops`, null).length) return Number.POSITIVE_INFINITY;
     return tiered(`${name}/capacity`, size) + tiered(`${name}/iops`, iops);
   };
-  const priced = (volumes: readonly VolumeRow[], need: Need) =>
+  const priceVolumes = (volumes: readonly VolumeRow[], need: Need) =>
     new Map(volumes.map((volume) => [volume.id.replace(/^[a-z]+\//, ""), disk(volume, need)]));
   const bootable = book.volumes.filter(({boots}) => boots);
-  const systems = priced(bootable, {...need, storageGB: need.systemGB, iops: null, latencyMs: null});
-  const disks = priced(book.volumes, need);
+  const systems = priceVolumes(bootable, {...need, storageGB: need.systemGB, iops: null, latencyMs: null});
+  const disks = priceVolumes(book.volumes, need);
   const cheapestOf = (names: readonly string[], cost: (name: string) => number | undefined) =>
     Math.min(...names.map((name) => cost(name) ?? Number.POSITIVE_INFINITY));
   return Math.min(
@@ -246,48 +259,50 @@ function cheapest(need: Need, book: PriceBook, region: string, {commitment, arch
         (need.iops === null || (shape.localIops !== null && shape.localIops >= need.iops));
       const carries = need.iops === null || shape.volumeIops === null || need.iops <= shape.volumeIops;
       const boot = cheapestOf(shape.volumes, (name) => systems.get(name));
-      const least = cheapestOf(carries ? shape.volumes : [], (name) => {
-        const own = disks.get(name) ?? Number.POSITIVE_INFINITY;
-        return systems.has(name) ? own : own + boot;
+      const lowestCost = cheapestOf(carries ? shape.volumes : [], (name) => {
+        const diskCost = disks.get(name) ?? Number.POSITIVE_INFINITY;
+        return systems.has(name) ? diskCost : diskCost + boot;
       });
-      return compute(shape) + (need.storageGB === 0 ? boot : Math.min(least, local ? boot : least));
+      return compute(shape) + (need.storageGB === 0 ? boot : Math.min(lowestCost, local ? boot : lowestCost));
     })
   );
 }
 
-test("fitLine() chooses the cheapest of all that fit", () => {
-  fc.assert(
-    fc.property(needs, places, terms, (need, [book, region], on) => {
-      const found = fitLine(need, market(book, region, on)).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
-      const least = cheapest(need, book, region, on);
-      if (least === Number.POSITIVE_INFINITY) expect(found).toBe(least);
-      else expect(found).toBeCloseTo(least, 6);
-    }),
-    {numRuns: tries(300)}
-  );
-});
+describe("cloud instance selection for any requirement", () => {
+  test("matches the cheapest option found by brute force", () => {
+    fc.assert(
+      fc.property(needs, places, terms, (need, [book, region], options) => {
+        const found = fitLine(need, market(book, region, options)).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
+        const lowestCost = findLowestCost(need, book, region, options);
+        if (lowestCost === Number.POSITIVE_INFINITY) expect(found).toBe(lowestCost);
+        else expect(found).toBeCloseTo(lowestCost, 6);
+      }),
+      {numRuns: tries(300)}
+    );
+  });
 
-const more: fc.Arbitrary<(need: Need) => Need> = fc.constantFrom<((need: Need) => Need)[]>(
-  (need) => ({...need, vcpu: need.vcpu + 3}),
-  (need) => ({...need, memoryGiB: need.memoryGiB * 1.5}),
-  (need) => ({...need, storageGB: need.storageGB + 700}),
-  (need) => ({...need, iops: (need.iops ?? 0) + 4_000}),
-  (need) => ({...need, latencyMs: need.latencyMs === null ? 10 : need.latencyMs / 2}),
-  (need) => ({...need, critical: true})
-);
-
-test("fitLine() never asks less for a larger need, nor for a shorter commitment", () => {
-  const month = (need: Need, where: Market) => fitLine(need, where).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
-  fc.assert(
-    fc.property(needs, more, places, terms, (need, larger, [book, region], on) => {
-      const where = market(book, region, on);
-      expect(month(larger(need), where)).toBeGreaterThanOrEqual(month(need, where));
-      const [none, one, three] = commitments.map((commitment) =>
-        month(need, market(book, region, {...on, commitment}))
-      );
-      expect(one).toBeLessThanOrEqual(none ?? 0);
-      expect(three).toBeLessThanOrEqual(one ?? 0);
-    }),
-    {numRuns: tries(500)}
+  const enlargements: fc.Arbitrary<(need: Need) => Need> = fc.constantFrom<((need: Need) => Need)[]>(
+    (need) => ({...need, vcpu: need.vcpu + 3}),
+    (need) => ({...need, memoryGiB: need.memoryGiB * 1.5}),
+    (need) => ({...need, storageGB: need.storageGB + 700}),
+    (need) => ({...need, iops: (need.iops ?? 0) + 4_000}),
+    (need) => ({...need, latencyMs: need.latencyMs === null ? 10 : need.latencyMs / 2}),
+    (need) => ({...need, critical: true})
   );
+
+  test("never costs less for a larger requirement or a shorter commitment", () => {
+    const month = (need: Need, offers: Market) => fitLine(need, offers).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
+    fc.assert(
+      fc.property(needs, enlargements, places, terms, (need, larger, [book, region], options) => {
+        const offers = market(book, region, options);
+        expect(month(larger(need), offers)).toBeGreaterThanOrEqual(month(need, offers));
+        const [onDemand, oneYear, threeYears] = commitments.map((commitment) =>
+          month(need, market(book, region, {...options, commitment}))
+        );
+        expect(oneYear).toBeLessThanOrEqual(onDemand ?? 0);
+        expect(threeYears).toBeLessThanOrEqual(oneYear ?? 0);
+      }),
+      {numRuns: tries(500)}
+    );
+  });
 });

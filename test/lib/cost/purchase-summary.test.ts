@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {beforeAll, expect, test} from "vitest";
+import {beforeAll, describe, expect, test} from "vitest";
 import {type PriceBookId, priceBooks} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import type {Bought} from "../../../src/lib/cost/purchase-summary.js";
@@ -17,40 +17,47 @@ beforeAll(async () => {
   for (const id of priceBooks) catalogs[id] = await pricedCatalog(id);
 });
 
-function bought(input: ScenarioInput): Plan & {bought: Bought} {
+function planPurchases(input: ScenarioInput): Plan & {bought: Bought} {
   const planned = plan(input, catalogs[bookOfScenario(input)]);
-  if (!planned.bought) throw new Error("a plan with its price book says what is bought");
+  if (!planned.bought) throw new Error("A priced plan must have a purchase summary.");
   return {...planned, bought: planned.bought};
 }
 
-test("plan() buys no less of each line than it asks for, for any scenario", () => {
-  let lines = 0;
-  fc.assert(
-    fc.property(scenario, (input) => {
-      const planned = bought(input);
-      for (const {lineId, count, vcpu, memoryGiB, disk} of planned.bought.lines) {
-        const asked = planned.bill.find(({id}) => id === lineId);
-        for (const bound of bounds) {
-          const units = Math.max(asked?.instanceRange?.[bound] ?? asked?.instances ?? 0, asked?.nodes[bound] ?? 0);
-          expect(count[bound]).toBeGreaterThanOrEqual(units);
-          expect(count[bound] * vcpu[bound] + 1e-6).toBeGreaterThanOrEqual(asked?.total.vcpu[bound] ?? Number.NaN);
-          expect(count[bound] * memoryGiB[bound] + 1e-6).toBeGreaterThanOrEqual(asked?.total.memoryGiB[bound] ?? 0);
-          expect(disk?.sizeGiB[bound] ?? 0).toBeGreaterThanOrEqual(units && disk ? 1 : 0);
+describe("purchase summary", () => {
+  test("buys at least the resources that each BOM line requires, for any scenario", () => {
+    let lines = 0;
+    fc.assert(
+      fc.property(scenario, (input) => {
+        const planned = planPurchases(input);
+        for (const {lineId, count, vcpu, memoryGiB, disk} of planned.bought.lines) {
+          const required = planned.bill.find(({id}) => id === lineId);
+          for (const bound of bounds) {
+            const units = Math.max(
+              required?.instanceRange?.[bound] ?? required?.instances ?? 0,
+              required?.nodes[bound] ?? 0
+            );
+            expect(count[bound]).toBeGreaterThanOrEqual(units);
+            expect(count[bound] * vcpu[bound] + 1e-6).toBeGreaterThanOrEqual(required?.total.vcpu[bound] ?? Number.NaN);
+            expect(count[bound] * memoryGiB[bound] + 1e-6).toBeGreaterThanOrEqual(
+              required?.total.memoryGiB[bound] ?? 0
+            );
+            expect(disk?.sizeGiB[bound] ?? 0).toBeGreaterThanOrEqual(units && disk ? 1 : 0);
+          }
+          lines++;
         }
-        lines++;
-      }
-    }),
-    {numRuns: tries(100)}
-  );
-  expect(lines).toBeGreaterThan(0);
-});
+      }),
+      {numRuns: tries(100)}
+    );
+    expect(lines).toBeGreaterThan(0);
+  });
 
-test("plan() shares the hosts of a region over the lines that they carry", () => {
-  const {
-    bought: {lines, orders},
-    cost
-  } = bought({clusters: 300, hosts: "new"});
-  const shared = lines.reduce((sum, {hosts}) => sum + (hosts?.plan ?? 0), 0);
-  expect(shared).toBeCloseTo(cost?.hosts[0]?.hosts.plan ?? 0, 9);
-  expect(orders).toMatchObject([{id: "host", count: cost?.hosts[0]?.hosts, cores: 64, memoryGiB: 256}]);
+  test("allocates all of a region's servers across the BOM lines that run on them", () => {
+    const {
+      bought: {lines, orders},
+      cost
+    } = planPurchases({clusters: 300, hosts: "new"});
+    const allocatedHosts = lines.reduce((sum, {hosts}) => sum + (hosts?.plan ?? 0), 0);
+    expect(allocatedHosts).toBeCloseTo(cost?.hosts[0]?.hosts.plan ?? 0, 9);
+    expect(orders).toMatchObject([{id: "host", count: cost?.hosts[0]?.hosts, cores: 64, memoryGiB: 256}]);
+  });
 });

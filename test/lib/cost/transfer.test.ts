@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {readData} from "../../../src/data/read-data.js";
 import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
@@ -25,10 +25,10 @@ const regions = [
   {name: "dublin", share: 0.5, priceRegion: "eu-west-1"}
 ];
 
-/** What sends something between regions, which a fleet has only where it is asked for. */
+/** Enables the optional features that send traffic between regions. */
 const central = {fleetController: true, centraliseMetrics: true} as const;
 
-/** Xl in two regions on two continents, with a management cluster or more in each. */
+/** An XL fleet on two continents, with at least one management cluster in each region. */
 const xl: ScenarioInput = {clusters: 1_800, machines: 36_000, regions, layout: "regional", ...central};
 
 function transfer(input: ScenarioInput, book: PriceBook) {
@@ -36,7 +36,7 @@ function transfer(input: ScenarioInput, book: PriceBook) {
   return evaluateAsNumbers(() => transferLines(planned, {book, scenario: planned.scenario, catalog}));
 }
 
-function lineOf(lines: readonly CostLine[], id: string): CostLine {
+function findLine(lines: readonly CostLine[], id: string): CostLine {
   const found = lines.find((candidate) => candidate.id === id);
   if (!found) throw new Error(`${id} is not among ${lines.map((line) => line.id).join(", ")}`);
   return found;
@@ -45,61 +45,66 @@ function lineOf(lines: readonly CostLine[], id: string): CostLine {
 const likely = (id: string, book: PriceBook) =>
   book.traffic.find((row) => row.id === `traffic/${id}`)?.likely ?? Number.NaN;
 
-test("transferLines() comes to the traffic worked out from the demand", () => {
-  const {lines} = transfer(xl, aws);
-  const {demand, bill, management} = plan(xl, catalog);
-  const there = demand.managementClusters.filter(({region}) => region === "dublin");
-  const sum = (value: (one: (typeof there)[number]) => number) => there.reduce((all, one) => all + value(one), 0);
-  const gib = (id: string) => lineOf(lines, id).quantity.plan;
-  // two replicas, each with blocks of its own
-  expect(gib("region2/upload")).toBeCloseTo(
-    (2 * (sum(({series}) => series.likely) / 30) * SECONDS_PER_MONTH * 1.5) / GIB,
-    6
-  );
-  const stored = sum(({prometheusDiskGB}) => prometheusDiskGB.likely);
-  expect(gib("region2/queries")).toBeCloseTo((likely("queried-share", aws) * stored * 1e9) / GIB, 6);
-  const clusters = management.regions[1]?.managementClusters ?? 0;
-  const hourly = likely("controller-mb-per-cluster-hour", aws);
-  expect(gib("region2/controller")).toBeCloseTo((clusters * hourly * 1e6 * 730) / GIB, 6);
-  expect(gib("region2/sync")).toBeCloseTo((clusters * likely("sync-gb-per-management-cluster", aws) * 1e9) / GIB, 6);
-  const members = bill.flatMap(({hostsEtcd, region, nodes}) => (hostsEtcd && region === "dublin" ? [nodes.plan] : []));
-  expect(new Set(members)).toEqual(new Set([3]));
-  const written = sum(({steadyWritesPerSecond}) => steadyWritesPerSecond.likely) * SECONDS_PER_MONTH;
-  // two followers, paid by sender and receiver
-  expect(gib("region2/etcd")).toBeCloseTo((written * likely("kb-per-write", aws) * 1_000 * 2 * 2) / GIB, 6);
-});
+describe("data transfer cost", () => {
+  test("derives each traffic volume from the modeled demand", () => {
+    const {lines} = transfer(xl, aws);
+    const {demand, bill, management} = plan(xl, catalog);
+    const dublinClusters = demand.managementClusters.filter(({region}) => region === "dublin");
+    const sum = (value: (cluster: (typeof dublinClusters)[number]) => number) =>
+      dublinClusters.reduce((all, cluster) => all + value(cluster), 0);
+    const gib = (id: string) => findLine(lines, id).quantity.plan;
+    // Each of the two replicas uploads its own blocks.
+    expect(gib("region2/upload")).toBeCloseTo(
+      (2 * (sum(({series}) => series.likely) / 30) * SECONDS_PER_MONTH * 1.5) / GIB,
+      6
+    );
+    const stored = sum(({prometheusDiskGB}) => prometheusDiskGB.likely);
+    expect(gib("region2/queries")).toBeCloseTo((likely("queried-share", aws) * stored * 1e9) / GIB, 6);
+    const clusters = management.regions[1]?.managementClusters ?? 0;
+    const hourly = likely("controller-mb-per-cluster-hour", aws);
+    expect(gib("region2/controller")).toBeCloseTo((clusters * hourly * 1e6 * 730) / GIB, 6);
+    expect(gib("region2/sync")).toBeCloseTo((clusters * likely("sync-gb-per-management-cluster", aws) * 1e9) / GIB, 6);
+    const members = bill.flatMap(({hostsEtcd, region, nodes}) =>
+      hostsEtcd && region === "dublin" ? [nodes.plan] : []
+    );
+    expect(new Set(members)).toEqual(new Set([3]));
+    const written = sum(({steadyWritesPerSecond}) => steadyWritesPerSecond.likely) * SECONDS_PER_MONTH;
+    // Each write goes to two followers, and both sender and receiver pay.
+    expect(gib("region2/etcd")).toBeCloseTo((written * likely("kb-per-write", aws) * 1_000 * 2 * 2) / GIB, 6);
+  });
 
-test("transferLines() prices a flow where its sender is, to the cent", () => {
-  const asia = [
-    {name: "east", share: 0.5, priceRegion: "us-east-1"},
-    {name: "tokyo", share: 0.5, priceRegion: "ap-northeast-1"}
-  ];
-  const {lines} = transfer({...xl, regions: asia}, aws);
-  expect(lineOf(lines, "region2/upload").unitPrice.plan).toBe(0.09);
-  expect(lineOf(lines, "region2/sync").unitPrice.plan).toBe(0.02);
-  for (const {unitPrice, quantity, month} of lines)
-    for (const bound of bounds) expect(month[bound]).toBeCloseTo(unitPrice[bound] * quantity[bound], 1);
-});
+  test("charges each flow at the rate of the sending region", () => {
+    const asia = [
+      {name: "east", share: 0.5, priceRegion: "us-east-1"},
+      {name: "tokyo", share: 0.5, priceRegion: "ap-northeast-1"}
+    ];
+    const {lines} = transfer({...xl, regions: asia}, aws);
+    expect(findLine(lines, "region2/upload").unitPrice.plan).toBe(0.09);
+    expect(findLine(lines, "region2/sync").unitPrice.plan).toBe(0.02);
+    for (const {unitPrice, quantity, month} of lines)
+      for (const bound of bounds) expect(month[bound]).toBeCloseTo(unitPrice[bound] * quantity[bound], 1);
+  });
 
-test("transferLines() counts workload clusters that are managed from another region", () => {
-  const input: ScenarioInput = {clusters: 200, machines: 4_000, layout: "regional", regions, managementClusters: 1};
-  const {lines} = transfer(input, aws);
-  expect(lines.map(({id}) => id)).toEqual(["region1/etcd", "region1/scrapes", "region2/managed"]);
-  const hourly = likely("controller-mb-per-cluster-hour", aws);
-  expect(lineOf(lines, "region2/managed").quantity.plan).toBeCloseTo((100 * hourly * 1e6 * 730) / GIB, 6);
-});
+  test("includes traffic to workload clusters managed from another region", () => {
+    const input: ScenarioInput = {clusters: 200, machines: 4_000, layout: "regional", regions, managementClusters: 1};
+    const {lines} = transfer(input, aws);
+    expect(lines.map(({id}) => id)).toEqual(["region1/etcd", "region1/scrapes", "region2/managed"]);
+    const hourly = likely("controller-mb-per-cluster-hour", aws);
+    expect(findLine(lines, "region2/managed").quantity.plan).toBeCloseTo((100 * hourly * 1e6 * 730) / GIB, 6);
+  });
 
-test("transferLines() splits what falls into the tiers of a price", () => {
-  const price = aws.services.find(({id}) => id === "aws/eu-west-1/transfer/continent");
-  if (!price) throw new Error("no price to split");
-  const tiers = [
-    {...price, id: `${price.id}/0`, upTo: 100},
-    {...price, id: `${price.id}/100`, usd: 0.01, above: 100}
-  ];
-  const book = {...aws, services: [...aws.services.filter(({id}) => id !== price.id), ...tiers]};
-  const whole = lineOf(transfer(xl, aws).lines, "region2/upload").quantity.plan;
-  const {lines} = transfer(xl, book);
-  expect(lineOf(lines, "region2/upload").quantity.plan).toBe(100);
-  expect(lineOf(lines, "region2/upload/above-100").quantity.plan).toBeCloseTo(whole - 100, 9);
-  expect(lineOf(lines, "region2/upload/above-100").unitPrice.plan).toBe(0.01);
+  test("splits a traffic volume across price tiers", () => {
+    const price = aws.services.find(({id}) => id === "aws/eu-west-1/transfer/continent");
+    if (!price) throw new Error("no price to split");
+    const tiers = [
+      {...price, id: `${price.id}/0`, upTo: 100},
+      {...price, id: `${price.id}/100`, usd: 0.01, above: 100}
+    ];
+    const book = {...aws, services: [...aws.services.filter(({id}) => id !== price.id), ...tiers]};
+    const totalGiB = findLine(transfer(xl, aws).lines, "region2/upload").quantity.plan;
+    const {lines} = transfer(xl, book);
+    expect(findLine(lines, "region2/upload").quantity.plan).toBe(100);
+    expect(findLine(lines, "region2/upload/above-100").quantity.plan).toBeCloseTo(totalGiB - 100, 9);
+    expect(findLine(lines, "region2/upload/above-100").unitPrice.plan).toBe(0.01);
+  });
 });

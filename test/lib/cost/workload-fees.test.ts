@@ -6,18 +6,18 @@ import {catalog} from "../../library.js";
 import {aws, gcp} from "../../price-books.js";
 
 const eks = {clusters: 90, provider: "aws", controlPlaneMachines: 0} as const;
-const feesOf = (input: ScenarioInput, book = aws) => estimateWorkloadFees(completeScenario(input, catalog), book);
+const estimateFees = (input: ScenarioInput, book = aws) => estimateWorkloadFees(completeScenario(input, catalog), book);
 
-describe("estimateWorkloadFees", () => {
+describe("managed control plane fees of workload clusters", () => {
   test("charges each EKS cluster the list price of $0.10 per hour, without the discount", () => {
-    expect(feesOf({...eks, discountPercent: 12})).toEqual({clusters: 90, monthly: expect.closeTo(6_570)});
+    expect(estimateFees({...eks, discountPercent: 12})).toEqual({clusters: 90, monthly: expect.closeTo(6_570)});
   });
 
-  test("is undefined for clusters that run their own control plane", () => {
-    expect(feesOf({...eks, controlPlaneMachines: 3})).toBeUndefined();
+  test("charges no fee for clusters that run their own control plane", () => {
+    expect(estimateFees({...eks, controlPlaneMachines: 3})).toBeUndefined();
   });
 
-  test("is undefined in the price book of another provider", () => {
-    expect(feesOf(eks, gcp)).toBeUndefined();
+  test("charges no fee when priced with another provider's price book", () => {
+    expect(estimateFees(eks, gcp)).toBeUndefined();
   });
 });
