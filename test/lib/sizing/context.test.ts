@@ -1,35 +1,43 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 
-/** Ten clusters of three control-plane machines and 17 workers in one group. */
+/** Ten clusters, each with three control plane machines and one group of 17 workers. */
 const fleet = {clusters: 10, machines: 200, provider: "aws", platform: "cluster-api"} as const;
-const planOf = (input: ScenarioInput) => plan({...fleet, ...input}, catalog);
-const demandOf = (input: ScenarioInput) => {
-  const [own] = planOf(input).demand.managementClusters;
-  if (!own) throw new Error("no management cluster");
-  return own;
+const buildPlan = (input: ScenarioInput) => plan({...fleet, ...input}, catalog);
+const planDemand = (input: ScenarioInput) => {
+  const [cluster] = buildPlan(input).demand.managementClusters;
+  if (!cluster) throw new Error("no management cluster");
+  return cluster;
 };
 
-/** Cluster, KubeadmControlPlane, MachineHealthCheck, cluster and template of the provider; three objects a machine. */
-const ofControlPlane = 5 + 3 * 3;
+/**
+ * Counts the Cluster, KubeadmControlPlane, MachineHealthCheck, infrastructure cluster and machine template, plus
+ * three objects per control plane machine.
+ */
+const controlPlaneObjects = 5 + 3 * 3;
 
-test("pools are three objects in place of five and three for each worker, as Cluster API and CAPA make them", () => {
-  expect(demandOf({}).customResources.likely).toBe(10 * (ofControlPlane + 5 + 17 * 3));
-  expect(demandOf({workersIn: "machine-pools"}).customResources.likely).toBe(10 * (ofControlPlane + 3));
-  expect(demandOf({workersIn: "pool-machines"}).customResources.likely).toBe(10 * (ofControlPlane + 3 + 17 * 2));
-  const managed = demandOf({workersIn: "managed-pools", controlPlaneMachines: 0});
-  expect(managed.customResources.likely).toBe(10 * (5 + 2));
-  expect(managed.pools).toEqual({kind: "managed-pools", count: 10, machineObjects: 0});
-});
+describe("machine pools", () => {
+  test("replaces MachineDeployment and per-worker objects with a few pool objects", () => {
+    expect(planDemand({}).customResources.likely).toBe(10 * (controlPlaneObjects + 5 + 17 * 3));
+    expect(planDemand({workersIn: "machine-pools"}).customResources.likely).toBe(10 * (controlPlaneObjects + 3));
+    expect(planDemand({workersIn: "pool-machines"}).customResources.likely).toBe(
+      10 * (controlPlaneObjects + 3 + 17 * 2)
+    );
+    const managed = planDemand({workersIn: "managed-pools", controlPlaneMachines: 0});
+    expect(managed.customResources.likely).toBe(10 * (5 + 2));
+    expect(managed.pools).toEqual({kind: "managed-pools", count: 10, machineObjects: 0});
+  });
 
-test("machines in pools still need addresses and capacity, but no reconciles, series and memory of their own", () => {
-  const [without, pools] = [demandOf({}), demandOf({workersIn: "machine-pools"})];
-  for (const key of ["machines", "workers", "controlPlaneMachines"] as const) expect(pools[key]).toBe(without[key]);
-  expect([pools.prismVms, pools.ipAddresses]).toEqual([without.prismVms, without.ipAddresses]);
-  for (const key of ["capiSeries", "etcdDbMB", "reconcilesPerSecond", "controllerMemoryGiB"] as const)
-    expect(pools[key].likely).toBeLessThan(without[key].likely);
-  expect(pools.machineDeployments).toBe(0);
-  expect(without.pools).toBeUndefined();
+  test("reduces controller and etcd load but not VM or IP address counts", () => {
+    const without = planDemand({});
+    const pools = planDemand({workersIn: "machine-pools"});
+    for (const key of ["machines", "workers", "controlPlaneMachines"] as const) expect(pools[key]).toBe(without[key]);
+    expect([pools.prismVms, pools.ipAddresses]).toEqual([without.prismVms, without.ipAddresses]);
+    for (const key of ["capiSeries", "etcdDbMB", "reconcilesPerSecond", "controllerMemoryGiB"] as const)
+      expect(pools[key].likely).toBeLessThan(without[key].likely);
+    expect(pools.machineDeployments).toBe(0);
+    expect(without.pools).toBeUndefined();
+  });
 });

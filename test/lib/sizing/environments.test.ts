@@ -1,9 +1,9 @@
 import {sum} from "d3-array";
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {failureOf} from "../../../src/lib/failure/failure.js";
 import {worstFailure} from "../../../src/lib/failure/messages.js";
-import {plan} from "../../../src/lib/plan/plan.js";
+import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
 import {parseField} from "../../../src/lib/scenario/parse.js";
@@ -12,112 +12,125 @@ import {catalog} from "../../library.js";
 import {decidedScenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const opened = (link: string) => parseLink(`?${link.replaceAll("%", "%25").replaceAll("+", "%2B")}&v=5`, catalog);
-const planOf = (link: string) => plan(opened(link).input, catalog);
+const openLink = (link: string) => parseLink(`?${link.replaceAll("%", "%25").replaceAll("+", "%2B")}&v=5`, catalog);
+const planLink = (link: string) => plan(openLink(link).input, catalog);
 const sizes = (link: string) =>
-  planOf(link).management.environments?.map((one) => [one.name, one.workloadClusters, one.machines]);
+  planLink(link).management.environments?.map((item) => [item.name, item.workloadClusters, item.machines]);
 
-test("environments are read as shares or clusters, with regions, classes and whom they share with", () => {
-  expect(parseField(fields.environments, "production:70%, test:0.3@eu+us/small=production")).toEqual({
-    value: [
-      {name: "production", share: 0.7},
-      {name: "test", share: 0.3, regions: ["eu", "us"], classes: ["small"], sharesWith: "production"}
-    ]
+describe("environment input", () => {
+  test("parses shares, regions, cluster profiles and shared management clusters", () => {
+    expect(parseField(fields.environments, "production:70%, test:0.3@eu+us/small=production")).toEqual({
+      value: [
+        {name: "production", share: 0.7},
+        {name: "test", share: 0.3, regions: ["eu", "us"], classes: ["small"], sharesWith: "production"}
+      ]
+    });
+    expect(parseField(fields.environments, "")).toEqual({value: []});
   });
-  expect(parseField(fields.environments, "")).toEqual({value: []});
-});
 
-test.each([
-  ["a:70%,b:20%", "add up to 100%, got 90%"],
-  ["a:70%,b:30", "all use shares, all use cluster counts"],
-  ["a:70%,b", "all use shares, all use cluster counts"],
-  ["a,a", 'got "a" twice'],
-  ["a:0", "(1 to 50000), got 0"],
-  ["a:many", 'got "many"'],
-  ["a,b=c", 'its own management clusters, got "c"'],
-  ["a=b,b=a", 'its own management clusters, got "b"'],
-  ["a:1:2", "must be a comma-separated list of name"],
-  ["a,b,c,d,e,f,g,h,i,j,k", "at most 10 environments, got 11"]
-])("the environments %s are refused: %s", (text, problem) => {
-  expect(parseField(fields.environments, text)).toEqual({problem: expect.stringContaining(problem)});
-});
+  test.each([
+    ["a:70%,b:20%", "add up to 100%, got 90%"],
+    ["a:70%,b:30", "all use shares, all use cluster counts"],
+    ["a:70%,b", "all use shares, all use cluster counts"],
+    ["a,a", 'got "a" twice'],
+    ["a:0", "(1 to 50000), got 0"],
+    ["a:many", 'got "many"'],
+    ["a,b=c", 'its own management clusters, got "c"'],
+    ["a=b,b=a", 'its own management clusters, got "b"'],
+    ["a:1:2", "must be a comma-separated list of name"],
+    ["a,b,c,d,e,f,g,h,i,j,k", "at most 10 environments, got 11"]
+  ])("rejects %s with the error: %s", (text, problem) => {
+    expect(parseField(fields.environments, text)).toEqual({problem: expect.stringContaining(problem)});
+  });
 
-test("a region that the fleet does not have is named", () => {
-  expect(opened("regions=eu,us&environments=a,b@asia").problems).toEqual([
-    expect.stringContaining('regions (eu, us), got "asia"')
-  ]);
-});
-
-test("numbers of clusters are the fleet unless it is set, and then proportions, in a link too", () => {
-  expect(sizes("environments=a:70,b:30")).toEqual([
-    ["a", 70, 1_400],
-    ["b", 30, 600]
-  ]);
-  const {input} = opened("clusters=60&environments=a:70,b:30");
-  const again = plan(parseLink(formatLink(input, catalog), catalog).input, catalog);
-  expect(again.notices.find(({code}) => code === "environment-sizes")?.message).toContain("42 in a and 18 in b");
-});
-
-test("a class goes to the environment that names it, and the others share the rest", () => {
-  expect(sizes("classes=shop:100:1:0:0,big:20:3:17:1&environments=production:3,test:1,edge:1/shop")).toEqual([
-    ["production", 15, 300],
-    ["test", 5, 100],
-    ["edge", 100, 100]
-  ]);
-});
-
-test("each environment is billed as if it were planned alone, and the canary comes with them", () => {
-  const lines = (planned: ReturnType<typeof plan>, id: string) =>
-    planned.bill.filter((line) => line.managementCluster === id).map(({role, total}) => [role, total]);
-  const both = planOf("provider=aws&environments=production:400,test:20");
-  expect(lines(both, "mc1")).toEqual(lines(planOf("provider=aws&clusters=400"), "mc1"));
-  expect(lines(both, "mc2")).toEqual(lines(planOf("provider=aws&clusters=20"), "mc1"));
-  expect(lines(both, "canary")).toEqual(lines(planOf("provider=aws&clusters=1&machines=6&headroomPercent=0"), "mc1"));
-  expect(planOf("environments=a,b&upgradeFirst=part").management.canary).toBeUndefined();
-});
-
-test("environments that share change no number", () => {
-  const [shared, plain] = [planOf("clusters=900&environments=a:70%,b:30%=a"), planOf("clusters=900")];
-  expect([shared.bill, shared.limits, shared.room]).toEqual([plain.bill, plain.limits, plain.room]);
-});
-
-test("a number that is set goes where most is managed, and leaves no environment without", () => {
-  const counts = (set: number) =>
-    planOf(`clusters=100&environments=a:80%,b:20%&managementClusters=${set}`).management.environments?.map(
-      ({ids}) => ids.length
-    );
-  expect([1, 3, 5].map(counts)).toEqual([
-    [1, 1],
-    [2, 1],
-    [4, 1]
-  ]);
-});
-
-test("the room ends where the first environment needs another management cluster", () => {
-  const {scenario, room} = planOf("clusters=100&environments=a:70%,b:30%");
-  const at = (clusters: number) => plan(scaleScenario(scenario, clusters), catalog).management.clusters;
-  expect([at(room.clusters), at(room.clusters + 1), room.next?.managementClusters]).toEqual([2, 3, 3]);
-  expect(room.clusters).toBeCloseTo(planOf("clusters=100").room.clusters / 0.7, -1);
-});
-
-test("the management cluster of tests does not take production over", () => {
-  const outcome = (link: string) => worstFailure(failureOf(planOf(link), catalog), "management-cluster").outcome;
-  expect(outcome("environments=a:70%,b:30%")).toBe("restored");
-  expect(outcome("environments=a:70%,b:30%&outageMinutes=0")).toMatch(/^taken-over/);
-});
-
-test("however a fleet is split, each cluster and machine has one management cluster, of its own environment", () => {
-  const holds = (input: ScenarioInput) => {
-    const {scenario, management, demand} = plan(input, catalog);
-    const all = demand.managementClusters;
-    expect([all.length, sum(all, (one) => one.clusters), sum(all, (one) => one.machines)]).toEqual([
-      management.clusters,
-      scenario.clusters,
-      scenario.machines
+  test("rejects a region that is not part of the fleet", () => {
+    expect(openLink("regions=eu,us&environments=a,b@asia").problems).toEqual([
+      expect.stringContaining('regions (eu, us), got "asia"')
     ]);
-    expect(sum(management.regions, (one) => one.workloadClusters)).toBe(scenario.clusters);
-    for (const {ids, workloadClusters} of management.environments ?? [])
-      expect(sum(all, (one) => (ids.includes(one.id) ? one.clusters : 0))).toBe(workloadClusters);
-  };
-  fc.assert(fc.property(decidedScenario, holds), {numRuns: tries(200)});
+  });
+});
+
+describe("planning with environments", () => {
+  test("derives the fleet size from per-environment cluster counts", () => {
+    expect(sizes("environments=a:70,b:30")).toEqual([
+      ["a", 70, 1_400],
+      ["b", 30, 600]
+    ]);
+  });
+
+  test("treats cluster counts as proportions when the fleet size is also set", () => {
+    const {input} = openLink("clusters=60&environments=a:70,b:30");
+    const again = plan(parseLink(formatLink(input, catalog), catalog).input, catalog);
+    expect(again.notices.find(({code}) => code === "environment-sizes")?.message).toContain("42 in a and 18 in b");
+  });
+
+  test("assigns a cluster profile to the environment that names it and splits the rest", () => {
+    expect(sizes("classes=shop:100:1:0:0,big:20:3:17:1&environments=production:3,test:1,edge:1/shop")).toEqual([
+      ["production", 15, 300],
+      ["test", 5, 100],
+      ["edge", 100, 100]
+    ]);
+  });
+
+  test("sizes each environment and the canary as if it were planned alone", () => {
+    const lines = (planned: Plan, id: string) =>
+      planned.bill.filter((line) => line.managementCluster === id).map(({role, total}) => [role, total]);
+    const both = planLink("provider=aws&environments=production:400,test:20");
+    expect(lines(both, "mc1")).toEqual(lines(planLink("provider=aws&clusters=400"), "mc1"));
+    expect(lines(both, "mc2")).toEqual(lines(planLink("provider=aws&clusters=20"), "mc1"));
+    expect(lines(both, "canary")).toEqual(
+      lines(planLink("provider=aws&clusters=1&machines=6&headroomPercent=0"), "mc1")
+    );
+  });
+
+  test("adds no canary when part of the fleet is upgraded first", () => {
+    expect(planLink("environments=a,b&upgradeFirst=part").management.canary).toBeUndefined();
+  });
+
+  test("matches an undivided fleet when all environments share management clusters", () => {
+    const shared = planLink("clusters=900&environments=a:70%,b:30%=a");
+    const plain = planLink("clusters=900");
+    expect([shared.bill, shared.limits, shared.room]).toEqual([plain.bill, plain.limits, plain.room]);
+  });
+
+  test("distributes a fixed management cluster count by load, at least one each", () => {
+    const counts = (set: number) =>
+      planLink(`clusters=100&environments=a:80%,b:20%&managementClusters=${set}`).management.environments?.map(
+        ({ids}) => ids.length
+      );
+    expect([1, 3, 5].map(counts)).toEqual([
+      [1, 1],
+      [2, 1],
+      [4, 1]
+    ]);
+  });
+
+  test("caps capacity where the first environment needs another management cluster", () => {
+    const {scenario, room} = planLink("clusters=100&environments=a:70%,b:30%");
+    const at = (clusters: number) => plan(scaleScenario(scenario, clusters), catalog).management.clusters;
+    expect([at(room.clusters), at(room.clusters + 1), room.next?.managementClusters]).toEqual([2, 3, 3]);
+    expect(room.clusters).toBeCloseTo(planLink("clusters=100").room.clusters / 0.7, -1);
+  });
+
+  test("fails over only to a management cluster in the same environment", () => {
+    const outcome = (link: string) => worstFailure(failureOf(planLink(link), catalog), "management-cluster").outcome;
+    expect(outcome("environments=a:70%,b:30%")).toBe("restored");
+    expect(outcome("environments=a:70%,b:30%&outageMinutes=0")).toMatch(/^taken-over/);
+  });
+
+  test("assigns every cluster to exactly one management cluster in its environment", () => {
+    const expectConsistentTotals = (input: ScenarioInput) => {
+      const {scenario, management, demand} = plan(input, catalog);
+      const all = demand.managementClusters;
+      expect([all.length, sum(all, (item) => item.clusters), sum(all, (item) => item.machines)]).toEqual([
+        management.clusters,
+        scenario.clusters,
+        scenario.machines
+      ]);
+      expect(sum(management.regions, (item) => item.workloadClusters)).toBe(scenario.clusters);
+      for (const {ids, workloadClusters} of management.environments ?? [])
+        expect(sum(all, (item) => (ids.includes(item.id) ? item.clusters : 0))).toBe(workloadClusters);
+    };
+    fc.assert(fc.property(decidedScenario, expectConsistentTotals), {numRuns: tries(200)});
+  });
 });

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {providers} from "../../../src/lib/catalog/vocabulary.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -12,29 +12,32 @@ const hosts = {
   provider: "metal3",
   layout: "single"
 } as const;
-const planOf = (input: ScenarioInput) => plan({...hosts, ...input}, catalog);
-const ownOf = (input: ScenarioInput) => {
-  const [own] = planOf(input).demand.managementClusters;
-  if (!own) throw new Error("no management cluster");
-  return own;
+const buildPlan = (input: ScenarioInput) => plan({...hosts, ...input}, catalog);
+const planDemand = (input: ScenarioInput) => {
+  const [cluster] = buildPlan(input).demand.managementClusters;
+  if (!cluster) throw new Error("no management cluster");
+  return cluster;
 };
 
-test("every provider has a pace of its own, in order, until one is set; links of before that set it mean the same", () => {
-  for (const provider of providers) {
-    const {createSeconds, createdAtOnce} = ownOf({provider});
-    expect([provider, createSeconds.low <= createSeconds.likely, createSeconds.likely <= createSeconds.high]).toEqual([
-      provider,
-      true,
-      true
-    ]);
-    expect(createdAtOnce.likely).toBe(provider === "metal3" ? 20 : provider === "hetzner" ? 1 : 10);
-  }
-  const {input, problems} = parseLink(
-    "?clusters=1000&provider=metal3&prismConcurrency=10&prismCreateSeconds=60",
-    catalog
-  );
-  expect(problems).toEqual([]);
-  const hours = 1_000 / (10 * 60);
-  const {low, likely, high} = ownOf(input).provisioningHours;
-  for (const level of [low, likely, high]) expect(level).toBeCloseTo(hours, 9);
+describe("machine provisioning rate", () => {
+  test("defaults to provider-specific concurrency and an ordered time range", () => {
+    for (const provider of providers) {
+      const {createSeconds, createdAtOnce} = planDemand({provider});
+      expect([provider, createSeconds.low <= createSeconds.likely, createSeconds.likely <= createSeconds.high]).toEqual(
+        [provider, true, true]
+      );
+      expect(createdAtOnce.likely).toBe(provider === "metal3" ? 20 : provider === "hetzner" ? 1 : 10);
+    }
+  });
+
+  test("honors a concurrency and creation time set in an older link", () => {
+    const {input, problems} = parseLink(
+      "?clusters=1000&provider=metal3&prismConcurrency=10&prismCreateSeconds=60",
+      catalog
+    );
+    expect(problems).toEqual([]);
+    const hours = 1_000 / (10 * 60);
+    const {low, likely, high} = planDemand(input).provisioningHours;
+    for (const level of [low, likely, high]) expect(level).toBeCloseTo(hours, 9);
+  });
 });

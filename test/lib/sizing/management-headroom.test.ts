@@ -1,25 +1,30 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
 import {extremeScenario} from "../../formula/extreme-scenario.js";
 import {catalog, priceBook} from "../../library.js";
 import {tries} from "../../tries.js";
 
-test("the room of any plan is a number of clusters, with fields at their ends as well", async () => {
-  const anyFleet = extremeScenario(await priceBook("onprem"));
-  fc.assert(
-    fc.property(anyFleet, (input) => {
-      const {clusters, next} = plan(input, catalog).room;
-      expect(Number.isInteger(clusters) && clusters >= 0 && clusters <= fields.clusters.max).toBe(true);
-      expect(next === null || next.managementClusters >= 1).toBe(true);
-    }),
-    {numRuns: tries(60)}
-  );
-});
+describe("management cluster capacity", () => {
+  test("is a valid cluster count even with extreme inputs", async () => {
+    const anyFleet = extremeScenario(await priceBook("onprem"));
+    fc.assert(
+      fc.property(anyFleet, (input) => {
+        const {clusters, next} = plan(input, catalog).room;
+        expect(Number.isInteger(clusters) && clusters >= 0 && clusters <= fields.clusters.max).toBe(true);
+        expect(next === null || next.managementClusters >= 1).toBe(true);
+      }),
+      {numRuns: tries(60)}
+    );
+  });
 
-test("one management cluster for each cluster leaves room for no more", () => {
-  const {room, management} = plan({clusters: 60, policyCap: 1, headroomPercent: 0}, catalog);
-  expect([management.clusters, room.clusters, room.next?.limit]).toEqual([60, 60, "clusters-per-management-cluster"]);
-  expect(plan({clusters: 60, policyCap: 1, ipAddresses: 1}, catalog).room.clusters).toBe(0);
+  test("has no spare capacity when policy allows one cluster per management cluster", () => {
+    const {room, management} = plan({clusters: 60, policyCap: 1, headroomPercent: 0}, catalog);
+    expect([management.clusters, room.clusters, room.next?.limit]).toEqual([60, 60, "clusters-per-management-cluster"]);
+  });
+
+  test("is zero when there are too few IP addresses for one cluster", () => {
+    expect(plan({clusters: 60, policyCap: 1, ipAddresses: 1}, catalog).room.clusters).toBe(0);
+  });
 });
