@@ -1,5 +1,5 @@
 import {cross} from "d3-array";
-import {beforeAll, expect, test} from "vitest";
+import {beforeAll, describe, expect, test} from "vitest";
 import {type PriceBookId, priceBooks} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {commitments} from "../../../src/lib/catalog/vocabulary.js";
@@ -33,22 +33,25 @@ const bills = priceBooks.flatMap((priceBook) => {
   return cross(layouts, terms, fleets, (layout, commitment, fleet) => ({...fleet, priceBook, layout, commitment}));
 });
 
-test("the rows of every bill add up to its cost to the cent, in each book, layout and term", () => {
-  expect(bills).toHaveLength((1 + (priceBooks.length - 1) * 3) * layouts.length * fleets.length);
-  for (const input of sampleCases(bills, 24)) {
-    const {priceBook} = input;
-    const planned = plan(input, catalogs[priceBook]);
-    const {cost} = planned;
-    const beside = extraCosts(planned);
-    for (const bound of bounds) {
-      const total = inCents(cost?.month[bound]);
-      expect(total).toBeGreaterThan(0);
-      for (const rollUp of [rollUpByGroup, rollUpByRole, rollUpByRegion])
-        expect(sum([...rollUp(planned), ...beside].map(({month}) => month?.[bound]))).toBe(total);
+describe("BOM cost totals", () => {
+  test("equals the sum of the rows to the cent for each price book, layout and term", () => {
+    expect(bills).toHaveLength((1 + (priceBooks.length - 1) * 3) * layouts.length * fleets.length);
+    for (const input of sampleCases(bills, 24)) {
+      const {priceBook} = input;
+      const planned = plan(input, catalogs[priceBook]);
+      const {cost} = planned;
+      const extras = extraCosts(planned);
+      for (const bound of bounds) {
+        const total = inCents(cost?.month[bound]);
+        expect(total).toBeGreaterThan(0);
+        for (const rollUp of [rollUpByGroup, rollUpByRole, rollUpByRegion])
+          expect(sum([...rollUp(planned), ...extras].map(({month}) => month?.[bound]))).toBe(total);
+      }
+      const totalCents = inCents(cost?.month.plan);
+      const records = billRecords(planned, catalogs[priceBook], "").filter(({line}) => line !== "total");
+      expect(sum(records.map((row) => row.usd_month ?? row.usd_month_plan))).toBe(totalCents);
+      // The rows include both the lines and their total.
+      expect(sum(costRows(planned, catalogs[priceBook]).map(({month}) => month))).toBe(2 * totalCents);
     }
-    const whole = inCents(cost?.month.plan);
-    const records = billRecords(planned, catalogs[priceBook], "").filter(({line}) => line !== "total");
-    expect(sum(records.map((row) => row.usd_month ?? row.usd_month_plan))).toBe(whole);
-    expect(sum(costRows(planned, catalogs[priceBook]).map(({month}) => month))).toBe(2 * whole); // the lines and their total
-  }
+  });
 });

@@ -1,10 +1,13 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {capacityReached} from "../../../src/lib/plan/capacity.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {catalog} from "../../library.js";
 
-test("capacityReached(plan) is where too few Machine objects are free, whatever money buys", () => {
-  const fleet = {clusters: 300, machines: 6_000, provider: "aws", platform: "cluster-api"} as const;
-  const reached = capacityReached(plan(fleet, catalog));
-  expect(reached).toEqual({clusters: 801, machines: 16_020, takes: 2}); // of 20,000 of them 16,000 may be used
+describe("capacity limit", () => {
+  test("finds the fleet size at which Machine objects force a second management cluster", () => {
+    const fleet = {clusters: 300, machines: 6_000, provider: "aws", platform: "cluster-api"} as const;
+    const reached = capacityReached(plan(fleet, catalog));
+    // With headroom, 16,000 of the 20,000 Machine objects are usable.
+    expect(reached).toEqual({clusters: 801, machines: 16_020, takes: 2});
+  });
 });

@@ -6,8 +6,8 @@ import {catalog} from "../../library.js";
 const xl = {...openingScenario, clusters: 1_800, machines: 45_000};
 
 // With 20% headroom a Prism Central holds 10,000 VMs, so every 30,000 machines add a management cluster to each region.
-describe("findDesignZones", () => {
-  test("marks the first stop beyond each 30,000 machines", () => {
+describe("management cluster count along a slider", () => {
+  test("marks the first slider step past each multiple of 30,000 machines", () => {
     expect(findDesignZones(xl, "machines", {min: 22_000, max: 90_000, step: 1_000}, catalog)).toEqual([
       {from: 22_000, managementClusters: 3},
       {from: 31_000, managementClusters: 6},
@@ -15,12 +15,12 @@ describe("findDesignZones", () => {
     ]);
   });
 
-  test("keeps 25 machines per cluster if the sliders are linked", () => {
+  test("scales machines with clusters when the sliders are linked", () => {
     const zones = findDesignZones(xl, "linked-clusters", {min: 900, max: 3_600, step: 50}, catalog);
     expect(zones.map(({from}) => from)).toEqual([900, 1_250, 2_450]);
   });
 
-  test("keeps the machines if the sliders are unlinked", () => {
+  test("holds the machine count constant when the sliders are unlinked", () => {
     expect(findDesignZones(xl, "clusters", {min: 900, max: 3_600, step: 50}, catalog)).toEqual([
       {from: 900, managementClusters: 6}
     ]);

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {buildLineSelector} from "../../../src/lib/model/bill.js";
 import {type Explanation, explaining} from "../../../src/lib/model/explanation.js";
@@ -14,12 +14,12 @@ import {scenario} from "../../scenarios.js";
 import {evaluate, soundness} from "../../sound.js";
 import {tries} from "../../tries.js";
 
-/** Every number of a plan with its path. Texts, flags and the scenario's own words are no numbers. */
-function numbersOf(value: unknown, path: string[] = []): [string, number][] {
+/** Lists every number in a plan with its path, except for the scenario's regions and cluster profiles. */
+function listNumbers(value: unknown, path: string[] = []): [string, number][] {
   if (typeof value === "number") return [[path.join("."), value]];
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([key, next]) =>
-    path[0] === "scenario" && ["regions", "classes"].includes(key) ? [] : numbersOf(next, [...path, escaped(key)])
+    path[0] === "scenario" && ["regions", "classes"].includes(key) ? [] : listNumbers(next, [...path, escaped(key)])
   );
 }
 
@@ -52,84 +52,86 @@ const files: Record<string, keyof Catalog> = {
   "platform/watchers.csv": "watchers"
 };
 
-function cellOf({cell}: Explanation, tables: Catalog): unknown {
+function readCell({cell}: Explanation, tables: Catalog): unknown {
   if (!cell) return undefined;
   const rows = tables[files[cell.file] ?? "rules"] as unknown as readonly {id: string}[];
   return (rows.find(({id}) => id === cell.row) as Record<string, unknown> | undefined)?.[cell.column];
 }
 
-/** What stands at a path of a plan whose numbers are explanations. */
+/** Returns the explanation at a path of a plan that was built in explanation mode. */
 function at(explained: unknown, path: string): Explanation {
   return path.split(".").reduce((value, key) => (value as Record<string, unknown>)[key], explained) as Explanation;
 }
 
-test("every number of the plan is explained, down to inputs and cells of data/ that hold it", () => {
-  for (const {input} of presets) {
-    for (const edition of ["none", "pro"] as const) {
-      const planned = plan({...input, edition}, catalog);
-      const explained = explaining(() => buildPlan({...input, edition}, catalog));
-      const numbers = numbersOf(planned).filter(([path]) => !path.startsWith("scenario."));
-      const isSound = soundness(isLeaf);
-      const unsound = numbers.filter(([path, value]) => {
-        const explanation = at(explained, path);
-        return explanation.value !== value || !isSound(explanation);
-      });
-      expect(numbers.length).toBeGreaterThan(500);
-      expect(unsound).toEqual([]);
+describe("explain()", () => {
+  test("traces every number in a plan to scenario inputs and data cells", () => {
+    for (const {input} of presets) {
+      for (const edition of ["none", "pro"] as const) {
+        const planned = plan({...input, edition}, catalog);
+        const explained = explaining(() => buildPlan({...input, edition}, catalog));
+        const numbers = listNumbers(planned).filter(([path]) => !path.startsWith("scenario."));
+        const isSound = soundness(isLeaf);
+        const unsound = numbers.filter(([path, value]) => {
+          const explanation = at(explained, path);
+          return explanation.value !== value || !isSound(explanation);
+        });
+        expect(numbers.length).toBeGreaterThan(500);
+        expect(unsound).toEqual([]);
+      }
     }
+  });
+
+  /** Checks that a leaf is a scenario input or a sourced data cell with the same value. An empty cell counts as 0. */
+  function isLeaf(leaf: Explanation): boolean {
+    const {field, value, source, section, kind} = leaf;
+    if (field) return Object.hasOwn(fields, field);
+    return (readCell(leaf, catalog) ?? 0) === value && [source, section, kind].every(Boolean);
   }
+
+  test("returns a formula that evaluates to the plan's value, for any scenario", () => {
+    fc.assert(
+      fc.property(scenario, fc.nat(), (input, index) => {
+        const planned = plan(input, catalog);
+        const numbers = listNumbers(planned);
+        const [path, value] = numbers[index % numbers.length] ?? ["", 0];
+        expect(evaluate(explain(planned, catalog, path))).toBe(value);
+      }),
+      {numRuns: tries(60)}
+    );
+  });
+
+  test("stays consistent with the plan when a data cell changes", () => {
+    const input = {...presets.find(({id}) => id === "regional")?.input, basis: "guide"} as const;
+    const planned = plan(input, catalog);
+    const paths = [
+      "totals.vcpu.plan",
+      "totals.objectTB.plan",
+      "targets.etcd.iops",
+      "targets.etcd.election",
+      "ladder.fleet.etcd.vcpu",
+      "management.clusters"
+    ];
+    const leaves = paths.flatMap((path) => inputsOf(explain(planned, catalog, path)).map((leaf) => ({path, leaf})));
+    const cells = new Map<string, {leaf: Explanation; paths: Set<string>}>();
+    for (const {path, leaf} of leaves) {
+      if (!leaf.cell || leaf.value === 0) continue;
+      const known = cells.get(JSON.stringify(leaf.cell)) ?? {leaf, paths: new Set()};
+      cells.set(JSON.stringify(leaf.cell), known);
+      known.paths.add(path);
+    }
+    for (const {leaf, paths} of cells.values()) {
+      const edited = edit(leaf, leaf.value * 2);
+      const again = plan(input, edited);
+      const found = new Map(listNumbers(again));
+      for (const path of paths) expect(evaluate(explain(again, edited, path))).toBe(found.get(canonical(path, again)));
+    }
+    expect(cells.size).toBeGreaterThan(30);
+    const doubled = edit({...(leaves.find(({leaf}) => leaf.cell?.column === "vcpuHigh")?.leaf as Explanation)}, 1_000);
+    expect(plan(input, doubled).totals.vcpu.plan).toBeGreaterThan(planned.totals.vcpu.plan);
+  });
 });
 
-/** An input of the scenario, or a cell that stands in data/ with this value and a source; an empty cell counts as 0. */
-function isLeaf(leaf: Explanation): boolean {
-  const {field, value, source, section, kind} = leaf;
-  if (field) return Object.hasOwn(fields, field);
-  return (cellOf(leaf, catalog) ?? 0) === value && [source, section, kind].every(Boolean);
-}
-
-test("explain(path) of any scenario evaluates to the number", () => {
-  fc.assert(
-    fc.property(scenario, fc.nat(), (input, index) => {
-      const planned = plan(input, catalog);
-      const numbers = numbersOf(planned);
-      const [path, value] = numbers[index % numbers.length] ?? ["", 0];
-      expect(evaluate(explain(planned, catalog, path))).toBe(value);
-    }),
-    {numRuns: tries(60)}
-  );
-});
-
-test("changing a leaf's row in the catalogue changes explanation and plan alike", () => {
-  const input = {...presets.find(({id}) => id === "regional")?.input, basis: "guide"} as const;
-  const planned = plan(input, catalog);
-  const paths = [
-    "totals.vcpu.plan",
-    "totals.objectTB.plan",
-    "targets.etcd.iops",
-    "targets.etcd.election",
-    "ladder.fleet.etcd.vcpu",
-    "management.clusters"
-  ];
-  const leaves = paths.flatMap((path) => inputsOf(explain(planned, catalog, path)).map((leaf) => ({path, leaf})));
-  const cells = new Map<string, {leaf: Explanation; paths: Set<string>}>();
-  for (const {path, leaf} of leaves) {
-    if (!leaf.cell || leaf.value === 0) continue;
-    const known = cells.get(JSON.stringify(leaf.cell)) ?? {leaf, paths: new Set()};
-    cells.set(JSON.stringify(leaf.cell), known);
-    known.paths.add(path);
-  }
-  for (const {leaf, paths} of cells.values()) {
-    const edited = edit(leaf, leaf.value * 2);
-    const again = plan(input, edited);
-    const found = new Map(numbersOf(again));
-    for (const path of paths) expect(evaluate(explain(again, edited, path))).toBe(found.get(canonical(path, again)));
-  }
-  expect(cells.size).toBeGreaterThan(30);
-  const doubled = edit({...(leaves.find(({leaf}) => leaf.cell?.column === "vcpuHigh")?.leaf as Explanation)}, 1_000);
-  expect(plan(input, doubled).totals.vcpu.plan).toBeGreaterThan(planned.totals.vcpu.plan);
-});
-
-/** The path by index that numbersOf writes for a target. */
+/** Converts a target's named path to the indexed path that `listNumbers` returns. */
 function canonical(path: string, {targets}: Plan): string {
   const [, role, metric] = /^targets\.([^.]+)\.([^.]+)$/.exec(path) ?? [];
   return role
@@ -143,28 +145,33 @@ function edit({cell}: Explanation, value: number): Catalog {
   return {...catalog, [table]: rows.map((row) => (row.id === cell?.row ? {...row, [cell.column]: value} : row))};
 }
 
-test("explain(path) sums over the lines that meet a condition", () => {
-  const planned = plan({...presets.find(({id}) => id === "regional")?.input, basis: "guide"}, catalog);
-  const etcd = explain(planned, catalog, `bill.${buildLineSelector({role: "etcd"})}.total.vcpu.plan`);
-  expect(etcd.value).toBe(240);
-  expect(etcd.terms).toHaveLength(3);
-  expect(evaluate(etcd)).toBe(240);
-  const regions = [
-    {name: "us.east & co", share: 0.5},
-    {name: "b=c", share: 0.5}
-  ];
-  const odd = plan({clusters: 1_200, regions, basis: "guide"}, catalog);
-  expect(
-    explain(odd, catalog, `bill.${buildLineSelector({region: "us.east & co", role: "etcd"})}.nodes.plan`).value
-  ).toBe(5);
-});
+describe("explain() queries and formulas", () => {
+  test("sums the BOM lines that match a selector", () => {
+    const planned = plan({...presets.find(({id}) => id === "regional")?.input, basis: "guide"}, catalog);
+    const etcd = explain(planned, catalog, `bill.${buildLineSelector({role: "etcd"})}.total.vcpu.plan`);
+    expect(etcd.value).toBe(240);
+    expect(etcd.terms).toHaveLength(3);
+    expect(evaluate(etcd)).toBe(240);
+  });
 
-test("explain(path) writes the formula with names and with values", () => {
-  const {formula, substituted} = explain(
-    plan({clusters: 300, basis: "guide"}, catalog),
-    catalog,
-    "bill.mc1-etcd.vcpu.plan"
-  );
-  expect(formula).toBe("round(low + position × (high − low))");
-  expect(substituted).toBe("round(8 + 0.5 × (16 − 8))");
+  test("selects a region whose name contains special characters", () => {
+    const regions = [
+      {name: "us.east & co", share: 0.5},
+      {name: "b=c", share: 0.5}
+    ];
+    const odd = plan({clusters: 1_200, regions, basis: "guide"}, catalog);
+    expect(
+      explain(odd, catalog, `bill.${buildLineSelector({region: "us.east & co", role: "etcd"})}.nodes.plan`).value
+    ).toBe(5);
+  });
+
+  test("shows the formula with both variable names and substituted values", () => {
+    const {formula, substituted} = explain(
+      plan({clusters: 300, basis: "guide"}, catalog),
+      catalog,
+      "bill.mc1-etcd.vcpu.plan"
+    );
+    expect(formula).toBe("round(low + position × (high − low))");
+    expect(substituted).toBe("round(8 + 0.5 × (16 − 8))");
+  });
 });

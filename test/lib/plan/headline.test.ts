@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {memo, recommendation} from "../../../src/lib/compare/memo.js";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {answer} from "../../../src/lib/export/compare.js";
@@ -16,63 +16,68 @@ const regions = [
   {name: "eu-west", share: 0.3},
   {name: "swiss", share: 0.1}
 ];
-const kept: ScenarioInput = {clusters: 300, machines: 6_000, regions, residency: ["swiss"], basis: "demand"};
-const single: ScenarioInput = {...kept, layout: "single"};
-const why =
+const withResidency: ScenarioInput = {clusters: 300, machines: 6_000, regions, residency: ["swiss"], basis: "demand"};
+const single: ScenarioInput = {...withResidency, layout: "single"};
+const reason =
   "cannot be built as specified: the clusters in swiss must be managed from their own region, not from us-east. Choose a layout with a management cluster in each region.";
 
-test("an automatic layout has a management cluster in each region where another than the first keeps its clusters", () => {
-  for (const basis of ["demand", "guide", "larger"] as const) {
-    const {management, notices} = plan({...kept, basis}, catalog);
-    expect(
-      management.regions.map(({managementClusters}) => managementClusters),
-      basis
-    ).toEqual([1, 1, 1]);
-    expect(isInfeasible({notices}), basis).toBe(false);
-    expect(notices.map(({code}) => code)).toContain("several-as-kept");
-  }
-  expect(plan({...kept, residency: ["us-east"]}, catalog).management.clusters).toBe(1);
-});
-
-test("every answer that tells a plan says first that it cannot be built", () => {
-  const planned = plan(single, priced);
-  const answers = [
-    headline(planned, priced),
-    costHeadline(planned, priced),
-    presentSentence(
-      planned,
-      evaluateAsNumbers(() => lossesOf(planned, priced)),
-      priced
-    )
-  ];
-  for (const said of answers) expect(said.startsWith(`This plan ${why} `), said).toBe(true);
-});
-
-test("what cannot be built is what the layouts page rules out", () => {
-  const options = layoutsOf(single, catalog);
-  expect(options.map(({plan}) => isInfeasible(plan))).toEqual([true, true, true, false, false]);
-  expect(options.map(({plan}) => rejectionReason(plan) !== "")).toEqual([true, true, true, false, false]);
-});
-
-test("what cannot be built is neither the cheapest of a comparison nor recommended", () => {
-  const optionOf = (letter: string, input: ScenarioInput) => ({
-    letter,
-    name: letter.toUpperCase(),
-    plan: plan(input, priced),
-    catalog: priced
+describe("data residency", () => {
+  test("adds regional management clusters when a secondary region requires residency", () => {
+    for (const basis of ["demand", "guide", "larger"] as const) {
+      const {management, notices} = plan({...withResidency, basis}, catalog);
+      expect(
+        management.regions.map(({managementClusters}) => managementClusters),
+        basis
+      ).toEqual([1, 1, 1]);
+      expect(isInfeasible({notices}), basis).toBe(false);
+      expect(notices.map(({code}) => code)).toContain("several-as-kept");
+    }
+    expect(plan({...withResidency, residency: ["us-east"]}, catalog).management.clusters).toBe(1);
   });
-  const [a, b] = [optionOf("a", single), optionOf("b", {...kept, layout: "regional"})];
-  expect(a.plan.cost?.month.plan).toBeLessThan(b.plan.cost?.month.plan ?? 0);
-  expect(answer([a, b], priced)).toMatch(/^B has \d+ VMs and costs \$[\d,]+\/month\. A cannot be built as specified: /);
-  const {options, fleet} = memo([a, b], priced, new Date("2026-12-21"));
-  expect(recommendation(options.toReversed(), fleet, priced)).toMatch(
-    /^Option B is selected: 3 management clusters in 3 regions/
-  );
-  expect(recommendation(options, fleet, priced)).toMatch(
-    /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, with a 3-year TCO of \$[\d,]+\./
-  );
-  const multi = optionOf("b", {...kept, layout: "multi", managementClusters: 2});
-  expect(answer([a, multi], priced)).toMatch(/^None of these plans can be built as specified\. A cannot /);
-  const neither = memo([a, multi], priced, new Date("2026-12-21"));
-  expect(recommendation(neither.options, fleet, priced)).toMatch(/^A cannot .* No other option can be built\./);
+
+  test("opens every summary with a warning when the plan violates residency", () => {
+    const planned = plan(single, priced);
+    const answers = [
+      headline(planned, priced),
+      costHeadline(planned, priced),
+      presentSentence(
+        planned,
+        evaluateAsNumbers(() => lossesOf(planned, priced)),
+        priced
+      )
+    ];
+    for (const summary of answers) expect(summary.startsWith(`This plan ${reason} `), summary).toBe(true);
+  });
+
+  test("rules out exactly the layouts that violate residency", () => {
+    const options = layoutsOf(single, catalog);
+    expect(options.map(({plan}) => isInfeasible(plan))).toEqual([true, true, true, false, false]);
+    expect(options.map(({plan}) => rejectionReason(plan) !== "")).toEqual([true, true, true, false, false]);
+  });
+
+  test("never ranks an infeasible plan as cheapest or recommends it", () => {
+    const buildOption = (letter: string, input: ScenarioInput) => ({
+      letter,
+      name: letter.toUpperCase(),
+      plan: plan(input, priced),
+      catalog: priced
+    });
+    const a = buildOption("a", single);
+    const b = buildOption("b", {...withResidency, layout: "regional"});
+    expect(a.plan.cost?.month.plan).toBeLessThan(b.plan.cost?.month.plan ?? 0);
+    expect(answer([a, b], priced)).toMatch(
+      /^B has \d+ VMs and costs \$[\d,]+\/month\. A cannot be built as specified: /
+    );
+    const {options, fleet} = memo([a, b], priced, new Date("2026-12-21"));
+    expect(recommendation(options.toReversed(), fleet, priced)).toMatch(
+      /^Option B is selected: 3 management clusters in 3 regions/
+    );
+    expect(recommendation(options, fleet, priced)).toMatch(
+      /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, with a 3-year TCO of \$[\d,]+\./
+    );
+    const multi = buildOption("b", {...withResidency, layout: "multi", managementClusters: 2});
+    expect(answer([a, multi], priced)).toMatch(/^None of these plans can be built as specified\. A cannot /);
+    const neither = memo([a, multi], priced, new Date("2026-12-21"));
+    expect(recommendation(neither.options, fleet, priced)).toMatch(/^A cannot .* No other option can be built\./);
+  });
 });

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {fieldKeys, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
@@ -7,63 +7,72 @@ const notices = (input: ScenarioInput) => plan({basis: "guide", ...input}, catal
 const message = (input: ScenarioInput, code: string) => notices(input).find((notice) => notice.code === code)?.message;
 const inRegions = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
-test("dimension-conflict names both tiers", () => {
-  expect(message({clusters: 15, machines: 3_000}, "dimension-conflict")).toMatchInlineSnapshot(
-    `"The cluster and machine counts fall in different scale tiers. 15 clusters are in the Small tier, and 3,000 machines are in the Large tier. The plan uses the larger tier."`
-  );
-  expect(message({clusters: 300}, "dimension-conflict")).toBeUndefined();
-});
-
-test("boundary is given on the border, where one more changes the tier, and not one beside it", () => {
-  expect(message({clusters: 100, machines: 2_000}, "boundary")).toMatchInlineSnapshot(
-    `"The fleet is at the top of the Medium scale tier. It has 100 clusters and 2,000 machines, and any growth moves it to the next tier."`
-  );
-  expect(message({clusters: 1, machines: 499}, "boundary")).toBeDefined();
-  expect(message({clusters: 101, machines: 2_020}, "boundary")).toBeUndefined();
-  expect(message({clusters: 20, machines: 600}, "boundary")).toBeUndefined();
-});
-
-test("edition-limit counts the fleet for Starter and Pro, a management cluster for Ultimate, whose end is open", () => {
-  expect(message({clusters: 25, managementClusters: 5, edition: "starter"}, "edition-limit")).toMatch(
-    /the fleet has 25/
-  );
-  expect(message({clusters: 300, managementClusters: 3, edition: "ultimate"}, "edition-limit")).toBeUndefined();
-  const [ultimate] = notices({clusters: 303, managementClusters: 3, edition: "ultimate"});
-  expect(ultimate).toMatchObject({code: "edition-limit", level: "info"});
-});
-
-test("notices name a field of the scenario, the warnings first", () => {
-  const all = notices({
-    clusters: 2_001,
-    machines: 2_001,
-    layout: "multi",
-    rttMs: 500,
-    edition: "starter",
-    managementClusters: 2,
-    regions: inRegions("us", "eu")
+describe("plan() notices", () => {
+  test("names both scale tiers when the cluster and machine counts disagree", () => {
+    expect(message({clusters: 15, machines: 3_000}, "dimension-conflict")).toMatchInlineSnapshot(
+      `"The cluster and machine counts fall in different scale tiers. 15 clusters are in the Small tier, and 3,000 machines are in the Large tier. The plan uses the larger tier."`
+    );
+    expect(message({clusters: 300}, "dimension-conflict")).toBeUndefined();
   });
-  expect(all.map(({level}) => level)).toEqual([...all.map(({level}) => level)].sort().reverse());
-  for (const {field} of all) if (field) expect(fieldKeys).toContain(field);
-});
 
-test("extrapolated counts only constants that a plan rests on: those of Ironic with Metal3", () => {
-  const counted = (input: ScenarioInput) => {
-    const said = notices({clusters: 100, machines: 2_000, basis: "demand", ...input}).map(({message}) => message);
-    return said.filter((message) => message.includes("The benchmarks went up to only"));
-  };
-  const [metal3, aws] = [counted({provider: "metal3"}), counted({provider: "aws"})];
-  expect(aws).toEqual([]);
-  expect(metal3).toEqual([
-    expect.stringContaining("2,000 machines per management cluster. The benchmarks went up to only 40")
-  ]); // hosts of Ironic
-});
+  test("flags a fleet only when it is exactly at the top of a scale tier", () => {
+    expect(message({clusters: 100, machines: 2_000}, "boundary")).toMatchInlineSnapshot(
+      `"The fleet is at the top of the Medium scale tier. It has 100 clusters and 2,000 machines, and any growth moves it to the next tier."`
+    );
+    expect(message({clusters: 1, machines: 499}, "boundary")).toBeDefined();
+    expect(message({clusters: 101, machines: 2_020}, "boundary")).toBeUndefined();
+    expect(message({clusters: 20, machines: 600}, "boundary")).toBeUndefined();
+  });
 
-test("nothing is extrapolated up to the largest fleet that ran under all managers, and one machine more is", () => {
-  const said = (input: ScenarioInput) =>
-    notices({basis: "demand", ...input}).filter(({code}) => code === "extrapolated");
-  for (const provider of ["in-memory", "nutanix", "aws"] as const) {
-    for (const clusters of [1, 60, 1_600]) expect(said({clusters, machines: 8 * clusters, provider})).toEqual([]);
-  }
-  const inOne = (clusters: number, machines: number) => said({clusters, machines, layout: "single"}).length;
-  expect([inOne(200, 20_000), inOne(200, 20_001), inOne(1_600, 12_800), inOne(1_601, 12_800)]).toEqual([0, 1, 0, 1]);
+  test("applies the Starter cluster limit to the whole fleet", () => {
+    expect(message({clusters: 25, managementClusters: 5, edition: "starter"}, "edition-limit")).toMatch(
+      /the fleet has 25/
+    );
+  });
+
+  test("applies the Ultimate cluster limit per management cluster, as information only", () => {
+    expect(message({clusters: 300, managementClusters: 3, edition: "ultimate"}, "edition-limit")).toBeUndefined();
+    const [ultimate] = notices({clusters: 303, managementClusters: 3, edition: "ultimate"});
+    expect(ultimate).toMatchObject({code: "edition-limit", level: "info"});
+  });
+
+  test("lists warnings first and refers only to valid scenario fields", () => {
+    const all = notices({
+      clusters: 2_001,
+      machines: 2_001,
+      layout: "multi",
+      rttMs: 500,
+      edition: "starter",
+      managementClusters: 2,
+      regions: inRegions("us", "eu")
+    });
+    expect(all.map(({level}) => level)).toEqual([...all.map(({level}) => level)].sort().reverse());
+    for (const {field} of all) if (field) expect(fieldKeys).toContain(field);
+  });
+
+  test("warns about extrapolating Ironic benchmarks only for Metal3 fleets", () => {
+    const findBenchmarkWarnings = (input: ScenarioInput) => {
+      const messages = notices({clusters: 100, machines: 2_000, basis: "demand", ...input}).map(({message}) => message);
+      return messages.filter((message) => message.includes("The benchmarks went up to only"));
+    };
+    const metal3 = findBenchmarkWarnings({provider: "metal3"});
+    const aws = findBenchmarkWarnings({provider: "aws"});
+    expect(aws).toEqual([]);
+    // The benchmark had 40 Ironic hosts.
+    expect(metal3).toEqual([
+      expect.stringContaining("2,000 machines per management cluster. The benchmarks went up to only 40")
+    ]);
+  });
+
+  test("warns about extrapolation only beyond the largest benchmarked fleet", () => {
+    const findExtrapolations = (input: ScenarioInput) =>
+      notices({basis: "demand", ...input}).filter(({code}) => code === "extrapolated");
+    for (const provider of ["in-memory", "nutanix", "aws"] as const) {
+      for (const clusters of [1, 60, 1_600])
+        expect(findExtrapolations({clusters, machines: 8 * clusters, provider})).toEqual([]);
+    }
+    const inOne = (clusters: number, machines: number) =>
+      findExtrapolations({clusters, machines, layout: "single"}).length;
+    expect([inOne(200, 20_000), inOne(200, 20_001), inOne(1_600, 12_800), inOne(1_601, 12_800)]).toEqual([0, 1, 0, 1]);
+  });
 });

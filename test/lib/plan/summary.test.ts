@@ -11,19 +11,19 @@ import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 
 // A Prism Central manages 12,500 VMs. Each XL region has 15,000, so it needs two management clusters; the guide has one.
-describe("describeDesign", () => {
+describe("design headline", () => {
   test.each<[ScenarioInput, string]>([
     [{clusters: 1}, "1 cluster needs 1 management cluster"],
     [xl, "1,800 clusters need 6 management clusters in 3 regions"],
     [{...xl, managementClusters: 9}, "1,800 clusters on 9 management clusters in 3 regions"],
     [{...xl, basis: "guide"}, "The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters"]
-  ])("headline %#", (input, headline) => {
+  ])("states the workload and management cluster counts (case %#)", (input, headline) => {
     expect(describeDesign(plan(input, catalog))).toBe(headline);
   });
 });
 
-describe("describeProblem", () => {
-  test("is empty within the limits", () => {
+describe("exceeded limit summary", () => {
+  test("is empty when the plan is within all limits", () => {
     expect(describeProblem(plan(xl, catalog), catalog)).toBe("");
   });
 
@@ -32,18 +32,19 @@ describe("describeProblem", () => {
   });
 });
 
-describe("describeConstraint", () => {
+describe("limiting factor summary", () => {
   test("names the limit that sets the number of management clusters", () => {
     expect(describeConstraint(plan(xl, catalog))).toMatch(/is determined by the limit on VMs per Prism Central/);
   });
 
   test("names the closest limit if one management cluster is enough", () => {
-    expect(describeConstraint(plan({clusters: 60}, catalog))).toMatch(/^Closest limit: .*Prism Central, 9\.6% used/); // 1,200 of 12,500
+    // The fleet has 1,200 of the 12,500 VMs allowed.
+    expect(describeConstraint(plan({clusters: 60}, catalog))).toMatch(/^Closest limit: .*Prism Central, 9\.6% used/);
   });
 });
 
-describe("describeOtherSizing", () => {
-  test("compares each sizing method with the other", () => {
+describe("sizing method comparison", () => {
+  test("contrasts calculated sizing with guide sizing in both directions", () => {
     expect(describeOtherSizing(plan(xl, catalog), catalog)).toMatch(
       /XL design uses 3 management .* exceeds the limit on /
     );

@@ -1,62 +1,84 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {planText} from "../../../src/lib/export/terminal.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {managedOffer, optionalTiers, tierRows} from "../../../src/lib/plan/tiers.js";
 import {pricedCatalog} from "../../library.js";
 
-test("tierRows(plan) has a row for what is off, with what it adds once it is switched on, and in no total", async () => {
-  const catalog = await pricedCatalog("onprem");
-  const planned = plan({clusters: 60}, catalog);
-  const rows = tierRows(planned, catalog);
-  const sum = rows.reduce((total, {month}) => total + (month?.plan ?? 0), 0);
-  expect(sum).toBeCloseTo(planned.cost?.month.plan ?? Number.NaN, 1);
-  expect(rows.map(({id, isOn}) => [id, isOn])).toEqual([
-    ["control-plane", true],
-    ["etcd", false],
-    ["observability", false],
-    ["controllers", false],
-    ["platform", true],
-    ["fleet", false],
-    ["thanos", false],
-    ["object-storage", false]
-  ]);
+const onprem = await pricedCatalog("onprem");
+
+describe("tier table", () => {
+  const planned = plan({clusters: 60}, onprem);
+  const rows = tierRows(planned, onprem);
   const etcd = rows.find(({id}) => id === "etcd");
-  expect(etcd?.why).toMatch(
-    /^Placed on the control plane nodes\. Dedicated nodes are needed above about [\d,]+ clusters per management cluster \(yours has \d+\)\.$/
-  );
-  const own = plan({clusters: 60, ...etcd?.input}, catalog);
-  expect(etcd?.added?.month).toBeCloseTo((own.cost?.month.plan ?? 0) - (planned.cost?.month.plan ?? 0), 2);
-});
 
-test("optionalTiers(plan) has no price below nothing where new servers have room for all", async () => {
-  const catalog = await pricedCatalog("onprem");
-  const optional = optionalTiers(plan({clusters: 60, hosts: "new"}, catalog), catalog);
-  expect(optional.map(({added}) => added.month)).toEqual([0, 0, 0, 0, 0]);
-});
-
-test("managedOffer(plan) is the fee of the cloud in place of what the control plane costs, and only where there is one to take", async () => {
-  const catalog = await pricedCatalog("azure");
-  const planned = plan({clusters: 12, provider: "azure"}, catalog);
-  const offer = managedOffer(planned, catalog);
-  const managed = plan({clusters: 12, provider: "azure", managedControlPlane: true}, catalog);
-  const saved = (planned.cost?.month.plan ?? 0) - (managed.cost?.month.plan ?? 0);
-  expect(saved).toBeGreaterThan(100);
-  expect(offer).toEqual({
-    name: "AKS",
-    input: {managedControlPlane: true},
-    month: expect.closeTo(-saved, 2),
-    price: `−$${Math.round(saved)}/month`
+  test("adds up to the plan's monthly cost", () => {
+    const sum = rows.reduce((total, {month}) => total + (month?.plan ?? 0), 0);
+    expect(sum).toBeCloseTo(planned.cost?.month.plan ?? Number.NaN, 1);
   });
-  expect(planText(planned, catalog, undefined, {details: true})).toContain(
-    `Running the management cluster on AKS would cost $${Math.round(saved)}/month less`
-  );
-  expect(managedOffer(managed, catalog)).toBeUndefined();
-  const own = await pricedCatalog("onprem");
-  expect(managedOffer(plan({provider: "azure", priceBook: "onprem"}, own), own)).toBeUndefined();
+
+  test("lists both enabled and disabled tiers", () => {
+    expect(rows.map(({id, isOn}) => [id, isOn])).toEqual([
+      ["control-plane", true],
+      ["etcd", false],
+      ["observability", false],
+      ["controllers", false],
+      ["platform", true],
+      ["fleet", false],
+      ["thanos", false],
+      ["object-storage", false]
+    ]);
+  });
+
+  test("says at what cluster count etcd needs dedicated nodes", () => {
+    expect(etcd?.why).toMatch(
+      /^Placed on the control plane nodes\. Dedicated nodes are needed above about [\d,]+ clusters per management cluster \(yours has \d+\)\.$/
+    );
+  });
+
+  test("shows the added cost of enabling a disabled tier", () => {
+    const enabled = plan({clusters: 60, ...etcd?.input}, onprem);
+    expect(etcd?.added?.month).toBeCloseTo((enabled.cost?.month.plan ?? 0) - (planned.cost?.month.plan ?? 0), 2);
+  });
+
+  test("shows no added cost for optional tiers that fit on the planned servers", () => {
+    const optional = optionalTiers(plan({clusters: 60, hosts: "new"}, onprem), onprem);
+    expect(optional.map(({added}) => added.month)).toEqual([0, 0, 0, 0, 0]);
+  });
+
+  test("compares the dedicated node threshold with the largest management cluster", () => {
+    const multiRows = tierRows(plan({clusters: 1_800, managementClusters: 6, layout: "multi"}, onprem), onprem);
+    expect(multiRows.find(({id}) => id === "etcd")?.why).toMatch(/per management cluster \(yours have up to 300\)[.]$/);
+  });
 });
 
-test("a tier without nodes of its own counts clusters in one of several management clusters", async () => {
-  const catalog = await pricedCatalog("onprem");
-  const rows = tierRows(plan({clusters: 1_800, managementClusters: 6, layout: "multi"}, catalog), catalog);
-  expect(rows.find(({id}) => id === "etcd")?.why).toMatch(/per management cluster \(yours have up to 300\)[.]$/);
+const azure = await pricedCatalog("azure");
+
+describe("managed control plane suggestion", () => {
+  const planned = plan({clusters: 12, provider: "azure"}, azure);
+  const managed = plan({clusters: 12, provider: "azure", managedControlPlane: true}, azure);
+  const saved = (planned.cost?.month.plan ?? 0) - (managed.cost?.month.plan ?? 0);
+
+  test("quotes the monthly saving from switching to AKS", () => {
+    expect(saved).toBeGreaterThan(100);
+    expect(managedOffer(planned, azure)).toEqual({
+      name: "AKS",
+      input: {managedControlPlane: true},
+      month: expect.closeTo(-saved, 2),
+      price: `−$${Math.round(saved)}/month`
+    });
+  });
+
+  test("appears in the detailed terminal output", () => {
+    expect(planText(planned, azure, undefined, {details: true})).toContain(
+      `Running the management cluster on AKS would cost $${Math.round(saved)}/month less`
+    );
+  });
+
+  test("is omitted when the control plane is already managed", () => {
+    expect(managedOffer(managed, azure)).toBeUndefined();
+  });
+
+  test("is omitted when the management cluster runs on premises", () => {
+    expect(managedOffer(plan({provider: "azure", priceBook: "onprem"}, onprem), onprem)).toBeUndefined();
+  });
 });

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {capiVersions} from "../../../src/lib/catalog/names.js";
 import {factsOf, ownProviders} from "../../../src/lib/catalog/vocabulary.js";
 import {versionNotices} from "../../../src/lib/plan/version-notices.js";
@@ -6,30 +6,38 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 
-const said = (input: ScenarioInput) =>
+const listNotices = (input: ScenarioInput) =>
   versionNotices(completeScenario(input, catalog), catalog).map(({code, message}) => `${code}: ${message}`);
 
-test("versionNotices() tells what a provider needs, and when its contract ends", () => {
-  expect(said({provider: "nutanix"})).toMatchInlineSnapshot(`
+describe("version notices", () => {
+  test("states a provider's prerequisites and when its API contract is dropped", () => {
+    expect(listNotices({provider: "nutanix"})).toMatchInlineSnapshot(`
     [
       "provider-needs: CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.",
       "contract-ends: Upgrade CAPX v1.10 to a newer release before you install Cluster API v1.16 (expected in April 2027). Cluster API v1.16 drops the v1beta1 contract, which CAPX v1.10 implements.",
     ]
   `);
-  expect(said({provider: "vsphere"})).toEqual([]); // v1beta2
-  expect(said({provider: "in-memory"})).toEqual([]);
-});
+    // The vSphere provider implements v1beta2.
+    expect(listNotices({provider: "vsphere"})).toEqual([]);
+    expect(listNotices({provider: "in-memory"})).toEqual([]);
+  });
 
-test("versionNotices() names an untested pair, and why the plan itself takes one", () => {
-  expect(said({provider: "metal3", capiVersion: "v1.14"})).toMatchInlineSnapshot(`
+  test("warns about an untested combination of provider and Cluster API versions", () => {
+    expect(listNotices({provider: "metal3", capiVersion: "v1.14"})).toMatchInlineSnapshot(`
     [
       "untested-versions: CAPM3 v1.13 is not tested with Cluster API v1.14. It was built against v1.13. Use v1.13, or test the combination before you rely on it.",
     ]
   `);
-  const untested = ownProviders.filter((provider) => said({provider}).some((text) => text.startsWith("untested")));
-  const maintained: readonly (string | undefined)[] = capiVersions.slice(-2);
-  expect(untested).toEqual(ownProviders.filter((id) => !maintained.includes(factsOf(id).builtWith.at(-1))));
-  expect(said({provider: "openstack"})[0]).toBe(
-    "untested-versions: Test CAPO v0.14 with Cluster API v1.14 before you rely on it. The provider was built against v1.12, which receives few or no fixes. The plan uses v1.14 because both versions support the v1beta1 contract."
-  );
+  });
+
+  test("warns by default only for providers built against an unmaintained release", () => {
+    const untested = ownProviders.filter((provider) =>
+      listNotices({provider}).some((text) => text.startsWith("untested"))
+    );
+    const maintained: readonly (string | undefined)[] = capiVersions.slice(-2);
+    expect(untested).toEqual(ownProviders.filter((id) => !maintained.includes(factsOf(id).builtWith.at(-1))));
+    expect(listNotices({provider: "openstack"})[0]).toBe(
+      "untested-versions: Test CAPO v0.14 with Cluster API v1.14 before you rely on it. The provider was built against v1.12, which receives few or no fixes. The plan uses v1.14 because both versions support the v1beta1 contract."
+    );
+  });
 });
