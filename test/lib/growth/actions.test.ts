@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {scheduleActions, summarizeGrowth} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {answerOf} from "../../../src/lib/growth/headline.js";
@@ -7,97 +7,118 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {aws, onprem} from "../../priced.js";
 
 const TODAY = "2026-12-22";
-const aheadFor = (input: ScenarioInput, catalog = onprem) =>
+const summarize = (input: ScenarioInput, catalog = onprem) =>
   summarizeGrowth(plan(input, catalog).scenario, catalog, TODAY);
 
-test("aheadOf(scenario) looks from the next month to the day, at which the fleet has its number, and adds up the years", () => {
-  expect(aheadFor({clusters: 60})).toBeUndefined();
-  const outlook = aheadFor({clusters: 60, to: 200, by: "2028-12-01"})?.outlook;
-  expect(outlook?.months).toHaveLength(24);
-  expect(outlook?.months[0]).toMatchObject({date: "2027-01-01", clusters: 60, machines: 1_200});
-  expect(outlook?.months.at(-1)).toMatchObject({date: "2028-12-01", clusters: 200, machines: 4_000});
-  expect(outlook?.years.map(({year, months}) => [year, months])).toEqual([[2027, 12], [2028, 11]]); // biome-ignore format: pairs
-  const cents = (outlook?.months ?? []).slice(0, -1).map(({usd}) => Math.round(100 * (usd ?? Number.NaN)));
-  expect(outlook?.total).toBeCloseTo(cents.reduce((a, b) => a + b) / 100, 6);
-  expect(outlook?.years.reduce((sum, {usd}) => sum + usd, 0)).toBeCloseTo(outlook?.total ?? 0, 6);
-});
-
-test("aheadOf(scenario) takes a day that is past as the next month, and looks ten years ahead at most", () => {
-  expect(aheadFor({clusters: 60, to: 70, by: "2020-01-01"})?.outlook.months.map(({clusters}) => clusters)).toEqual([
-    60, 70
-  ]);
-  expect(aheadFor({clusters: 60, to: 70, by: "2050-01-01"})?.outlook.months).toHaveLength(121);
-});
-
-test("actionsOf(ahead) has what to reserve, order, ask for, set and set up, by its day and not before today", () => {
-  const own = aheadFor({
-    clusters: 60,
-    to: 900,
-    by: "2028-12-01",
-    ownHosts: {hosts: 4, cores: 64, memoryGiB: 512, usedPercent: 60}
+describe("growth outlook", () => {
+  test("is undefined without a growth target", () => {
+    expect(summarize({clusters: 60})).toBeUndefined();
   });
-  expect(new Set(own?.actions.map(({kind}) => kind))).toEqual(
-    new Set(["reserve", "order", "version", "management-clusters"])
-  );
-  expect(own?.actions[0]).toMatchObject({kind: "reserve", date: TODAY, neededBy: "2027-01-01", late: false});
-  const cloud = scheduleActions(
-    forecastGrowth({clusters: 140, provider: "aws", capiVersion: "v1.11"}, aws, TODAY),
-    aws
-  );
-  expect(cloud.map(({kind}) => kind)).toEqual(expect.arrayContaining(["order", "quota", "flags"]));
-  for (const {date, neededBy} of [...cloud, ...(own?.actions ?? [])]) {
-    expect(date >= TODAY).toBe(true);
-    expect(date <= neededBy).toBe(true);
-  }
+
+  test("covers next month through the target date, with matching yearly totals", () => {
+    const outlook = summarize({clusters: 60, to: 200, by: "2028-12-01"})?.outlook;
+    expect(outlook?.months).toHaveLength(24);
+    expect(outlook?.months[0]).toMatchObject({date: "2027-01-01", clusters: 60, machines: 1_200});
+    expect(outlook?.months.at(-1)).toMatchObject({date: "2028-12-01", clusters: 200, machines: 4_000});
+    expect(outlook?.years.map(({year, months}) => [year, months])).toEqual([[2027, 12], [2028, 11]]); // biome-ignore format: pairs
+    const cents = (outlook?.months ?? []).slice(0, -1).map(({usd}) => Math.round(100 * (usd ?? Number.NaN)));
+    expect(outlook?.total).toBeCloseTo(cents.reduce((a, b) => a + b) / 100, 6);
+    expect(outlook?.years.reduce((sum, {usd}) => sum + usd, 0)).toBeCloseTo(outlook?.total ?? 0, 6);
+  });
+
+  test("treats a past target date as next month", () => {
+    expect(summarize({clusters: 60, to: 70, by: "2020-01-01"})?.outlook.months.map(({clusters}) => clusters)).toEqual([
+      60, 70
+    ]);
+  });
+
+  test("looks at most ten years ahead", () => {
+    expect(summarize({clusters: 60, to: 70, by: "2050-01-01"})?.outlook.months).toHaveLength(121);
+  });
 });
 
-test("actionsOf(ahead) has the day to have management clusters, and hosts with their price, by hand", () => {
-  const actions = aheadFor({clusters: 60, provider: "nutanix", to: 200, by: "2028-12-01"})?.actions;
-  expect(actions?.filter(({neededBy}) => neededBy > "2028-12-01")).toEqual([]); // nothing beyond the day
-  const more = aheadFor({clusters: 400, provider: "nutanix", to: 900, by: "2028-12-01"})?.actions;
-  const managers = more?.filter(({kind}) => kind === "management-clusters") ?? [];
-  expect(managers.length).toBeGreaterThan(0);
-  for (const {date, neededBy} of managers) expect(date).toBe(neededBy);
-  const ownHosts = {hosts: 3, cores: 32, memoryGiB: 256, usedPercent: 50};
-  const growing = scheduleActions(forecastGrowth({clusters: 8, provider: "vsphere", ownHosts}, onprem, TODAY), onprem);
-  // the cheapest server as large in data/prices/onprem.csv
-  expect(growing.map(({what}) => what)).toContain("Order 1 more host for about $14,700");
-});
-
-test("actionsOf(ahead) has the day on which pods move from the control plane to workers, by hand", () => {
-  const moved = (clusters: number) =>
-    aheadFor({clusters, to: 80, by: "2028-12-01", provider: "vsphere"})?.actions.filter(({what}) =>
-      what.startsWith("Add platform workers and move pods")
+describe("action schedule", () => {
+  test("dates every kind of action between today and its deadline", () => {
+    const onHosts = summarize({
+      clusters: 60,
+      to: 900,
+      by: "2028-12-01",
+      ownHosts: {hosts: 4, cores: 64, memoryGiB: 512, usedPercent: 60}
+    });
+    expect(new Set(onHosts?.actions.map(({kind}) => kind))).toEqual(
+      new Set(["reserve", "order", "version", "management-clusters"])
     );
-  // 8 clusters and 72 more in 23 months are 58 after 16 and 61 after 17; up to 59 fit three nodes
-  expect(moved(8)).toMatchObject([{neededBy: "2028-06-01", late: false}]);
-  expect(moved(70)).toEqual([]);
-});
+    expect(onHosts?.actions[0]).toMatchObject({kind: "reserve", date: TODAY, neededBy: "2027-01-01", late: false});
+    const cloud = scheduleActions(
+      forecastGrowth({clusters: 140, provider: "aws", capiVersion: "v1.11"}, aws, TODAY),
+      aws
+    );
+    expect(cloud.map(({kind}) => kind)).toEqual(expect.arrayContaining(["order", "quota", "flags"]));
+    for (const {date, neededBy} of [...cloud, ...(onHosts?.actions ?? [])]) {
+      expect(date >= TODAY).toBe(true);
+      expect(date <= neededBy).toBe(true);
+    }
+  });
 
-test("outlookOf(ahead) has the nodes that run, which nobody has to start", () => {
-  const ownNodes = {
-    controlPlanes: 3,
-    controlPlaneVcpu: 4,
-    controlPlaneGiB: 16,
-    workers: 3,
-    workerVcpu: 8,
-    workerGiB: 32
-  };
-  const ahead = aheadFor({clusters: 85, provider: "aws", to: 140, by: "2028-12-01", ownNodes}, aws);
-  expect(ahead?.outlook.months[0]?.has).toMatchObject({vcpu: 36, memoryGiB: 144});
-  expect(ahead?.actions.map(({what}) => what).filter((what) => what.startsWith("Start"))).toEqual([]);
-});
+  test("schedules nothing after the target date", () => {
+    const actions = summarize({clusters: 60, provider: "nutanix", to: 200, by: "2028-12-01"})?.actions;
+    expect(actions?.filter(({neededBy}) => neededBy > "2028-12-01")).toEqual([]);
+  });
 
-test("management clusters that the fleet outgrows before their servers come are set up with those for its growth", () => {
-  const fleet = {clusters: 1_800, machines: 45_000, provider: "metal3", basis: "demand", hosts: "new"} as const;
-  const ahead = forecastGrowth({...fleet, startsOnDelivery: false}, onprem, TODAY);
-  const [now, onDelivery] = [0, 3].map((month) => ahead.months[month]?.plan.management.clusters ?? 0) as [
-    number,
-    number
-  ];
-  expect(onDelivery).toBeGreaterThan(now);
-  expect(answerOf(ahead).heading).toContain(`Build ${onDelivery} management clusters on these servers`);
-  expect(scheduleActions(ahead, ahead.catalog).find(({kind}) => kind === "management-clusters")?.what).toContain(
-    `Build ${onDelivery} management clusters on the new servers: ${now} for today's fleet`
-  );
+  test("schedules new management clusters for the date that they are needed", () => {
+    const more = summarize({clusters: 400, provider: "nutanix", to: 900, by: "2028-12-01"})?.actions;
+    const managementActions = more?.filter(({kind}) => kind === "management-clusters") ?? [];
+    expect(managementActions.length).toBeGreaterThan(0);
+    for (const {date, neededBy} of managementActions) expect(date).toBe(neededBy);
+  });
+
+  test("quotes the price of an additional host", () => {
+    const ownHosts = {hosts: 3, cores: 32, memoryGiB: 256, usedPercent: 50};
+    const growing = scheduleActions(
+      forecastGrowth({clusters: 8, provider: "vsphere", ownHosts}, onprem, TODAY),
+      onprem
+    );
+    // The price is that of the cheapest server of at least this size in data/prices/onprem.csv.
+    expect(growing.map(({what}) => what)).toContain("Order 1 more host for about $14,700");
+  });
+
+  test("schedules the move of pods to workers when a small fleet outgrows three nodes", () => {
+    const findMoves = (clusters: number) =>
+      summarize({clusters, to: 80, by: "2028-12-01", provider: "vsphere"})?.actions.filter(({what}) =>
+        what.startsWith("Add platform workers and move pods")
+      );
+    // 8 clusters and 72 more in 23 months are 58 after 16 and 61 after 17; up to 59 fit three nodes
+    expect(findMoves(8)).toMatchObject([{neededBy: "2028-06-01", late: false}]);
+    // Growing from 8 clusters by 72 in 23 months gives 58 in month 16 and 61 in month 17. Three nodes support up to
+    // 59.
+    expect(findMoves(70)).toEqual([]);
+  });
+
+  test("counts running nodes as installed instead of asking to start them", () => {
+    const ownNodes = {
+      controlPlanes: 3,
+      controlPlaneVcpu: 4,
+      controlPlaneGiB: 16,
+      workers: 3,
+      workerVcpu: 8,
+      workerGiB: 32
+    };
+    const forecast = summarize({clusters: 85, provider: "aws", to: 140, by: "2028-12-01", ownNodes}, aws);
+    expect(forecast?.outlook.months[0]?.has).toMatchObject({vcpu: 36, memoryGiB: 144});
+    expect(forecast?.actions.map(({what}) => what).filter((what) => what.startsWith("Start"))).toEqual([]);
+  });
+
+  test("includes management clusters that become necessary before the servers arrive", () => {
+    const fleet = {clusters: 1_800, machines: 45_000, provider: "metal3", basis: "demand", hosts: "new"} as const;
+    const forecast = forecastGrowth({...fleet, startsOnDelivery: false}, onprem, TODAY);
+    const [now, onDelivery] = [0, 3].map((month) => forecast.months[month]?.plan.management.clusters ?? 0) as [
+      number,
+      number
+    ];
+    expect(onDelivery).toBeGreaterThan(now);
+    expect(answerOf(forecast).heading).toContain(`Build ${onDelivery} management clusters on these servers`);
+    expect(
+      scheduleActions(forecast, forecast.catalog).find(({kind}) => kind === "management-clusters")?.what
+    ).toContain(`Build ${onDelivery} management clusters on the new servers: ${now} for today's fleet`);
+  });
 });

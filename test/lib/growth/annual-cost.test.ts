@@ -23,7 +23,7 @@ const forecast = (input: ScenarioInput, prices: Catalog) =>
   forecastCost(forecastGrowth(input, prices, TODAY)) as CostForecast;
 const costOf = (input: ScenarioInput, prices: Catalog) => plan(input, prices).cost as NonNullable<Plan["cost"]>;
 
-describe("forecastCost", () => {
+describe("annual cost forecast", () => {
   test("charges a steady fleet for the months of each calendar year", () => {
     const monthly = costOf(onAws, aws).eachMonth.plan;
     const {years} = forecast({...onAws, start: "2027-04-01", horizon: 24}, aws);
@@ -43,7 +43,7 @@ describe("forecastCost", () => {
     expect(residualValue).toBe(0);
   });
 
-  test("leaves two thirds of a 3-year commitment after one year", () => {
+  test("leaves two thirds of a 3-year commitment as residual value after one year", () => {
     const input = {...onAws, commitment: "3yr", horizon: 12} as const;
     const unused = (2 / 3) * costOf(input, aws).upfront.plan;
     expect(Math.abs(forecast(input, aws).residualValue - unused)).toBeLessThan(1);
@@ -66,7 +66,7 @@ describe("forecastCost", () => {
   });
 });
 
-describe("roundAnnualCosts", () => {
+describe("annual cost rounding", () => {
   test.each([
     ["existing hosts", {clusters: 300, start: "2027-05-01"}, onprem],
     ["new servers", {clusters: 300, provider: "metal3", growthPercent: 60}, onprem],
@@ -86,8 +86,8 @@ describe("roundAnnualCosts", () => {
   });
 });
 
-describe("subtractAnnualAmounts", () => {
-  test("finds a 12% discount in each year", () => {
+describe("annual cost differences", () => {
+  test("shows a 12% discount as a 12% saving in every year", () => {
     const list = roundAnnualCosts(forecast(onAws, aws), USD).tco;
     const net = roundAnnualCosts(forecast({...onAws, discountPercent: 12}, aws), USD).tco;
     const {years, total} = subtractAnnualAmounts(net, list);

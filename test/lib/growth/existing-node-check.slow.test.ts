@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {nodeChanges, nodesVerdict} from "../../../src/lib/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {forecastHeadroom, roomNow} from "../../../src/lib/growth/headroom/table.js";
@@ -13,135 +13,147 @@ import {catalog, verify} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
 
 const fleet = (clusters: number) => plan({clusters, machines: 22 * clusters, provider: "aws"}, catalog);
-const nodesOf = (workers: number, workerGiB: number, controlPlaneVcpu = 4) =>
+const buildNodes = (workers: number, workerGiB: number, controlPlaneVcpu = 4) =>
   ownNodesOf({
     ownNodes: {controlPlanes: 3, controlPlaneVcpu, controlPlaneGiB: 16, workers, workerVcpu: 8, workerGiB}
   });
 
-const on = (nodes: readonly OwnNodes[], {scenario}: Plan) =>
+const planOnNodes = (nodes: readonly OwnNodes[], {scenario}: Plan) =>
   plan({...scenario, ownNodes: {...scenario.ownNodes, ...nodeFigures(nodes, catalog)}}, catalog);
-const verdictOn = (nodes: readonly OwnNodes[], planned: Plan) => nodesVerdict(on(nodes, planned), catalog);
+const verdictOn = (nodes: readonly OwnNodes[], planned: Plan) => nodesVerdict(planOnNodes(nodes, planned), catalog);
 
-test("nodeFigures(nodes) takes machines for the size that they are sold as", () => {
-  const sold = (memoryGiB: number) =>
-    nodeFigures([{nodes: 3, role: "worker", vcpu: 8, memoryGiB, storageGB: 100}], catalog).workerGiB;
-  expect([3.8, 7.6, 15.6, 31.26, 32, 61.8, 377].map(sold)).toEqual([4, 8, 16, 32, 32, 64, 384]);
-  expect([11.6, 23.2, 46.9, 93].map(sold)).toEqual([12, 24, 48, 96]); // as virtual machines of one's own
-  expect(sold(0)).toBe(0);
-});
+describe("capacity check of a running cluster's nodes", () => {
+  test("rounds reported memory up to the nominal instance size", () => {
+    const nominalGiB = (memoryGiB: number) =>
+      nodeFigures([{nodes: 3, role: "worker", vcpu: 8, memoryGiB, storageGB: 100}], catalog).workerGiB;
+    expect([3.8, 7.6, 15.6, 31.26, 32, 61.8, 377].map(nominalGiB)).toEqual([4, 8, 16, 32, 32, 64, 384]);
+    // These sizes are typical of on-premises VMs.
+    expect([11.6, 23.2, 46.9, 93].map(nominalGiB)).toEqual([12, 24, 48, 96]);
+    expect(nominalGiB(0)).toBe(0);
+  });
 
-test.each([10, 60, 85, 140])(
-  "nodesVerdict(plan) finds the nodes that a plan of %i clusters asks for enough",
-  (clusters) => {
+  test.each([10, 60, 85, 140])("accepts the nodes that a plan for %i clusters specifies", (clusters) => {
     const planned = fleet(clusters);
     const nodes = planned.bill.map(
       ({role, nodes, vcpu, memoryGiB}): OwnNodes => ({
         role: role === "control-plane" ? role : "worker",
-        ...{nodes: nodes.plan, vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: 100}
+        nodes: nodes.plan,
+        vcpu: vcpu.plan,
+        memoryGiB: memoryGiB.plan,
+        storageGB: 100
       })
     );
     expect(nodes).toHaveLength(2);
     expect(verdictOn(nodes, planned).enough).toBe(true);
-  }
-);
+  });
 
-test("nodesVerdict(plan) follows the size of the workers without a cliff", () => {
-  const planned = fleet(85);
-  const carried = [20, 24, 28, 30, 31, 32, 36].map((gib) => verdictOn(nodesOf(3, gib), planned).clusters);
-  for (const [index, clusters] of carried.entries()) expect(clusters).toBeGreaterThanOrEqual(carried[index - 1] ?? 0);
-  expect(carried[4]).toBeGreaterThan(0.9 * (carried[5] ?? 0)); // 31 GiB are 3 % less than 32
-});
+  test("increases capacity smoothly with worker memory", () => {
+    const planned = fleet(85);
+    const capacities = [20, 24, 28, 30, 31, 32, 36].map((gib) => verdictOn(buildNodes(3, gib), planned).clusters);
+    for (const [index, clusters] of capacities.entries())
+      expect(clusters).toBeGreaterThanOrEqual(capacities[index - 1] ?? 0);
+    // A worker of 31 GiB is only 3% smaller than one of 32 GiB.
+    expect(capacities[4]).toBeGreaterThan(0.9 * (capacities[5] ?? 0));
+  });
 
-test.each([0, 3])(
-  "nodesNeeded(nodes, plan) names nodes that are enough, and none where one's own are, of %i workers",
-  (workers) => {
+  test.each([0, 3])("recommends sufficient nodes for an undersized cluster with %i workers", (workers) => {
     const planned = fleet(400);
-    const own = nodesOf(workers, 16);
-    const needed = nodesNeeded(own, planned, catalog);
+    const existing = buildNodes(workers, 16);
+    const needed = nodesNeeded(existing, planned, catalog);
     expect(needed.map(({needed: {role}}) => role)).toEqual(["control-plane", "worker"]);
-    const changed = needed.map((one) => one.needed);
-    expect(verdictOn(own, planned).enough).toBe(false);
+    const changed = needed.map((change) => change.needed);
+    expect(verdictOn(existing, planned).enough).toBe(false);
     expect(verdictOn(changed, planned).enough).toBe(true);
     expect(nodesNeeded(changed, planned, catalog)).toEqual([]);
-  }
-);
+  });
 
-const measuredAs = (line: string, by: string) =>
-  plan(scenarioOf(readCluster(written(lines).replace(line, by)), verify().queries, catalog), catalog);
+  const planFromSnapshot = (line: string, by: string) =>
+    plan(scenarioOf(readCluster(written(lines).replace(line, by)), verify().queries, catalog), catalog);
 
-test("nodesVerdict(plan) says first that etcd's quota is nearly full", () => {
-  const {sentence} = nodesVerdict(measuredAs("database 1.5e+09", "database 2.0e+09"), catalog);
-  expect(sentence).toMatch(/^Address the etcd quota first: the database is 93% full[.] Your 7 nodes are large enough/); // 2.0 / 2.147
-  expect(nodesVerdict(measuredAs("", ""), catalog).sentence).toMatch(/^Your 7 nodes/); // 70 %
-});
+  test("leads with a warning when the etcd quota is nearly full", () => {
+    const {sentence} = nodesVerdict(planFromSnapshot("database 1.5e+09", "database 2.0e+09"), catalog);
+    // The database uses 2.0 of 2.147 GB.
+    expect(sentence).toMatch(
+      /^Address the etcd quota first: the database is 93% full[.] Your 7 nodes are large enough/
+    );
+    // The unmodified snapshot uses 70% of the quota.
+    expect(nodesVerdict(planFromSnapshot("", ""), catalog).sentence).toMatch(/^Your 7 nodes/);
+  });
 
-test("a small fleet's platform does not count against the control plane of a cluster with workers", () => {
-  const snapshot = written(lines)
-    .replace(/ 140\b/g, " 40")
-    .replaceAll(" 3100", " 800");
-  const planned = plan(scenarioOf(readCluster(snapshot), verify().queries, catalog), catalog);
-  const {enough, room} = nodesVerdict(planned, catalog);
-  // Three API servers use one core each. On each node, kubeadm requests 0.1 for etcd and 0.3 for the scheduler and controller manager.
-  expect(room.find(({id}) => id === "machines/control-plane")?.used).toBeCloseTo(3 * (1 + 0.1 + 0.3), 2);
-  expect(enough).toBe(true);
-  expect(room.filter(({used, capacity}) => used > capacity)).toEqual([]);
-});
+  test("does not count platform pods against the control plane when workers exist", () => {
+    const snapshot = written(lines)
+      .replace(/ 140\b/g, " 40")
+      .replaceAll(" 3100", " 800");
+    const planned = plan(scenarioOf(readCluster(snapshot), verify().queries, catalog), catalog);
+    const {enough, room} = nodesVerdict(planned, catalog);
+    // Three API servers use one core each. On each node, kubeadm requests 0.1 for etcd and 0.3 for
+    // the scheduler and controller manager.
+    expect(room.find(({id}) => id === "machines/control-plane")?.used).toBeCloseTo(3 * (1 + 0.1 + 0.3), 2);
+    expect(enough).toBe(true);
+    expect(room.filter(({used, capacity}) => used > capacity)).toEqual([]);
+  });
 
-test("nodeChanges(plan) enlarges a control plane that is too small", () => {
-  const planned = measuredAs("control-plane 4 16384256Ki", "control-plane 2 4148044Ki");
-  const [needed, {sentence}] = [nodeChanges(planned, [], catalog), nodesVerdict(planned, catalog)];
-  expect(sentence).toMatch(/Bottleneck: Control plane memory[.]$/); // 4 GB for the API server alone
-  // the smallest nodes of data/rules.csv: 60 % of 16 GiB hold the API server, and 70 % of two times 4 vCPU its 3 cores
-  expect(needed.map(({what}) => what)).toEqual([
-    "Resize the control plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
-  ]);
-  const changed = [...needed.map((one) => one.needed), ...ownNodesOf(planned.scenario).slice(1)];
-  expect(verdictOn(changed, planned).enough).toBe(true);
-});
+  test("recommends resizing a control plane that is too small", () => {
+    const planned = planFromSnapshot("control-plane 4 16384256Ki", "control-plane 2 4148044Ki");
+    const needed = nodeChanges(planned, [], catalog);
+    const {sentence} = nodesVerdict(planned, catalog);
+    // The API server alone needs 4 GB.
+    expect(sentence).toMatch(/Bottleneck: Control plane memory[.]$/);
+    // This is the smallest node in data/rules.csv. The API server fits in 60% of 16 GiB, and its 3 cores fit in 70% of
+    // 2 × 4 vCPU.
+    expect(needed.map(({what}) => what)).toEqual([
+      "Resize the control plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
+    ]);
+    const changed = [...needed.map((change) => change.needed), ...ownNodesOf(planned.scenario).slice(1)];
+    expect(verdictOn(changed, planned).enough).toBe(true);
+  });
 
-test("summarizeForecast(ahead) begins with what a running cluster needs at once", () => {
-  const file = written(lines).replace("1.5e+09", "2.0e+09").replace("4 16384256Ki", "2 4148044Ki");
-  const {actions} = summarizeForecast(
-    forecastGrowth(scenarioOf(readCluster(file), verify().queries, catalog), catalog, "2026-12-22")
-  );
-  expect(actions.slice(0, 2).map(({date, what}) => `${date}: ${what}`)).toEqual([
-    "2027-01-01: Raise the etcd quota",
-    "2027-01-01: Resize the control plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
-  ]);
-});
+  test("lists the urgent etcd quota and resize actions first in the forecast", () => {
+    const file = written(lines).replace("1.5e+09", "2.0e+09").replace("4 16384256Ki", "2 4148044Ki");
+    const {actions} = summarizeForecast(
+      forecastGrowth(scenarioOf(readCluster(file), verify().queries, catalog), catalog, "2026-12-22")
+    );
+    expect(actions.slice(0, 2).map(({date, what}) => `${date}: ${what}`)).toEqual([
+      "2027-01-01: Raise the etcd quota",
+      "2027-01-01: Resize the control plane nodes from 2 vCPU and 4 GiB to 4 vCPU and 16 GiB"
+    ]);
+  });
 
-test("nodesVerdict(plan) has the figure of the room, and names a quota that ends before the nodes do", () => {
-  const planned = measuredAs("", ""); // 1.5 GB are 70 % of the quota
-  const {clusters, sentence} = nodesVerdict(planned, catalog);
-  const [quota, first] = roomNow(planned.scenario, catalog).rows;
-  expect([quota?.id, first?.clusters]).toEqual(["etcd-db", clusters]);
-  const databaseAt = (count: number) =>
-    plan(scaleScenario(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
-  expect(databaseAt(Number(quota?.clusters))).toBeLessThanOrEqual((0.75 * 2 ** 31) / 1e6);
-  expect(databaseAt(Number(quota?.clusters) + 1)).toBeGreaterThan((0.75 * 2 ** 31) / 1e6);
-  expect(sentence).toContain(`They can support ${clusters} clusters like yours (N+1, 20% headroom)`);
-  expect(sentence).toContain(`you must raise the etcd quota to grow beyond ${quota?.clusters} clusters.`);
-  const ahead = forecastGrowth({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
-  const until = ahead.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;
-  expect(nodesVerdict(planned, catalog, forecastHeadroom(ahead))).toMatchObject({enough: true, until});
-});
+  test("reports the node capacity and an etcd quota that runs out sooner", () => {
+    // The 1.5 GB database uses 70% of the quota.
+    const planned = planFromSnapshot("", "");
+    const {clusters, sentence} = nodesVerdict(planned, catalog);
+    const [quota, first] = roomNow(planned.scenario, catalog).rows;
+    expect([quota?.id, first?.clusters]).toEqual(["etcd-db", clusters]);
+    const databaseAt = (count: number) =>
+      plan(scaleScenario(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
+    expect(databaseAt(Number(quota?.clusters))).toBeLessThanOrEqual((0.75 * 2 ** 31) / 1e6);
+    expect(databaseAt(Number(quota?.clusters) + 1)).toBeGreaterThan((0.75 * 2 ** 31) / 1e6);
+    expect(sentence).toContain(`They can support ${clusters} clusters like yours (N+1, 20% headroom)`);
+    expect(sentence).toContain(`you must raise the etcd quota to grow beyond ${quota?.clusters} clusters.`);
+    const forecast = forecastGrowth({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
+    const until = forecast.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;
+    expect(nodesVerdict(planned, catalog, forecastHeadroom(forecast))).toMatchObject({enough: true, until});
+  });
 
-test.each([
-  ["4e9 5", "8.2e9 5", "api-memory", "Resize the control plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
-  ["5020", "5032", "api-cpu", "Resize the control plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
-])("nodeChanges(plan, limits) leaves no limit tight, with %s as %s", (from, to, id, what) => {
-  const own = readCluster(written(lines).replaceAll(from, to));
-  const planned = plan(scenarioOf(own, verify().queries, catalog), catalog);
-  const limitsOn = (on: Plan) => resultsOf({own}, on, {...verify(), catalog}).measured?.limits ?? [];
-  const statusOn = (on: Plan) => limitsOn(on).find((limit) => limit.id === id)?.status;
-  const changes = nodeChanges(planned, limitsOn(planned), catalog);
-  expect([statusOn(planned), changes.map((change) => change.what)]).toEqual(["tight", [what]]);
-  expect(
-    statusOn(
-      on(
-        changes.map(({needed}) => needed),
-        planned
+  test.each([
+    ["4e9 5", "8.2e9 5", "api-memory", "Resize the control plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
+    ["5020", "5032", "api-cpu", "Resize the control plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
+  ])("recommends a resize that relieves a tight limit when usage rises from %s to %s", (from, to, id, what) => {
+    const snapshot = readCluster(written(lines).replaceAll(from, to));
+    const planned = plan(scenarioOf(snapshot, verify().queries, catalog), catalog);
+    const limitsOn = (candidate: Plan) =>
+      resultsOf({own: snapshot}, candidate, {...verify(), catalog}).measured?.limits ?? [];
+    const statusOn = (candidate: Plan) => limitsOn(candidate).find((limit) => limit.id === id)?.status;
+    const changes = nodeChanges(planned, limitsOn(planned), catalog);
+    expect([statusOn(planned), changes.map((change) => change.what)]).toEqual(["tight", [what]]);
+    expect(
+      statusOn(
+        planOnNodes(
+          changes.map(({needed}) => needed),
+          planned
+        )
       )
-    )
-  ).toBe("ok");
+    ).toBe("ok");
+  });
 });

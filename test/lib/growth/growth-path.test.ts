@@ -9,12 +9,12 @@ import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 
 /** Returns consecutive months from January 2027 that differ from an XL fleet as given. */
-function monthsOf(...changes: Partial<PlannedMonth>[]): PlannedMonth[] {
+function buildMonths(...changes: Partial<PlannedMonth>[]): PlannedMonth[] {
   const fleet = {clusters: 1_800, machines: 45_000, tier: "xl", managementClusters: 6, problem: ""} as const;
   return changes.map((change, index) => ({...fleet, date: `2027-0${index + 1}-01`, ...change}));
 }
 
-describe("growthPath", () => {
+describe("growth path", () => {
   test("compounds 20% a year over three years", () => {
     const path = growthPath(completeScenario({clusters: 1_000, machines: 25_000}, catalog), "2026-12-15");
     expect(path).toHaveLength(37);
@@ -22,26 +22,26 @@ describe("growthPath", () => {
   });
 });
 
-describe("findPathEvents", () => {
+describe("growth path events", () => {
   test("keeps the first month, each change and the last month", () => {
     const grown = {tier: "extreme", managementClusters: 9} as const;
-    const events = findPathEvents(monthsOf({}, {}, {tier: "extreme"}, grown, grown, grown));
+    const events = findPathEvents(buildMonths({}, {}, {tier: "extreme"}, grown, grown, grown));
     expect(events.map(({date}) => date)).toEqual(["2027-01-01", "2027-03-01", "2027-04-01", "2027-06-01"]);
   });
 });
 
-describe("describeNextChange", () => {
+describe("next design change message", () => {
   test("names the first month with more management clusters", () => {
-    const months = monthsOf({}, {}, {managementClusters: 9}, {managementClusters: 12});
+    const months = buildMonths({}, {}, {managementClusters: 9}, {managementClusters: 12});
     expect(describeNextChange(months)).toMatch(/3 more .* March 2027/);
   });
 
   test("reports an exceeded limit that comes first", () => {
-    const months = monthsOf({}, {problem: "Over a limit."}, {managementClusters: 9});
+    const months = buildMonths({}, {problem: "Over a limit."}, {managementClusters: 9});
     expect(describeNextChange(months)).toMatch(/limit in February 2027/);
   });
 
-  test("asks for nothing if the fleet shrinks", () => {
-    expect(describeNextChange(monthsOf({}, {managementClusters: 3}))).toMatch(/no additional .* February 2027/);
+  test("reports no additional management clusters if the fleet shrinks", () => {
+    expect(describeNextChange(buildMonths({}, {managementClusters: 3}))).toMatch(/no additional .* February 2027/);
   });
 });

@@ -1,8 +1,8 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {type Owned, type OwnedMonth, ownedCosts} from "../../../src/lib/growth/inventory.js";
 
-/** Paid at the start of three months: 30 USD a unit, 10 a month. */
-const kept = (units: number, kind = "m6a", rest: Partial<Owned> = {}): Owned => ({
+/** Builds units with a three-month term that is prepaid at $30 per unit, or $10/month. */
+const prepaid = (units: number, kind = "m6a", rest: Partial<Owned> = {}): Owned => ({
   kind,
   region: "us-east-1",
   family: kind,
@@ -18,34 +18,40 @@ const month = (clusters: number, ...all: Owned[]): OwnedMonth => ({
   ahead: 1
 });
 
-test("ownedCosts(months) keeps what a smaller fleet does without until it runs out, and renews what it then needs, by hand", () => {
-  // 8 units for 240 USD last three months; 5 and 4 would do, and 4 are renewed for 120
-  expect(ownedCosts([month(8, kept(8)), month(5, kept(5)), month(4, kept(4)), month(4, kept(4))])).toMatchObject([
-    {idle: 0, share: 80, bought: 240, renewed: 0},
-    {idle: 30, share: 80, bought: 0, renewed: 0},
-    {idle: 40, share: 80, bought: 0, renewed: 0},
-    {idle: 0, share: 40, bought: 0, renewed: 120}
-  ]);
-});
+describe("cost of prepaid capacity", () => {
+  test("keeps paying for idle units until the term ends, then renews only those needed", () => {
+    // Eight units cost $240 for three months. The fleet then needs five and four, and four are renewed for $120.
+    expect(
+      ownedCosts([month(8, prepaid(8)), month(5, prepaid(5)), month(4, prepaid(4)), month(4, prepaid(4))])
+    ).toMatchObject([
+      {idle: 0, share: 80, bought: 240, renewed: 0},
+      {idle: 30, share: 80, bought: 0, renewed: 0},
+      {idle: 40, share: 80, bought: 0, renewed: 0},
+      {idle: 0, share: 40, bought: 0, renewed: 120}
+    ]);
+  });
 
-test("ownedCosts(months) buys only what is not there, for as many months as a purchase is for", () => {
-  const growing = [month(1, kept(2)), month(2, kept(3)), month(3, kept(5)), month(4, kept(5))];
-  const bought = (ahead: number) =>
-    ownedCosts(growing.map((one, index) => (index === 1 ? {...one, ahead} : one))).map((held) => held.bought);
-  expect(bought(1)).toEqual([60, 30, 60, 0]);
-  expect(bought(2)).toEqual([60, 90, 0, 0]);
-  // the two units of the start run out in month 3 and are renewed for 60
-  expect(ownedCosts(growing)[3]).toMatchObject({idle: 0, share: 50, bought: 0, renewed: 60});
-});
+  test("buys only the shortfall for the months that a purchase covers", () => {
+    const growing = [month(1, prepaid(2)), month(2, prepaid(3)), month(3, prepaid(5)), month(4, prepaid(5))];
+    const bought = (monthsAhead: number) =>
+      ownedCosts(growing.map((entry, index) => (index === 1 ? {...entry, ahead: monthsAhead} : entry))).map(
+        (cost) => cost.bought
+      );
+    expect(bought(1)).toEqual([60, 30, 60, 0]);
+    expect(bought(2)).toEqual([60, 90, 0, 0]);
+    // The two initial units expire in month 3 and are renewed for $60.
+    expect(ownedCosts(growing)[3]).toMatchObject({idle: 0, share: 50, bought: 0, renewed: 60});
+  });
 
-test("ownedCosts(months) has the shares of a term add up to what was paid for it, to the cent", () => {
-  // 100 USD for three months: 33.33 twice, and 33.34 in the last
-  const third = kept(1, "m6a", {monthEach: 100 / 3, upfrontEach: 100});
-  const held = ownedCosts([month(1, third), month(1, third), month(1, third), month(1, third)]);
-  expect(held.map(({share, rounding}) => [share, rounding])).toEqual([
-    [33.33, 0],
-    [33.33, 0],
-    [33.34, 0.01],
-    [33.33, 0]
-  ]);
+  test("amortizes a term to exactly its prepayment, rounding in the last month", () => {
+    // Over three months, $100 is $33.33 twice and then $33.34.
+    const third = prepaid(1, "m6a", {monthEach: 100 / 3, upfrontEach: 100});
+    const costs = ownedCosts([month(1, third), month(1, third), month(1, third), month(1, third)]);
+    expect(costs.map(({share, rounding}) => [share, rounding])).toEqual([
+      [33.33, 0],
+      [33.33, 0],
+      [33.34, 0.01],
+      [33.33, 0]
+    ]);
+  });
 });

@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {withStartPinned} from "../../../src/lib/growth/fleet.js";
 import {catalog} from "../../library.js";
 
-describe("withStartPinned", () => {
+describe("pinning the start date of a saved plan", () => {
   test("starts on the first of next month and keeps the other settings", () => {
     expect(withStartPinned({clusters: 90}, catalog, "2026-12-26")).toEqual({clusters: 90, start: "2027-01-01"});
   });

@@ -91,7 +91,7 @@ describe("TCO", () => {
   });
 });
 
-describe("tcoLabel", () => {
+describe("TCO label", () => {
   test.each([
     [12, "1-year TCO"],
     [18, "18-month TCO"],
@@ -102,7 +102,7 @@ describe("tcoLabel", () => {
   });
 });
 
-describe("reports", () => {
+describe("cost reports", () => {
   test("list upfront, monthly, amortized monthly and TCO in that order", () => {
     const {money, catalog} = forecast(largeFleet);
     const expected = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco].map(Math.round);
@@ -116,7 +116,7 @@ describe("reports", () => {
     expect(totals.map((row) => row.Total)).toEqual([large.payments, large.depreciation, large.tco]);
   });
 
-  test("compare the TCO and keep total payments in their released row", () => {
+  test("show the TCO in comparisons and keep the released total payments row", () => {
     const compared = [toCompared(largeFleet), toCompared(steadyFleet)];
     const exact = new Map(compareAll(compared).map(({figure, values}) => [figure, values[0]?.plan]));
     expect(exact.get("usdInAll")).toBe(compared[0]?.money?.total);
