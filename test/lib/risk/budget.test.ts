@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {budgetOf} from "../../../src/lib/risk/budget.js";
@@ -10,48 +10,53 @@ import {catalog, pricedCatalog} from "../../library.js";
 
 const TODAY = "2026-12-21";
 
-/** The money and the budget of a fleet of which all is sure but what is marked. */
+/** Returns the cost summary and P90 budget when only the `marked` parameters are uncertain. */
 async function budgetWith(input: ScenarioInput, marked: UserSpreads) {
   const priced = await pricedCatalog(bookOfScenario(input));
-  const sure = parametersOf(plan(input, priced), priced, {}).flatMap(({id, kind, spread}) => {
+  const fixedValues = parametersOf(plan(input, priced), priced, {}).flatMap(({id, kind, spread}) => {
     const [, likely] = pointsOf(spread);
     return kind === "input" ? [] : [[id, {kind: "pert", low: likely, likely, high: likely}]];
   });
-  const ahead = forecastGrowth(input, priced, TODAY);
-  const budget = budgetOf(ahead, {...certainAsData, marks: {...Object.fromEntries(sure), ...marked}});
-  return {...(ahead.money ?? expect.fail("there are prices")), budget: budget ?? Number.NaN};
+  const forecast = forecastGrowth(input, priced, TODAY);
+  const budget = budgetOf(forecast, {...certainAsData, marks: {...Object.fromEntries(fixedValues), ...marked}});
+  return {...(forecast.money ?? expect.fail("The plan has no prices.")), budget: budget ?? Number.NaN};
 }
 
 const spread = (p10: number, p50: number, p90: number) => ({kind: "quantiles", p10, p50, p90}) as const;
 
-test("where only the price of servers is unsure, the budget has their P90 and the months as they are", async () => {
-  // the price of this server has its support in it, so that no month depends on it
-  const input = {clusters: 300, provider: "metal3", hosts: "new"} as const;
-  const marks = {"price/onprem/one-socket/server-usd": spread(14_000, 14_700, 15_435)};
-  const {atStart, later, allMonths, budget} = await budgetWith(input, marks);
-  expect(atStart % 14_700).toBe(0);
-  expect(budget / (1.05 * (atStart + later) + allMonths)).toBeCloseTo(1, 2);
-});
+describe("P90 budget", () => {
+  test("raises only the server purchases when only the server price is uncertain", async () => {
+    // This server's price includes support, so no monthly payment depends on it.
+    const input = {clusters: 300, provider: "metal3", hosts: "new"} as const;
+    const marks = {"price/onprem/one-socket/server-usd": spread(14_000, 14_700, 15_435)};
+    const {atStart, later, allMonths, budget} = await budgetWith(input, marks);
+    expect(atStart % 14_700).toBe(0);
+    expect(budget / (1.05 * (atStart + later) + allMonths)).toBeCloseTo(1, 2);
+  });
 
-test("the years over which servers are paid off change no payment, and so no budget", async () => {
-  const input = {clusters: 300, provider: "metal3", hosts: "new", prices: {"onprem/server-usd": 20_000}} as const;
-  const {total, budget} = await budgetWith(input, {"price/onprem/amortisation-months": spread(40, 60, 80)});
-  expect(budget / total).toBeCloseTo(1, 2);
-});
+  test("does not depend on the amortization period", async () => {
+    const input = {clusters: 300, provider: "metal3", hosts: "new", prices: {"onprem/server-usd": 20_000}} as const;
+    const {total, budget} = await budgetWith(input, {"price/onprem/amortisation-months": spread(40, 60, 80)});
+    expect(budget / total).toBeCloseTo(1, 2);
+  });
 
-test("list prices that are a fifth higher at P90 make the budget a fifth higher, with terms and without", async () => {
-  for (const commitment of ["on-demand", "3yr"] as const) {
-    const input = {clusters: 140, provider: "aws", commitment} as const;
-    const {total, budget} = await budgetWith(input, {"price/price-level": spread(0.9, 1, 1.2)});
-    expect(Math.abs(budget / total - 1.2)).toBeLessThan(0.01);
-  }
-});
+  test("is 20% higher when P90 list prices are 20% higher, with or without commitments", async () => {
+    for (const commitment of ["on-demand", "3yr"] as const) {
+      const input = {clusters: 140, provider: "aws", commitment} as const;
+      const {total, budget} = await budgetWith(input, {"price/price-level": spread(0.9, 1, 1.2)});
+      expect(Math.abs(budget / total - 1.2)).toBeLessThan(0.01);
+    }
+  });
 
-test("a budget is never below the plan, and there is none without prices", async () => {
-  const {total, budget} = await budgetWith(
-    {clusters: 140, provider: "aws"},
-    {"price/price-level": spread(0.5, 0.6, 0.7)}
-  );
-  expect(budget).toBe(Math.round(total));
-  expect(budgetOf(forecastGrowth({clusters: 60}, catalog, TODAY))).toBeUndefined();
+  test("is never below the planned total", async () => {
+    const {total, budget} = await budgetWith(
+      {clusters: 140, provider: "aws"},
+      {"price/price-level": spread(0.5, 0.6, 0.7)}
+    );
+    expect(budget).toBe(Math.round(total));
+  });
+
+  test("is undefined without prices", () => {
+    expect(budgetOf(forecastGrowth({clusters: 60}, catalog, TODAY))).toBeUndefined();
+  });
 });

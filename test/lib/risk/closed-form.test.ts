@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import type {Formula} from "../../../src/lib/engine/formula.js";
 import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -10,8 +10,8 @@ import {onprem as priced} from "../../priced.js";
 import {drawnCatalog} from "./drawn-catalog.js";
 import {pertMoments} from "./pert-moments.js";
 
-/** The closed form and the draws are two routes to one number: they may differ by four standard errors. */
-const ERRORS = 4;
+/** A simulated mean may differ from the closed form by this many standard errors. */
+const MAX_STANDARD_ERRORS = 4;
 const DRAWS = 20_000;
 
 const spreads: PertSpread[] = [
@@ -36,8 +36,8 @@ const parameters = spreads.map(
   })
 );
 
-/** What a formula over the four parameters comes to in many draws. */
-function drawn(apply: (...values: number[]) => number): Float64Array {
+/** Evaluates a formula of the four parameters in every simulation. */
+function simulate(apply: (...values: number[]) => number): Float64Array {
   const sample = sampleOf(parameters, DRAWS, 1);
   let id = 0;
   const next = () => ({id: id++, values: new Float64Array(DRAWS)});
@@ -49,78 +49,83 @@ function drawn(apply: (...values: number[]) => number): Float64Array {
 }
 
 function expectClose(values: Float64Array, mean: number, deviation: number): void {
-  const own = values.reduce((sum, value) => sum + value, 0) / values.length;
-  expect(Math.abs(own - mean)).toBeLessThan((ERRORS * deviation) / Math.sqrt(values.length));
-  const spread = Math.sqrt(values.reduce((sum, value) => sum + (value - own) ** 2, 0) / values.length);
+  const sampleMean = values.reduce((sum, value) => sum + value, 0) / values.length;
+  expect(Math.abs(sampleMean - mean)).toBeLessThan((MAX_STANDARD_ERRORS * deviation) / Math.sqrt(values.length));
+  const spread = Math.sqrt(values.reduce((sum, value) => sum + (value - sampleMean) ** 2, 0) / values.length);
   expect(spread / deviation).toBeGreaterThan(0.97);
   expect(spread / deviation).toBeLessThan(1.03);
 }
 
-test("the sum of four parameters has the mean and deviation of the closed form", () => {
-  const moments = spreads.map(pertMoments);
-  const mean = moments.reduce((sum, each) => sum + each.mean, 0);
-  const variance = moments.reduce((sum, each) => sum + each.deviation ** 2, 0);
-  expectClose(
-    drawn((...values) => values.reduce((a, b) => a + b, 0)),
-    mean,
-    Math.sqrt(variance)
-  );
-});
+describe("simulation against closed-form results", () => {
+  test("matches the exact mean and standard deviation of a sum", () => {
+    const moments = spreads.map(pertMoments);
+    const mean = moments.reduce((sum, item) => sum + item.mean, 0);
+    const variance = moments.reduce((sum, item) => sum + item.deviation ** 2, 0);
+    expectClose(
+      simulate((...values) => values.reduce((a, b) => a + b, 0)),
+      mean,
+      Math.sqrt(variance)
+    );
+  });
 
-test("the product of four parameters has the mean and deviation of the closed form", () => {
-  const moments = spreads.map(pertMoments);
-  const mean = moments.reduce((product, each) => product * each.mean, 1);
-  const square = moments.reduce((product, each) => product * (each.deviation ** 2 + each.mean ** 2), 1);
-  expectClose(
-    drawn((...values) => values.reduce((a, b) => a * b, 1)),
-    mean,
-    Math.sqrt(square - mean ** 2)
-  );
-});
+  test("matches the exact mean and standard deviation of a product", () => {
+    const moments = spreads.map(pertMoments);
+    const mean = moments.reduce((product, item) => product * item.mean, 1);
+    const square = moments.reduce((product, item) => product * (item.deviation ** 2 + item.mean ** 2), 1);
+    expectClose(
+      simulate((...values) => values.reduce((a, b) => a * b, 1)),
+      mean,
+      Math.sqrt(square - mean ** 2)
+    );
+  });
 
-/** The mean of a constant: by the closed form, and over orders of magnitude as the middle of many quantiles. */
-function meanOf(spread: PertSpread): number {
-  if (spread.low <= 0 || spread.high <= 10 * spread.low) return pertMoments(spread).mean;
-  const shares = Float64Array.from({length: 20_000}, (_, index) => (index + 0.5) / 20_000);
-  return quantilesOfFigure(spread, shares).reduce((sum, value) => sum + value, 0) / shares.length;
-}
-
-test("figures that are sums of products have the mean that plan() gives for the means of the parameters", () => {
-  for (const input of [{clusters: 300}, {clusters: 2_400, machines: 30_000}]) {
-    const all = uncertainOnes(parametersOf(plan(input, priced), priced, {}));
-    const drawnOnes = all.filter(({kind}) => kind === "constant");
-    const sample = sampleOf(drawnOnes, 4_000, 1);
-    const plans = drawPlans(input, priced, sample);
-    const means = drawnCatalog(input, priced, drawnOnes, (index) => meanOf(drawnOnes[index]?.spread as PertSpread));
-    const atMeans = plan(means.input, means.catalog);
-    for (const id of ["etcd-db", "series", "etcd-writes"] as const) {
-      const values = plans.utilisation.get(id) as Float64Array;
-      const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
-      const deviation = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length);
-      const expected = atMeans.limits.find((limit) => limit.id === id)?.utilisation ?? Number.NaN;
-      expect(Math.abs(mean - expected)).toBeLessThan((ERRORS * deviation) / Math.sqrt(values.length));
-      expect(deviation).toBeGreaterThan(0);
-    }
+  /** Returns a parameter's mean: in closed form, or by averaging quantiles if its range is on a log scale. */
+  function meanOf(spread: PertSpread): number {
+    if (spread.low <= 0 || spread.high <= 10 * spread.low) return pertMoments(spread).mean;
+    const shares = Float64Array.from({length: 20_000}, (_, index) => (index + 0.5) / 20_000);
+    return quantilesOfFigure(spread, shares).reduce((sum, value) => sum + value, 0) / shares.length;
   }
-});
 
-/** The mean of a price, whose draws lie as often below the likely value as above: the middle of many quantiles. */
-function meanPrice(spread: PertSpread): number {
-  const shares = Float64Array.from({length: 20_000}, (_, index) => (index + 0.5) / 20_000);
-  return quantilesOfPrice(spread, shares).reduce((sum, value) => sum + value, 0) / shares.length;
-}
+  test("gives mean utilizations that match plan() at the parameter means", () => {
+    for (const input of [{clusters: 300}, {clusters: 2_400, machines: 30_000}]) {
+      const all = uncertainOnes(parametersOf(plan(input, priced), priced, {}));
+      const constants = all.filter(({kind}) => kind === "constant");
+      const sample = sampleOf(constants, 4_000, 1);
+      const plans = drawPlans(input, priced, sample);
+      const means = drawnCatalog(input, priced, constants, (index) => meanOf(constants[index]?.spread as PertSpread));
+      const atMeans = plan(means.input, means.catalog);
+      for (const id of ["etcd-db", "series", "etcd-writes"] as const) {
+        const values = plans.utilisation.get(id) as Float64Array;
+        const mean = values.reduce((sum, value) => sum + value, 0) / values.length;
+        const deviation = Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length);
+        const expected = atMeans.limits.find((limit) => limit.id === id)?.utilisation ?? Number.NaN;
+        expect(Math.abs(mean - expected)).toBeLessThan((MAX_STANDARD_ERRORS * deviation) / Math.sqrt(values.length));
+        expect(deviation).toBeGreaterThan(0);
+      }
+    }
+  });
 
-test("the cost of hosts follows the price of a server, which has its support in it, as worked out by hand", () => {
-  const input = {clusters: 300, hosts: "new"} as const;
-  const planned = plan(input, priced);
-  const all = parametersOf(planned, priced, {}).filter(({id}) => id === "price/onprem/one-socket/server-usd");
-  const {results} = drawPlans(input, priced, sampleOf(all, DRAWS, 5));
-  const [server = Number.NaN] = all.map(({spread}) => meanPrice(spread as PertSpread));
-  const hosts = planned.cost?.hosts.reduce((sum, each) => sum + each.hosts.plan, 0) ?? 0;
-  const likely = (14_700 / 60) * hosts; // what it comes to in the plan
-  const mean = (server / 60) * hosts;
-  const rest = (planned.cost?.month.plan ?? 0) - likely;
-  const own = results.month.reduce((sum, value) => sum + value, 0) / DRAWS;
-  const deviation = Math.sqrt(results.month.reduce((sum, value) => sum + (value - own) ** 2, 0) / DRAWS);
-  expect(Math.abs(own - (mean + rest))).toBeLessThan((ERRORS * deviation) / Math.sqrt(DRAWS) + 0.02);
+  /** Returns the mean of a price distribution, whose median is the likely value, by averaging its quantiles. */
+  function meanPrice(spread: PertSpread): number {
+    const shares = Float64Array.from({length: 20_000}, (_, index) => (index + 0.5) / 20_000);
+    return quantilesOfPrice(spread, shares).reduce((sum, value) => sum + value, 0) / shares.length;
+  }
+
+  test("gives a mean monthly cost that matches the mean server price", () => {
+    const input = {clusters: 300, hosts: "new"} as const;
+    const planned = plan(input, priced);
+    const all = parametersOf(planned, priced, {}).filter(({id}) => id === "price/onprem/one-socket/server-usd");
+    const {results} = drawPlans(input, priced, sampleOf(all, DRAWS, 5));
+    const [server = Number.NaN] = all.map(({spread}) => meanPrice(spread as PertSpread));
+    const hosts = planned.cost?.hosts.reduce((sum, item) => sum + item.hosts.plan, 0) ?? 0;
+    // This is the server cost in the plan. The price includes support.
+    const likely = (14_700 / 60) * hosts;
+    const mean = (server / 60) * hosts;
+    const rest = (planned.cost?.month.plan ?? 0) - likely;
+    const sampleMean = results.month.reduce((sum, value) => sum + value, 0) / DRAWS;
+    const deviation = Math.sqrt(results.month.reduce((sum, value) => sum + (value - sampleMean) ** 2, 0) / DRAWS);
+    expect(Math.abs(sampleMean - (mean + rest))).toBeLessThan(
+      (MAX_STANDARD_ERRORS * deviation) / Math.sqrt(DRAWS) + 0.02
+    );
+  });
 });

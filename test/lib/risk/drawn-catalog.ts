@@ -1,11 +1,10 @@
+// Rebuilds a single simulation as ordinary inputs, so that tests can check it against plan().
+
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import type {Parameter} from "../../../src/lib/risk/parameters.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 
-/**
- * A scenario and a catalogue in which parameters have the values of one draw, written into the rows themselves: the
- * second way to the figures of a draw, by plan() and nothing else.
- */
+/** Returns the scenario and catalog with one simulation's sampled values written into their fields and rows. */
 export function drawnCatalog(
   input: ScenarioInput,
   catalog: Catalog,
@@ -18,7 +17,7 @@ export function drawnCatalog(
   parameters.forEach(({enters}, index) => {
     const drawn = value(index);
     if (enters.way === "value") changed.set(enters.row, {...enters.row, low: drawn, likely: drawn, high: drawn});
-    if (enters.way === "share") changed.set(enters.row, atPlace(enters.row, drawn));
+    if (enters.way === "share") changed.set(enters.row, interpolateRow(enters.row, drawn));
     if (enters.way === "factor") factor = drawn;
     if (enters.way === "input") drawnInput = {...drawnInput, [enters.field]: drawn};
   });
@@ -45,20 +44,21 @@ export function drawnCatalog(
   };
 }
 
-/** Machines that are set stay at least one for each cluster. */
+/** Keeps an explicit machine count at one or more per cluster. */
 function withMachines(input: ScenarioInput): ScenarioInput {
   if (input.machines === undefined) return input;
   return {...input, machines: Math.max(input.machines, input.clusters ?? 0)};
 }
 
-function atPlace(row: object, place: number): object {
+function interpolateRow(row: object, position: number): object {
   const cells = row as Record<string, number>;
   const ends = Object.keys(cells).filter((key) => /^(nodes|vcpu|memoryGiB|storageGB|objectTB|overhead)Low$/.test(key));
   const drawn = ends.flatMap((low) => {
     const high = low.replace("Low", "High");
-    const [from, to] = [cells[low], cells[high]];
+    const from = cells[low];
+    const to = cells[high];
     if (from === null || to === null || from === undefined || to === undefined) return [];
-    const between = from + place * (to - from);
+    const between = from + position * (to - from);
     const value = low === "overheadLow" ? between : Math.floor(between + 0.5 + 1e-9);
     return [[low, value] as const, [high, value] as const];
   });

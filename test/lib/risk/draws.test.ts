@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {tierIds} from "../../../src/lib/catalog/vocabulary.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
@@ -12,17 +12,20 @@ import {scenario, withServices} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 import {drawnCatalog} from "./drawn-catalog.js";
 
-/** Holds every draw against plan() of a catalogue with the drawn values in its rows. */
+/**
+ * Checks each simulation against plan() with the sampled values written into the catalog. Returns the number of
+ * uncertain parameters.
+ */
 function expectPlans(input: ScenarioInput, priced: Catalog, marks: UserSpreads, count: number, seed = 1): number {
   const parameters = uncertainOnes(parametersOf(plan(input, priced), priced, marks));
   const sample = sampleOf(parameters, count, seed);
   const drawn = drawPlans(input, priced, sample);
   for (let draw = 0; draw < count; draw++) {
     const value = (parameter: number) => sample.valuesOf(parameter)[draw] as number;
-    const own = drawnCatalog(input, priced, parameters, value);
-    const planned = plan(own.input, own.catalog);
+    const sampled = drawnCatalog(input, priced, parameters, value);
+    const planned = plan(sampled.input, sampled.catalog);
     for (const key of resultKeys)
-      expect.soft([key, drawn.results[key][draw]], JSON.stringify(input)).toEqual([key, figureOf(planned, key)]);
+      expect.soft([key, drawn.results[key][draw]], JSON.stringify(input)).toEqual([key, readResult(planned, key)]);
     for (const {id, utilisation} of planned.limits)
       expect.soft([id, drawn.utilisation.get(id)?.[draw]]).toEqual([id, utilisation]);
     expect.soft(drawn.limitIds[drawn.binding[draw] ?? -1]).toBe(planned.binding);
@@ -32,119 +35,125 @@ function expectPlans(input: ScenarioInput, priced: Catalog, marks: UserSpreads, 
   return parameters.length;
 }
 
-function figureOf({totals, management, tier, cost}: Plan, key: (typeof resultKeys)[number]): number {
+function readResult({totals, management, tier, cost}: Plan, key: (typeof resultKeys)[number]): number {
   if (key === "month" || key === "upfront" || key === "eachMonth") return cost?.[key].plan ?? Number.NaN;
   if (key === "tier") return tierIds.indexOf(tier.id);
   return key === "managementClusters" ? management.clusters : totals[key].plan;
 }
 
-test.for(presets)(
-  "each draw of $id is what plan() gives with its values in data/, on own hosts and in a cloud",
-  async ({input}) => {
-    for (const priceBook of ["onprem", "aws"] as const) {
-      const priced = await pricedCatalog(priceBook);
-      expect(expectPlans({...input, priceBook}, priced, {}, 12)).toBeGreaterThan(40);
+describe("Monte Carlo simulation", () => {
+  test.for(presets)(
+    "matches plan() with the sampled values for preset $id, on premises and on AWS",
+    async ({input}) => {
+      for (const priceBook of ["onprem", "aws"] as const) {
+        const priced = await pricedCatalog(priceBook);
+        expect(expectPlans({...input, priceBook}, priced, {}, 12)).toBeGreaterThan(40);
+      }
     }
-  }
-);
-
-const three = (low: number, likely: number, high: number) => ({kind: "pert", low, likely, high}) as const;
-
-test("a draw across the borders of tiers, instances and numbers of management clusters is what plan() gives", async () => {
-  const priced = await pricedCatalog("gcp");
-  const marks = {"input/clusters": three(60, 100, 700), "input/scrapeSeconds": three(10, 30, 60)};
-  for (const more of [{}, {machines: 400}, {basis: "demand" as const}, {edition: "pro" as const}]) {
-    const input = {clusters: 100, priceBook: "gcp" as const, ...more};
-    expectPlans(input, priced, marks, 25);
-  }
-});
-
-test("a draw with services and licences is what plan() gives", async () => {
-  expectPlans(withServices, await pricedCatalog("aws"), {}, 8);
-  expectPlans({...withServices, priceBook: "onprem", hosts: "new"}, await pricedCatalog("onprem"), {}, 8);
-});
-
-test("a draw in which limits raise the number of management clusters is what plan() gives", async () => {
-  const priced = await pricedCatalog("onprem");
-  const input = {clusters: 1_500, machines: 60_000, managementClusters: "auto", layout: "multi"} as const;
-  expectPlans(input, priced, {"input/clusters": three(1_000, 1_500, 2_500)}, 12);
-});
-
-test("each draw of any scenario is what plan() gives", () => {
-  fc.assert(
-    fc.property(scenario, fc.integer({min: 0, max: 1_000}), (input, seed) => {
-      expectPlans(input, catalog, {}, 4, seed);
-    }),
-    {numRuns: tries(25)}
   );
-});
 
-test("without any spread every draw is exactly the plan", async () => {
-  for (const {input} of presets) {
-    const priced = await pricedCatalog("onprem");
-    const planned = plan(input, priced);
-    const marks = Object.fromEntries(
-      parametersOf(planned, priced, {}).map(({id, spread}) => {
-        const value = spread.kind === "pert" ? spread.likely : spread.p50;
-        return [id, three(value, value, value)];
-      })
-    );
-    const parameters = parametersOf(planned, priced, marks);
-    expect(uncertainOnes(parameters)).toEqual([]);
-    for (const drawn of [parameters, []]) {
-      const {results} = drawPlans(input, priced, sampleOf(drawn, 5, 1));
-      for (const key of resultKeys) expect([...results[key]]).toEqual(Array(5).fill(figureOf(planned, key)));
+  const pert = (low: number, likely: number, high: number) => ({kind: "pert", low, likely, high}) as const;
+
+  test("matches plan() across changes of scale tier, instance type and cluster count", async () => {
+    const priced = await pricedCatalog("gcp");
+    const marks = {"input/clusters": pert(60, 100, 700), "input/scrapeSeconds": pert(10, 30, 60)};
+    for (const overrides of [{}, {machines: 400}, {basis: "demand" as const}, {edition: "pro" as const}]) {
+      const input = {clusters: 100, priceBook: "gcp" as const, ...overrides};
+      expectPlans(input, priced, marks, 25);
     }
-  }
-});
+  });
 
-test("a parameter more or less does not shift the draws of the others", () => {
-  const parameters = uncertainOnes(parametersOf(plan({clusters: 300}, catalog), catalog, {}));
-  const [all, fewer] = [sampleOf(parameters, 100, 3), sampleOf(parameters.slice(1), 100, 3)];
-  parameters.slice(1).forEach((_, index) => {
-    expect(fewer.valuesOf(index)).toEqual(all.valuesOf(index + 1));
+  test("matches plan() with cloud services and licenses", async () => {
+    expectPlans(withServices, await pricedCatalog("aws"), {}, 8);
+    expectPlans({...withServices, priceBook: "onprem", hosts: "new"}, await pricedCatalog("onprem"), {}, 8);
+  });
+
+  test("matches plan() when limits add management clusters", async () => {
+    const priced = await pricedCatalog("onprem");
+    const input = {clusters: 1_500, machines: 60_000, managementClusters: "auto", layout: "multi"} as const;
+    expectPlans(input, priced, {"input/clusters": pert(1_000, 1_500, 2_500)}, 12);
+  });
+
+  test("matches plan() for any scenario", () => {
+    fc.assert(
+      fc.property(scenario, fc.integer({min: 0, max: 1_000}), (input, seed) => {
+        expectPlans(input, catalog, {}, 4, seed);
+      }),
+      {numRuns: tries(25)}
+    );
+  });
+
+  test("reproduces the plan exactly when no parameter is uncertain", async () => {
+    for (const {input} of presets) {
+      const priced = await pricedCatalog("onprem");
+      const planned = plan(input, priced);
+      const marks = Object.fromEntries(
+        parametersOf(planned, priced, {}).map(({id, spread}) => {
+          const value = spread.kind === "pert" ? spread.likely : spread.p50;
+          return [id, pert(value, value, value)];
+        })
+      );
+      const parameters = parametersOf(planned, priced, marks);
+      expect(uncertainOnes(parameters)).toEqual([]);
+      for (const drawn of [parameters, []]) {
+        const {results} = drawPlans(input, priced, sampleOf(drawn, 5, 1));
+        for (const key of resultKeys) expect([...results[key]]).toEqual(Array(5).fill(readResult(planned, key)));
+      }
+    }
   });
 });
 
-test("draws of inputs are whole where the field is, and keep to its limits", () => {
-  const planned = plan({clusters: 300}, catalog);
-  const marks = {"input/clusters": {kind: "quantiles", p10: 1, p50: 2, p90: 90} as const};
-  const parameters = parametersOf(planned, catalog, marks).filter(({id}) => id === "input/clusters");
-  for (const value of sampleOf(parameters, 500, 1).valuesOf(0)) {
-    expect(Number.isInteger(value)).toBe(true);
-    expect(value).toBeGreaterThanOrEqual(1);
-  }
-  expect(completeScenario({}, catalog).clusters).toBe(60);
-});
-
-test("strataOf() draws once from each share of the probability", () => {
-  const {ranks, shares} = strataOf("constant/object-size", 1, 500);
-  expect([...ranks].sort((a, b) => a - b)).toEqual(Array.from({length: 500}, (_, index) => index));
-  shares.forEach((share, stratum) => {
-    expect(Math.floor(share * 500)).toBe(stratum);
+describe("Latin hypercube sampling", () => {
+  test("keeps the other parameters' samples unchanged when one is removed", () => {
+    const parameters = uncertainOnes(parametersOf(plan({clusters: 300}, catalog), catalog, {}));
+    const all = sampleOf(parameters, 100, 3);
+    const fewer = sampleOf(parameters.slice(1), 100, 3);
+    parameters.slice(1).forEach((_, index) => {
+      expect(fewer.valuesOf(index)).toEqual(all.valuesOf(index + 1));
+    });
   });
-});
 
-test("strataOf() gives the same draws for the same name and seed, and others for any other", () => {
-  const draws = (name: string, seed: number) => [...strataOf(name, seed, 64).ranks].join();
-  expect(draws("a", 1)).toBe(draws("a", 1));
-  expect(new Set([draws("a", 1), draws("a", 2), draws("b", 1), draws("b", 2)]).size).toBe(4);
-});
+  test("samples integer inputs as integers within the field's range", () => {
+    const planned = plan({clusters: 300}, catalog);
+    const marks = {"input/clusters": {kind: "quantiles", p10: 1, p50: 2, p90: 90} as const};
+    const parameters = parametersOf(planned, catalog, marks).filter(({id}) => id === "input/clusters");
+    for (const value of sampleOf(parameters, 500, 1).valuesOf(0)) {
+      expect(Number.isInteger(value)).toBe(true);
+      expect(value).toBeGreaterThanOrEqual(1);
+    }
+    expect(completeScenario({}, catalog).clusters).toBe(60);
+  });
 
-test("streams of different names are not correlated: 200 pairs lie within the bounds of chance", () => {
-  const count = 400;
-  const ranks = Array.from({length: 21}, (_, index) => strataOf(`parameter-${index}`, 7, count).ranks);
-  const correlations = ranks.flatMap((a, i) => ranks.slice(i + 1).map((b) => correlation(a, b)));
-  const bound = 4.5 / Math.sqrt(count - 1); // of 210 pairs, one in a thousand such tests would lie beyond
-  for (const value of correlations) expect(Math.abs(value)).toBeLessThan(bound);
-  const spread = Math.sqrt(correlations.reduce((sum, value) => sum + value ** 2, 0) / correlations.length);
-  expect(spread * Math.sqrt(count - 1)).toBeGreaterThan(0.8);
-  expect(spread * Math.sqrt(count - 1)).toBeLessThan(1.2);
+  test("takes exactly one sample from each stratum", () => {
+    const {ranks, shares} = strataOf("constant/object-size", 1, 500);
+    expect([...ranks].sort((a, b) => a - b)).toEqual(Array.from({length: 500}, (_, index) => index));
+    shares.forEach((share, stratum) => {
+      expect(Math.floor(share * 500)).toBe(stratum);
+    });
+  });
+
+  test("is deterministic for a given parameter name and seed", () => {
+    const draws = (name: string, seed: number) => [...strataOf(name, seed, 64).ranks].join();
+    expect(draws("a", 1)).toBe(draws("a", 1));
+    expect(new Set([draws("a", 1), draws("a", 2), draws("b", 1), draws("b", 2)]).size).toBe(4);
+  });
+
+  test("produces uncorrelated samples for different parameters", () => {
+    const count = 400;
+    const ranks = Array.from({length: 21}, (_, index) => strataOf(`parameter-${index}`, 7, count).ranks);
+    const correlations = ranks.flatMap((a, i) => ranks.slice(i + 1).map((b) => correlation(a, b)));
+    // With 210 pairs, about one run in a thousand would exceed this bound by chance.
+    const bound = 4.5 / Math.sqrt(count - 1);
+    for (const value of correlations) expect(Math.abs(value)).toBeLessThan(bound);
+    const spread = Math.sqrt(correlations.reduce((sum, value) => sum + value ** 2, 0) / correlations.length);
+    expect(spread * Math.sqrt(count - 1)).toBeGreaterThan(0.8);
+    expect(spread * Math.sqrt(count - 1)).toBeLessThan(1.2);
+  });
 });
 
 function correlation(a: Uint32Array, b: Uint32Array): number {
   const middle = (a.length - 1) / 2;
-  const of = (x: Uint32Array, y: Uint32Array) =>
+  const sumOfProducts = (x: Uint32Array, y: Uint32Array) =>
     x.reduce((sum, value, index) => sum + (value - middle) * ((y[index] ?? 0) - middle), 0);
-  return of(a, b) / Math.sqrt(of(a, a) * of(b, b));
+  return sumOfProducts(a, b) / Math.sqrt(sumOfProducts(a, a) * sumOfProducts(b, b));
 }

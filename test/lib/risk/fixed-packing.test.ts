@@ -1,5 +1,5 @@
 import {quantile} from "d3-array";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {withFixedPacking} from "../../../src/lib/cost/hosts.js";
 import {withServer} from "../../../src/lib/cost/servers.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -14,20 +14,22 @@ const fleets: readonly ScenarioInput[] = [
   {clusters: 300, hosts: "new", controlPlaneMachines: 0, hostedControlPlanes: "hypershift"}
 ];
 
-test.each(fleets)("fixed packing reproduces the cost of the plan that it came from: %j", (input) => {
-  const {cost} = plan(input, onprem);
-  const fixed = plan(input, withFixedPacking(cost?.hosts, onprem)).cost;
-  expect(cost?.upfront.plan).toBeGreaterThan(0);
-  expect([fixed?.upfront.plan, fixed?.month.plan]).toEqual([cost?.upfront.plan, cost?.month.plan]);
-});
+describe("fixed host packing in simulations", () => {
+  test.each(fleets)("reproduces the cost of the original plan: %j", (input) => {
+    const {cost} = plan(input, onprem);
+    const fixed = plan(input, withFixedPacking(cost?.hosts, onprem)).cost;
+    expect(cost?.upfront.plan).toBeGreaterThan(0);
+    expect([fixed?.upfront.plan, fixed?.month.plan]).toEqual([cost?.upfront.plan, cost?.month.plan]);
+  });
 
-test.each(fleets)("the P90 with fixed packing is within 5 percent of the P90 from packing every draw: %j", (input) => {
-  const planned = plan(input, onprem);
-  const sample = sampleOf(uncertainOnes(parametersOf(planned, onprem, {})), 100, 1);
-  const hosts = planned.cost?.hosts;
-  const [fixed = Number.NaN, packed = Number.NaN] = [
-    withFixedPacking(hosts, onprem),
-    withServer(hosts?.[0]?.server, onprem)
-  ].map((catalog) => quantile(drawPlans(input, catalog, sample).results.month, 0.9));
-  expect(Math.abs(fixed / packed - 1)).toBeLessThan(0.05);
+  test.each(fleets)("gives a P90 within 5 percent of repacking every simulation: %j", (input) => {
+    const planned = plan(input, onprem);
+    const sample = sampleOf(uncertainOnes(parametersOf(planned, onprem, {})), 100, 1);
+    const hosts = planned.cost?.hosts;
+    const [fixed = Number.NaN, packed = Number.NaN] = [
+      withFixedPacking(hosts, onprem),
+      withServer(hosts?.[0]?.server, onprem)
+    ].map((catalog) => quantile(drawPlans(input, catalog, sample).results.month, 0.9));
+    expect(Math.abs(fixed / packed - 1)).toBeLessThan(0.05);
+  });
 });

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {parseUncertainty} from "../../../src/lib/risk/link.js";
 import {parseSpread, validSpreads} from "../../../src/lib/risk/marks.js";
@@ -6,71 +6,76 @@ import {certainAsData, parametersOf} from "../../../src/lib/risk/parameters.js";
 import {costInterval, riskOf} from "../../../src/lib/risk/risk.js";
 import {catalog, pricedCatalog} from "../../library.js";
 
-test("costInterval(plan) is a range around the plan, also where whole hosts are bought whatever the demand", async () => {
-  const priced = await pricedCatalog("onprem");
-  for (const hosts of ["existing", "new"] as const)
-    for (const clusters of [140, 300]) {
-      const {month} = riskOf({clusters, hosts}, priced).risk.results;
-      const planned = plan({clusters, hosts}, priced);
-      const usd = planned.cost?.month;
-      if (hosts === "new") expect(usd?.low).toBe(usd?.high); // four servers: three stand apart, and one is spare
-      expect(month?.p10).toBeLessThan(usd?.plan ?? 0);
-      expect(month?.p50).toBeGreaterThan(month?.p10 ?? Number.NaN);
-      expect(month?.p90).toBeGreaterThan(Math.max(usd?.plan ?? Number.NaN, month?.p50 ?? Number.NaN));
-      expect(costInterval(planned, priced)).toEqual(month);
-    }
-});
+describe("cost interval", () => {
+  test("surrounds the planned cost, even when the server count is fixed", async () => {
+    const priced = await pricedCatalog("onprem");
+    for (const hosts of ["existing", "new"] as const)
+      for (const clusters of [140, 300]) {
+        const {month} = riskOf({clusters, hosts}, priced).risk.results;
+        const planned = plan({clusters, hosts}, priced);
+        const usd = planned.cost?.month;
+        // Every estimate has four servers: three for anti-affinity and one spare.
+        if (hosts === "new") expect(usd?.low).toBe(usd?.high);
+        expect(month?.p10).toBeLessThan(usd?.plan ?? 0);
+        expect(month?.p50).toBeGreaterThan(month?.p10 ?? Number.NaN);
+        expect(month?.p90).toBeGreaterThan(Math.max(usd?.plan ?? Number.NaN, month?.p50 ?? Number.NaN));
+        expect(costInterval(planned, priced)).toEqual(month);
+      }
+  });
 
-test("costInterval(plan, catalog, uncertainty) follows marks as the pages do, and leaves out those it cannot have", async () => {
-  const priced = await pricedCatalog("aws");
-  const input = {clusters: 300, priceBook: "aws"} as const;
-  const planned = plan(input, priced);
-  const marks = {"input/clusters": {kind: "pert", low: 250, likely: 300, high: 600}} as const;
-  const uncertainty = {...certainAsData, marks};
-  const {month} = riskOf(input, priced, uncertainty).risk.results;
-  expect(costInterval(planned, priced, uncertainty)).toEqual(month);
-  expect(month?.p90).toBeGreaterThan(costInterval(planned, priced)?.p90 ?? Number.NaN);
-  const strange = {...marks, "input/nothing": {kind: "pert", low: 1, likely: 2, high: 3}} as const;
-  expect(costInterval(planned, priced, {...certainAsData, marks: strange})).toEqual(month);
-});
-
-test("parseSpread() reads three points, three quantiles, or a sure number", () => {
-  expect(parseSpread("250~300~400")).toEqual({spread: {kind: "pert", low: 250, likely: 300, high: 400}});
-  expect(parseSpread("P250~300~400")).toEqual({spread: {kind: "quantiles", p10: 250, p50: 300, p90: 400}});
-  expect(parseSpread("1.5")).toEqual({spread: {kind: "pert", low: 1.5, likely: 1.5, high: 1.5}});
-});
-
-test("parseUncertainty() names what it cannot use, and takes the rest", () => {
-  const {uncertainty, problems} = parseUncertainty(
-    "?u.input/clusters=250~300~400&u.input/machines=9~8~7&u.draws=7&u.seed=x&u.__proto__=1~2~3&u.input/clusters=1"
-  );
-  expect(Object.keys(uncertainty.marks)).toEqual(["input/clusters", "__proto__"]);
-  expect(problems).toEqual([
-    "u.input/machines must have low no greater than likely, got 9 and 8; using the plan's default",
-    "u.draws must be a whole number from 100 to 100000, got 7; using 500 instead",
-    'u.seed must be a whole number from 0 to 999999, got "x"; using 1 instead',
-    "u.input/clusters appears twice; using the first value"
-  ]);
-  const parameters = parametersOf(plan({}, catalog), catalog, {});
-  expect(validSpreads(uncertainty.marks, parameters)).toEqual({
-    marks: {"input/clusters": uncertainty.marks["input/clusters"]},
-    problems: [
-      "u.__proto__ is not a parameter of this plan; use an ID such as input/clusters, starting with one of constant, guide, price, input, growth; using the plan's default"
-    ]
+  test("applies user-defined ranges and ignores unknown parameters", async () => {
+    const priced = await pricedCatalog("aws");
+    const input = {clusters: 300, priceBook: "aws"} as const;
+    const planned = plan(input, priced);
+    const marks = {"input/clusters": {kind: "pert", low: 250, likely: 300, high: 600}} as const;
+    const uncertainty = {...certainAsData, marks};
+    const {month} = riskOf(input, priced, uncertainty).risk.results;
+    expect(costInterval(planned, priced, uncertainty)).toEqual(month);
+    expect(month?.p90).toBeGreaterThan(costInterval(planned, priced)?.p90 ?? Number.NaN);
+    const withUnknown = {...marks, "input/nothing": {kind: "pert", low: 1, likely: 2, high: 3}} as const;
+    expect(costInterval(planned, priced, {...certainAsData, marks: withUnknown})).toEqual(month);
   });
 });
 
-test("validSpreads() holds inputs to the limits of their fields, and places to the guide's range", () => {
-  const parameters = parametersOf(plan({}, catalog), catalog, {});
-  const pert = (low: number, likely: number, high: number) => ({kind: "pert", low, likely, high}) as const;
-  const marks = {
-    "input/clusters": pert(0, 5, 9),
-    "guide/medium/control-plane": pert(0, 0.5, 1.5),
-    "constant/fragmentation": pert(-1, 1, 2)
-  };
-  expect(validSpreads(marks, parameters).problems).toEqual([
-    "u.input/clusters must be from 1 to 50000, got 0; using the plan's default",
-    "u.guide/medium/control-plane must be from 0 to 1, got 1.5; using the plan's default",
-    "u.constant/fragmentation must be at least 0, got -1; using the plan's default"
-  ]);
+describe("uncertainty link parameters", () => {
+  test("parses a PERT range, three quantiles or a fixed value", () => {
+    expect(parseSpread("250~300~400")).toEqual({spread: {kind: "pert", low: 250, likely: 300, high: 400}});
+    expect(parseSpread("P250~300~400")).toEqual({spread: {kind: "quantiles", p10: 250, p50: 300, p90: 400}});
+    expect(parseSpread("1.5")).toEqual({spread: {kind: "pert", low: 1.5, likely: 1.5, high: 1.5}});
+  });
+
+  test("reports invalid values and keeps the valid ones", () => {
+    const {uncertainty, problems} = parseUncertainty(
+      "?u.input/clusters=250~300~400&u.input/machines=9~8~7&u.draws=7&u.seed=x&u.__proto__=1~2~3&u.input/clusters=1"
+    );
+    expect(Object.keys(uncertainty.marks)).toEqual(["input/clusters", "__proto__"]);
+    expect(problems).toEqual([
+      "u.input/machines must have low no greater than likely, got 9 and 8; using the plan's default",
+      "u.draws must be a whole number from 100 to 100000, got 7; using 500 instead",
+      'u.seed must be a whole number from 0 to 999999, got "x"; using 1 instead',
+      "u.input/clusters appears twice; using the first value"
+    ]);
+    const parameters = parametersOf(plan({}, catalog), catalog, {});
+    expect(validSpreads(uncertainty.marks, parameters)).toEqual({
+      marks: {"input/clusters": uncertainty.marks["input/clusters"]},
+      problems: [
+        "u.__proto__ is not a parameter of this plan; use an ID such as input/clusters, starting with one of constant, guide, price, input, growth; using the plan's default"
+      ]
+    });
+  });
+
+  test("rejects ranges outside the allowed bounds of the parameter", () => {
+    const parameters = parametersOf(plan({}, catalog), catalog, {});
+    const pert = (low: number, likely: number, high: number) => ({kind: "pert", low, likely, high}) as const;
+    const marks = {
+      "input/clusters": pert(0, 5, 9),
+      "guide/medium/control-plane": pert(0, 0.5, 1.5),
+      "constant/fragmentation": pert(-1, 1, 2)
+    };
+    expect(validSpreads(marks, parameters).problems).toEqual([
+      "u.input/clusters must be from 1 to 50000, got 0; using the plan's default",
+      "u.guide/medium/control-plane must be from 0 to 1, got 1.5; using the plan's default",
+      "u.constant/fragmentation must be at least 0, got -1; using the plan's default"
+    ]);
+  });
 });

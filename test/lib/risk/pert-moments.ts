@@ -1,6 +1,8 @@
+// Provides closed-form PERT moments as an independent check on the simulations.
+
 import type {PertSpread} from "../../../src/lib/risk/distributions.js";
 
-/** Mean and standard deviation of a PERT distribution, exactly. */
+/** Returns the exact mean and standard deviation of a PERT distribution. */
 export function pertMoments({low, likely, high}: PertSpread): {mean: number; deviation: number} {
   const mean = (low + 4 * likely + high) / 6;
   return {mean, deviation: Math.sqrt(((mean - low) * (high - mean)) / 7)};
