@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {summarizeGrowth} from "../../../src/lib/growth/actions.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {layoutsAhead} from "../../../src/lib/queries/layout-forecast.js";
@@ -6,72 +6,80 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {aws, onprem} from "../../priced.js";
 
 const today = "2026-12-23";
-const regionsOf = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
+const equalRegions = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
 const small = {clusters: 60, to: 200, by: "2028-12-01"};
 
-test("layoutsAhead(input) has for each layout the total that the plan has once it is chosen", () => {
-  const changing = {clusters: 300, provider: "aws", to: 1_500, by: "2027-12-01", regions: regionsOf("a", "b")} as const;
-  for (const [input, catalog] of [
-    [small, onprem],
-    [changing, aws]
-  ] as const) {
-    const {columns} = layoutsAhead(input, catalog, today);
-    expect(columns.length).toBeGreaterThan(2);
-    for (const {isCurrent, changes, usd} of columns) {
-      const set = Object.entries(changes).filter(([, value]) => !isCurrent && value !== undefined);
-      const {scenario} = plan({...input, ...Object.fromEntries(set)}, catalog);
-      expect(usd).toBeGreaterThan(0);
-      expect(usd).toBe(summarizeGrowth(scenario, catalog, today)?.outlook.money?.tco);
+describe("layout comparison for the forecast fleet", () => {
+  test("shows the TCO that each layout would have if selected", () => {
+    const changing = {
+      clusters: 300,
+      provider: "aws",
+      to: 1_500,
+      by: "2027-12-01",
+      regions: equalRegions("a", "b")
+    } as const;
+    for (const [input, catalog] of [
+      [small, onprem],
+      [changing, aws]
+    ] as const) {
+      const {columns} = layoutsAhead(input, catalog, today);
+      expect(columns.length).toBeGreaterThan(2);
+      for (const {isCurrent, changes, usd} of columns) {
+        const set = Object.entries(changes).filter(([, value]) => !isCurrent && value !== undefined);
+        const {scenario} = plan({...input, ...Object.fromEntries(set)}, catalog);
+        expect(usd).toBeGreaterThan(0);
+        expect(usd).toBe(summarizeGrowth(scenario, catalog, today)?.outlook.money?.tco);
+      }
     }
-  }
-});
+  });
 
-test("layoutsAhead(input) names and describes the layouts, the current one first", () => {
-  const columns = (input: ScenarioInput) => layoutsAhead(input, onprem, today).columns;
-  const names = (input: ScenarioInput) => columns(input).map(({name}) => name);
-  expect(names(small)).toEqual(["Single", "Centralized", "Regional", "Hierarchical"]);
-  expect(names({clusters: 1})).toEqual(["Single"]);
+  test("names and describes each layout, with the current one first", () => {
+    const columns = (input: ScenarioInput) => layoutsAhead(input, onprem, today).columns;
+    const names = (input: ScenarioInput) => columns(input).map(({name}) => name);
+    expect(names(small)).toEqual(["Single", "Centralized", "Regional", "Hierarchical"]);
+    expect(names({clusters: 1})).toEqual(["Single"]);
 
-  const three = {...small, layout: "regional", regions: regionsOf("a", "b", "c")} as const;
-  expect(columns({...three, managementClusters: 6}).map(({name, what}) => `${name}: ${what}`)).toEqual([
-    expect.stringMatching(/^Regional: 2 management clusters per region/),
-    expect.stringMatching(/^Single: 1 management cluster/),
-    expect.stringMatching(/^Centralized: 6 management clusters in one region/),
-    expect.stringMatching(/^Hierarchical: .* under a fleet controller/)
-  ]);
-  expect(columns({...three, managementClusters: 4})[0]?.what).toMatch(/^4 management clusters in 3 regions/);
-});
+    const threeRegions = {...small, layout: "regional", regions: equalRegions("a", "b", "c")} as const;
+    expect(columns({...threeRegions, managementClusters: 6}).map(({name, what}) => `${name}: ${what}`)).toEqual([
+      expect.stringMatching(/^Regional: 2 management clusters per region/),
+      expect.stringMatching(/^Single: 1 management cluster/),
+      expect.stringMatching(/^Centralized: 6 management clusters in one region/),
+      expect.stringMatching(/^Hierarchical: .* under a fleet controller/)
+    ]);
+    expect(columns({...threeRegions, managementClusters: 4})[0]?.what).toMatch(/^4 management clusters in 3 regions/);
+  });
 
-test("layoutsAhead(input) does not claim that the guide's design works when it exceeds a limit", () => {
-  // The guide puts 600 clusters, or 15,000 VMs, on each Prism Central, whose limit is 12,500.
-  const input = {clusters: 1_800, machines: 45_000, regions: regionsOf("a", "b", "c"), horizon: 1};
-  const {caption} = layoutsAhead(input, onprem, today);
-  expect(caption).toMatch(
-    /^Regional, Centralized and Hierarchical support .* NKP scaling guide design \(XL\) is not viable/
-  );
-});
+  test("marks the guide's design as not viable when it exceeds a limit", () => {
+    // The guide puts 600 clusters, or 15,000 VMs, on each Prism Central, whose limit is 12,500.
+    const input = {clusters: 1_800, machines: 45_000, regions: equalRegions("a", "b", "c"), horizon: 1};
+    const {caption} = layoutsAhead(input, onprem, today);
+    expect(caption).toMatch(
+      /^Regional, Centralized and Hierarchical support .* NKP scaling guide design \(XL\) is not viable/
+    );
+  });
 
-test("layoutsAhead(input) gives no column to what is over a limit on the day, however cheap it is today", () => {
-  const input = {...small, to: 1_000, managementClusters: 4};
-  const {columns, faults} = layoutsAhead(input, onprem, today);
-  expect(columns.map(({id}) => id)).not.toContain("single");
-  expect(faults).toMatch(/^“Single” is ruled out for the forecast fleet: /);
-});
+  test("omits a layout that exceeds a limit by the target date", () => {
+    const input = {...small, to: 1_000, managementClusters: 4};
+    const {columns, faults} = layoutsAhead(input, onprem, today);
+    expect(columns.map(({id}) => id)).not.toContain("single");
+    expect(faults).toMatch(/^“Single” is ruled out for the forecast fleet: /);
+  });
 
-test("layoutsAhead(input) keeps the present layout where it does not work, and names one that does", () => {
-  const input = {...small, layout: "single", regions: regionsOf("a", "b"), residency: ["b"]} as const;
-  const {columns, caption, sentence} = layoutsAhead(input, onprem, today);
-  expect(columns.map(({id, fault}) => [id, Boolean(fault)])).toEqual([
-    ["single", true],
-    ["regional", false],
-    ["hierarchical", false]
-  ]);
-  expect(caption).toBe("Regional and Hierarchical support the forecast of 200 clusters in December 2028.");
-  expect(sentence).toMatch(/ The Regional layout would cost \$[\d,]+, .* 50% .* instead of 100%\.$/);
-});
+  test("keeps an infeasible current layout and suggests a feasible one", () => {
+    const input = {...small, layout: "single", regions: equalRegions("a", "b"), residency: ["b"]} as const;
+    const {columns, caption, sentence} = layoutsAhead(input, onprem, today);
+    expect(columns.map(({id, fault}) => [id, Boolean(fault)])).toEqual([
+      ["single", true],
+      ["regional", false],
+      ["hierarchical", false]
+    ]);
+    expect(caption).toBe("Regional and Hierarchical support the forecast of 200 clusters in December 2028.");
+    expect(sentence).toMatch(/ The Regional layout would cost \$[\d,]+, .* 50% .* instead of 100%\.$/);
+  });
 
-test("layoutsAhead(input) has a host to buy for the layout that does not fit what is free", () => {
-  const {columns} = layoutsAhead({...small, free: {vcpu: 64, memoryGiB: 256}}, onprem, today);
-  // NKP asks for 44 vCPU and 176 GiB in each management cluster: one fits, two in one region do not
-  expect(columns.slice(0, 2).map(({buy}) => buy)).toEqual(["44 vCPU on existing hosts", "1 more host"]);
+  test("adds a host to a layout that does not fit the free capacity", () => {
+    const {columns} = layoutsAhead({...small, free: {vcpu: 64, memoryGiB: 256}}, onprem, today);
+    // NKP requires 44 vCPU and 176 GiB per management cluster. One fits, but two in the same region do not.
+    expect(columns.slice(0, 2).map(({buy}) => buy)).toEqual(["44 vCPU on existing hosts", "1 more host"]);
+  });
 });

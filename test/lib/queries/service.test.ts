@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {summarizeGrowth} from "../../../src/lib/growth/actions.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {RiskSetting} from "../../../src/lib/queries/protocol.js";
@@ -9,75 +9,83 @@ import {correlationsOf, endsOf, tornadoOf} from "../../../src/lib/risk/sensitivi
 import {catalog, priceBook, pricedCatalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
 
-const few = "u.draws=200";
-const setting: RiskSetting = {input: {clusters: 300}, uncertainty: few, book: {id: "onprem"}};
-const open = () => riskService({catalog: async () => catalog, book: priceBook});
+const fewDraws = "u.draws=200";
+const setting: RiskSetting = {input: {clusters: 300}, uncertainty: fewDraws, book: {id: "onprem"}};
+const createService = () => riskService({catalog: async () => catalog, book: priceBook});
 
-test("desk.answer(setting, {about: risk}) is riskOf() without the plan", async () => {
-  const desk = open();
-  const {risk} = riskOf({clusters: 300}, await pricedCatalog("onprem"), parseUncertainty(few).uncertainty);
-  const {plan: _plan, parameters: _parameters, ...summary} = risk;
-  expect(await desk.answer(setting, {about: "risk"})).toEqual({risk: summary, problems: []});
-});
-
-test("a parameter that is fixed elsewhere holds in every draw, as if its row said so", async () => {
-  const fixed = {...setting, uncertainty: `${few}&u.constant/object-size=5`};
-  const rows = catalog.constants.map((row) => (row.id === "object-size" ? {...row, low: 5, likely: 5, high: 5} : row));
-  const moved = riskService({catalog: async () => ({...catalog, constants: rows}), book: priceBook});
-  const {limits} = (await open().answer(fixed, {about: "risk"})).risk;
-  const utilisations = (all: typeof limits) => Object.fromEntries(all.map(({id, utilisation}) => [id, utilisation]));
-  expect(utilisations(limits)).toEqual(utilisations((await moved.answer(setting, {about: "risk"})).risk.limits));
-  expect(utilisations(limits)).not.toEqual(utilisations((await open().answer(setting, {about: "risk"})).risk.limits));
-  const {correlations} = await open().answer(fixed, {about: "outcome", outcome: "limit/etcd-db"});
-  expect(correlations.map(({parameter}) => parameter)).not.toContain("constant/object-size");
-});
-
-test("bars go from the likeliest values where marks put those elsewhere, and the plan stays where it is", async () => {
-  const input = {...setting.input, policyCap: 500};
-  const marked = {...setting, input, uncertainty: `${few}&u.input/clusters=350~400~450`};
-  const {plan: own, base} = await open().answer(marked, {
-    about: "outcome",
-    outcome: "limit/clusters-per-management-cluster"
+describe("worker query service", () => {
+  test("answers a risk query with the simulation summary, omitting the plan", async () => {
+    const service = createService();
+    const {risk} = riskOf({clusters: 300}, await pricedCatalog("onprem"), parseUncertainty(fewDraws).uncertainty);
+    const {plan: _plan, parameters: _parameters, ...summary} = risk;
+    expect(await service.answer(setting, {about: "risk"})).toEqual({risk: summary, problems: []});
   });
-  expect([own, base]).toEqual([0.6, 0.8]);
-});
 
-test("desk.answer(setting, {about: outcome}) holds the plan's value, bars and correlations", async () => {
-  const {risk, plans, sample} = riskOf({clusters: 300}, priced, parseUncertainty(few).uncertainty);
-  const answer = await open().answer(setting, {about: "outcome", outcome: "month"});
-  expect([answer.plan, answer.base]).toEqual(Array(2).fill(plan({clusters: 300}, priced).cost?.month.plan));
-  expect(answer.bars).toEqual(tornadoOf("month", endsOf({clusters: 300}, priced, risk.parameters)));
-  expect(answer.correlations).toEqual(correlationsOf("month", plans, sample));
-  const limit = await open().answer(setting, {about: "outcome", outcome: "limit/objects-per-namespace"});
-  expect(limit).toMatchObject({plan: Number.NaN, bars: [], correlations: []});
-});
+  test("treats a fixed parameter override like an edited data row", async () => {
+    const fixed = {...setting, uncertainty: `${fewDraws}&u.constant/object-size=5`};
+    const rows = catalog.constants.map((row) =>
+      row.id === "object-size" ? {...row, low: 5, likely: 5, high: 5} : row
+    );
+    const editedService = riskService({catalog: async () => ({...catalog, constants: rows}), book: priceBook});
+    const {limits} = (await createService().answer(fixed, {about: "risk"})).risk;
+    const utilisations = (all: typeof limits) => Object.fromEntries(all.map(({id, utilisation}) => [id, utilisation]));
+    expect(utilisations(limits)).toEqual(
+      utilisations((await editedService.answer(setting, {about: "risk"})).risk.limits)
+    );
+    expect(utilisations(limits)).not.toEqual(
+      utilisations((await createService().answer(setting, {about: "risk"})).risk.limits)
+    );
+    const {correlations} = await createService().answer(fixed, {about: "outcome", outcome: "limit/etcd-db"});
+    expect(correlations.map(({parameter}) => parameter)).not.toContain("constant/object-size");
+  });
 
-test("plans with many management clusters are drawn less often, unless a number of draws is asked for", async () => {
-  const drawn = async (managementClusters: number, uncertainty: string) => {
-    const input = {clusters: 900, machines: 9_000, layout: "multi", managementClusters} as const;
-    return (await open().answer({input, uncertainty}, {about: "risk"})).risk.draws;
-  };
-  expect(await drawn(9, "")).toBe(500);
-  expect(await drawn(9, few)).toBe(200);
-  expect(await drawn(8, "u.draws=600")).toBe(600);
-});
+  test("centers the tornado chart on overridden likely values without changing the plan", async () => {
+    const input = {...setting.input, policyCap: 500};
+    const marked = {...setting, input, uncertainty: `${fewDraws}&u.input/clusters=350~400~450`};
+    const {plan: planned, base} = await createService().answer(marked, {
+      about: "outcome",
+      outcome: "limit/clusters-per-management-cluster"
+    });
+    expect([planned, base]).toEqual([0.6, 0.8]);
+  });
 
-test("desk.answer(setting, {about: overview}) has the years and the tiers of the plan, as data that a worker can send", async () => {
-  const input = {clusters: 300, to: 600, by: "2028-12-01"};
-  const today = "2026-12-23";
-  const answer = await open().answer({...setting, input}, {about: "overview", today});
-  const forecast = await open().answer({...setting, input}, {about: "forecast", today});
-  const {scenario} = plan(input, priced);
-  const {room, actions} = summarizeGrowth(scenario, priced, today) ?? {};
-  const {enough, months, shortages} = forecast;
-  expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([room, actions]);
-  expect(Object.keys(answer.tierPrices)).toContain("etcd");
-  expect(structuredClone(forecast)).toEqual(forecast);
-  expect(structuredClone(answer)).toEqual(answer);
-});
+  test("answers an outcome query with the planned value, tornado bars and correlations", async () => {
+    const {risk, plans, sample} = riskOf({clusters: 300}, priced, parseUncertainty(fewDraws).uncertainty);
+    const answer = await createService().answer(setting, {about: "outcome", outcome: "month"});
+    expect([answer.plan, answer.base]).toEqual(Array(2).fill(plan({clusters: 300}, priced).cost?.month.plan));
+    expect(answer.bars).toEqual(tornadoOf("month", endsOf({clusters: 300}, priced, risk.parameters)));
+    expect(answer.correlations).toEqual(correlationsOf("month", plans, sample));
+    const limit = await createService().answer(setting, {about: "outcome", outcome: "limit/objects-per-namespace"});
+    expect(limit).toMatchObject({plan: Number.NaN, bars: [], correlations: []});
+  });
 
-test("desk.answer(setting, {about: layouts}) is data that a worker can send", async () => {
-  const answer = await open().answer(setting, {about: "layouts", today: "2026-12-23"});
-  expect(answer.columns.map(({isCurrent}) => isCurrent).lastIndexOf(true)).toBe(0);
-  expect(structuredClone(answer)).toEqual(answer);
+  test("runs 500 simulations for a large plan unless a count is requested", async () => {
+    const countDraws = async (managementClusters: number, uncertainty: string) => {
+      const input = {clusters: 900, machines: 9_000, layout: "multi", managementClusters} as const;
+      return (await createService().answer({input, uncertainty}, {about: "risk"})).risk.draws;
+    };
+    expect(await countDraws(9, "")).toBe(500);
+    expect(await countDraws(9, fewDraws)).toBe(200);
+    expect(await countDraws(8, "u.draws=600")).toBe(600);
+  });
+
+  test("answers overview and forecast queries with structured-cloneable data", async () => {
+    const input = {clusters: 300, to: 600, by: "2028-12-01"};
+    const today = "2026-12-23";
+    const answer = await createService().answer({...setting, input}, {about: "overview", today});
+    const forecast = await createService().answer({...setting, input}, {about: "forecast", today});
+    const {scenario} = plan(input, priced);
+    const {room, actions} = summarizeGrowth(scenario, priced, today) ?? {};
+    const {enough, months, shortages} = forecast;
+    expect([{rows: answer.utilization, enough, months, shortages}, forecast.actions]).toEqual([room, actions]);
+    expect(Object.keys(answer.tierPrices)).toContain("etcd");
+    expect(structuredClone(forecast)).toEqual(forecast);
+    expect(structuredClone(answer)).toEqual(answer);
+  });
+
+  test("answers a layouts query with structured-cloneable data", async () => {
+    const answer = await createService().answer(setting, {about: "layouts", today: "2026-12-23"});
+    expect(answer.columns.map(({isCurrent}) => isCurrent).lastIndexOf(true)).toBe(0);
+    expect(structuredClone(answer)).toEqual(answer);
+  });
 });
