@@ -1,98 +1,120 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 
-const rolled = (input: ScenarioInput) => rollout(plan(input, catalog), catalog);
+const planRollout = (input: ScenarioInput) => rollout(plan(input, catalog), catalog);
 
-test("rollout().time is that of the slowest: provider, rate limits, CPU, controllers, or a single cluster", () => {
-  const quick = {prismConcurrency: 200, prismCreateSeconds: 5} as const;
-  const slowest = (input: ScenarioInput) => rolled(input).time.slowest;
-  expect(slowest({clusters: 300})).toBe("provider");
-  expect(slowest({clusters: 60, capiVersion: "v1.12", ...quick})).toBe("clients");
-  expect(slowest({clusters: 100, machines: 800, capiVersion: "v1.14", ...quick})).toBe("cpu");
-  expect(slowest({clusters: 3_000, machines: 3_000, layout: "single", ...quick})).toBe("controllers");
-  expect(slowest({clusters: 2, machines: 16})).toBe("cluster");
-  const {time} = rolled({clusters: 300});
-  expect(time.minutes).toBe(Math.max(...time.waits.map(({minutes}) => minutes)));
-});
+describe("fleet creation time", () => {
+  test("identifies the bottleneck: provider, rate limits, CPU, controllers or one cluster", () => {
+    const quick = {prismConcurrency: 200, prismCreateSeconds: 5} as const;
+    const slowest = (input: ScenarioInput) => planRollout(input).time.slowest;
+    expect(slowest({clusters: 300})).toBe("provider");
+    expect(slowest({clusters: 60, capiVersion: "v1.12", ...quick})).toBe("clients");
+    expect(slowest({clusters: 100, machines: 800, capiVersion: "v1.14", ...quick})).toBe("cpu");
+    expect(slowest({clusters: 3_000, machines: 3_000, layout: "single", ...quick})).toBe("controllers");
+    expect(slowest({clusters: 2, machines: 16})).toBe("cluster");
+  });
 
-test("rollout().cpu is more for workers that one MachineDeployment creates at once than for the same in two", () => {
-  const seconds = (machineDeployments: number) =>
-    rolled({clusters: 1, machines: 100, machineDeployments}).cpu.seconds.likely;
-  expect(seconds(2)).toBe(seconds(4));
-  // two runs of 97 workers took 337 and 473 s without the provider, and one of 47 took 116
-  expect(seconds(1)).toSatisfy((one: number) => one > 337 && one < 473);
-  expect(seconds(2) / (2 * 116)).toBeCloseTo(1, 0);
-});
+  test("equals the time of the slowest stage", () => {
+    const {time} = planRollout({clusters: 300});
+    expect(time.minutes).toBe(Math.max(...time.waits.map(({minutes}) => minutes)));
+  });
 
-// S004: a new machine takes 2 to 5 minutes to become a node; machines of a control plane are created one by one.
-test("rollout().newCluster is the time of the machines that wait for each other, however few clusters there are", () => {
-  const minutes = (input: ScenarioInput) => rolled({clusters: 1, ...input}).newCluster;
-  expect(minutes({machines: 8, controlPlaneMachines: 3})).toEqual({low: 6, likely: 10.5, high: 15});
-  expect(minutes({machines: 1, controlPlaneMachines: 1}).likely).toBe(3.5);
-  expect(minutes({machines: 4, controlPlaneMachines: 1}).likely).toBe(7); // workers join the first machine
-  expect(minutes({machines: 4, controlPlaneMachines: 0}).likely).toBe(3.5); // a control plane that is there already
-  expect(minutes({machines: 1, controlPlaneMachines: 1, prismCreateSeconds: 600}).likely).toBe(10);
+  test("uses more CPU when one large MachineDeployment creates all workers", () => {
+    const seconds = (machineDeployments: number) =>
+      planRollout({clusters: 1, machines: 100, machineDeployments}).cpu.seconds.likely;
+    expect(seconds(2)).toBe(seconds(4));
+    // Excluding the provider, two runs with 97 workers took 337 s and 473 s, and one with 47 workers took 116 s.
+    expect(seconds(1)).toSatisfy((value: number) => value > 337 && value < 473);
+    expect(seconds(2) / (2 * 116)).toBeCloseTo(1, 0);
+  });
+
+  // According to S004, a new machine becomes a node in 2 to 5 minutes. Control plane machines are created one at a
+  // time.
+  test("adds up the sequential machine creations in a single cluster", () => {
+    const minutes = (input: ScenarioInput) => planRollout({clusters: 1, ...input}).newCluster;
+    expect(minutes({machines: 8, controlPlaneMachines: 3})).toEqual({low: 6, likely: 10.5, high: 15});
+    expect(minutes({machines: 1, controlPlaneMachines: 1}).likely).toBe(3.5);
+    // Workers join after the first control plane machine is ready.
+    expect(minutes({machines: 4, controlPlaneMachines: 1}).likely).toBe(7);
+    // A managed control plane already exists.
+    expect(minutes({machines: 4, controlPlaneMachines: 0}).likely).toBe(3.5);
+    expect(minutes({machines: 1, controlPlaneMachines: 1, prismCreateSeconds: 600}).likely).toBe(10);
+  });
 });
 
 const creation = (input: ScenarioInput) => rollout(plan(input, catalog), catalog).creation;
 const qps = (input: ScenarioInput) => creation(input).limits.map((limit) => limit.qps);
 
-test("creation() counts the calls of Metal3's first 100 clusters at 20 a second as 10 minutes at most", () => {
-  const {calls, limits} = creation({
-    clusters: 100,
-    machines: 100,
-    machineDeployments: 0,
-    capiVersion: "v1.4",
-    provider: "metal3"
+describe("API rate limits during creation", () => {
+  test("takes at most 10 minutes for Metal3's first 100 clusters at 20 QPS", () => {
+    const {calls, limits} = creation({
+      clusters: 100,
+      machines: 100,
+      machineDeployments: 0,
+      capiVersion: "v1.4",
+      provider: "metal3"
+    });
+    expect(calls).toEqual({low: 3_000, likely: 6_000, high: 12_000});
+    expect(limits[0]?.qps).toBe(20);
+    expect(limits[0]?.minutes.high).toBe(10);
   });
-  expect(calls).toEqual({low: 3_000, likely: 6_000, high: 12_000});
-  expect(limits[0]?.qps).toBe(20);
-  expect(limits[0]?.minutes.high).toBe(10);
-});
 
-test("creation() follows the defaults of the version, and the slowest client", () => {
-  expect(qps({capiVersion: "v1.14"})).toEqual([100, 200]);
-  expect(qps({capiVersion: "v1.12"})).toEqual([20, 200]);
-  expect(qps({capiVersion: "v1.14", providerVersion: "v1.8"})).toEqual([20, 20]);
-  expect(qps({capiVersion: "v1.14", provider: "metal3"})).toEqual([20, 200]);
-  expect(qps({capiVersion: "v1.3", provider: "aws"})).toEqual([20, 20]);
+  test("uses the default QPS of the slowest client for each version", () => {
+    expect(qps({capiVersion: "v1.14"})).toEqual([100, 200]);
+    expect(qps({capiVersion: "v1.12"})).toEqual([20, 200]);
+    expect(qps({capiVersion: "v1.14", providerVersion: "v1.8"})).toEqual([20, 20]);
+    expect(qps({capiVersion: "v1.14", provider: "metal3"})).toEqual([20, 200]);
+    expect(qps({capiVersion: "v1.3", provider: "aws"})).toEqual([20, 20]);
+  });
 });
 
 const provisioning = (input: ScenarioInput) => rollout(plan(input, catalog), catalog).provisioning;
 
-test("provisioning() takes what is published of the provider until its pace is set", () => {
-  const aws = {clusters: 300, provider: "aws"} as const; // 6,000 machines, 10 at once
-  expect(provisioning(aws).hours).toBeCloseTo((6_000 * 35) / 36_000, 9);
-  expect(provisioning({...aws, prismCreateSeconds: 60, prismConcurrency: 10}).hours).toBe(10);
-  expect(provisioning({clusters: 100, machines: 2_500}).addresses).toBe(7_500); // golden-domain G58, from S001
-});
+describe("machine provisioning time", () => {
+  test("uses the provider's published rate unless the scenario overrides it", () => {
+    // The fleet has 6,000 machines, created 10 at a time.
+    const aws = {clusters: 300, provider: "aws"} as const;
+    expect(provisioning(aws).hours).toBeCloseTo((6_000 * 35) / 36_000, 9);
+    expect(provisioning({...aws, prismCreateSeconds: 60, prismConcurrency: 10}).hours).toBe(10);
+  });
 
-// Bare Metal Operator: 20 hosts at once; issues of it and of OpenShift's installer: 3 to 45 minutes for each
-test("provisioning() of Metal3 installs 20 hosts at once, in 3 to 45 minutes each", () => {
-  const fleet = {
-    clusters: 1_000,
-    machines: 1_000,
-    controlPlaneMachines: 1,
-    provider: "metal3",
-    layout: "single"
-  } as const;
-  const {seconds, atOnce, hours} = provisioning(fleet);
-  expect([atOnce, seconds.low / 60, seconds.high / 60]).toEqual([20, 3, 45]);
-  expect(hours).toBeCloseTo((1_000 * 20) / 20 / 60, 9);
-  const [own] = plan(fleet, catalog).demand.managementClusters;
-  expect([own?.provisioningHours.low, own?.provisioningHours.high]).toEqual([2.5, 37.5]);
-  expect(plan({...fleet, upgradeWindowHours: 2}, catalog).notices.map(({code}) => code)).toContain("upgrade-window");
-});
+  test("requires three IP addresses per machine", () => {
+    // This is golden-domain case G58, from S001.
+    expect(provisioning({clusters: 100, machines: 2_500}).addresses).toBe(7_500);
+  });
 
-test("provisioning() of the largest management cluster is what the demand model says of it", () => {
-  for (const input of [{clusters: 300}, {clusters: 1_800, machines: 45_000}, {clusters: 60, prismCreateSeconds: 45}]) {
-    const planned = plan(input, catalog);
-    const {managementCluster, provisioning: ours} = rollout(planned, catalog);
-    const demand = planned.demand.managementClusters.find(({id}) => id === managementCluster);
-    expect(ours.hours).toBeCloseTo(demand?.provisioningHours.likely ?? Number.NaN, 9);
-    expect(ours.addresses).toBe(demand?.ipAddresses.likely);
-  }
+  // The Bare Metal Operator installs 20 hosts at once. Its issues and those of OpenShift's installer report 3 to 45
+  // minutes per host.
+  test("installs 20 Metal3 hosts at a time, in 3 to 45 minutes each", () => {
+    const fleet = {
+      clusters: 1_000,
+      machines: 1_000,
+      controlPlaneMachines: 1,
+      provider: "metal3",
+      layout: "single"
+    } as const;
+    const {seconds, atOnce, hours} = provisioning(fleet);
+    expect([atOnce, seconds.low / 60, seconds.high / 60]).toEqual([20, 3, 45]);
+    expect(hours).toBeCloseTo((1_000 * 20) / 20 / 60, 9);
+    const [cluster] = plan(fleet, catalog).demand.managementClusters;
+    expect([cluster?.provisioningHours.low, cluster?.provisioningHours.high]).toEqual([2.5, 37.5]);
+    expect(plan({...fleet, upgradeWindowHours: 2}, catalog).notices.map(({code}) => code)).toContain("upgrade-window");
+  });
+
+  test("agrees with the demand model for the largest management cluster", () => {
+    for (const input of [
+      {clusters: 300},
+      {clusters: 1_800, machines: 45_000},
+      {clusters: 60, prismCreateSeconds: 45}
+    ]) {
+      const planned = plan(input, catalog);
+      const {managementCluster, provisioning: estimate} = rollout(planned, catalog);
+      const demand = planned.demand.managementClusters.find(({id}) => id === managementCluster);
+      expect(estimate.hours).toBeCloseTo(demand?.provisioningHours.likely ?? Number.NaN, 9);
+      expect(estimate.addresses).toBe(demand?.ipAddresses.likely);
+    }
+  });
 });

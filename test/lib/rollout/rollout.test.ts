@@ -1,13 +1,15 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
 import {catalog} from "../../library.js";
 
-test("rollout() is about the largest of several management clusters, and adds up the fleet", () => {
-  const {managementCluster, clusters, machines, upgrade, fleet} = rollout(
-    plan({clusters: 1_801, machines: 36_000}, catalog),
-    catalog
-  );
-  expect([managementCluster, clusters, machines]).toEqual(["mc1", 451, 9_000]);
-  expect(fleet.surgeMachines.low).toBeGreaterThan(upgrade.surgeMachines.low * 3);
+describe("rollout estimate", () => {
+  test("describes the largest management cluster and totals surge across the fleet", () => {
+    const {managementCluster, clusters, machines, upgrade, fleet} = rollout(
+      plan({clusters: 1_801, machines: 36_000}, catalog),
+      catalog
+    );
+    expect([managementCluster, clusters, machines]).toEqual(["mc1", 451, 9_000]);
+    expect(fleet.surgeMachines.low).toBeGreaterThan(upgrade.surgeMachines.low * 3);
+  });
 });

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {levels} from "../../../src/lib/engine/estimates.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {rollout} from "../../../src/lib/rollout/rollout.js";
@@ -9,63 +9,71 @@ import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const rolled = (input: ScenarioInput) => rollout(plan(input, catalog), catalog);
-const upgrade = (input: ScenarioInput) => rolled(input).upgrade;
+const planRollout = (input: ScenarioInput) => rollout(plan(input, catalog), catalog);
+const upgrade = (input: ScenarioInput) => planRollout(input).upgrade;
 
-test("upgrade() replaces the control plane and then the workers, one by one", () => {
-  // 3 + 17 machines in turn, 7, 11 and 15 minutes each; 3, 2 and 1 clusters one after the other in 8 h
-  const {minutesPerMachine, clusterHours, clustersAtOnce, surgeMachines} = upgrade({clusters: 60});
-  expect(minutesPerMachine).toEqual({low: 7, likely: 11, high: 15});
-  expect(clusterHours.high).toBe(5);
-  expect(clustersAtOnce).toEqual({low: 20, likely: 30, high: 60});
-  expect(surgeMachines).toEqual({low: 40, likely: 60, high: 120});
-});
+describe("fleet upgrade estimate", () => {
+  test("replaces control plane machines and then workers, one at a time", () => {
+    // The 3 + 17 machines are replaced in sequence at 7, 11 or 15 minutes each, so 3, 2 or 1 clusters fit in 8 hours.
+    const {minutesPerMachine, clusterHours, clustersAtOnce, surgeMachines} = upgrade({clusters: 60});
+    expect(minutesPerMachine).toEqual({low: 7, likely: 11, high: 15});
+    expect(clusterHours.high).toBe(5);
+    expect(clustersAtOnce).toEqual({low: 20, likely: 30, high: 60});
+    expect(surgeMachines).toEqual({low: 40, likely: 60, high: 120});
+  });
 
-test("upgrade() goes faster with more MachineDeployments, and needs more surge machines for each cluster", () => {
-  const {clusterHours, clustersAtOnce, surgeMachines} = upgrade({clusters: 60, machineDeployments: 17});
-  expect(clusterHours.likely).toBeCloseTo((4 * 11) / 60, 12); // 3 + 1 machines in turn
-  expect(clustersAtOnce.likely).toBe(6); // 10 one after the other
-  expect(surgeMachines.likely).toBe(6 * 18);
-});
+  test("is faster but needs more surge machines with more MachineDeployments", () => {
+    const {clusterHours, clustersAtOnce, surgeMachines} = upgrade({clusters: 60, machineDeployments: 17});
+    // Only 3 + 1 machines are replaced in sequence.
+    expect(clusterHours.likely).toBeCloseTo((4 * 11) / 60, 12);
+    // Ten clusters fit in the window one after another.
+    expect(clustersAtOnce.likely).toBe(6);
+    expect(surgeMachines.likely).toBe(6 * 18);
+  });
 
-test("upgrade() holds where neither a cluster nor the provider takes longer than the window", () => {
-  expect(verdictOf(upgrade({clusters: 60}))).toBe("holds");
-  expect(verdictOf(upgrade({clusters: 300, prismCreateSeconds: 60}))).toBe("does not hold"); // the provider takes 10 h
-  expect(upgrade({clusters: 300})).toMatchObject({providerHours: 10, providerAtOnce: 13});
-  expect(verdictOf(upgrade({clusters: 300, prismCreateSeconds: 60, prismConcurrency: 13}))).toBe("holds");
-  expect(verdictOf(upgrade({clusters: 60, upgradeWindowHours: 4}))).toBe("may hold"); // a cluster takes 2.3 to 5 h
-});
+  test("fits the window only if both each cluster and the provider finish in time", () => {
+    expect(verdictOf(upgrade({clusters: 60}))).toBe("holds");
+    // The provider takes 10 hours.
+    expect(verdictOf(upgrade({clusters: 300, prismCreateSeconds: 60}))).toBe("does not hold");
+    expect(upgrade({clusters: 300})).toMatchObject({providerHours: 10, providerAtOnce: 13});
+    expect(verdictOf(upgrade({clusters: 300, prismCreateSeconds: 60, prismConcurrency: 13}))).toBe("holds");
+    // A cluster takes 2.3 to 5 hours.
+    expect(verdictOf(upgrade({clusters: 60, upgradeWindowHours: 4}))).toBe("may hold");
+  });
 
-test("upgrade() runs each class in lanes of its own", () => {
-  const classes = [
-    {name: "big", clusters: 2, controlPlaneMachines: 3, workers: 60, machineDeployments: 3},
-    {name: "tiny", clusters: 30, controlPlaneMachines: 1, workers: 0, machineDeployments: 0}
-  ];
-  const {clusterHours, clustersAtOnce} = upgrade({classes});
-  expect(clusterHours.likely).toBeCloseTo((23 * 11) / 60, 12);
-  expect(clustersAtOnce.likely).toBe(2 + 1); // 253 and 11 minutes each: 1 and 43 one after the other
-});
+  test("calculates concurrency separately for each cluster profile", () => {
+    const classes = [
+      {name: "big", clusters: 2, controlPlaneMachines: 3, workers: 60, machineDeployments: 3},
+      {name: "tiny", clusters: 30, controlPlaneMachines: 1, workers: 0, machineDeployments: 0}
+    ];
+    const {clusterHours, clustersAtOnce} = upgrade({classes});
+    expect(clusterHours.likely).toBeCloseTo((23 * 11) / 60, 12);
+    // The clusters take 253 and 11 minutes each, so 1 and 43 of them fit in the window in sequence.
+    expect(clustersAtOnce.likely).toBe(2 + 1);
+  });
 
-test("upgrade() of any scenario: levels in order, and the window holds from its shortest on", () => {
-  fc.assert(
-    fc.property(scenario, (input) => {
-      const planned = plan(input, catalog);
-      const {upgrade: found, fleet, provisioning} = rollout(planned, catalog);
-      const {layout, clusters: managementClusters} = planned.management; // a longer window alone could change them
-      for (const key of ["clusterHours", "clustersAtOnce", "surgeMachines"] as const) {
-        expect(found[key].low).toBeLessThanOrEqual(found[key].likely);
-        expect(found[key].likely).toBeLessThanOrEqual(found[key].high);
-        expect(Number.isFinite(found[key].high)).toBe(true);
-      }
-      expect(found.providerHours).toBe(provisioning.hours);
-      for (const level of levels) {
-        expect(fleet.surgeMachines[level]).toBeGreaterThanOrEqual(found.surgeMachines[level]);
-        const hours = Math.min(720, Math.max(0.5, found.shortestHours[level] + 1e-9));
-        if (hours === 720 || hours === 0.5) continue;
-        const same = {...input, layout, managementClusters, upgradeWindowHours: hours};
-        expect(upgrade(same).holds[level]).toBe(true);
-      }
-    }),
-    {numRuns: tries(60)}
-  );
+  test("has ordered estimates and fits its own shortest window, for any scenario", () => {
+    fc.assert(
+      fc.property(scenario, (input) => {
+        const planned = plan(input, catalog);
+        const {upgrade: estimate, fleet, provisioning} = rollout(planned, catalog);
+        // These are pinned because a different window could change them.
+        const {layout, clusters: managementClusters} = planned.management;
+        for (const key of ["clusterHours", "clustersAtOnce", "surgeMachines"] as const) {
+          expect(estimate[key].low).toBeLessThanOrEqual(estimate[key].likely);
+          expect(estimate[key].likely).toBeLessThanOrEqual(estimate[key].high);
+          expect(Number.isFinite(estimate[key].high)).toBe(true);
+        }
+        expect(estimate.providerHours).toBe(provisioning.hours);
+        for (const level of levels) {
+          expect(fleet.surgeMachines[level]).toBeGreaterThanOrEqual(estimate.surgeMachines[level]);
+          const hours = Math.min(720, Math.max(0.5, estimate.shortestHours[level] + 1e-9));
+          if (hours === 720 || hours === 0.5) continue;
+          const same = {...input, layout, managementClusters, upgradeWindowHours: hours};
+          expect(upgrade(same).holds[level]).toBe(true);
+        }
+      }),
+      {numRuns: tries(60)}
+    );
+  });
 });
