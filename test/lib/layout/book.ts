@@ -1,3 +1,5 @@
+// Provides a catalog with region coordinates for the latency tests.
+
 import type {PriceRegionRow} from "../../../src/lib/catalog/price-schemas.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {catalog} from "../../library.js";
@@ -15,7 +17,7 @@ const place = (region: string, latitude: number, longitude: number): PriceRegion
   kind: "estimate"
 });
 
-/** A price book that knows where three regions are, and no price. */
+/** A catalog whose price book has the coordinates of three regions and no prices. */
 export const withPlaces: Catalog = {
   ...catalog,
   prices: {

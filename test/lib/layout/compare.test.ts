@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {failureOf} from "../../../src/lib/failure/failure.js";
 import {explainLayout, explainOption, groupEqualFailures} from "../../../src/lib/layout/compare.js";
 import {layoutsOf} from "../../../src/lib/layout/layouts.js";
@@ -13,83 +13,86 @@ import {regionsNamed} from "./fleets.js";
 
 const regions = ["a", "b", "c", "d"].map((name) => ({name, share: 0.25}));
 
-test("groupEqualFailures(rows) puts equal regions together, and leaves none out", () => {
-  const {rows} = failureOf(
-    plan({clusters: 2_000, regions, layout: "regional", fleetController: true}, catalog),
-    catalog
-  );
-  const alike = groupEqualFailures(rows);
-  expect(alike.map(({name}) => name)).toContain("b, c and d");
-  expect(alike.find(({name}) => name === "b, c and d")?.first.stops).toEqual(["500 clusters go down."]);
-  expect(alike.map(({name}) => name)).toContain("a"); // with the fleet controller
-});
+describe("layout comparison", () => {
+  test("groups regions that have identical failure outcomes", () => {
+    const {rows} = failureOf(
+      plan({clusters: 2_000, regions, layout: "regional", fleetController: true}, catalog),
+      catalog
+    );
+    const groups = groupEqualFailures(rows);
+    expect(groups.map(({name}) => name)).toContain("b, c and d");
+    expect(groups.find(({name}) => name === "b, c and d")?.first.stops).toEqual(["500 clusters go down."]);
+    // Region a differs because it hosts the fleet controller.
+    expect(groups.map(({name}) => name)).toContain("a");
+  });
 
-const inputs: ScenarioInput[] = [
-  {clusters: 60},
-  {clusters: 1_500, regions: regionsNamed(3), residency: ["r2"], regionRtt: {"r1/r3": 120}},
-  {
-    clusters: 300,
-    regions: ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}))
-  }
-];
+  const inputs: ScenarioInput[] = [
+    {clusters: 60},
+    {clusters: 1_500, regions: regionsNamed(3), residency: ["r2"], regionRtt: {"r1/r3": 120}},
+    {
+      clusters: 300,
+      regions: ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}))
+    }
+  ];
 
-const between = ["rtt.0.ms.low", "rtt.0.ms.likely"];
+  const rttPaths = ["rtt.0.ms.low", "rtt.0.ms.likely"];
 
-const numberAt = (from: unknown, path: string) =>
-  path.split(".").reduce((value, key) => (value as Record<string, unknown>)[key], from);
+  const numberAt = (from: unknown, path: string) =>
+    path.split(".").reduce((value, key) => (value as Record<string, unknown>)[key], from);
 
-test("explainLayout(option, path) evaluates to the option's number and rests on fields and on cells with a source", () => {
-  for (const input of inputs) {
-    for (const option of layoutsOf(input, withPlaces)) {
-      const several = (option.plan.scenario.regions.length ?? 1) > 1 ? between : [];
-      const above = option.fleetRtt.length ? ["fleetRtt.0.rtt.ms.high"] : [];
-      for (const path of [...several, ...above]) {
-        const explanation = explainLayout(option, path, withPlaces);
-        expect(explanation.value, path).toBe(numberAt(option, path));
-        expect(evaluate(explanation)).toBe(explanation.value);
-        for (const leaf of inputsOf(explanation)) {
-          if (leaf.field) expect(Object.hasOwn(fields, leaf.field)).toBe(true);
-          else expect([leaf.cell?.file, leaf.source, leaf.section, leaf.kind].every(Boolean), path).toBe(true);
+  test("traces each RTT to scenario inputs and sourced data cells", () => {
+    for (const input of inputs) {
+      for (const option of layoutsOf(input, withPlaces)) {
+        const regionPaths = (option.plan.scenario.regions.length ?? 1) > 1 ? rttPaths : [];
+        const fleetPaths = option.fleetRtt.length ? ["fleetRtt.0.rtt.ms.high"] : [];
+        for (const path of [...regionPaths, ...fleetPaths]) {
+          const explanation = explainLayout(option, path, withPlaces);
+          expect(explanation.value, path).toBe(numberAt(option, path));
+          expect(evaluate(explanation)).toBe(explanation.value);
+          for (const leaf of inputsOf(explanation)) {
+            if (leaf.field) expect(Object.hasOwn(fields, leaf.field)).toBe(true);
+            else expect([leaf.cell?.file, leaf.source, leaf.section, leaf.kind].every(Boolean), path).toBe(true);
+          }
         }
       }
     }
-  }
-});
+  });
 
-test("explainLayout(option, path) writes the formula of the RTT by distance", () => {
-  const [option] = layoutsOf(inputs[2] ?? {}, withPlaces);
-  if (!option) throw new Error("no option");
-  const explanation = explainLayout(option, "rtt.0.ms.likely", withPlaces);
-  expect(explanation.formula).toBe("2 × distance × path factor / km/ms + fixed delay");
-  expect(explanation.terms?.[0]?.terms?.map(({cell}) => `${cell?.row} ${cell?.column}`)).toEqual([
-    "aws/us-east-1 latitude",
-    "aws/us-east-1 longitude",
-    "aws/us-west-2 latitude",
-    "aws/us-west-2 longitude"
-  ]);
-});
+  test("shows the distance formula behind an estimated RTT", () => {
+    const [option] = layoutsOf(inputs[2] ?? {}, withPlaces);
+    if (!option) throw new Error("no option");
+    const explanation = explainLayout(option, "rtt.0.ms.likely", withPlaces);
+    expect(explanation.formula).toBe("2 × distance × path factor / km/ms + fixed delay");
+    expect(explanation.terms?.[0]?.terms?.map(({cell}) => `${cell?.row} ${cell?.column}`)).toEqual([
+      "aws/us-east-1 latitude",
+      "aws/us-east-1 longitude",
+      "aws/us-west-2 latitude",
+      "aws/us-west-2 longitude"
+    ]);
+  });
 
-const threeRegions = ["us", "eu", "ap"].map((name) => ({name, share: 1 / 3}));
-const explainedInputs: readonly ScenarioInput[] = [
-  {clusters: 300},
-  {clusters: 1_500, machines: 30_000, regions: threeRegions, priceBook: "aws", residency: ["eu"]}
-];
+  const threeRegions = ["us", "eu", "ap"].map((name) => ({name, share: 1 / 3}));
+  const explainedInputs: readonly ScenarioInput[] = [
+    {clusters: 300},
+    {clusters: 1_500, machines: 30_000, regions: threeRegions, priceBook: "aws", residency: ["eu"]}
+  ];
 
-test("explainOption(plan) explains the numbers of every layout", async () => {
-  for (const input of explainedInputs) {
-    const priced = await pricedCatalog(bookOfScenario(input));
-    const current = plan(input, priced);
-    for (const {id, plan: other, losses} of layoutsOf(input, priced)) {
-      const numbers = {
-        "management.clusters": other.management.clusters,
-        "cost.month.plan": other.cost?.month.plan,
-        "failure.rows.1.clusterShare": losses[1]?.clusterShare
-      };
-      for (const [path, value = Number.NaN] of Object.entries(numbers)) {
-        const explanation = explainOption(current, priced, `layouts.${id}.${path}`);
-        expect([id, path, explanation.value]).toEqual([id, path, value]);
-        expect(evaluate(explanation)).toBeCloseTo(explanation.value, 6);
+  test("explains the cluster count, cost and blast radius of every layout", async () => {
+    for (const input of explainedInputs) {
+      const priced = await pricedCatalog(bookOfScenario(input));
+      const current = plan(input, priced);
+      for (const {id, plan: other, losses} of layoutsOf(input, priced)) {
+        const numbers = {
+          "management.clusters": other.management.clusters,
+          "cost.month.plan": other.cost?.month.plan,
+          "failure.rows.1.clusterShare": losses[1]?.clusterShare
+        };
+        for (const [path, value = Number.NaN] of Object.entries(numbers)) {
+          const explanation = explainOption(current, priced, `layouts.${id}.${path}`);
+          expect([id, path, explanation.value]).toEqual([id, path, value]);
+          expect(evaluate(explanation)).toBeCloseTo(explanation.value, 6);
+        }
       }
     }
-  }
+  });
 });

@@ -1,13 +1,15 @@
+// Provides multi-region fleets for the layout and failure tests.
+
 import fc from "fast-check";
 import type {Region} from "../../../src/lib/scenario/field-kinds.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {scenario} from "../../scenarios.js";
 
-/** Equal regions r1, r2, ... */
+/** Returns equally sized regions named r1, r2 and so on. */
 export const regionsNamed = (count: number): Region[] =>
   Array.from({length: count}, (_, index) => ({name: `r${index + 1}`, share: 1 / count}));
 
-/** Whole scenarios, some with regions that keep their clusters and with RTTs that are set. */
+/** Generates scenarios, some with data residency requirements and explicit RTTs between regions. */
 export const placed: fc.Arbitrary<ScenarioInput> = fc
   .tuple(scenario, fc.nat(1_023), fc.nat(1_000))
   .map(([input, bits, ms]) => {

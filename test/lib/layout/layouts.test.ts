@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {worstLoss} from "../../../src/lib/failure/messages.js";
 import {comparedLayouts, layoutsOf} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -10,112 +10,116 @@ import {catalog} from "../../library.js";
 import {tries} from "../../tries.js";
 import {placed, regionsNamed} from "./fleets.js";
 
-const optionsOf = (input: ScenarioInput) => layoutsOf(input, catalog);
+const listOptions = (input: ScenarioInput) => layoutsOf(input, catalog);
 const table = (input: ScenarioInput) =>
-  optionsOf(input).map(({id, plan, losses}) => [
+  listOptions(input).map(({id, plan, losses}) => [
     id,
     plan.management.clusters,
     Number(worstLoss(losses, "management-cluster").clusterShare.toFixed(4)),
     Number(worstLoss(losses, "region").clusterShare.toFixed(4))
   ]);
 
-/** Every number below an object, with its path. */
+/** Lists every number nested in a value, with its path. */
 function numbersIn(value: unknown, path = ""): [string, number][] {
   if (typeof value === "number") return [[path, value]];
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([key, next]) => numbersIn(next, `${path}.${key}`));
 }
 
-test("layoutsOf(input) at 500 and 501 clusters in three regions: from single to regional", () => {
-  const current = (clusters: number) =>
-    optionsOf({clusters, regions: regionsNamed(3)}).find(({isCurrent}) => isCurrent)?.id;
-  expect([current(500), current(501)]).toEqual(["single", "regional"]);
-});
-
-test("layoutsOf(input) offers what the fleet has by itself as that, whatever is chosen, so that its years cost the same", () => {
-  const fleet = {clusters: 140, regions: regionsNamed(2)};
-  const single = (input: ScenarioInput) => optionsOf(input).find(({id}) => id === "single");
-  expect(single({...fleet, layout: "regional"})?.plan).toEqual(single(fleet)?.plan);
-  expect(single({...fleet, layout: "regional"})?.input.layout).toBe("auto");
-});
-
-test("layoutsOf(input) loses a third of 1,500 clusters with one of three regions, and a tenth of 15,000 in ten", () => {
-  expect(table({clusters: 1_500, regions: regionsNamed(3)})).toEqual([
-    ["single", 1, 1, 1],
-    ["sharded", 1, 1, 1],
-    ["multi", 3, 0.3333, 1],
-    ["regional", 3, 0.3333, 0.3333],
-    ["hierarchical", 3, 0.3333, 0.3333]
-  ]);
-  expect(table({clusters: 15_000, machines: 100_000, regions: regionsNamed(10), basis: "guide"})).toEqual([
-    ["single", 1, 1, 1],
-    ["sharded", 1, 1, 1],
-    ["multi", 30, 0.0333, 1],
-    ["regional", 30, 0.0333, 0.1],
-    ["hierarchical", 30, 0.0333, 0.1]
-  ]);
-});
-
-test("layoutsOf(input) counts regions that are managed from another one with that one", () => {
-  const [, , , regional] = optionsOf({
-    clusters: 40,
-    regions: regionsNamed(4),
-    managementClusters: 2,
-    layout: "regional",
-    fleetController: true
+describe("layout options", () => {
+  test("switches from Single to Regional above 500 clusters in three regions", () => {
+    const current = (clusters: number) =>
+      listOptions({clusters, regions: regionsNamed(3)}).find(({isCurrent}) => isCurrent)?.id;
+    expect([current(500), current(501)]).toEqual(["single", "regional"]);
   });
-  expect(worstLoss(regional?.losses ?? [], "region")).toMatchObject({
-    id: "r2",
-    down: {clusters: 10},
-    unmanaged: {clusters: 20},
-    clusterShare: 0.75
+
+  test("offers the default layout as automatic even when another one is selected", () => {
+    const fleet = {clusters: 140, regions: regionsNamed(2)};
+    const single = (input: ScenarioInput) => listOptions(input).find(({id}) => id === "single");
+    expect(single({...fleet, layout: "regional"})?.plan).toEqual(single(fleet)?.plan);
+    expect(single({...fleet, layout: "regional"})?.input.layout).toBe("auto");
   });
-  expect(regional?.fleetRtt.map(({from, to}) => [from, to])).toEqual([
-    ["r1", "r2"],
-    ["r2", "r3"],
-    ["r2", "r4"]
-  ]);
+
+  test("reports each layout's blast radius for a management cluster and a region", () => {
+    expect(table({clusters: 1_500, regions: regionsNamed(3)})).toEqual([
+      ["single", 1, 1, 1],
+      ["sharded", 1, 1, 1],
+      ["multi", 3, 0.3333, 1],
+      ["regional", 3, 0.3333, 0.3333],
+      ["hierarchical", 3, 0.3333, 0.3333]
+    ]);
+    expect(table({clusters: 15_000, machines: 100_000, regions: regionsNamed(10), basis: "guide"})).toEqual([
+      ["single", 1, 1, 1],
+      ["sharded", 1, 1, 1],
+      ["multi", 30, 0.0333, 1],
+      ["regional", 30, 0.0333, 0.1],
+      ["hierarchical", 30, 0.0333, 0.1]
+    ]);
+  });
+
+  test("includes remotely managed regions in the blast radius of their managing region", () => {
+    const [, , , regional] = listOptions({
+      clusters: 40,
+      regions: regionsNamed(4),
+      managementClusters: 2,
+      layout: "regional",
+      fleetController: true
+    });
+    expect(worstLoss(regional?.losses ?? [], "region")).toMatchObject({
+      id: "r2",
+      down: {clusters: 10},
+      unmanaged: {clusters: 20},
+      clusterShare: 0.75
+    });
+    expect(regional?.fleetRtt.map(({from, to}) => [from, to])).toEqual([
+      ["r1", "r2"],
+      ["r2", "r3"],
+      ["r2", "r4"]
+    ]);
+  });
+
+  test("advises against stretching etcd across regions at any RTT", () => {
+    const stretched = (regionRtt: Record<string, number>, count: number) =>
+      listOptions({regions: regionsNamed(count), regionRtt})[3]?.stretched;
+    expect(stretched({"r1/r2": 40, "r2/r3": 140, "r3/r1": 90}, 3)).toContain(
+      "Between r2 and r3, every write would wait 140 ms"
+    );
+    expect(stretched({"r2/r1": 2}, 2)).toBe(
+      "Do not stretch etcd across regions; run a management cluster in each region instead. Between r1 and r2, every write would wait 2 ms. etcd would also lose quorum if the region with the most members failed."
+    );
+  });
+
+  test("matches plan() for every layout, with blast radius shares between 0 and 1", () => {
+    fc.assert(
+      fc.property(placed, (input) => {
+        const options = listOptions(input);
+        expect(options.map(({id}) => id)).toEqual(comparedLayouts);
+        expect(options.filter(({isCurrent}) => isCurrent)).toHaveLength(1);
+        const current = plan(input, catalog);
+        for (const option of options) {
+          expect(() => checkScenario({...option.input})).not.toThrow();
+          expect(option.plan.management.layout).toBe(option.id);
+          expect(option.plan.totals).toEqual(plan(option.input, catalog).totals);
+          if (option.isCurrent) expect(option.plan.bill).toEqual(current.bill);
+          const {losses, fleetRtt, rtt} = option;
+          const shares = (["management-cluster", "region"] as const).map(
+            (scope) => worstLoss(losses, scope).clusterShare
+          );
+          for (const share of shares) expect(share > 0 && share <= 1).toBe(true);
+          if (option.plan.management.clusters === 1) expect(shares[0]).toBe(1);
+          for (const [path, value] of numbersIn({losses, fleetRtt, rtt}))
+            expect(Number.isFinite(value) && value >= 0, `${path} is ${value}`).toBe(true);
+        }
+      }),
+      {numRuns: tries(60, 5)}
+    );
+  });
 });
 
-test("layoutsOf(input) never advises an etcd that is stretched over regions, whatever their RTT", () => {
-  const stretched = (regionRtt: Record<string, number>, count: number) =>
-    optionsOf({regions: regionsNamed(count), regionRtt})[3]?.stretched;
-  expect(stretched({"r1/r2": 40, "r2/r3": 140, "r3/r1": 90}, 3)).toContain(
-    "Between r2 and r3, every write would wait 140 ms"
-  );
-  expect(stretched({"r2/r1": 2}, 2)).toBe(
-    "Do not stretch etcd across regions; run a management cluster in each region instead. Between r1 and r2, every write would wait 2 ms. etcd would also lose quorum if the region with the most members failed."
-  );
-});
-
-test("layoutsOf(input) bills what plan() bills, and its shares lie within 0 and 1", () => {
-  fc.assert(
-    fc.property(placed, (input) => {
-      const options = optionsOf(input);
-      expect(options.map(({id}) => id)).toEqual(comparedLayouts);
-      expect(options.filter(({isCurrent}) => isCurrent)).toHaveLength(1);
-      const current = plan(input, catalog);
-      for (const option of options) {
-        expect(() => checkScenario({...option.input})).not.toThrow();
-        expect(option.plan.management.layout).toBe(option.id);
-        expect(option.plan.totals).toEqual(plan(option.input, catalog).totals);
-        if (option.isCurrent) expect(option.plan.bill).toEqual(current.bill);
-        const {losses, fleetRtt, rtt} = option;
-        const shares = (["management-cluster", "region"] as const).map(
-          (scope) => worstLoss(losses, scope).clusterShare
-        );
-        for (const share of shares) expect(share > 0 && share <= 1).toBe(true);
-        if (option.plan.management.clusters === 1) expect(shares[0]).toBe(1);
-        for (const [path, value] of numbersIn({losses, fleetRtt, rtt}))
-          expect(Number.isFinite(value) && value >= 0, `${path} is ${value}`).toBe(true);
-      }
-    }),
-    {numRuns: tries(60, 5)}
-  );
-});
-
-test("clusterctlLimit(version) is 20 up to v1.12 and 500 from v1.13 on, whose newest patch counts", () => {
-  expect(["v1.3", "v1.9", "v1.12", "v1.13", "v1.14"].map((version) => clusterctlLimit(version, catalog).qps)).toEqual([
-    20, 20, 20, 500, 500
-  ]);
+describe("clusterctl rate limit", () => {
+  test("is 20 QPS up to v1.12 and 500 QPS from v1.13", () => {
+    expect(["v1.3", "v1.9", "v1.12", "v1.13", "v1.14"].map((version) => clusterctlLimit(version, catalog).qps)).toEqual(
+      [20, 20, 20, 500, 500]
+    );
+  });
 });
