@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {priceBooks} from "../../../src/lib/catalog/price-books.js";
 import {paidAfter} from "../../../src/lib/cost/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -6,63 +6,70 @@ import {booksCompared, commitmentsOf} from "../../../src/lib/whatif/alternatives
 import {pricedCatalog} from "../../library.js";
 import {aws} from "../../priced.js";
 
-test("paidAfter(payments, months) pays a term at its start, and the next one when it is over", () => {
-  const yearly = {upfront: 1_200, termMonths: 12, month: 10};
-  expect([0, 1, 12, 13, 24, 25].map((months) => paidAfter(yearly, months))).toEqual([
-    1_200, 1_210, 1_320, 2_530, 2_640, 3_850
-  ]);
-  expect(paidAfter({upfront: 0, termMonths: 12, month: 7}, 3)).toBe(21);
-  expect(paidAfter({...yearly, once: 5}, 25)).toBe(3_855);
+describe("cumulative payments", () => {
+  test("charges each commitment term at its start", () => {
+    const yearly = {upfront: 1_200, termMonths: 12, month: 10};
+    expect([0, 1, 12, 13, 24, 25].map((months) => paidAfter(yearly, months))).toEqual([
+      1_200, 1_210, 1_320, 2_530, 2_640, 3_850
+    ]);
+    expect(paidAfter({upfront: 0, termMonths: 12, month: 7}, 3)).toBe(21);
+    expect(paidAfter({...yearly, once: 5}, 25)).toBe(3_855);
+  });
 });
 
 const catalogs = Object.fromEntries(await Promise.all(priceBooks.map(async (id) => [id, await pricedCatalog(id)])));
-const of = (input: Parameters<typeof booksCompared>[0]) =>
+const compareByBook = (input: Parameters<typeof booksCompared>[0]) =>
   Object.fromEntries(booksCompared(input, catalogs).map((row) => [row.book, row]));
 
-test("booksCompared(input, catalogs) is the cost of the same fleet in each book, whatever book the scenario names", () => {
-  const rows = booksCompared({clusters: 300, priceBook: "gcp"}, catalogs);
-  expect(rows.map(({book}) => book)).toEqual(priceBooks);
-  for (const {book, month, upfront} of rows) {
-    const {cost} = plan({clusters: 300, priceBook: book}, catalogs[book]);
-    expect({month, upfront}).toEqual({month: cost?.month, upfront: cost?.upfront});
-  }
+describe("price book comparison", () => {
+  test("prices the same fleet in every price book, regardless of the selected one", () => {
+    const rows = booksCompared({clusters: 300, priceBook: "gcp"}, catalogs);
+    expect(rows.map(({book}) => book)).toEqual(priceBooks);
+    for (const {book, month, upfront} of rows) {
+      const {cost} = plan({clusters: 300, priceBook: book}, catalogs[book]);
+      expect({month, upfront}).toEqual({month: cost?.month, upfront: cost?.upfront});
+    }
+  });
+
+  test("calculates the unit cost from the hardware threads that are paid for", () => {
+    const guide = {clusters: 140, machines: 3_100, basis: "larger", hosts: "new"} as const;
+    const {onprem, aws} = compareByBook(guide);
+    // For the 274 vCPU required, AWS has 14 instances of 16 vCPU and 5 of 32. On premises, there are 6 hosts of 64
+    // cores with two threads each.
+    expect(aws?.threads).toBe(384);
+    expect(onprem?.threads).toBe(2 * 64 * (plan(guide, catalogs.onprem).cost?.hosts[0]?.hosts.plan ?? 0));
+    expect(onprem?.perThread).toBeCloseTo((onprem?.month.plan ?? 0) / (onprem?.threads ?? 1), 9);
+  });
+
+  test("maps another provider's region to the nearest one in each price book", () => {
+    const regions = [
+      {name: "eu", share: 0.5, priceRegion: "eu-central-1"},
+      {name: "mars", share: 0.5, priceRegion: "mars-1"}
+    ];
+    const {aws, gcp, azure, onprem} = compareByBook({clusters: 1_000, regions, priceBook: "aws"});
+    const inFrankfurt = {
+      clusters: 1_000,
+      regions: regions.with(0, {name: "eu", share: 0.5, priceRegion: "europe-west3"})
+    };
+    expect(gcp?.month).toEqual(plan({...inFrankfurt, priceBook: "gcp"}, catalogs.gcp).cost?.month);
+    for (const row of [aws, gcp, azure]) expect(row?.unpriced).toBeGreaterThan(0);
+    expect(onprem?.unpriced).toBe(0);
+  });
 });
 
-test("booksCompared(input, catalogs) divides by the hardware threads that are paid for", () => {
-  const guide = {clusters: 140, machines: 3_100, basis: "larger", hosts: "new"} as const;
-  const {onprem, aws} = of(guide);
-  // 14 instances with 16 vCPU and 5 with 32, where the bill asks for 274 vCPU; 6 hosts of 64 cores with two threads
-  expect(aws?.threads).toBe(384);
-  expect(onprem?.threads).toBe(2 * 64 * (plan(guide, catalogs.onprem).cost?.hosts[0]?.hosts.plan ?? 0));
-  expect(onprem?.perThread).toBeCloseTo((onprem?.month.plan ?? 0) / (onprem?.threads ?? 1), 9);
-});
-
-test("booksCompared(input, catalogs) takes the nearest region of a book for one of another provider", () => {
-  const regions = [
-    {name: "eu", share: 0.5, priceRegion: "eu-central-1"},
-    {name: "mars", share: 0.5, priceRegion: "mars-1"}
-  ];
-  const {aws, gcp, azure, onprem} = of({clusters: 1_000, regions, priceBook: "aws"});
-  const inFrankfurt = {
-    clusters: 1_000,
-    regions: regions.with(0, {name: "eu", share: 0.5, priceRegion: "europe-west3"})
-  };
-  expect(gcp?.month).toEqual(plan({...inFrankfurt, priceBook: "gcp"}, catalogs.gcp).cost?.month);
-  for (const row of [aws, gcp, azure]) expect(row?.unpriced).toBeGreaterThan(0);
-  expect(onprem?.unpriced).toBe(0);
-});
-
-test("commitmentsOf(input, catalog) is the cost of the same plan with each commitment, and what it saves", () => {
-  const input = {clusters: 300, priceBook: "aws"} as const;
-  const rows = commitmentsOf(input, aws);
-  expect(rows.map(({commitment}) => commitment)).toEqual(["on-demand", "1yr", "3yr"]);
-  const [onDemand, ...others] = rows;
-  expect(onDemand).toMatchObject({saving: 0, savingShare: 0, upfront: {plan: 0}});
-  for (const {commitment, month, year, saving, savingShare, upfront} of others) {
-    const {cost} = plan({...input, commitment}, aws);
-    expect({month, year, upfront}).toEqual({month: cost?.month, year: cost?.year, upfront: cost?.upfront});
-    expect(saving).toBeCloseTo((onDemand?.month.plan ?? 0) - month.plan, 6);
-    expect(savingShare).toBeGreaterThan(0);
-    expect(savingShare).toBeLessThan(1);
-  }
+describe("commitment comparison", () => {
+  test("reports the cost of each commitment and its saving over on-demand", () => {
+    const input = {clusters: 300, priceBook: "aws"} as const;
+    const rows = commitmentsOf(input, aws);
+    expect(rows.map(({commitment}) => commitment)).toEqual(["on-demand", "1yr", "3yr"]);
+    const [onDemand, ...others] = rows;
+    expect(onDemand).toMatchObject({saving: 0, savingShare: 0, upfront: {plan: 0}});
+    for (const {commitment, month, year, saving, savingShare, upfront} of others) {
+      const {cost} = plan({...input, commitment}, aws);
+      expect({month, year, upfront}).toEqual({month: cost?.month, year: cost?.year, upfront: cost?.upfront});
+      expect(saving).toBeCloseTo((onDemand?.month.plan ?? 0) - month.plan, 6);
+      expect(savingShare).toBeGreaterThan(0);
+      expect(savingShare).toBeLessThan(1);
+    }
+  });
 });

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parseClasses} from "../../../src/lib/scenario/parse.js";
 import {completeScenario, scenarioProblem} from "../../../src/lib/scenario/scenario.js";
 import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
@@ -9,30 +9,33 @@ import {tries} from "../../tries.js";
 
 const complete = (input: Parameters<typeof completeScenario>[0]) => completeScenario(input, catalog);
 
-test("atClusters(scenario) scales the classes of a fleet, and leaves out those without clusters", () => {
-  const mixed = complete({classes: parseClasses("edge:60:1:0:0,standard:30:3:17:1,large:10:3:97:2")});
-  const at = (clusters: number) => {
-    const scaled = scaleScenario(mixed, clusters);
-    return [scaled.clusters, scaled.machines, ...scaled.classes.map((row) => row.clusters)];
-  };
-  expect(scaleScenario(mixed, 100)).toEqual(mixed);
-  expect(at(1_000)).toEqual([1_000, 16_600, 600, 300, 100]);
-  expect(at(3)).toEqual([3, 121, 1, 1, 1]);
-  expect(at(2)).toEqual([2, 21, 1, 1]);
-  expect(at(1)).toEqual([1, 1, 1]);
-});
+describe("scaling a scenario to a cluster count", () => {
+  test("scales cluster profiles proportionally and drops empty ones", () => {
+    const mixed = complete({classes: parseClasses("edge:60:1:0:0,standard:30:3:17:1,large:10:3:97:2")});
+    const at = (clusters: number) => {
+      const scaled = scaleScenario(mixed, clusters);
+      return [scaled.clusters, scaled.machines, ...scaled.classes.map((row) => row.clusters)];
+    };
+    expect(scaleScenario(mixed, 100)).toEqual(mixed);
+    expect(at(1_000)).toEqual([1_000, 16_600, 600, 300, 100]);
+    expect(at(3)).toEqual([3, 121, 1, 1, 1]);
+    expect(at(2)).toEqual([2, 21, 1, 1]);
+    expect(at(1)).toEqual([1, 1, 1]);
+  });
 
-test("atClusters(scenario) of classes holds, and more clusters never have fewer machines", () => {
-  fc.assert(
-    fc.property(classes, fc.integer({min: 1, max: 49_999}), (list, clusters) => {
-      const start = complete({classes: list});
-      const [fewer, more] = [scaleScenario(start, clusters), scaleScenario(start, clusters + 1)];
-      expect(completeScenario(fewer, catalog)).toEqual(fewer);
-      expect(scenarioProblem(fewer)).toBeUndefined();
-      expect(fewer.clusters).toBe(clusters);
-      expect(more.machines).toBeGreaterThanOrEqual(fewer.machines);
-      expect(scaleScenario(start, start.clusters)).toEqual(start);
-    }),
-    {numRuns: tries(200)}
-  );
+  test("yields a valid scenario whose machine count never falls as clusters are added", () => {
+    fc.assert(
+      fc.property(classes, fc.integer({min: 1, max: 49_999}), (list, clusters) => {
+        const start = complete({classes: list});
+        const fewer = scaleScenario(start, clusters);
+        const more = scaleScenario(start, clusters + 1);
+        expect(completeScenario(fewer, catalog)).toEqual(fewer);
+        expect(scenarioProblem(fewer)).toBeUndefined();
+        expect(fewer.clusters).toBe(clusters);
+        expect(more.machines).toBeGreaterThanOrEqual(fewer.machines);
+        expect(scaleScenario(start, start.clusters)).toEqual(start);
+      }),
+      {numRuns: tries(200)}
+    );
+  });
 });

@@ -7,8 +7,8 @@ import {onprem} from "../../priced.js";
 
 const fleet = (clusters: number) => ({clusters, machines: 25 * clusters});
 
-describe("computeMarginalCost", () => {
-  test("equals the difference to a plan with 100 more clusters of the same size", () => {
+describe("marginal cost of 100 more clusters", () => {
+  test("equals the cost difference between the larger plan and the current one", () => {
     const [before, after] = [200, 300].map((clusters) => plan(fleet(clusters), onprem).cost);
     expect(computeMarginalCost(fleet(200), onprem)).toMatchObject({
       clusters: 100,
@@ -31,7 +31,7 @@ describe("computeMarginalCost", () => {
     });
   });
 
-  test("stops at the largest fleet", () => {
+  test("adds fewer clusters when the fleet is near the maximum size", () => {
     const {max} = fields.clusters;
     expect(computeMarginalCost({clusters: max - 30, machines: max}, onprem)?.clusters).toBe(30);
     expect(computeMarginalCost({clusters: max, machines: max}, onprem)).toBeUndefined();
