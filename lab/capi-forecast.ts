@@ -6,7 +6,7 @@ import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
 import type {ConfigSetting} from "../src/lib/operations/config/config-file.js";
 import {computeApiServerFlags} from "../src/lib/operations/config/control-plane.js";
 import {tuneControllers} from "../src/lib/operations/config/controllers/settings.js";
-import {formatFlagArgument, filterNonDefaultSettings} from "../src/lib/operations/config/flags.js";
+import {filterNonDefaultSettings, formatFlagArgument} from "../src/lib/operations/config/flags.js";
 import {resolveConfigVersions} from "../src/lib/operations/config/versions.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {getDemandConstantRow} from "../src/lib/sizing/base/context.js";

@@ -4,32 +4,32 @@ import {cpus, freemem, tmpdir} from "node:os";
 import {setTimeout as sleep} from "node:timers/promises";
 import {greatest, sum} from "d3";
 import {formatCount, formatDuration} from "../src/lib/text/format.js";
-import {listRunningPids, readBackgroundCpuSeconds} from "./capi-figures.js";
 import {
+  estimateLabDurations,
   estimateLabMemoryGiB,
-  noExtraComponentFlags,
   getTunedComponentFlags,
-  estimateLabDurations
+  noExtraComponentFlags
 } from "./capi-forecast.js";
+import {listRunningPids, readBackgroundCpuSeconds} from "./capi-metrics.js";
 import {
-  measureClusterCreation,
-  measureWorkerReplacement,
-  measureIdleFleet,
-  measureManagerRestart,
-  measureFleetTakeover,
   type CreationProgressCallback,
   type LabRunResult,
+  measureClusterCreation,
+  measureFleetTakeover,
+  measureIdleFleet,
+  measureManagerRestart,
+  measureWorkerReplacement,
   waitUntilManagersIdle
 } from "./capi-runs.js";
 import {
   appendCapiRun,
-  type LabFleet,
   formatResourceFits,
+  type LabFleet,
   type MeasuredCapiRun,
   readCapiMeasurementTables
 } from "./capi-tables.js";
 import {type LabManagementCluster, startLabManagementCluster} from "./cluster-api.js";
-import {addClusterCopies, type TemplateCluster, readTemplateCluster} from "./copies.js";
+import {addClusterCopies, readTemplateCluster, type TemplateCluster} from "./copies.js";
 import {prepareGoModule} from "./go-programs.js";
 import {labManagerNames} from "./kubernetes.js";
 import {enforceMemoryLimit, runInWorkspace} from "./processes.js";

@@ -1,32 +1,32 @@
 // Implements each kind of Cluster API measurement: creation, takeover, machine replacement, rest and manager restart.
 
 import {setTimeout as sleep} from "node:timers/promises";
+import type {LabComponentFlags} from "./capi-forecast.js";
 import {
   areManagersConnected,
   areManagersIdle,
-  type LabMeasurement,
   createMeasurement,
-  measureLiveHeaps,
-  measuredManagerNames,
+  type LabMeasurement,
   measureComponentMemory,
+  measuredManagerNames,
+  measureEtcdStorage,
+  measureLiveHeaps,
   readCounters,
   resetPeakMemory,
   type StoredKindStats,
   subtractCounters,
-  summarizeStoredKinds,
-  measureEtcdStorage
-} from "./capi-figures.js";
-import type {LabComponentFlags} from "./capi-forecast.js";
+  summarizeStoredKinds
+} from "./capi-metrics.js";
 import type {LabManagementCluster} from "./cluster-api.js";
 import type {LabManagerName} from "./kubernetes.js";
 import {isApiServerOverloadError} from "./kubernetes.js";
 import {waitUntil} from "./processes.js";
 import {readProcessCpuSeconds} from "./readings.js";
 import {
-  readFleetAvailability,
-  type LabClusterSize,
   createWorkloadClusters,
-  deleteWorkers
+  deleteWorkers,
+  type LabClusterSize,
+  readFleetAvailability
 } from "./workload-clusters.js";
 
 const POLL_MS = 5_000;

@@ -6,8 +6,8 @@ import {csvFormat, csvParse, sum} from "d3";
 import type {z} from "zod";
 import {parseDataTable} from "../src/lib/catalog/read-table.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {formatPercent, formatAlignedTable} from "../src/lib/text/format.js";
-import type {LabMeasurement, StoredKindStats} from "./capi-figures.js";
+import {formatAlignedTable, formatPercent} from "../src/lib/text/format.js";
+import type {LabMeasurement, StoredKindStats} from "./capi-metrics.js";
 import {
   type CapiMeasurementRow,
   type CapiObjectsRow,

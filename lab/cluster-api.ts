@@ -5,25 +5,25 @@ import {join} from "node:path";
 import {range} from "d3-array";
 import {parse, parseAllDocuments} from "yaml";
 import {z} from "zod";
-import {buildGoProgram, runGoCommand, prepareGoModule} from "./go-programs.js";
+import {buildGoProgram, prepareGoModule, runGoCommand} from "./go-programs.js";
 import {
-  type KubernetesApiClient,
-  type ApiServerProcess,
   API_SERVER_CERT_FILE,
   API_SERVER_KEY_FILE,
+  type ApiServerProcess,
+  type KubernetesApiClient,
+  type KubernetesManifest,
   type LabControlPlane,
   type LabManagerName,
-  type KubernetesManifest,
   labManagerNames,
   startLabControlPlane
 } from "./kubernetes.js";
 import {
   holdPort,
-  reserveFreePort,
   isPortInUse,
+  type LabWorkspace,
+  reserveFreePort,
   type ServerProcess,
   startServer,
-  type LabWorkspace,
   waitUntil
 } from "./processes.js";
 

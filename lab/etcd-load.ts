@@ -7,14 +7,14 @@ import {loadBuiltInTables} from "../src/data/tables.js";
 import {listProviderObjectKinds} from "../src/lib/sizing/base/context.js";
 import {type EtcdClient, startEtcd} from "./etcd.js";
 import {forEachConcurrently, type LabWorkspace} from "./processes.js";
-import {histogramQuantile, fetchMetrics, readProcessMemory} from "./readings.js";
+import {fetchMetrics, histogramQuantile, readProcessMemory} from "./readings.js";
 import type {etcdLoadRowSchema} from "./schemas.js";
 import {
-  type SyntheticCustomResource,
   countClustersForTarget,
-  generateCustomResources,
   createRandomTextGenerator,
-  generateResourceJson
+  generateCustomResources,
+  generateResourceJson,
+  type SyntheticCustomResource
 } from "./synthetic-fleet.js";
 
 const RESOURCE_COUNTS = [10_000, 20_000, 40_000, 80_000];

@@ -5,7 +5,7 @@ import {Agent, request} from "node:http";
 import {join} from "node:path";
 import {text} from "node:stream/consumers";
 import {z} from "zod";
-import {reserveFreePort, type ServerProcess, startServer, type LabWorkspace} from "./processes.js";
+import {type LabWorkspace, reserveFreePort, type ServerProcess, startServer} from "./processes.js";
 
 /** The lab runs etcd as a single member on 127.0.0.1. */
 export interface EtcdProcess extends ServerProcess {

@@ -8,7 +8,7 @@ import {join} from "node:path";
 import {text} from "node:stream/consumers";
 import {type EtcdProcess, startEtcd} from "./etcd.js";
 import {buildGoProgram} from "./go-programs.js";
-import {reserveFreePort, isPortInUse, type ServerProcess, startServer, type LabWorkspace} from "./processes.js";
+import {isPortInUse, type LabWorkspace, reserveFreePort, type ServerProcess, startServer} from "./processes.js";
 
 /** The lab's control plane consists of one etcd, API server and controller manager on 127.0.0.1, and has no nodes. */
 export interface LabControlPlane {

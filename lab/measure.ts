@@ -8,7 +8,7 @@ import {formatAlignedTable} from "../src/lib/text/format.js";
 import {measureCapi} from "./capi-load.js";
 import {parseCapiMeasurementOptions} from "./capi-options.js";
 import {type EtcdLoadResult, measureEtcd} from "./etcd-load.js";
-import {runInWorkspace, type LabWorkspace} from "./processes.js";
+import {type LabWorkspace, runInWorkspace} from "./processes.js";
 import {measurePrometheus, type PrometheusLoadResult} from "./prometheus-load.js";
 import {describeMachine, readProgramVersion} from "./readings.js";
 

@@ -11,15 +11,15 @@ import {z} from "zod";
 import {readDataFile} from "../src/data/read-data.js";
 import {seriesPerObjectSchema} from "../src/lib/catalog/demand-schemas.js";
 import {parseDataTable} from "../src/lib/catalog/read-table.js";
-import {reserveFreePort, startServer, type LabWorkspace} from "./processes.js";
-import {measureDirectoryBytes, fetchMetrics, readProcessMemory, sumMetric} from "./readings.js";
+import {type LabWorkspace, reserveFreePort, startServer} from "./processes.js";
+import {fetchMetrics, measureDirectoryBytes, readProcessMemory, sumMetric} from "./readings.js";
 import type {prometheusLoadRowSchema} from "./schemas.js";
 import {
-  flipConditionValues,
   countClustersForTarget,
   expandRowsForCluster,
-  type SyntheticMetricsPage,
-  generateMetricsPage
+  flipConditionValues,
+  generateMetricsPage,
+  type SyntheticMetricsPage
 } from "./synthetic-fleet.js";
 
 /** 240 samples fill two chunks per series, like two hours at a 30 s interval. Larger fleets get fewer scrapes. */

@@ -2,14 +2,14 @@
 
 import {z} from "zod";
 import {
-  dateCellSchema,
   createRowWithNoteSchema,
+  createSourcedRowSchema,
+  dateCellSchema,
   enumCellSchema,
+  integerCellSchema,
   nullableCellSchema,
   quantityCellSchema,
-  createSourcedRowSchema,
-  textCellSchema,
-  integerCellSchema
+  textCellSchema
 } from "../src/lib/catalog/read-table.js";
 
 /**

@@ -6,10 +6,10 @@ import {basename, dirname, join, relative, resolve} from "node:path";
 import {build, type Metafile, type Plugin, transform} from "esbuild";
 import {
   loadBuiltInConfigTables,
-  readHelpTemplate,
-  loadBuiltInTables,
+  loadBuiltInHealthCheckTables,
   loadBuiltInPriceBook,
-  loadBuiltInHealthCheckTables
+  loadBuiltInTables,
+  readHelpTemplate
 } from "../src/data/tables.js";
 import {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {memoize} from "../src/lib/engine/memoize.js";

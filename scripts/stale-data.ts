@@ -1,9 +1,9 @@
 // Finds the prices and data rows that are due for review. The build prints a summary, and `npm run stale` the details.
 
 import {rollups, sort, sum} from "d3-array";
-import {loadBuiltInTables, loadBuiltInPriceBook} from "../src/data/tables.js";
+import {loadBuiltInPriceBook, loadBuiltInTables} from "../src/data/tables.js";
 import {findRowsDueForReview} from "../src/lib/catalog/load.js";
-import {type PriceBookId, priceBookIds, findStalePrices} from "../src/lib/catalog/price-books.js";
+import {findStalePrices, type PriceBookId, priceBookIds} from "../src/lib/catalog/price-books.js";
 import {formatCount} from "../src/lib/text/format.js";
 
 export interface StaleData {

@@ -3,21 +3,21 @@
 import {join, resolve} from "node:path";
 import {
   loadBuiltInConfigTables,
-  readHelpTemplate,
-  loadBuiltInTables,
+  loadBuiltInHealthCheckTables,
   loadBuiltInPriceBook,
-  loadBuiltInHealthCheckTables
+  loadBuiltInTables,
+  readHelpTemplate
 } from "./data/tables.js";
 import {parseArguments} from "./lib/cli/arguments.js";
+import type {CliEnvironment, StreamedOutput} from "./lib/cli/environment.js";
 import {getExitCode} from "./lib/cli/exit-codes.js";
-import type {CliEnvironment, StreamedOutput} from "./lib/cli/files.js";
 import {runCliCommand} from "./lib/cli/run.js";
 import type {ConfigFile} from "./lib/operations/config/config-file.js";
-import {getErrorMessage, escapeControlCharacters} from "./lib/text/parse.js";
+import {escapeControlCharacters, getErrorMessage} from "./lib/text/parse.js";
 import {describeFileError} from "./system/file-failure.js";
-import {runSweepInParallel} from "./system/parallel-lines.js";
-import {STDIN_FILE_NAME, readInputFile, readTableFile} from "./system/read-file.js";
-import {listFileNames, readFileIfPresent, readConfigFolder} from "./system/read-folder.js";
+import {runSweepInParallel} from "./system/parallel-sweep.js";
+import {readInputFile, readTableFile, STDIN_FILE_NAME} from "./system/read-file.js";
+import {listFileNames, readConfigFolder, readFileIfPresent} from "./system/read-folder.js";
 import {writeFilesToDirectory} from "./system/write-files.js";
 import {writeLinesToFile} from "./system/write-lines.js";
 import {StdoutWriteError, writeToStdout} from "./system/write-output.js";

@@ -2,13 +2,13 @@
 
 import {books, catalog} from "./data/embedded-tables.js";
 import type {Catalog} from "./lib/catalog/tables.js";
-import {type PlanFile, buildPlanFile, formatPlanJson} from "./lib/export/plan.js";
+import {buildPlanFile, formatPlanJson, type PlanFile} from "./lib/export/plan.js";
 import {explainPlanOrFailureValue} from "./lib/failure/failure.js";
 import {findGrowthField} from "./lib/growth/fleet.js";
 import type {Explanation} from "./lib/model/explanation.js";
 import {plan as planFleet} from "./lib/plan/plan.js";
 import {defaultSimulationSettings} from "./lib/risk/parameters.js";
-import {simulateCostPercentiles, type LimitRisk, simulatePlanRisk} from "./lib/risk/risk.js";
+import {type LimitRisk, simulateCostPercentiles, simulatePlanRisk} from "./lib/risk/risk.js";
 import type {Chance, Summary} from "./lib/risk/summary.js";
 import type {ScenarioInput} from "./lib/scenario/fields.js";
 import {checkScenario} from "./lib/scenario/file.js";

@@ -16,9 +16,9 @@ const modules = [
   "catalog/price-tables",
   "scenario/link",
   "plan/plan",
-  "config/files",
-  "config/versions",
-  "config/check/check"
+  "operations/config/files",
+  "operations/config/versions",
+  "operations/config/check/check"
 ];
 
 type Model = typeof import("../src/lib/catalog/load.js") &
@@ -86,7 +86,7 @@ test("a new provider is one folder: it is chosen, planned, priced, configured an
   expect(plan.limits.map(({id}) => id)).toContain("director-vms");
 
   const configured = (of: typeof plan) =>
-    model.filesFor({plan: of, catalog, tables, operations, versions: model.versionsFor(of.scenario, {}, tables)}, [
+    model.generateConfigFiles({plan: of, catalog, tables, operations, versions: model.resolveConfigVersions(of.scenario, {}, tables)}, [
       "all"
     ]);
   const files = configured(plan);
@@ -99,7 +99,7 @@ test("a new provider is one folder: it is chosen, planned, priced, configured an
   expect(written.match(/.*(vsphere|capv).*/gi)).toBeNull();
 
   const deployment = "containers:\n- image: example.com/cluster-api-nimbus-controller:v1.16.1\n  args: [--none=1]";
-  const {findings} = model.checkText(deployment, model.versionsFor(plan.scenario, {}, tables), tables);
+  const {findings} = model.checkConfigText(deployment, model.resolveConfigVersions(plan.scenario, {}, tables), tables);
   expect(findings).toMatchObject([{component: "capn", name: "--none", problem: "unknown"}]);
 });
 

@@ -5,7 +5,7 @@ import type {PriceBookId} from "../src/lib/catalog/price-books.js";
 import {comparePlansInFull, compareTotals} from "../src/lib/compare/compare.js";
 import {buildDecisionMemo} from "../src/lib/compare/memo.js";
 import {formatForecastReport} from "../src/lib/export/growth.js";
-import {formatDetailedBomCsv, buildPlanFile} from "../src/lib/export/plan.js";
+import {buildPlanFile, formatDetailedBomCsv} from "../src/lib/export/plan.js";
 import {formatPlanReport} from "../src/lib/export/plan-text.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
 import {forecastGrowth} from "../src/lib/growth/forecast.js";

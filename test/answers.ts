@@ -7,7 +7,7 @@ import {buildDecisionMemo, summarizeSelectedOption} from "../src/lib/compare/mem
 import {buildCostTableRows, defineCostSheet} from "../src/lib/export/cost.js";
 import {formatSheetCsv} from "../src/lib/export/sheet.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
-import {formatFailureSummary, describeFailureTolerance} from "../src/lib/failure/messages.js";
+import {describeFailureTolerance, formatFailureSummary} from "../src/lib/failure/messages.js";
 import {describeWorstRegionFailure} from "../src/lib/layout/compare.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";
 import {buildChecklists} from "../src/lib/operations/checklists/checklists.js";
@@ -19,7 +19,7 @@ import {forecastLayouts} from "../src/lib/queries/layout-forecast.js";
 import {formatRolloutHeadline} from "../src/lib/rollout/headline.js";
 import {estimateRollout} from "../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {comparePriceBooks, compareCommitments} from "../src/lib/whatif/alternatives.js";
+import {compareCommitments, comparePriceBooks} from "../src/lib/whatif/alternatives.js";
 import {
   findExtrapolationWarnings,
   sizeWorkloadCluster,

@@ -1,5 +1,5 @@
 import {parseArguments} from "../src/lib/cli/arguments.js";
-import type {CliEnvironment} from "../src/lib/cli/files.js";
+import type {CliEnvironment} from "../src/lib/cli/environment.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
 import {streamSweepOutput} from "../src/lib/sweep/rows.js";
 import {tables} from "./config-context.js";

@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
 import {variadicProductFormula} from "../src/lib/engine/common-formulas.js";
-import {type Estimate, buildEstimate, type Range} from "../src/lib/engine/estimates.js";
+import {buildEstimate, type Estimate, type Range} from "../src/lib/engine/estimates.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
 import {generateConfigFiles} from "../src/lib/operations/config/files.js";
 import {plan} from "../src/lib/plan/plan.js";

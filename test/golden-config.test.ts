@@ -3,8 +3,8 @@ import {getProviderFacts} from "../src/lib/catalog/vocabulary.js";
 import {validateFlagUses} from "../src/lib/operations/config/check/check.js";
 import {computeNominalApfSeats} from "../src/lib/operations/config/control-plane.js";
 import {
-  findFlagDefault,
   findFlagAtVersion,
+  findFlagDefault,
   isFlagDeprecated,
   isFlagSupported
 } from "../src/lib/operations/config/flags.js";

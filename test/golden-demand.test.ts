@@ -2,9 +2,9 @@ import {expect, test} from "vitest";
 import {plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {
-  seriesMemoryGBFormula,
+  objectStorageTBFormula,
   prometheusDiskGBFormula,
-  objectStorageTBFormula
+  seriesMemoryGBFormula
 } from "../src/lib/sizing/demand/demand.js";
 import {findEtcdHardwareClass} from "../src/lib/sizing/nodes/node-sizes.js";
 import golden from "./golden/demand.json" with {type: "json"};

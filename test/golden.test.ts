@@ -6,8 +6,8 @@ import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {createSizingContext} from "../src/lib/sizing/base/context.js";
 import {
   buildGuideBillLines,
-  interpolateControlPlaneLadder,
-  classifyFleetScaleTier
+  classifyFleetScaleTier,
+  interpolateControlPlaneLadder
 } from "../src/lib/sizing/base/guide.js";
 import {etcdElectionTimeoutFormula} from "../src/lib/sizing/demand/targets.js";
 import golden from "./golden/guides.json" with {type: "json"};

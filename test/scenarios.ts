@@ -3,13 +3,13 @@ import {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {commitmentTerms, platformIds, workerManagementKinds} from "../src/lib/catalog/vocabulary.js";
 import type {ClusterProfile, Environment, Region} from "../src/lib/scenario/field-kinds.js";
 import {
-  sizingMethodIds,
   capiVersions,
-  nkpEditionIds,
   fields,
   layoutIds,
+  nkpEditionIds,
   providers,
-  type ScenarioInput
+  type ScenarioInput,
+  sizingMethodIds
 } from "../src/lib/scenario/fields.js";
 import {logUniform} from "./distributions.js";
 

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {type WorkloadInput, workloadFields, workloadFieldKeys} from "../src/lib/workload/fields.js";
+import {type WorkloadInput, workloadFieldKeys, workloadFields} from "../src/lib/workload/fields.js";
 import {realInRange} from "./distributions.js";
 
 /** Workload clusters over the whole range of every field, its ends included. */

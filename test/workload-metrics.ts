@@ -2,7 +2,7 @@ import {execFileSync} from "node:child_process";
 import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parse, parseAllDocuments} from "yaml";
-import {reserveFreePort, startServer, type LabWorkspace} from "../lab/processes.js";
+import {type LabWorkspace, reserveFreePort, startServer} from "../lab/processes.js";
 import {type FleetConfigContext, formatVariableReference} from "../src/lib/operations/config/context.js";
 import {
   generatePrometheusManifests,

@@ -2,7 +2,7 @@
 
 import * as Plot from "@observablehq/plot";
 import {max, min} from "d3-array";
-import {type GrowthAction, formatActionDeadline} from "../lib/growth/actions.js";
+import {formatActionDeadline, type GrowthAction} from "../lib/growth/actions.js";
 import {formatForecastDate, formatShortMonth} from "../lib/growth/dates.js";
 import type {OverviewForecast} from "../lib/queries/overview.js";
 import {type Currency, convertDollarAmountsInText} from "../lib/text/currency.js";

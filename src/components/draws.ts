@@ -2,7 +2,7 @@
 
 import {FileAttachment, Generators} from "observablehq:stdlib";
 import type {SliderKind} from "../lib/plan/design-zones.js";
-import type {PlannerQueryResults, PlannerQuery, QueryContext, PlannerQueryKind} from "../lib/queries/protocol.js";
+import type {PlannerQuery, PlannerQueryKind, PlannerQueryResults, QueryContext} from "../lib/queries/protocol.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../lib/scenario/scenario.js";
 import type {SliderRange} from "../lib/scenario/slider-range.js";

@@ -1,6 +1,6 @@
 import {html} from "htl";
 import type {Scenario} from "../lib/scenario/fields.js";
-import {decodeTextFile, isGzip, MAX_FILE_BYTES, findFileSizeProblem} from "../lib/text/files.js";
+import {decodeTextFile, findFileSizeProblem, isGzip, MAX_FILE_BYTES} from "../lib/text/files.js";
 
 const REVOKE_MS = 10_000;
 

@@ -2,19 +2,19 @@
 
 import {
   type FieldDefinition,
-  getFieldElementId,
   formatFieldLabelWithUnit,
+  getFieldElementId,
   getFieldKeyword
 } from "../lib/scenario/field-kinds.js";
 import {type FieldKey, fields} from "../lib/scenario/fields.js";
 import {
-  type ScenarioChanges,
   type FormContext,
-  formatNumberCell,
   type FormOption,
+  formatNumberCell,
+  type ScenarioChanges,
   toFormOptions
 } from "../lib/scenario/forms/form.js";
-import {getOptionLabel, formatFieldForInput} from "../lib/scenario/link.js";
+import {formatFieldForInput, getOptionLabel} from "../lib/scenario/link.js";
 import {describeAllowedValues, parseFieldText} from "../lib/scenario/parse.js";
 import {listProviderVersionOptions} from "../lib/scenario/scenario.js";
 import {upperFirst} from "../lib/text/format.js";

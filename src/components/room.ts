@@ -2,7 +2,7 @@
 
 import {html} from "htl";
 import {formatForecastDate} from "../lib/growth/dates.js";
-import {type HeadroomRow, formatHeadroomCells} from "../lib/growth/headroom/table.js";
+import {formatHeadroomCells, type HeadroomRow} from "../lib/growth/headroom/table.js";
 import type {Plan} from "../lib/plan/plan.js";
 import {explainableNumber, table} from "./table.js";
 

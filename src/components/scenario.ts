@@ -4,7 +4,7 @@ import {Generators} from "observablehq:stdlib";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {listAssumptions} from "../lib/compare/assumptions.js";
 import type {FieldKey, ScenarioInput} from "../lib/scenario/fields.js";
-import {type ParsedScenarioLink, formatLink} from "../lib/scenario/link.js";
+import {formatLink, type ParsedScenarioLink} from "../lib/scenario/link.js";
 import {openingScenario} from "../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../lib/scenario/scenario.js";
 import {assumptionList} from "./assumptions.js";

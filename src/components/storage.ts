@@ -3,10 +3,10 @@ import {formatScenarioName} from "../lib/compare/comparison.js";
 import {plan} from "../lib/plan/plan.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {
-  serializeSavedScenarios,
+  addSavedScenario,
   parseSavedScenarios,
   type SavedScenarios,
-  addSavedScenario
+  serializeSavedScenarios
 } from "../lib/scenario/file.js";
 import {formatLink} from "../lib/scenario/link.js";
 

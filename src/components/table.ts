@@ -1,6 +1,6 @@
 import {html} from "htl";
 import type {Range} from "../lib/engine/estimates.js";
-import {type ColumnDefinitions, toPlannedCell, keyColumnsByTitle, isRangeCell} from "../lib/text/columns.js";
+import {type ColumnDefinitions, isRangeCell, keyColumnsByTitle, toPlannedCell} from "../lib/text/columns.js";
 import {formatNumber} from "../lib/text/format.js";
 
 /** A number that explains itself on a click; `path` names it in the plan: "totals.vcpu.plan". */

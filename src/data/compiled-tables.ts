@@ -18,7 +18,8 @@ export const loadBuiltInTables: typeof tables.loadBuiltInTables = async () => ({
 
 export const loadBuiltInPriceBook: typeof tables.loadBuiltInPriceBook = async (id) => readCompiledJson(id);
 
-export const loadBuiltInHealthCheckTables: typeof tables.loadBuiltInHealthCheckTables = () => readCompiledJson("verify");
+export const loadBuiltInHealthCheckTables: typeof tables.loadBuiltInHealthCheckTables = () =>
+  readCompiledJson("verify");
 
 export const loadBuiltInConfigTables: typeof tables.loadBuiltInConfigTables = () => readCompiledJson("config");
 

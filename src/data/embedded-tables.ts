@@ -2,7 +2,7 @@
 // with the same values as inline JSON, and refers to both exports by name.
 
 import {type PriceBook, type PriceBookId, priceBookIds} from "../lib/catalog/price-books.js";
-import {loadBuiltInTables, loadBuiltInPriceBook} from "./tables.js";
+import {loadBuiltInPriceBook, loadBuiltInTables} from "./tables.js";
 
 export const {catalog} = await loadBuiltInTables();
 

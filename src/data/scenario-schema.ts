@@ -6,12 +6,12 @@ import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../lib/scena
 import {scenarioSchemaId} from "../lib/scenario/file.js";
 import {CURRENT_DEFAULTS_VERSION} from "../lib/scenario/legacy-defaults.js";
 import {
-  validateFieldValue,
-  profileCountMaximums,
   allowedControlPlaneCounts,
-  describeAllowedValues
+  describeAllowedValues,
+  profileCountMaximums,
+  validateFieldValue
 } from "../lib/scenario/parse.js";
-import {formatFieldProblem, findScenarioProblem} from "../lib/scenario/scenario.js";
+import {findScenarioProblem, formatFieldProblem} from "../lib/scenario/scenario.js";
 import {MAX_NAME_LENGTH} from "../lib/text/parse.js";
 
 const regionSchema = z.strictObject({

@@ -5,7 +5,7 @@ import {type CatalogBundle, loadCatalog, loadConfigTables} from "../lib/catalog/
 import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import {loadPriceBook} from "../lib/catalog/price-tables.js";
 import type {Catalog, ConfigTables} from "../lib/catalog/tables.js";
-import {loadHealthCheckTables, type HealthCheckData} from "../lib/operations/health-check/tables.js";
+import {type HealthCheckData, loadHealthCheckTables} from "../lib/operations/health-check/tables.js";
 import {listDataTemplates, readDataFile} from "./read-data.js";
 
 let cachedTables: Promise<CatalogBundle> | undefined;

@@ -3,7 +3,7 @@
 import {closeSync, fstatSync, openSync, readSync} from "node:fs";
 import {gunzipSync} from "node:zlib";
 import type {TableFileContents} from "../lib/text/files.js";
-import {decodeTextFile, isGzip, MAX_FILE_BYTES, findFileSizeProblem} from "../lib/text/files.js";
+import {decodeTextFile, findFileSizeProblem, isGzip, MAX_FILE_BYTES} from "../lib/text/files.js";
 import {getErrorMessage} from "../lib/text/parse.js";
 import {decodeTableFile} from "../lib/text/table-file.js";
 import type {TableImportSpec} from "../lib/text/tables.js";

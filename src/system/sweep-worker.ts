@@ -1,7 +1,7 @@
 // Runs in a worker thread, and plans the batches of a sweep that the main thread requests.
 
 import {type MessagePort, parentPort, workerData} from "node:worker_threads";
-import {type SweepShard, type SweepJob, type SweepFormat, streamSweepOutput} from "../lib/sweep/rows.js";
+import {type SweepFormat, type SweepJob, type SweepShard, streamSweepOutput} from "../lib/sweep/rows.js";
 
 /** The main thread sends this message to request one batch. The worker replies on `port`. */
 export interface SweepBatchRequest {

@@ -4,12 +4,12 @@ import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parseAllDocuments, stringify} from "yaml";
 import {
-  waitUntilCrdsEstablished,
   type LabManagementCluster,
   prepareUpstreamManifests,
-  readManifests
+  readManifests,
+  waitUntilCrdsEstablished
 } from "../../lab/cluster-api.js";
-import {runGoCommand, prepareGoModule} from "../../lab/go-programs.js";
+import {prepareGoModule, runGoCommand} from "../../lab/go-programs.js";
 import {catalog} from "../library.js";
 import type {Node} from "./node.js";
 

@@ -7,7 +7,7 @@ import {afterAll, beforeAll, expect, inject, test} from "vitest";
 import {startLabManagementCluster} from "../../lab/cluster-api.js";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {ApiServerProcess} from "../../lab/kubernetes.js";
-import {reserveFreePort, isPortInUse, openWorkspace, startServer, waitUntil} from "../../lab/processes.js";
+import {isPortInUse, openWorkspace, reserveFreePort, startServer, waitUntil} from "../../lab/processes.js";
 import {generateBackupFiles} from "../../src/lib/operations/config/backup.js";
 import {generateClusterClassFiles} from "../../src/lib/operations/config/clusters/cluster-class.js";
 import {generateScaleTestScript} from "../../src/lib/operations/config/clusters/creation.js";

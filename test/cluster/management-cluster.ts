@@ -6,8 +6,8 @@ import {readFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
 import {startLabManagementCluster} from "../../lab/cluster-api.js";
-import {buildGoProgram, runGoCommand, prepareGoModule} from "../../lab/go-programs.js";
-import {startServer, type LabWorkspace} from "../../lab/processes.js";
+import {buildGoProgram, prepareGoModule, runGoCommand} from "../../lab/go-programs.js";
+import {type LabWorkspace, startServer} from "../../lab/processes.js";
 
 export type ManagementCluster = Awaited<ReturnType<typeof startManagementCluster>>;
 

@@ -5,7 +5,7 @@ import {sum} from "d3-array";
 import {expect, inject, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
-import {reserveFreePort, runInWorkspace, startServer, type LabWorkspace} from "../../lab/processes.js";
+import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../lab/processes.js";
 import {generateThanosKustomizeTree} from "../../src/lib/operations/config/monitoring/thanos.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {authority, labelsFound, startMetrics} from "../workload-metrics.js";

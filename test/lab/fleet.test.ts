@@ -1,9 +1,9 @@
 import {expect, test} from "vitest";
 import {
   countClustersForTarget,
+  expandRowsForCluster,
   generateObjectName,
-  syntheticClusterCounts,
-  expandRowsForCluster
+  syntheticClusterCounts
 } from "../../lab/synthetic-fleet.js";
 
 test("rowsOfCluster(rows, cluster) repeats each row for its owners", () => {

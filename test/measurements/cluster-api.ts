@@ -4,15 +4,15 @@ import type {CapiMeasurementRow, CapiRunRow} from "../../lab/schemas.js";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import {
   maxFormula,
-  variadicProductFormula,
   sumFormula,
-  sumOfProductsFormula
+  sumOfProductsFormula,
+  variadicProductFormula
 } from "../../src/lib/engine/common-formulas.js";
-import {fixedEstimate, type Estimate, buildEstimate} from "../../src/lib/engine/estimates.js";
+import {buildEstimate, type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import {contendedWorkerCountFormula, cpuBoundCreationMinutesFormula} from "../../src/lib/rollout/creation.js";
 import {restartApiCallsFormula} from "../../src/lib/sizing/demand/controllers.js";
-import {type ManagementClusterDemand, etcdMemoryFormula} from "../../src/lib/sizing/demand/demand.js";
+import {etcdMemoryFormula, type ManagementClusterDemand} from "../../src/lib/sizing/demand/demand.js";
 import {initialReconcileSecondsFormula} from "../../src/lib/sizing/placement/recovery-time.js";
 import {formatCount} from "../../src/lib/text/format.js";
 import {constant, controllerOf, demandIn, isListed, known, type Measured, predict} from "./measured.js";

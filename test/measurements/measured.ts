@@ -1,6 +1,6 @@
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {ControllerManagerId} from "../../src/lib/catalog/vocabulary.js";
-import {fixedEstimate, type Estimate, buildEstimate} from "../../src/lib/engine/estimates.js";
+import {buildEstimate, type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
 import type {Formula} from "../../src/lib/engine/formula.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {getDemandConstantRow} from "../../src/lib/sizing/base/context.js";

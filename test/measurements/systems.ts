@@ -2,16 +2,16 @@ import {extent, sum} from "d3-array";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {ControllerManagerId, OperatorId} from "../../src/lib/catalog/vocabulary.js";
 import {variadicProductFormula} from "../../src/lib/engine/common-formulas.js";
-import {fixedEstimate, type Estimate} from "../../src/lib/engine/estimates.js";
+import {type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {parseLink} from "../../src/lib/scenario/link.js";
 import {getLimitRow} from "../../src/lib/sizing/base/context.js";
 import {
-  type ManagementClusterDemand,
   etcdMemoryFormula,
-  seriesMemoryGBFormula,
-  prometheusDiskGBFormula
+  type ManagementClusterDemand,
+  prometheusDiskGBFormula,
+  seriesMemoryGBFormula
 } from "../../src/lib/sizing/demand/demand.js";
 import {formatCount, formatNumber} from "../../src/lib/text/format.js";
 import {constant, controllerOf, demandIn, known, type Measured, predict} from "./measured.js";

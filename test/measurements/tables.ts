@@ -8,16 +8,16 @@ import {
 } from "../../lab/schemas.js";
 import {readDataFile} from "../../src/data/read-data.js";
 import {
-  optionalTextCellSchema,
   createRowWithNoteSchema,
-  enumCellSchema,
-  nullableCellSchema,
-  quantityCellSchema,
-  parseDataTable,
-  signedCellSchema,
   createSourcedRowSchema,
-  textCellSchema,
+  enumCellSchema,
   integerCellSchema,
+  nullableCellSchema,
+  optionalTextCellSchema,
+  parseDataTable,
+  quantityCellSchema,
+  signedCellSchema,
+  textCellSchema,
   yesNoCellSchema
 } from "../../src/lib/catalog/read-table.js";
 import {referenceTables, type ReferenceTables as Shown} from "../../src/lib/catalog/tables.js";

@@ -3,13 +3,13 @@
 import {findGuideDiskTargets, type GuideDiskTargets, listDiskTargets} from "../../lib/bom/disk-targets.js";
 import {diskSizePath, guideTargetPath} from "../../lib/bom/explain.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {targetMetricLabels, getRoleDisplayName, type GuideTierId} from "../../lib/catalog/vocabulary.js";
+import {type GuideTierId, getRoleDisplayName, targetMetricLabels} from "../../lib/catalog/vocabulary.js";
 import {describeInfeasibility} from "../../lib/plan/headline.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {
-  type PerformanceTarget,
   buildTargetExplanationPath,
-  findNumericTarget
+  findNumericTarget,
+  type PerformanceTarget
 } from "../../lib/sizing/demand/targets.js";
 import {formatNumber} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";

@@ -2,7 +2,7 @@
 
 import {getProviderPriceBookId, priceBookNames} from "../../lib/catalog/price-books.js";
 import {estimateWorkloadFees} from "../../lib/cost/workload-fees.js";
-import {hasAmortizedCost, describePlanCost} from "../../lib/plan/headline.js";
+import {describePlanCost, hasAmortizedCost} from "../../lib/plan/headline.js";
 import {describeProblem} from "../../lib/plan/summary.js";
 import {convertDollarAmountsInText, formatMoney, USD} from "../../lib/text/currency.js";
 import {formatCount, formatExact, splitSentences} from "../../lib/text/format.js";

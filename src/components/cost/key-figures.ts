@@ -2,7 +2,7 @@
 
 import type {CostKey} from "../../lib/bom/bom.js";
 import {sumLines} from "../../lib/bom/groups.js";
-import {sumOneTimeCosts, getPrepaidTermMonths, formatTcoLabel} from "../../lib/cost/cost.js";
+import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/cost/cost.js";
 import {formatForecastDate} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";

@@ -3,12 +3,12 @@
 import {commitmentLabels, type PriceBook} from "../../lib/catalog/price-books.js";
 import type {PriceRow} from "../../lib/catalog/price-schemas.js";
 import {
-  filterPriceTableEntries,
-  type PriceTableEntry,
+  collectPriceBookUsage,
   describeSuspiciousPrice,
+  filterPriceTableEntries,
   listPriceTableEntries,
-  priceFilterLabels,
-  collectPriceBookUsage
+  type PriceTableEntry,
+  priceFilterLabels
 } from "../../lib/cost/custom-price-book.js";
 import {formatCount, formatExact, formatNumber, roundToThreeDigits} from "../../lib/text/format.js";
 import {amountBox, ownPriceBook, priceName} from "../amounts.js";

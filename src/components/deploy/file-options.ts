@@ -1,12 +1,12 @@
 /** The inputs that select which configuration files are generated. */
 
 import type {ConfigTables} from "../../lib/catalog/tables.js";
-import {OPTIONAL_FILE_GROUPS} from "../../lib/operations/config/parts.js";
+import {OPTIONAL_FILE_GROUPS} from "../../lib/operations/config/optional-files.js";
 import {
-  type VersionSelectableComponent,
-  type SelectedComponentVersions,
   getDefaultComponentVersion,
-  listSelectableVersions
+  listSelectableVersions,
+  type SelectedComponentVersions,
+  type VersionSelectableComponent
 } from "../../lib/operations/config/versions.js";
 import {listAllClusterDemands, type Plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";

@@ -4,7 +4,7 @@ import {sort} from "d3-array";
 import type {ConfigFile, ConfigSetting} from "../../lib/operations/config/config-file.js";
 import type {FleetConfigContext} from "../../lib/operations/config/context.js";
 import {generateConfigFiles} from "../../lib/operations/config/files.js";
-import {listConfigNotices, listDistinctSettings, formatSettingsSummary} from "../../lib/operations/config/notices.js";
+import {formatSettingsSummary, listConfigNotices, listDistinctSettings} from "../../lib/operations/config/notices.js";
 import {resolveConfigVersions} from "../../lib/operations/config/versions.js";
 import {zipConfigFiles} from "../../lib/operations/config/zip.js";
 import {withReferenceCluster} from "../../lib/plan/plan.js";

@@ -1,6 +1,6 @@
 /** Checks the flags in a manifest that the user pastes. */
 
-import {formatCheckCoverage, checkConfigText, type FlagFinding} from "../../lib/operations/config/check/check.js";
+import {checkConfigText, type FlagFinding, formatCheckCoverage} from "../../lib/operations/config/check/check.js";
 import type {ConfigContext} from "../../lib/operations/config/context.js";
 import {el} from "../dom.js";
 import {table} from "../table.js";

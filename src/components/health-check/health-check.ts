@@ -6,7 +6,7 @@ import {describeAssumedInputs} from "../../lib/operations/health-check/assumptio
 import {parseMeasurementFiles, runHealthCheck} from "../../lib/operations/health-check/measurements.js";
 import {createSampleSnapshots} from "../../lib/operations/health-check/sample.js";
 import type {HealthCheckData} from "../../lib/operations/health-check/tables.js";
-import {type HealthCheckResults, formatHealthCheckVerdict} from "../../lib/operations/health-check/verdict.js";
+import {formatHealthCheckVerdict, type HealthCheckResults} from "../../lib/operations/health-check/verdict.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {show} from "../explain.js";

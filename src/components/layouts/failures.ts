@@ -1,7 +1,7 @@
 /** The failure analysis: the impact of a zone, management cluster or region failure, and what recovery requires. */
 
 import {analyzeFailures} from "../../lib/failure/failure.js";
-import {describeRedundancyGap, type FailureRow, describeFailureTolerance} from "../../lib/failure/messages.js";
+import {describeFailureTolerance, describeRedundancyGap, type FailureRow} from "../../lib/failure/messages.js";
 import {groupEqualFailures} from "../../lib/layout/compare.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatDuration, splitSentences} from "../../lib/text/format.js";

@@ -2,7 +2,7 @@
 
 import {analyzeFailures} from "../../lib/failure/failure.js";
 import {findWorstFailure} from "../../lib/failure/messages.js";
-import {type LayoutAdvice, recommendLayout, doesQuestionAffectPlan} from "../../lib/layout/advice.js";
+import {doesQuestionAffectPlan, type LayoutAdvice, recommendLayout} from "../../lib/layout/advice.js";
 import {formatMessage} from "../../lib/model/messages.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {type Currency, convertDollarAmountsInText} from "../../lib/text/currency.js";

@@ -3,7 +3,7 @@
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {buildQuotaTableRows} from "../../lib/plan/open-quotas.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {type PlanLimit, formatLimitUsage, assessClosestLimit} from "../../lib/sizing/base/limits.js";
+import {assessClosestLimit, formatLimitUsage, type PlanLimit} from "../../lib/sizing/base/limits.js";
 import {formatCount, formatPercent, formatRoundedNumber, lowerFirst} from "../../lib/text/format.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {el} from "../dom.js";

@@ -1,6 +1,6 @@
 /** The estimated load on the largest management cluster, and on each of its controllers. */
 
-import {demandFigureKeys, demandFigures, type ControllerManagerId} from "../../lib/catalog/vocabulary.js";
+import {type ControllerManagerId, demandFigureKeys, demandFigures} from "../../lib/catalog/vocabulary.js";
 import {findLargestClusterDemand} from "../../lib/plan/plan.js";
 import {formatRoundedNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";

@@ -3,7 +3,7 @@
 import {sort} from "d3-array";
 import {quotaTableColumns} from "../../lib/export/limits.js";
 import {checkProviderLimits} from "../../lib/operations/checklists/provider-checks.js";
-import {type QuotaTableRow, buildQuotaTableRows} from "../../lib/plan/open-quotas.js";
+import {buildQuotaTableRows, type QuotaTableRow} from "../../lib/plan/open-quotas.js";
 import {renderCsv} from "../../lib/text/columns.js";
 import {amountBox} from "../amounts.js";
 import {button, el} from "../dom.js";

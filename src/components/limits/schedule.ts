@@ -1,7 +1,7 @@
 /** The forecast as tables: what to order when, the fleet month by month, and capacity without expansion. */
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
-import type {LimitsPageMonth, LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
+import type {LimitsPageForecast, LimitsPageMonth} from "../../lib/growth/limits-forecast.js";
 import {isDueNow} from "../../lib/growth/purchases.js";
 import {convertDollarAmountsInText, formatMoney} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";

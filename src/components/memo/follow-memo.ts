@@ -3,11 +3,11 @@
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {shortlistLayouts} from "../../lib/compare/compare.js";
 import {comparisonLetters} from "../../lib/compare/comparison.js";
-import {type DecisionMemo, type MemoOption, buildDecisionMemo} from "../../lib/compare/memo.js";
+import {buildDecisionMemo, type DecisionMemo, type MemoOption} from "../../lib/compare/memo.js";
 import {arrangeMemoOptions, nameMemoOptions} from "../../lib/compare/options.js";
 import {memoize} from "../../lib/engine/memoize.js";
 import {pinStartDate} from "../../lib/growth/fleet.js";
-import {type OverviewForecast, buildOverviewForecast} from "../../lib/queries/overview.js";
+import {buildOverviewForecast, type OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {setParameter} from "../kept.js";
 import {type Background, planLive} from "../live-plan.js";

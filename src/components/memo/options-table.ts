@@ -3,9 +3,9 @@
 import {explainWithBom} from "../../lib/bom/explain.js";
 import {formatDeltaWithPercent} from "../../lib/compare/compare.js";
 import {
+  buildOptionFailureRows,
   compareMemoOptions,
   compareTierCosts,
-  buildOptionFailureRows,
   type MemoOptionRow
 } from "../../lib/compare/option-rows.js";
 import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";

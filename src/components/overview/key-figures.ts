@@ -2,7 +2,7 @@
 
 import {sumLines} from "../../lib/bom/groups.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
-import {monthsUntil, formatShortMonth} from "../../lib/growth/dates.js";
+import {formatShortMonth, monthsUntil} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";

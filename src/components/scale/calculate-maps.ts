@@ -3,15 +3,15 @@
 import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
 import type {FleetPoint, FleetSummary} from "../../lib/sweep/fleet-summary.js";
 import {
-  type MapAreaClassifier,
-  type MapColorMode,
-  createCostBandClassifier,
-  createClusterCountClassifier,
   createClosestLimitClassifier,
-  type MapArea
+  createClusterCountClassifier,
+  createCostBandClassifier,
+  type MapArea,
+  type MapAreaClassifier,
+  type MapColorMode
 } from "../../lib/sweep/map-areas.js";
-import {computeCloseUpAxes, type MapAxes, computeFullMapAxes} from "../../lib/sweep/map-axes.js";
-import {type MapCellPosition, listCoarseGridFleets, fillMapGrid, getFleetSizeKey} from "../../lib/sweep/map-grid.js";
+import {computeCloseUpAxes, computeFullMapAxes, type MapAxes} from "../../lib/sweep/map-axes.js";
+import {fillMapGrid, getFleetSizeKey, listCoarseGridFleets, type MapCellPosition} from "../../lib/sweep/map-grid.js";
 import type {LivePlan} from "../live-plan.js";
 import {today} from "../today.js";
 import {plannerFor} from "./fleet-planner.js";

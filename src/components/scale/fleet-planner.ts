@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {memoize} from "../../lib/engine/memoize.js";
-import {projectMonthlyFleets, type PlannedMonth} from "../../lib/growth/growth-path.js";
+import {type PlannedMonth, projectMonthlyFleets} from "../../lib/growth/growth-path.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {type FleetPoint, type FleetSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";

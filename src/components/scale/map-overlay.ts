@@ -4,7 +4,7 @@ import {pairs} from "d3-array";
 import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapAxes} from "../../lib/sweep/map-axes.js";
-import {type MapCellPosition, getFleetAtGridPoint, getFleetSizeKey} from "../../lib/sweep/map-grid.js";
+import {getFleetAtGridPoint, getFleetSizeKey, type MapCellPosition} from "../../lib/sweep/map-grid.js";
 import {type Box, boxAround, boxOfCell, contains, type MapFrame, type Point, pointOf} from "./map-frame.js";
 
 export interface MapOverlay {

@@ -2,7 +2,7 @@
 
 import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
-import {type MapCellPosition, findMapCell, getFleetAtGridPoint, isValidMapCell} from "../../lib/sweep/map-grid.js";
+import {findMapCell, getFleetAtGridPoint, isValidMapCell, type MapCellPosition} from "../../lib/sweep/map-grid.js";
 import {chart} from "../chart.js";
 import {el} from "../dom.js";
 import type {AreaMap} from "./calculate-maps.js";

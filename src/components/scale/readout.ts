@@ -3,7 +3,7 @@
 import {plan} from "../../lib/plan/plan.js";
 import {type FleetPoint, summarizePlanForScaleMap, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
-import {formatCount, formatNumber, formatPercent, lowerFirst, formatScaleTierName} from "../../lib/text/format.js";
+import {formatCount, formatNumber, formatPercent, formatScaleTierName, lowerFirst} from "../../lib/text/format.js";
 import {delta, moneyDelta} from "../delta.js";
 import {type Child, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";

@@ -5,9 +5,9 @@ import {formatComparison, parseComparison} from "../../lib/compare/link.js";
 import {pinStartDate} from "../../lib/growth/fleet.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {
-  type ParsedScenarioLink,
-  formatLink,
   extractPageParameters,
+  formatLink,
+  type ParsedScenarioLink,
   parseLink,
   withPageParameters
 } from "../../lib/scenario/link.js";

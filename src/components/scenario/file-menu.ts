@@ -4,7 +4,7 @@ import {pinStartDate} from "../../lib/growth/fleet.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../../lib/scenario/file.js";
 import {type ParsedScenarioLink, parseStoredLink} from "../../lib/scenario/link.js";
-import {pickNonDefaultFields, completeScenario} from "../../lib/scenario/scenario.js";
+import {completeScenario, pickNonDefaultFields} from "../../lib/scenario/scenario.js";
 import {getErrorMessage} from "../../lib/text/parse.js";
 import {button} from "../dom.js";
 import {fileButton, fileName, menu, readText, save} from "../files.js";

@@ -1,7 +1,7 @@
 /** A fleet slider: a number box, a range around the fleet, the baseline's position and the design changes along the track. */
 
 import type {DesignZone} from "../../lib/plan/design-zones.js";
-import {getFieldElementId, formatFieldLabelWithUnit} from "../../lib/scenario/field-kinds.js";
+import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/scenario/field-kinds.js";
 import {fields} from "../../lib/scenario/fields.js";
 import {computeSliderRange, type SliderRange} from "../../lib/scenario/slider-range.js";
 import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/text/format.js";

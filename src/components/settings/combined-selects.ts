@@ -2,8 +2,8 @@
 
 import {hostedFlavours, platformIds} from "../../lib/catalog/vocabulary.js";
 import {fields, type Scenario} from "../../lib/scenario/fields.js";
-import type {ScenarioChanges, FormOption} from "../../lib/scenario/forms/form.js";
-import {type GrowthModel, growthModelNames, getGrowthModel} from "../../lib/scenario/forms/growth-model.js";
+import type {FormOption, ScenarioChanges} from "../../lib/scenario/forms/form.js";
+import {type GrowthModel, getGrowthModel, growthModelNames} from "../../lib/scenario/forms/growth-model.js";
 import {getOptionLabel} from "../../lib/scenario/link.js";
 import {getInfrastructureOption, infrastructureOptions} from "../../lib/scenario/runs-on.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";

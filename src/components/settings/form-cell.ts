@@ -2,8 +2,8 @@
 
 import {
   type FormColumn,
-  joinCheckedValues,
   type FormOption,
+  joinCheckedValues,
   splitCheckedValues
 } from "../../lib/scenario/forms/form.js";
 import {el} from "../dom.js";

@@ -2,10 +2,10 @@
 
 import {
   type FormCellAddress,
-  type SettingForm,
   type FormContext,
   FormError,
-  type FormRow
+  type FormRow,
+  type SettingForm
 } from "../../lib/scenario/forms/form.js";
 import {upperFirst} from "../../lib/text/format.js";
 import {button, el} from "../dom.js";

@@ -2,13 +2,13 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {describeSettingValue} from "../../lib/scenario/describe-changes.js";
-import {type FieldKey, fields, listFieldsInGroup, type FieldGroup, fieldGroupNames} from "../../lib/scenario/fields.js";
+import {type FieldGroup, type FieldKey, fieldGroupNames, fields, listFieldsInGroup} from "../../lib/scenario/fields.js";
 import {amountForms} from "../../lib/scenario/forms/amount-forms.js";
 import {fleetForms} from "../../lib/scenario/forms/fleet-forms.js";
-import type {SettingForm, FormContext} from "../../lib/scenario/forms/form.js";
+import type {FormContext, SettingForm} from "../../lib/scenario/forms/form.js";
 import {explainWhySettingHasNoEffect} from "../../lib/scenario/forms/relevance.js";
 import {unitForms} from "../../lib/scenario/forms/unit-forms.js";
-import {resolvePriceBookId, pickNonDefaultFields, completeScenario} from "../../lib/scenario/scenario.js";
+import {completeScenario, pickNonDefaultFields, resolvePriceBookId} from "../../lib/scenario/scenario.js";
 import {button, el} from "../dom.js";
 import {type ApplyChanges, type FieldInput, fieldInput, type SelectOptions, selectInput} from "../inputs.js";
 import {withListFile} from "../lists.js";

@@ -3,7 +3,7 @@
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
 import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
-import {type MeasuredEvidence, formatPredictionError, summarizeEvidenceCounts} from "../../lib/compare/evidence.js";
+import {formatPredictionError, type MeasuredEvidence, summarizeEvidenceCounts} from "../../lib/compare/evidence.js";
 import {formatRoundedNumber, splitSentences} from "../../lib/text/format.js";
 import {chart, nameAxis, nameRows} from "../chart.js";
 import {el} from "../dom.js";

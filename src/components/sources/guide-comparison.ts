@@ -3,7 +3,7 @@
 import {buildBom} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, describeSizes, sumLines} from "../../lib/bom/groups.js";
 import type {MeasuredEvidence} from "../../lib/compare/evidence.js";
-import {type GuideComparisonRow, compareWithGuide, type GuideComparison} from "../../lib/compare/guide-comparison.js";
+import {compareWithGuide, type GuideComparison, type GuideComparisonRow} from "../../lib/compare/guide-comparison.js";
 import {type BySizingMethod, type SizingMethod, sizingMethods} from "../../lib/compare/guide-designs.js";
 import type {DifferenceReason} from "../../lib/compare/guide-reasons.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";

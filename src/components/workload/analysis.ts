@@ -5,11 +5,11 @@ import {splitSentences} from "../../lib/text/format.js";
 import type {WorkloadTables} from "../../lib/workload/figures.js";
 import {applyProfile, findProfile} from "../../lib/workload/profiles.js";
 import {
-  findExtrapolationWarnings,
   explainWorkload,
-  type WorkloadClusterSizing,
+  findExtrapolationWarnings,
   sizeWorkloadCluster,
-  summarizeWorkloadCluster
+  summarizeWorkloadCluster,
+  type WorkloadClusterSizing
 } from "../../lib/workload/workload.js";
 import {show} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";

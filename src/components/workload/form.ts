@@ -2,18 +2,18 @@
 
 import {
   type FieldDefinition,
-  getFieldElementId,
   formatFieldLabelWithUnit,
+  getFieldElementId,
   getFieldKeyword
 } from "../../lib/scenario/field-kinds.js";
 import {describeAllowedValues, parseFieldText} from "../../lib/scenario/parse.js";
 import {
   formatWorkloadParameters,
   parseWorkloadParameters,
-  type WorkloadInput,
   type WorkloadFieldKey,
-  workloadFields,
-  workloadFieldKeys
+  type WorkloadInput,
+  workloadFieldKeys,
+  workloadFields
 } from "../../lib/workload/fields.js";
 import {el} from "../dom.js";
 import {setParameter, setParameters} from "../kept.js";

@@ -2,22 +2,22 @@
 
 import {z} from "zod";
 import {
+  createSourcedRowSchema,
   dateCellSchema,
-  idListCellSchema,
-  optionalTextCellSchema,
   enumCellSchema,
+  idListCellSchema,
+  integerCellSchema,
   nullableCellSchema,
+  optionalTextCellSchema,
   providerCellSchema,
   quantityCellSchema,
-  createSourcedRowSchema,
   textCellSchema,
-  integerCellSchema,
   yesNoCellSchema
 } from "./read-table.js";
 import {
+  controllerManagerIds,
   hostedFlavours,
   limitClasses,
-  controllerManagerIds,
   objectCountUnits,
   providers,
   tenantIds

@@ -3,18 +3,18 @@
 import {z} from "zod";
 import {configComponents} from "./flags.js";
 import {
-  dateCellSchema,
-  idListCellSchema,
-  optionalTextCellSchema,
   createRowWithNoteSchema,
-  enumCellSchema,
-  nullableCellSchema,
-  quantityCellSchema,
-  enumListCellSchema,
   createSourcedRowSchema,
+  dateCellSchema,
+  enumCellSchema,
+  enumListCellSchema,
+  idListCellSchema,
+  integerCellSchema,
+  nullableCellSchema,
+  optionalTextCellSchema,
+  quantityCellSchema,
   textCellSchema,
   versionCellSchema,
-  integerCellSchema,
   yesNoCellSchema
 } from "./read-table.js";
 import {capiComponents, platformIds, providers} from "./vocabulary.js";

@@ -2,15 +2,15 @@
 
 import {z} from "zod";
 import {
-  idListCellSchema,
-  optionalTextCellSchema,
-  enumCellSchema,
-  nullableCellSchema,
-  quantityCellSchema,
   createSourcedRowSchema,
+  enumCellSchema,
+  idListCellSchema,
+  nullableCellSchema,
+  optionalTextCellSchema,
+  quantityCellSchema,
   textCellSchema
 } from "./read-table.js";
-import {demandFigureKeys, managedObjectCountKeys, targetMetricIds, providers} from "./vocabulary.js";
+import {demandFigureKeys, managedObjectCountKeys, providers, targetMetricIds} from "./vocabulary.js";
 
 /** The plan quantities that a provider limit can be checked against. A limit that names none is checked manually. */
 export const providerLimitQuantities = [

@@ -2,14 +2,14 @@
 
 import type {z} from "zod";
 import {
-  optionalTextCellSchema,
-  enumCellSchema,
-  nullableCellSchema,
-  quantityCellSchema,
-  enumListCellSchema,
   createSourcedRowSchema,
-  textCellSchema,
-  integerCellSchema
+  enumCellSchema,
+  enumListCellSchema,
+  integerCellSchema,
+  nullableCellSchema,
+  optionalTextCellSchema,
+  quantityCellSchema,
+  textCellSchema
 } from "./read-table.js";
 import {componentIds, componentTopics, platformIds} from "./vocabulary.js";
 

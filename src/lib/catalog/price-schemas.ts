@@ -2,20 +2,20 @@
 
 import {z} from "zod";
 import {
-  dateCellSchema,
-  idListCellSchema,
-  optionalTextCellSchema,
   createRowWithNoteSchema,
+  createSourcedRowSchema,
+  dateCellSchema,
   enumCellSchema,
+  idListCellSchema,
+  integerCellSchema,
   nullableCellSchema,
+  optionalTextCellSchema,
   quantityCellSchema,
   signedCellSchema,
-  createSourcedRowSchema,
   textCellSchema,
-  integerCellSchema,
   yesNoCellSchema
 } from "./read-table.js";
-import {cpuArchitectures, commitmentTerms, confidenceLevels, continents, priceUnits} from "./vocabulary.js";
+import {commitmentTerms, confidenceLevels, continents, cpuArchitectures, priceUnits} from "./vocabulary.js";
 
 /**
  * Validates a price. `item` is the product, such as m6i.4xlarge or gp3/capacity, and `region` is a cloud region or

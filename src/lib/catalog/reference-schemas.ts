@@ -2,18 +2,18 @@
 
 import type {z} from "zod";
 import {
-  dateCellSchema,
-  optionalTextCellSchema,
   createRowWithNoteSchema,
+  createSourcedRowSchema,
+  dateCellSchema,
   enumCellSchema,
+  integerCellSchema,
   nullableCellSchema,
+  optionalTextCellSchema,
   providerCellSchema,
   quantityCellSchema,
   signedCellSchema,
-  createSourcedRowSchema,
   textCellSchema,
-  versionCellSchema,
-  integerCellSchema
+  versionCellSchema
 } from "./read-table.js";
 import {capiComponents, capiProducts, capiSettings} from "./vocabulary.js";
 

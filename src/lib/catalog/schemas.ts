@@ -2,21 +2,21 @@
 
 import {z} from "zod";
 import {
+  createSourcedRowSchema,
   dateCellSchema,
-  idListCellSchema,
-  optionalTextCellSchema,
   enumCellSchema,
+  enumListCellSchema,
+  idListCellSchema,
+  integerCellSchema,
   nullableCellSchema,
+  optionalTextCellSchema,
   providerCellSchema,
   quantityCellSchema,
-  enumListCellSchema,
-  createSourcedRowSchema,
   textCellSchema,
   versionCellSchema,
-  integerCellSchema,
   yesNoCellSchema
 } from "./read-table.js";
-import {guideBillTableIds, evidenceKinds, targetMetricIds, sitePageIds, billRoles, guideTierIds} from "./vocabulary.js";
+import {billRoles, evidenceKinds, guideBillTableIds, guideTierIds, sitePageIds, targetMetricIds} from "./vocabulary.js";
 
 /** Validates a cited source. `date` is its publication date, if known, and `read` is the date it was last checked. */
 export const citedSourceSchema = z.strictObject({

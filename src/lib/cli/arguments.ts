@@ -2,24 +2,24 @@
 
 import {MAX_COMPARED_SCENARIOS} from "../compare/comparison.js";
 import type {ImportableFieldKey} from "../lists/lists.js";
-import {fieldKeys, fields, toFlagName, type ScenarioInput} from "../scenario/fields.js";
+import {fieldKeys, fields, type ScenarioInput, toFlagName} from "../scenario/fields.js";
 import {toReleasedFlagName, toReleasedFlagValue, toStandardFlagName} from "../scenario/flag-names.js";
 import {parseFieldText} from "../scenario/parse.js";
 import {findInfrastructureOptionByName} from "../scenario/runs-on.js";
 import {
-  type SweepAxis,
   checkSweepGridSize,
   isSweepAxisText,
-  REGIONS_COUNT_FLAG,
+  parseRegionCountAxis,
   parseSweepAxis,
-  parseRegionCountAxis
+  REGIONS_COUNT_FLAG,
+  type SweepAxis
 } from "../sweep/grid.js";
 import {formatList} from "../text/format.js";
 import {valueOrThrow, withErrorPrefix} from "../text/parse.js";
 import {
-  cliCommandNames,
   type CliFlagDefinition,
   type CliFlagKey,
+  cliCommandNames,
   cliFlagDefinitions,
   getDefaultTerminalFormat
 } from "./flags.js";

@@ -7,25 +7,25 @@ import {type ConfigCheckVersions, checkConfigText} from "../operations/config/ch
 import type {ConfigVersions, FleetConfigContext} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";
 import {formatConfigHeadline, listConfigNotices} from "../operations/config/notices.js";
-import {OPTIONAL_FILE_GROUP_NAMES} from "../operations/config/parts.js";
+import {OPTIONAL_FILE_GROUP_NAMES} from "../operations/config/optional-files.js";
 import {
   formatConfigDiffReport,
   formatFlagValidationReport,
   formatWrittenConfigReport
 } from "../operations/config/terminal-report.js";
-import {planConfigFolderUpdate, type OutputFileReader} from "../operations/config/user-values/update-folder.js";
+import {type OutputFileReader, planConfigFolderUpdate} from "../operations/config/user-values/update-folder.js";
 import {
-  type SelectedComponentVersions,
-  VERSION_SELECTABLE_COMPONENTS,
   parseComponentVersion,
-  resolveConfigVersions
+  resolveConfigVersions,
+  type SelectedComponentVersions,
+  VERSION_SELECTABLE_COMPONENTS
 } from "../operations/config/versions.js";
 import {listAllClusterDemands, plan, withReferenceCluster} from "../plan/plan.js";
 import {formatCount} from "../text/format.js";
 import {withErrorPrefix} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
+import {type CliEnvironment, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {getExitCode} from "./exit-codes.js";
-import {type PartialCommandResult, type CliEnvironment, formatJsonOutput} from "./files.js";
 import {parseFlagChoice} from "./flags.js";
 import {type CommandContext, readWithErrorPrefix, resolveCommandScenario} from "./inputs.js";
 

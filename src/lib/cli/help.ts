@@ -1,23 +1,23 @@
 // Builds the help text from data/text/help.txt, the flag table and the scenario fields.
 
 import {MAX_COMPARED_SCENARIOS} from "../compare/comparison.js";
-import {OPTIONAL_FILE_GROUPS} from "../operations/config/parts.js";
+import {OPTIONAL_FILE_GROUPS} from "../operations/config/optional-files.js";
+import {renderTextTemplate} from "../operations/config/template-renderer.js";
 import {DEFAULT_VERSION_DESCRIPTIONS} from "../operations/config/versions.js";
-import {renderTextTemplate} from "../operations/config/yaml.js";
 import {defaultSimulationSettings} from "../risk/parameters.js";
-import {type ChoiceField, type FieldDefinition, type NumberField, getFieldKeyword} from "../scenario/field-kinds.js";
-import {type FieldKey, fieldKeys, fields, listFieldsInGroup, toFlagName, fieldGroupNames} from "../scenario/fields.js";
+import {type ChoiceField, type FieldDefinition, getFieldKeyword, type NumberField} from "../scenario/field-kinds.js";
+import {type FieldKey, fieldGroupNames, fieldKeys, fields, listFieldsInGroup, toFlagName} from "../scenario/fields.js";
 import {toStandardFlagName, toStandardFlagValue} from "../scenario/flag-names.js";
 import {infrastructureOptions} from "../scenario/runs-on.js";
 import {formatList, joinParagraphs} from "../text/format.js";
-import {preventLineBreaks, formatTitledSection, wrapText} from "../text/terminal.js";
+import {formatTitledSection, preventLineBreaks, wrapText} from "../text/terminal.js";
 import {
-  cliCommandNames,
   type CliFlagDefinition,
   type CliFlagKey,
+  cliCommandNames,
   cliFlagDefinitions,
-  riskOutcomeNames,
-  getDefaultTerminalFormat
+  getDefaultTerminalFormat,
+  riskOutcomeNames
 } from "./flags.js";
 
 type Key = CliFlagKey | FieldKey;

@@ -2,24 +2,24 @@
 
 import {type PriceBook, type PriceBookId, priceBookIds} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {loadCustomPriceBook, findSuspiciousPrices} from "../cost/custom-price-book.js";
+import {findSuspiciousPrices, loadCustomPriceBook} from "../cost/custom-price-book.js";
 import {priceBookTableFormat} from "../cost/custom-price-rows.js";
 import {getOverridablePriceIds} from "../cost/pricing.js";
 import {memoize} from "../engine/memoize.js";
 import type {ImportableFieldKey} from "../lists/lists.js";
-import type {SnapshotWithFileName} from "../operations/health-check/looks.js";
+import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
 import {findUnknownQuotaName} from "../plan/open-quotas.js";
-import {findOverrideProblem} from "../risk/marks.js";
+import {findOverrideProblem} from "../risk/overrides.js";
 import {defaultSimulationSettings, type SimulationParameter, type SimulationSettings} from "../risk/parameters.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {type GrowthFile, parseGrowthFile, parseScenarioFile} from "../scenario/file.js";
 import {CURRENT_DEFAULTS_VERSION, withImpliedOnPremPriceBook} from "../scenario/legacy-defaults.js";
 import {formatAmounts} from "../scenario/parse.js";
-import {resolvePriceBookId, completeScenario, findScenarioProblem} from "../scenario/scenario.js";
-import {truncateProblemList, formatList} from "../text/format.js";
+import {completeScenario, findScenarioProblem, resolvePriceBookId} from "../scenario/scenario.js";
+import {formatList, truncateProblemList} from "../text/format.js";
 import {getErrorMessage} from "../text/parse.js";
-import {type ParsedCommand, formatFlagAsTyped} from "./arguments.js";
-import type {CliEnvironment} from "./files.js";
+import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
+import type {CliEnvironment} from "./environment.js";
 
 /**
  * Every command handler receives this context, which holds the parsed command line and access to its inputs.

@@ -3,21 +3,21 @@
 import type {Catalog} from "../catalog/tables.js";
 import {countMaxClustersDown} from "../failure/messages.js";
 import {recommendLayout} from "../layout/advice.js";
-import {buildLayoutCostTable, getLayoutLabel, describeAmortizationGap} from "../layout/compare.js";
-import {planAllLayouts, describeLayoutRejection} from "../layout/layouts.js";
+import {buildLayoutCostTable, describeAmortizationGap, getLayoutLabel} from "../layout/compare.js";
+import {describeLayoutRejection, planAllLayouts} from "../layout/layouts.js";
 import {scheduleUpgradeStages} from "../rollout/upgrade-order.js";
 import type {FieldKey, ScenarioInput} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
 import {serializeFieldValue} from "../scenario/link.js";
-import {formatTwoDecimals, formatCount, formatList, formatNumber, joinParagraphs, upperFirst} from "../text/format.js";
+import {formatCount, formatList, formatNumber, formatTwoDecimals, joinParagraphs, upperFirst} from "../text/format.js";
 import {
   formatBulletList,
   formatTerminalTable,
-  preventLineBreaks,
   formatTitledSection,
+  preventLineBreaks,
   wrapText
 } from "../text/terminal.js";
-import {formatJsonOutput} from "./files.js";
+import {formatJsonOutput} from "./environment.js";
 
 const layoutNames = {
   single: "Single",

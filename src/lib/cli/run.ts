@@ -4,14 +4,14 @@ import {buildBom} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type ComparedPlan, comparePlansInFull} from "../compare/compare.js";
 import {bomCsv} from "../export/bom.js";
-import {formatPullRequestComment, formatComparisonCsv} from "../export/compare.js";
+import {formatComparisonCsv, formatPullRequestComment} from "../export/compare.js";
 import {formatComparisonReport} from "../export/compare-text.js";
+import {formatExplanationJson, formatExplanationTree} from "../export/explanation.js";
 import {formatOrderListCsv} from "../export/order.js";
 import {formatDetailedBomCsv, formatPlanJson} from "../export/plan.js";
 import {formatPlanReport} from "../export/plan-text.js";
-import {formatUncertainParametersCsv, formatRiskResultsCsv, formatSensitivityCsv} from "../export/risk.js";
+import {formatRiskResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../export/risk.js";
 import {formatRiskReport} from "../export/risk-text.js";
-import {formatExplanationJson, formatExplanationTree} from "../export/terminal.js";
 import {summarizeGrowth} from "../growth/actions.js";
 import {forecastGrowth} from "../growth/forecast.js";
 import {findAddedPurchase} from "../growth/money.js";
@@ -21,19 +21,19 @@ import {listAvailableOutcomes} from "../queries/protocol.js";
 import {forecastWithBudget} from "../risk/budget.js";
 import {listSimulationParameters} from "../risk/parameters.js";
 import {simulateCostPercentiles, simulatePlanRisk} from "../risk/risk.js";
-import {planRangeEnds, analyzeSensitivity} from "../risk/sensitivity.js";
+import {analyzeSensitivity, planRangeEnds} from "../risk/sensitivity.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatLink} from "../scenario/link.js";
 import type {ParsedCommand} from "./arguments.js";
+import {type CliEnvironment, type CommandResult, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeFailedChecks, formatFailedChecksMarkdown} from "./exit-codes.js";
-import {type PartialCommandResult, type CliEnvironment, formatJsonOutput, type CommandResult} from "./files.js";
-import {runGrowCommand, reportExistingNodeCapacity} from "./grow.js";
+import {reportExistingNodeCapacity, runGrowCommand} from "./grow.js";
 import {
   type CommandContext,
   createCommandContext,
-  resolveScenarioWithPrices,
   readScenarioFromFile,
   resolveCommandScenario,
+  resolveScenarioWithPrices,
   resolveSimulationSettings
 } from "./inputs.js";
 

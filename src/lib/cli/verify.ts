@@ -2,17 +2,17 @@
 
 import {formatMessage} from "../model/messages.js";
 import {describeAssumedInputs} from "../operations/health-check/assumptions.js";
-import {inferFleetFromMetrics, addSnapshotMachinePools} from "../operations/health-check/cluster.js";
 import {buildFioCommand, parseFioResults} from "../operations/health-check/fio.js";
 import {runHealthCheck} from "../operations/health-check/measurements.js";
 import {MAX_OBJECT_LIST_BYTES, parseObjectLists} from "../operations/health-check/objects.js";
 import {buildPromqlScript, parsePrometheusResults} from "../operations/health-check/prometheus.js";
+import {addSnapshotMachinePools, inferFleetFromMetrics} from "../operations/health-check/snapshot.js";
 import {formatHealthCheckTerminalReport} from "../operations/health-check/terminal-report.js";
 import {
   applyMeasuredInputs,
-  listHealthCheckFailures,
+  formatHealthCheckVerdict,
   hasNoCheckedResults,
-  formatHealthCheckVerdict
+  listHealthCheckFailures
 } from "../operations/health-check/verdict.js";
 import {reviewRunningCluster} from "../operations/review.js";
 import {formatClusterReview} from "../operations/review-report.js";
@@ -21,8 +21,8 @@ import {escapeMarkdown, joinParagraphs} from "../text/format.js";
 import {withErrorPrefix} from "../text/parse.js";
 import {wrapText} from "../text/terminal.js";
 import {formatFlagAsTyped} from "./arguments.js";
-import {getExitCode, describeFailedChecks, formatFailedChecksMarkdown} from "./exit-codes.js";
-import {type PartialCommandResult, formatJsonOutput} from "./files.js";
+import {formatJsonOutput, type PartialCommandResult} from "./environment.js";
+import {describeFailedChecks, formatFailedChecksMarkdown, getExitCode} from "./exit-codes.js";
 import {type CommandContext, readScenarioFromFile, resolveCommandScenario} from "./inputs.js";
 
 /** Runs `headroom verify`. If no fleet size is given, it plans the fleet that the measurements describe. */

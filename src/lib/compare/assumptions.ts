@@ -3,9 +3,9 @@
 import type {Catalog} from "../catalog/tables.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {fleetAtMonth, type ResolvedGrowth, resolveGrowthSettings} from "../growth/fleet.js";
-import {type FieldKey, fieldKeys, fields, fieldGroupNames, type Scenario} from "../scenario/fields.js";
+import {type FieldKey, fieldGroupNames, fieldKeys, fields, type Scenario} from "../scenario/fields.js";
 import {isGrowthModeSpecific} from "../scenario/growth-fields.js";
-import {getOptionLabel, formatFieldForDisplay} from "../scenario/link.js";
+import {formatFieldForDisplay, getOptionLabel} from "../scenario/link.js";
 import {pickNonDefaultFields} from "../scenario/scenario.js";
 import {resolvePlatformId} from "../sizing/demand/platform.js";
 import {formatCount, formatNumber, formatPercent, formatRoundedNumber, upperFirst} from "../text/format.js";

@@ -13,19 +13,19 @@ import type {MeasuredEvidence} from "./evidence.js";
 import {
   type BySizingMethod,
   buildGuideAndCalculatedDesigns,
-  type SizedDesign,
   pairTiers,
+  type SizedDesign,
   sizingMethods,
   type TierPair
 } from "./guide-designs.js";
 import {
   countEtcdMembers,
+  type DifferenceReason,
+  describeTierCapability,
   explainClusterCount,
   explainTierDifference,
   isCapabilityTier,
-  describeTierCapability,
-  shortenPlatformLabel,
-  type DifferenceReason
+  shortenPlatformLabel
 } from "./guide-reasons.js";
 
 /** One BOM tier in both designs, with the reasons why they differ. */

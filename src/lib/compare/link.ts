@@ -4,7 +4,7 @@ import type {Catalog} from "../catalog/tables.js";
 import type {ScenarioInterpretation} from "../scenario/link.js";
 import {formatLink, hasBasisParameter, parseStoredLink} from "../scenario/link.js";
 import {quoteForMessage} from "../text/parse.js";
-import {type ScenarioComparison, comparisonLetters, MAX_COMPARED_SCENARIOS, MAX_REASON_LENGTH} from "./comparison.js";
+import {comparisonLetters, MAX_COMPARED_SCENARIOS, MAX_REASON_LENGTH, type ScenarioComparison} from "./comparison.js";
 
 /**
  * Formats a comparison as a URL query, such as "?a=clusters=300&b=clusters=300;layout=multi". Each scenario is written

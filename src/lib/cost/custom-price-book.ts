@@ -6,19 +6,19 @@ import type {CostInputRow, PriceRow} from "../catalog/price-schemas.js";
 import {confidenceLevels} from "../catalog/vocabulary.js";
 import type {NamedAmounts} from "../scenario/field-kinds.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {getAmountBounds, GLOBAL_REGION} from "../scenario/parse.js";
-import {type CsvCell, truncateProblemList, formatCsv, formatExact, formatNumber} from "../text/format.js";
+import {GLOBAL_REGION, getAmountBounds} from "../scenario/parse.js";
+import {type CsvCell, formatCsv, formatExact, formatNumber, truncateProblemList} from "../text/format.js";
 import {computeChecksum} from "../text/parse.js";
 import type {Cost} from "./cost.js";
 import {
-  isPriceSuspicious,
-  isInstancePrice,
   addCustomPrice,
   type CustomPriceColumn,
   type CustomPriceRow,
-  customPriceColumns,
-  type PriceBookDraft,
   createPriceBookDraft,
+  customPriceColumns,
+  isInstancePrice,
+  isPriceSuspicious,
+  type PriceBookDraft,
   parseCustomPriceRows
 } from "./custom-price-rows.js";
 import {customPriceProvenance, customPriceSource, findPriceRegion} from "./pricing.js";

@@ -1,13 +1,13 @@
 // Parses and validates the rows of a custom price book CSV, and adds new prices, instance types and regions to a book.
 
 import {type CloudProvider, cloudProviders, type PriceBook} from "../catalog/price-books.js";
-import type {CostInputRow, PriceRegionRow, PriceRow, InstanceTypeRow} from "../catalog/price-schemas.js";
-import {cpuArchitectures, commitmentTerms, confidenceLevels, continents, priceUnits} from "../catalog/vocabulary.js";
+import type {CostInputRow, InstanceTypeRow, PriceRegionRow, PriceRow} from "../catalog/price-schemas.js";
+import {commitmentTerms, confidenceLevels, continents, cpuArchitectures, priceUnits} from "../catalog/vocabulary.js";
 import {createDateColumnParser, type DateParseResult} from "../text/dates.js";
 import type {DelimitedRow} from "../text/delimited.js";
 import {type NumberParseOptions, parseLocalizedNumber} from "../text/numbers.js";
 import {findOptionByName} from "../text/parse.js";
-import {normalizeColumnName, detectNumberFormat, readTextTable, type TableImportSpec} from "../text/tables.js";
+import {detectNumberFormat, normalizeColumnName, readTextTable, type TableImportSpec} from "../text/tables.js";
 import {customPriceSource} from "./pricing.js";
 
 /**

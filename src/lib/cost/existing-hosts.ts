@@ -10,19 +10,19 @@ import type {Scenario} from "../scenario/fields.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {type HostedStoragePlan, sumObjectStorageOnHostsTB} from "./cost.js";
 import {
-  convertVcpuToCores,
   canFitVmsOnHosts,
-  type HostResources,
-  type HostPool,
-  isControlPlaneOrEtcdRole,
-  sumVmResource,
+  convertVcpuToCores,
   findOversizedVmResource,
   getCpuOvercommitRatios,
+  type HostPool,
+  type HostResources,
+  isControlPlaneOrEtcdRole,
+  sumVmResource,
   type VmGroup
 } from "./host-packing.js";
-import {getCostParameter, type PricingContext, createPricingContext} from "./pricing.js";
+import {createPricingContext, getCostParameter, type PricingContext} from "./pricing.js";
 import type {ProvisionedHardware} from "./purchase-summary.js";
-import {type HostSpec, computeHostSpec, getServerParameter, listServerModels} from "./servers.js";
+import {computeHostSpec, getServerParameter, type HostSpec, listServerModels} from "./servers.js";
 
 /** A resource that hosts can run out of. "hosts" means the separate hosts that etcd anti-affinity requires. */
 export type HostResource = "vcpu" | "memoryGiB" | "storageGB" | "objectTB" | "hosts";

@@ -3,7 +3,7 @@
 import {max, sum} from "d3-array";
 import type {BillRole} from "../catalog/vocabulary.js";
 import {productFormula} from "../engine/common-formulas.js";
-import {type RangeBound, fixedRange, type Range} from "../engine/estimates.js";
+import {fixedRange, type Range, type RangeBound} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {
   branchOn,
@@ -21,10 +21,10 @@ import type {MessageParams} from "../text/message-template.js";
 import {getBootDiskGB} from "./instances.js";
 import {
   getCostParameter,
+  getLineSizeAtBound,
+  type LineSizing,
   memoizeByLineSize,
   type PricingContext,
-  type LineSizing,
-  getLineSizeAtBound,
   pickLineSizing,
   type UnpricedItem
 } from "./pricing.js";

@@ -4,30 +4,30 @@
 import {getPriceTablePath} from "../catalog/price-books.js";
 import type {PriceRow} from "../catalog/price-schemas.js";
 import {HOURS_PER_MONTH, MONTHS_PER_YEAR} from "../engine/common-formulas.js";
-import {type RangeBound, buildRange, type Range} from "../engine/estimates.js";
+import {buildRange, type Range, type RangeBound} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
 import {figure, fromTable, type Value} from "../engine/value.js";
 import {type BillLineValues, getNodeOrInstanceCount} from "../model/bill.js";
 import {
-  type InstanceCandidate,
-  type DiskChoice,
-  computeQuantityInTier,
   computeMinVolumeGiBForIops,
+  computeQuantityInTier,
+  type DiskChoice,
+  getBootDiskGB,
+  type InstanceCandidate,
   type InstanceMarket,
-  type InstanceRequirements,
   type InstanceOffer,
-  type PricedVolume,
-  getBootDiskGB
+  type InstanceRequirements,
+  type PricedVolume
 } from "./instances.js";
 import {
   type CostKind,
   type CostLineValues,
   createBomLineCostOwner,
-  type PricingContext,
   createCostLine,
-  getEffectivePriceValue
+  getEffectivePriceValue,
+  type PricingContext
 } from "./pricing.js";
 
 /** One billable item of a cloud instance, with the formula for its quantity. */

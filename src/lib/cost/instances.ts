@@ -2,7 +2,7 @@
 
 import {sum} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
-import type {PriceRow, InstanceTypeRow, VolumeTypeRow} from "../catalog/price-schemas.js";
+import type {InstanceTypeRow, PriceRow, VolumeTypeRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type Commitment, commitmentTerms} from "../catalog/vocabulary.js";
 import {HOURS_PER_MONTH} from "../engine/common-formulas.js";

@@ -2,12 +2,12 @@
 // list and the totals.
 
 import {groups, rollup, sum} from "d3-array";
-import {type PriceBook, getPriceTablePath} from "../catalog/price-books.js";
+import {getPriceTablePath, type PriceBook} from "../catalog/price-books.js";
 import type {VolumeTypeRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {BillRole} from "../catalog/vocabulary.js";
 import {sumOfProductsFormula, sumValues} from "../engine/common-formulas.js";
-import {type RangeBound, buildRange, fixedRange, type Range} from "../engine/estimates.js";
+import {buildRange, fixedRange, type Range, type RangeBound} from "../engine/estimates.js";
 import {type Formula, formula, variadicFormula} from "../engine/formula.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {
@@ -26,25 +26,25 @@ import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {formatList, formatNumber} from "../text/format.js";
 import {
-  roundUpToVmSizes,
-  type HostPackingSettings,
-  getHostPackingSettings,
-  isObjectStorageLine,
-  needsDataDisk,
   buildVmGroup,
+  getHostPackingSettings,
+  type HostPackingSettings,
+  isObjectStorageLine,
   memoryPerVmFormula,
+  needsDataDisk,
+  roundUpToVmSizes,
   vcpuPerVmFormula
 } from "./host-packing.js";
-import {groupPricedLinesByRegion, type RegionServerPurchase, computeLineAllocationWeights} from "./hosts.js";
-import {getLineNodeCount, formatDividedOperand, formatVolumeSizeExpression} from "./instance-purchases.js";
+import {computeLineAllocationWeights, groupPricedLinesByRegion, type RegionServerPurchase} from "./hosts.js";
+import {formatDividedOperand, formatVolumeSizeExpression, getLineNodeCount} from "./instance-purchases.js";
 import {type BomLineInstanceFit, computeMinVolumeGiBForIops, getBootDiskGB} from "./instances.js";
 import {
   type CostablePlan,
+  getLineSizeAtBound,
+  type LineSizing,
   memoizeByLineSize,
   type PricedLines,
   type PricingContext,
-  type LineSizing,
-  getLineSizeAtBound,
   pickLineSizing
 } from "./pricing.js";
 import {computeHostSpec, getServerParameter} from "./servers.js";

@@ -2,20 +2,20 @@
 // licenses, electricity and rack space.
 
 import type {Catalog} from "../catalog/tables.js";
-import {roundedCostFormula, fractionOfTotalFormula, productFormula, sumFormula} from "../engine/common-formulas.js";
+import {fractionOfTotalFormula, productFormula, roundedCostFormula, sumFormula} from "../engine/common-formulas.js";
 import {fixedRange, type Range} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
 import {branchOn, figure, fromScenario, type Value} from "../engine/value.js";
 import {
   type CostLineValues,
-  getCostParameter,
-  getOnPremParameter,
+  createCostLine,
+  customPriceSource,
   findCostParameterRow,
   getCostItemLabel,
-  customPriceSource,
-  type PricingContext,
-  createCostLine
+  getCostParameter,
+  getOnPremParameter,
+  type PricingContext
 } from "./pricing.js";
 
 /** The capacity that one on-premises host has for VMs, and its power draw. */

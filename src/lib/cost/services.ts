@@ -7,21 +7,21 @@ import {figure, fromScenario, type Operand, type Value} from "../engine/value.js
 import type {BillLineValues} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
-import {createSizingContext, computeFleetLoad} from "../sizing/base/context.js";
+import {computeFleetLoad, createSizingContext} from "../sizing/base/context.js";
 import {estimateWorkloadClusterSeries} from "../sizing/demand/demand.js";
-import {getPerHostedControlPlaneValue, countHostedControlPlanes} from "../sizing/demand/hosted-control-planes.js";
+import {countHostedControlPlanes, getPerHostedControlPlaneValue} from "../sizing/demand/hosted-control-planes.js";
 import {
   type CostablePlan,
   type CostKind,
   type CostLineValues,
-  createFleetCostOwner,
   createBomLineCostOwner,
-  type PricedLines,
-  type PricingContext,
+  createFleetCostOwner,
   findPriceRegion,
   findPriceTiers,
-  priceTieredUsage,
-  getTrafficParameter
+  getTrafficParameter,
+  type PricedLines,
+  type PricingContext,
+  priceTieredUsage
 } from "./pricing.js";
 
 /** A BOM line that uses cloud services, with the price region (`place`) that it is priced in. */

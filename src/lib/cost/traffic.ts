@@ -1,13 +1,13 @@
 // Estimates and prices the data that the management plane transfers between cloud zones and regions.
 
 import {groups} from "d3-array";
-import {sumValuesBy, sumValues} from "../engine/common-formulas.js";
+import {sumValues, sumValuesBy} from "../engine/common-formulas.js";
 import type {Range} from "../engine/estimates.js";
 import {branchOn, figure, type Operand, toValueRange, type Value} from "../engine/value.js";
 import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
-import {getDemandConstant, createSizingContext, type SizingContext} from "../sizing/base/context.js";
+import {createSizingContext, getDemandConstant, type SizingContext} from "../sizing/base/context.js";
 import {type DemandValues, listScrapedSeriesCounts} from "../sizing/demand/demand.js";
 import {managementNodeCount} from "../sizing/nodes/node-groups.js";
 import {listManagedRegions} from "../sizing/placement/placement.js";
@@ -15,12 +15,12 @@ import type {MessageParams} from "../text/message-template.js";
 import {
   type CostablePlan,
   createFleetCostOwner,
-  type PricedLines,
-  type PricingContext,
   findPriceRegion,
   findPriceTiers,
-  priceTieredUsage,
   getTrafficParameter,
+  type PricedLines,
+  type PricingContext,
+  priceTieredUsage,
   type UnpricedItem
 } from "./pricing.js";
 

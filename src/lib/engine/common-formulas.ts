@@ -1,7 +1,7 @@
 // Defines the general-purpose formulas, such as sums, products and ratios, that the whole model shares.
 
-import {type Formula, formula, formatOperandGroups, variadicFormula} from "./formula.js";
-import {figure, fromScenario, type Operand, type FormulaResult, withLocation} from "./value.js";
+import {type Formula, formatOperandGroups, formula, variadicFormula} from "./formula.js";
+import {type FormulaResult, figure, fromScenario, type Operand, withLocation} from "./value.js";
 
 const MAX_DISPLAYED_TERMS = 8;
 

@@ -2,9 +2,9 @@
 // yields a number, an explanation tree or a column of samples. See docs/contributing/formula-engine.md.
 
 import {
-  type Estimate,
-  buildRange,
   buildEstimate,
+  buildRange,
+  type Estimate,
   type EstimateLevel,
   estimateLevelByBound,
   type Range

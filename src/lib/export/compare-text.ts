@@ -5,15 +5,15 @@ import {type Bom, buildBom} from "../bom/bom.js";
 import {type BomTotals, groupBom, sumLines} from "../bom/groups.js";
 import {type ComparedPlan, comparedFigures, compareFailures, formatSharedTcoLabel} from "../compare/compare.js";
 import type {FailureScope} from "../failure/losses.js";
-import {findAddedPurchase, buildHeadlineCostRows} from "../growth/money.js";
+import {buildHeadlineCostRows, findAddedPurchase} from "../growth/money.js";
 import {formatPlanHeadline} from "../plan/headline.js";
 import {getPlannedHardware} from "../plan/plan.js";
 import {
   type Currency,
   convertDollarAmountsInText,
-  getDisplayCurrency,
   formatCurrencyAmount,
-  formatMoney
+  formatMoney,
+  getDisplayCurrency
 } from "../text/currency.js";
 import {formatNumber, joinParagraphs, upperFirst} from "../text/format.js";
 import {formatTerminalTable, formatTitledSection, type TerminalTableRow, wrapText} from "../text/terminal.js";

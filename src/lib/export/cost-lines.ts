@@ -3,13 +3,13 @@
 import type {Catalog} from "../catalog/tables.js";
 import {getRoleDisplayName} from "../catalog/vocabulary.js";
 import {type CostLine, getCostLineTermMonths} from "../cost/cost.js";
-import {getCostItemLabel, getCostKindLabel, findPriceRegionMapping} from "../cost/pricing.js";
+import {findPriceRegionMapping, getCostItemLabel, getCostKindLabel} from "../cost/pricing.js";
 import {formatMessage} from "../model/messages.js";
-import {isOnExistingHosts, hasAmortizedCost} from "../plan/headline.js";
+import {hasAmortizedCost, isOnExistingHosts} from "../plan/headline.js";
 import type {Plan} from "../plan/plan.js";
 import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 import {formatDecimal, formatPrice, formatUnitPrice} from "../text/format.js";
-import {formatRegionList} from "./bill.js";
+import {formatRegionList} from "./detailed-bom.js";
 
 /** A row of the cost table is either one line item or the total. All amounts are in USD. */
 export interface CostTableRow {

@@ -4,7 +4,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {type DecisionMemo, summarizeSelectedOption} from "../compare/memo.js";
 import {compareMemoOptions} from "../compare/option-rows.js";
 import {buildHeadlineCostRows} from "../growth/money.js";
-import {convertDollarAmountsInText, getDisplayCurrency, formatMoney} from "../text/currency.js";
+import {convertDollarAmountsInText, formatMoney, getDisplayCurrency} from "../text/currency.js";
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../text/format.js";
 
 /**

@@ -16,17 +16,17 @@ import {findAddedPurchase} from "../growth/money.js";
 import type {BillLine} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
 import {
-  describePricing,
-  hasPrice,
-  formatPlanHeadline,
+  describeAmortizedCost,
   describeManagementClusters,
   describePlanCost,
-  describeAmortizedCost
+  describePricing,
+  formatPlanHeadline,
+  hasPrice
 } from "../plan/headline.js";
-import {type QuotaTableRow, buildQuotaTableRows} from "../plan/open-quotas.js";
+import {buildQuotaTableRows, type QuotaTableRow} from "../plan/open-quotas.js";
 import {getPlannedHardware, isRunByCloud, type Plan} from "../plan/plan.js";
 import {describeBillLinePurchases} from "../plan/roll-up.js";
-import {quoteCanaryCluster, quoteManagedControlPlane, listOptionalTiers} from "../plan/tiers.js";
+import {listOptionalTiers, quoteCanaryCluster, quoteManagedControlPlane} from "../plan/tiers.js";
 import type {FieldKey} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
 import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
@@ -38,33 +38,33 @@ import {
   formatPercent,
   formatRoundedNumber,
   formatUsdDelta,
-  lowerFirst,
-  joinParagraphs
+  joinParagraphs,
+  lowerFirst
 } from "../text/format.js";
 import {
   formatBulletList,
   formatTerminalTable,
-  preventLineBreaks,
   formatTitledSection,
+  preventLineBreaks,
   type TerminalTableRow,
   wrapText
 } from "../text/terminal.js";
 import {describeMetricsCostOptions} from "../whatif/alternatives.js";
 import {
-  formatActionPlanSection,
   CLOSEST_LIMITS_TITLE,
+  type ForecastWithBudget,
+  formatActionPlanSection,
   formatClosestLimitsNotes,
   formatClosestLimitsTable,
   formatCostSummaryTable,
-  type ForecastWithBudget,
-  listForecastWarnings,
   formatLimitName,
-  terminalLimitStatusLabels,
-  terminalLimitTypeLabels,
   formatNoticeList,
   formatPaymentsByYear,
-  formatReserveNowLine
-} from "./terminal-parts.js";
+  formatReserveNowLine,
+  listForecastWarnings,
+  terminalLimitStatusLabels,
+  terminalLimitTypeLabels
+} from "./terminal-sections.js";
 
 /** These options control how much the terminal report of a plan shows. */
 export interface PlanReportOptions {

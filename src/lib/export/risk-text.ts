@@ -2,21 +2,21 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {formatMessage} from "../model/messages.js";
-import {type OutcomeLabel, planResultLabels, getOutcomeUnitSuffix} from "../queries/protocol.js";
+import {getOutcomeUnitSuffix, type OutcomeLabel, planResultLabels} from "../queries/protocol.js";
 import type {RiskReport} from "../risk/risk.js";
-import {type OutcomeSensitivity, getPlanOutcome} from "../risk/sensitivity.js";
+import {getPlanOutcome, type OutcomeSensitivity} from "../risk/sensitivity.js";
 import type {Chance, Summary} from "../risk/summary.js";
 import {
   formatNumber,
   formatPercent,
-  formatUsd,
-  lowerFirst,
-  joinParagraphs,
   formatScaleTierName,
+  formatUsd,
+  joinParagraphs,
+  lowerFirst,
   upperFirst
 } from "../text/format.js";
 import {formatTerminalTable, formatTitledSection, wrapText} from "../text/terminal.js";
-import {formatProbability} from "./terminal-parts.js";
+import {formatProbability} from "./terminal-sections.js";
 
 const MAX_PARAMETERS = 12;
 const PERCENTILE_HEADINGS = ["PLAN", "P10", "P50", "P90"];

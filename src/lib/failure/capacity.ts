@@ -2,15 +2,15 @@
 
 import {group} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import type {LimitClass, BillRole} from "../catalog/vocabulary.js";
-import {sumInstanceChangesByType, type InstanceCountChange} from "../cost/purchase-summary.js";
+import type {BillRole, LimitClass} from "../catalog/vocabulary.js";
+import {type InstanceCountChange, sumInstanceChangesByType} from "../cost/purchase-summary.js";
 import {
-  roundedCostFormula,
+  exactCostSumFormula,
   fractionOfTotalFormula,
   productFormula,
-  exactCostSumFormula,
-  sumValuesBy,
-  sumValues
+  roundedCostFormula,
+  sumValues,
+  sumValuesBy
 } from "../engine/common-formulas.js";
 import {figure, fromScenario, toConcreteNumber, type Value, withLocation} from "../engine/value.js";
 import type {BillLineValues} from "../model/bill.js";

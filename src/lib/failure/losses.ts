@@ -3,12 +3,12 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {fractionOfTotalFormula, sumValuesBy, sumValues} from "../engine/common-formulas.js";
+import {fractionOfTotalFormula, sumValues, sumValuesBy} from "../engine/common-formulas.js";
 import {figure, fromScenario, toConcreteNumber, type Value, withLocation} from "../engine/value.js";
 import {getLayoutConstant} from "../model/catalog-lookup.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
-import {createSizingContext, type ClusterAndMachineCounts, type SizingContext} from "../sizing/base/context.js";
+import {type ClusterAndMachineCounts, createSizingContext, type SizingContext} from "../sizing/base/context.js";
 import {findManagementClusterContext, splitIntoSubfleets} from "../sizing/base/environments.js";
 import type {DemandValues} from "../sizing/demand/demand.js";
 import {countHostedControlPlanes} from "../sizing/demand/hosted-control-planes.js";

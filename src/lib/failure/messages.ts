@@ -11,7 +11,7 @@ import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatDuration, formatNumber, formatQuantity} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
 import type {HardwareShortfall, LimitExceededAfterFailover} from "./capacity.js";
-import {type FailureScope, failureScopes, type FailureBlastRadiusValues, losesHostedControlPlanes} from "./losses.js";
+import {type FailureBlastRadiusValues, type FailureScope, failureScopes, losesHostedControlPlanes} from "./losses.js";
 
 /**
  * The possible outcomes of a failure for the management plane, from best to worst: it keeps running, it fails over on
@@ -212,14 +212,12 @@ function describeMissingHardware(
 /** Summarizes which failures the management plane tolerates, with the most serious finding first. */
 export function describeFailureTolerance(failure: Pick<FailureAnalysis, "rows">, catalog: Catalog): string {
   const worst = failureScopes.map((scope) => findWorstFailure(failure, scope));
-  const overLimit = worst
-    .filter(countExceededLimits)
-    .map((row) =>
-      formatMessage(catalog, "survives/beyond", {
-        scope: failureScopeLabels[row.scope],
-        limits: row.exceeds.join(", and ")
-      })
-    );
+  const overLimit = worst.filter(countExceededLimits).map((row) =>
+    formatMessage(catalog, "survives/beyond", {
+      scope: failureScopeLabels[row.scope],
+      limits: row.exceeds.join(", and ")
+    })
+  );
   const warning = overLimit.length ? [formatMessage(catalog, "survives/not-redundant")] : [];
 
   const verdicts = (["no", "more", "yes"] as const).flatMap((verdict) => {

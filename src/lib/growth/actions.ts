@@ -3,7 +3,7 @@
 
 import {ascending, least, max, rollups, sort, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {checkExistingHostFit, hasExistingHostInventory, type ExistingHostFit} from "../cost/existing-hosts.js";
+import {checkExistingHostFit, type ExistingHostFit, hasExistingHostInventory} from "../cost/existing-hosts.js";
 import {defineLazyProperties} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import {formatOrderList} from "../plan/headline.js";
@@ -20,8 +20,8 @@ import {toSentenceCase} from "../text/sentence-case.js";
 import {formatForecastDate} from "./dates.js";
 import {computeDeliveryDate, type OrderDeadline, specifiesGrowth} from "./fleet.js";
 import {forecastGrowth, type GrowthForecast} from "./forecast.js";
-import {isOutgrownBeforeDelivery, describePurchase} from "./headline.js";
-import {createHeadroomSearch, type CapacityShortage} from "./headroom/search.js";
+import {describePurchase, isOutgrownBeforeDelivery} from "./headline.js";
+import {type CapacityShortage, createHeadroomSearch} from "./headroom/search.js";
 import {forecastHeadroom, type HeadroomForecast} from "./headroom/table.js";
 import {type GrowthMonth, roundUsdToCents} from "./inventory.js";
 import type {CostSummary} from "./money.js";

@@ -8,7 +8,7 @@ import type {Currency} from "../text/currency.js";
 import {monthlyDepreciation} from "./depreciation.js";
 import type {GrowthForecast} from "./forecast.js";
 import type {GrowthMonth} from "./inventory.js";
-import {findAddedPurchase, type CostSummary, roundDepreciation} from "./money.js";
+import {type CostSummary, findAddedPurchase, roundDepreciation} from "./money.js";
 import {describePaymentPeriod} from "./purchases.js";
 
 /** The parts of the TCO. `later` is for servers and commitments that are paid for after the start. */

@@ -4,14 +4,14 @@ import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {getRuleRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {nodeResourceLimits, type NodeUpgrade, findRequiredNodeUpgrades, describeNodeUpgrade} from "../plan/capacity.js";
+import {describeNodeUpgrade, findRequiredNodeUpgrades, type NodeUpgrade, nodeResourceLimits} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {type PlanLimit, formatLimitUsage, getTightUtilizationThreshold} from "../sizing/base/limits.js";
+import {formatLimitUsage, getTightUtilizationThreshold, type PlanLimit} from "../sizing/base/limits.js";
 import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
 import {formatPercent} from "../text/format.js";
 import {formatForecastDate} from "./dates.js";
-import {type HeadroomForecast, type HeadroomRow, computeCurrentHeadroom} from "./headroom/table.js";
+import {computeCurrentHeadroom, type HeadroomForecast, type HeadroomRow} from "./headroom/table.js";
 
 /** Describes two node configurations for comparison, leaving out a role if it is the same in both. */
 export function describeNodeDifference(

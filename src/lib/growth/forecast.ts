@@ -7,7 +7,7 @@ import type {GuideTierId} from "../catalog/vocabulary.js";
 import {type Cost, sumOneTimeCosts} from "../cost/cost.js";
 import {withFixedServerModel} from "../cost/servers.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
-import {rangeBounds, buildRange} from "../engine/estimates.js";
+import {buildRange, rangeBounds} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {defineLazyProperties, evaluateAsNumbers} from "../engine/value.js";
 import {getRuleRow} from "../model/catalog-lookup.js";
@@ -24,34 +24,34 @@ import {getLimitRow} from "../sizing/base/context.js";
 import {sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {formatForecastDate} from "./dates.js";
 import {
-  type OrderDeadline,
   computeOrderDeadline,
   type FleetSize,
   fleetAtMonth,
-  type ResolvedGrowth,
   type MonthlyFleet,
+  type OrderDeadline,
+  type ResolvedGrowth,
   resolveGrowthSettings,
   withFleetSize
 } from "./fleet.js";
 import {
-  listAddedHostAssets,
+  computeAssetCosts,
   type GrowthMonth,
+  listAddedHostAssets,
+  listCommittedAssets,
   type MonthlyAssetCost,
   type MonthlyAssetRequirement,
-  listCommittedAssets,
-  computeAssetCosts,
   requiredInventory
 } from "./inventory.js";
-import {type LimitTimeline, buildLimitTimelines} from "./limits.js";
+import {buildLimitTimelines, type LimitTimeline} from "./limit-timelines.js";
 import {type CostSummary, summarizeForecastCosts} from "./money.js";
 import {
-  groupPaymentsByYear,
-  type GrowthPurchase,
+  buildPurchases,
   countMonthsCoveredByOrder,
+  type GrowthPurchase,
+  groupPaymentsByYear,
   type InventoryOrder,
-  scheduleOrders,
   type PeriodPayments,
-  buildPurchases
+  scheduleOrders
 } from "./purchases.js";
 
 /** The plans, purchases and payments of a growing fleet. The properties from `limits` on are computed on first use. */

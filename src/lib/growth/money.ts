@@ -3,15 +3,15 @@
 import {sum} from "d3-array";
 import type {AddedPurchase} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
-import {roundPreservingTotal, lacksLicenseCosts, sumOneTimeCosts, formatTcoLabel} from "../cost/cost.js";
+import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal, sumOneTimeCosts} from "../cost/cost.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
 import {formatMessage} from "../model/messages.js";
 import type {Plan} from "../plan/plan.js";
 import {formatCount} from "../text/format.js";
 import {formatForecastDate} from "./dates.js";
 import {monthlyDepreciation} from "./depreciation.js";
-import {type GrowthMonth, roundUsdToCents, type CommittedAsset} from "./inventory.js";
-import {type PeriodPayments, buildPaymentRows} from "./purchases.js";
+import {type CommittedAsset, type GrowthMonth, roundUsdToCents} from "./inventory.js";
+import {buildPaymentRows, type PeriodPayments} from "./purchases.js";
 
 // The label is defined one layer down because the plan's cost headline uses it too.
 export {formatTcoLabel as tcoLabel};

@@ -13,7 +13,7 @@ import type {Environment} from "../scenario/field-kinds.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
 import {createSizingContext} from "../sizing/base/context.js";
-import {hasSeparatelyManagedEnvironments, hasCanaryCluster, splitIntoSubfleets} from "../sizing/base/environments.js";
+import {hasCanaryCluster, hasSeparatelyManagedEnvironments, splitIntoSubfleets} from "../sizing/base/environments.js";
 import {classifyGlobalTier} from "../sizing/cluster/shared-services.js";
 import {hostsControlPlanes} from "../sizing/placement/placement.js";
 import {estimateSingleClusterRecoveryMinutes} from "../sizing/placement/recovery-time.js";

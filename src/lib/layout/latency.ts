@@ -1,11 +1,11 @@
 // Estimates round-trip times (RTT) between regions, and checks the cross-region links that a layout depends on.
 
 import {greatest, groups} from "d3-array";
-import {type PriceBook, getPriceTablePath} from "../catalog/price-books.js";
+import {getPriceTablePath, type PriceBook} from "../catalog/price-books.js";
 import type {PriceRegionRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {greatCircleDistanceFormula, mapToPriceRegion} from "../cost/pricing.js";
-import {fixedEstimate, type Estimate} from "../engine/estimates.js";
+import {type Estimate, fixedEstimate} from "../engine/estimates.js";
 import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../engine/value.js";
 import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";

@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
-import {type FailureBlastRadiusValues, computeBlastRadii} from "../failure/losses.js";
+import {computeBlastRadii, type FailureBlastRadiusValues} from "../failure/losses.js";
 import {findLargestBlastRadius} from "../failure/messages.js";
 import {type Plan, type PlanValues, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
@@ -11,11 +11,11 @@ import {formatLimitUsage} from "../sizing/base/limits.js";
 import {isSingleRegionLayout, type ManagementLayout} from "../sizing/placement/placement.js";
 import {splitSentences} from "../text/format.js";
 import {
+  describeStretchedEtcdRisk,
   listManagementLinks,
-  type ManagementLink,
-  type RegionRttValues,
   listRegionPairRtts,
-  describeStretchedEtcdRisk
+  type ManagementLink,
+  type RegionRttValues
 } from "./latency.js";
 
 /** One layout in the comparison, with its plan, blast radius and latency. */

@@ -4,20 +4,20 @@ import {extent, groups} from "d3-array";
 import type {ClusterProfile} from "../scenario/field-kinds.js";
 import {fields} from "../scenario/fields.js";
 import {
+  getProfileCountMinimum,
   type ProfileCountKey,
   profileCountMaximums,
-  getProfileCountMinimum,
   sumProfileTotals
 } from "../scenario/parse.js";
-import {makeUniqueName, MAX_NAME_LENGTH} from "../text/parse.js";
+import {MAX_NAME_LENGTH, makeUniqueName} from "../text/parse.js";
 import {mergeClusterProfiles} from "./grouping.js";
 import {
+  formatListImportMessage,
   type ImportedList,
   type InventoryRow,
   type ListImportTables,
-  quoteRowNames,
   parseInventoryTable,
-  formatListImportMessage
+  quoteRowNames
 } from "./list.js";
 
 /**

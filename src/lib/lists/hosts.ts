@@ -1,10 +1,10 @@
 // Imports the user's list of existing hosts and groups the hosts by size.
 
 import {groups, sum} from "d3-array";
-import {type NamedAmounts, getHostSizeKey} from "../scenario/field-kinds.js";
+import {getHostSizeKey, type NamedAmounts} from "../scenario/field-kinds.js";
 import {fields} from "../scenario/fields.js";
 import {formatFieldForInput} from "../scenario/link.js";
-import {type ImportedList, type ListImportTables, parseInventoryTable, formatListImportMessage} from "./list.js";
+import {formatListImportMessage, type ImportedList, type ListImportTables, parseInventoryTable} from "./list.js";
 
 /** The largest plausible host memory in GiB. A larger value suggests that the list is in MiB. */
 const MAX_HOST_MEMORY_GIB = 30_000;

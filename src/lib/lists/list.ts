@@ -8,10 +8,10 @@ import {type NumberParseOptions, parseLocalizedNumber} from "../text/numbers.js"
 import {quoteForMessage} from "../text/parse.js";
 import {
   detectNumberFormat,
-  readTextTable,
-  type TableImportSpec,
   type ImportedTableRow,
-  removeTotalRows
+  readTextTable,
+  removeTotalRows,
+  type TableImportSpec
 } from "../text/tables.js";
 
 /** The tables in data/lists, which are only loaded when the user imports a file. */

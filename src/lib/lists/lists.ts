@@ -8,7 +8,7 @@ import type {TableFileContents} from "../text/files.js";
 import type {TableImportSpec} from "../text/tables.js";
 import {parseClusterList} from "./clusters.js";
 import {parseHostList} from "./hosts.js";
-import {type ListImportTables, buildInventoryTableForm} from "./list.js";
+import {buildInventoryTableForm, type ListImportTables} from "./list.js";
 
 /** The scenario fields that can be imported from a file. */
 export type ImportableFieldKey = keyof typeof readers;

@@ -6,11 +6,11 @@ import {priceBookTableFormat} from "../cost/custom-price-rows.js";
 import {normalizePastedText, quoteForMessage} from "../text/parse.js";
 import {readTextTable, type TableImportSpec} from "../text/tables.js";
 import {
+  buildInventoryTableForm,
+  formatListImportMessage,
   type InventoryRow,
   type ListImportTables,
-  buildInventoryTableForm,
-  parseInventoryTable,
-  formatListImportMessage
+  parseInventoryTable
 } from "./list.js";
 
 const SERVER_PRICE_ID = "onprem/server-usd";

@@ -2,7 +2,7 @@
 
 import type {RuleRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type Estimate, buildEstimate} from "../engine/estimates.js";
+import {buildEstimate, type Estimate} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {fromTable, type SourcedRow, type Value} from "../engine/value.js";
 

@@ -2,20 +2,20 @@
 
 import {greatest, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {describeNodeDifference, checkExistingNodeCapacity} from "../growth/existing-node-check.js";
+import {checkExistingNodeCapacity, describeNodeDifference} from "../growth/existing-node-check.js";
 import {formatMessage} from "../model/messages.js";
 import {plan} from "../plan/plan.js";
 import {formatPercent, roundToThreeDigits} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
 import {
   BYTES_PER_GIBIBYTE,
-  summarizeExistingNodes,
   type ClusterSnapshot,
   getEtcdQuotaBytes,
-  inferScenarioFromSnapshot
-} from "./health-check/cluster.js";
+  inferScenarioFromSnapshot,
+  summarizeExistingNodes
+} from "./health-check/snapshot.js";
 import type {HealthCheckData} from "./health-check/tables.js";
-import {getSnapshotMetric} from "./pace.js";
+import {getSnapshotMetric} from "./observed-growth.js";
 
 /** Returns one sentence for each change between two snapshots in fleet size, etcd, nodes, versions or flags. */
 export function describeSnapshotChanges(

@@ -1,8 +1,8 @@
 // Formats the review of a running management cluster as text or Markdown.
 
 import {formatClosestLimitsWithNotes} from "../export/growth.js";
-import {escapeMarkdown, joinParagraphs, formatAlignedTable} from "../text/format.js";
-import {formatStepReason, type ClusterReview, formatTrendRow} from "./review.js";
+import {escapeMarkdown, formatAlignedTable, joinParagraphs} from "../text/format.js";
+import {type ClusterReview, formatStepReason, formatTrendRow} from "./review.js";
 
 /** A pull request comment lists at most this many steps. */
 const MAX_MARKDOWN_STEPS = 3;

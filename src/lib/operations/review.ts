@@ -4,8 +4,8 @@
 import {sort} from "d3-array";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import type {Estimate} from "../engine/estimates.js";
-import {type GrowthAction, scheduleActions, formatActionDeadline} from "../growth/actions.js";
-import {addMonths, formatForecastDate, firstOfNextMonth, monthsUntil} from "../growth/dates.js";
+import {formatActionDeadline, type GrowthAction, scheduleActions} from "../growth/actions.js";
+import {addMonths, firstOfNextMonth, formatForecastDate, monthsUntil} from "../growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {createHeadroomSearch} from "../growth/headroom/search.js";
 import type {HeadroomRow} from "../growth/headroom/table.js";
@@ -16,23 +16,23 @@ import type {PlanLimit} from "../sizing/base/limits.js";
 import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
 import {formatRoundedNumber, upperFirst} from "../text/format.js";
 import {describeSnapshotChanges} from "./changes.js";
+import {assessRunningCluster, type ClusterAssessment, type ClusterRemediation} from "./cluster-assessment.js";
 import {describeBaselineDifferences} from "./differences.js";
-import type {ClusterSnapshot} from "./health-check/cluster.js";
+import type {ClusterSnapshot} from "./health-check/snapshot.js";
 import type {HealthCheckData} from "./health-check/tables.js";
-import {type ClusterAssessment, assessRunningCluster, type ClusterRemediation} from "./own-cluster.js";
 import {
-  formatSnapshotDate,
+  computeRelativeMonthlyGrowth,
   countDaysBetween,
   describeExcessGrowth,
+  estimateObservedGrowth,
   findLeadingFleetTrend,
   findTrendsOutgrowingFleet,
-  type ObservedGrowth,
-  toLinearGrowthSettings,
-  estimateObservedGrowth,
+  formatSnapshotDate,
   getReviewRuleValue,
-  computeRelativeMonthlyGrowth,
-  type MetricTrend
-} from "./pace.js";
+  type MetricTrend,
+  type ObservedGrowth,
+  toLinearGrowthSettings
+} from "./observed-growth.js";
 
 interface ReviewContext {
   readonly catalog: Catalog;

@@ -2,7 +2,7 @@
 
 import {extent, greatest, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {getProviderFacts, formatLimitSubject, type BillRole} from "../catalog/vocabulary.js";
+import {type BillRole, formatLimitSubject, getProviderFacts} from "../catalog/vocabulary.js";
 import {toConcreteNumber} from "../engine/value.js";
 import type {BillLineValues, Notice} from "../model/bill.js";
 import {getRuleRow} from "../model/catalog-lookup.js";
@@ -11,20 +11,20 @@ import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {getOptionLabel} from "../scenario/link.js";
 import {getLimitRow} from "../sizing/base/context.js";
 import {
-  isFatalLimitBreach,
-  type PlanLimit,
-  type LimitValues,
   formatLimitUsage,
+  isFatalLimitBreach,
+  type LimitValues,
+  type PlanLimit,
   toNumericLimitUsage
 } from "../sizing/base/limits.js";
 import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
 import {compareWithMeasuredRanges} from "../sizing/demand/demand.js";
 import {
-  getHostedControlPlaneRow,
-  countHostedControlPlanes,
   computeHostedResourceLoads,
   countHostedControlPlaneNodes,
-  findUnderestimatedHostedSize
+  countHostedControlPlanes,
+  findUnderestimatedHostedSize,
+  getHostedControlPlaneRow
 } from "../sizing/demand/hosted-control-planes.js";
 import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
 import {formatMinutes, formatQuantity, formatRoundedNumber, lowerFirst} from "../text/format.js";

@@ -12,10 +12,10 @@ import {
   hasResidencyOutsideFirstRegion,
   hostsControlPlanes,
   isSingleRegionLayout,
-  type ManagedRegion,
   listManagedRegions,
-  needsSecondManagementCluster,
-  type ManagementPlacement
+  type ManagedRegion,
+  type ManagementPlacement,
+  needsSecondManagementCluster
 } from "../sizing/placement/placement.js";
 
 type PlanLayout = Pick<FleetFigureValues, "scenario" | "management" | "tier">;

@@ -6,10 +6,10 @@ import type {Notice} from "../model/bill.js";
 import {createNotice, formatMessage} from "../model/messages.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {
-  type QuotaShortfall,
-  listProviderQuotaRows,
   filterExceededQuotas,
   formatQuotaShortfalls,
+  listProviderQuotaRows,
+  type QuotaShortfall,
   type UncheckedQuotaValues
 } from "../sizing/fleet/quotas.js";
 import type {Plan, PlanValues} from "./values.js";

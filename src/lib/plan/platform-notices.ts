@@ -3,16 +3,16 @@
 import type {PlatformComponentRow, PlatformRow} from "../catalog/platform-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {EstimateLevel} from "../engine/estimates.js";
-import {toEstimate, toConcreteNumber} from "../engine/value.js";
+import {toConcreteNumber, toEstimate} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
 import {getRuleRow} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {SizingContext} from "../sizing/base/context.js";
 import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
 import {
-  type PlatformComponent,
   countComponentObjects,
   estimateComponentRequestRange,
+  type PlatformComponent,
   resolvePlatform
 } from "../sizing/demand/platform.js";
 import {platformHasSeparateBackup} from "../sizing/placement/recovery-time.js";

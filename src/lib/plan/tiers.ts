@@ -2,7 +2,7 @@
 
 import {greatest, min} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {findProviderFacts, billTierGroups} from "../catalog/vocabulary.js";
+import {billTierGroups, findProviderFacts} from "../catalog/vocabulary.js";
 import {roundToCents} from "../engine/formula-compiler.js";
 import {evaluateAsNumbers} from "../engine/value.js";
 import {getRuleRow} from "../model/catalog-lookup.js";
@@ -15,7 +15,7 @@ import {managementNodeCount} from "../sizing/nodes/node-groups.js";
 import {type DedicatedTier, dedicatedTierFields, workerFillRatio} from "../sizing/nodes/node-sizes.js";
 import {formatPercent, formatUsdDelta} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
-import {getPlannedHardware, isRunByCloud, findLargestClusterDemand, type Plan, plan} from "./plan.js";
+import {findLargestClusterDemand, getPlannedHardware, isRunByCloud, type Plan, plan} from "./plan.js";
 import {type BillRollUp, rollUpByGroup} from "./roll-up.js";
 
 type Tier = (typeof billTierGroups)[number]["id"];

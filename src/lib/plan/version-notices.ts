@@ -5,9 +5,9 @@ import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
 import {getDefaultCapiVersion} from "../scenario/scenario.js";
 import {
-  resolveManagerComponent,
   type CapiVersionSelection,
-  resolveComponentVersion
+  resolveComponentVersion,
+  resolveManagerComponent
 } from "../sizing/demand/controllers.js";
 import {formatMonthAndYear} from "../text/dates.js";
 

@@ -5,17 +5,17 @@ import type {Catalog} from "../catalog/tables.js";
 import {formatTcoLabel} from "../cost/cost.js";
 import {evaluateAsNumbers} from "../engine/value.js";
 import {analyzeSingleFailure} from "../failure/failure.js";
-import {type FailureScope, computeBlastRadii} from "../failure/losses.js";
+import {computeBlastRadii, type FailureScope} from "../failure/losses.js";
 import {type FailureRow, findLargestBlastRadius} from "../failure/messages.js";
 import {formatForecastDate} from "../growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {getLayoutLabel} from "../layout/compare.js";
-import {type LayoutOption, planAllLayouts, describeLayoutRejection} from "../layout/layouts.js";
+import {describeLayoutRejection, type LayoutOption, planAllLayouts} from "../layout/layouts.js";
 import {formatMessage} from "../model/messages.js";
 import {isOnExistingHosts} from "../plan/headline.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {type Currency, getDisplayCurrency, formatMoney} from "../text/currency.js";
+import {type Currency, formatMoney, getDisplayCurrency} from "../text/currency.js";
 import {formatList, formatPercent} from "../text/format.js";
 
 /** The cost and blast radius of one layout, as a column of the comparison table. */

@@ -9,13 +9,13 @@ import type {GrowthForecast} from "../growth/forecast.js";
 import {buildForecastVerdict} from "../growth/headline.js";
 import {forecastHeadroom, type HeadroomForecast, type HeadroomRow} from "../growth/headroom/table.js";
 import type {GrowthMonth} from "../growth/inventory.js";
-import {findAddedPurchase, type CostSummary} from "../growth/money.js";
+import {type CostSummary, findAddedPurchase} from "../growth/money.js";
 import {describeInitialReservation, findReservedPlan, type InitialReservation} from "../growth/reserve.js";
 import {
-  quoteCanaryCluster,
-  quoteManagedControlPlane,
+  buildTierRows,
   describeAssumedPlatformCost,
-  buildTierRows
+  quoteCanaryCluster,
+  quoteManagedControlPlane
 } from "../plan/tiers.js";
 import type {Scenario} from "../scenario/fields.js";
 

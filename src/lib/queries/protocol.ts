@@ -8,13 +8,13 @@ import type {InitialReservation} from "../growth/reserve.js";
 import type {DesignZone, SliderKind} from "../plan/design-zones.js";
 import type {GrowthRisk} from "../risk/growth-risk.js";
 import type {RiskReport} from "../risk/risk.js";
-import type {SimulationOutcome, OutcomeSensitivity} from "../risk/sensitivity.js";
+import type {OutcomeSensitivity, SimulationOutcome} from "../risk/sensitivity.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import type {SliderRange} from "../scenario/slider-range.js";
 import type {FleetInput, FleetSummary} from "../sweep/fleet-summary.js";
 import type {MarginalCost} from "../whatif/marginal-cost.js";
 import type {LayoutForecasts} from "./layout-forecast.js";
-import type {OverviewForecast, OverviewDetails} from "./overview.js";
+import type {OverviewDetails, OverviewForecast} from "./overview.js";
 
 /** The scenario, uncertainty and prices that a query applies to. It is plain data, because it is sent to a worker. */
 export interface QueryContext {

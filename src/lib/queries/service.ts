@@ -8,7 +8,7 @@ import {describeInitialReservation} from "../growth/reserve.js";
 import {findDesignZones} from "../plan/design-zones.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {summarizeFleets} from "../sweep/fleet-summary.js";
-import type {PlannerQueryResults, PlannerQuery, QueryContext, PlannerQueryKind} from "./protocol.js";
+import type {PlannerQuery, PlannerQueryKind, PlannerQueryResults, QueryContext} from "./protocol.js";
 import type {ScenarioSimulation} from "./simulation.js";
 
 interface CatalogLoaders {

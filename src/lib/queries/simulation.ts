@@ -7,11 +7,11 @@ import {plan} from "../plan/plan.js";
 import type {GrowthRisk} from "../risk/growth-risk.js";
 import {simulateGrowthRisk} from "../risk/growth-risk.js";
 import {parseUncertainty} from "../risk/link.js";
-import {filterValidDistributions} from "../risk/marks.js";
-import {listSimulationParameters, type DistributionOverrides} from "../risk/parameters.js";
+import {filterValidDistributions} from "../risk/overrides.js";
+import {type DistributionOverrides, listSimulationParameters} from "../risk/parameters.js";
 import {type RiskSimulation, simulatePlanRisk} from "../risk/risk.js";
-import {type RangeEndPlans, planRangeEnds, analyzeSensitivity} from "../risk/sensitivity.js";
-import type {PlannerQueryResults, PlannerQuery, QueryContext, PlannerQueryKind} from "./protocol.js";
+import {analyzeSensitivity, planRangeEnds, type RangeEndPlans} from "../risk/sensitivity.js";
+import type {PlannerQuery, PlannerQueryKind, PlannerQueryResults, QueryContext} from "./protocol.js";
 
 /** A completed simulation of one scenario, from which several queries can be answered. */
 export interface ScenarioSimulation {

@@ -1,13 +1,13 @@
 // Evaluates the model for many simulations at once. Each uncertain number is a column with one value per simulation,
 // and simulations that take a different branch are set aside for a later run.
 
-import {maxFormula, productFormula, minFormula} from "../engine/common-formulas.js";
+import {maxFormula, minFormula, productFormula} from "../engine/common-formulas.js";
 import type {Formula} from "../engine/formula.js";
-import {type OperandSamples, evaluateFormulaOnSamples} from "../engine/formula-compiler.js";
+import {evaluateFormulaOnSamples, type OperandSamples} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
 import {type Evaluator, numberEvaluator, type SampleColumn, type SourcedRow} from "../engine/value.js";
 import {fields, type Scenario} from "../scenario/fields.js";
-import {roundedInterpolationFormula, linearInterpolationFormula} from "../sizing/base/guide.js";
+import {linearInterpolationFormula, roundedInterpolationFormula} from "../sizing/base/guide.js";
 import type {SimulationParameter, UncertainField} from "./parameters.js";
 
 /** A model value across simulations: one number if it is the same in all of them, or else a column of values. */

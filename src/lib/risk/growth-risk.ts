@@ -3,25 +3,25 @@
 import {range, sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {fleetAtMonth, type ResolvedGrowth, withFleetSize} from "../growth/fleet.js";
-import type {PercentileBand, ForecastPercentileBands} from "../growth/limits.js";
+import type {ForecastPercentileBands, PercentileBand} from "../growth/limit-timelines.js";
 import {plan} from "../plan/plan.js";
 import {fieldsByGrowthMode} from "../scenario/growth-fields.js";
-import {
-  type SimulatedPlans,
-  type SimulationInputs,
-  simulatePlans,
-  type ParameterSample,
-  sampleParameters
-} from "./draws.js";
 import type {DistributionOverrides} from "./parameters.js";
 import {
   createFieldParameter,
   growthRateFields,
-  type SimulationParameter,
   listSimulationParameters,
+  type SimulationParameter,
   type SimulationSettings,
   selectParametersToSample
 } from "./parameters.js";
+import {
+  type ParameterSample,
+  type SimulatedPlans,
+  type SimulationInputs,
+  sampleParameters,
+  simulatePlans
+} from "./simulate.js";
 import type {LimitBreachProbability} from "./summary.js";
 import {computeProbability, summarizeSamples} from "./summary.js";
 

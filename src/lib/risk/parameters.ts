@@ -10,10 +10,10 @@ import {getRowById} from "../model/catalog-lookup.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {createSizingContext} from "../sizing/base/context.js";
 import {
-  findNkpEditionRow,
   computePositionInScaleTier,
-  selectGuideTable,
-  getScaleTierRow
+  findNkpEditionRow,
+  getScaleTierRow,
+  selectGuideTable
 } from "../sizing/base/guide.js";
 import type {FleetFigures} from "../sizing/fleet/size-fleet.js";
 import {type Distribution, isSingleValued} from "./distributions.js";

@@ -2,27 +2,27 @@
 
 import type {ScalingLimitRow} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitClass, limitClasses, type GuideTierId, guideTierIds} from "../catalog/vocabulary.js";
+import {type GuideTierId, guideTierIds, type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {pickNonDefaultFields} from "../scenario/scenario.js";
 import {formatLimitLabel} from "../sizing/base/limits.js";
-import {
-  type SimulatedPlans,
-  simulateMonthlyCosts,
-  simulatePlans,
-  simulatedHardwareKeys,
-  type ParameterSample,
-  sampleParameters
-} from "./draws.js";
-import {filterValidDistributions} from "./marks.js";
+import {filterValidDistributions} from "./overrides.js";
 import {
   defaultSimulationSettings,
-  type SimulationParameter,
   listSimulationParameters,
+  type SimulationParameter,
   type SimulationSettings,
   selectParametersToSample
 } from "./parameters.js";
+import {
+  type ParameterSample,
+  type SimulatedPlans,
+  sampleParameters,
+  simulatedHardwareKeys,
+  simulateMonthlyCosts,
+  simulatePlans
+} from "./simulate.js";
 import {
   type Chance,
   computeProbability,

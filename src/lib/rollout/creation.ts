@@ -6,7 +6,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {findControllerDefaultRow} from "../catalog/versions.js";
 import type {CapiComponent} from "../catalog/vocabulary.js";
 import {controllerManagerNames} from "../catalog/vocabulary.js";
-import {maxFormula, productFormula, minFormula, sumFormula, sumValuesBy} from "../engine/common-formulas.js";
+import {maxFormula, minFormula, productFormula, sumFormula, sumValuesBy} from "../engine/common-formulas.js";
 import type {Estimate} from "../engine/estimates.js";
 import {formula} from "../engine/formula.js";
 import {branchOn, figure, fromScenario, fromTable, type Value, withLocation} from "../engine/value.js";
@@ -15,14 +15,14 @@ import type {Scenario} from "../scenario/fields.js";
 import type {FleetShare, SizingContext} from "../sizing/base/context.js";
 import {computeClusterLoad, estimateCreationLoad} from "../sizing/base/context.js";
 import {
-  type ProvisioningPace,
-  resolveManagerComponent,
   getProvisioningPace,
-  resolveComponentVersion
+  type ProvisioningPace,
+  resolveComponentVersion,
+  resolveManagerComponent
 } from "../sizing/demand/controllers.js";
 import {countHostedControlPlanes} from "../sizing/demand/hosted-control-planes.js";
-import {countMachineDeployments, listUpgradeGroups, getRolloutConstant} from "./groups.js";
-import {METAL3_SCALE_OUT_FILE, getTunedMetal3BenchmarkSteps} from "./scale-out.js";
+import {countMachineDeployments, getRolloutConstant, listUpgradeGroups} from "./groups.js";
+import {getTunedMetal3BenchmarkSteps, METAL3_SCALE_OUT_FILE} from "./scale-out.js";
 
 export const minutesAtCallRateFormula = formula("{calls} / ({calls/s} × 60)");
 

@@ -11,22 +11,22 @@ import {createSizingContext, type FleetShare} from "../sizing/base/context.js";
 import {findManagementClusterContext} from "../sizing/base/environments.js";
 import type {ProvisioningPace} from "../sizing/demand/controllers.js";
 import type {FleetFigureValues} from "../sizing/fleet/size-fleet.js";
-import {hasNoControlPlaneMachines, countCloudManagedClusters, splitFleet} from "../sizing/placement/placement.js";
+import {countCloudManagedClusters, hasNoControlPlaneMachines, splitFleet} from "../sizing/placement/placement.js";
 import {formatDuration} from "../text/format.js";
 import {
   type CpuBoundCreation,
   type CreationTime,
-  estimateHostedCreationMinutes,
   estimateCpuBoundCreation,
+  estimateHostedCreationMinutes,
+  estimateNewClusterMinutes,
+  estimateProvisioning,
   estimateRateLimitedCreation,
   findCreationBottleneck,
-  estimateNewClusterMinutes,
   type ProvisioningEstimate,
-  estimateProvisioning,
   type RateLimitedCreation
 } from "./creation.js";
-import {planCreationBatches, type CreationBatchPlan, type ScaleOutCurve, estimateScaleOutTime} from "./scale-out.js";
-import {type FleetUpgradeTotals, type UpgradeEstimate, estimateUpgrade, sumFleetUpgrades} from "./upgrade.js";
+import {type CreationBatchPlan, estimateScaleOutTime, planCreationBatches, type ScaleOutCurve} from "./scale-out.js";
+import {estimateUpgrade, type FleetUpgradeTotals, sumFleetUpgrades, type UpgradeEstimate} from "./upgrade.js";
 
 /**
  * The time to create and upgrade workload clusters. Management clusters work in parallel, so all properties except

@@ -3,8 +3,8 @@
 import type {ScaleOutRow} from "../catalog/reference-schemas.js";
 import type {RolloutBatchRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {sumValuesBy, sumValues} from "../engine/common-formulas.js";
-import {type Formula, formula, formatOperandGroups} from "../engine/formula.js";
+import {sumValues, sumValuesBy} from "../engine/common-formulas.js";
+import {type Formula, formatOperandGroups, formula} from "../engine/formula.js";
 import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../engine/value.js";
 import type {FleetShare, SizingContext} from "../sizing/base/context.js";
 import {getProvisioningPace} from "../sizing/demand/controllers.js";

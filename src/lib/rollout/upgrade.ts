@@ -2,14 +2,14 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {ceilRatioFormula, maxFormula, productFormula, sumFormula, sumValuesBy} from "../engine/common-formulas.js";
-import {type Estimate, buildEstimate, estimateLevels} from "../engine/estimates.js";
+import {buildEstimate, type Estimate, estimateLevels} from "../engine/estimates.js";
 import type {Formula} from "../engine/formula.js";
 import {
   type Evaluated,
-  toEstimate,
   figure,
   fromScenario,
   toConcreteNumber,
+  toEstimate,
   type Value,
   withLocation
 } from "../engine/value.js";
@@ -18,7 +18,7 @@ import type {FleetShare, SizingContext} from "../sizing/base/context.js";
 import {getProvisioningPace} from "../sizing/demand/controllers.js";
 import {formatDuration} from "../text/format.js";
 import {provisioningHoursFormula} from "./creation.js";
-import {listUpgradeGroups, getRolloutConstant, type UpgradeGroup} from "./groups.js";
+import {getRolloutConstant, listUpgradeGroups, type UpgradeGroup} from "./groups.js";
 
 /** The duration and concurrency of replacing every machine that one management cluster manages. */
 export interface UpgradeEstimate {

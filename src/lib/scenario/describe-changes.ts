@@ -7,8 +7,8 @@ import {formatCount, formatDelta, formatExact, formatPercent} from "../text/form
 import {type NamedAmounts, splitAmountsByHostSize} from "./field-kinds.js";
 import {type FieldKey, fieldKeys, fields, type Scenario, type ScenarioInput} from "./fields.js";
 import {getAmountLabel} from "./forms/amount-labels.js";
-import {serializeFieldValue, formatFieldForDisplay} from "./link.js";
-import {pickNonDefaultFields, completeScenario} from "./scenario.js";
+import {formatFieldForDisplay, serializeFieldValue} from "./link.js";
+import {completeScenario, pickNonDefaultFields} from "./scenario.js";
 
 /** Returns the settings that differ between two scenarios, omitting values that merely follow another setting. */
 export function findChangedSettings(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): FieldKey[] {

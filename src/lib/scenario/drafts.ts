@@ -6,14 +6,14 @@ import {parseLocalizedNumber} from "../text/numbers.js";
 import type {ClusterProfile, Region} from "./field-kinds.js";
 import {fields} from "./fields.js";
 import {
-  type ProfileCountKey,
-  profileCountMaximums,
+  findInvalidProfileCount,
   findProfileListProblem,
-  profileCountKeys,
   getProfileCountMinimum,
-  type RegionInput,
+  type ProfileCountKey,
   parseIntegerOrNaN,
-  findInvalidProfileCount
+  profileCountKeys,
+  profileCountMaximums,
+  type RegionInput
 } from "./parse.js";
 import {findScenarioProblem} from "./scenario.js";
 

@@ -2,7 +2,7 @@
 
 import {sum} from "d3-array";
 import {parseLocalizedNumber} from "../text/numbers.js";
-import {isObject, joinList, findNameProblem, splitList} from "../text/parse.js";
+import {findNameProblem, isObject, joinList, splitList} from "../text/parse.js";
 import type {Environment, EnvironmentsField} from "./field-kinds.js";
 
 type EnvironmentsResult = {readonly value: readonly Environment[]} | {readonly problem: string};

@@ -2,9 +2,9 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {
-  makeUniqueName,
-  isObject,
   extractJsonDocuments,
+  isObject,
+  makeUniqueName,
   parseJson,
   tryParseJson,
   valueOrThrow,
@@ -12,10 +12,10 @@ import {
 } from "../text/parse.js";
 import {type FieldKey, fields, type ScenarioInput} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
-import {applyLegacyDefaults, getLegacyDefaults, CURRENT_DEFAULTS_VERSION} from "./legacy-defaults.js";
-import {type LoadedScenario, interpretAsVersion2Or3, withAlternativeInterpretations} from "./link.js";
+import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION, getLegacyDefaults} from "./legacy-defaults.js";
+import {interpretAsVersion2Or3, type LoadedScenario, withAlternativeInterpretations} from "./link.js";
 import {parseFieldFromJson} from "./parse.js";
-import {formatFieldProblem, findScenarioProblem, withoutDerivedFields} from "./scenario.js";
+import {findScenarioProblem, formatFieldProblem, withoutDerivedFields} from "./scenario.js";
 
 export const scenarioSchemaId = "headroom.scenario/2";
 const planSchemaId = "headroom.plan/2";

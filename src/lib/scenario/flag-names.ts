@@ -1,7 +1,7 @@
 // Defines the standard names of flags and flag values whose released names are British or misleading. Help and output
 // show the standard names. The released names keep working, and files and links still use them.
 
-import {toFlagName, type ScenarioInput} from "./fields.js";
+import {type ScenarioInput, toFlagName} from "./fields.js";
 
 /** Maps each released flag name to its standard name. */
 const standardFlags: ReadonlyMap<string, string> = new Map([

@@ -1,6 +1,6 @@
 // Defines the scenario fields that describe how the fleet grows.
 
-import {choiceFieldKind, decimalFieldKind, defineField, switchFieldKind, integerFieldKind} from "./field-kinds.js";
+import {choiceFieldKind, decimalFieldKind, defineField, integerFieldKind, switchFieldKind} from "./field-kinds.js";
 
 const rate = decimalFieldKind(-99, 1_000, "%");
 const modeNames = {compound: "Compound", linear: "Linear", milestones: "Milestones"};

@@ -1,7 +1,7 @@
 // Keeps old links and files producing the same plan by applying the defaults of the version that wrote them.
 
 import type {ScenarioInput} from "./fields.js";
-import {resolvePriceBookId, buysServers, getDefaultControlPlaneMachines, findScenarioProblem} from "./scenario.js";
+import {buysServers, findScenarioProblem, getDefaultControlPlaneMachines, resolvePriceBookId} from "./scenario.js";
 
 /**
  * Each entry lists the defaults that were retired at the end of one version, starting with version 1. It also covers

@@ -7,20 +7,20 @@ import {formatCount, formatList, formatNumber, formatQuantity, formatUsd} from "
 import {joinList, quoteForMessage} from "../text/parse.js";
 import {formatEnvironments} from "./environments.js";
 import {
-  type NamedAmounts,
   type ClusterProfile,
   type FieldDefinition,
   formatFieldLabelWithUnit,
   type Milestone,
+  type NamedAmounts,
   splitAmountsByHostSize
 } from "./field-kinds.js";
-import {type FieldKey, fieldKeys, findFieldKey, fields, type ScenarioInput} from "./fields.js";
+import {type FieldKey, fieldKeys, fields, findFieldKey, type ScenarioInput} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {
   applyLegacyDefaults,
-  legacyVersionEndDates,
-  couldBeVersion1Or2,
   CURRENT_DEFAULTS_VERSION,
+  couldBeVersion1Or2,
+  legacyVersionEndDates,
   withImpliedOnPremPriceBook
 } from "./legacy-defaults.js";
 import {formatMilestones} from "./milestones.js";
@@ -32,11 +32,11 @@ import {
   parseFieldText
 } from "./parse.js";
 import {
-  resolvePriceBookId,
-  pickNonDefaultFields,
   completeScenario,
+  findScenarioProblem,
   formatFieldProblem,
-  findScenarioProblem
+  pickNonDefaultFields,
+  resolvePriceBookId
 } from "./scenario.js";
 
 /** A scenario that was read from a link or file. */

@@ -2,14 +2,14 @@
 
 import {formatList} from "../text/format.js";
 import {
-  normalizeColumnName,
   detectNumberFormat,
-  readTextTable,
-  type TableImportSpec,
   type ImportedTableRow,
-  removeTotalRows
+  normalizeColumnName,
+  readTextTable,
+  removeTotalRows,
+  type TableImportSpec
 } from "../text/tables.js";
-import {parseMilestoneRows, MAX_MILESTONES, milestoneColumns, type MilestonesParseResult} from "./milestones.js";
+import {MAX_MILESTONES, type MilestonesParseResult, milestoneColumns, parseMilestoneRows} from "./milestones.js";
 
 /** The machines column is optional, because the machine count can be derived from the cluster count. */
 const requiredColumns = ["date", "clusters"] as const;

@@ -1,10 +1,10 @@
 // Parses, validates and formats growth milestones, each of which is a date with a fleet size.
 
 import {
-  DATE_FORMAT_DESCRIPTION,
   createDateColumnParser,
-  expandToFullDate,
+  DATE_FORMAT_DESCRIPTION,
   type DateParseResult,
+  expandToFullDate,
   shortenIsoDate
 } from "../text/dates.js";
 import {type NumberParseOptions, parseLocalizedNumber} from "../text/numbers.js";

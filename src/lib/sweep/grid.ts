@@ -1,8 +1,8 @@
 // Parses the lists and ranges of a parameter sweep, and enumerates the scenarios in their Cartesian product.
 
 import type {FieldDefinition, NumberField} from "../scenario/field-kinds.js";
-import {type FieldKey, fields, toFlagName, type ScenarioInput} from "../scenario/fields.js";
-import {validateFieldValue, createEqualRegions, parseFieldText} from "../scenario/parse.js";
+import {type FieldKey, fields, type ScenarioInput, toFlagName} from "../scenario/fields.js";
+import {createEqualRegions, parseFieldText, validateFieldValue} from "../scenario/parse.js";
 import {type CsvCell, formatNumber} from "../text/format.js";
 import {parseLocalizedNumber} from "../text/numbers.js";
 import {splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";

@@ -4,19 +4,19 @@ import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {type Plan, plan, addPricesToPlan} from "../plan/plan.js";
-import {type FieldKey, fieldKeys, fields, toFlagName, type ScenarioInput} from "../scenario/fields.js";
+import {addPricesToPlan, type Plan, plan} from "../plan/plan.js";
+import {type FieldKey, fieldKeys, fields, type ScenarioInput, toFlagName} from "../scenario/fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
-import {resolvePriceBookId, completeScenario, formatFieldProblem, findScenarioProblem} from "../scenario/scenario.js";
+import {completeScenario, findScenarioProblem, formatFieldProblem, resolvePriceBookId} from "../scenario/scenario.js";
 import {type ColumnDefinitions, expandRangeColumns, rowToRecord} from "../text/columns.js";
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../text/format.js";
 import {throwInvalidValue} from "../text/parse.js";
 import {
-  type SweepGrid,
   countSweepScenarios,
-  MAX_SWEEP_SCENARIOS,
   getSweepCoordinates,
-  getSweepScenario
+  getSweepScenario,
+  MAX_SWEEP_SCENARIOS,
+  type SweepGrid
 } from "./grid.js";
 
 /** The inputs for running one shard of a parameter sweep. */

@@ -1,6 +1,6 @@
 // Formats money in the display currency. Prices and plans are always in USD, and only displayed amounts are converted.
 
-import {formatTwoDecimals, formatDecimal, formatNumber} from "./format.js";
+import {formatDecimal, formatNumber, formatTwoDecimals} from "./format.js";
 
 export interface Currency {
   /** An ISO 4217 code such as "EUR", or any other name that the user entered. */

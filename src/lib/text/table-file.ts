@@ -1,7 +1,7 @@
 // Reads a table from a text file or an Excel workbook. This module is separate from files.ts so that pages that only
 // read text do not load the workbook reader.
 
-import {type TableFileContents, decodeTextFile, isWorkbook} from "./files.js";
+import {decodeTextFile, isWorkbook, type TableFileContents} from "./files.js";
 import type {TableImportSpec} from "./tables.js";
 
 /**

@@ -1,12 +1,12 @@
 // Reprices the same fleet under alternatives: other price books, other commitments and managed metrics.
 
 import {sum} from "d3-array";
-import {type PriceBook, type PriceBookId, priceBookNames, priceBookIds} from "../catalog/price-books.js";
+import {type PriceBook, type PriceBookId, priceBookIds, priceBookNames} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type Commitment, commitmentTerms} from "../catalog/vocabulary.js";
-import {type Cost, type PaymentSchedule, buildPaymentSchedule} from "../cost/cost.js";
+import {buildPaymentSchedule, type Cost, type PaymentSchedule} from "../cost/cost.js";
 import {convertVcpuToCores, getCpuOvercommitRatios} from "../cost/host-packing.js";
-import {getCostParameter, findNearestPlace, type PricingContext} from "../cost/pricing.js";
+import {findNearestPlace, getCostParameter, type PricingContext} from "../cost/pricing.js";
 import type {ProvisionedHardware} from "../cost/purchase-summary.js";
 import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";

@@ -3,12 +3,12 @@
 import {
   decimalFieldKind,
   defineField,
+  integerFieldKind,
   type NumberField,
   type SwitchField,
-  switchFieldKind,
-  integerFieldKind
+  switchFieldKind
 } from "../scenario/field-kinds.js";
-import {type ParsedLinkParameters, listQueryParameters, parseLinkParameters} from "../scenario/link.js";
+import {listQueryParameters, type ParsedLinkParameters, parseLinkParameters} from "../scenario/link.js";
 import {parseFieldText} from "../scenario/parse.js";
 
 const nodesChanged = integerFieldKind(0, 100_000, "nodes");

@@ -2,23 +2,23 @@
 
 import type {Catalog, ReferenceTables} from "../catalog/tables.js";
 import {ceilRatioFormula} from "../engine/common-formulas.js";
-import {type Estimate, buildEstimate} from "../engine/estimates.js";
+import {buildEstimate, type Estimate} from "../engine/estimates.js";
 import {type Formula, formulaFromTemplate} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
 import {
-  toEstimate,
   figure,
   fromScenario,
   fromTable,
-  toConcreteNumber,
   type Operand,
+  toConcreteNumber,
+  toEstimate,
   type Value
 } from "../engine/value.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {getRolloutConstant} from "../rollout/groups.js";
 import type {Scenario} from "../scenario/fields.js";
 import {getDemandConstant} from "../sizing/base/context.js";
-import {seriesMemoryGBFormula, prometheusDiskGBFormula} from "../sizing/demand/demand.js";
+import {prometheusDiskGBFormula, seriesMemoryGBFormula} from "../sizing/demand/demand.js";
 import {type WorkloadFieldKey, type WorkloadSettings, workloadFields} from "./fields.js";
 
 export interface WorkloadTables {

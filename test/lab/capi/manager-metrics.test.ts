@@ -1,6 +1,6 @@
 import {readFileSync} from "node:fs";
 import {expect, test} from "vitest";
-import {isManagerIdle, countApiServerRequests} from "../../../lab/capi-figures.js";
+import {countApiServerRequests, isManagerIdle} from "../../../lab/capi-metrics.js";
 import {parseMetrics} from "../../../lab/readings.js";
 
 /** What a real manager answered while its fleet was being created, and ten seconds after its queues were empty. */

@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
 import {listDataTemplates, readDataFile} from "../../../src/data/read-data.js";
-import {loadCatalog, loadConfigTables, findRowsDueForReview} from "../../../src/lib/catalog/load.js";
+import {findRowsDueForReview, loadCatalog, loadConfigTables} from "../../../src/lib/catalog/load.js";
 import {catalog, library, reference} from "../../library.js";
 
 const changed = (file: string, from: string, to: string) =>

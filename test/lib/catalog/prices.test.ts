@@ -1,6 +1,6 @@
 import {expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
-import {priceBookIds, findStalePrices} from "../../../src/lib/catalog/price-books.js";
+import {findStalePrices, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
 import {aws, azure, clouds, gcp, onprem} from "../../price-books.js";
 

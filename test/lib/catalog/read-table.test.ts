@@ -3,9 +3,9 @@ import {readDataFile} from "../../../src/data/read-data.js";
 import {freeformSourcedRowSchema, parseDataTable} from "../../../src/lib/catalog/read-table.js";
 import {
   guideBillRowSchema,
-  sourceCorrectionSchema,
   ruleRowSchema,
-  scaleTierSchema
+  scaleTierSchema,
+  sourceCorrectionSchema
 } from "../../../src/lib/catalog/schemas.js";
 
 const tiers = readDataFile("guide/tiers.csv");

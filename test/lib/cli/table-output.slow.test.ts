@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {measureDisplayWidth, formatTerminalTable, wrapText} from "../../../src/lib/text/terminal.js";
+import {formatTerminalTable, measureDisplayWidth, wrapText} from "../../../src/lib/text/terminal.js";
 import {outputOf} from "../../cli-files.js";
 
 const longLines = (text: string) => text.split("\n").filter((line) => measureDisplayWidth(line) > 100);

@@ -4,8 +4,8 @@ import {formatRoundedNumber} from "../../../src/lib/text/format.js";
 import {commandLine} from "../../cli-files.js";
 import {pricedCatalog} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
-import {healthyResponses, vectorResponse} from "../operations/health-check/answers.js";
 import {concurrentJob, fioFile, fioJob} from "../operations/health-check/fio-results.js";
+import {healthyResponses, vectorResponse} from "../operations/health-check/prometheus-responses.js";
 
 const [cluster, machineObject] = ["Cluster", "Machine"].map((kind) => ({apiVersion: "cluster.x-k8s.io/v1beta2", kind}));
 const files: Record<string, string> = {

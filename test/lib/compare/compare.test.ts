@@ -1,9 +1,9 @@
 import {expect, test} from "vitest";
 import {type ComparedPlan, comparePlanHardwareAndCost, comparePlansInFull} from "../../../src/lib/compare/compare.js";
 import {
+  buildComparisonRecords,
   formatComparisonSummary,
-  formatPullRequestComment,
-  buildComparisonRecords
+  formatPullRequestComment
 } from "../../../src/lib/export/compare.js";
 import {formatComparisonReport} from "../../../src/lib/export/compare-text.js";
 import {plan} from "../../../src/lib/plan/plan.js";

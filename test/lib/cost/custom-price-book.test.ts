@@ -1,9 +1,9 @@
 import {csvParse, csvParseRows} from "d3";
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
-import {priceBookIds, costInputMinimums} from "../../../src/lib/catalog/price-books.js";
+import {costInputMinimums, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
-import {formatPriceBook, parseCustomPriceBook, findSuspiciousPrices} from "../../../src/lib/cost/custom-price-book.js";
+import {findSuspiciousPrices, formatPriceBook, parseCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {hostBook} from "../../fixtures/host-book.js";
 
 const books = await Promise.all(priceBookIds.map((id) => loadPriceBook(id, readDataFile)));
@@ -193,7 +193,9 @@ describe("implausible price warnings", () => {
     // In this price book, a server costs $43,750 and a kWh costs $0.146.
     const shipped = hostBook();
     const findWarnings = (row: string, changed = {}) =>
-      Object.fromEntries(findSuspiciousPrices(parseCustomPriceBook(`id,likely,low,high\n${row}`, shipped), changed, shipped));
+      Object.fromEntries(
+        findSuspiciousPrices(parseCustomPriceBook(`id,likely,low,high\n${row}`, shipped), changed, shipped)
+      );
     expect(findWarnings("onprem/server-usd,43.75,,")).toEqual({
       "onprem/server-usd": "onprem/server-usd: 43.75 is 1,000× lower than Headroom's 43,750"
     });

@@ -6,7 +6,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
 import {checkScenario} from "../../../src/lib/scenario/file.js";
-import {formatLink, parseLink, formatFieldForInput} from "../../../src/lib/scenario/link.js";
+import {formatFieldForInput, formatLink, parseLink} from "../../../src/lib/scenario/link.js";
 import {parseFieldText} from "../../../src/lib/scenario/parse.js";
 import {onprem} from "../../priced.js";
 

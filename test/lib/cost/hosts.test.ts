@@ -2,7 +2,7 @@ import {sum} from "d3-array";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
-import {type PriceBook, costInputMinimums} from "../../../src/lib/catalog/price-books.js";
+import {costInputMinimums, type PriceBook} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
 import {allocateServerCosts, computeServerUsageCost, splitByLargestRemainder} from "../../../src/lib/cost/cost.js";
 import {type HostResources, packVmsOntoHosts, type VmGroup} from "../../../src/lib/cost/host-packing.js";
@@ -109,7 +109,12 @@ const machines = fc
   )
   .map((list) =>
     list.map(
-      ({grouped, ...vm}, index): VmGroup => ({...vm, drivesGB: 0, id: `vm${index}`, group: grouped ? `g${index % 7}` : null})
+      ({grouped, ...vm}, index): VmGroup => ({
+        ...vm,
+        drivesGB: 0,
+        id: `vm${index}`,
+        group: grouped ? `g${index % 7}` : null
+      })
     )
   );
 
@@ -231,7 +236,10 @@ describe("host packing", () => {
       machine({id: `${id}-platform`, count: 11, cores: 15, memoryGiB: 121})
     ]);
     // The 1,065 cores fill 8.9 hosts of 120. Six platform nodes alone would fill a host's memory and strand 30 cores.
-    expect(packVmsOntoHosts(vms, {...host, cores: 120, memoryGiB: 728})).toMatchObject({needs: {cpu: 9, memory: 9}, gaps: 1});
+    expect(packVmsOntoHosts(vms, {...host, cores: 120, memoryGiB: 728})).toMatchObject({
+      needs: {cpu: 9, memory: 9},
+      gaps: 1
+    });
   });
 
   test("spreads VMs across hosts when anti-affinity would otherwise add a host", () => {
@@ -259,7 +267,10 @@ describe("server cost", () => {
     // Memory (352 of 3 × 728 GiB) is fuller than CPU (56 of 3 × 120 cores), so it sets the used share of the
     // $5,601.53.
     expect(hosts[0]?.used).toBeCloseTo(352 / (3 * 728), 9);
-    expect(computeServerUsageCost({hosts, lines})).toEqual({part: expect.closeTo(0.161_172, 6), month: expect.closeTo(902.81, 2)});
+    expect(computeServerUsageCost({hosts, lines})).toEqual({
+      part: expect.closeTo(0.161_172, 6),
+      month: expect.closeTo(902.81, 2)
+    });
     expect(hosts[0]?.watts).toBeCloseTo(3_522.56, 2);
     expect(hosts[0]?.wattsWithPue).toBeCloseTo(5_424.74, 2);
     expect(lines.map(({id, unit, month}) => [id, unit, month.plan])).toEqual([

@@ -4,12 +4,12 @@ import type {PriceBook} from "../../../src/lib/catalog/price-books.js";
 import type {InstanceTypeRow, VolumeTypeRow} from "../../../src/lib/catalog/price-schemas.js";
 import {commitmentTerms} from "../../../src/lib/catalog/vocabulary.js";
 import {
-  type InstanceCandidate,
+  computeVolumeMonthlyCost,
   findCheapestInstance,
-  type InstanceMarket,
   getInstanceMarket,
-  type InstanceRequirements,
-  computeVolumeMonthlyCost
+  type InstanceCandidate,
+  type InstanceMarket,
+  type InstanceRequirements
 } from "../../../src/lib/cost/instances.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
@@ -30,13 +30,15 @@ const smallNode: InstanceRequirements = {
 };
 const market = (book: PriceBook, region: string, input: ScenarioInput = {}) =>
   getInstanceMarket(book, region, completeScenario({...input, priceBook: book.id}, catalog));
-const fitNeed = (need: Partial<InstanceRequirements>, offers: InstanceMarket) => findCheapestInstance({...smallNode, ...need}, offers);
+const fitNeed = (need: Partial<InstanceRequirements>, offers: InstanceMarket) =>
+  findCheapestInstance({...smallNode, ...need}, offers);
 const chosen = (need: Partial<InstanceRequirements>, offers: InstanceMarket): InstanceCandidate => {
   const found = fitNeed(need, offers).chosen;
   if (!found) throw new Error("nothing fits");
   return found;
 };
-const reasons = (need: Partial<InstanceRequirements>, offers: InstanceMarket) => fitNeed(need, offers).rejected.map(({reason}) => reason);
+const reasons = (need: Partial<InstanceRequirements>, offers: InstanceMarket) =>
+  fitNeed(need, offers).rejected.map(({reason}) => reason);
 const virginia = market(aws, "us-east-1");
 /** Returns a copy of the price book that offers only the given instance types. */
 const withInstances = (book: PriceBook, ...instances: string[]): PriceBook => ({
@@ -272,7 +274,8 @@ describe("cloud instance selection for any requirement", () => {
   test("matches the cheapest option found by brute force", () => {
     fc.assert(
       fc.property(needs, places, terms, (need, [book, region], options) => {
-        const found = findCheapestInstance(need, market(book, region, options)).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
+        const found =
+          findCheapestInstance(need, market(book, region, options)).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
         const lowestCost = findLowestCost(need, book, region, options);
         if (lowestCost === Number.POSITIVE_INFINITY) expect(found).toBe(lowestCost);
         else expect(found).toBeCloseTo(lowestCost, 6);
@@ -281,7 +284,9 @@ describe("cloud instance selection for any requirement", () => {
     );
   });
 
-  const enlargements: fc.Arbitrary<(need: InstanceRequirements) => InstanceRequirements> = fc.constantFrom<((need: InstanceRequirements) => InstanceRequirements)[]>(
+  const enlargements: fc.Arbitrary<(need: InstanceRequirements) => InstanceRequirements> = fc.constantFrom<
+    ((need: InstanceRequirements) => InstanceRequirements)[]
+  >(
     (need) => ({...need, vcpu: need.vcpu + 3}),
     (need) => ({...need, memoryGiB: need.memoryGiB * 1.5}),
     (need) => ({...need, storageGB: need.storageGB + 700}),
@@ -291,7 +296,8 @@ describe("cloud instance selection for any requirement", () => {
   );
 
   test("never costs less for a larger requirement or a shorter commitment", () => {
-    const month = (need: InstanceRequirements, offers: InstanceMarket) => findCheapestInstance(need, offers).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
+    const month = (need: InstanceRequirements, offers: InstanceMarket) =>
+      findCheapestInstance(need, offers).chosen?.usdPerMonth ?? Number.POSITIVE_INFINITY;
     fc.assert(
       fc.property(needs, enlargements, places, terms, (need, larger, [book, region], options) => {
         const offers = market(book, region, options);

@@ -1,5 +1,5 @@
 import {expect, test} from "vitest";
-import {formula, formulaFromTemplate, formatOperandGroups} from "../../../src/lib/engine/formula.js";
+import {formatOperandGroups, formula, formulaFromTemplate} from "../../../src/lib/engine/formula.js";
 
 test("formula(text) gives the number and the texts, in the order of its terms", () => {
   const hours = formula("{machines} × {seconds each} / 3600");

@@ -2,10 +2,10 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {explainPlanOrFailureValue, analyzeFailures as failureOf} from "../../../src/lib/failure/failure.js";
 import {
-  describeRedundancyGap,
-  formatFailureSummary,
   describeFailureTolerance,
-  findWorstFailure
+  describeRedundancyGap,
+  findWorstFailure,
+  formatFailureSummary
 } from "../../../src/lib/failure/messages.js";
 import type {BillLine} from "../../../src/lib/model/bill.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -114,8 +114,8 @@ describe("failure analysis", () => {
     );
     const [withTakeover = 0, withoutTakeover = 0] = [catalog, {...catalog, constants}].map(
       (tables) =>
-        findWorstFailure(analyzeFailures({clusters: 1_000, machines: 8_000}, tables), "management-cluster").recoveryMinutes
-          .likely
+        findWorstFailure(analyzeFailures({clusters: 1_000, machines: 8_000}, tables), "management-cluster")
+          .recoveryMinutes.likely
     );
     expect((withTakeover - withoutTakeover) / (591 / 60)).toSatisfy((ratio: number) => ratio > 0.85 && ratio < 1.15);
   });

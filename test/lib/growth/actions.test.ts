@@ -116,7 +116,9 @@ describe("action schedule", () => {
       number
     ];
     expect(onDelivery).toBeGreaterThan(now);
-    expect(buildForecastVerdict(forecast).heading).toContain(`Build ${onDelivery} management clusters on these servers`);
+    expect(buildForecastVerdict(forecast).heading).toContain(
+      `Build ${onDelivery} management clusters on these servers`
+    );
     expect(
       scheduleActions(forecast, forecast.catalog).find(({kind}) => kind === "management-clusters")?.what
     ).toContain(`Build ${onDelivery} management clusters on the new servers: ${now} for today's fleet`);

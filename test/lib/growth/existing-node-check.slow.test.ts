@@ -1,9 +1,13 @@
 import {describe, expect, test} from "vitest";
-import {recommendNodeUpgrades, checkExistingNodeCapacity} from "../../../src/lib/growth/existing-node-check.js";
+import {checkExistingNodeCapacity, recommendNodeUpgrades} from "../../../src/lib/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {forecastHeadroom, computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
-import {summarizeExistingNodes, parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../src/lib/operations/health-check/cluster.js";
+import {computeCurrentHeadroom, forecastHeadroom} from "../../../src/lib/growth/headroom/table.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
+import {
+  inferScenarioFromSnapshot,
+  parseClusterSnapshot,
+  summarizeExistingNodes
+} from "../../../src/lib/operations/health-check/snapshot.js";
 import {findRequiredNodeUpgrades} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {buildOverviewForecast} from "../../../src/lib/queries/overview.js";
@@ -20,7 +24,8 @@ const buildNodes = (workers: number, workerGiB: number, controlPlaneVcpu = 4) =>
 
 const planOnNodes = (nodes: readonly ExistingNodeGroup[], {scenario}: Plan) =>
   plan({...scenario, ownNodes: {...scenario.ownNodes, ...summarizeExistingNodes(nodes, catalog)}}, catalog);
-const verdictOn = (nodes: readonly ExistingNodeGroup[], planned: Plan) => checkExistingNodeCapacity(planOnNodes(nodes, planned), catalog);
+const verdictOn = (nodes: readonly ExistingNodeGroup[], planned: Plan) =>
+  checkExistingNodeCapacity(planOnNodes(nodes, planned), catalog);
 
 describe("capacity check of a running cluster's nodes", () => {
   test("rounds reported memory up to the nominal instance size", () => {
@@ -68,7 +73,10 @@ describe("capacity check of a running cluster's nodes", () => {
   });
 
   const planFromSnapshot = (line: string, by: string) =>
-    plan(inferScenarioFromSnapshot(parseClusterSnapshot(written(lines).replace(line, by)), verify().queries, catalog), catalog);
+    plan(
+      inferScenarioFromSnapshot(parseClusterSnapshot(written(lines).replace(line, by)), verify().queries, catalog),
+      catalog
+    );
 
   test("leads with a warning when the etcd quota is nearly full", () => {
     const {sentence} = checkExistingNodeCapacity(planFromSnapshot("database 1.5e+09", "database 2.0e+09"), catalog);
@@ -111,7 +119,11 @@ describe("capacity check of a running cluster's nodes", () => {
   test("lists the urgent etcd quota and resize actions first in the forecast", () => {
     const file = written(lines).replace("1.5e+09", "2.0e+09").replace("4 16384256Ki", "2 4148044Ki");
     const {actions} = buildOverviewForecast(
-      forecastGrowth(inferScenarioFromSnapshot(parseClusterSnapshot(file), verify().queries, catalog), catalog, "2026-12-22")
+      forecastGrowth(
+        inferScenarioFromSnapshot(parseClusterSnapshot(file), verify().queries, catalog),
+        catalog,
+        "2026-12-22"
+      )
     );
     expect(actions.slice(0, 2).map(({date, what}) => `${date}: ${what}`)).toEqual([
       "2027-01-01: Raise the etcd quota",
@@ -133,7 +145,10 @@ describe("capacity check of a running cluster's nodes", () => {
     expect(sentence).toContain(`you must raise the etcd quota to grow beyond ${quota?.clusters} clusters.`);
     const forecast = forecastGrowth({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
     const until = forecast.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;
-    expect(checkExistingNodeCapacity(planned, catalog, forecastHeadroom(forecast))).toMatchObject({enough: true, until});
+    expect(checkExistingNodeCapacity(planned, catalog, forecastHeadroom(forecast))).toMatchObject({
+      enough: true,
+      until
+    });
   });
 
   test.each([

@@ -2,8 +2,8 @@ import {describe, expect, test} from "vitest";
 import {
   describeNextChange,
   findGrowthEvents,
-  projectMonthlyFleets,
-  type PlannedMonth
+  type PlannedMonth,
+  projectMonthlyFleets
 } from "../../../src/lib/growth/growth-path.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";

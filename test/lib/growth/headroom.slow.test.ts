@@ -6,7 +6,7 @@ import {buildPlanFile} from "../../../src/lib/export/plan.js";
 import {scheduleActions} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
 import {buildForecastVerdict} from "../../../src/lib/growth/headline.js";
-import {forecastHeadroom, computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
+import {computeCurrentHeadroom, forecastHeadroom} from "../../../src/lib/growth/headroom/table.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {createEqualRegions} from "../../../src/lib/scenario/parse.js";
@@ -20,7 +20,8 @@ const TODAY = "2026-12-25";
 const catalogOf = (input: ScenarioInput) => books[resolvePriceBookId(input)];
 const forecastFleet = (input: ScenarioInput, horizon = 36) =>
   forecastGrowth({...input, horizon}, catalogOf(input), TODAY);
-const headroomRows = (input: ScenarioInput) => computeCurrentHeadroom(plan(input, catalogOf(input)).scenario, catalogOf(input)).rows;
+const headroomRows = (input: ScenarioInput) =>
+  computeCurrentHeadroom(plan(input, catalogOf(input)).scenario, catalogOf(input)).rows;
 const steps = (forecast: GrowthForecast) =>
   scheduleActions(forecast, forecast.catalog).map(({date, what}) => `${date} ${what}`);
 
@@ -117,10 +118,9 @@ describe("headroom forecast", () => {
   test("gives the small-fleet answer only if growth and free capacity allow it", () => {
     const small = {clusters: 8, provider: "vsphere"} as const;
     expect(buildForecastVerdict(forecastFleet(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
-    expect([{to: 80}, {free: {vcpu: 8}}].map((more) => buildForecastVerdict(forecastFleet({...small, ...more})).isSmall)).toEqual([
-      false,
-      false
-    ]);
+    expect(
+      [{to: 80}, {free: {vcpu: 8}}].map((more) => buildForecastVerdict(forecastFleet({...small, ...more})).isSmall)
+    ).toEqual([false, false]);
   });
 
   test("is included in the plan's JSON export alongside the existing capacity fields", () => {
@@ -290,9 +290,9 @@ describe("headroom and the action schedule", () => {
       fc.property(scenario, (input) => {
         const forecast = forecastFleet({...input, growthPercent: 80}, 3);
         const {enough, rows} = forecastHeadroom(forecast);
-        expect(JSON.stringify([buildForecastVerdict(forecast), scheduleActions(forecast, forecast.catalog)])).not.toMatch(
-          /NaN|undefined|Infinity/
-        );
+        expect(
+          JSON.stringify([buildForecastVerdict(forecast), scheduleActions(forecast, forecast.catalog)])
+        ).not.toMatch(/NaN|undefined|Infinity/);
         for (const {used, capacity, later} of rows) expect([used, capacity, later].every(Number.isFinite)).toBe(true);
         expect(rows[0]?.clusters).toBe(enough);
       }),

@@ -1,5 +1,9 @@
 import {describe, expect, test} from "vitest";
-import {type CommittedAsset, type MonthlyAssetRequirement, computeAssetCosts} from "../../../src/lib/growth/inventory.js";
+import {
+  type CommittedAsset,
+  computeAssetCosts,
+  type MonthlyAssetRequirement
+} from "../../../src/lib/growth/inventory.js";
 
 /** Builds units with a three-month term that is prepaid at $30 per unit, or $10/month. */
 const prepaid = (units: number, kind = "m6a", rest: Partial<CommittedAsset> = {}): CommittedAsset => ({

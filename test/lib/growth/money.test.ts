@@ -4,11 +4,11 @@ import {describe, expect, test} from "vitest";
 import {buildDecisionMemo} from "../../../src/lib/compare/memo.js";
 import {roundPreservingTotal} from "../../../src/lib/cost/cost.js";
 import {formatCostCsv} from "../../../src/lib/export/cost.js";
+import {planText} from "../../../src/lib/export/explanation.js";
 import {formatForecastReport, formatPaymentsCsv} from "../../../src/lib/export/growth.js";
 import {buildMemoCells} from "../../../src/lib/export/memo.js";
 import {formatOrderListCsv} from "../../../src/lib/export/order.js";
 import {formatDetailedBomCsv} from "../../../src/lib/export/plan.js";
-import {planText} from "../../../src/lib/export/terminal.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -92,7 +92,11 @@ describe("cost summary", () => {
     for (const input of [...fleets, ...fc.sample(scenario, {numRuns: tries(12, 2), seed: 48})]) {
       const priced = books[resolvePriceBookId(input)];
       const planned = plan({...input, horizon: 14}, priced);
-      const decisionMemo = buildDecisionMemo([{letter: "a", name: "", plan: planned, catalog: priced}], priced, new Date(TODAY));
+      const decisionMemo = buildDecisionMemo(
+        [{letter: "a", name: "", plan: planned, catalog: priced}],
+        priced,
+        new Date(TODAY)
+      );
       const forecast = decisionMemo.options[0]?.years ?? expect.fail("The memo has no option.");
       const money = forecast.money ?? expect.fail("The plan has no prices.");
       const byMonths = sum(forecast.months.slice(0, -1), ({paid}) => sum(Object.values(paid ?? {}), inCents));
@@ -120,7 +124,10 @@ describe("cost summary", () => {
         /^(Upfront.*|Monthly \(OpEx\)|\d+-\w+ TCO), USD$/.test(String(name))
       );
       expect(inMemo.map(([, usd]) => usd)).toEqual(headlineFigures);
-      for (const text of [formatForecastReport(forecast, priced), planText(planned, priced, forecast, {details: true})]) {
+      for (const text of [
+        formatForecastReport(forecast, priced),
+        planText(planned, priced, forecast, {details: true})
+      ]) {
         const [cashFlow = "", rows = ""] = /^PERIOD .*\n((?:.+\n?)+)/m.exec(text) ?? [];
         const costRows =
           text.replace(cashFlow, "").match(/^(?:Upfront \(CapEx\)|Monthly \(OpEx\)|\d+-\w+ TCO) {2}.*/gm) ?? [];
@@ -156,6 +163,10 @@ describe("rounding to whole dollars", () => {
   test("rounds up the amounts with the most cents until the sum matches the total", () => {
     expect(roundPreservingTotal([14_700, 0.3, 0.4, 0])).toEqual([14_700, 0, 1, 0]);
     expect(roundPreservingTotal([1.5, 1.5, 1.6, 1.5])).toEqual([2, 1, 2, 1]);
-    expect([roundPreservingTotal([]), roundPreservingTotal([2.5]), roundPreservingTotal([5.2, 7.1], 11)]).toEqual([[], [3], [5, 6]]);
+    expect([roundPreservingTotal([]), roundPreservingTotal([2.5]), roundPreservingTotal([5.2, 7.1], 11)]).toEqual([
+      [],
+      [3],
+      [5, 6]
+    ]);
   });
 });

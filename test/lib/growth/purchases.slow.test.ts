@@ -327,7 +327,8 @@ describe("purchase schedule", () => {
               [...(cloud ? machines : lines)].reduce((sum, item) => sum + item.added[amount], 0)
             );
           expect(lines.length + hosts.length).toBeGreaterThan(0);
-          for (const line of lines) for (const amount of inventoryResources) expect(line.added[amount]).toBeGreaterThanOrEqual(0);
+          for (const line of lines)
+            for (const amount of inventoryResources) expect(line.added[amount]).toBeGreaterThanOrEqual(0);
         }
       }),
       {numRuns: tries(40)}
@@ -377,7 +378,9 @@ describe("purchase schedule", () => {
     expect(more && describeNewCommitments(more, catalog)).toBe("commitments for 8 vCPU of r6i");
     expect(more?.upfront).toBeCloseTo(year.r6i, 0);
     // The m6a.2xlarge commitments also apply to m6a.xlarge and cover 32 of the 80 vCPU. The initial ones have expired.
-    expect(many && describePurchase(many, catalog)).toBe("20 × m6a.xlarge to replace 6 × r6i.xlarge and 4 × m6a.2xlarge");
+    expect(many && describePurchase(many, catalog)).toBe(
+      "20 × m6a.xlarge to replace 6 × r6i.xlarge and 4 × m6a.2xlarge"
+    );
     expect(many && describeNewCommitments(many, catalog)).toBe("commitments for 48 vCPU of m6a");
     expect(many?.upfront).toBeCloseTo(6 * year.m6a, 0);
     expect(formatForecastReport(forecast, aws)).toContain("6 × r6i.xlarge to replace 6 × m6a.xlarge");

@@ -4,7 +4,7 @@ import {type ComparedPlan, comparePlansInFull, summarizeTotals} from "../../../s
 import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
 import {formatOrderListCsv} from "../../../src/lib/export/order.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
-import {buildCashFlow, type CostSummary, buildHeadlineCostRows, tcoLabel} from "../../../src/lib/growth/money.js";
+import {buildCashFlow, buildHeadlineCostRows, type CostSummary, tcoLabel} from "../../../src/lib/growth/money.js";
 import {describeInitialReservation} from "../../../src/lib/growth/reserve.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -138,7 +138,9 @@ describe("cost reports", () => {
       {...withFreeServers, letter: "b"}
     ];
     const {options, fleet} = buildDecisionMemo(inputs, catalogs.onprem, new Date(TODAY));
-    expect(summarizeSelectedOption(options, fleet, catalogs.onprem)).toContain(`$${saving.toLocaleString("en-US")} lower`);
+    expect(summarizeSelectedOption(options, fleet, catalogs.onprem)).toContain(
+      `$${saving.toLocaleString("en-US")} lower`
+    );
   });
 
   test("name the amortized columns and the TCO in the order CSV", () => {

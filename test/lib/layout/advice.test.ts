@@ -1,9 +1,14 @@
 import {describe, expect, test} from "vitest";
 import {analyzeFailures} from "../../../src/lib/failure/failure.js";
 import {countMaxClustersDown, findWorstFailure} from "../../../src/lib/failure/messages.js";
-import {recommendLayout, doesQuestionAffectPlan} from "../../../src/lib/layout/advice.js";
-import {buildLayoutCostTable, explainLayoutComparisonValue, roundCostColumn, describeAmortizationGap} from "../../../src/lib/layout/compare.js";
-import {planAllLayouts, describeLayoutRejection} from "../../../src/lib/layout/layouts.js";
+import {doesQuestionAffectPlan, recommendLayout} from "../../../src/lib/layout/advice.js";
+import {
+  buildLayoutCostTable,
+  describeAmortizationGap,
+  explainLayoutComparisonValue,
+  roundCostColumn
+} from "../../../src/lib/layout/compare.js";
+import {describeLayoutRejection, planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {scheduleUpgradeStages} from "../../../src/lib/rollout/upgrade-order.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -30,7 +35,10 @@ const hosted =
 describe("layout advice for published architectures", () => {
   // Source: github.com/openshift-online/rosa-regional-platform
   test("recommends regional hosted control planes with a canary, as ROSA uses", () => {
-    const {layout, management} = recommendLayout(fleet(`${hosted}&remoteManagement=false&upgradeFirst=canary`, 10), catalog);
+    const {layout, management} = recommendLayout(
+      fleet(`${hosted}&remoteManagement=false&upgradeFirst=canary`, 10),
+      catalog
+    );
     expect([layout, inRegions(management), management.canary]).toEqual(["regional", Array(10).fill(1), "region-1"]);
   });
 
@@ -110,7 +118,11 @@ describe("layout advice", () => {
     const summarizeOption = (id: string) =>
       options
         .filter((item) => item.id === id)
-        .map(({isCurrent, losses, plan}) => [isCurrent, countMaxClustersDown(losses, "region"), describeLayoutRejection(plan)]);
+        .map(({isCurrent, losses, plan}) => [
+          isCurrent,
+          countMaxClustersDown(losses, "region"),
+          describeLayoutRejection(plan)
+        ]);
     expect(summarizeOption("regional")).toEqual([[true, 20, ""]]);
     expect(summarizeOption("single")).toEqual([[false, 200, expect.stringContaining("far from their nodes")]]);
   });
@@ -130,14 +142,16 @@ describe("layout advice", () => {
   });
 
   test("uses two management clusters when the RTO is shorter than a restore", () => {
-    const restoreMinutes = findWorstFailure(analyzeFailures(plan({}, catalog), catalog), "management-cluster").recoveryMinutes
-      .likely;
+    const restoreMinutes = findWorstFailure(analyzeFailures(plan({}, catalog), catalog), "management-cluster")
+      .recoveryMinutes.likely;
     expect(
       [Math.floor(restoreMinutes), Math.ceil(restoreMinutes)].map(
         (outageMinutes) => plan({outageMinutes}, catalog).management.clusters
       )
     ).toEqual([2, 1]);
-    expect(describeLayoutRejection(plan({outageMinutes: 0, layout: "single"}, catalog))).toContain("take longer than your RTO");
+    expect(describeLayoutRejection(plan({outageMinutes: 0, layout: "single"}, catalog))).toContain(
+      "take longer than your RTO"
+    );
   });
 
   test("estimates a Rancher restore time whose range includes the reported five hours", () => {
@@ -214,7 +228,9 @@ describe("layout advice", () => {
 
   test("treats the cross-region question as relevant only with several regions", () => {
     const decisive = (link: string) =>
-      recommendLayout(fleet(link), onAws).questions.flatMap((question) => (doesQuestionAffectPlan(question, onAws) ? question.id : []));
+      recommendLayout(fleet(link), onAws).questions.flatMap((question) =>
+        doesQuestionAffectPlan(question, onAws) ? question.id : []
+      );
     expect(decisive("clusters=60&provider=aws")).not.toContain("remote");
     expect(decisive("clusters=60&provider=aws&regions=us-east-1,eu-west-1")).toContain("remote");
   });

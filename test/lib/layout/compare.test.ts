@@ -1,6 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {analyzeFailures} from "../../../src/lib/failure/failure.js";
-import {explainLayoutFigure, explainLayoutComparisonValue, groupEqualFailures} from "../../../src/lib/layout/compare.js";
+import {
+  explainLayoutComparisonValue,
+  explainLayoutFigure,
+  groupEqualFailures
+} from "../../../src/lib/layout/compare.js";
 import {planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -8,8 +12,8 @@ import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {inputsOf} from "../../inputs-of.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {evaluate} from "../../sound.js";
-import {withPlaces} from "./book.js";
 import {regionsNamed} from "./fleets.js";
+import {withPlaces} from "./region-coordinates.js";
 
 const regions = ["a", "b", "c", "d"].map((name) => ({name, share: 0.25}));
 

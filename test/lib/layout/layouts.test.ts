@@ -118,8 +118,8 @@ describe("layout options", () => {
 
 describe("clusterctl rate limit", () => {
   test("is 20 QPS up to v1.12 and 500 QPS from v1.13", () => {
-    expect(["v1.3", "v1.9", "v1.12", "v1.13", "v1.14"].map((version) => findClusterctlRateLimit(version, catalog).qps)).toEqual(
-      [20, 20, 20, 500, 500]
-    );
+    expect(
+      ["v1.3", "v1.9", "v1.12", "v1.13", "v1.14"].map((version) => findClusterctlRateLimit(version, catalog).qps)
+    ).toEqual([20, 20, 20, 500, 500]);
   });
 });

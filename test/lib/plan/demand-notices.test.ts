@@ -15,8 +15,12 @@ describe("limit notices", () => {
     expect(describeLimitRemedy(wave, complete({}), catalog)).toBe(
       "Increase --sync-period for the core CAPI controller, or use 3 management clusters."
     );
-    expect(describeLimitRemedy({id: "etcd-db", of: "", needs: 2}, complete({}), catalog)).toBe("Use 2 management clusters.");
-    expect(describeLimitRemedy({id: "nodes-per-workload-cluster", of: "", needs: null}, complete({}), catalog)).toBeUndefined();
+    expect(describeLimitRemedy({id: "etcd-db", of: "", needs: 2}, complete({}), catalog)).toBe(
+      "Use 2 management clusters."
+    );
+    expect(
+      describeLimitRemedy({id: "nodes-per-workload-cluster", of: "", needs: null}, complete({}), catalog)
+    ).toBeUndefined();
     // A single workload cluster cannot be split across management clusters.
     expect(
       describeLimitRemedy({id: "objects-per-type", of: "Machine", needs: 2}, complete({clusters: 1}), catalog)

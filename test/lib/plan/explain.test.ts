@@ -19,7 +19,9 @@ function listNumbers(value: unknown, path: string[] = []): [string, number][] {
   if (typeof value === "number") return [[path.join("."), value]];
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([key, next]) =>
-    path[0] === "scenario" && ["regions", "classes"].includes(key) ? [] : listNumbers(next, [...path, escapePathSegment(key)])
+    path[0] === "scenario" && ["regions", "classes"].includes(key)
+      ? []
+      : listNumbers(next, [...path, escapePathSegment(key)])
   );
 }
 

@@ -1,10 +1,16 @@
 import * as aq from "arquero";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {getRoleDisplayName, billRoles} from "../../../src/lib/catalog/vocabulary.js";
+import {billRoles, getRoleDisplayName} from "../../../src/lib/catalog/vocabulary.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {groupIdenticalBillLines, type BillRollUp, rollUpByGroup, rollUpByRegion, rollUpByRole} from "../../../src/lib/plan/roll-up.js";
+import {
+  type BillRollUp,
+  groupIdenticalBillLines,
+  rollUpByGroup,
+  rollUpByRegion,
+  rollUpByRole
+} from "../../../src/lib/plan/roll-up.js";
 import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {billRecords} from "../../bill-records.js";
 import {catalog} from "../../library.js";

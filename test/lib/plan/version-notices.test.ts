@@ -35,7 +35,9 @@ describe("version notices", () => {
       listNotices({provider}).some((text) => text.startsWith("untested"))
     );
     const maintained: readonly (string | undefined)[] = capiVersions.slice(-2);
-    expect(untested).toEqual(providersWithManager.filter((id) => !maintained.includes(getProviderFacts(id).builtWith.at(-1))));
+    expect(untested).toEqual(
+      providersWithManager.filter((id) => !maintained.includes(getProviderFacts(id).builtWith.at(-1)))
+    );
     expect(listNotices({provider: "openstack"})[0]).toBe(
       "untested-versions: Test CAPO v0.14 with Cluster API v1.14 before you rely on it. The provider was built against v1.12, which receives few or no fixes. The plan uses v1.14 because both versions support the v1beta1 contract."
     );

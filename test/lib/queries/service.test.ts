@@ -5,7 +5,7 @@ import type {QueryContext} from "../../../src/lib/queries/protocol.js";
 import {createPlannerQueryService} from "../../../src/lib/queries/service.js";
 import {parseUncertainty} from "../../../src/lib/risk/link.js";
 import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
-import {computeRankCorrelations, planRangeEnds, computeTornadoBars} from "../../../src/lib/risk/sensitivity.js";
+import {computeRankCorrelations, computeTornadoBars, planRangeEnds} from "../../../src/lib/risk/sensitivity.js";
 import {catalog, priceBook, pricedCatalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
 
@@ -16,7 +16,11 @@ const createService = () => createPlannerQueryService({catalog: async () => cata
 describe("worker query service", () => {
   test("answers a risk query with the simulation summary, omitting the plan", async () => {
     const service = createService();
-    const {risk} = simulatePlanRisk({clusters: 300}, await pricedCatalog("onprem"), parseUncertainty(fewDraws).uncertainty);
+    const {risk} = simulatePlanRisk(
+      {clusters: 300},
+      await pricedCatalog("onprem"),
+      parseUncertainty(fewDraws).uncertainty
+    );
     const {plan: _plan, parameters: _parameters, ...summary} = risk;
     expect(await service.answer(setting, {about: "risk"})).toEqual({risk: summary, problems: []});
   });
@@ -26,7 +30,10 @@ describe("worker query service", () => {
     const rows = catalog.constants.map((row) =>
       row.id === "object-size" ? {...row, low: 5, likely: 5, high: 5} : row
     );
-    const editedService = createPlannerQueryService({catalog: async () => ({...catalog, constants: rows}), book: priceBook});
+    const editedService = createPlannerQueryService({
+      catalog: async () => ({...catalog, constants: rows}),
+      book: priceBook
+    });
     const {limits} = (await createService().answer(fixed, {about: "risk"})).risk;
     const utilisations = (all: typeof limits) => Object.fromEntries(all.map(({id, utilisation}) => [id, utilisation]));
     expect(utilisations(limits)).toEqual(

@@ -3,7 +3,11 @@ import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {simulateP90Budget} from "../../../src/lib/risk/budget.js";
 import {getDistributionPoints} from "../../../src/lib/risk/distributions.js";
-import {defaultSimulationSettings, listSimulationParameters, type DistributionOverrides} from "../../../src/lib/risk/parameters.js";
+import {
+  type DistributionOverrides,
+  defaultSimulationSettings,
+  listSimulationParameters
+} from "../../../src/lib/risk/parameters.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";
@@ -18,7 +22,10 @@ async function budgetWith(input: ScenarioInput, marked: DistributionOverrides) {
     return kind === "input" ? [] : [[id, {kind: "pert", low: likely, likely, high: likely}]];
   });
   const forecast = forecastGrowth(input, priced, TODAY);
-  const budget = simulateP90Budget(forecast, {...defaultSimulationSettings, marks: {...Object.fromEntries(fixedValues), ...marked}});
+  const budget = simulateP90Budget(forecast, {
+    ...defaultSimulationSettings,
+    marks: {...Object.fromEntries(fixedValues), ...marked}
+  });
   return {...(forecast.money ?? expect.fail("The plan has no prices.")), budget: budget ?? Number.NaN};
 }
 

@@ -3,12 +3,20 @@ import type {Formula} from "../../../src/lib/engine/formula.js";
 import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type SampledValue, startColumnRun} from "../../../src/lib/risk/columns.js";
-import {type PertDistribution, computeConstantQuantiles, computePriceQuantiles} from "../../../src/lib/risk/distributions.js";
-import {simulatePlans, sampleParameters} from "../../../src/lib/risk/draws.js";
-import {type SimulationParameter, listSimulationParameters, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
+import {
+  computeConstantQuantiles,
+  computePriceQuantiles,
+  type PertDistribution
+} from "../../../src/lib/risk/distributions.js";
+import {
+  listSimulationParameters,
+  type SimulationParameter,
+  selectParametersToSample
+} from "../../../src/lib/risk/parameters.js";
+import {sampleParameters, simulatePlans} from "../../../src/lib/risk/simulate.js";
 import {onprem as priced} from "../../priced.js";
-import {drawnCatalog} from "./drawn-catalog.js";
 import {pertMoments} from "./pert-moments.js";
+import {drawnCatalog} from "./sampled-catalog.js";
 
 /** A simulated mean may differ from the closed form by this many standard errors. */
 const MAX_STANDARD_ERRORS = 4;
@@ -92,7 +100,9 @@ describe("simulation against closed-form results", () => {
       const constants = all.filter(({kind}) => kind === "constant");
       const sample = sampleParameters(constants, 4_000, 1);
       const plans = simulatePlans(input, priced, sample);
-      const means = drawnCatalog(input, priced, constants, (index) => meanOf(constants[index]?.spread as PertDistribution));
+      const means = drawnCatalog(input, priced, constants, (index) =>
+        meanOf(constants[index]?.spread as PertDistribution)
+      );
       const atMeans = plan(means.input, means.catalog);
       for (const id of ["etcd-db", "series", "etcd-writes"] as const) {
         const values = plans.utilisation.get(id) as Float64Array;
@@ -114,7 +124,9 @@ describe("simulation against closed-form results", () => {
   test("gives a mean monthly cost that matches the mean server price", () => {
     const input = {clusters: 300, hosts: "new"} as const;
     const planned = plan(input, priced);
-    const all = listSimulationParameters(planned, priced, {}).filter(({id}) => id === "price/onprem/one-socket/server-usd");
+    const all = listSimulationParameters(planned, priced, {}).filter(
+      ({id}) => id === "price/onprem/one-socket/server-usd"
+    );
     const {results} = simulatePlans(input, priced, sampleParameters(all, DRAWS, 5));
     const [server = Number.NaN] = all.map(({spread}) => meanPrice(spread as PertDistribution));
     const hosts = planned.cost?.hosts.reduce((sum, item) => sum + item.hosts.plan, 0) ?? 0;

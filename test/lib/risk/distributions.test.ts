@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {
-  type Distribution,
-  getDistributionPoints,
-  computeQuantiles,
   computeConstantQuantiles,
   computePriceQuantiles,
-  findDistributionProblem
+  computeQuantiles,
+  type Distribution,
+  findDistributionProblem,
+  getDistributionPoints
 } from "../../../src/lib/risk/distributions.js";
 import {realInRange} from "../../distributions.js";
 import {pertMoments} from "./pert-moments.js";

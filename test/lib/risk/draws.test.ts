@@ -3,20 +3,35 @@ import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {guideTierIds} from "../../../src/lib/catalog/vocabulary.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {simulatePlans, simulatedResultKeys, sampleParameters, sampleLatinHypercube} from "../../../src/lib/risk/draws.js";
-import {listSimulationParameters, type DistributionOverrides, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
+import {
+  type DistributionOverrides,
+  listSimulationParameters,
+  selectParametersToSample
+} from "../../../src/lib/risk/parameters.js";
+import {
+  sampleLatinHypercube,
+  sampleParameters,
+  simulatedResultKeys,
+  simulatePlans
+} from "../../../src/lib/risk/simulate.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario, scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {scenario, withServices} from "../../scenarios.js";
 import {tries} from "../../tries.js";
-import {drawnCatalog} from "./drawn-catalog.js";
+import {drawnCatalog} from "./sampled-catalog.js";
 
 /**
  * Checks each simulation against plan() with the sampled values written into the catalog. Returns the number of
  * uncertain parameters.
  */
-function expectPlans(input: ScenarioInput, priced: Catalog, marks: DistributionOverrides, count: number, seed = 1): number {
+function expectPlans(
+  input: ScenarioInput,
+  priced: Catalog,
+  marks: DistributionOverrides,
+  count: number,
+  seed = 1
+): number {
   const parameters = selectParametersToSample(listSimulationParameters(plan(input, priced), priced, marks));
   const sample = sampleParameters(parameters, count, seed);
   const drawn = simulatePlans(input, priced, sample);
@@ -97,7 +112,8 @@ describe("Monte Carlo simulation", () => {
       expect(selectParametersToSample(parameters)).toEqual([]);
       for (const drawn of [parameters, []]) {
         const {results} = simulatePlans(input, priced, sampleParameters(drawn, 5, 1));
-        for (const key of simulatedResultKeys) expect([...results[key]]).toEqual(Array(5).fill(readResult(planned, key)));
+        for (const key of simulatedResultKeys)
+          expect([...results[key]]).toEqual(Array(5).fill(readResult(planned, key)));
       }
     }
   });

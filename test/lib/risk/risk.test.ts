@@ -2,11 +2,17 @@ import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {defaultSimulationSettings} from "../../../src/lib/risk/parameters.js";
 import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
-import {computeRankCorrelations, planRangeEnds, rankValues, computeTornadoBars, getOutcomeValues} from "../../../src/lib/risk/sensitivity.js";
+import {
+  computeRankCorrelations,
+  computeTornadoBars,
+  getOutcomeValues,
+  planRangeEnds,
+  rankValues
+} from "../../../src/lib/risk/sensitivity.js";
 import {computeProbability, computeValueProbabilities, summarizeSamples} from "../../../src/lib/risk/summary.js";
 import {catalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
-import {drawnCatalog} from "./drawn-catalog.js";
+import {drawnCatalog} from "./sampled-catalog.js";
 
 describe("simulation statistics", () => {
   test("interpolates percentiles between samples", () => {
@@ -34,7 +40,11 @@ describe("simulation statistics", () => {
 describe("risk()", () => {
   test("reports the probability that an uncertain fleet lands in another scale tier", () => {
     const marks = {"input/clusters": {kind: "pert", low: 60, likely: 100, high: 400} as const};
-    const {risk, sample} = simulatePlanRisk({clusters: 100, machines: 1_000}, priced, {...defaultSimulationSettings, marks, draws: 2_000});
+    const {risk, sample} = simulatePlanRisk({clusters: 100, machines: 1_000}, priced, {
+      ...defaultSimulationSettings,
+      marks,
+      draws: 2_000
+    });
     const clustersIndex = sample.parameters.findIndex(({id}) => id === "input/clusters");
     expect(risk.otherTier).toBe(computeProbability(sample.valuesOf(clustersIndex), (value) => value > 100));
     expect(risk.otherTier).toBeGreaterThan(0.5);

@@ -3,7 +3,11 @@ import {describe, expect, test} from "vitest";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
-import {fitQuadraticThroughOrigin, estimateScaleOutTime, getTunedMetal3BenchmarkSteps} from "../../../src/lib/rollout/scale-out.js";
+import {
+  estimateScaleOutTime,
+  fitQuadraticThroughOrigin,
+  getTunedMetal3BenchmarkSteps
+} from "../../../src/lib/rollout/scale-out.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {realInRange} from "../../distributions.js";
 import {catalog} from "../../library.js";

@@ -36,7 +36,9 @@ describe("fleet upgrade estimate", () => {
     // The provider takes 10 hours.
     expect(classifyUpgradeWindowFit(upgrade({clusters: 300, prismCreateSeconds: 60}))).toBe("does not hold");
     expect(upgrade({clusters: 300})).toMatchObject({providerHours: 10, providerAtOnce: 13});
-    expect(classifyUpgradeWindowFit(upgrade({clusters: 300, prismCreateSeconds: 60, prismConcurrency: 13}))).toBe("holds");
+    expect(classifyUpgradeWindowFit(upgrade({clusters: 300, prismCreateSeconds: 60, prismConcurrency: 13}))).toBe(
+      "holds"
+    );
     // A cluster takes 2.3 to 5 hours.
     expect(classifyUpgradeWindowFit(upgrade({clusters: 60, upgradeWindowHours: 4}))).toBe("may hold");
   });

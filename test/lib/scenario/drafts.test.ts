@@ -1,14 +1,14 @@
 import {expect, test} from "vitest";
 import {
-  type ProfileDraft,
-  type ShareDraft,
   findProfileDraftProblem,
+  type ProfileDraft,
   parseProfileDrafts,
   parseRegionDrafts,
+  type ShareDraft,
   toProfileDrafts,
   toRegionDrafts
 } from "../../../src/lib/scenario/drafts.js";
-import {typicalClusterProfiles, parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
+import {parseClusterProfiles, typicalClusterProfiles} from "../../../src/lib/scenario/parse.js";
 
 const drafts = toProfileDrafts(parseClusterProfiles("edge:36:1:0:0,standard:18:3:17:1"));
 const but = (row: number, change: Partial<ProfileDraft>) =>

@@ -3,12 +3,12 @@ import {expect, test} from "vitest";
 import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {
-  serializeSavedScenarios,
+  addSavedScenario,
   formatScenarioFile,
   MAX_SAVED_SCENARIOS,
   parseSavedScenarios,
   parseScenarioFile,
-  addSavedScenario
+  serializeSavedScenarios
 } from "../../../src/lib/scenario/file.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";

@@ -4,7 +4,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../../../src/lib/scenario/file.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
-import {pickNonDefaultFields, completeScenario} from "../../../src/lib/scenario/scenario.js";
+import {completeScenario, pickNonDefaultFields} from "../../../src/lib/scenario/scenario.js";
 import {outputOf} from "../../cli-files.js";
 import {catalog} from "../../library.js";
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
-import {formatLink, extractPageParameters, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
+import {extractPageParameters, formatLink, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";

@@ -4,8 +4,8 @@ import {getProviderFacts} from "../../../src/lib/catalog/vocabulary.js";
 import {capiVersions, providers} from "../../../src/lib/scenario/fields.js";
 import {parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
 import {
-  listCompatibleProviderVersions,
   findLatestCompatibleProviderVersion,
+  listCompatibleProviderVersions,
   withoutUnusedFields
 } from "../../../src/lib/scenario/scenario.js";
 import {tables} from "../../config-context.js";

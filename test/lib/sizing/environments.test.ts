@@ -113,7 +113,8 @@ describe("planning with environments", () => {
   });
 
   test("fails over only to a management cluster in the same environment", () => {
-    const outcome = (link: string) => findWorstFailure(analyzeFailures(planLink(link), catalog), "management-cluster").outcome;
+    const outcome = (link: string) =>
+      findWorstFailure(analyzeFailures(planLink(link), catalog), "management-cluster").outcome;
     expect(outcome("environments=a:70%,b:30%")).toBe("restored");
     expect(outcome("environments=a:70%,b:30%&outageMinutes=0")).toMatch(/^taken-over/);
   });

@@ -121,7 +121,9 @@ describe("scaling limits", () => {
         const scaled = share * row[size].plan;
         return row.role === role ? {...row, [size]: {low: scaled, plan: scaled, high: scaled}} : row;
       });
-      return evaluateLimitsOnHardware(base, {managementClusters: 1, rows}, 300, catalog).every(({status}) => status !== "over");
+      return evaluateLimitsOnHardware(base, {managementClusters: 1, rows}, 300, catalog).every(
+        ({status}) => status !== "over"
+      );
     };
     expect(isWithinLimits("memoryGiB", "control-plane", 1)).toBe(true);
     expect(isWithinLimits("memoryGiB", "control-plane", 0.5)).toBe(false);

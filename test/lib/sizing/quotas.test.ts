@@ -3,12 +3,17 @@ import {describe, expect, test} from "vitest";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {scheduleActions} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {forecastHeadroom, computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
+import {computeCurrentHeadroom, forecastHeadroom} from "../../../src/lib/growth/headroom/table.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {buildQuotaTableRows} from "../../../src/lib/plan/open-quotas.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {sumManagementPlaneByRegion, checkProviderQuotas as quotasFor, filterExceededQuotas, formatQuotaShortfalls} from "../../../src/lib/sizing/fleet/quotas.js";
+import {
+  filterExceededQuotas,
+  formatQuotaShortfalls,
+  checkProviderQuotas as quotasFor,
+  sumManagementPlaneByRegion
+} from "../../../src/lib/sizing/fleet/quotas.js";
 import {distributeFleetAcrossRegions, scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 
@@ -21,7 +26,8 @@ function requests(input: ScenarioInput): string[] {
   const {quotas, scenario} = plan(input, catalog);
   return filterExceededQuotas(withoutVcpu(quotas)).flatMap((each) =>
     filterExceededQuotas(each.places).map(
-      (place) => `${formatQuotaShortfalls([{...each, ...place, region: place.id}], scenario, catalog)} (cluster ${place.endsAt})`
+      (place) =>
+        `${formatQuotaShortfalls([{...each, ...place, region: place.id}], scenario, catalog)} (cluster ${place.endsAt})`
     )
   );
 }
@@ -161,7 +167,9 @@ describe("provider quotas", () => {
 function quotasAt(planned: Plan, clusters: number) {
   const scenario = scaleScenario(planned.scenario, clusters);
   const regions = distributeFleetAcrossRegions(scenario.regions, scenario);
-  return evaluateAsNumbers(() => quotasFor({scenario, regions, managers: sumManagementPlaneByRegion(planned)}, catalog).quotas);
+  return evaluateAsNumbers(
+    () => quotasFor({scenario, regions, managers: sumManagementPlaneByRegion(planned)}, catalog).quotas
+  );
 }
 
 describe("quota warnings", () => {
@@ -229,7 +237,8 @@ describe("vCPU quotas and user-entered quotas", () => {
 
   test("assumes that a running fleet had its default quota raised, unless one is entered", () => {
     const status = (quota = {}) =>
-      buildQuotaTableRows(plan({...smallAzureFleet, ownNodes: {workloadClusters: 3}, quota}, catalog), catalog)[0]?.status;
+      buildQuotaTableRows(plan({...smallAzureFleet, ownNodes: {workloadClusters: 3}, quota}, catalog), catalog)[0]
+        ?.status;
     expect([status(), status({"azure/vcpu": 100})]).toEqual(["raised", "over"]);
   });
 

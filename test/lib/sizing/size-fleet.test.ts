@@ -11,7 +11,10 @@ const SEED = 20_261_221;
 
 describe("fleet sizing", () => {
   test("reports both guide and calculated totals regardless of the sizing method", () => {
-    const inputs = [...scenarioPresets.map(({input}) => input), ...fc.sample(scenario, {numRuns: tries(60), seed: SEED})];
+    const inputs = [
+      ...scenarioPresets.map(({input}) => input),
+      ...fc.sample(scenario, {numRuns: tries(60), seed: SEED})
+    ];
     let differingPlans = 0;
     for (const input of inputs) {
       const [guide, demand] = (["guide", "demand"] as const).map((basis) => plan({...input, basis}, catalog));

@@ -1,7 +1,11 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {etcdElectionTimeoutFormula, etcdHeartbeatFormula, widenPromqlRangeWindows} from "../../../src/lib/sizing/demand/targets.js";
+import {
+  etcdElectionTimeoutFormula,
+  etcdHeartbeatFormula,
+  widenPromqlRangeWindows
+} from "../../../src/lib/sizing/demand/targets.js";
 import {catalog} from "../../library.js";
 
 describe("PromQL range windows", () => {

@@ -7,7 +7,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {fleetContextFor} from "../../fleet-context.js";
 import {catalog} from "../../library.js";
-import {createFleetFolder} from "../operations/config/stand-ins.js";
+import {createFleetFolder} from "../operations/config/fake-programs.js";
 
 const parent = mkdtempSync(join(tmpdir(), "headroom-watchers-"));
 afterAll(() => rmSync(parent, {recursive: true, force: true}));
@@ -31,7 +31,8 @@ function estimateMemory(id: string, input: ScenarioInput) {
 
 /** Returns the memory limits in GiB that limit-memory.sh sets, keyed by label suffix or variable name. */
 function readLimits(input: ScenarioInput): Record<string, number> {
-  const {text = ""} = generateConfigFiles(fleetContextFor(input)).find(({path}) => path === "controllers/limit-memory.sh") ?? {};
+  const {text = ""} =
+    generateConfigFiles(fleetContextFor(input)).find(({path}) => path === "controllers/limit-memory.sh") ?? {};
   const calls = [...text.matchAll(/^ *limit_memory \S*?([\w-]+)"? \d+ (\d+)$/gm)];
   return Object.fromEntries(calls.map(([, name, mib]) => [name, Number(mib) / 1_024]));
 }

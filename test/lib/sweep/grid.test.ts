@@ -3,14 +3,14 @@ import {expect, test} from "vitest";
 import {fieldKeys, fields} from "../../../src/lib/scenario/fields.js";
 import {serializeFieldValue} from "../../../src/lib/scenario/link.js";
 import {
-  type SweepAxis,
-  createSweepGrid,
   countSweepScenarios,
-  isSweepAxisText,
-  parseSweepAxis,
-  parseRegionCountAxis,
+  createSweepGrid,
+  generateSpacedValues,
   getSweepScenario,
-  generateSpacedValues
+  isSweepAxisText,
+  parseRegionCountAxis,
+  parseSweepAxis,
+  type SweepAxis
 } from "../../../src/lib/sweep/grid.js";
 
 const cells = ({points}: SweepAxis) => points.map(({cell}) => cell);

@@ -1,17 +1,17 @@
 import type {FieldKey, ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {
-  type SweepGrid,
   createSweepGrid,
-  REGIONS_COUNT_FLAG,
+  parseRegionCountAxis,
   parseSweepAxis,
-  parseRegionCountAxis
+  REGIONS_COUNT_FLAG,
+  type SweepGrid
 } from "../../../src/lib/sweep/grid.js";
 import {
+  FULL_SWEEP_SHARD,
   type PriceBooksById,
-  type SweepShard,
   type SweepFormat,
-  streamSweepOutput,
-  FULL_SWEEP_SHARD
+  type SweepShard,
+  streamSweepOutput
 } from "../../../src/lib/sweep/rows.js";
 import {catalog} from "../../library.js";
 import {aws, azure, gcp, onprem} from "../../price-books.js";

@@ -8,15 +8,15 @@ import {
   summarizeFleets,
   withoutFleetSize
 } from "../../../src/lib/sweep/fleet-summary.js";
-import {createCostBandClassifier, createClusterCountClassifier} from "../../../src/lib/sweep/map-areas.js";
-import {computeCloseUpAxes, type MapAxes, computeFullMapAxes} from "../../../src/lib/sweep/map-axes.js";
+import {createClusterCountClassifier, createCostBandClassifier} from "../../../src/lib/sweep/map-areas.js";
+import {computeCloseUpAxes, computeFullMapAxes, type MapAxes} from "../../../src/lib/sweep/map-axes.js";
 import {
-  listCoarseGridFleets,
   fillMapGrid,
   findMapCell,
   getFleetAtGridPoint,
   getFleetSizeKey,
-  isValidMapCell
+  isValidMapCell,
+  listCoarseGridFleets
 } from "../../../src/lib/sweep/map-grid.js";
 import {pricedCatalog} from "../../library.js";
 

@@ -1,9 +1,9 @@
 import {csvParse} from "d3";
 import {expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {resolvePriceBookId, completeScenario} from "../../../src/lib/scenario/scenario.js";
+import {completeScenario, resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {countSweepScenarios, getSweepScenario} from "../../../src/lib/sweep/grid.js";
-import {parseSweepShard, createSweepPlanner, getShardIndexRange} from "../../../src/lib/sweep/rows.js";
+import {createSweepPlanner, getShardIndexRange, parseSweepShard} from "../../../src/lib/sweep/rows.js";
 import {catalog} from "../../library.js";
 import {books, gridFrom, textOf} from "./grids.js";
 

@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import {computeTotalPaidAfterMonths} from "../../../src/lib/cost/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {comparePriceBooks, compareCommitments} from "../../../src/lib/whatif/alternatives.js";
+import {compareCommitments, comparePriceBooks} from "../../../src/lib/whatif/alternatives.js";
 import {pricedCatalog} from "../../library.js";
 import {aws} from "../../priced.js";
 

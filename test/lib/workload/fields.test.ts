@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {expect, test} from "vitest";
 import {fields} from "../../../src/lib/scenario/fields.js";
-import {formatLink, extractPageParameters, parseLink, withPageParameters} from "../../../src/lib/scenario/link.js";
+import {extractPageParameters, formatLink, parseLink, withPageParameters} from "../../../src/lib/scenario/link.js";
 import {formatWorkloadParameters, parseWorkloadParameters, workloadFields} from "../../../src/lib/workload/fields.js";
 import {catalog, reference} from "../../library.js";
 import {scenario} from "../../scenarios.js";

@@ -6,10 +6,10 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import type {WorkloadInput} from "../../../src/lib/workload/fields.js";
 import type {WorkloadFigure} from "../../../src/lib/workload/figures.js";
 import {
-  findExtrapolationWarnings,
   explainWorkload,
-  type WorkloadClusterSizing,
-  sizeWorkloadCluster
+  findExtrapolationWarnings,
+  sizeWorkloadCluster,
+  type WorkloadClusterSizing
 } from "../../../src/lib/workload/workload.js";
 import golden from "../../golden/workload.json" with {type: "json"};
 import {catalog, reference} from "../../library.js";

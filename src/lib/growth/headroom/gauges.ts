@@ -5,11 +5,11 @@ import type {Catalog} from "../../catalog/tables.js";
 import type {BillRole} from "../../catalog/vocabulary.js";
 import {billTierGroups} from "../../catalog/vocabulary.js";
 import {
-  computeHostUtilization,
-  type HostResourceUsage,
-  computeRegionVmLoad,
   checkExistingHostFitByRegion,
-  computeHostResourceUsage
+  computeHostResourceUsage,
+  computeHostUtilization,
+  computeRegionVmLoad,
+  type HostResourceUsage
 } from "../../cost/existing-hosts.js";
 import {createPricingContext} from "../../cost/pricing.js";
 import {computeHostSpec} from "../../cost/servers.js";
@@ -25,8 +25,8 @@ import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
 import {formatQuantity, lowerFirst, roundToThreeDigits} from "../../text/format.js";
 import type {MessageParams} from "../../text/message-template.js";
 import {
-  type InventoryResource,
   type HardwareInventory,
+  type InventoryResource,
   isInventoryInsufficient,
   requiredInventory
 } from "../inventory.js";

@@ -3,24 +3,24 @@
 
 import {greatest, group} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import {hasExistingHostInventory, checkExistingHostFitByRegion} from "../../cost/existing-hosts.js";
+import {checkExistingHostFitByRegion, hasExistingHostInventory} from "../../cost/existing-hosts.js";
 import {MONTHS_PER_YEAR} from "../../engine/common-formulas.js";
 import {getRuleRow} from "../../model/catalog-lookup.js";
-import {type NodeUpgrade, findRequiredNodeUpgrades} from "../../plan/capacity.js";
+import {findRequiredNodeUpgrades, type NodeUpgrade} from "../../plan/capacity.js";
 import {type Plan, plan} from "../../plan/plan.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import type {GrowthForecast} from "../forecast.js";
 import {type HardwareInventory, isInventoryInsufficient, requiredInventory} from "../inventory.js";
 import {
+  measureExistingHosts,
+  measureExistingNodes,
+  measureManagementClusterSize,
+  measureObjectStorage,
   measureProviderQuotas,
-  type ResourceGauge,
+  measurePurchasedServers,
   measureScalingLimits,
   measureTierNodes,
-  measureExistingNodes,
-  measureObjectStorage,
-  measureExistingHosts,
-  measurePurchasedServers,
-  measureManagementClusterSize
+  type ResourceGauge
 } from "./gauges.js";
 
 /** The capacity of one kind that is installed from some month until the next purchase or change replaces it. */

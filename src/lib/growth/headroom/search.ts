@@ -20,7 +20,7 @@ import {formatNumber, formatQuantity, formatRoundedNumber} from "../../text/form
 import {withFleetSize} from "../fleet.js";
 import type {GrowthForecast} from "../forecast.js";
 import type {GrowthMonth} from "../inventory.js";
-import {type ResourceGauge, getBomTierForRole} from "./gauges.js";
+import {getBomTierForRole, type ResourceGauge} from "./gauges.js";
 import {
   buildCapacityTimelines,
   type CapacityKind,

@@ -17,9 +17,9 @@ import {toSentenceCase} from "../../text/sentence-case.js";
 import {formatForecastDate} from "../dates.js";
 import {forecastGrowth, type GrowthForecast} from "../forecast.js";
 import type {GrowthMonth} from "../inventory.js";
-import {type ResourceGauge, measureScalingLimits} from "./gauges.js";
+import {measureScalingLimits, type ResourceGauge} from "./gauges.js";
 import {getInitialManagementClusters, planWithFixedClusterCount} from "./installed-capacity.js";
-import {createHeadroomSearch, formatGaugeValue, type InitialCapacity, type CapacityShortage} from "./search.js";
+import {type CapacityShortage, createHeadroomSearch, formatGaugeValue, type InitialCapacity} from "./search.js";
 
 /** A forecast without growth needs a start date, but its capacity does not depend on it. */
 const ARBITRARY_DATE = "2000-01-01";

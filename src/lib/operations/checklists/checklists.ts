@@ -1,6 +1,6 @@
 // Builds the operational checklists for a plan, and serializes the steps that the user has checked off.
 
-import type {optionalPlanFeatures, ChecklistStepRow} from "../../catalog/operations-schemas.js";
+import type {ChecklistStepRow, optionalPlanFeatures} from "../../catalog/operations-schemas.js";
 import type {Catalog, OperationsTables} from "../../catalog/tables.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Plan} from "../../plan/plan.js";

@@ -1,6 +1,6 @@
 // Checks a plan against the limits of its infrastructure provider, Prism Central and the NKP edition.
 
-import type {providerLimitQuantities, ProviderLimitRow} from "../../catalog/operations-schemas.js";
+import type {ProviderLimitRow, providerLimitQuantities} from "../../catalog/operations-schemas.js";
 import type {NkpEditionRow} from "../../catalog/schemas.js";
 import type {Catalog, OperationsPageTables} from "../../catalog/tables.js";
 import {getProviderFacts} from "../../catalog/vocabulary.js";
@@ -8,7 +8,7 @@ import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import {classifyUtilization, getTightUtilizationThreshold} from "../../sizing/base/limits.js";
 import {formatQuantity} from "../../text/format.js";
-import {type PlanValueLookup, createPlanValueLookup} from "./values.js";
+import {createPlanValueLookup, type PlanValueLookup} from "./values.js";
 
 /** Statuses are listed from most to least urgent. `look` means that the user must check the limit manually. */
 const statusOrder = ["over", "tight", "ok", "look"] as const;

@@ -1,20 +1,20 @@
 // Generates the backup and restore scripts for a management cluster, and their README.
 
-import {getConfigRuleRow, getBundledFile} from "../../catalog/flags.js";
+import {getBundledFile, getConfigRuleRow} from "../../catalog/flags.js";
 import {compareVersions} from "../../catalog/versions.js";
 import {getRuleRow} from "../../model/catalog-lookup.js";
 import {listRequiredAddons} from "./clusters/addons.js";
-import {formatBashArray, type ConfigFile, createConfigFile, createSettingWithoutDefault} from "./config-file.js";
+import {type ConfigFile, createConfigFile, createSettingWithoutDefault, formatBashArray} from "./config-file.js";
 import {
-  listWorkloadClusterNamespaces,
   type FleetConfigContext,
+  formatShardControllerNamespace,
   hasStackedEtcd,
   isSmallFleet,
-  formatShardControllerNamespace,
-  listShardNumbers
+  listShardNumbers,
+  listWorkloadClusterNamespaces
 } from "./context.js";
 import {listControllerDeployments} from "./providers.js";
-import {renderTextTemplate, renderScriptFile} from "./yaml.js";
+import {renderScriptFile, renderTextTemplate} from "./template-renderer.js";
 
 /** Returns whether the fleet is small enough to verify a restore manually, without the comparison script. */
 const isVerifiedManually = (context: FleetConfigContext) =>

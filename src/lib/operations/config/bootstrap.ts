@@ -4,22 +4,22 @@ import {max, sum} from "d3-array";
 import {listRequiredAddons} from "./clusters/addons.js";
 import {type ClusterSize, MANAGEMENT_CLUSTER_SIZE_ID} from "./clusters/sizes.js";
 import {
-  resolveInfrastructureTemplate,
+  findUpstreamTemplate,
   generateUpstreamTemplatePatches,
-  findUpstreamTemplate
+  resolveInfrastructureTemplate
 } from "./clusters/templates.js";
 import type {ConfigFile} from "./config-file.js";
 import {
   type FleetConfigContext,
-  hasStackedEtcd,
   findPlatformInstaller,
+  hasStackedEtcd,
   listLargestClusterBillLines,
   listManagementClusterSites
 } from "./context.js";
 import {buildKubeadmExtraArgs, computeStackedControlPlaneFlags} from "./control-plane.js";
 import {needsClusterTemplates} from "./providers.js";
+import {findVariableReferences, renderNamedObjects, renderScriptFile} from "./template-renderer.js";
 import {resolveClusterApiVersion} from "./versions.js";
-import {findVariableReferences, renderNamedObjects, renderScriptFile} from "./yaml.js";
 
 /** The template parameters for the node counts and node sizes of a management cluster. */
 type ManagementMachineParams = Record<

@@ -5,8 +5,8 @@ import {getConfigRuleValue} from "../../catalog/flags.js";
 import type {Catalog, ConfigTables, OperationsTables} from "../../catalog/tables.js";
 import type {CapiComponent} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
-import {listAllClusterDemands, findLargestClusterDemand, type Plan} from "../../plan/plan.js";
-import {listProviderObjectKinds, getLimitRow} from "../../sizing/base/context.js";
+import {findLargestClusterDemand, listAllClusterDemands, type Plan} from "../../plan/plan.js";
+import {getLimitRow, listProviderObjectKinds} from "../../sizing/base/context.js";
 import {findResourceTypeClosestToLimit} from "../../sizing/cluster/limit-usage.js";
 import {resolvePlatformId} from "../../sizing/demand/platform.js";
 

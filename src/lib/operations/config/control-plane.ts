@@ -2,35 +2,35 @@
 // and Fairness (APF).
 
 import {sum} from "d3-array";
-import {getConfigRuleValue, getConfigRuleRow} from "../../catalog/flags.js";
+import {getConfigRuleRow, getConfigRuleValue} from "../../catalog/flags.js";
 import type {TargetMetricId} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
 import {getRuleValue} from "../../model/catalog-lookup.js";
 import type {PerformanceTarget} from "../../sizing/demand/targets.js";
 import {formatQuantity} from "../../text/format.js";
 import {
-  formatBashArray,
   type ConfigFile,
   type ConfigSetting,
   createConfigFile,
-  createSettingWithoutDefault
+  createSettingWithoutDefault,
+  formatBashArray
 } from "./config-file.js";
 import {
   type ConfigContext,
   ETCD_METRICS_PORT,
-  hasStackedEtcd,
-  listLargestClusterBillLines,
   formatShardControllerNamespace,
-  listEtcdPlaceholderHosts,
   formatShardNameSuffix,
+  hasStackedEtcd,
+  listEtcdPlaceholderHosts,
+  listLargestClusterBillLines,
   listShardNumbers
 } from "./context.js";
 import {estimateControllerQps} from "./controllers/settings.js";
-import {formatFlagArgument, filterNonDefaultSettings, findFlagDefault, createFlagSetting} from "./flags.js";
-import {countControllerInstances, type ControllerDeployment, listControllerDeployments} from "./providers.js";
+import {createFlagSetting, filterNonDefaultSettings, findFlagDefault, formatFlagArgument} from "./flags.js";
+import {type ControllerDeployment, countControllerInstances, listControllerDeployments} from "./providers.js";
+import {renderComponentSettings, renderManifestFile, renderScriptFile, toYaml} from "./template-renderer.js";
 import {ETCD_ENDPOINTS_VARIABLE} from "./user-values/address-names.js";
 import {findNewestApiVersion} from "./versions.js";
-import {renderManifestFile, renderScriptFile, renderComponentSettings, toYaml} from "./yaml.js";
 
 export function generateExternalEtcdScripts(context: ConfigContext): ConfigFile[] {
   const values = computeEtcdFlags(context);

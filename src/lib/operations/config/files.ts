@@ -9,27 +9,27 @@ import {generateAddonFiles} from "./clusters/addons.js";
 import {generateClusterClassFiles} from "./clusters/cluster-class.js";
 import {generateScaleTestScript} from "./clusters/creation.js";
 import {
+  appendCredentialsFile,
   generateClusterTemplates,
   generateSharedClusterResources,
-  listSizesWithoutUpstreamTemplate,
   generateUpstreamTemplatePatches,
   generateUpstreamVariablesFile,
-  appendCredentialsFile
+  listSizesWithoutUpstreamTemplate
 } from "./clusters/templates.js";
 import type {ConfigFile} from "./config-file.js";
 import {
   type ConfigContext,
-  listWorkloadClusterNamespaces,
   type FleetConfigContext,
+  findPlatformInstaller,
+  findPlatformSetup,
   hasExternalEtcd,
   hasStackedEtcd,
-  findPlatformInstaller,
-  findPlatformSetup
+  listWorkloadClusterNamespaces
 } from "./context.js";
 import {
   generateApfManifest,
-  generateExternalEtcdScripts,
   generateEtcdMaintenanceScript,
+  generateExternalEtcdScripts,
   generateKubeadmConfig,
   generateKubeadmPatches,
   generateSchedulerConfig
@@ -45,22 +45,22 @@ import {tuneControllers} from "./controllers/settings.js";
 import {generateGitOpsSyncManifest, generateGitOpsTree} from "./gitops.js";
 import {
   generateManagementObjectsManifest,
-  generateSeparateMonitoringFiles,
   generateMonitoringKustomization,
-  generateMonitoringStackFiles
+  generateMonitoringStackFiles,
+  generateSeparateMonitoringFiles
 } from "./monitoring/objects.js";
 import {
   generateEtcdScrapeConfigs,
   generatePrometheusManifests,
   generateRemoteWriteFiles
 } from "./monitoring/prometheus.js";
-import {hasKeylessObjectStore, generateThanosFiles, generateThanosKustomizeTree} from "./monitoring/thanos.js";
-import {type OptionalFileGroupName, OPTIONAL_FILE_GROUPS} from "./parts.js";
+import {generateThanosFiles, generateThanosKustomizeTree, hasKeylessObjectStore} from "./monitoring/thanos.js";
+import {OPTIONAL_FILE_GROUPS, type OptionalFileGroupName} from "./optional-files.js";
 import {usesClusterApiForWorkloads} from "./providers.js";
 import {generateConfigReadme} from "./readme.js";
-import {findShellVariablesInFiles, type ShellVariable, generateSetupScripts} from "./setup.js";
+import {findShellVariablesInFiles, generateSetupScripts, type ShellVariable} from "./setup.js";
+import {renderManifestFile, renderScriptFile} from "./template-renderer.js";
 import {formatVersionQueryString} from "./versions.js";
-import {renderManifestFile, renderScriptFile} from "./yaml.js";
 
 type FileGenerator = (context: FleetConfigContext) => ConfigFile[];
 

@@ -7,7 +7,7 @@ import type {Catalog, ConfigTables} from "../../catalog/tables.js";
 import {appliesAt, isVersionAtLeast} from "../../catalog/versions.js";
 import {memoize} from "../../engine/memoize.js";
 import {capiVersions} from "../../scenario/fields.js";
-import {isVersionedSeparatelyFromCapi, isInfrastructureProviderComponent} from "../../sizing/demand/controllers.js";
+import {isInfrastructureProviderComponent, isVersionedSeparatelyFromCapi} from "../../sizing/demand/controllers.js";
 import type {ConfigSetting} from "./config-file.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
 

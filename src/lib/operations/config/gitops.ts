@@ -3,16 +3,16 @@
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
 import {type ConfigFile, joinYamlFiles} from "./config-file.js";
 import {
-  MANAGEMENT_CLUSTER_LABEL,
-  listWorkloadClusterNamespaces,
   ETCD_METRICS_FILE_NAME,
   type FleetConfigContext,
   hasExternalEtcd,
-  type ManagementClusterSite,
-  listManagementClusterSites
+  listManagementClusterSites,
+  listWorkloadClusterNamespaces,
+  MANAGEMENT_CLUSTER_LABEL,
+  type ManagementClusterSite
 } from "./context.js";
+import {createKustomizationFile, renderManifestFile} from "./template-renderer.js";
 import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
-import {createKustomizationFile, renderManifestFile} from "./yaml.js";
 
 /**
  * Generates the Argo CD project and ApplicationSet. Without the GitOps tree, Argo CD runs in a management cluster, so a

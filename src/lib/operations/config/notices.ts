@@ -10,13 +10,13 @@ import type {ConfigFile, ConfigSetting} from "./config-file.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
 import {findSyncPeriodCap} from "./controllers/settings.js";
 import {
-  findHostedControlPlaneProvider,
   detectControlPlaneKinds,
-  needsClusterTemplates,
-  listControllerDeployments
+  findHostedControlPlaneProvider,
+  listControllerDeployments,
+  needsClusterTemplates
 } from "./providers.js";
-import {VERSION_SELECTABLE_COMPONENTS, findKubernetesVersionRow, getClusterApiSupport} from "./versions.js";
-import {renderNamedObjects, type ManifestTemplateParams} from "./yaml.js";
+import {type ManifestTemplateParams, renderNamedObjects} from "./template-renderer.js";
+import {findKubernetesVersionRow, getClusterApiSupport, VERSION_SELECTABLE_COMPONENTS} from "./versions.js";
 
 export interface ConfigNotice {
   readonly level: "warning" | "note";

@@ -6,12 +6,12 @@ import type {ConfigTables} from "../../catalog/tables.js";
 import {appliesAt} from "../../catalog/versions.js";
 import {
   type CapiComponent,
-  getProviderFacts,
   type ControllerManagerId,
-  controllerManagerIds
+  controllerManagerIds,
+  getProviderFacts
 } from "../../catalog/vocabulary.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {resolveManagerComponent, resolveComponentVersion} from "../../sizing/demand/controllers.js";
+import {resolveComponentVersion, resolveManagerComponent} from "../../sizing/demand/controllers.js";
 import type {ConfigContext} from "./context.js";
 import {getComponentVersion} from "./flags.js";
 

@@ -1,7 +1,7 @@
 // Generates the README that explains how to deploy the generated configuration.
 
 import {sum} from "d3-array";
-import {getConfigRuleValue, getBundledFile} from "../../catalog/flags.js";
+import {getBundledFile, getConfigRuleValue} from "../../catalog/flags.js";
 import {getProviderFacts} from "../../catalog/vocabulary.js";
 import {prependInfeasibilityReason} from "../../plan/headline.js";
 import {describeUpgradeStages} from "../../rollout/upgrade-order.js";
@@ -9,26 +9,31 @@ import {resolvePlatformId} from "../../sizing/demand/platform.js";
 import {escapeMarkdown, formatCount, formatList, upperFirst} from "../../text/format.js";
 import {findBootstrapClusterSize} from "./bootstrap.js";
 import {listRequiredAddons} from "./clusters/addons.js";
-import {listWorkloadClusterSizes, countClusterWorkers} from "./clusters/sizes.js";
-import {resolveInfrastructureTemplate, listSizesWithoutUpstreamTemplate} from "./clusters/templates.js";
+import {countClusterWorkers, listWorkloadClusterSizes} from "./clusters/sizes.js";
+import {listSizesWithoutUpstreamTemplate, resolveInfrastructureTemplate} from "./clusters/templates.js";
 import {type ConfigFile, createConfigFile} from "./config-file.js";
 import {
   type FleetConfigContext,
-  hasExternalEtcd,
   findPlatformInstaller,
-  isSmallFleet,
-  listLargestClusterBillLines,
-  listEtcdPlaceholderHosts,
   findPlatformSetup,
+  hasExternalEtcd,
+  isSmallFleet,
+  listEtcdPlaceholderHosts,
+  listLargestClusterBillLines,
   listManagementClusterSites
 } from "./context.js";
 import {findControllerCredentials, resolveControllerRelease} from "./controllers/installed.js";
 import {listConfigNotices} from "./notices.js";
-import {OPTIONAL_FILE_GROUPS} from "./parts.js";
+import {OPTIONAL_FILE_GROUPS} from "./optional-files.js";
 import {findHostedControlPlaneProvider} from "./providers.js";
 import {listCreatableClusterSizes} from "./setup.js";
+import {
+  findVariableReferences,
+  type ManifestTemplateParams,
+  renderObjectTemplate,
+  renderTextTemplate
+} from "./template-renderer.js";
 import {formatEtcdTargetsVariableName, formatThanosSidecarsVariableName} from "./user-values/address-names.js";
-import {findVariableReferences, renderObjectTemplate, renderTextTemplate, type ManifestTemplateParams} from "./yaml.js";
 
 /**
  * Generates the README for the files with these paths: the prerequisites, the deployment steps and the follow-up tasks.

@@ -7,38 +7,43 @@ import {buildManagementMachineParams, findBootstrapClusterSize} from "./bootstra
 import {computeClusterCreationTimeout} from "./clusters/creation.js";
 import {
   type ClusterSize,
-  listWorkloadClusterSizes,
+  countClusterWorkers,
   listTemplatedClusterSizes,
-  countClusterWorkers
+  listWorkloadClusterSizes
 } from "./clusters/sizes.js";
 import {
-  resolveInfrastructureTemplate,
+  findUpstreamTemplate,
   listSizesWithoutUpstreamTemplate,
-  findUpstreamTemplate
+  resolveInfrastructureTemplate
 } from "./clusters/templates.js";
-import {formatBashArray, type ConfigFile} from "./config-file.js";
+import {type ConfigFile, formatBashArray} from "./config-file.js";
 import {
-  listWorkloadClusterNamespaces,
   type FleetConfigContext,
-  hasExternalEtcd,
   findPlatformInstaller,
   findPlatformSetup,
-  listManagementClusterSites
+  hasExternalEtcd,
+  listManagementClusterSites,
+  listWorkloadClusterNamespaces
 } from "./context.js";
 import {listControllerServiceAccounts} from "./control-plane.js";
 import {
-  listProvidersToInstall,
   findControllerCredentials,
-  resolveControllerRelease,
-  findResourceControllerManifestUrl
+  findResourceControllerManifestUrl,
+  listProvidersToInstall,
+  resolveControllerRelease
 } from "./controllers/installed.js";
 import {tuneControllers} from "./controllers/settings.js";
 import {BUNDLED_PROMETHEUS_LABEL} from "./monitoring/objects.js";
-import type {OptionalFileGroupName} from "./parts.js";
+import type {OptionalFileGroupName} from "./optional-files.js";
 import {findHostedControlPlaneProvider} from "./providers.js";
+import {
+  findVariableReferences,
+  renderObjectTemplate,
+  renderScriptFile,
+  renderTextTemplate
+} from "./template-renderer.js";
 import {formatShellExport} from "./user-values/assignments.js";
-import {resolveClusterApiVersion, getClusterApiSupport} from "./versions.js";
-import {findVariableReferences, renderObjectTemplate, renderTextTemplate, renderScriptFile} from "./yaml.js";
+import {getClusterApiSupport, resolveClusterApiVersion} from "./versions.js";
 
 /** A variable that the user sets in values.sh or in the environment. */
 export interface ShellVariable {

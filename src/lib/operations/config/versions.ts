@@ -7,9 +7,9 @@ import {compareVersions, toMinorVersion} from "../../catalog/versions.js";
 import {getProviderFacts} from "../../catalog/vocabulary.js";
 import {capiVersions, type Scenario} from "../../scenario/fields.js";
 import {
-  resolveManagerComponent,
   isVersionedSeparatelyFromCapi,
-  resolveComponentVersion
+  resolveComponentVersion,
+  resolveManagerComponent
 } from "../../sizing/demand/controllers.js";
 import {findMatchingVersion} from "../../text/parse.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";

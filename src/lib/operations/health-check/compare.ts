@@ -1,18 +1,18 @@
 // Compares measurements of a management cluster with the plan's estimates, limits and targets.
 
 import type {Catalog} from "../../catalog/tables.js";
-import {fixedEstimate, type Estimate} from "../../engine/estimates.js";
+import {type Estimate, fixedEstimate} from "../../engine/estimates.js";
 import {findLargestClusterDemand, type Plan} from "../../plan/plan.js";
 import type {PlanLimit} from "../../sizing/base/limits.js";
 import type {ManagementClusterDemand} from "../../sizing/demand/demand.js";
 import {
-  type TargetCheck,
-  type MeasuredValue,
   checkMeasuredThresholds,
   evaluateMeasuredLimits,
-  resolveMeasuredValues
+  type MeasuredValue,
+  resolveMeasuredValues,
+  type TargetCheck
 } from "./limits.js";
-import {objectCountsToQueryResults, type ObjectListSummary, estimateStorageByKind} from "./objects.js";
+import {estimateStorageByKind, type ObjectListSummary, objectCountsToQueryResults} from "./objects.js";
 import type {PrometheusResultsByQuery} from "./prometheus.js";
 import type {HealthCheckData} from "./tables.js";
 

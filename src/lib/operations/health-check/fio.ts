@@ -9,8 +9,8 @@ import type {Plan} from "../../plan/plan.js";
 import {buildTargetExplanationPath, findNumericTarget} from "../../sizing/demand/targets.js";
 import {formatList} from "../../text/format.js";
 import {isObject, withErrorPrefix} from "../../text/parse.js";
-import {type TargetCheck, checkAgainstTarget} from "./limits.js";
-import {type JsonDocument, coerceJsonNumber, parseJsonDocuments} from "./result-file.js";
+import {checkAgainstTarget, type TargetCheck} from "./limits.js";
+import {coerceJsonNumber, type JsonDocument, parseJsonDocuments} from "./result-file.js";
 import type {HealthCheckMessages} from "./tables.js";
 
 const JOB_NAMES = ["etcd-wal", "concurrent"] as const;

@@ -10,21 +10,21 @@ import {formatMessage} from "../../model/messages.js";
 import type {Plan, PlanValues} from "../../plan/plan.js";
 import {createSizingContext, type SizingContext} from "../../sizing/base/context.js";
 import {
-  type PlanLimit,
-  type LimitUsage,
-  summarizeFleetLimits,
   createLimitUsage,
+  type LimitUsage,
+  type PlanLimit,
+  summarizeFleetLimits,
   withFixedNodeSizes
 } from "../../sizing/base/limits.js";
 import {
-  computeLimitUsage,
   compareObjectCountWithBenchmark,
+  computeLimitUsage,
   type SizedNodeGroup
 } from "../../sizing/cluster/limit-usage.js";
 import type {ManagementClusterDemand} from "../../sizing/demand/demand.js";
 import {percentOfGiBInMBFormula} from "../../sizing/demand/demand.js";
 import {buildTargetExplanationPath, findNumericTarget} from "../../sizing/demand/targets.js";
-import {listExistingNodeGroups, existingNodeGroupToBillLine} from "../../sizing/nodes/existing-nodes.js";
+import {existingNodeGroupToBillLine, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import {formatPercent} from "../../text/format.js";
 import type {PrometheusResult, PrometheusResultsByQuery, PrometheusSample} from "./prometheus.js";
 import type {HealthCheckMessages} from "./tables.js";

@@ -5,12 +5,17 @@ import type {Plan} from "../../plan/plan.js";
 import type {ScenarioInput} from "../../scenario/fields.js";
 import {parseScenarioFile} from "../../scenario/file.js";
 import {getErrorMessage} from "../../text/parse.js";
-import type {ClusterSnapshot} from "./cluster.js";
 import {type ComparisonContext, compareMeasurementsWithPlan} from "./compare.js";
 import {checkFioAgainstTargets, type FioResult, parseFioResults} from "./fio.js";
-import {type SnapshotWithFileName, parseSnapshotFile, buildSnapshotHistory, type NamedTextFile} from "./looks.js";
-import {summarizeObjectLists, type ParsedObjectList, parseObjectLists} from "./objects.js";
+import {type ParsedObjectList, parseObjectLists, summarizeObjectLists} from "./objects.js";
 import {type PrometheusResultsByQuery, parsePrometheusResults} from "./prometheus.js";
+import type {ClusterSnapshot} from "./snapshot.js";
+import {
+  buildSnapshotHistory,
+  type NamedTextFile,
+  parseSnapshotFile,
+  type SnapshotWithFileName
+} from "./snapshot-history.js";
 import type {HealthCheckData} from "./tables.js";
 import type {HealthCheckResults} from "./verdict.js";
 

@@ -5,7 +5,7 @@ import type {Catalog} from "../../catalog/tables.js";
 import type {Provider} from "../../catalog/vocabulary.js";
 import {type Evaluated, evaluateAsNumbers} from "../../engine/value.js";
 import type {ClusterLoad} from "../../sizing/base/context.js";
-import {computeObjectKindBytes, listProviderObjectKinds, countLoadUnits} from "../../sizing/base/context.js";
+import {computeObjectKindBytes, countLoadUnits, listProviderObjectKinds} from "../../sizing/base/context.js";
 import {formatCount} from "../../text/format.js";
 import {isObject} from "../../text/parse.js";
 import {type PrometheusResultsByQuery, toPrometheusResults} from "./prometheus.js";

@@ -1,7 +1,7 @@
 // Reads JSON from the output files of other tools, ignoring surrounding log lines and explaining syntax errors.
 
-import {MAX_FILE_BYTES, findFileSizeProblem} from "../../text/files.js";
-import {getErrorMessage, isObject, extractJsonDocuments} from "../../text/parse.js";
+import {findFileSizeProblem, MAX_FILE_BYTES} from "../../text/files.js";
+import {extractJsonDocuments, getErrorMessage, isObject} from "../../text/parse.js";
 
 type JsonObject = Readonly<Record<string, unknown>>;
 

@@ -7,16 +7,16 @@ import {
   type AlertRow,
   type FioOption,
   fioOptionSchema,
-  healthCheckQuerySchema,
-  type HealthCheckQuery
+  type HealthCheckQuery,
+  healthCheckQuerySchema
 } from "../../catalog/operations-schemas.js";
 import {
-  optionalTextCellSchema,
   createRowWithNoteSchema,
-  quantityCellSchema,
   type DataFileReader,
-  textCellSchema,
-  findBrokenReferences
+  findBrokenReferences,
+  optionalTextCellSchema,
+  quantityCellSchema,
+  textCellSchema
 } from "../../catalog/read-table.js";
 import {messageTemplateSchema} from "../../catalog/schemas.js";
 import {type Catalog, operationsTables} from "../../catalog/tables.js";

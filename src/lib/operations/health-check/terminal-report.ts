@@ -1,15 +1,15 @@
 // Formats the terminal output of `headroom verify`: measurements of a running cluster compared with the plan.
 
-import {formatLimitName, terminalLimitStatusLabels, terminalLimitTypeLabels} from "../../export/terminal-parts.js";
+import {formatLimitName, terminalLimitStatusLabels, terminalLimitTypeLabels} from "../../export/terminal-sections.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import type {PlanLimit} from "../../sizing/base/limits.js";
 import {formatPercent, formatRoundedNumber, joinParagraphs} from "../../text/format.js";
-import {formatTerminalTable, preventLineBreaks, formatTitledSection, wrapText} from "../../text/terminal.js";
+import {formatTerminalTable, formatTitledSection, preventLineBreaks, wrapText} from "../../text/terminal.js";
 import type {MetricComparison, ObjectKindComparison, PlanComparison} from "./compare.js";
 import type {TargetCheck} from "./limits.js";
 import type {HealthCheckMessages} from "./tables.js";
-import {type HealthCheckResults, describeFilesRead, formatHealthCheckVerdict} from "./verdict.js";
+import {describeFilesRead, formatHealthCheckVerdict, type HealthCheckResults} from "./verdict.js";
 
 /** Formats the health check report: the verdict, the disk benchmark, and the measured load, limits and targets. */
 export function formatHealthCheckTerminalReport(

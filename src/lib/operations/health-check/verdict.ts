@@ -6,12 +6,12 @@ import type {Plan} from "../../plan/plan.js";
 import {type FieldKey, fields, type ScenarioInput} from "../../scenario/fields.js";
 import {validateFieldValue} from "../../scenario/parse.js";
 import {findScenarioProblem} from "../../scenario/scenario.js";
-import {type PlanLimit, formatLimitUsage} from "../../sizing/base/limits.js";
+import {formatLimitUsage, type PlanLimit} from "../../sizing/base/limits.js";
 import {findNumericTarget} from "../../sizing/demand/targets.js";
 import {formatQuantity, formatRoundedNumber} from "../../text/format.js";
 import type {PlanComparison} from "./compare.js";
 import type {FioCheckResult} from "./fio.js";
-import {type TargetCheck, filterFailedChecks, type MeasuredValue, findMeasuredValue} from "./limits.js";
+import {filterFailedChecks, findMeasuredValue, type MeasuredValue, type TargetCheck} from "./limits.js";
 import type {HealthCheckMessages} from "./tables.js";
 
 /** The results of a health check. A field is `undefined` if no file of that kind was supplied. */

@@ -3,17 +3,17 @@
 import {cross} from "d3-array";
 import type {PriceBook} from "../../catalog/price-books.js";
 import {formatQuantity} from "../../text/format.js";
-import type {NamedAmounts, AmountsField} from "../field-kinds.js";
+import type {AmountsField, NamedAmounts} from "../field-kinds.js";
 import {fields} from "../fields.js";
 import {getAmountBounds} from "../parse.js";
 import {amountLabels} from "./amount-labels.js";
 import {
   createValidatedChange,
-  type SettingForm,
   type FormContext,
-  formatNumberCell,
   type FormOption,
-  parseNumberCell
+  formatNumberCell,
+  parseNumberCell,
+  type SettingForm
 } from "./form.js";
 
 type FixedAmountsKey = keyof typeof amountLabels;

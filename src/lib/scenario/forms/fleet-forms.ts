@@ -2,36 +2,36 @@
 
 import {formatCount} from "../../text/format.js";
 import {
-  type ProfileDraft,
-  type ShareDraft,
+  createProfileDraft,
   findProfileDraftProblem,
+  findShareDraftProblem,
   generateRowName,
+  type ProfileDraft,
   parseProfileDrafts,
   parseRegionDrafts,
-  createProfileDraft,
-  findShareDraftProblem,
+  rebalanceShares,
+  type ShareDraft,
   toProfileDrafts,
-  toRegionDrafts,
-  rebalanceShares
+  toRegionDrafts
 } from "../drafts.js";
-import {type Milestone, getHostSizeKey, type Region, splitAmountsByHostSize} from "../field-kinds.js";
+import {getHostSizeKey, type Milestone, type Region, splitAmountsByHostSize} from "../field-kinds.js";
 import {fields, type Scenario} from "../fields.js";
 import {parseMilestoneRows as readMilestoneRows} from "../milestones.js";
 import {parseMilestonesTable} from "../milestones-table.js";
 import {allowedControlPlaneCounts, parseFieldText, sumProfileTotals} from "../parse.js";
 import {
-  type ScenarioChanges,
-  type FormColumn,
   createValidatedChange,
-  type SettingForm,
+  type FormColumn,
   FormError,
-  joinCheckedValues,
-  formatNumberCell,
   type FormOption,
-  toFormOptions,
   type FormRow,
+  formatNumberCell,
+  joinCheckedValues,
   parseNumberCell,
-  splitCheckedValues
+  type ScenarioChanges,
+  type SettingForm,
+  splitCheckedValues,
+  toFormOptions
 } from "./form.js";
 
 const asShareDrafts = (rows: readonly FormRow[]): ShareDraft[] => rows.map((row) => ({name: "", percent: "", ...row}));

@@ -3,7 +3,7 @@
 import type {FieldKey, Scenario} from "../fields.js";
 import {hasQuotas} from "./amount-forms.js";
 import type {FormContext} from "./form.js";
-import {type GrowthModel, growthModelNames, getGrowthModel} from "./growth-model.js";
+import {type GrowthModel, getGrowthModel, growthModelNames} from "./growth-model.js";
 
 interface RelevanceRule {
   readonly keys: readonly FieldKey[];

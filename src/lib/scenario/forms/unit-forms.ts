@@ -6,12 +6,12 @@ import {fields} from "../fields.js";
 import {DEFAULT_GROWTH_PERCENT} from "../growth-fields.js";
 import {
   type FormColumn,
-  type SettingForm,
   FormError,
-  formatNumberCell,
   type FormOption,
-  toFormOptions,
-  parseNumberCell
+  formatNumberCell,
+  parseNumberCell,
+  type SettingForm,
+  toFormOptions
 } from "./form.js";
 
 const VALUE_CELL = {row: 0, column: "value"};

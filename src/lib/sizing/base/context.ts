@@ -1,34 +1,34 @@
 // Defines the context that every sizing formula reads its inputs from. Also converts a share of the fleet into counts
 // of machines and Kubernetes objects.
 
-import type {UncertainParameterRow, ScalingLimitRow, ObjectKind} from "../../catalog/demand-schemas.js";
+import type {ObjectKind, ScalingLimitRow, UncertainParameterRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {isVersionAtLeast} from "../../catalog/versions.js";
 import {
   type DemandFigure,
   demandFigures,
   getProviderFacts,
-  type Provider,
   objectCountUnitLabels,
-  objectCountUnits
+  objectCountUnits,
+  type Provider
 } from "../../catalog/vocabulary.js";
 import {clampedDifferenceFormula, sumOfProductsFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Estimate} from "../../engine/estimates.js";
 import type {Formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
-  getActiveEvaluator,
   type Evaluator,
-  toEstimate,
   figure,
   fromScenario,
   fromTable,
+  getActiveEvaluator,
   type Operand,
   type SourcedRow,
+  toEstimate,
   type Value,
   withLocation
 } from "../../engine/value.js";
-import {lookUpEstimate, getRowById, getRuleValue} from "../../model/catalog-lookup.js";
+import {getRowById, getRuleValue, lookUpEstimate} from "../../model/catalog-lookup.js";
 import type {ClusterProfile, FieldDefinition} from "../../scenario/field-kinds.js";
 import {type FieldKey, fields, type Scenario} from "../../scenario/fields.js";
 import {sumProfileTotals} from "../../scenario/parse.js";

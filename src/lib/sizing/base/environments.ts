@@ -9,7 +9,7 @@ import type {ClusterProfile, Environment, Region} from "../../scenario/field-kin
 import type {Scenario} from "../../scenario/fields.js";
 import {sumProfileTotals} from "../../scenario/parse.js";
 import {formatList} from "../../text/format.js";
-import {createSizingContext, type ClusterAndMachineCounts, type SizingContext} from "./context.js";
+import {type ClusterAndMachineCounts, createSizingContext, type SizingContext} from "./context.js";
 
 /** Environments that share management clusters and are sized as a separate fleet. An unsplit fleet is named "". */
 export interface Subfleet {

@@ -1,7 +1,7 @@
 // Reads sizes from the two guides: the scale tiers and BOM tables of the NKP scaling guide (source S001), and the
 // control plane sizing ladder (source S000).
 
-import type {GuideBillRow, NkpEditionRow, ControlPlaneSizePoint, GuideTierRow} from "../../catalog/schemas.js";
+import type {ControlPlaneSizePoint, GuideBillRow, GuideTierRow, NkpEditionRow} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {type GuideTierId, guideTierIds} from "../../catalog/vocabulary.js";
 import {ceilRatioFormula, productFormula} from "../../engine/common-formulas.js";
@@ -13,11 +13,11 @@ import {
   figure,
   fromTable,
   type NumericColumnKey,
-  toConcreteNumber,
   representativeNumber,
+  toConcreteNumber,
   type Value
 } from "../../engine/value.js";
-import {GUIDE_BILL_FILE, type BillLineSpec, createLineSpecFromGuideRow} from "../../model/bill.js";
+import {type BillLineSpec, createLineSpecFromGuideRow, GUIDE_BILL_FILE} from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {ClusterAndMachineCounts, SizingContext} from "./context.js";

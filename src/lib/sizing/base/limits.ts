@@ -3,7 +3,7 @@
 import {group} from "d3-array";
 import type {ScalingLimitRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {type LimitClass, limitClasses, formatLimitSubject} from "../../catalog/vocabulary.js";
+import {formatLimitSubject, type LimitClass, limitClasses} from "../../catalog/vocabulary.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import type {Estimate, EstimateLevel} from "../../engine/estimates.js";
 import {type Formula, formula} from "../../engine/formula.js";
@@ -12,8 +12,8 @@ import {
   type Evaluated,
   figure,
   fromScenario,
-  toConcreteNumber,
   representativeNumber,
+  toConcreteNumber,
   type Value,
   withLocation
 } from "../../engine/value.js";

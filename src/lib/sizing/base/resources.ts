@@ -1,7 +1,7 @@
 // Defines the pair of CPU and memory amounts, with helpers that apply one calculation to both.
 
 import type {Formula} from "../../engine/formula.js";
-import {type FormulaTag, figure, type Operand, type FormulaResult, type Value} from "../../engine/value.js";
+import {type FormulaResult, type FormulaTag, figure, type Operand, type Value} from "../../engine/value.js";
 
 /** An amount of CPU (cores) and memory (GiB). */
 export interface Resources<T = Value> {

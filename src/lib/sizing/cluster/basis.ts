@@ -4,19 +4,19 @@ import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {SizingContext} from "../base/context.js";
 import {
-  type GuideLayoutAdvice,
-  type GuidePosition,
+  buildGuideBillLines,
   computeGuideLayoutAdvice,
-  buildGuideBillLines
+  type GuideLayoutAdvice,
+  type GuidePosition
 } from "../base/guide.js";
 import type {DemandValues} from "../demand/demand.js";
 import type {PerformanceTargetValues} from "../demand/targets.js";
 import {raiseGuideRowsToDemand, raiseIopsTargetToDemand} from "../nodes/node-groups.js";
 import {
-  type GlobalTierInput,
   buildFleetControllerLines,
   buildGuideGlobalTierLines,
-  buildThanosLines
+  buildThanosLines,
+  type GlobalTierInput
 } from "./shared-services.js";
 
 /** The inputs for sizing one management cluster. Demand is lazy, so only a strategy that reads it computes it. */

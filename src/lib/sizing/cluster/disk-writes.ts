@@ -8,7 +8,7 @@ import {getRowById} from "../../model/catalog-lookup.js";
 import type {SizingContext} from "../base/context.js";
 import type {DemandValues} from "../demand/demand.js";
 import {resolvePlatform} from "../demand/platform.js";
-import {type PerformanceTargetValues, findNumericTarget} from "../demand/targets.js";
+import {findNumericTarget, type PerformanceTargetValues} from "../demand/targets.js";
 import {countPrometheusShards} from "../nodes/node-sizes.js";
 import {findControllerNodeGroup, findPrometheusNodeRole} from "./limit-usage.js";
 

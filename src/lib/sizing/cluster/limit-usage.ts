@@ -1,30 +1,30 @@
 // Compares one management cluster's demand with every limit in limits.csv. Each limit has one check function.
 
-import type {ScalingLimitRow, ObjectKind} from "../../catalog/demand-schemas.js";
+import type {ObjectKind, ScalingLimitRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
-  getProviderFacts,
-  controllerManagerNames,
-  providers,
   type BillRole,
-  type GuideTierId
+  controllerManagerNames,
+  type GuideTierId,
+  getProviderFacts,
+  providers
 } from "../../catalog/vocabulary.js";
 import {
-  maxFormula,
   applyPercentFormula,
+  maxFormula,
   sumOfProductsFormula,
   sumOfProductsInThousandsFormula
 } from "../../engine/common-formulas.js";
-import {fixedEstimate, type Estimate} from "../../engine/estimates.js";
+import {type Estimate, fixedEstimate} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOnFields,
   type Evaluated,
-  toEstimate,
   figure,
   fromScenario,
   fromTable,
+  toEstimate,
   type Value
 } from "../../engine/value.js";
 import type {BillLineSpec} from "../../model/bill.js";
@@ -32,19 +32,19 @@ import type {FieldDefinition} from "../../scenario/field-kinds.js";
 import {type FieldKey, fields} from "../../scenario/fields.js";
 import {getSizingBasisTraits} from "../base/basis-traits.js";
 import {
-  computeObjectKindBytes,
   type ClusterLoad,
-  listProviderObjectKinds,
-  getLimitRow,
-  type SizingContext,
+  computeObjectKindBytes,
   computeObjectKindKB,
   countLoadUnits,
+  getLimitRow,
+  listProviderObjectKinds,
+  type SizingContext,
   type ValuePerLoadUnit
 } from "../base/context.js";
-import {selectByMaxValue, type LimitUsage, createLimitUsage} from "../base/limits.js";
+import {createLimitUsage, type LimitUsage, selectByMaxValue} from "../base/limits.js";
 import type {Resources} from "../base/resources.js";
 import {type DemandValues, percentOfGiBInMBFormula} from "../demand/demand.js";
-import {PLATFORMS_FILE, resolvePlatform, listOtherOperatorLoads} from "../demand/platform.js";
+import {listOtherOperatorLoads, PLATFORMS_FILE, resolvePlatform} from "../demand/platform.js";
 import {getMaxNodeSize} from "../nodes/node-groups.js";
 import {countPrometheusShards} from "../nodes/node-sizes.js";
 import type {ManagementLayout} from "../placement/placement.js";

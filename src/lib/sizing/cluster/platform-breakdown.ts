@@ -3,22 +3,22 @@
 import {groups} from "d3-array";
 import type {PlatformComponentRow} from "../../catalog/platform-schemas.js";
 import {
+  type BillRole,
   type componentTopics,
   controllerManagerNames,
   operatorNames,
   type PlatformId,
-  type platformGroups,
-  type BillRole
+  type platformGroups
 } from "../../catalog/vocabulary.js";
 import {clampedDifferenceFormula, maxFormula, productFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Estimate, Range} from "../../engine/estimates.js";
 import {
   defineLazyProperties,
-  toEstimate,
   figure,
   fromScenario,
   fromTable,
   type Operand,
+  toEstimate,
   toValueRange,
   type Value,
   withLocation
@@ -27,26 +27,26 @@ import type {BillLineSpec} from "../../model/bill.js";
 import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import type {SizingContext} from "../base/context.js";
 import {
-  type ResourceKey,
   applyFormulaToResources,
-  resourceUnits,
-  resourceLabels,
   mapResources,
-  type Resources
+  type ResourceKey,
+  type Resources,
+  resourceLabels,
+  resourceUnits
 } from "../base/resources.js";
 import type {DemandValues} from "../demand/demand.js";
 import {
-  type PlatformComponent,
+  estimateComponentRequestRange,
+  estimateComponentRequests,
   getComponentObjectsPerCluster,
   PLATFORMS_FILE,
+  type PlatformComponent,
   type ResolvedPlatform,
-  estimateComponentRequests,
-  estimateComponentRequestRange,
   resolvePlatform
 } from "../demand/platform.js";
 import {
-  hasVendorSizing,
   estimateVendorPlatformUsage,
+  hasVendorSizing,
   interpolateMeasuredPlatformUsage,
   lookUpVendorNodeSize
 } from "../nodes/node-groups.js";

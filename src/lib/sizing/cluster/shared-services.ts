@@ -11,41 +11,41 @@ import {
   figure,
   fromScenario,
   fromTable,
-  toConcreteNumber,
   type Operand,
+  toConcreteNumber,
   toValueRange,
   type Value
 } from "../../engine/value.js";
 import {
-  GUIDE_BILL_FILE,
   type BillLineSpec,
   type BillLineValues,
   createLineSpecFromGuideRow,
-  createLineSpecWithTotals
+  createLineSpecWithTotals,
+  GUIDE_BILL_FILE
 } from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import {GLOBAL_REGION} from "../../scenario/parse.js";
 import type {FleetShare, SizingContext} from "../base/context.js";
 import {
-  sizeDimensionLabels,
-  mapSizeDimensions,
-  roundedInterpolationFormula,
-  isAboveLargeTier,
+  classifyFleetScaleTier,
   computePositionInScaleTier,
   createGuideRowSizer,
   getScaleTierRow,
-  classifyFleetScaleTier
+  isAboveLargeTier,
+  mapSizeDimensions,
+  roundedInterpolationFormula,
+  sizeDimensionLabels
 } from "../base/guide.js";
 import {applyFormulaToResources, type Resources} from "../base/resources.js";
 import type {FleetDemand} from "../demand/demand.js";
 import {
   fractionalNodeCountFormula,
+  getMinimumWorkerGroup,
   replicatedNodeCountFormula,
-  roundUpSizeFormula,
-  getMinimumWorkerGroup
+  roundUpSizeFormula
 } from "../nodes/node-sizes.js";
 import type {ManagementPlacement} from "../placement/placement.js";
-import {noDiskWriteRequirements, computeSamplesPerSecond, estimateComponentDiskWrites} from "./disk-writes.js";
+import {computeSamplesPerSecond, estimateComponentDiskWrites, noDiskWriteRequirements} from "./disk-writes.js";
 
 /** The placement and total demand of the management clusters, from which the global tier is sized. */
 export interface GlobalTierInput {

@@ -5,30 +5,30 @@ import {flatGroup, group} from "d3-array";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOn,
-  getValueCacheKey,
-  getActiveEvaluator,
-  toEstimate,
   figure,
   fromScenario,
+  getActiveEvaluator,
+  getValueCacheKey,
   holdsForAllSamples,
   lazy,
+  toEstimate,
   type Value,
   withLocation
 } from "../../engine/value.js";
 import type {BillLineSpec} from "../../model/bill.js";
-import type {FleetShare, ClusterAndMachineCounts, SizingContext} from "../base/context.js";
-import {type GuidePosition, selectGuideTable, classifyFleetScaleTier} from "../base/guide.js";
-import {selectByMaxValue, type LimitUsage, utilizationFormula} from "../base/limits.js";
-import {type DemandValues, reassignDemandToCluster, estimateClusterDemand} from "../demand/demand.js";
+import type {ClusterAndMachineCounts, FleetShare, SizingContext} from "../base/context.js";
+import {classifyFleetScaleTier, type GuidePosition, selectGuideTable} from "../base/guide.js";
+import {type LimitUsage, selectByMaxValue, utilizationFormula} from "../base/limits.js";
+import {type DemandValues, estimateClusterDemand, reassignDemandToCluster} from "../demand/demand.js";
 import {buildHostedControlPlaneLine} from "../demand/hosted-control-planes.js";
-import {sumPlatformRequests, resolvePlatform} from "../demand/platform.js";
-import {selectPerformanceTargets, type PerformanceTargetValues} from "../demand/targets.js";
-import {takeLargerBillLine, managementNodeCount, sizeNodeGroupsByDemand} from "../nodes/node-groups.js";
+import {resolvePlatform, sumPlatformRequests} from "../demand/platform.js";
+import {type PerformanceTargetValues, selectPerformanceTargets} from "../demand/targets.js";
+import {managementNodeCount, sizeNodeGroupsByDemand, takeLargerBillLine} from "../nodes/node-groups.js";
 import {estimateMonitoringRequests, selectDedicatedTiers} from "../nodes/node-sizes.js";
 import type {ManagementPlacement} from "../placement/placement.js";
 import {getSizingStrategy} from "./basis.js";
-import {type DiskWriteRequirements, createDiskWriteEstimator} from "./disk-writes.js";
-import {estimateControlPlaneMemoryGiB, computeLimitUsage, computeScaleOutLimitUsage} from "./limit-usage.js";
+import {createDiskWriteEstimator, type DiskWriteRequirements} from "./disk-writes.js";
+import {computeLimitUsage, computeScaleOutLimitUsage, estimateControlPlaneMemoryGiB} from "./limit-usage.js";
 
 /** A management cluster sized for its share of the fleet. Its function properties are computed on first use. */
 export interface SizedManagementCluster {

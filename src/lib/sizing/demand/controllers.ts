@@ -5,12 +5,12 @@ import {findControllerDefaultRow, isVersionAtLeast} from "../../catalog/versions
 import {
   type CapiComponent,
   type CapiSetting,
+  type ControllerManagerId,
+  controllerManagerIds,
+  controllerManagerNames,
   demandFigures,
   getProviderFacts,
-  type ControllerManagerId,
-  controllerManagerNames,
   getProviderManager,
-  controllerManagerIds,
   type OperatorId,
   type Provider,
   providerManagers
@@ -18,10 +18,10 @@ import {
 import {
   maxFormula,
   sumOfProductsFormula,
-  sumValues,
-  sumOfProductsInThousandsFormula
+  sumOfProductsInThousandsFormula,
+  sumValues
 } from "../../engine/common-formulas.js";
-import {fixedEstimate, type Estimate} from "../../engine/estimates.js";
+import {type Estimate, fixedEstimate} from "../../engine/estimates.js";
 import {formula, variadicFormula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {figure, fromScenario, fromTable, type Value} from "../../engine/value.js";
@@ -31,10 +31,10 @@ import {findLatestCompatibleProviderVersion} from "../../scenario/scenario.js";
 import {
   type ClusterLoad,
   countClustersInProfiles,
-  sumPerUnitCounts,
-  estimateCreationLoad,
   demandFigure,
-  type SizingContext
+  estimateCreationLoad,
+  type SizingContext,
+  sumPerUnitCounts
 } from "../base/context.js";
 import {classifyFleetScaleTier} from "../base/guide.js";
 import {countHostedControlPlanes} from "./hosted-control-planes.js";

@@ -10,21 +10,21 @@ import {
   measurableFigures,
   operatorIds
 } from "../../catalog/vocabulary.js";
-import {maxFormula, sumFormula, sumValues, sumOfProductsInThousandsFormula} from "../../engine/common-formulas.js";
-import {fixedEstimate, type Estimate} from "../../engine/estimates.js";
-import {formula, formatOperandGroups, variadicFormula} from "../../engine/formula.js";
+import {maxFormula, sumFormula, sumOfProductsInThousandsFormula, sumValues} from "../../engine/common-formulas.js";
+import {type Estimate, fixedEstimate} from "../../engine/estimates.js";
+import {formatOperandGroups, formula, variadicFormula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   defineLazyProperties,
   type Evaluated,
-  toEstimate,
   evaluateAsNumbers,
   figure,
   fromScenario,
   fromTable,
   lazy,
-  toConcreteNumber,
   type Operand,
+  toConcreteNumber,
+  toEstimate,
   type Value,
   withLocation
 } from "../../engine/value.js";
@@ -33,27 +33,27 @@ import type {Scenario} from "../../scenario/fields.js";
 import {
   type ClusterLoad,
   computeClusterLoad,
-  resolveConstantId,
-  sumPerUnitCounts,
+  computeFleetLoad,
   createSizingContext,
+  demandFigure,
   estimateCreationLoad,
   type FleetShare,
-  demandFigure,
-  computeFleetLoad,
+  getWorkloadWorkerVcpu,
   isBeforeCapiV15,
-  type SizingContext,
+  resolveConstantId,
   restrictToMachineObjects,
-  getWorkloadWorkerVcpu
+  type SizingContext,
+  sumPerUnitCounts
 } from "../base/context.js";
 import {
   type ControllerActivity,
   type ControllerResourceDemand,
   estimateControllerActivity,
-  type InfrastructureDemand,
+  estimateControllerPods,
   estimateInfrastructureDemand,
-  estimateControllerPods
+  type InfrastructureDemand
 } from "./controllers.js";
-import {type OtherOperatorDemand, estimateOtherOperatorDemand} from "./platform.js";
+import {estimateOtherOperatorDemand, type OtherOperatorDemand} from "./platform.js";
 
 type MeasurableFigure = (typeof measurableFigures)[number];
 

@@ -3,12 +3,12 @@
 
 import type {HostedControlPlaneRow} from "../../catalog/demand-schemas.js";
 import {getProviderFacts} from "../../catalog/vocabulary.js";
-import {maxFormula, variadicProductFormula, minFormula, sumOfProductsFormula} from "../../engine/common-formulas.js";
-import {type RangeBound, buildRange, fixedRange} from "../../engine/estimates.js";
-import {formula, formatOperandGroups, variadicFormula} from "../../engine/formula.js";
+import {maxFormula, minFormula, sumOfProductsFormula, variadicProductFormula} from "../../engine/common-formulas.js";
+import {buildRange, fixedRange, type RangeBound} from "../../engine/estimates.js";
+import {formatOperandGroups, formula, variadicFormula} from "../../engine/formula.js";
 import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../../engine/value.js";
 import {type BillLineSpec, createLineSpecWithTotals} from "../../model/bill.js";
-import {countClustersInProfiles, type ClusterAndMachineCounts, type SizingContext} from "../base/context.js";
+import {type ClusterAndMachineCounts, countClustersInProfiles, type SizingContext} from "../base/context.js";
 
 const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
 

@@ -6,29 +6,29 @@ import type {PlatformComponentRow, PlatformRow, WatcherPodRow} from "../../catal
 import {componentIds, getProviderFacts, type PlatformId, platformIds, tenantIds} from "../../catalog/vocabulary.js";
 import {
   productFormula,
-  variadicProductFormula,
   sumFormula,
+  sumOfProductsInThousandsFormula,
   sumValues,
-  sumOfProductsInThousandsFormula
+  variadicProductFormula
 } from "../../engine/common-formulas.js";
 import type {Estimate, EstimateLevel} from "../../engine/estimates.js";
 import {formula, variadicFormula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
-import {getActiveEvaluator, figure, fromScenario, fromTable, type Operand, type Value} from "../../engine/value.js";
+import {figure, fromScenario, fromTable, getActiveEvaluator, type Operand, type Value} from "../../engine/value.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {type ClusterLoad, sumPerUnitCounts, type SizingContext} from "../base/context.js";
+import {type ClusterLoad, type SizingContext, sumPerUnitCounts} from "../base/context.js";
 import {
   applyFormulaToResources,
-  resourceUnits,
-  resourceLabels,
   mapResources,
-  type Resources
+  type Resources,
+  resourceLabels,
+  resourceUnits
 } from "../base/resources.js";
 import {
+  countHostedControlPlanePods,
   countHostedControlPlanes,
-  estimateHostedControlPlaneObjects,
-  countHostedControlPlanePods
+  estimateHostedControlPlaneObjects
 } from "./hosted-control-planes.js";
 
 export const PLATFORMS_FILE = "platform/platforms.csv";

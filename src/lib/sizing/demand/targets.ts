@@ -4,25 +4,25 @@ import {least} from "d3-array";
 import type {PublishedSettingRow} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
+  type BillRole,
   type EvidenceKind,
   evidenceKinds,
+  type GuideTierId,
   type TargetMetricId,
-  targetMetricLabels,
-  type BillRole,
-  type GuideTierId
+  targetMetricLabels
 } from "../../catalog/vocabulary.js";
-import {maxFormula, applyPercentFormula, minFormula} from "../../engine/common-formulas.js";
+import {applyPercentFormula, maxFormula, minFormula} from "../../engine/common-formulas.js";
 import {type Formula, formula} from "../../engine/formula.js";
 import {memoize} from "../../engine/memoize.js";
 import {
   branchOn,
-  getActiveEvaluator,
   type Evaluated,
   figure,
   fromTable,
+  getActiveEvaluator,
   type NumericColumnKey,
-  toConcreteNumber,
   type SourcedRow,
+  toConcreteNumber,
   type Value
 } from "../../engine/value.js";
 import {getRuleRow} from "../../model/catalog-lookup.js";

@@ -15,8 +15,8 @@ import {
   sizeStandardManagementCluster
 } from "../cluster/size-cluster.js";
 import {
-  type ManagementTopology,
   type ManagementPlacement,
+  type ManagementTopology,
   placeManagementClusters,
   splitFleet
 } from "../placement/placement.js";

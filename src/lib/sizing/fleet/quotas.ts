@@ -27,18 +27,18 @@ import {
   computeClusterLoad,
   createSizingContext,
   getWorkloadMachineSize,
-  type SizingContext,
-  restrictToMachineObjects
+  restrictToMachineObjects,
+  type SizingContext
 } from "../base/context.js";
 import {
+  classifyUtilization,
+  getTightUtilizationThreshold,
   selectByMaxValue,
   type UtilizationStatus,
-  utilizationFormula,
-  classifyUtilization,
-  getTightUtilizationThreshold
+  utilizationFormula
 } from "../base/limits.js";
 import {getProvisioningPace} from "../demand/controllers.js";
-import {getPerHostedControlPlaneValue, countHostedControlPlanes} from "../demand/hosted-control-planes.js";
+import {countHostedControlPlanes, getPerHostedControlPlaneValue} from "../demand/hosted-control-planes.js";
 import {countCloudManagedClusters, distributeCloudManagedClusters, type RegionLoad} from "../placement/placement.js";
 import type {FleetFigureValues} from "./size-fleet.js";
 

@@ -3,7 +3,7 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import {type LimitClass, guideTierIds} from "../../catalog/vocabulary.js";
+import {guideTierIds, type LimitClass} from "../../catalog/vocabulary.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import {fixedRange, type Range} from "../../engine/estimates.js";
 import {
@@ -19,24 +19,24 @@ import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {getSizingBasisTraits} from "../base/basis-traits.js";
 import {createSizingContext, type SizingContext} from "../base/context.js";
-import {type FleetScaleTier, classifyFleetScaleTier} from "../base/guide.js";
+import {classifyFleetScaleTier, type FleetScaleTier} from "../base/guide.js";
 import {
+  findRequiredClustersByLimitClass,
   type LimitValues,
-  summarizeFleetLimits,
   type RequiredManagementClusters,
-  findRequiredClustersByLimitClass
+  summarizeFleetLimits
 } from "../base/limits.js";
 import {getSizingStrategy} from "../cluster/basis.js";
 import {
+  buildDiskWriteTargets,
   type DiskWriteRequirements,
   estimateEtcdDiskWrites,
-  noDiskWriteRequirements,
-  buildDiskWriteTargets
+  noDiskWriteRequirements
 } from "../cluster/disk-writes.js";
-import {type PlatformBreakdown, buildPlatformBreakdown} from "../cluster/platform-breakdown.js";
+import {buildPlatformBreakdown, type PlatformBreakdown} from "../cluster/platform-breakdown.js";
 import type {SizedManagementCluster} from "../cluster/size-cluster.js";
-import {type DemandValues, type FleetDemand, aggregateFleetDemand} from "../demand/demand.js";
-import {selectPerformanceTargets, type PerformanceTargetValues} from "../demand/targets.js";
+import {aggregateFleetDemand, type DemandValues, type FleetDemand} from "../demand/demand.js";
+import {type PerformanceTargetValues, selectPerformanceTargets} from "../demand/targets.js";
 import type {ManagementTopology} from "../placement/placement.js";
 import {computeManagementHeadroom, type ManagementHeadroom} from "./management-headroom.js";
 import {type SizedFleet, sizeAllSubfleets} from "./subfleets.js";

@@ -1,7 +1,7 @@
 // Solves the management cluster count of each subfleet, then merges the subfleets and adds the canary.
 
 import {greatestIndex, leastIndex, sum} from "d3-array";
-import {sumValuesBy, sumValues} from "../../engine/common-formulas.js";
+import {sumValues, sumValuesBy} from "../../engine/common-formulas.js";
 import {lazy, toConcreteNumber, withLocation} from "../../engine/value.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {SizingContext} from "../base/context.js";

@@ -1,11 +1,11 @@
 // Assembles the node groups of one management cluster into BOM lines, combining calculated sizes with those from the
 // guide, the platform vendor and benchmarks.
 
-import type {VendorNodeSizeRow, MeasuredPlatformUsageRow} from "../../catalog/platform-schemas.js";
+import type {MeasuredPlatformUsageRow, VendorNodeSizeRow} from "../../catalog/platform-schemas.js";
 import {getPriceTablePath} from "../../catalog/price-books.js";
-import type {PlatformId, BillRole} from "../../catalog/vocabulary.js";
+import type {BillRole, PlatformId} from "../../catalog/vocabulary.js";
 import {maxFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
-import {rangeBounds, type Range} from "../../engine/estimates.js";
+import {type Range, rangeBounds} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {
   branchOn,
@@ -13,46 +13,46 @@ import {
   fromTable,
   holdsForAllSamples,
   type Operand,
-  toValueRange,
   representativeNumber,
+  toValueRange,
   type Value
 } from "../../engine/value.js";
 import {type BillLineSpec, createLineSpecWithTotals} from "../../model/bill.js";
 import {formatList} from "../../text/format.js";
 import type {ClusterAndMachineCounts, SizingContext} from "../base/context.js";
-import {sizeDimensions, sizeDimensionLabels, mapSizeDimensions, type SizeDimension} from "../base/guide.js";
+import {mapSizeDimensions, type SizeDimension, sizeDimensionLabels, sizeDimensions} from "../base/guide.js";
 import {
-  type ResourceKey,
   applyFormulaToResources,
-  resourceUnits,
-  resourceLabels,
   buildResourceFigures,
   mapResources,
-  type Resources
+  type ResourceKey,
+  type Resources,
+  resourceLabels,
+  resourceUnits
 } from "../base/resources.js";
 import type {DemandValues} from "../demand/demand.js";
 import {
+  computePlatformReservation,
   type ResolvedPlatform,
-  sumPlatformRequests,
   resolvePlatform,
-  computePlatformReservation
+  sumPlatformRequests
 } from "../demand/platform.js";
 import type {PerformanceTargetValues} from "../demand/targets.js";
 import {
-  sizeControllerNodes,
-  sizeControlPlaneNodes,
   type DedicatedTierSelection,
   getEtcdMemberCount,
-  sizeDedicatedEtcdNodes,
-  sizeMetricsNodeDisk,
-  sizeSharedMetricsNodes,
-  type NodeSizingInput,
-  sizePlatformWorkers,
-  sizeDedicatedPrometheusNodes,
-  type NodeGroupSize,
-  selectDedicatedTiers,
   listSharedNodeRequests,
+  type NodeGroupSize,
+  type NodeSizingInput,
+  selectDedicatedTiers,
   sizeAllInOneNodes,
+  sizeControllerNodes,
+  sizeControlPlaneNodes,
+  sizeDedicatedEtcdNodes,
+  sizeDedicatedPrometheusNodes,
+  sizeMetricsNodeDisk,
+  sizePlatformWorkers,
+  sizeSharedMetricsNodes,
   sizeWorkersWithoutPlatform
 } from "./node-sizes.js";
 

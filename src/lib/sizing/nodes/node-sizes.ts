@@ -3,30 +3,30 @@
 import type {Catalog} from "../../catalog/tables.js";
 import {type BillRole, getRoleDisplayName} from "../../catalog/vocabulary.js";
 import {maxFormula, productFormula, sumFormula} from "../../engine/common-formulas.js";
-import {type Estimate, buildEstimate} from "../../engine/estimates.js";
+import {buildEstimate, type Estimate} from "../../engine/estimates.js";
 import {type Formula, formula, variadicFormula} from "../../engine/formula.js";
 import {roundUpToOdd} from "../../engine/formula-compiler.js";
 import {
   branchOn,
-  toEstimate,
+  type FormulaResult,
   type FormulaTag,
   figure,
   fromScenario,
   fromTable,
   holdsForAllSamples,
   type Operand,
-  type FormulaResult,
+  toEstimate,
   type Value
 } from "../../engine/value.js";
 import type {BillLineSpec} from "../../model/bill.js";
 import type {FieldKey} from "../../scenario/fields.js";
-import {type SizingContext, restrictToMachineObjects} from "../base/context.js";
-import {sizeDimensionLabels, type SizeDimension} from "../base/guide.js";
+import {restrictToMachineObjects, type SizingContext} from "../base/context.js";
+import {type SizeDimension, sizeDimensionLabels} from "../base/guide.js";
 import {
-  type ResourceKey,
   applyFormulaToResources,
   buildResourceFigures,
   mapResources,
+  type ResourceKey,
   type Resources
 } from "../base/resources.js";
 import {estimateManagerMemoryGiB} from "../demand/controllers.js";
@@ -36,8 +36,8 @@ import {
   getComponentBaseRequests,
   PLATFORMS_FILE,
   type ResolvedPlatform,
-  sumPlatformRequests,
-  resolvePlatform
+  resolvePlatform,
+  sumPlatformRequests
 } from "../demand/platform.js";
 
 /** The node count of a node group, with the vCPU, memory (GiB) and disk (GB) of each node. */

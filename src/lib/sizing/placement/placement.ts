@@ -3,9 +3,9 @@
 import type {GuideTierId} from "../../catalog/vocabulary.js";
 import {
   apportionByWeight,
+  apportionByWeightCached,
   createEvenShareFormula,
-  createWeightedShareFormula,
-  apportionByWeightCached
+  createWeightedShareFormula
 } from "../../engine/apportion.js";
 import {ceilRatioFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Formula} from "../../engine/formula.js";
@@ -15,7 +15,7 @@ import type {ClusterProfile} from "../../scenario/field-kinds.js";
 import {fields, type layoutIds, type Scenario} from "../../scenario/fields.js";
 import {sumProfileTotals} from "../../scenario/parse.js";
 import {upperFirst} from "../../text/format.js";
-import type {FleetShare, ClusterAndMachineCounts, SizingContext} from "../base/context.js";
+import type {ClusterAndMachineCounts, FleetShare, SizingContext} from "../base/context.js";
 import type {GuideLayoutAdvice} from "../base/guide.js";
 import {restoreExceedsOutageBudget} from "./recovery-time.js";
 

@@ -6,7 +6,7 @@ import {compareVersions, toMinorVersion} from "../../catalog/versions.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import type {Estimate} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
-import {branchOn, toEstimate, figure, fromScenario, fromTable, type Operand, type Value} from "../../engine/value.js";
+import {branchOn, figure, fromScenario, fromTable, type Operand, toEstimate, type Value} from "../../engine/value.js";
 import {getLayoutConstant} from "../../model/catalog-lookup.js";
 import {estimateCreationLoad, type SizingContext} from "../base/context.js";
 import {type DemandValues, estimateClusterDemand} from "../demand/demand.js";

@@ -4,8 +4,8 @@ import {checkConfigText} from "../../../../src/lib/operations/config/check/check
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
 import type {ConfigVersions} from "../../../../src/lib/operations/config/context.js";
 import {
-  getComponentVersion,
   findFlagAtVersion,
+  getComponentVersion,
   isFlagDeprecated,
   isFlagSupported
 } from "../../../../src/lib/operations/config/flags.js";

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
-import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../../src/lib/operations/health-check/cluster.js";
 import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
+import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, verify} from "../../../library.js";
 import {lines, written} from "../../../own-cluster.js";

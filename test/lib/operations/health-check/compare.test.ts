@@ -3,13 +3,13 @@ import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health
 import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {
   applyMeasuredInputs,
-  listHealthCheckFailures,
-  formatHealthCheckVerdict
+  formatHealthCheckVerdict,
+  listHealthCheckFailures
 } from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
-import {sizingMethodIds, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
+import {type ScenarioInput, sizingMethodIds} from "../../../../src/lib/scenario/fields.js";
 import {catalog, verify} from "../../../library.js";
-import {healthyResponses, vectorResponse} from "./answers.js";
+import {healthyResponses, vectorResponse} from "./prometheus-responses.js";
 
 const {queries} = verify();
 const fleet = plan({clusters: 300, basis: "guide"}, catalog);

@@ -6,18 +6,18 @@ import {labFleetToScenario} from "../../../../lab/capi-tables.js";
 import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
 import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
 import {
+  estimateStorageByKind,
   objectCountsToQueryResults,
-  summarizeObjectLists,
   parseObjectLists,
-  estimateStorageByKind
+  summarizeObjectLists
 } from "../../../../src/lib/operations/health-check/objects.js";
 import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {applyMeasuredInputs} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, reference, verify} from "../../../library.js";
 import {folderOfTest} from "../../../temporary.js";
-import {vectorResponse} from "./answers.js";
 import {sampleObjects, toKubectlList} from "./listed-objects.js";
+import {vectorResponse} from "./prometheus-responses.js";
 
 /** Converts a kind in the model to the plural name used in etcd keys. */
 const plural = (type: string) => `${type.toLowerCase()}s`;

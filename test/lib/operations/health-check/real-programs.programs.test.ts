@@ -7,11 +7,11 @@ import {join} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
 import {promisify} from "node:util";
 import {describe, expect, onTestFinished, test} from "vitest";
-import {reserveFreePort, runInWorkspace, startServer, type LabWorkspace} from "../../../../lab/processes.js";
+import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../../../lab/processes.js";
 import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
 import {
-  checkFioAgainstTargets,
   buildFioCommand,
+  checkFioAgainstTargets,
   getFlushP99Ms,
   parseFioResults
 } from "../../../../src/lib/operations/health-check/fio.js";

@@ -3,28 +3,28 @@
 
 import {greatest, group, sum} from "d3-array";
 import type {ComponentFlagRow} from "../../../catalog/flag-schemas.js";
-import {type ConfigComponent, fullyCatalogedComponents, configComponents} from "../../../catalog/flags.js";
+import {type ConfigComponent, configComponents, fullyCatalogedComponents} from "../../../catalog/flags.js";
 import type {ConfigTables} from "../../../catalog/tables.js";
 import {isVersionAtLeast, toMinorVersion} from "../../../catalog/versions.js";
 import {formatCount, formatList} from "../../../text/format.js";
 import type {ConfigVersions} from "../context.js";
 import {
-  getComponentVersion,
-  isFlagDeprecated,
   existsInVersion,
-  listFlagHistory,
-  getComponentVersionKey
+  getComponentVersion,
+  getComponentVersionKey,
+  isFlagDeprecated,
+  listFlagHistory
 } from "../flags.js";
 import {findKubernetesVersionRow} from "../versions.js";
 import {
-  type ServiceAccountReference,
   type FlagUse,
   findFlagsInText,
+  findKnownFlagMistake,
   isFlagInCatalog,
-  type UnknownContainer,
-  findKnownFlagMistake
+  type ServiceAccountReference,
+  type UnknownContainer
 } from "./find.js";
-import {validateFlagValue, isEffectiveFlagValue, expandShellDefaults, type FlagValueProblem} from "./values.js";
+import {expandShellDefaults, type FlagValueProblem, isEffectiveFlagValue, validateFlagValue} from "./values.js";
 
 /** The result of checking the flags and service accounts in a configuration text. */
 export interface ConfigCheckResult {

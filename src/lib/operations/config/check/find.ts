@@ -5,8 +5,8 @@ import type {ConfigComponent} from "../../../catalog/flags.js";
 import type {ConfigTables} from "../../../catalog/tables.js";
 import {getProviderFacts, getProviderManager, providersWithManager} from "../../../catalog/vocabulary.js";
 import {listFlagHistory} from "../flags.js";
-import {type ConfigLine, stripNamePunctuation, scanConfigDocuments} from "./lines.js";
-import {operatorFieldToFlag, getOperatorProviderLabel} from "./operator.js";
+import {type ConfigLine, scanConfigDocuments, stripNamePunctuation} from "./lines.js";
+import {getOperatorProviderLabel, operatorFieldToFlag} from "./operator.js";
 
 /** One occurrence of a command-line flag in a configuration text. */
 export interface FlagUse {

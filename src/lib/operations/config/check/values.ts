@@ -4,7 +4,7 @@ import type {ComponentFlagRow} from "../../../catalog/flag-schemas.js";
 import type {ConfigTables} from "../../../catalog/tables.js";
 import {isVersionAtLeast} from "../../../catalog/versions.js";
 import {findProviderFacts} from "../../../catalog/vocabulary.js";
-import {type FlagRange, existsInVersion, listFlagRanges} from "../flags.js";
+import {existsInVersion, type FlagRange, listFlagRanges} from "../flags.js";
 import type {FlagUse} from "./find.js";
 
 /** An invalid flag value. The component cannot parse a `bad-value`, and rejects `out-of-range` and `unknown-gate`. */

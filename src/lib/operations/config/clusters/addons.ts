@@ -6,11 +6,11 @@ import type {ConfigContext} from "../context.js";
 import {formatFlagArgument} from "../flags.js";
 import {needsClusterTemplates} from "../providers.js";
 import {
-  renderNamedObjects,
-  renderComponentSettings,
   type ManifestTemplateParams,
+  renderComponentSettings,
+  renderNamedObjects,
   toClusterctlTemplateYaml
-} from "../yaml.js";
+} from "../template-renderer.js";
 
 const PATH = "clusters/addons.yaml";
 

@@ -3,16 +3,16 @@
 import {isVersionAtLeast} from "../../../catalog/versions.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {type FleetConfigContext, formatVariableReference} from "../context.js";
-import {toClusterctlTemplateYaml} from "../yaml.js";
+import {toClusterctlTemplateYaml} from "../template-renderer.js";
 import {formatAddonComments, listRequiredAddons} from "./addons.js";
 import {CLUSTER_CLASS_FILE_NAME, listWorkloadClusterSizes} from "./sizes.js";
 import {
   type ClusterObjectBuilder,
+  computeMaxUnhealthy,
   createClusterObjectBuilder,
   formatCredentialsNote,
   type InfrastructureTemplate,
-  isTooSmallForUnhealthyPercent,
-  computeMaxUnhealthy
+  isTooSmallForUnhealthyPercent
 } from "./templates.js";
 
 const DEFAULT_WORKER = "default-worker";

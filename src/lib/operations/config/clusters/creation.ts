@@ -5,15 +5,15 @@ import {getProviderFacts} from "../../../catalog/vocabulary.js";
 import {estimateRollout} from "../../../rollout/rollout.js";
 import {fields, type Scenario} from "../../../scenario/fields.js";
 import {formatCount} from "../../../text/format.js";
-import {formatBashArray, type ConfigFile, type ConfigSetting} from "../config-file.js";
+import {type ConfigFile, type ConfigSetting, formatBashArray} from "../config-file.js";
 import {
   type ConfigContext,
-  listWorkloadClusterNamespaces,
   type FleetConfigContext,
-  formatSixSignificantDigits
+  formatSixSignificantDigits,
+  listWorkloadClusterNamespaces
 } from "../context.js";
+import {renderScriptFile, renderSettingsWithoutDefaults} from "../template-renderer.js";
 import {resolveClusterApiVersion} from "../versions.js";
-import {renderSettingsWithoutDefaults, renderScriptFile} from "../yaml.js";
 import {listWorkloadClusterSizes} from "./sizes.js";
 
 const STEP_MINUTES = 5;

@@ -13,15 +13,15 @@ import {type ConfigFile, type ConfigSetting, createConfigFile} from "../config-f
 import {type ConfigContext, type FleetConfigContext, formatVariableReference} from "../context.js";
 import {CENTRAL_METRICS_CLUSTER_LABELS} from "../monitoring/prometheus.js";
 import {usesClusterApiForWorkloads} from "../providers.js";
-import {resolveClusterApiVersion} from "../versions.js";
 import {
   createKustomizationFile,
+  type ManifestTemplateParams,
   renderNamedObjects,
   renderObjectTemplate,
   renderScriptFile,
-  type ManifestTemplateParams,
   toClusterctlTemplateYaml
-} from "../yaml.js";
+} from "../template-renderer.js";
+import {resolveClusterApiVersion} from "../versions.js";
 import {buildAddonSelectorLabels, formatAddonComments, listRequiredAddons} from "./addons.js";
 import {computeNodeStartupTimeout} from "./creation.js";
 import {type ClusterSize, listTemplatedClusterSizes} from "./sizes.js";

@@ -6,39 +6,39 @@ import {isMinorVersion} from "../../../catalog/versions.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {
   type ConfigContext,
-  isSmallFleet,
   formatShardControllerNamespace,
-  listShardNumbers,
-  formatVariableReference
+  formatVariableReference,
+  isSmallFleet,
+  listShardNumbers
 } from "../context.js";
-import {formatFlagArgument, filterNonDefaultSettings} from "../flags.js";
+import {filterNonDefaultSettings, formatFlagArgument} from "../flags.js";
 import {
+  type ManifestTemplateParams,
   renderManifestFile,
   renderNamedObjects,
-  renderTextTemplate,
   renderScriptFile,
-  type ManifestTemplateParams,
+  renderTextTemplate,
   toClusterctlTemplateYaml
-} from "../yaml.js";
+} from "../template-renderer.js";
 import {
-  listAuxiliaryProviders,
-  type InstalledProvider,
-  listProvidersToInstall,
   findControllerCredentials,
-  getProviderControllerExtras,
-  type ProductVersion,
-  listProductVersions,
-  findResourceControllerManifestUrl,
   findControllerNeedingCredentials,
-  getVersionVariableName
+  findResourceControllerManifestUrl,
+  getProviderControllerExtras,
+  getVersionVariableName,
+  type InstalledProvider,
+  listAuxiliaryProviders,
+  listProductVersions,
+  listProvidersToInstall,
+  type ProductVersion
 } from "./installed.js";
-import {generateControllersKustomization, getProviderManifestPath, generateControllerPatches} from "./kustomize.js";
+import {generateControllerPatches, generateControllersKustomization, getProviderManifestPath} from "./kustomize.js";
 import {
   buildControllerAffinity,
-  describeUnsupportedFlags,
   chooseControllerReplicas,
-  toContainerResources,
+  describeUnsupportedFlags,
   type TunedController,
+  toContainerResources,
   tuneControllers
 } from "./settings.js";
 

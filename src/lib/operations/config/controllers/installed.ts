@@ -1,7 +1,7 @@
 // Lists the Cluster API providers to install, with their releases, credentials and dependencies.
 
 import type {Catalog, ConfigTables} from "../../../catalog/tables.js";
-import {isVersionAtLeast, isMinorVersion} from "../../../catalog/versions.js";
+import {isMinorVersion, isVersionAtLeast} from "../../../catalog/versions.js";
 import {getProviderManager, providersWithManager} from "../../../catalog/vocabulary.js";
 import {isVersionedSeparatelyFromCapi} from "../../../sizing/demand/controllers.js";
 import type {ConfigContext} from "../context.js";

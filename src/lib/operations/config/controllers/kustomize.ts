@@ -10,20 +10,20 @@ import {
   formatShardWatchNamespace,
   listShardNumbers
 } from "../context.js";
-import {formatFlagArgument, filterNonDefaultSettings, isFlagSupported, createFlagSetting} from "../flags.js";
-import {createKustomizationFile, renderManifestFile, renderNamedObjects, toYaml} from "../yaml.js";
+import {createFlagSetting, filterNonDefaultSettings, formatFlagArgument, isFlagSupported} from "../flags.js";
+import {createKustomizationFile, renderManifestFile, renderNamedObjects, toYaml} from "../template-renderer.js";
 import {
-  listAuxiliaryProviders,
-  type InstalledProvider,
   findControllerCredentials,
-  findControllerNeedingCredentials
+  findControllerNeedingCredentials,
+  type InstalledProvider,
+  listAuxiliaryProviders
 } from "./installed.js";
 import {
   buildControllerAffinity,
   chooseControllerReplicas,
   computeControllerResources,
-  toContainerResources,
-  type TunedController
+  type TunedController,
+  toContainerResources
 } from "./settings.js";
 
 /** Returns a controller's directory under controllers/, which separates shardable controllers from the others. */

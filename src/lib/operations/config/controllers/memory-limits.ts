@@ -1,13 +1,13 @@
 // Generates the script that sets memory requests and limits for platform pods whose caches grow with the fleet.
 
 import {getConfigRuleValue} from "../../../catalog/flags.js";
-import {toEstimate, evaluateAsNumbers} from "../../../engine/value.js";
+import {evaluateAsNumbers, toEstimate} from "../../../engine/value.js";
 import {createSizingContext} from "../../../sizing/base/context.js";
 import {findManagementClusterContext} from "../../../sizing/base/environments.js";
-import {estimateComponentRequestRange, resolvePlatform, countWatchedObjects} from "../../../sizing/demand/platform.js";
+import {countWatchedObjects, estimateComponentRequestRange, resolvePlatform} from "../../../sizing/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
 import {type ConfigContext, isSmallFleet, requireLargestClusterDemand} from "../context.js";
-import {renderScriptFile} from "../yaml.js";
+import {renderScriptFile} from "../template-renderer.js";
 
 /**
  * Generates limit-memory.sh, unless the fleet is small and has no custom operators. Each limit covers the high estimate

@@ -4,7 +4,7 @@
 import {getConfigRuleValue} from "../../../catalog/flags.js";
 import type {CapiDefault} from "../../../catalog/reference-schemas.js";
 import {getControllerDefault as capiDefault} from "../../../catalog/versions.js";
-import {type CapiComponent, findProviderFacts, type ControllerManagerId} from "../../../catalog/vocabulary.js";
+import {type CapiComponent, type ControllerManagerId, findProviderFacts} from "../../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../../engine/value.js";
 import type {BillLine} from "../../../model/bill.js";
 import {getRuleValue} from "../../../model/catalog-lookup.js";
@@ -12,29 +12,29 @@ import {getDemandConstantRow, getLimitRow} from "../../../sizing/base/context.js
 import {findControllerNodeGroup} from "../../../sizing/cluster/limit-usage.js";
 import {
   getProvisioningPace,
+  reconcilerConcurrencyFormula,
   resyncRateFormula,
-  tunedClientQpsFormula,
-  reconcilerConcurrencyFormula
+  tunedClientQpsFormula
 } from "../../../sizing/demand/controllers.js";
 import {formatRoundedNumber} from "../../../text/format.js";
 import type {ConfigSetting} from "../config-file.js";
-import {type ConfigContext, requireLargestClusterDemand, formatSixSignificantDigits} from "../context.js";
+import {type ConfigContext, formatSixSignificantDigits, requireLargestClusterDemand} from "../context.js";
 import {
-  findFlagDefault,
+  createFlagSetting,
   findFlagAtVersion,
+  findFlagDefault,
+  findScaleTestedDefault,
   isFlagDeprecated,
   isFlagSupported,
-  listFlagRanges,
-  findScaleTestedDefault,
-  createFlagSetting
+  listFlagRanges
 } from "../flags.js";
 import {
-  countControllerInstances,
-  matchesPlannedController,
   type ControllerDeployment,
-  listControllerDeployments
+  countControllerInstances,
+  listControllerDeployments,
+  matchesPlannedController
 } from "../providers.js";
-import {renderNamedObjects} from "../yaml.js";
+import {renderNamedObjects} from "../template-renderer.js";
 
 /**
  * Enables leader election if the upstream manifest omits it. Otherwise, two CAPM3 pods can assign one host to two

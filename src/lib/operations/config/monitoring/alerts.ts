@@ -1,7 +1,7 @@
 // Generates the Prometheus alerting rules, with thresholds derived from the plan.
 
 import {group} from "d3-array";
-import {parseAlertThreshold, ALERT_THRESHOLD_PATTERN, getConfigRuleValue} from "../../../catalog/flags.js";
+import {ALERT_THRESHOLD_PATTERN, getConfigRuleValue, parseAlertThreshold} from "../../../catalog/flags.js";
 import type {AlertRow} from "../../../catalog/operations-schemas.js";
 import type {TargetMetricId} from "../../../catalog/vocabulary.js";
 import {isMetricAvailable} from "../../../plan/plan.js";
@@ -11,8 +11,8 @@ import {formatCount, formatRoundedNumber, lowerFirst} from "../../../text/format
 import {excludeForwardedSeries} from "../../../text/promql.js";
 import {estimateBatchTimes} from "../clusters/creation.js";
 import {type ConfigFile, type ConfigSetting, createSettingWithoutDefault} from "../config-file.js";
-import {type FleetConfigContext, requireLargestClusterDemand, formatSixSignificantDigits} from "../context.js";
-import {renderManifestFile} from "../yaml.js";
+import {type FleetConfigContext, formatSixSignificantDigits, requireLargestClusterDemand} from "../context.js";
+import {renderManifestFile} from "../template-renderer.js";
 import {listClusterApiStateMetrics} from "./kube-state-metrics.js";
 
 /** Generates the PrometheusRule manifest. `isServed` filters out alerts whose metrics the target Prometheus lacks. */

@@ -8,16 +8,16 @@ import {resolvePlatformId} from "../../../sizing/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
 import {type ConfigContext, type FleetConfigContext, requireLargestClusterDemand} from "../context.js";
 import {formatFlagArgument} from "../flags.js";
-import {resolveClusterApiVersion} from "../versions.js";
 import {
+  type ManifestTemplateParams,
+  renderComponentSettings,
   renderManifestFile,
   renderNamedObjects,
   renderSettingsWithoutDefaults,
-  renderComponentSettings,
-  type ManifestTemplateParams,
   toYaml
-} from "../yaml.js";
-import {formatMemoryRequestAndLimit, computeScrapeTiming} from "./prometheus.js";
+} from "../template-renderer.js";
+import {resolveClusterApiVersion} from "../versions.js";
+import {computeScrapeTiming, formatMemoryRequestAndLimit} from "./prometheus.js";
 
 /**
  * The recommended minimum of 250 MiB, rounded up to a multiple of 64. Source: kube-state-metrics, Resource

@@ -5,17 +5,17 @@ import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
 import {type ConfigFile, joinYamlFiles} from "../config-file.js";
 import {
   type FleetConfigContext,
-  hasExternalEtcd,
   findPlatformInstaller,
+  hasExternalEtcd,
   isSmallFleet,
   listManagementClusterSites
 } from "../context.js";
 import {generateApfManifest} from "../control-plane.js";
-import {renderManifestFile} from "../yaml.js";
+import {renderManifestFile} from "../template-renderer.js";
 import {generatePrometheusRuleManifest} from "./alerts.js";
 import {generateGrafanaDashboard} from "./dashboard.js";
-import {generateMonitoringHelmValues, generateKubeStateMetricsFiles} from "./kube-state-metrics.js";
-import {generateControlPlaneMonitors, generateControllerMonitors, generatePrometheusManifests} from "./prometheus.js";
+import {generateKubeStateMetricsFiles, generateMonitoringHelmValues} from "./kube-state-metrics.js";
+import {generateControllerMonitors, generateControlPlaneMonitors, generatePrometheusManifests} from "./prometheus.js";
 import {generateThanosSidecarServices} from "./thanos.js";
 
 /** This label marks the objects that are skipped if the cluster already runs its own Prometheus. */

@@ -12,22 +12,22 @@ import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
 import {countPrometheusShards, sizePrometheusVolumeGB} from "../../../sizing/nodes/node-sizes.js";
 import {type ConfigFile, type ConfigSetting, createSettingWithoutDefault} from "../config-file.js";
 import {
-  listWorkloadClusterNamespaces,
   ETCD_METRICS_FILE_NAME,
   ETCD_METRICS_PORT,
   type FleetConfigContext,
-  hasExternalEtcd,
-  requireLargestClusterDemand,
   formatShardControllerNamespace,
+  formatVariableReference,
+  hasExternalEtcd,
   listEtcdPlaceholderHosts,
-  type ManagementClusterSite,
-  listShardNumbers,
   listManagementClusterSites,
-  formatVariableReference
+  listShardNumbers,
+  listWorkloadClusterNamespaces,
+  type ManagementClusterSite,
+  requireLargestClusterDemand
 } from "../context.js";
 import {type ControllerDeployment, listControllerDeployments} from "../providers.js";
+import {renderManifestFile, renderManifestText, renderSettingsWithoutDefaults} from "../template-renderer.js";
 import {formatEtcdTargetsVariableName} from "../user-values/address-names.js";
-import {renderManifestFile, renderManifestText, renderSettingsWithoutDefaults} from "../yaml.js";
 
 /**
  * Returns the number of Prometheus shards. All management clusters use the same number, because they share one remote

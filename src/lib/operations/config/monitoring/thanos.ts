@@ -4,17 +4,23 @@ import {range} from "d3-array";
 import {getProviderFacts} from "../../../catalog/vocabulary.js";
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
 import {type ConfigFile, type ConfigSetting, joinYamlFiles} from "../config-file.js";
-import {type FleetConfigContext, type ManagementClusterSite, listManagementClusterSites} from "../context.js";
+import {type FleetConfigContext, listManagementClusterSites, type ManagementClusterSite} from "../context.js";
 import {
-  formatFlagArgument,
   filterNonDefaultSettings,
+  formatFlagArgument,
   getComponentVersion,
   isFlagSupported,
   LATEST_THANOS_VERSION
 } from "../flags.js";
+import {
+  renderComponentSettings,
+  renderManifestFile,
+  renderManifestText,
+  renderScriptFile,
+  toYaml
+} from "../template-renderer.js";
 import {formatThanosSidecarsVariableName} from "../user-values/address-names.js";
 import {resolveClusterApiVersion} from "../versions.js";
-import {renderManifestFile, renderManifestText, renderScriptFile, renderComponentSettings, toYaml} from "../yaml.js";
 import {listPrometheusPodSuffixes} from "./prometheus.js";
 
 /** Generates one manifest for the fleet-wide Thanos components, plus the setup script and the object store Secret. */

@@ -6,15 +6,15 @@ import {
   ETCD_METRICS_FILE_NAME,
   type FleetConfigContext,
   hasExternalEtcd,
-  type ManagementClusterSite,
-  listManagementClusterSites
+  listManagementClusterSites,
+  type ManagementClusterSite
 } from "../context.js";
 import {listPrometheusPodSuffixes} from "../monitoring/prometheus.js";
 import {
   ETCD_ENDPOINTS_VARIABLE,
   formatEtcdTargetsVariableName,
-  GIT_REPOSITORY_URL_VARIABLE,
-  formatThanosSidecarsVariableName
+  formatThanosSidecarsVariableName,
+  GIT_REPOSITORY_URL_VARIABLE
 } from "./address-names.js";
 
 /** A variable in values.sh that holds addresses which Headroom writes into manifests. */

@@ -4,22 +4,22 @@
 import {getErrorMessage} from "../../../text/parse.js";
 import type {ConfigFile} from "../config-file.js";
 import type {FleetConfigContext} from "../context.js";
-import {generateConfigFiles, hasGeneratedHeader, listShellVariables, detectOptionalFileGroups} from "../files.js";
+import {detectOptionalFileGroups, generateConfigFiles, hasGeneratedHeader, listShellVariables} from "../files.js";
 import type {ConfigNotice} from "../notices.js";
-import {findVariableReferences} from "../yaml.js";
+import {findVariableReferences} from "../template-renderer.js";
 import {type AddressSetting, isPlaceholderAddress, listAddressSettings} from "./addresses.js";
-import {type ShellAssignment, findLastNonEmptyAssignment, parseShellAssignments} from "./assignments.js";
+import {findLastNonEmptyAssignment, parseShellAssignments, type ShellAssignment} from "./assignments.js";
 import {
   reportAddressCountMismatches,
-  reportPreservedEdits,
   reportFileNotOverwritten,
   reportMigratedValues,
   reportMissingAddresses,
-  reportMissingVariables
+  reportMissingVariables,
+  reportPreservedEdits
 } from "./value-notices.js";
 import {
-  generateUserValuesFile,
   findUserEditedAssignments,
+  generateUserValuesFile,
   SOURCE_VALUES_LINE_PATTERN,
   USER_VALUES_FILE_NAME
 } from "./values-file.js";

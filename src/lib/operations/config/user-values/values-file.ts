@@ -3,7 +3,7 @@
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import type {ShellVariable} from "../setup.js";
 import type {AddressSetting} from "./addresses.js";
-import {type ShellAssignment, formatShellExport, parseShellAssignments, quoteForShell} from "./assignments.js";
+import {formatShellExport, parseShellAssignments, quoteForShell, type ShellAssignment} from "./assignments.js";
 
 export const USER_VALUES_FILE_NAME = "values.sh";
 

@@ -1,7 +1,7 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments, stringify, visit} from "yaml";
-import {validateFlagUses, checkConfigText} from "../../../../../src/lib/operations/config/check/check.js";
+import {checkConfigText, validateFlagUses} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
 import {newest, tables} from "../../../../config-context.js";
 import {everyFile, fleetContextFor} from "../../../../fleet-context.js";

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import type {ConfigComponent} from "../../../../../src/lib/catalog/flags.js";
 import {compareVersions} from "../../../../../src/lib/catalog/versions.js";
-import {validateFlagUses, checkConfigText} from "../../../../../src/lib/operations/config/check/check.js";
+import {checkConfigText, validateFlagUses} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
 import {listFlagHistory} from "../../../../../src/lib/operations/config/flags.js";
 import {newest, tables} from "../../../../config-context.js";

@@ -3,7 +3,7 @@ import {chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from "no
 import {join, resolve} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
-import {reserveFreePort, runInWorkspace, startServer, type LabWorkspace} from "../../../../../lab/processes.js";
+import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../../../../lab/processes.js";
 import {generateConfigFiles} from "../../../../../src/lib/operations/config/files.js";
 import {generateManagementObjectsManifest} from "../../../../../src/lib/operations/config/monitoring/objects.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";

@@ -3,11 +3,11 @@ import {PriorityLevelConfiguration} from "kubernetes-models/flowcontrol.apiserve
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import {
-  generateApfManifest,
+  allocateApfSeats,
   computeApiServerFlags,
   computeNominalApfSeats,
-  allocateApfSeats,
-  findMinApfShares
+  findMinApfShares,
+  generateApfManifest
 } from "../../../../../src/lib/operations/config/control-plane.js";
 import {contextFor, kubernetesVersions} from "../../../../config-context.js";
 

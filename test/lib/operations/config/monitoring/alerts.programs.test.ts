@@ -6,14 +6,14 @@ import {join} from "node:path";
 import {PrometheusRule} from "@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/PrometheusRule";
 import {describe, expect, test} from "vitest";
 import {parse, stringify} from "yaml";
-import {reserveFreePort, runInWorkspace, startServer, type LabWorkspace} from "../../../../../lab/processes.js";
+import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../../../../lab/processes.js";
 import {parseAlertThreshold} from "../../../../../src/lib/catalog/flags.js";
 import type {AlertRow} from "../../../../../src/lib/catalog/operations-schemas.js";
 import {
   buildAlertRules,
   generatePrometheusRuleManifest
 } from "../../../../../src/lib/operations/config/monitoring/alerts.js";
-import {renderManifestFile} from "../../../../../src/lib/operations/config/yaml.js";
+import {renderManifestFile} from "../../../../../src/lib/operations/config/template-renderer.js";
 import {everyCase, fleetContextFor} from "../../../../fleet-context.js";
 import {operations} from "../../../../library.js";
 import {folderOfFile} from "../../../../temporary.js";

@@ -4,8 +4,8 @@ import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {stringify} from "yaml";
 import {
-  generateGrafanaDashboard,
-  buildPanelQuery
+  buildPanelQuery,
+  generateGrafanaDashboard
 } from "../../../../../src/lib/operations/config/monitoring/dashboard.js";
 import {addLabelMatcher} from "../../../../../src/lib/text/promql.js";
 import {everyCase, fleetContextFor} from "../../../../fleet-context.js";

@@ -3,8 +3,8 @@ import {parse, parseAllDocuments} from "yaml";
 import {generateClusterTemplates} from "../../../../../src/lib/operations/config/clusters/templates.js";
 import type {ConfigVersions} from "../../../../../src/lib/operations/config/context.js";
 import {
-  generateMonitoringHelmValues,
-  generateKubeStateMetricsFiles
+  generateKubeStateMetricsFiles,
+  generateMonitoringHelmValues
 } from "../../../../../src/lib/operations/config/monitoring/kube-state-metrics.js";
 import {capiVersions} from "../../../../../src/lib/scenario/fields.js";
 import {everyCase, everyFile, fleetContextFor} from "../../../../fleet-context.js";

@@ -5,7 +5,7 @@ import {spawnSync} from "node:child_process";
 import {appendFileSync, existsSync, readFileSync, rmSync, statSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {readFileIfPresent, readConfigFolder} from "../../../../../src/system/read-folder.js";
+import {readConfigFolder, readFileIfPresent} from "../../../../../src/system/read-folder.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {commandLine} from "../../../../cli-files.js";
 import {folderOfTest} from "../../../../temporary.js";

@@ -3,15 +3,15 @@
 import {fields} from "../scenario/fields.js";
 import {type NumberParseOptions, type NumberParseResult, parseLocalizedNumber} from "../text/numbers.js";
 import {quoteForMessage} from "../text/parse.js";
-import {type Distribution, getDistributionPoints, findDistributionProblem} from "./distributions.js";
+import {type Distribution, findDistributionProblem, getDistributionPoints} from "./distributions.js";
 import {
+  type DistributionOverrides,
   getParameterBounds,
-  type ParameterTarget,
   growthRateFields,
   isFractionParameter,
-  type SimulationParameter,
+  type ParameterTarget,
   parameterKinds,
-  type DistributionOverrides,
+  type SimulationParameter,
   uncertainFields
 } from "./parameters.js";
 

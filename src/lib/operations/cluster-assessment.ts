@@ -1,14 +1,14 @@
 // Assesses whether a running management cluster is large enough for a plan, and lists the changes that it needs.
 
 import {sort} from "d3-array";
-import {getConfigRuleValue, getBundledFile} from "../catalog/flags.js";
+import {getBundledFile, getConfigRuleValue} from "../catalog/flags.js";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import {compareVersions, toMinorVersion} from "../catalog/versions.js";
 import type {CapiComponent} from "../catalog/vocabulary.js";
 import {
-  recommendNodeUpgrades,
   checkExistingNodeCapacity,
-  describeEtcdQuotaAlarm
+  describeEtcdQuotaAlarm,
+  recommendNodeUpgrades
 } from "../growth/existing-node-check.js";
 import type {HeadroomRow} from "../growth/headroom/table.js";
 import {getRowById} from "../model/catalog-lookup.js";
@@ -16,7 +16,7 @@ import {formatMessage} from "../model/messages.js";
 import {nodeResourceLimits} from "../plan/capacity.js";
 import {type Plan, plan as planOf} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
-import {type PlanLimit, formatLimitUsage} from "../sizing/base/limits.js";
+import {formatLimitUsage, type PlanLimit} from "../sizing/base/limits.js";
 import {resolveManagerComponent} from "../sizing/demand/controllers.js";
 import {PLATFORMS_FILE} from "../sizing/demand/platform.js";
 import {findNumericTarget} from "../sizing/demand/targets.js";
@@ -31,13 +31,13 @@ import {type TunedController, tuneControllers} from "./config/controllers/settin
 import {findFlagDefault} from "./config/flags.js";
 import {getClusterApiSupport, resolveConfigVersions} from "./config/versions.js";
 import {
-  CLUSTER_API_GROUP,
   BYTES_PER_GIBIBYTE,
-  summarizeExistingNodes,
+  CLUSTER_API_GROUP,
   type ClusterSnapshot,
+  getEtcdQuotaBytes,
   type SnapshotController,
-  getEtcdQuotaBytes
-} from "./health-check/cluster.js";
+  summarizeExistingNodes
+} from "./health-check/snapshot.js";
 import type {HealthCheckMessages} from "./health-check/tables.js";
 
 /** A change that a running management cluster needs, with the setting to change and the command that does it. */

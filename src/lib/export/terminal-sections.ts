@@ -2,16 +2,16 @@
 
 import {buildBom} from "../bom/bom.js";
 import {sumLines} from "../bom/groups.js";
-import {type LimitClass, formatLimitSubject} from "../catalog/vocabulary.js";
+import {formatLimitSubject, type LimitClass} from "../catalog/vocabulary.js";
 import {formatActionLine, scheduleActions} from "../growth/actions.js";
 import {formatForecastDate} from "../growth/dates.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {type HeadroomRow, formatHeadroomCells} from "../growth/headroom/table.js";
-import {buildCashFlow, type CostSummary, type HeadlineCostRow, buildHeadlineCostRows} from "../growth/money.js";
+import {formatHeadroomCells, type HeadroomRow} from "../growth/headroom/table.js";
+import {buildCashFlow, buildHeadlineCostRows, type CostSummary, type HeadlineCostRow} from "../growth/money.js";
 import {describeInitialReservation, findReservedPlan} from "../growth/reserve.js";
 import {getPlannedHardware, type Plan} from "../plan/plan.js";
 import type {UtilizationStatus} from "../sizing/base/limits.js";
-import {type Currency, convertDollarAmountsInText, getDisplayCurrency, formatMoney, USD} from "../text/currency.js";
+import {type Currency, convertDollarAmountsInText, formatMoney, getDisplayCurrency, USD} from "../text/currency.js";
 import {formatCount, formatNumber, formatUsd, upperFirst} from "../text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../text/terminal.js";
 

@@ -10,7 +10,7 @@ import {findLargestClusterDemand, plan} from "../../plan/plan.js";
 import {capiVersions, fields, type Scenario, type ScenarioInput} from "../../scenario/fields.js";
 import {findScenarioProblem} from "../../scenario/scenario.js";
 import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
-import {findProviderResourceTypes, type MachinePoolCounts, addMachinePoolInputs} from "./detect-fleet.js";
+import {addMachinePoolInputs, findProviderResourceTypes, type MachinePoolCounts} from "./detect-fleet.js";
 import {resolveMeasuredValues} from "./limits.js";
 import {type PrometheusResultsByQuery, toPrometheusResults} from "./prometheus.js";
 import {applyMeasuredInputs} from "./verdict.js";

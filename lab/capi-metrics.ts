@@ -9,8 +9,8 @@ import type {ServerProcess} from "./processes.js";
 import {
   fetchMetrics,
   parseMetrics,
-  readProcessMemory,
   readProcessCpuSeconds,
+  readProcessMemory,
   type ScrapedMetricSample,
   sumMetric
 } from "./readings.js";

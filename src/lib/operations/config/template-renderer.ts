@@ -45,7 +45,7 @@
 // renders as `{paused: false, targets: [{name: "prometheus-a"}, {name: "prometheus-b"}]}`.
 
 import {Document, isCollection, isNode, isPair, isScalar, Scalar, visit, type YAMLSeq} from "yaml";
-import {type ConfigComponent, getConfigRuleRow, getBundledFile} from "../../catalog/flags.js";
+import {type ConfigComponent, getBundledFile, getConfigRuleRow} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
 import {isVersionAtLeast} from "../../catalog/versions.js";
 import {

@@ -5,9 +5,9 @@ import {existsSync} from "node:fs";
 import {availableParallelism} from "node:os";
 import {fileURLToPath} from "node:url";
 import {MessageChannel, Worker} from "node:worker_threads";
-import type {SweepOutput} from "../lib/cli/files.js";
+import type {SweepOutput} from "../lib/cli/environment.js";
 import {countSweepScenarios} from "../lib/sweep/grid.js";
-import {type SweepShard, type SweepJob, type SweepFormat, streamSweepOutput} from "../lib/sweep/rows.js";
+import {type SweepFormat, type SweepJob, type SweepShard, streamSweepOutput} from "../lib/sweep/rows.js";
 import type {SweepBatchRequest, SweepBatchResult} from "./sweep-worker.js";
 
 /** A batch of this size keeps messages infrequent, without leaving workers idle for long at the end. */

@@ -6,7 +6,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {limitClasses} from "../catalog/vocabulary.js";
 import {getLimitRow} from "../sizing/base/context.js";
 import type {PlanLimit} from "../sizing/base/limits.js";
-import {type OrderDeadline, computeOrderDeadline, type ResolvedGrowth} from "./fleet.js";
+import {computeOrderDeadline, type OrderDeadline, type ResolvedGrowth} from "./fleet.js";
 import type {GrowthMonth} from "./inventory.js";
 
 /** The month in which a limit reaches a threshold, with the limit's state in that month. */

@@ -3,7 +3,7 @@
 import {formatBomRegion} from "../cost/pricing.js";
 import type {BillLine} from "../model/bill.js";
 import type {Plan} from "../plan/plan.js";
-import {describeBillLinePurchases, type BillRollUp} from "../plan/roll-up.js";
+import {type BillRollUp, describeBillLinePurchases} from "../plan/roll-up.js";
 import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 import {formatList} from "../text/format.js";
 

@@ -4,7 +4,7 @@ import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {formatComparisonSummary} from "../../../src/lib/export/compare.js";
 import {computeBlastRadii} from "../../../src/lib/failure/losses.js";
 import {describeWorstRegionFailure} from "../../../src/lib/layout/compare.js";
-import {planAllLayouts, describeLayoutRejection} from "../../../src/lib/layout/layouts.js";
+import {describeLayoutRejection, planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {formatCostHeadline, formatPlanHeadline, isInfeasible} from "../../../src/lib/plan/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -76,8 +76,12 @@ describe("data residency", () => {
       /^A cannot be built as specified: .* Option B can be built: 3 management clusters in 3 regions, with a 3-year TCO of \$[\d,]+\./
     );
     const multi = buildOption("b", {...withResidency, layout: "multi", managementClusters: 2});
-    expect(formatComparisonSummary([a, multi], priced)).toMatch(/^None of these plans can be built as specified\. A cannot /);
+    expect(formatComparisonSummary([a, multi], priced)).toMatch(
+      /^None of these plans can be built as specified\. A cannot /
+    );
     const neither = buildDecisionMemo([a, multi], priced, new Date("2026-12-21"));
-    expect(summarizeSelectedOption(neither.options, fleet, priced)).toMatch(/^A cannot .* No other option can be built\./);
+    expect(summarizeSelectedOption(neither.options, fleet, priced)).toMatch(
+      /^A cannot .* No other option can be built\./
+    );
   });
 });

@@ -7,8 +7,8 @@ import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {formatLongDate} from "../text/dates.js";
 import {roundToThreeDigits} from "../text/format.js";
-import type {ClusterSnapshot} from "./health-check/cluster.js";
 import {findMeasuredValue, resolveMeasuredValues} from "./health-check/limits.js";
+import type {ClusterSnapshot} from "./health-check/snapshot.js";
 import type {HealthCheckData} from "./health-check/tables.js";
 
 const MS_PER_DAY = 86_400_000;

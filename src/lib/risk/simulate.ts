@@ -5,29 +5,29 @@ import {uniformFloat64} from "pure-rand/distribution/uniformFloat64";
 import {uniformInt} from "pure-rand/distribution/uniformInt";
 import {xoroshiro128plus} from "pure-rand/generator/xoroshiro128plus";
 import type {Catalog} from "../catalog/tables.js";
-import {type LimitClass, limitClasses, guideTierIds} from "../catalog/vocabulary.js";
+import {guideTierIds, type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import {computeCostTotals} from "../cost/cost.js";
 import {createPricingContext} from "../cost/pricing.js";
 import type {Formula} from "../engine/formula.js";
 import {memoize} from "../engine/memoize.js";
 import {
   type Evaluator,
-  type WithValueType,
   numberEvaluator,
   type SampleColumn,
   type Value,
+  type WithValueType,
   withEvaluator
 } from "../engine/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario, getDefaultMachineCount} from "../scenario/scenario.js";
 import {type FleetFigureValues, sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {computeChecksum} from "../text/parse.js";
-import {type SampledValue, createSampledInputReaders, startColumnRun} from "./columns.js";
+import {createSampledInputReaders, type SampledValue, startColumnRun} from "./columns.js";
 import {
-  getDistributionPoints,
-  computeQuantiles,
   computeConstantQuantiles,
-  computePriceQuantiles
+  computePriceQuantiles,
+  computeQuantiles,
+  getDistributionPoints
 } from "./distributions.js";
 import {getParameterBounds, type SimulationParameter} from "./parameters.js";
 

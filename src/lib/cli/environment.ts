@@ -8,7 +8,7 @@ import type {Commitment} from "../catalog/vocabulary.js";
 import type {ListImportTables} from "../lists/list.js";
 import type {ConfigFile} from "../operations/config/config-file.js";
 import type {HealthCheckData} from "../operations/health-check/tables.js";
-import type {SweepJob, SweepFormat, SweepLines} from "../sweep/rows.js";
+import type {SweepFormat, SweepJob, SweepLines} from "../sweep/rows.js";
 import type {TableFileContents} from "../text/files.js";
 import type {TableImportSpec} from "../text/tables.js";
 import type {ParsedCommand} from "./arguments.js";
