@@ -8,14 +8,14 @@ import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {USD} from "../../../src/lib/text/currency.js";
 import {onprem} from "../../priced.js";
 
-function architectureOf(input: ScenarioInput): Architecture {
+function planArchitecture(input: ScenarioInput): Architecture {
   const planned = plan(input, onprem);
   return buildArchitecture(planned, buildBom(planned, {currency: USD}));
 }
 
-describe("buildArchitecture", () => {
+describe("architecture diagram", () => {
   test("splits 1,800 clusters evenly across three regions with two management clusters each", () => {
-    const {regions, globalRegion} = architectureOf(xl);
+    const {regions, globalRegion} = planArchitecture(xl);
     expect(globalRegion).toBe("us-west");
     expect(regions.map(({name, workloadClusters, machines}) => [name, workloadClusters, machines])).toEqual([
       ["us-west", 600, 15_000],
@@ -27,7 +27,7 @@ describe("buildArchitecture", () => {
 
   test.each([1, 6, 200])("draws every VM once with %i management clusters", (managementClusters) => {
     const input = {...xl, managementClusters};
-    const {global, regions} = architectureOf(input);
+    const {global, regions} = planArchitecture(input);
     const cards = regions.flatMap((region) => region.cards);
     const outsideCards = [...global, ...regions.flatMap(({shared}) => shared)];
     const vms =
@@ -40,29 +40,29 @@ describe("buildArchitecture", () => {
   });
 
   test("names the region that manages a region without management clusters", () => {
-    const [, remote] = architectureOf({...xl, layout: "multi"}).regions;
+    const [, remote] = planArchitecture({...xl, layout: "multi"}).regions;
     expect(remote).toMatchObject({name: "us-east", managedFrom: "us-west", cards: []});
   });
 });
 
-describe("cardTitle", () => {
+describe("management cluster card titles", () => {
   test.each([
     [["mc1"], "mc1"],
     [["mc9", "mc10", "mc11"], "mc9–mc11"],
     [["mc1", "mc3", "mc4"], "mc1 and 2 more"]
-  ])("%j is %s", (ids, title) => {
+  ])("abbreviates %j as %s", (ids, title) => {
     expect(cardTitle({ids})).toBe(title);
   });
 });
 
-describe("findBlastRadius", () => {
-  test("a region of a regional layout takes down only its own third", () => {
+describe("blast radius of a region failure", () => {
+  test("is only the failed region's clusters in a regional layout", () => {
     const blastRadius = findBlastRadius("eu", plan(xl, onprem), onprem);
     expect(blastRadius).toMatchObject({down: 600, unmanaged: 0, dependentRegions: [], losesGlobalTier: false});
     expect(blastRadius?.share).toBeCloseTo(1 / 3);
   });
 
-  test("the home region of a centralized layout leaves the other regions unmanaged", () => {
+  test("includes all other regions if a centralized layout loses its home region", () => {
     expect(findBlastRadius("us-west", plan({...xl, layout: "multi"}, onprem), onprem)).toMatchObject({
       down: 600,
       unmanaged: 1_200,
@@ -72,7 +72,7 @@ describe("findBlastRadius", () => {
     });
   });
 
-  test("an unknown region has none", () => {
+  test("is undefined for an unknown region", () => {
     expect(findBlastRadius("apac", plan(xl, onprem), onprem)).toBeUndefined();
   });
 });

@@ -4,12 +4,12 @@ import {buildBom} from "../../../src/lib/bom/bom.js";
 import {orderableDiskGiB} from "../../../src/lib/cost/disk-size.js";
 import {bomScenarios, planOf} from "./plans.js";
 
-describe.each(bomScenarios)("buildBom() for %s", (_, input) => {
+describe.each(bomScenarios)("BOM for %s", (_, input) => {
   const plan = planOf(input);
   const {lines} = buildBom(plan);
   const [rate = 1] = Object.values(input.currency ?? {});
 
-  test("has the VMs that the plan buys", () => {
+  test("matches the plan's VM count, vCPU and memory", () => {
     const {instances, vcpu, memoryGiB} = plan.bought?.totals ?? {};
     expect(sum(lines, (line) => line.quantity)).toBe(instances?.plan);
     expect(sum(lines, (line) => line.quantity * line.vcpu)).toBe(vcpu?.plan);
@@ -25,13 +25,13 @@ describe.each(bomScenarios)("buildBom() for %s", (_, input) => {
     ["upfront", "upfront"],
     ["monthly", "eachMonth"],
     ["amortized", "month"]
-  ] as const)("has whole %s costs that add up to the plan's", (key, costKey) => {
+  ] as const)("has whole-number %s costs that add up to the plan's total", (key, costKey) => {
     expect(lines.filter((line) => !Number.isInteger(line[key]) || line[key] < 0)).toEqual([]);
     expect(sum(lines, (line) => line[key])).toBe(Math.round((plan.cost?.[costKey].plan ?? 0) * rate));
   });
 });
 
-describe("buildBom()", () => {
+describe("BOM lines", () => {
   test("adds a purchase for growth as an upfront cost without hardware", () => {
     const plan = planOf({clusters: 60, currency: {EUR: 0.9}});
     const {lines} = buildBom(plan, {addedPurchase: {name: "2 servers for growth", usd: 29_400}});
@@ -56,7 +56,7 @@ describe("buildBom()", () => {
   });
 });
 
-describe("orderableDiskGiB()", () => {
+describe("disk size rounding", () => {
   test.each([
     [0, 0],
     [47, 50],
@@ -64,7 +64,7 @@ describe("orderableDiskGiB()", () => {
     [100, 100],
     [128, 128],
     [423, 430]
-  ])("orders %i GiB as %i GiB", (required, ordered) => {
+  ])("orders a %i GiB requirement as a %i GiB disk", (required, ordered) => {
     expect(orderableDiskGiB(required)).toBe(ordered);
   });
 });

@@ -7,7 +7,7 @@ import {planOf} from "./plans.js";
 
 const xl = planOf(openingScenario);
 
-describe("findGuideDiskTargets()", () => {
+describe("etcd disk targets from the scaling guide", () => {
   // Source: the guide's "etcd Configuration" of each tier, and the 25 ms of its "Scale Testing Checklist".
   test.each([
     ["small", 1_000, 25],
@@ -15,16 +15,16 @@ describe("findGuideDiskTargets()", () => {
     ["large", 5_000, 5],
     ["xl", 5_000, 5],
     ["extreme", 5_000, 5]
-  ] as const)("%s requires %i IOPS and %i ms", (tier, iops, latencyMs) => {
+  ] as const)("the %s tier requires %i IOPS and %i ms latency", (tier, iops, latencyMs) => {
     expect(findGuideDiskTargets(tier, onprem)).toMatchObject({iops: {value: iops}, latency: {value: latencyMs}});
   });
 
-  test("a target is explained by its source", () => {
+  test("cites the guide as the source of the IOPS target", () => {
     expect(explainWithBom(xl, onprem, guideTargetPath("iops"))).toMatchObject({value: 5_000, source: "S001"});
   });
 });
 
-describe("listDiskTargets()", () => {
+describe("disk requirements list", () => {
   const disks = listDiskTargets(xl);
 
   test("merges the identical disks of all management clusters", () => {
@@ -32,7 +32,7 @@ describe("listDiskTargets()", () => {
     expect(disks.filter(({tier}) => tier === "etcd")).toMatchObject([{count: 18, sizeGiB: 50}]);
   });
 
-  test("each size has an explanation with the same value", () => {
+  test("explains each disk size with a matching value", () => {
     for (const {line, sizeGiB} of disks) expect(explainWithBom(xl, onprem, diskSizePath(line.id)).value).toBe(sizeGiB);
   });
 });

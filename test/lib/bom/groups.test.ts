@@ -5,20 +5,23 @@ import {describeSizes, describeSpecification, groupBom, sumLines} from "../../..
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {bomScenarios, planOf} from "./plans.js";
 
-describe.each(bomScenarios)("groupBom() for %s", (_, input) => {
+describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
   const bom = buildBom(planOf(input));
 
-  test.each(["tier", "region", "line"] as const)("by %s has each line once and adds up to the totals", (by) => {
-    const groups = groupBom(bom, by);
-    const total = sumLines(bom.lines);
+  test.each(["tier", "region", "line"] as const)(
+    "grouping by %s includes each line once and preserves the totals",
+    (by) => {
+      const groups = groupBom(bom, by);
+      const total = sumLines(bom.lines);
 
-    expect(groups.flatMap(({lines}) => lines.map(({id}) => id)).sort()).toEqual(bom.lines.map(({id}) => id).sort());
-    for (const key of ["vms", "vcpu", "memoryGiB", "diskGiB", "objectTB", "upfront", "monthly", "amortized"] as const)
-      expect(sum(groups, (group) => group[key])).toBeCloseTo(total[key], 6);
-  });
+      expect(groups.flatMap(({lines}) => lines.map(({id}) => id)).sort()).toEqual(bom.lines.map(({id}) => id).sort());
+      for (const key of ["vms", "vcpu", "memoryGiB", "diskGiB", "objectTB", "upfront", "monthly", "amortized"] as const)
+        expect(sum(groups, (group) => group[key])).toBeCloseTo(total[key], 6);
+    }
+  );
 });
 
-describe("groupBom()", () => {
+describe("BOM grouping", () => {
   const bom = buildBom(planOf(openingScenario));
 
   test("lists the regions in their order, and the global tier last", () => {
@@ -38,18 +41,18 @@ describe("groupBom()", () => {
   });
 });
 
-describe("descriptions", () => {
+describe("BOM line descriptions", () => {
   const [first] = buildBom(planOf({clusters: 60})).lines;
   const line = {...(first as NonNullable<typeof first>), quantity: 3, vcpu: 4, memoryGiB: 16, diskGiB: 100};
 
-  test("describeSizes() counts the VMs of each size", () => {
+  test("counts the VMs of each size", () => {
     expect(describeSizes([line, {...line, item: "m6a.xlarge"}, line])).toEqual([
       "6 × 4 vCPU, 16 GiB",
       "3 × m6a.xlarge"
     ]);
   });
 
-  test("describeSpecification() includes the disk of one VM", () => {
+  test("includes the disk size in a VM's specification", () => {
     expect(describeSpecification(line)).toBe("4 vCPU, 16 GiB, 100 GiB disk");
   });
 });

@@ -1,11 +1,14 @@
-import {plan} from "../../../src/lib/plan/plan.js";
+/** Provides the scenarios and priced plans that the BOM tests share. */
+
+import type {Catalog} from "../../../src/lib/catalog/tables.js";
+import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalogs} from "../../priced.js";
 
-export const catalogOf = (input: ScenarioInput) => catalogs[bookOfScenario(input)];
-export const planOf = (input: ScenarioInput) => plan(input, catalogOf(input));
+export const catalogOf = (input: ScenarioInput): Catalog => catalogs[bookOfScenario(input)];
+export const planOf = (input: ScenarioInput): Plan => plan(input, catalogOf(input));
 
 const twoRegions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
 

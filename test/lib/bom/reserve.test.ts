@@ -7,15 +7,15 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalogOf} from "./plans.js";
 
-const forecastOf = (input: ScenarioInput) => forecastGrowth(input, catalogOf(input), "2026-12-21");
+const forecastScenario = (input: ScenarioInput) => forecastGrowth(input, catalogOf(input), "2026-12-21");
 
-describe("findReservedPlan()", () => {
+describe("hardware reserved for growth", () => {
   test.each<[string, ScenarioInput]>([
     ["XL", openingScenario],
     ["fast growth", {clusters: 300, to: 1_500, by: "2029-12-01"}],
     ["Rancher", {clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher", centraliseMetrics: true}]
   ])("the BOM for %s adds up to the first reservation", (_, input) => {
-    const forecast = forecastOf(input);
+    const forecast = forecastScenario(input);
     const plan = findReservedPlan(forecast);
     const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
 
@@ -26,14 +26,14 @@ describe("findReservedPlan()", () => {
     });
   });
 
-  test("with new servers, the plan costs as much upfront as the first order", () => {
-    const forecast = forecastOf({clusters: 1_800, provider: "metal3", to: 3_100, by: "2030-01-01"});
+  test("matches the upfront cost of the first order of new servers", () => {
+    const forecast = forecastScenario({clusters: 1_800, provider: "metal3", to: 3_100, by: "2030-01-01"});
 
     expect(forecast.money?.forGrowth).toBeGreaterThan(0);
     expect(findReservedPlan(forecast)?.cost?.upfront.plan).toBe(forecast.money?.atStart);
   });
 
-  test("nothing is reserved in a cloud", () => {
-    expect(findReservedPlan(forecastOf({clusters: 300, provider: "aws", horizon: 13}))).toBeUndefined();
+  test("reserves nothing in a public cloud", () => {
+    expect(findReservedPlan(forecastScenario({clusters: 300, provider: "aws", horizon: 13}))).toBeUndefined();
   });
 });

@@ -7,7 +7,7 @@ import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {USD} from "../../../src/lib/text/currency.js";
 import {aws, onprem} from "../../priced.js";
 
-function switchOf(tier: OptionalTierId, input: ScenarioInput): TierSwitch {
+function getSwitch(tier: OptionalTierId, input: ScenarioInput): TierSwitch {
   const planned = plan(input, input.provider === "aws" ? aws : onprem);
   return describeSwitch(tier, planned, buildBom(planned, {currency: USD}));
 }
@@ -21,15 +21,15 @@ const fleets: Readonly<Record<string, ScenarioInput>> = {
   "the larger of both sizings": {...xl, basis: "larger"}
 };
 
-describe("describeSwitch", () => {
-  test.each(Object.entries(fleets))("every unlocked switch of %s flips its tier, and back", (_, input) => {
+describe("optional tier switches", () => {
+  test.each(Object.entries(fleets))("every unlocked switch for %s toggles its tier and toggles it back", (_, input) => {
     for (const tier of optionalTierIds) {
-      const {isOn, changes, lockedBecause} = switchOf(tier, input);
+      const {isOn, changes, lockedBecause} = getSwitch(tier, input);
       if (lockedBecause) continue;
 
-      const flipped = switchOf(tier, {...input, ...changes});
+      const flipped = getSwitch(tier, {...input, ...changes});
       expect(flipped.isOn, tier).toBe(!isOn);
-      expect(switchOf(tier, {...input, ...changes, ...flipped.changes}).isOn, tier).toBe(isOn);
+      expect(getSwitch(tier, {...input, ...changes, ...flipped.changes}).isOn, tier).toBe(isOn);
     }
   });
 
@@ -39,7 +39,7 @@ describe("describeSwitch", () => {
     ["a fleet on EKS", ["etcd", "fleet"]],
     ["a hierarchical layout", ["fleet"]],
     ["the guide's design", optionalTierIds]
-  ])("%s locks %j", (name, locked) => {
-    expect(optionalTierIds.filter((tier) => switchOf(tier, fleets[name] ?? {}).lockedBecause)).toEqual(locked);
+  ])("%s locks the switches %j", (name, locked) => {
+    expect(optionalTierIds.filter((tier) => getSwitch(tier, fleets[name] ?? {}).lockedBecause)).toEqual(locked);
   });
 });

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {auditTotals} from "../../../src/lib/catalog/stated-totals.js";
 import {explainStated} from "../../../src/lib/plan/explain.js";
 import {catalog, reference} from "../../library.js";
@@ -6,30 +6,38 @@ import {evaluate} from "../../sound.js";
 
 const ids = reference.corrections.map(({id}) => id);
 
-test("auditTotals() finds a printed total for every row, and a correction for exactly those that differ", () => {
-  const audited = auditTotals(catalog);
-  expect(audited).toHaveLength(catalog.stated.length);
-  const differing = audited.filter(({differs}) => differs);
-  expect(differing.map(({correction}) => correction).sort()).toEqual(ids.slice(0, 10).sort());
-});
+describe("audit of the scaling guide's totals", () => {
+  test("checks every total printed in the guide", () => {
+    const audited = auditTotals(catalog);
+    expect(audited).toHaveLength(catalog.stated.length);
+  });
 
-test("auditTotals() recomputes the grand totals of the guide", () => {
-  const total = (id: string) => auditTotals(catalog).find((row) => row.id === id);
-  expect(total("small/total/storage")).toMatchObject({low: 600, high: 1_050, statedLow: 650});
-  expect(total("large/total/storage")).toMatchObject({low: 5_300, high: 11_200});
-  expect(total("extreme/total/vcpu")).toMatchObject({low: 3_808, high: 7_424});
-  expect(total("extreme/total/memory")).toMatchObject({low: 14_960, high: 29_216});
-});
+  test("has a correction for exactly the totals that do not add up", () => {
+    const differing = auditTotals(catalog).filter(({differs}) => differs);
+    expect(differing.map(({correction}) => correction).sort()).toEqual(ids.slice(0, 10).sort());
+  });
 
-test("explainStated(id) comes to the same sums on its own way", () => {
-  for (const {id, low, high} of auditTotals(catalog)) {
-    expect([id, evaluate(explainStated(catalog, id, "low")), evaluate(explainStated(catalog, id, "high"))]).toEqual([
-      id,
-      low,
-      high
-    ]);
-  }
-  expect(() => explainStated(catalog, "nothing", "low")).toThrowError(
-    "stated.nothing.low: is not a total in the NKP scaling guide"
-  );
+  test("recomputes the guide's grand totals", () => {
+    const total = (id: string) => auditTotals(catalog).find((row) => row.id === id);
+    expect(total("small/total/storage")).toMatchObject({low: 600, high: 1_050, statedLow: 650});
+    expect(total("large/total/storage")).toMatchObject({low: 5_300, high: 11_200});
+    expect(total("extreme/total/vcpu")).toMatchObject({low: 3_808, high: 7_424});
+    expect(total("extreme/total/memory")).toMatchObject({low: 14_960, high: 29_216});
+  });
+
+  test("explains each total with a formula that gives the same sum", () => {
+    for (const {id, low, high} of auditTotals(catalog)) {
+      expect([id, evaluate(explainStated(catalog, id, "low")), evaluate(explainStated(catalog, id, "high"))]).toEqual([
+        id,
+        low,
+        high
+      ]);
+    }
+  });
+
+  test("rejects a request to explain an unknown total", () => {
+    expect(() => explainStated(catalog, "nothing", "low")).toThrowError(
+      "stated.nothing.low: is not a total in the NKP scaling guide"
+    );
+  });
 });

@@ -1,11 +1,13 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {fieldKeys} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 
-test("every limit names the field that would change it, and what it counts", () => {
-  expect(catalog.limits.length).toBeGreaterThan(15);
-  for (const {id, field, noun} of catalog.limits) {
-    expect([id, (fieldKeys as readonly string[]).includes(field)]).toEqual([id, true]);
-    expect(noun).not.toBe("");
-  }
+describe("limit catalog", () => {
+  test("gives every limit a related scenario field and a noun for what it counts", () => {
+    expect(catalog.limits.length).toBeGreaterThan(15);
+    for (const {id, field, noun} of catalog.limits) {
+      expect([id, (fieldKeys as readonly string[]).includes(field)]).toEqual([id, true]);
+      expect(noun).not.toBe("");
+    }
+  });
 });

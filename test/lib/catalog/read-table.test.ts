@@ -1,77 +1,87 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {readData} from "../../../src/data/read-data.js";
 import {quotedRow, readTable} from "../../../src/lib/catalog/read-table.js";
 import {billRow, correctionRow, ruleRow, tierRow} from "../../../src/lib/catalog/schemas.js";
 
 const tiers = readData("guide/tiers.csv");
-const broken = (from: string, to: string) => () => readTable("guide/tiers.csv", tiers.replace(from, to), tierRow);
+const readEditedTiers = (from: string, to: string) => () =>
+  readTable("guide/tiers.csv", tiers.replace(from, to), tierRow);
 
-test("readTable(csv) reads numbers, empty cells as null, and the byte order mark of a spreadsheet", () => {
-  const [small] = readTable("guide/tiers.csv", `\ufeff${tiers}`, tierRow);
-  expect(small).toMatchObject({id: "small", clustersTo: 20, machinesBelow: 500});
-  expect(readTable("guide/tiers.csv", tiers.replaceAll("\n", "\r\n"), tierRow).at(-1)).toMatchObject({
-    clustersTo: null
+describe("CSV data tables", () => {
+  test("parses numbers and ignores a byte order mark", () => {
+    const [small] = readTable("guide/tiers.csv", `\ufeff${tiers}`, tierRow);
+    expect(small).toMatchObject({id: "small", clustersTo: 20, machinesBelow: 500});
+  });
+
+  test("accepts CRLF line endings and reads an empty cell as null", () => {
+    expect(readTable("guide/tiers.csv", tiers.replaceAll("\n", "\r\n"), tierRow).at(-1)).toMatchObject({
+      clustersTo: null
+    });
+  });
+
+  test("reports the file, row, column and expected value of an invalid cell", () => {
+    expect(readEditedTiers("large,Large,3,100,500", "large,Large,3,1OO,500")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: guide/tiers.csv row 4, column clustersFrom: must be a whole number of at least 0, got "1OO"]`
+    );
+    expect(readEditedTiers("large,Large,3,100,500", "large,Large,3,-100,500")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: guide/tiers.csv row 4, column clustersFrom: must be a whole number of at least 0, got "-100"]`
+    );
+    expect(readEditedTiers("large,Large,3,100,500", "large,Large,3,NaN,500")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: guide/tiers.csv row 4, column clustersFrom: must be a whole number of at least 0, got "NaN"]`
+    );
+    expect(readEditedTiers("large,Large,3,100,500", "large,Large,3,,500")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: guide/tiers.csv row 4, column clustersFrom: must be a whole number of at least 0, got ""]`
+    );
+    expect(readEditedTiers("large,Large,3,100,500", "large,Large,3,100,half")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: guide/tiers.csv row 4, column clustersTo: must be a whole number of at least 0 or empty, got "half"]`
+    );
+    expect(readEditedTiers("large,Large,3", "huge,Large,3")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: guide/tiers.csv row 4, column id: must be one of small, medium, large, xl, extreme, got "huge"]`
+    );
+    expect(readEditedTiers("medium,Medium", "small,Medium")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: guide/tiers.csv row 3, column id: small appears twice]`
+    );
+  });
+
+  test("rejects a file that ends inside a quoted cell", () => {
+    const bill = readData("guide/bill.csv");
+    const truncated = bill.slice(0, bill.lastIndexOf('"'));
+    expect(() => readTable("guide/bill.csv", truncated, billRow)).toThrowError(/guide\/bill\.csv row \d+/);
+  });
+
+  test("reports at most ten errors", () => {
+    const rules = readData("rules.csv").replaceAll("2026-11-22", "yesterday");
+    expect(() => readTable("rules.csv", rules, ruleRow)).toThrowError(/^(rules\.csv row .*\n){10}and \d+ more$/);
   });
 });
 
-test("readTable(csv) names file, row, column and what the cell takes", () => {
-  expect(broken("large,Large,3,100,500", "large,Large,3,1OO,500")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: guide/tiers.csv row 4, column clustersFrom: must be a whole number of at least 0, got "1OO"]`
-  );
-  expect(broken("large,Large,3,100,500", "large,Large,3,-100,500")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: guide/tiers.csv row 4, column clustersFrom: must be a whole number of at least 0, got "-100"]`
-  );
-  expect(broken("large,Large,3,100,500", "large,Large,3,NaN,500")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: guide/tiers.csv row 4, column clustersFrom: must be a whole number of at least 0, got "NaN"]`
-  );
-  expect(broken("large,Large,3,100,500", "large,Large,3,,500")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: guide/tiers.csv row 4, column clustersFrom: must be a whole number of at least 0, got ""]`
-  );
-  expect(broken("large,Large,3,100,500", "large,Large,3,100,half")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: guide/tiers.csv row 4, column clustersTo: must be a whole number of at least 0 or empty, got "half"]`
-  );
-  expect(broken("large,Large,3", "huge,Large,3")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: guide/tiers.csv row 4, column id: must be one of small, medium, large, xl, extreme, got "huge"]`
-  );
-  expect(broken("medium,Medium", "small,Medium")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: guide/tiers.csv row 3, column id: small appears twice]`
-  );
+describe("YAML data tables", () => {
+  test("reports the file, line and key of an invalid entry", () => {
+    const corrections = readData("corrections.yaml");
+    const change = (from: string, to: string) => () =>
+      readTable("corrections.yaml", corrections.replace(from, to), correctionRow);
+    expect(change("kind: arithmetic", "kind: wrong")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: corrections.yaml line 5, column kind: must be one of arithmetic, rounding, missing, scope, contradiction, flag, metric, manifest, got "wrong"]`
+    );
+    expect(change('matters: "bill#stated"', 'matters: "cost"')).toThrowErrorMatchingInlineSnapshot(
+      `[Error: corrections.yaml line 5, column matters: must be a site page with an optional anchor, such as targets#etcd, got "cost"]`
+    );
+    expect(change("sources: [S001]", "sources: []")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: corrections.yaml line 5, column sources: must name at least one source, got []]`
+    );
+    expect(change("- id: stated-small-storage", "- id: [")).toThrowError(/^corrections\.yaml line \d+: /);
+    expect(() => readTable("corrections.yaml", "a: 1", correctionRow)).toThrowErrorMatchingInlineSnapshot(
+      `[Error: corrections.yaml: must be a list of entries]`
+    );
+  });
 });
 
-test("readTable(csv) names a file that ends in the middle of a quoted cell", () => {
-  const bill = readData("guide/bill.csv");
-  const cut = bill.slice(0, bill.lastIndexOf('"'));
-  expect(() => readTable("guide/bill.csv", cut, billRow)).toThrowError(/guide\/bill\.csv row \d+/);
-});
-
-test("readTable(csv) lists ten problems at most", () => {
-  const rules = readData("rules.csv").replaceAll("2026-11-22", "yesterday");
-  expect(() => readTable("rules.csv", rules, ruleRow)).toThrowError(/^(rules\.csv row .*\n){10}and \d+ more$/);
-});
-
-test("readTable(yaml) names file, line and key", () => {
-  const corrections = readData("corrections.yaml");
-  const change = (from: string, to: string) => () =>
-    readTable("corrections.yaml", corrections.replace(from, to), correctionRow);
-  expect(change("kind: arithmetic", "kind: wrong")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: corrections.yaml line 5, column kind: must be one of arithmetic, rounding, missing, scope, contradiction, flag, metric, manifest, got "wrong"]`
-  );
-  expect(change('matters: "bill#stated"', 'matters: "cost"')).toThrowErrorMatchingInlineSnapshot(
-    `[Error: corrections.yaml line 5, column matters: must be a site page with an optional anchor, such as targets#etcd, got "cost"]`
-  );
-  expect(change("sources: [S001]", "sources: []")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: corrections.yaml line 5, column sources: must name at least one source, got []]`
-  );
-  expect(change("- id: stated-small-storage", "- id: [")).toThrowError(/^corrections\.yaml line \d+: /);
-  expect(() => readTable("corrections.yaml", "a: 1", correctionRow)).toThrowErrorMatchingInlineSnapshot(
-    `[Error: corrections.yaml: must be a list of entries]`
-  );
-});
-
-test("quotedRow takes any columns as numbers, texts or nothing, and asks where a row comes from", () => {
-  const text = "id,cores,note,more,source,section,kind\na,1.5,fast,,S001,Tables,guide";
-  expect(JSON.stringify(readTable("any.csv", text, quotedRow))).toBe(
-    '[{"id":"a","cores":1.5,"note":"fast","more":null,"source":"S001","section":"Tables","kind":"guide"}]'
-  );
-  expect(() => readTable("any.csv", text.replace("S001", ""), quotedRow)).toThrow("any.csv row 2, column source");
+describe("data tables with arbitrary columns", () => {
+  test("infers each cell's type but requires a source for every row", () => {
+    const text = "id,cores,note,more,source,section,kind\na,1.5,fast,,S001,Tables,guide";
+    expect(JSON.stringify(readTable("any.csv", text, quotedRow))).toBe(
+      '[{"id":"a","cores":1.5,"note":"fast","more":null,"source":"S001","section":"Tables","kind":"guide"}]'
+    );
+    expect(() => readTable("any.csv", text.replace("S001", ""), quotedRow)).toThrow("any.csv row 2, column source");
+  });
 });

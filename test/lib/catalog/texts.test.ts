@@ -1,5 +1,5 @@
 import {readdirSync, readFileSync} from "node:fs";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {fieldKeys} from "../../../src/lib/scenario/fields.js";
 import {catalog, verify} from "../../library.js";
 
@@ -11,19 +11,21 @@ const code = readdirSync("src", {recursive: true, encoding: "utf8"})
   .map((file) => readFileSync(`src/${file}`, "utf8"))
   .join("\n");
 
-test("every text is used, by its id or by the part of it before the slash", () => {
-  const isUsed = (id: string) => code.includes(`"${id}"`) || code.includes(`\`${id.replace(/\/.*/, "/")}\${`);
-  expect([...noticeTexts, ...sentences].map(({id}) => id).filter((id) => !isUsed(id))).toEqual([]);
-});
+describe("message catalog", () => {
+  test("has no unused messages", () => {
+    const isUsed = (id: string) => code.includes(`"${id}"`) || code.includes(`\`${id.replace(/\/.*/, "/")}\${`);
+    expect([...noticeTexts, ...sentences].map(({id}) => id).filter((id) => !isUsed(id))).toEqual([]);
+  });
 
-test("every text that is asked for by its id is there", () => {
-  const known = new Set([...noticeTexts, ...sentences].map(({id}) => id));
-  const asked = [...code.matchAll(/\b(?:say|notice)\(\s*\w+,\s*"([^"]+)"/g)].map(([, id = ""]) => id);
-  expect(asked.length).toBeGreaterThan(0);
-  expect(asked.filter((id) => !known.has(id))).toEqual([]);
-});
+  test("defines every message ID that the source code uses", () => {
+    const known = new Set([...noticeTexts, ...sentences].map(({id}) => id));
+    const referencedIds = [...code.matchAll(/\b(?:say|notice)\(\s*\w+,\s*"([^"]+)"/g)].map(([, id = ""]) => id);
+    expect(referencedIds.length).toBeGreaterThan(0);
+    expect(referencedIds.filter((id) => !known.has(id))).toEqual([]);
+  });
 
-test("a notice names a field of the scenario, or none", () => {
-  const known = new Set<string>(["", ...fieldKeys]);
-  expect(noticeTexts.filter(({field}) => !known.has(field))).toEqual([]);
+  test("links notices only to existing scenario fields", () => {
+    const known = new Set<string>(["", ...fieldKeys]);
+    expect(noticeTexts.filter(({field}) => !known.has(field))).toEqual([]);
+  });
 });

@@ -4,7 +4,7 @@ import {commandLine} from "../../cli-files.js";
 
 const parse = (line: string, isTerminal = false) => parseArguments(line.split(" "), {isTerminal});
 
-describe("default format", () => {
+describe("default output format", () => {
   test.each([
     ["plan", "table", "json"],
     ["grow", "table", "json"],
@@ -78,7 +78,7 @@ describe("value aliases", () => {
   });
 });
 
-describe("suggestions", () => {
+describe("typo suggestions", () => {
   test.each([
     ["pln", '"plan"'],
     ["help grwo", '"grow"'],

@@ -8,7 +8,7 @@ const xl = [
 ].join(" ");
 
 /** Returns the numbers in the first table row that starts with a label. */
-function numbersOf(text: string, label: string): number[] {
+function readRowNumbers(text: string, label: string): number[] {
   const row = text.split("\n").find((line) => line.startsWith(`${label}  `)) ?? "";
   const cells = row.slice(label.length).trim().split(/ {2,}/);
   return cells.filter((cell) => /^[$€]?[\d,]+$/.test(cell)).map((cell) => Number(cell.replace(/\D/g, "")));
@@ -45,14 +45,14 @@ describe.each([
 
   test("plan --format table has the totals of the BOM file", () => {
     const hardware = ["Quantity", "Total vCPU", "Total RAM (GiB)", "Total disk (GiB)"].map(total);
-    expect(numbersOf(reports.plan, totalRow)).toEqual([...hardware, ...costs.filter(Boolean)]);
+    expect(readRowNumbers(reports.plan, totalRow)).toEqual([...hardware, ...costs.filter(Boolean)]);
   });
 
   test.each(Object.entries(reports))("%s has the standard costs in order, with depreciation in the TCO", (_, text) => {
     const names = ["Upfront (CapEx)", "Monthly (OpEx)", "Amortized monthly", "3-year TCO"];
 
     expect(costNamesIn(text)).toEqual(names);
-    expect(names.map((name) => numbersOf(text, name)[0])).toEqual([
+    expect(names.map((name) => readRowNumbers(text, name)[0])).toEqual([
       ...costs,
       convert(money.total + money.depreciation)
     ]);

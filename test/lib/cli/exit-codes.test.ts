@@ -1,21 +1,23 @@
 import {readFileSync} from "node:fs";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {costProblem, exitCode} from "../../../src/lib/cli/exit-codes.js";
 import {helpText} from "../../help.js";
 
-test("the help has the five exit codes, and its page has the same table", () => {
-  const rows = (helpText().split("Exit codes:\n")[1] ?? "")
-    .split("\n")
-    .map((line) => /^ {2}(\d) {2}(.+)$/.exec(line)?.slice(1) ?? []);
-  expect(rows.map(([code]) => code)).toEqual(["0", "1", "2", "3", "4"]);
-  const page = readFileSync("docs/cli.md", "utf8").replaceAll("`", "");
-  const table = [...page.matchAll(/^\| (\d) \| (.+) \|$/gm)].map(([, code, meaning]) => [code, meaning]);
-  expect(table).toEqual(rows);
-});
+describe("exit codes", () => {
+  test("are documented identically in the help and in docs/cli.md", () => {
+    const rows = (helpText().split("Exit codes:\n")[1] ?? "")
+      .split("\n")
+      .map((line) => /^ {2}(\d) {2}(.+)$/.exec(line)?.slice(1) ?? []);
+    expect(rows.map(([code]) => code)).toEqual(["0", "1", "2", "3", "4"]);
+    const page = readFileSync("docs/cli.md", "utf8").replaceAll("`", "");
+    const table = [...page.matchAll(/^\| (\d) \| (.+) \|$/gm)].map(([, code, meaning]) => [code, meaning]);
+    expect(table).toEqual(rows);
+  });
 
-test("exitCode(ending) is the number that the table gives it", () => {
-  expect([exitCode("done"), exitCode("nothingDone"), exitCode("badInput"), exitCode("failed")]).toEqual([0, 1, 2, 3]);
-  expect(exitCode("nothingChecked")).toBe(4);
+  test("map each outcome to its documented number", () => {
+    expect([exitCode("done"), exitCode("nothingDone"), exitCode("badInput"), exitCode("failed")]).toEqual([0, 1, 2, 3]);
+    expect(exitCode("nothingChecked")).toBe(4);
+  });
 });
 
 const month = {low: 80, plan: 100, high: 120};
@@ -23,13 +25,21 @@ const unpriced = [
   {lineId: "mc1-etcd", region: "eu", message: "mc1-etcd is not priced: choose larger hosts.", field: "prices"}
 ] as const;
 
-test("costProblem(cost, most) says what is over, and what has no price and so may be", () => {
-  expect(costProblem({month, unpriced: []}, 100)).toBeUndefined();
-  expect(costProblem({month, unpriced: []}, 99)).toBe("$100/month exceeds the limit of $99/month");
-  expect(costProblem({month, unpriced}, 99)).toBe("$100/month exceeds the limit of $99/month");
-  expect(costProblem({month, unpriced}, 100)).toBe(
-    "cannot check the limit of $100/month because 1 BOM item has no price: mc1-etcd is not priced: choose larger hosts"
-  );
-  expect(costProblem({month, unpriced}, undefined)).toBeUndefined();
-  expect(costProblem(undefined, 99)).toBeUndefined();
+describe("monthly cost limit check", () => {
+  test("fails only if the cost exceeds the limit", () => {
+    expect(costProblem({month, unpriced: []}, 100)).toBeUndefined();
+    expect(costProblem({month, unpriced: []}, 99)).toBe("$100/month exceeds the limit of $99/month");
+    expect(costProblem({month, unpriced}, 99)).toBe("$100/month exceeds the limit of $99/month");
+  });
+
+  test("reports that it cannot check the limit if a BOM item has no price", () => {
+    expect(costProblem({month, unpriced}, 100)).toBe(
+      "cannot check the limit of $100/month because 1 BOM item has no price: mc1-etcd is not priced: choose larger hosts"
+    );
+  });
+
+  test("is skipped without a limit or without a cost", () => {
+    expect(costProblem({month, unpriced}, undefined)).toBeUndefined();
+    expect(costProblem(undefined, 99)).toBeUndefined();
+  });
 });

@@ -1,35 +1,38 @@
 import {describe, expect, test} from "vitest";
 import {commandLine, outputOf} from "../../cli-files.js";
 
-test("headroom grow takes every field as a flag, a JSON file and a table of milestones; flags win", async () => {
-  const files = {
-    "growth.json": '{"clustersPercent": 50, "horizon": 12, "leadMonths": 9}',
-    "fleet.csv": "date,clusters,machines\n2027-03-01,400,8000\n"
-  };
-  const own = JSON.parse(await outputOf("grow --growth growth.json --lead-months 1 --format json", files));
-  expect(own.growth).toMatchObject({clustersPercent: 50, horizon: 12, leadMonths: 1, leadDays: 0});
-  const table = JSON.parse(await outputOf("grow --milestones fleet.csv --horizon 6 --format json", files));
-  expect(table.growth).toMatchObject({mode: "milestones", milestones: [{date: "2027-03-01", clusters: 400}]});
-  expect(table.months[6]).toMatchObject({date: "2027-09-01", clusters: 400, machines: 8_000});
-  const saved = {"plan.json": await outputOf("plan --milestones fleet.csv --horizon 6", files)};
-  expect(JSON.parse(await outputOf("grow --scenario plan.json", saved)).months.at(-1)).toMatchObject({clusters: 400});
-  expect(JSON.parse(await outputOf("grow --step 3 --purchase-months 6")).growth.step).toBe(3);
-});
+describe("headroom grow", () => {
+  test("combines growth settings from flags and files, with flags taking precedence", async () => {
+    const files = {
+      "growth.json": '{"clustersPercent": 50, "horizon": 12, "leadMonths": 9}',
+      "fleet.csv": "date,clusters,machines\n2027-03-01,400,8000\n"
+    };
+    const fromFile = JSON.parse(await outputOf("grow --growth growth.json --lead-months 1 --format json", files));
+    expect(fromFile.growth).toMatchObject({clustersPercent: 50, horizon: 12, leadMonths: 1, leadDays: 0});
+    const table = JSON.parse(await outputOf("grow --milestones fleet.csv --horizon 6 --format json", files));
+    expect(table.growth).toMatchObject({mode: "milestones", milestones: [{date: "2027-03-01", clusters: 400}]});
+    expect(table.months[6]).toMatchObject({date: "2027-09-01", clusters: 400, machines: 8_000});
+    const saved = {"plan.json": await outputOf("plan --milestones fleet.csv --horizon 6", files)};
+    expect(JSON.parse(await outputOf("grow --scenario plan.json", saved)).months.at(-1)).toMatchObject({clusters: 400});
+    expect(JSON.parse(await outputOf("grow --step 3 --purchase-months 6")).growth.step).toBe(3);
+  });
 
-test("headroom grow fails on a limit that gets over within the horizon, or on a cost", async () => {
-  const fleet = "grow --clusters 300 --basis guide --mode linear --per month --clusters-number 10";
-  // the 12,500 machines of a Prism Central are 625 clusters of 20: over with 630, 33 months after December 2026
-  const one = `${fleet} --management-clusters 1`;
-  expect((await commandLine(`${one} --horizon 32 --fail-on advice`)).over).toBe("");
-  expect((await commandLine(`${one} --horizon 33 --fail-on advice`)).over).toMatch(
-    /^check failed: prism-vms from 2029-09-01: 12,600 VMs per Prism Central vs. an unofficial limit of 12,500/
-  );
-  expect((await commandLine(`${fleet} --horizon 21 --fail-on hard`)).over).toBe("");
-  const sharded = await commandLine(`${fleet} --horizon 2 --layout sharded --fail-on hard`);
-  expect(sharded.over).toMatch(/^check failed: from \d{4}-\d\d-\d\d: sharding-capx: the Nutanix provider/);
-  expect((await commandLine(`${fleet} --horizon 21 --fail-on cost>1`)).over).toMatch(
-    /^check failed: cost from 2026-12-01: \$[\d,]+\/month exceeds the limit of \$1\/month$/
-  );
+  test("fails --fail-on if a limit or budget is exceeded within the horizon", async () => {
+    const fleet = "grow --clusters 300 --basis guide --mode linear --per month --clusters-number 10";
+    // A Prism Central's 12,500 machines are 625 clusters of 20. The fleet reaches 630 clusters 33 months after
+    // December 2026.
+    const singleCluster = `${fleet} --management-clusters 1`;
+    expect((await commandLine(`${singleCluster} --horizon 32 --fail-on advice`)).over).toBe("");
+    expect((await commandLine(`${singleCluster} --horizon 33 --fail-on advice`)).over).toMatch(
+      /^check failed: prism-vms from 2029-09-01: 12,600 VMs per Prism Central vs. an unofficial limit of 12,500/
+    );
+    expect((await commandLine(`${fleet} --horizon 21 --fail-on hard`)).over).toBe("");
+    const sharded = await commandLine(`${fleet} --horizon 2 --layout sharded --fail-on hard`);
+    expect(sharded.over).toMatch(/^check failed: from \d{4}-\d\d-\d\d: sharding-capx: the Nutanix provider/);
+    expect((await commandLine(`${fleet} --horizon 21 --fail-on cost>1`)).over).toMatch(
+      /^check failed: cost from 2026-12-01: \$[\d,]+\/month exceeds the limit of \$1\/month$/
+    );
+  });
 });
 
 describe("growth files", () => {
@@ -45,13 +48,13 @@ describe("growth files", () => {
 
   // The expected values are the output of commit 5a499108.
   test.each([{schema: "headroom.growth-input/1"}, {}])(
-    "keep their step and start without a version: %j",
+    "keep the original default step and start date without a version: %j",
     async (file) => {
       expect(await grow(file)).toEqual({step: 3, start: "2027-01-01"});
     }
   );
 
-  test("use the defaults of the version that they name", async () => {
+  test("use the defaults of the version that they declare", async () => {
     expect(await grow({version: 8})).toEqual({step: 12, start: "2027-04-01"});
     expect(await grow({version: 6})).toEqual({step: 12, start: "2027-01-01"});
   });

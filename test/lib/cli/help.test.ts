@@ -36,7 +36,7 @@ describe("headroom --help", () => {
 describe.each(commands)("headroom %s --help", (command) => {
   const text = commandHelp(command);
 
-  test("can be requested in three ways", () => {
+  test("is available as --help, -h and the help command", () => {
     for (const line of [`${command} --help`, `help ${command}`, `${command} -h`])
       expect(parseArguments(line.split(" "))).toMatchObject({name: "help", words: [command]});
   });
@@ -51,12 +51,14 @@ describe.each(commands)("headroom %s --help", (command) => {
   });
 
   test("lists each of its flags once, and no others", () => {
-    const own = Object.entries(flags).flatMap(([key, flag]) => (flag.commands.includes(command) ? key : []));
-    const keys = command === "cluster" ? ["print"] : [...own, ...(command === "prices" ? [] : fieldKeys)];
+    const commandFlags = Object.entries(flags).flatMap(([key, flag]) => (flag.commands.includes(command) ? key : []));
+    const keys = command === "cluster" ? ["print"] : [...commandFlags, ...(command === "prices" ? [] : fieldKeys)];
     expect(listedFlags(text).sort()).toEqual(keys.map((key) => standardFlag(flagOf(key))).sort());
   });
 });
 
-test("headroom plan --help starts with the fleet size", () => {
-  expect(listedFlags(commandHelp("plan")).slice(0, 2)).toEqual(["clusters", "machines"]);
+describe("flag order in the help", () => {
+  test("lists the fleet size flags first for headroom plan", () => {
+    expect(listedFlags(commandHelp("plan")).slice(0, 2)).toEqual(["clusters", "machines"]);
+  });
 });

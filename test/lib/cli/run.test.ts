@@ -9,112 +9,134 @@ import {helpText} from "../../help.js";
 import {priceBook} from "../../library.js";
 import {aws as priced} from "../../priced.js";
 
-test("headroom risk writes the same risk as the model, as JSON", async () => {
-  const marks = {"input/clusters": {kind: "pert", low: 250, likely: 300, high: 400} as const};
-  const {risk} = riskOf({clusters: 300, priceBook: "aws"}, priced, {marks, draws: 300, seed: 9});
-  const told = JSON.parse(
-    await outputOf("risk --clusters 300 --price-book aws --uncertain input/clusters=250~300~400 --draws 300 --seed 9")
-  );
-  expect(told.results).toEqual(risk.results);
-  expect(told.limits).toEqual(JSON.parse(JSON.stringify(risk.limits)));
-  expect(told.outcome).toBe("month");
-  expect(told.tornado.map(({parameter}: {parameter: string}) => parameter)).toContain("input/clusters");
+describe("headroom risk", () => {
+  test("prints the same results as the risk model, as JSON", async () => {
+    const marks = {"input/clusters": {kind: "pert", low: 250, likely: 300, high: 400} as const};
+    const {risk} = riskOf({clusters: 300, priceBook: "aws"}, priced, {marks, draws: 300, seed: 9});
+    const result = JSON.parse(
+      await outputOf("risk --clusters 300 --price-book aws --uncertain input/clusters=250~300~400 --draws 300 --seed 9")
+    );
+    expect(result.results).toEqual(risk.results);
+    expect(result.limits).toEqual(JSON.parse(JSON.stringify(risk.limits)));
+    expect(result.outcome).toBe("month");
+    expect(result.tornado.map(({parameter}: {parameter: string}) => parameter)).toContain("input/clusters");
+  });
 });
 
-test("parseArguments(args) reads numbers, choices, versions and lists as people write them", () => {
-  const regions = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
-  const input = (...args: string[]) => parseArguments(["plan", ...args]);
-  expect(input("--clusters", "2.000", "--provider", "AWS", "--capi-version", "v1.10.4")).toMatchObject({
-    input: {clusters: 2000, provider: "aws", capiVersion: "v1.10"}
-  });
-  expect(input("--regions", "3")).toMatchObject({input: {regions: regions("region-1", "region-2", "region-3")}});
-  expect(input("--regions", "us-east-1 eu-west-1")).toMatchObject({
-    input: {regions: regions("us-east-1", "eu-west-1")}
-  });
-  expect(input("--regions", "a;b")).toMatchObject({input: {regions: regions("a", "b")}});
-  expect(input("--format", "CSV", "--fail-on", "Hard,cost>50,000")).toMatchObject({
-    format: "csv",
-    failOn: {limit: "hard", usdPerMonth: 50_000}
-  });
-  expect(() => input("--fail-on", "cost>1,500")).toThrow(
-    '--fail-on must be written as 1500 or 1.5 to avoid ambiguity, got "1,500"'
-  );
-  expect(() => input("--prices", "onprem/support-rate:10")).toThrow("use 0.1 or 10%");
-  expect(parseArguments(["grow", "--clusters-percent", "20%"])).toMatchObject({input: {clustersPercent: 20}});
-  expect(parseArguments(["risk", "--uncertain", "input/clusters=1,250~1,300~1,400", "--draws", "1,000"])).toMatchObject(
-    {
+describe("flag value parsing", () => {
+  test("accepts common notations for numbers, choices, versions and lists", () => {
+    const regions = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
+    const input = (...args: string[]) => parseArguments(["plan", ...args]);
+    expect(input("--clusters", "2.000", "--provider", "AWS", "--capi-version", "v1.10.4")).toMatchObject({
+      input: {clusters: 2000, provider: "aws", capiVersion: "v1.10"}
+    });
+    expect(input("--regions", "3")).toMatchObject({input: {regions: regions("region-1", "region-2", "region-3")}});
+    expect(input("--regions", "us-east-1 eu-west-1")).toMatchObject({
+      input: {regions: regions("us-east-1", "eu-west-1")}
+    });
+    expect(input("--regions", "a;b")).toMatchObject({input: {regions: regions("a", "b")}});
+    expect(input("--format", "CSV", "--fail-on", "Hard,cost>50,000")).toMatchObject({
+      format: "csv",
+      failOn: {limit: "hard", usdPerMonth: 50_000}
+    });
+    expect(() => input("--fail-on", "cost>1,500")).toThrow(
+      '--fail-on must be written as 1500 or 1.5 to avoid ambiguity, got "1,500"'
+    );
+    expect(() => input("--prices", "onprem/support-rate:10")).toThrow("use 0.1 or 10%");
+    expect(parseArguments(["grow", "--clusters-percent", "20%"])).toMatchObject({input: {clustersPercent: 20}});
+    expect(
+      parseArguments(["risk", "--uncertain", "input/clusters=1,250~1,300~1,400", "--draws", "1,000"])
+    ).toMatchObject({
       draws: 1000,
       uncertain: {"input/clusters": {low: 1250, likely: 1300, high: 1400}}
-    }
-  );
+    });
+  });
 });
 
-test("headroom plan takes every field as a flag, and flags win over a file", async () => {
-  const scenario = JSON.parse(
-    await outputOf("plan --scenario a.json --clusters 40 --regions us:0.5,eu:0.5 --rtt-ms 0.5 --edition pro", {
-      "a.json": '{"clusters": 300, "layout": "regional"}'
-    })
-  ).scenario;
-  expect(scenario).toMatchObject({clusters: 40, machines: 800, layout: "regional", rttMs: 0.5, edition: "pro"});
-  for (const key of fieldKeys) expect(helpText()).toContain(`--${standardFlag(flagOf(key))} `);
+describe("headroom plan", () => {
+  test("lets flags override the scenario file", async () => {
+    const scenario = JSON.parse(
+      await outputOf("plan --scenario a.json --clusters 40 --regions us:0.5,eu:0.5 --rtt-ms 0.5 --edition pro", {
+        "a.json": '{"clusters": 300, "layout": "regional"}'
+      })
+    ).scenario;
+    expect(scenario).toMatchObject({clusters: 40, machines: 800, layout: "regional", rttMs: 0.5, edition: "pro"});
+  });
+
+  test("documents a flag for every scenario field", () => {
+    for (const key of fieldKeys) expect(helpText()).toContain(`--${standardFlag(flagOf(key))} `);
+  });
+
+  test("rescales a saved plan's machine count when --clusters changes", async () => {
+    const files = {"p.json": await outputOf("plan --clusters 300")};
+    const {scenario} = JSON.parse(await outputOf("plan --scenario p.json --clusters 600", files));
+    expect(scenario).toMatchObject({clusters: 600, machines: 12_000});
+  });
+
+  test("uses the selected price book and commitment", async () => {
+    const onAws = JSON.parse(await outputOf("plan --clusters 60 --price-book aws --commitment 3yr"));
+    expect(onAws.cost).toMatchObject({currency: "USD", priceBook: "aws", commitment: "3yr", ownBook: ""});
+  });
+
+  test("shows the 3-year TCO on existing hosts by default", async () => {
+    expect(await outputOf("plan --clusters 60 --format table")).toMatch(
+      /^3-year TCO +\$[\d,]+ [\s\S]*?existing\s+hosts/m
+    );
+  });
+
+  test("uses a custom price file and rejects a negative price in it", async () => {
+    const book = formatPriceBook(await priceBook("onprem"));
+    const expensiveBook = book.replace(/^(onprem\/server-usd,.*?,)30000,35000,52500,/m, "$130000,50000,52500,");
+    expect(expensiveBook).not.toBe(book);
+    const custom = JSON.parse(await outputOf("plan --clusters 60 --book mine.csv", {"mine.csv": expensiveBook}));
+    const builtIn = JSON.parse(await outputOf("plan --clusters 60"));
+    expect(custom.cost.ownBook).toBe("mine.csv");
+    expect(custom.cost.month.plan).toBeGreaterThan(builtIn.cost.month.plan);
+    await expect(
+      outputOf("plan --book bad.csv", {"bad.csv": book.replace(/,35000,/, ",-1,")})
+    ).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[Error: --book bad.csv: row 2, column likely: must be a number of at least 0, got -1]`
+    );
+  });
 });
 
-test("headroom plan of a saved plan with other clusters has the machines that follow from them", async () => {
-  const files = {"p.json": await outputOf("plan --clusters 300")};
-  const {scenario} = JSON.parse(await outputOf("plan --scenario p.json --clusters 600", files));
-  expect(scenario).toMatchObject({clusters: 600, machines: 12_000});
+describe("unknown price IDs", () => {
+  test("are an error in --prices for plan and serve", async () => {
+    await expect(outputOf("plan --prices onprem/server-uds:1")).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[Error: --prices must use price IDs from the onprem price book, got "onprem/server-uds". To find an ID, download the price book from the Cost page and see its id column]`
+    );
+    await expect(outputOf("plan --prices onprem/server-usd:1 --price-book aws")).rejects.toThrow(
+      /from the aws price book/
+    );
+    await expect(outputOf("serve --prices onprem/server-uds:1")).rejects.toThrow(/server-uds/);
+  });
+
+  test("are a notice in a plan's scenario file, but an error in compare and sweep flags", async () => {
+    const files = {"a.json": '{"prices": {"onprem/server-uds": 1}}', "b.json": '{"priceBook": "aws"}'};
+    const {notices} = JSON.parse(await outputOf("plan --scenario a.json", files));
+    expect(notices.map(({code}: {code: string}) => code)).toContain("unknown-price");
+    expect(await outputOf("compare a.json b.json --prices onprem/server-usd:1", files)).toMatch(/^A: a\.json/);
+    await expect(outputOf("compare a.json b.json --prices onprem/server-uds:1", files)).rejects.toThrow(
+      /from a price book/
+    );
+    await expect(outputOf("sweep --clusters 1,2 --prices onprem/server-uds:1")).rejects.toThrow(/from a price book/);
+    await expect(outputOf("sweep --clusters 1,2 --scenario a.json --job 2 --image a", files)).rejects.toThrow(
+      /server-uds/
+    );
+  });
 });
 
-test("headroom plan prices the plan by the book of the scenario, or by one's own", async () => {
-  const onAws = JSON.parse(await outputOf("plan --clusters 60 --price-book aws --commitment 3yr"));
-  expect(onAws.cost).toMatchObject({currency: "USD", priceBook: "aws", commitment: "3yr", ownBook: ""});
-  expect(await outputOf("plan --clusters 60 --format table")).toMatch(
-    /^3-year TCO +\$[\d,]+ [\s\S]*?existing\s+hosts/m
-  );
-  const book = formatPriceBook(await priceBook("onprem"));
-  const dearer = book.replace(/^(onprem\/server-usd,.*?,)30000,35000,52500,/m, "$130000,50000,52500,");
-  expect(dearer).not.toBe(book);
-  const own = JSON.parse(await outputOf("plan --clusters 60 --book mine.csv", {"mine.csv": dearer}));
-  const shipped = JSON.parse(await outputOf("plan --clusters 60"));
-  expect(own.cost.ownBook).toBe("mine.csv");
-  expect(own.cost.month.plan).toBeGreaterThan(shipped.cost.month.plan);
-  await expect(
-    outputOf("plan --book bad.csv", {"bad.csv": book.replace(/,35000,/, ",-1,")})
-  ).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: --book bad.csv: row 2, column likely: must be a number of at least 0, got -1]`
-  );
-});
-
-test("headroom refuses a price that no book has, and leaves one of a file to a notice", async () => {
-  await expect(outputOf("plan --prices onprem/server-uds:1")).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: --prices must use price IDs from the onprem price book, got "onprem/server-uds". To find an ID, download the price book from the Cost page and see its id column]`
-  );
-  await expect(outputOf("plan --prices onprem/server-usd:1 --price-book aws")).rejects.toThrow(
-    /from the aws price book/
-  );
-  await expect(outputOf("serve --prices onprem/server-uds:1")).rejects.toThrow(/server-uds/);
-  const files = {"a.json": '{"prices": {"onprem/server-uds": 1}}', "b.json": '{"priceBook": "aws"}'};
-  const {notices} = JSON.parse(await outputOf("plan --scenario a.json", files));
-  expect(notices.map(({code}: {code: string}) => code)).toContain("unknown-price");
-  expect(await outputOf("compare a.json b.json --prices onprem/server-usd:1", files)).toMatch(/^A: a\.json/);
-  await expect(outputOf("compare a.json b.json --prices onprem/server-uds:1", files)).rejects.toThrow(
-    /from a price book/
-  );
-  await expect(outputOf("sweep --clusters 1,2 --prices onprem/server-uds:1")).rejects.toThrow(/from a price book/);
-  await expect(outputOf("sweep --clusters 1,2 --scenario a.json --job 2 --image a", files)).rejects.toThrow(
-    /server-uds/
-  );
-});
-
-test("headroom explain --format json has the formula and its numbers on every level that has terms", async () => {
-  const told = JSON.parse(await outputOf("explain totals.nodes.plan --clusters 300 --format json"));
-  const levels = [told];
-  for (const level of levels) levels.push(...(level.terms ?? []));
-  expect(levels.length).toBeGreaterThan(20);
-  expect(levels.filter((level) => "rule" in level || (level.terms && !(level.formula && level.substituted)))).toEqual(
-    []
-  );
-  expect(told.substituted).toBe(told.terms.map(({value}: {value: number}) => value).join(" + "));
+describe("headroom explain", () => {
+  test("includes the formula and substituted values at every level of the JSON", async () => {
+    const result = JSON.parse(await outputOf("explain totals.nodes.plan --clusters 300 --format json"));
+    const levels = [result];
+    for (const level of levels) levels.push(...(level.terms ?? []));
+    expect(levels.length).toBeGreaterThan(20);
+    expect(levels.filter((level) => "rule" in level || (level.terms && !(level.formula && level.substituted)))).toEqual(
+      []
+    );
+    expect(result.substituted).toBe(result.terms.map(({value}: {value: number}) => value).join(" + "));
+  });
 });
 
 describe("headroom serve", () => {

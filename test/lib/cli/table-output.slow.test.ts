@@ -19,7 +19,7 @@ const plans = {
 
 describe("plan fits in 100 columns", () => {
   // The details include the summary. A short horizon keeps the budget simulation fast.
-  test.each(Object.entries(plans))("%s", async (_, flags) => {
+  test.each(Object.entries(plans))("with the %s scenario", async (_, flags) => {
     expect(longLines(await outputOf(`plan --details --horizon 2 ${flags}`))).toEqual([]);
   });
 });
@@ -31,7 +31,7 @@ describe("other reports fit in 100 columns", () => {
     "grow --format table --draws 100 --horizon 120 --clusters 300 --management-clusters 1",
     "risk --format table --draws 100 --clusters 3000 --provider aws",
     "explain cost.month.plan --clusters 300"
-  ])("%s", async (line) => {
+  ])("headroom %s", async (line) => {
     expect(longLines(await outputOf(line))).toEqual([]);
   });
 
@@ -48,7 +48,7 @@ describe("other reports fit in 100 columns", () => {
 describe("plan --format table", () => {
   const titles = (text: string) => [...text.matchAll(/\n\n([A-Z][\w ]*\w).*:$/gm)].map(([, title]) => title);
 
-  test("shows the BOM, cost, closest limits and warnings after the answer", async () => {
+  test("shows the BOM, cost, closest limits and warnings after the summary", async () => {
     const text = await outputOf("plan --format table --clusters 300 --provider aws --horizon 1");
     expect(titles(text)).toEqual(["Bill of materials", "Cost", "Limits you will reach first", "Warnings"]);
     expect(text.trimEnd().split("\n").at(-1)).toContain("--details");
@@ -60,7 +60,7 @@ describe("plan --format table", () => {
     expect(text).not.toContain("--details");
   });
 
-  test("totals the hardware as bought", async () => {
+  test("totals the purchased instance sizes, not the required sizes", async () => {
     const flags = "--clusters 600 --provider aws --horizon 1";
     const {bought, totals} = JSON.parse(await outputOf(`plan ${flags}`));
     const [, row = ""] = /^Required today(.*)$/m.exec(await outputOf(`plan --format table ${flags}`)) ?? [];
@@ -73,20 +73,22 @@ describe("plan --format table", () => {
   });
 });
 
-test.each(["plan", "grow"])("%s labels the hardware required today and the hardware to reserve", async (command) => {
-  const text = await outputOf(`${command} --format table --clusters 300 --to 1500 --by 2029-12`);
-  expect(text).toMatch(/^Required today.*\nReserve now \(covers growth to \w+ \d{4}\): \d+ vCPU/m);
+describe("hardware labels in reports", () => {
+  test.each(["plan", "grow"])("%s labels the hardware required today and the hardware to reserve", async (command) => {
+    const text = await outputOf(`${command} --format table --clusters 300 --to 1500 --by 2029-12`);
+    expect(text).toMatch(/^Required today.*\nReserve now \(covers growth to \w+ \d{4}\): \d+ vCPU/m);
+  });
 });
 
 describe("text layout", () => {
-  test("wrap() indents continuation lines and loses no words", () => {
+  test("indents wrapped lines without losing words", () => {
     const text = "word ".repeat(45).trim();
     const lines = wrap(text, "- ").split("\n");
     expect(lines.map((line) => line.slice(0, 2))).toEqual(["- ", "  ", "  "]);
     expect(lines.map((line) => line.slice(2)).join(" ")).toBe(text);
   });
 
-  test("formatTable() right-aligns numbers and omits empty columns", () => {
+  test("right-aligns numbers in tables and omits empty columns", () => {
     const rows = [
       ["etcd", "", "$5"],
       ["Thanos", "", "$1,200"]

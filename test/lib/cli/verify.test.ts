@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {formatShort} from "../../../src/lib/text/format.js";
 import {commandLine} from "../../cli-files.js";
@@ -26,95 +26,100 @@ const files: Record<string, string> = {
 
 const headroom = (args: string) => commandLine(args, files);
 
-test("headroom verify reads all results of one file or of several, and says how many", async () => {
-  const [good = "", slow = ""] = [files["good.json"], files["slow.json"]];
-  files["nodes.json"] = `${slow}\n${good}`;
-  const fleet = "verify --clusters 300 --basis guide";
-  for (const given of ["--fio nodes.json", "--fio slow.json --fio good.json", "--fio=good.json --fio=slow.json"]) {
-    const {output, over} = await headroom(`${fleet} ${given}`);
-    expect(over).toMatch(/^targets missed: fdatasync p99 measured 31 ms/);
-    expect(output).toContain("\n\nInputs: 2 fio results. The worst result is used.\n\n");
-  }
-  expect((await headroom(`${fleet} --fio slow.json --fio good.json`)).output).toContain("slow.json");
-  const machine = (name: string) => ({...machineObject, metadata: {name, namespace: "a"}});
-  files["a.list"] = JSON.stringify({kind: "List", items: [machine("1"), machine("2")]});
-  files["b.list"] = JSON.stringify({kind: "List", items: [machine("2"), machine("3")]});
-  const {output} = await headroom(`${fleet} --objects a.list --objects b.list --fio good.json --format json`);
-  expect(JSON.parse(output)).toMatchObject({
-    read: {fio: 1, prometheus: 0, objects: 2, repeatedObjects: 1},
-    prometheus: {kinds: [{kind: "Machine", count: 3}]}
+describe("headroom verify", () => {
+  test("uses the worst fio result from one or more files", async () => {
+    files["nodes.json"] = `${files["slow.json"]}\n${files["good.json"]}`;
+    const fleet = "verify --clusters 300 --basis guide";
+    for (const fioFlags of ["--fio nodes.json", "--fio slow.json --fio good.json", "--fio=good.json --fio=slow.json"]) {
+      const {output, over} = await headroom(`${fleet} ${fioFlags}`);
+      expect(over).toMatch(/^targets missed: fdatasync p99 measured 31 ms/);
+      expect(output).toContain("\n\nInputs: 2 fio results. The worst result is used.\n\n");
+    }
+    expect((await headroom(`${fleet} --fio slow.json --fio good.json`)).output).toContain("slow.json");
   });
-  expect((await headroom(`${fleet} --objects a.list --objects b.list`)).output).toContain(
-    "Inputs: 2 object lists. 1 object was listed more than once and counted only once."
-  );
-});
 
-test("headroom verify ends with 4 where every answer is an error, empty, or of nothing that the plan knows", async () => {
-  const range = {status: "success", data: {resultType: "matrix", result: []}};
-  for (const answer of [vector(), {status: "error", error: "timeout"}, vector(["NaN"]), range]) {
-    files["nothing.json"] = JSON.stringify({"etcd-size": answer, "fsync-p99": answer});
-    const {output, over, exitCode} = await headroom("verify --prometheus nothing.json");
-    expect([over, exitCode]).toEqual(["nothing was checked", 4]);
-    expect(output).toMatch(/^The plan has no targets or hard limits for the measured metrics/);
-  }
-});
-
-test("headroom verify plans the fleet that Prometheus tells of, unless one is given", async () => {
-  const provider = vector(["1700", {resource: "awsmachines"}]);
-  files["fleet.json"] = JSON.stringify({clusters: vector(["85"]), machines: vector(["1700"]), provider});
-  const modelled = async (flags: string) => {
-    const {output} = await headroom(`verify --prometheus fleet.json --format json${flags}`);
-    const {demand, limits} = JSON.parse(output).prometheus;
-    return [demand[0].modelled.likely, limits.map(({id}: {id: string}) => id)];
-  };
-  expect(await modelled("")).toEqual([85, []]);
-  expect(await modelled(" --clusters 300")).toEqual([300, ["prism-vms"]]);
-});
-
-test("headroom verify holds etcd's size against the quota that it really has", async () => {
-  const size = vector(["2200000000"]);
-  files["planned.json"] = JSON.stringify({"etcd-size": size});
-  files["real.json"] = JSON.stringify({"etcd-size": size, "etcd-quota": vector([String(2 * 2 ** 30)])});
-  expect((await headroom("verify --clusters 1500 --basis guide --prometheus planned.json")).over).toBe("");
-  const {over, output} = await headroom("verify --clusters 1500 --basis guide --prometheus real.json");
-  // 75 % of 2 GiB are 1,610.6 MB
-  expect(over).toBe("targets missed: the etcd database is 2,200 MB; the limit is 1,611 MB (75% of your 2 GiB quota)");
-  expect(output).toContain("75% of your 2 GiB quota");
-});
-
-test("headroom verify holds measured memory on the machines that the price book sells for the plan", async () => {
-  const fleet = "--clusters 900 --machines 14000 --provider vsphere";
-  for (const priceBook of ["onprem", "aws"] as const) {
-    const {over} = await headroom(`verify ${fleet} --price-book ${priceBook} --prometheus memory.json`);
-    const priced = plan(
-      {clusters: 900, machines: 14_000, provider: "vsphere", priceBook},
-      await pricedCatalog(priceBook)
+  test("counts an object once if it appears in several lists", async () => {
+    const fleet = "verify --clusters 300 --basis guide";
+    const machine = (name: string) => ({...machineObject, metadata: {name, namespace: "a"}});
+    files["a.list"] = JSON.stringify({kind: "List", items: [machine("1"), machine("2")]});
+    files["b.list"] = JSON.stringify({kind: "List", items: [machine("2"), machine("3")]});
+    const {output} = await headroom(`${fleet} --objects a.list --objects b.list --fio good.json --format json`);
+    expect(JSON.parse(output)).toMatchObject({
+      read: {fio: 1, prometheus: 0, objects: 2, repeatedObjects: 1},
+      prometheus: {kinds: [{kind: "Machine", count: 3}]}
+    });
+    expect((await headroom(`${fleet} --objects a.list --objects b.list`)).output).toContain(
+      "Inputs: 2 object lists. 1 object was listed more than once and counted only once."
     );
-    const machine = priced.bought?.lines.find(({lineId}) => lineId === "mc1-control-plane")?.memoryGiB.plan ?? 0;
-    expect(machine).toBeGreaterThan(0);
-    expect(over).toContain(`the limit is ${formatShort(Math.round(0.6 * machine))} GiB at the planned node size`);
-  }
-});
+  });
 
-test("headroom verify --cluster holds etcd against the smallest quota of its members, and says so once", async () => {
-  const raised = "etcd --quota-backend-bytes=8589934592";
-  const members = lines.flatMap((line) => (line.startsWith("etcd") ? [raised, "etcd", raised] : line));
-  files["cluster.txt"] = written(members).replace("1.5e+09", "1.8e+09");
-  const {output, over} = await headroom("verify --cluster cluster.txt");
-  expect(over).toBe("targets missed: the etcd database is 1,800 MB; the limit is 1,611 MB (75% of your 2 GiB quota)");
-  expect(output).toMatch(/^Address the etcd quota first: the database is 84% full/);
-  expect(output).toContain("Inputs: cluster snapshot.");
-  expect(output).not.toMatch(/6,442|<= 6 GiB|Above recommended levels|not measured|not queried/);
-});
+  test("exits with status 4 if no Prometheus result is usable", async () => {
+    const range = {status: "success", data: {resultType: "matrix", result: []}};
+    for (const answer of [vector(), {status: "error", error: "timeout"}, vector(["NaN"]), range]) {
+      files["nothing.json"] = JSON.stringify({"etcd-size": answer, "fsync-p99": answer});
+      const {output, over, exitCode} = await headroom("verify --prometheus nothing.json");
+      expect([over, exitCode]).toEqual(["nothing was checked", 4]);
+      expect(output).toMatch(/^The plan has no targets or hard limits for the measured metrics/);
+    }
+  });
 
-test("headroom verify --cluster says where it has no quota to hold etcd against", async () => {
-  files["managed.txt"] = written(lines.map((line) => (line.startsWith("etcd") ? "unread etcd" : line)));
-  const {output} = await headroom("verify --cluster managed.txt");
-  expect(output.replace(/\s+/g, " ")).toContain("your actual quota is unknown");
-});
+  test("takes the fleet size from Prometheus unless a flag sets it", async () => {
+    const provider = vector(["1700", {resource: "awsmachines"}]);
+    files["fleet.json"] = JSON.stringify({clusters: vector(["85"]), machines: vector(["1700"]), provider});
+    const verifyFleet = async (flags: string) => {
+      const {output} = await headroom(`verify --prometheus fleet.json --format json${flags}`);
+      const {demand, limits} = JSON.parse(output).prometheus;
+      return [demand[0].modelled.likely, limits.map(({id}: {id: string}) => id)];
+    };
+    expect(await verifyFleet("")).toEqual([85, []]);
+    expect(await verifyFleet(" --clusters 300")).toEqual([300, ["prism-vms"]]);
+  });
 
-test("headroom verify --print fio warns of a running etcd, and prints the command alone", async () => {
-  const {output, said} = await headroom("verify --print fio");
-  expect(said).toEqual([expect.stringMatching(/^Do not run this test on a live etcd node.*--print promql$/)]);
-  expect(output).toMatch(/^fio /);
+  test("compares the etcd size with the measured quota, if there is one", async () => {
+    const size = vector(["2200000000"]);
+    files["planned.json"] = JSON.stringify({"etcd-size": size});
+    files["real.json"] = JSON.stringify({"etcd-size": size, "etcd-quota": vector([String(2 * 2 ** 30)])});
+    expect((await headroom("verify --clusters 1500 --basis guide --prometheus planned.json")).over).toBe("");
+    const {over, output} = await headroom("verify --clusters 1500 --basis guide --prometheus real.json");
+    // 75% of 2 GiB is 1,610.6 MB.
+    expect(over).toBe("targets missed: the etcd database is 2,200 MB; the limit is 1,611 MB (75% of your 2 GiB quota)");
+    expect(output).toContain("75% of your 2 GiB quota");
+  });
+
+  test("compares measured memory with the node size from the selected price book", async () => {
+    const fleet = "--clusters 900 --machines 14000 --provider vsphere";
+    for (const priceBook of ["onprem", "aws"] as const) {
+      const {over} = await headroom(`verify ${fleet} --price-book ${priceBook} --prometheus memory.json`);
+      const priced = plan(
+        {clusters: 900, machines: 14_000, provider: "vsphere", priceBook},
+        await pricedCatalog(priceBook)
+      );
+      const machine = priced.bought?.lines.find(({lineId}) => lineId === "mc1-control-plane")?.memoryGiB.plan ?? 0;
+      expect(machine).toBeGreaterThan(0);
+      expect(over).toContain(`the limit is ${formatShort(Math.round(0.6 * machine))} GiB at the planned node size`);
+    }
+  });
+
+  test("--cluster uses the smallest etcd member quota and reports it once", async () => {
+    const raised = "etcd --quota-backend-bytes=8589934592";
+    const members = lines.flatMap((line) => (line.startsWith("etcd") ? [raised, "etcd", raised] : line));
+    files["cluster.txt"] = written(members).replace("1.5e+09", "1.8e+09");
+    const {output, over} = await headroom("verify --cluster cluster.txt");
+    expect(over).toBe("targets missed: the etcd database is 1,800 MB; the limit is 1,611 MB (75% of your 2 GiB quota)");
+    expect(output).toMatch(/^Address the etcd quota first: the database is 84% full/);
+    expect(output).toContain("Inputs: cluster snapshot.");
+    expect(output).not.toMatch(/6,442|<= 6 GiB|Above recommended levels|not measured|not queried/);
+  });
+
+  test("--cluster reports that the etcd quota is unknown if it was not collected", async () => {
+    files["managed.txt"] = written(lines.map((line) => (line.startsWith("etcd") ? "unread etcd" : line)));
+    const {output} = await headroom("verify --cluster managed.txt");
+    expect(output.replace(/\s+/g, " ")).toContain("your actual quota is unknown");
+  });
+
+  test("--print fio prints the command and warns against running it on live etcd", async () => {
+    const {output, said: messages} = await headroom("verify --print fio");
+    expect(messages).toEqual([expect.stringMatching(/^Do not run this test on a live etcd node.*--print promql$/)]);
+    expect(output).toMatch(/^fio /);
+  });
 });

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {type Compared, compare, compareAll} from "../../../src/lib/compare/compare.js";
 import {answer, changeMarkdown, compareRecords} from "../../../src/lib/export/compare.js";
 import {compareReport} from "../../../src/lib/export/compare-text.js";
@@ -7,72 +7,82 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {aws, onprem} from "../../priced.js";
 
-const one: ScenarioInput = {clusters: 300, machines: 6_000};
-const three: ScenarioInput = {...one, layout: "multi", managementClusters: 3};
+const singleCluster: ScenarioInput = {clusters: 300, machines: 6_000};
+const threeClusters: ScenarioInput = {...singleCluster, layout: "multi", managementClusters: 3};
 
-test("compare(plans) puts totals, roles and lines side by side with differences from the first", async () => {
-  const priced = await pricedCatalog("onprem");
-  const plans = [one, three].map((input) => plan(input, priced));
-  const rows = compare(plans);
-  const nodes = rows.find(({level, figure}) => level === "total" && figure === "nodes");
-  expect(nodes?.values.map((value) => value?.plan)).toEqual(plans.map(({totals}) => totals.nodes.plan));
-  expect(nodes?.deltas).toEqual([0, (plans[1]?.totals.nodes.plan ?? 0) - (plans[0]?.totals.nodes.plan ?? 0)]);
-  const second = rows.find(({id, figure}) => id === "mc2-control-plane" && figure === "nodes");
-  expect([second?.values[0], second?.deltas[1]]).toEqual([undefined, second?.values[1]?.plan]);
-});
-
-test("compare(plans) has roles that add up to the totals", () => {
-  const rows = compare([one, three].map((input) => plan(input, catalog)));
-  for (const figure of ["nodes", "vcpu", "memoryGiB", "storageGB"] as const)
-    for (const index of [0, 1]) {
-      const sum = (level: string) =>
-        rows
-          .filter((row) => row.level === level && row.figure === figure)
-          .reduce((total, {values}) => total + (values[index]?.plan ?? 0), 0);
-      expect([sum("role"), sum("line")]).toEqual([sum("total"), sum("total")]);
-    }
-});
-
-test("compare(plans) of the same plan has no differences, and of plans without prices no cost", () => {
-  const rows = compare([plan(one, catalog), plan(one, catalog)]);
-  expect(rows.every(({deltas}) => deltas.every((delta) => delta === 0))).toBe(true);
-  expect(rows.some(({figure}) => figure === "usdPerMonth")).toBe(false);
-});
-
-test("compare(plans) has costs of roles and of lines that add up to the total, transfer and own costs among them", async () => {
-  const priced = await pricedCatalog("aws");
-  const places = [
-    {name: "us", share: 0.5, priceRegion: "us-east-1"},
-    {name: "eu", share: 0.5, priceRegion: "eu-west-1"}
-  ];
-  const inputs: ScenarioInput[] = [one, {...one, regions: places, layout: "regional", ownCosts: {staff: 9_000}}];
-  const rows = compare(inputs.map((input) => plan({...input, priceBook: "aws"}, priced)));
-  const sum = (level: string, index: number) =>
-    rows
-      .filter((row) => row.level === level && row.figure === "usdPerMonth")
-      .reduce((total, {values}) => total + (values[index]?.plan ?? 0), 0);
-  for (const index of [0, 1]) {
-    expect(sum("role", index)).toBeCloseTo(sum("total", index), 2);
-    expect(sum("line", index)).toBeCloseTo(sum("total", index), 2);
-  }
-  expect(rows.some(({level, id}) => level === "role" && id === "own")).toBe(true);
-});
-
-test("compareFailures(plans) has no time to be managed again where nobody was without a manager", async () => {
-  const priced = await pricedCatalog("onprem");
-  const regions = ["a", "b"].map((name) => ({name, share: 0.5}));
-  const compared = (["regional", "single"] as const).map((layout) => {
-    const planned = plan({clusters: 300, machines: 6_000, layout, regions}, priced);
-    return {name: layout, plan: planned, catalog: priced};
+describe("plan comparison", () => {
+  test("lists each plan's values and its difference from the first plan", async () => {
+    const priced = await pricedCatalog("onprem");
+    const plans = [singleCluster, threeClusters].map((input) => plan(input, priced));
+    const rows = compare(plans);
+    const nodes = rows.find(({level, figure}) => level === "total" && figure === "nodes");
+    expect(nodes?.values.map((value) => value?.plan)).toEqual(plans.map(({totals}) => totals.nodes.plan));
+    expect(nodes?.deltas).toEqual([0, (plans[1]?.totals.nodes.plan ?? 0) - (plans[0]?.totals.nodes.plan ?? 0)]);
+    const second = rows.find(({id, figure}) => id === "mc2-control-plane" && figure === "nodes");
+    expect([second?.values[0], second?.deltas[1]]).toEqual([undefined, second?.values[1]?.plan]);
   });
-  const rows = compareAll(compared).filter(({level, id}) => level === "failure" && id === "region");
-  const of = (figure: string) => rows.find((row) => row.figure === figure)?.values;
-  expect(of("clustersUnmanaged")?.map((value) => value?.plan)).toEqual([0, 150]); // those of the other region
-  expect(of("recoveryMinutes")).toEqual([undefined, expect.objectContaining({plan: expect.any(Number)})]);
+
+  test("has hardware per role and per line that adds up to the totals", () => {
+    const rows = compare([singleCluster, threeClusters].map((input) => plan(input, catalog)));
+    for (const figure of ["nodes", "vcpu", "memoryGiB", "storageGB"] as const)
+      for (const index of [0, 1]) {
+        const sum = (level: string) =>
+          rows
+            .filter((row) => row.level === level && row.figure === figure)
+            .reduce((total, {values}) => total + (values[index]?.plan ?? 0), 0);
+        expect([sum("role"), sum("line")]).toEqual([sum("total"), sum("total")]);
+      }
+  });
+
+  test("shows no differences between identical plans", () => {
+    const rows = compare([plan(singleCluster, catalog), plan(singleCluster, catalog)]);
+    expect(rows.every(({deltas}) => deltas.every((delta) => delta === 0))).toBe(true);
+  });
+
+  test("omits costs for plans without prices", () => {
+    const rows = compare([plan(singleCluster, catalog), plan(singleCluster, catalog)]);
+    expect(rows.some(({figure}) => figure === "usdPerMonth")).toBe(false);
+  });
+
+  test("has costs that add up to the total, including transfer and custom costs", async () => {
+    const priced = await pricedCatalog("aws");
+    const places = [
+      {name: "us", share: 0.5, priceRegion: "us-east-1"},
+      {name: "eu", share: 0.5, priceRegion: "eu-west-1"}
+    ];
+    const inputs: ScenarioInput[] = [
+      singleCluster,
+      {...singleCluster, regions: places, layout: "regional", ownCosts: {staff: 9_000}}
+    ];
+    const rows = compare(inputs.map((input) => plan({...input, priceBook: "aws"}, priced)));
+    const sum = (level: string, index: number) =>
+      rows
+        .filter((row) => row.level === level && row.figure === "usdPerMonth")
+        .reduce((total, {values}) => total + (values[index]?.plan ?? 0), 0);
+    for (const index of [0, 1]) {
+      expect(sum("role", index)).toBeCloseTo(sum("total", index), 2);
+      expect(sum("line", index)).toBeCloseTo(sum("total", index), 2);
+    }
+    expect(rows.some(({level, id}) => level === "role" && id === "own")).toBe(true);
+  });
+
+  test("omits the recovery time if a region failure leaves no cluster unmanaged", async () => {
+    const priced = await pricedCatalog("onprem");
+    const regions = ["a", "b"].map((name) => ({name, share: 0.5}));
+    const compared = (["regional", "single"] as const).map((layout) => {
+      const planned = plan({clusters: 300, machines: 6_000, layout, regions}, priced);
+      return {name: layout, plan: planned, catalog: priced};
+    });
+    const rows = compareAll(compared).filter(({level, id}) => level === "failure" && id === "region");
+    const getValues = (figure: string) => rows.find((row) => row.figure === figure)?.values;
+    // With a single management cluster, the other region's 150 clusters become unmanaged.
+    expect(getValues("clustersUnmanaged")?.map((value) => value?.plan)).toEqual([0, 150]);
+    expect(getValues("recoveryMinutes")).toEqual([undefined, expect.objectContaining({plan: expect.any(Number)})]);
+  });
 });
 
-/** On demand, committed, and on own hosts: the same fleet paid in three ways. */
-async function paidInThreeWays(): Promise<Compared[]> {
+/** Returns the same fleet on demand, with a commitment, and on purchased servers. */
+async function buildPaymentOptions(): Promise<Compared[]> {
   const fleet: ScenarioInput = {clusters: 300, platform: "cluster-api"};
   const cloud: ScenarioInput = {...fleet, priceBook: "aws", regions: [{name: "eu-west-1", share: 1}]};
   return [
@@ -82,29 +92,36 @@ async function paidInThreeWays(): Promise<Compared[]> {
   ];
 }
 
-test("a comparison says what is paid at the start, wherever it is read", async () => {
-  const compared = await paidInThreeWays();
-  // 3 and 2 m6a.xlarge at 0.076045 USD an hour for 36 months of 730 hours, and 4 servers at 14,700 USD
-  const paid = [0, 5_995.39 + 3_996.93, 4 * 14_700];
-  const row = compare(compared.map(({plan}) => plan)).find(({figure}) => figure === "usdAtStart");
-  expect(row?.values.map((value) => value?.plan)).toEqual(paid);
-  // each month 5 disks of 94 GiB at 0.089167 = 41.9, a load balancer at 0.0225 an hour = 16.4, three NAT
-  // gateways at 0.048 = 105.1 with three addresses at 0.005 = 11, and 144 GB between zones at 0.01 = 1.4 for etcd;
-  // two Prometheus scrape 613,000 series of 10 bytes every 30 s, two thirds across zones: 667 GiB at 0.01 twice = 13.3
-  expect(answer(compared, catalog)).toMatch(
-    /^committed has the lowest amortized monthly cost\..* committed has 5 VMs and costs \$9,992 upfront plus \$189\/month\./
-  );
-  expect(compareReport(compared)).toMatch(/^Upfront \(CapEx\) +\$0 +\$9,992 +\$58,800 +\+\$9,992 /m);
-  expect(changeMarkdown(compared, catalog)).toContain(
-    "| Upfront (CapEx) for today's fleet | $0 | $9,992 (+$9,992) | $58,800 (+$58,800) |"
-  );
-  const records = compareRecords(compared, catalog).filter(({figure}) => figure === "usdAtStart");
-  expect(records.map((record) => record.plan)).toEqual(paid);
-});
+describe("comparison reports", () => {
+  test("show the upfront cost in every output format", async () => {
+    const compared = await buildPaymentOptions();
+    // The commitment covers 3 + 2 m6a.xlarge at $0.076045/hour for 36 months of 730 hours. The 4 servers cost
+    // $14,700 each.
+    const upfrontCosts = [0, 5_995.39 + 3_996.93, 4 * 14_700];
+    const row = compare(compared.map(({plan}) => plan)).find(({figure}) => figure === "usdAtStart");
+    expect(row?.values.map((value) => value?.plan)).toEqual(upfrontCosts);
+    // The monthly cost in USD consists of:
+    // - 5 disks of 94 GiB at 0.089167 = 41.9
+    // - a load balancer at 0.0225/hour = 16.4
+    // - three NAT gateways at 0.048 = 105.1, with three addresses at 0.005 = 11
+    // - 144 GB of cross-zone etcd traffic at 0.01 = 1.4
+    // - two Prometheus replicas that scrape 613,000 series of 10 bytes every 30 s, two thirds of them across zones:
+    //   667 GiB at 0.01 in each direction = 13.3
+    expect(answer(compared, catalog)).toMatch(
+      /^committed has the lowest amortized monthly cost\..* committed has 5 VMs and costs \$9,992 upfront plus \$189\/month\./
+    );
+    expect(compareReport(compared)).toMatch(/^Upfront \(CapEx\) +\$0 +\$9,992 +\$58,800 +\+\$9,992 /m);
+    expect(changeMarkdown(compared, catalog)).toContain(
+      "| Upfront (CapEx) for today's fleet | $0 | $9,992 (+$9,992) | $58,800 (+$58,800) |"
+    );
+    const records = compareRecords(compared, catalog).filter(({figure}) => figure === "usdAtStart");
+    expect(records.map((record) => record.plan)).toEqual(upfrontCosts);
+  });
 
-test("a comparison tells hosts, which are bought, from the virtual machines that they carry", async () => {
-  const text = compareReport(await paidInThreeWays());
-  expect(text).toMatch(/^New servers +4 +\+4$/m);
-  expect(text).toMatch(/^VMs +5 +5 +5$/m);
-  expect(text).not.toMatch(/machines bought/i);
+  test("list new servers separately from VMs", async () => {
+    const text = compareReport(await buildPaymentOptions());
+    expect(text).toMatch(/^New servers +4 +\+4$/m);
+    expect(text).toMatch(/^VMs +5 +5 +5$/m);
+    expect(text).not.toMatch(/machines bought/i);
+  });
 });

@@ -12,12 +12,12 @@ import {aws, onprem} from "../../priced.js";
 const evidence: Evidence[] = JSON.parse(readFileSync("src/data/evidence.json", "utf8"));
 const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 const compare = (input: ScenarioInput) => compareWithGuide(input, onprem, evidence);
-const rowOf = ({rows}: GuideComparison, tier: string) => rows.find((row) => row.tier === tier);
+const findRow = ({rows}: GuideComparison, tier: string) => rows.find((row) => row.tier === tier);
 const reasonKinds = (comparison: GuideComparison, tier: string) =>
-  rowOf(comparison, tier)?.reasons.map(({kind}) => kind);
+  findRow(comparison, tier)?.reasons.map(({kind}) => kind);
 const mismatchKinds = ({mismatches}: GuideComparison) => mismatches.map(({kind}) => kind);
 
-describe("an XL fleet in three regions", () => {
+describe("comparison with the scaling guide for an XL fleet in three regions", () => {
   const input = {clusters: 800, machines: 20_000, regions};
   const comparison = compare(input);
 
@@ -28,23 +28,23 @@ describe("an XL fleet in three regions", () => {
     ["platform", 3 * 192, 3 * 384],
     ["fleet", 48, 72]
   ])("has the guide's vCPU for %s", (tier, low, high) => {
-    expect(rowOf(comparison, tier)?.guide?.vcpu).toBeGreaterThanOrEqual(low);
-    expect(rowOf(comparison, tier)?.guide?.vcpu).toBeLessThanOrEqual(high);
+    expect(findRow(comparison, tier)?.guide?.vcpu).toBeGreaterThanOrEqual(low);
+    expect(findRow(comparison, tier)?.guide?.vcpu).toBeLessThanOrEqual(high);
   });
 
   test("has the guide's scale tier, etcd members and object storage", () => {
     expect(comparison.scaleTier).toBe("XL");
-    expect(rowOf(comparison, "etcd")?.guide).toMatchObject({vms: 3 * 5, memoryGiB: 3 * 320});
-    expect(rowOf(comparison, "object-storage")?.guide?.objectTB).toSatisfy((tb: number) => tb >= 50 && tb <= 100);
+    expect(findRow(comparison, "etcd")?.guide).toMatchObject({vms: 3 * 5, memoryGiB: 3 * 320});
+    expect(findRow(comparison, "object-storage")?.guide?.objectTB).toSatisfy((tb: number) => tb >= 50 && tb <= 100);
   });
 
-  test("tells a missing capability from pods that run on other nodes", () => {
+  test("distinguishes a missing component from one that runs on other nodes", () => {
     expect(reasonKinds(comparison, "thanos")).toEqual(["scope"]);
     expect(reasonKinds(comparison, "etcd")).toEqual(["placement"]);
     expect(reasonKinds(comparison, "control-plane")).toEqual(["redundancy", "load", "measurement"]);
   });
 
-  test("is like for like only after its components are matched", () => {
+  test("reports no mismatches once the plan has the guide's components", () => {
     expect(mismatchKinds(comparison)).toEqual(["components", "etcd-members"]);
     const matched = compare({...input, ...comparison.matchingChanges});
     expect(matched.mismatches).toEqual([]);
@@ -56,7 +56,7 @@ describe("an XL fleet in three regions", () => {
   });
 });
 
-describe("the comparison", () => {
+describe("comparison with the scaling guide", () => {
   test("has the guide's Small design at the bottom of its range", () => {
     // "Tier: Small": 3 control plane nodes with 4 vCPU and 16 GB, and 2 observability workers of the same size.
     const comparison = compare({clusters: 1, machines: 5});
@@ -69,12 +69,12 @@ describe("the comparison", () => {
     expect(mismatchKinds(compare({clusters: 1_800, machines: 45_000, regions}))).toContain("limit");
   });
 
-  test("reports another platform, and no etcd members for a managed control plane", () => {
+  test("reports only a platform mismatch for a managed control plane", () => {
     const eks = {clusters: 90, provider: "aws", managedControlPlane: true} as const;
     expect(mismatchKinds(compareWithGuide(eks, aws))).toEqual(["platform"]);
   });
 
-  test.each(scaleTierPresets)("explains every tier of $label, and adds up", ({input}) => {
+  test.each(scaleTierPresets)("explains every tier of $label and matches the plan's totals", ({input}) => {
     const comparison = compare(input);
     expect(comparison.rows.filter(({tier, reasons}) => tier && !reasons.length)).toEqual([]);
     expect(JSON.stringify([comparison.summary, comparison.rows.map(({reasons}) => reasons)])).not.toMatch(

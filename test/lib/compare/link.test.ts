@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {formatComparison, parseComparison} from "../../../src/lib/compare/link.js";
 import {applyLegacyDefaults, VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
 import {changedFields} from "../../../src/lib/scenario/scenario.js";
@@ -8,53 +8,60 @@ import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
 const read = (query: string) => parseComparison(query, catalog);
-/** What the first version took where a link says nothing; the others named the basis. */
-const first = applyLegacyDefaults({}, 1);
-const named = fc
+/** The defaults of version 1, which apply to links without a sizing method. Later versions always include it. */
+const legacyDefaults = applyLegacyDefaults({}, 1);
+const namedScenario = fc
   .tuple(scenario, fc.string({unit: "grapheme", maxLength: 20}))
   .map(([input, name]) => ({...input, name: name.replace(/\p{C}/gu, "").trim()}));
 
-test("formatComparison(comparison) writes one readable query", () => {
-  const scenarios = [{clusters: 300}, {clusters: 300, layout: "multi", name: "R&D; 50% + x"}, {}] as const;
-  expect(formatComparison({scenarios, reason: ""}, catalog)).toBe(
-    `?a=clusters=300;basis=demand;v=${VERSION}&b=name=R%2526D%253B+50%2525+%252B+x;clusters=300;layout=multi;basis=demand;v=${VERSION}&c=basis=demand;v=${VERSION}`
-  );
-  expect(formatComparison({scenarios: [{clusters: 300}], pick: 0, reason: "Cheap & calm"}, catalog)).toBe(
-    `?a=clusters=300;basis=demand;v=${VERSION}&pick=a&reason=Cheap+%26+calm`
-  );
-});
-
-test("parseComparison(formatComparison(comparison)) is the comparison, for every scenario", () => {
-  const comparisons = fc.record({
-    scenarios: fc.array(named, {minLength: 1, maxLength: 5}),
-    pick: fc.option(fc.constant(0), {nil: undefined}),
-    reason: fc.string({unit: "grapheme", maxLength: 60})
+describe("comparison links", () => {
+  test("encode all scenarios in one readable query string", () => {
+    const scenarios = [{clusters: 300}, {clusters: 300, layout: "multi", name: "R&D; 50% + x"}, {}] as const;
+    expect(formatComparison({scenarios, reason: ""}, catalog)).toBe(
+      `?a=clusters=300;basis=demand;v=${VERSION}&b=name=R%2526D%253B+50%2525+%252B+x;clusters=300;layout=multi;basis=demand;v=${VERSION}&c=basis=demand;v=${VERSION}`
+    );
+    expect(formatComparison({scenarios: [{clusters: 300}], pick: 0, reason: "Cheap & calm"}, catalog)).toBe(
+      `?a=clusters=300;basis=demand;v=${VERSION}&pick=a&reason=Cheap+%26+calm`
+    );
   });
-  fc.assert(
-    fc.property(comparisons, (comparison) => {
-      const {comparison: back, problems} = read(formatComparison(comparison, catalog));
-      expect([problems, back.pick, back.reason]).toEqual([[], comparison.pick, comparison.reason]);
-      expect(back.scenarios.map((input) => changedFields(input, catalog))).toEqual(
-        comparison.scenarios.map((input) => changedFields(input, catalog))
-      );
-    }),
-    {numRuns: tries(60)}
-  );
-});
 
-test("parseComparison(query) never throws", () => {
-  fc.assert(fc.property(fc.string({unit: "binary"}), (text) => Array.isArray(read(`?a=${text}&${text}`).problems)));
-});
-
-test("parseComparison(query) names what is broken, and keeps the rest", () => {
-  const {comparison, problems} = read(
-    "?a=clusters=300&b=clusters=many;layout=multi&c=colour=red&f=&g=clusters=7&h=&clusters=5&pick=z&a=clusters=9"
-  );
-  expect(comparison).toEqual({
-    scenarios: [{...first, clusters: 300}, {...first, layout: "multi"}, {}, first, {...first, clusters: 7}],
-    reason: ""
+  test("round-trip any comparison", () => {
+    const comparisons = fc.record({
+      scenarios: fc.array(namedScenario, {minLength: 1, maxLength: 5}),
+      pick: fc.option(fc.constant(0), {nil: undefined}),
+      reason: fc.string({unit: "grapheme", maxLength: 60})
+    });
+    fc.assert(
+      fc.property(comparisons, (comparison) => {
+        const {comparison: parsed, problems} = read(formatComparison(comparison, catalog));
+        expect([problems, parsed.pick, parsed.reason]).toEqual([[], comparison.pick, comparison.reason]);
+        expect(parsed.scenarios.map((input) => changedFields(input, catalog))).toEqual(
+          comparison.scenarios.map((input) => changedFields(input, catalog))
+        );
+      }),
+      {numRuns: tries(60)}
+    );
   });
-  expect(problems).toMatchInlineSnapshot(`
+
+  test("parse arbitrary text without throwing", () => {
+    fc.assert(fc.property(fc.string({unit: "binary"}), (text) => Array.isArray(read(`?a=${text}&${text}`).problems)));
+  });
+
+  test("report invalid parameters and keep the valid ones", () => {
+    const {comparison, problems} = read(
+      "?a=clusters=300&b=clusters=many;layout=multi&c=colour=red&f=&g=clusters=7&h=&clusters=5&pick=z&a=clusters=9"
+    );
+    expect(comparison).toEqual({
+      scenarios: [
+        {...legacyDefaults, clusters: 300},
+        {...legacyDefaults, layout: "multi"},
+        {},
+        legacyDefaults,
+        {...legacyDefaults, clusters: 7}
+      ],
+      reason: ""
+    });
+    expect(problems).toMatchInlineSnapshot(`
     [
       "a appears twice; using the first value",
       "scenario b: clusters must be a whole number from 1 to 50000, got "many". Using the default instead",
@@ -64,12 +71,19 @@ test("parseComparison(query) names what is broken, and keeps the rest", () => {
       "pick must be one of a, b, c, f, g, got "z"; no scenario is selected",
     ]
   `);
-});
+  });
 
-test("parseComparison(query) finds none in the link of one scenario, and takes ampersands for semicolons", () => {
-  for (const query of ["?clusters=300&layout=multi", ""]) expect(read(query).comparison.scenarios).toEqual([]);
-  expect(read("?a=clusters=300%26layout=multi").comparison.scenarios).toEqual([
-    {...first, clusters: 300, layout: "multi"}
-  ]);
-  expect(read(`?a=&reason=${"x".repeat(700)}`).comparison.reason).toHaveLength(600);
+  test("yield no scenarios for a single-scenario link", () => {
+    for (const query of ["?clusters=300&layout=multi", ""]) expect(read(query).comparison.scenarios).toEqual([]);
+  });
+
+  test("accept encoded ampersands in place of semicolons", () => {
+    expect(read("?a=clusters=300%26layout=multi").comparison.scenarios).toEqual([
+      {...legacyDefaults, clusters: 300, layout: "multi"}
+    ]);
+  });
+
+  test("truncate the decision reason to 600 characters", () => {
+    expect(read(`?a=&reason=${"x".repeat(700)}`).comparison.reason).toHaveLength(600);
+  });
 });

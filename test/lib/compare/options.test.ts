@@ -11,7 +11,7 @@ const baseline = {clusters: 350};
 /** Saving a scenario pins its start to the next month. */
 const saved = (clusters: number): ScenarioInput => ({clusters, start: "2026-12-01"});
 
-describe("arrangeOptions", () => {
+describe("comparison option order", () => {
   const arrange = (candidates: Candidates) => {
     const {inputs, selected, omitted} = arrangeOptions(candidates, catalog, today);
     return {clusters: inputs.map(({clusters}) => clusters), selected, omitted};
@@ -32,7 +32,7 @@ describe("arrangeOptions", () => {
     expect(arrange({...candidates, alternatives: [saved(600)]}).clusters).toEqual([1_800, 600, 350]);
   });
 
-  test("makes the baseline A and the what-if B", () => {
+  test("makes the baseline option A and the what-if scenario option B", () => {
     expect(arrange({baseline, alternatives: [], current: {clusters: 600}})).toMatchObject({
       clusters: [350, 600],
       selected: 1
@@ -58,7 +58,7 @@ describe("arrangeOptions", () => {
     });
   });
 
-  test("applies the page's growth to an older link's alternative, but not to a saved scenario", () => {
+  test("applies the current growth settings to legacy links but not saved scenarios", () => {
     const current = {clusters: 350, horizon: 60};
     const {inputs} = arrangeOptions(
       {baseline: current, alternatives: [{clusters: 10}, saved(20)], current},
@@ -69,7 +69,7 @@ describe("arrangeOptions", () => {
   });
 });
 
-describe("nameOptions", () => {
+describe("comparison option names", () => {
   const names = (...inputs: ScenarioInput[]) =>
     nameOptions(
       inputs.map((input) => plan(input, catalog)),
@@ -94,7 +94,7 @@ describe("nameOptions", () => {
     ]);
   });
 
-  test("keeps the user's names, and extends those that two options share", () => {
+  test("keeps custom names and disambiguates duplicates", () => {
     const inputs = [
       {name: "Q3", clusters: 10},
       {name: "Q3", clusters: 20},

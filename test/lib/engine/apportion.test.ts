@@ -1,67 +1,69 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {apportion, evenShare} from "../../../src/lib/engine/apportion.js";
 import {tries} from "../../tries.js";
 
-/** Sainte-Laguë seat by seat in whole numbers: the rule as it is written, and slow. */
-function seatBySeat(house: number, weights: readonly bigint[]): number[] {
-  const seats = weights.map(() => 0);
+/** A slow reference implementation of the Sainte-Laguë method that allocates one unit at a time, in integers. */
+function allocateOneByOne(total: number, weights: readonly bigint[]): number[] {
+  const allocation = weights.map(() => 0);
   const byWeight = weights
     .map((_, index) => index)
     .sort((a, b) => Number((weights[b] ?? 0n) - (weights[a] ?? 0n)) || a - b);
-  for (const index of byWeight.slice(0, house)) seats[index] = 1;
-  for (let left = house - Math.min(house, weights.length); left > 0; left--) {
+  for (const index of byWeight.slice(0, total)) allocation[index] = 1;
+  for (let remaining = total - Math.min(total, weights.length); remaining > 0; remaining--) {
     let best = 0;
     for (let i = 1; i < weights.length; i++) {
-      const challenger = (weights[i] ?? 0n) * BigInt(2 * (seats[best] ?? 0) + 1);
-      if (challenger > (weights[best] ?? 0n) * BigInt(2 * (seats[i] ?? 0) + 1)) best = i;
+      const challenger = (weights[i] ?? 0n) * BigInt(2 * (allocation[best] ?? 0) + 1);
+      if (challenger > (weights[best] ?? 0n) * BigInt(2 * (allocation[i] ?? 0) + 1)) best = i;
     }
-    seats[best] = (seats[best] ?? 0) + 1;
+    allocation[best] = (allocation[best] ?? 0) + 1;
   }
-  return seats;
+  return allocation;
 }
 
 const weights = fc.array(fc.integer({min: 1, max: 10_000}), {minLength: 1, maxLength: 10});
 
-test("apportion(house, weights) gives one each first, then by quotient, ties to the earlier", () => {
-  expect(apportion(3, [1, 1, 1])).toEqual([1, 1, 1]);
-  expect(apportion(4, [1, 1, 1])).toEqual([2, 1, 1]);
-  expect(apportion(10, [0.7, 0.2, 0.1])).toEqual([7, 2, 1]);
-  expect(apportion(4, [0.6, 0.2, 0.2])).toEqual([2, 1, 1]);
-  expect(apportion(10, [0.99, 0.01])).toEqual([9, 1]);
-});
+describe("proportional allocation", () => {
+  test("gives each weight one unit, then allocates by quotient with ties to the first", () => {
+    expect(apportion(3, [1, 1, 1])).toEqual([1, 1, 1]);
+    expect(apportion(4, [1, 1, 1])).toEqual([2, 1, 1]);
+    expect(apportion(10, [0.7, 0.2, 0.1])).toEqual([7, 2, 1]);
+    expect(apportion(4, [0.6, 0.2, 0.2])).toEqual([2, 1, 1]);
+    expect(apportion(10, [0.99, 0.01])).toEqual([9, 1]);
+  });
 
-test("apportion(house, weights) seats the largest weights where there are too few seats", () => {
-  expect(apportion(0, [1, 2])).toEqual([0, 0]);
-  expect(apportion(1, [0.2, 0.5, 0.3])).toEqual([0, 1, 0]);
-  expect(apportion(2, [0.25, 0.5, 0.25])).toEqual([1, 1, 0]);
-});
+  test("favors the largest weights if there are fewer units than weights", () => {
+    expect(apportion(0, [1, 2])).toEqual([0, 0]);
+    expect(apportion(1, [0.2, 0.5, 0.3])).toEqual([0, 1, 0]);
+    expect(apportion(2, [0.25, 0.5, 0.25])).toEqual([1, 1, 0]);
+  });
 
-test("apportion(house, weights) equals the rule seat by seat", () => {
-  fc.assert(
-    fc.property(fc.integer({min: 0, max: 3_000}), weights, (house, whole) => {
-      expect(
-        apportion(
-          house,
-          whole.map((weight) => weight / 10_000)
-        )
-      ).toEqual(seatBySeat(house, whole.map(BigInt)));
-    }),
-    {numRuns: tries(400)}
-  );
-});
+  test("matches a reference implementation of the Sainte-Laguë method", () => {
+    fc.assert(
+      fc.property(fc.integer({min: 0, max: 3_000}), weights, (total, integerWeights) => {
+        expect(
+          apportion(
+            total,
+            integerWeights.map((weight) => weight / 10_000)
+          )
+        ).toEqual(allocateOneByOne(total, integerWeights.map(BigInt)));
+      }),
+      {numRuns: tries(400)}
+    );
+  });
 
-test("apportion(house, weights) adds up, and one seat more takes none away, up to two million", () => {
-  fc.assert(
-    fc.property(fc.integer({min: 1, max: 2_000_000}), weights, (house, list) => {
-      const seats = apportion(house, list);
-      const more = apportion(house + 1, list);
-      expect(seats.reduce((a, b) => a + b, 0)).toBe(house);
-      expect(more.every((count, index) => count >= (seats[index] ?? 0))).toBe(true);
-    })
-  );
-});
+  test("preserves the total and never shrinks a share when the total grows", () => {
+    fc.assert(
+      fc.property(fc.integer({min: 1, max: 2_000_000}), weights, (total, list) => {
+        const allocation = apportion(total, list);
+        const nextAllocation = apportion(total + 1, list);
+        expect(allocation.reduce((a, b) => a + b, 0)).toBe(total);
+        expect(nextAllocation.every((count, index) => count >= (allocation[index] ?? 0))).toBe(true);
+      })
+    );
+  });
 
-test("evenShare(index) shares out with the larger parts first", () => {
-  expect([0, 1, 2].map((index) => evenShare(index).apply(8, 3))).toEqual([3, 3, 2]);
+  test("gives the remainder of an even split to the first shares", () => {
+    expect([0, 1, 2].map((index) => evenShare(index).apply(8, 3))).toEqual([3, 3, 2]);
+  });
 });

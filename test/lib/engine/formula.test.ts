@@ -1,32 +1,34 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {formula, formulaFromTemplate, inGroups} from "../../../src/lib/engine/formula.js";
 
-test("formula(text) gives the number and the texts, in the order of its terms", () => {
-  const hours = formula("{machines} × {seconds each} / 3600");
-  expect(hours.names).toEqual(["machines", "seconds each"]);
-  expect(hours.apply(60, 120)).toBe(2);
-  expect(hours.write("60", "120")).toBe("60 × 120 / 3600");
-  expect(formula("{low} + {share} × ({high} − {low})", "share", "low", "high").apply(0.5, 4, 7)).toBe(5.5);
-});
+describe("formula definitions", () => {
+  test("evaluates and renders named terms in order", () => {
+    const hours = formula("{machines} × {seconds each} / 3600");
+    expect(hours.names).toEqual(["machines", "seconds each"]);
+    expect(hours.apply(60, 120)).toBe(2);
+    expect(hours.write("60", "120")).toBe("60 × 120 / 3600");
+    expect(formula("{low} + {share} × ({high} − {low})", "share", "low", "high").apply(0.5, 4, 7)).toBe(5.5);
+  });
 
-test("formula(text) leaves out what stands in brackets where its term is missing", () => {
-  const memory = formula("({each} × {count}[ + {once}]) / 2");
-  expect([memory.write("a", "b"), memory.write("a", "b", "c")]).toEqual(["(a × b) / 2", "(a × b + c) / 2"]);
-  expect([memory.apply(3, 4), memory.apply(3, 4, 2)]).toEqual([6, 7]);
-});
+  test("omits a bracketed section if its optional term is missing", () => {
+    const memory = formula("({each} × {count}[ + {once}]) / 2");
+    expect([memory.write("a", "b"), memory.write("a", "b", "c")]).toEqual(["(a × b) / 2", "(a × b + c) / 2"]);
+    expect([memory.apply(3, 4), memory.apply(3, 4, 2)]).toEqual([6, 7]);
+  });
 
-test("formulaIn(template) takes its terms from their places", () => {
-  const rule = (template: TemplateStringsArray, ..._terms: number[]) => formulaFromTemplate(template);
-  const named = rule`
+  test("takes terms from the placeholders of a tagged template", () => {
+    const rule = (template: TemplateStringsArray, ..._terms: number[]) => formulaFromTemplate(template);
+    const named = rule`
     {machines}${1} × {seconds each}${2}
     + {machines}`;
-  expect(named.write("5", "7")).toBe("5 × 7 + 5");
-  expect(named.apply(5, 7)).toBe(40);
-  const unnamed = rule`max(${1}, ${2})`;
-  expect(unnamed.names).toEqual([]);
-  expect(unnamed.apply(5, 7)).toBe(7);
-});
+    expect(named.write("5", "7")).toBe("5 × 7 + 5");
+    expect(named.apply(5, 7)).toBe(40);
+    const unnamed = rule`max(${1}, ${2})`;
+    expect(unnamed.names).toEqual([]);
+    expect(unnamed.apply(5, 7)).toBe(7);
+  });
 
-test("inGroups(size, terms, write) writes terms that belong together", () => {
-  expect(inGroups(2, ["a", "b", "c", "d"], (count, size) => `${count} × ${size}`)).toEqual(["a × b", "c × d"]);
+  test("renders terms in fixed-size groups", () => {
+    expect(inGroups(2, ["a", "b", "c", "d"], (count, size) => `${count} × ${size}`)).toEqual(["a × b", "c × d"]);
+  });
 });

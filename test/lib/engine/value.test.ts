@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {certain} from "../../../src/lib/engine/estimates.js";
 import {formula, variadicFormula} from "../../../src/lib/engine/formula.js";
 import {memoize} from "../../../src/lib/engine/memoize.js";
@@ -13,53 +13,57 @@ import {
 } from "../../../src/lib/engine/value.js";
 import {explaining} from "../../../src/lib/model/explanation.js";
 
-test("figure(label, unit) works a formula out, at each level where a term is low, likely and high", () => {
-  const each = {low: 1, likely: 2, high: 5};
-  expect(figure("Memory", "MB")`{base}${10} + {each}${3}`).toBe(13);
-  expect(figure("Memory", "MB")`{base}${10} + {each}${each} × {count}${3}`).toEqual({low: 13, likely: 16, high: 25});
-  expect(figure("Memory", "MB", formula("{count} × {each}"), 3, each)).toEqual({low: 3, likely: 6, high: 15});
-  expect(figure("Memory", "MB")`{count}${3} × {each}${certain(4)}`).toEqual(certain(12));
-});
-
-test("explaining(work) gives numbers that name their terms as the formula does, or else by their labels", () => {
-  const [named, unnamed] = explaining(() => {
-    const [a, b] = [fromScenario("clusters", "Here", "", 3), fromScenario("clusters", "There", "", 4)];
-    const sum = variadicFormula((...terms) => terms.join(" + "));
-    return [figure("Sum", "", formula("{one} + {other}"), a, b), figure("Sum", "", sum, a, b)] as const;
+describe("formula evaluators", () => {
+  test("evaluate a formula at the low, likely and high value of each term", () => {
+    const each = {low: 1, likely: 2, high: 5};
+    expect(figure("Memory", "MB")`{base}${10} + {each}${3}`).toBe(13);
+    expect(figure("Memory", "MB")`{base}${10} + {each}${each} × {count}${3}`).toEqual({low: 13, likely: 16, high: 25});
+    expect(figure("Memory", "MB", formula("{count} × {each}"), 3, each)).toEqual({low: 3, likely: 6, high: 15});
+    expect(figure("Memory", "MB")`{count}${3} × {each}${certain(4)}`).toEqual(certain(12));
   });
-  expect([named.formula, named.substituted, named.value]).toEqual(["one + other", "3 + 4", 7]);
-  expect([unnamed.formula, unnamed.substituted, unnamed.value]).toEqual(["Here + There", "3 + 4", 7]);
-});
 
-test("what is put off until somebody asks is worked out in the way of what it belongs to", () => {
-  const three = () => fromScenario("clusters", "Clusters", "", 3);
-  const [explained, plain] = [explaining(() => lazy(three)), lazy(three)];
-  expect(explained()).toMatchObject({label: "Clusters", value: 3});
-  expect(explaining(() => plain())).toBe(3);
-  expect(explaining(() => evaluateAsNumbers(three))).toBe(3);
-  expect(explaining(() => numberOf(withLocation("mc1", three())))).toBe(3);
-});
+  test("explain terms by their formula names, falling back to their labels", () => {
+    const [named, unnamed] = explaining(() => {
+      const a = fromScenario("clusters", "Here", "", 3);
+      const b = fromScenario("clusters", "There", "", 4);
+      const sum = variadicFormula((...terms) => terms.join(" + "));
+      return [figure("Sum", "", formula("{one} + {other}"), a, b), figure("Sum", "", sum, a, b)] as const;
+    });
+    expect([named.formula, named.substituted, named.value]).toEqual(["one + other", "3 + 4", 7]);
+    expect([unnamed.formula, unnamed.substituted, unnamed.value]).toEqual(["Here + There", "3 + 4", 7]);
+  });
 
-test("what is remembered by currentWay() is worked out in each way by itself", () => {
-  let made = 0;
-  const clusters = memoize(
-    ({count}: {count: number}) => {
-      made++;
-      return fromScenario("clusters", "Clusters", "", count);
-    },
-    (row) => [currentEvaluator(), row]
-  );
-  const row = {count: 2};
-  expect([clusters(row), clusters(row)]).toEqual([2, 2]);
-  expect(explaining(() => clusters(row))).toMatchObject({value: 2});
-  expect([clusters(row), made]).toEqual([2, 2]);
-});
+  test("compute a lazy value with the evaluator that was active at its creation", () => {
+    const three = () => fromScenario("clusters", "Clusters", "", 3);
+    const explained = explaining(() => lazy(three));
+    const plain = lazy(three);
+    expect(explained()).toMatchObject({label: "Clusters", value: 3});
+    expect(explaining(() => plain())).toBe(3);
+    expect(explaining(() => evaluateAsNumbers(three))).toBe(3);
+    expect(explaining(() => numberOf(withLocation("mc1", three())))).toBe(3);
+  });
 
-test("a way that breaks off leaves the one before in force", () => {
-  expect(() =>
-    explaining(() => {
-      throw new Error("broken off");
-    })
-  ).toThrow("broken off");
-  expect(fromScenario("clusters", "Clusters", "", 3)).toBe(3);
+  test("keep separate memoized results per evaluator", () => {
+    let callCount = 0;
+    const clusters = memoize(
+      ({count}: {count: number}) => {
+        callCount++;
+        return fromScenario("clusters", "Clusters", "", count);
+      },
+      (row) => [currentEvaluator(), row]
+    );
+    const row = {count: 2};
+    expect([clusters(row), clusters(row)]).toEqual([2, 2]);
+    expect(explaining(() => clusters(row))).toMatchObject({value: 2});
+    expect([clusters(row), callCount]).toEqual([2, 2]);
+  });
+
+  test("restore the previous evaluator after an exception", () => {
+    expect(() =>
+      explaining(() => {
+        throw new Error("broken off");
+      })
+    ).toThrow("broken off");
+    expect(fromScenario("clusters", "Clusters", "", 3)).toBe(3);
+  });
 });

@@ -10,34 +10,34 @@ import {USD} from "../../../src/lib/text/currency.js";
 import {onprem} from "../../priced.js";
 
 /** Returns the diagram as an XML parser reads it. The parser throws if the file is not well formed. */
-function svgOf(input: ScenarioInput): Element {
+function renderSvg(input: ScenarioInput): Element {
   const planned = plan(input, onprem);
   const svg = architectureSvg(buildArchitecture(planned, buildBom(planned, {currency: USD})), planned);
   return new JSDOM(svg, {contentType: "image/svg+xml"}).window.document.documentElement;
 }
 
-const textsOf = (svg: Element) => [...svg.querySelectorAll("text")].map(({textContent}) => textContent);
+const listLabels = (svg: Element) => [...svg.querySelectorAll("text")].map(({textContent}) => textContent);
 
-describe("architectureSvg", () => {
+describe("architecture diagram SVG", () => {
   test("names the global tier, every region and every management cluster", () => {
     const names = ["Global tier", "Thanos", "us-west", "us-east", "eu", "mc1", "mc6"];
-    expect(textsOf(svgOf(xl))).toEqual(expect.arrayContaining(names));
+    expect(listLabels(renderSvg(xl))).toEqual(expect.arrayContaining(names));
   });
 
   test("draws one square per VM, and one per legend entry", () => {
-    const svg = svgOf(xl);
-    const legendEntries = textsOf(svg).filter((text) => /: \d+ × /.test(text ?? "")).length;
+    const svg = renderSvg(xl);
+    const legendEntries = listLabels(svg).filter((text) => /: \d+ × /.test(text ?? "")).length;
     const squares = svg.querySelectorAll('rect[width="12"]').length;
     expect(squares - legendEntries).toBe(plan(xl, onprem).bought?.totals.instances.plan);
   });
 
   test("keeps markup characters in a region name as text", () => {
     const name = `R&D <"lab">`;
-    expect(textsOf(svgOf({clusters: 15, regions: [{name, share: 1}]}))).toContain(name);
+    expect(listLabels(renderSvg({clusters: 15, regions: [{name, share: 1}]}))).toContain(name);
   });
 
   test("fits 200 management clusters on a slide", () => {
-    const svg = svgOf({...xl, managementClusters: 200});
+    const svg = renderSvg({...xl, managementClusters: 200});
     expect(Number(svg.getAttribute("height"))).toBeLessThan(Number(svg.getAttribute("width")));
     expect(svg.outerHTML).not.toMatch(/NaN|undefined/);
   });

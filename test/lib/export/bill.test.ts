@@ -1,6 +1,6 @@
 import {csvParse} from "d3";
 import {strFromU8, unzipSync} from "fflate";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {type BillRow, billColumns} from "../../../src/lib/export/bill.js";
 import {orderXlsx} from "../../../src/lib/export/cost-xlsx.js";
 import {billCsv} from "../../../src/lib/export/plan.js";
@@ -9,19 +9,23 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import {column} from "../../../src/lib/text/columns.js";
 import {operations, pricedCatalog} from "../../library.js";
 
-test("a custom column is appended to the detailed BOM and to the workbook", async () => {
-  const catalog = await pricedCatalog("aws");
-  const planned = plan({clusters: 60, priceBook: "aws", horizon: 1}, catalog);
-  const watts = column({title: "Power (W)"}, ({line}: BillRow) => line.vcpu && line.vcpu.plan * 101);
-  const columns = {...billColumns(planned), watts};
-  const expected = planned.bill.map(({vcpu}) => vcpu.plan * 101);
+describe("custom BOM columns", () => {
+  test("appear in both the detailed CSV and the order workbook", async () => {
+    const catalog = await pricedCatalog("aws");
+    const planned = plan({clusters: 60, priceBook: "aws", horizon: 1}, catalog);
+    const watts = column({title: "Power (W)"}, ({line}: BillRow) => line.vcpu && line.vcpu.plan * 101);
+    const columns = {...billColumns(planned), watts};
+    const expected = planned.bill.map(({vcpu}) => vcpu.plan * 101);
 
-  const [before, after] = [undefined, columns].map((own) => csvParse(billCsv(planned, catalog, "", undefined, own)));
-  expect(after?.columns).toEqual([...(before?.columns ?? []), "watts"]);
-  expect(after?.slice(0, expected.length).map((row) => Number(row.watts))).toEqual(expected);
+    const [before, after] = [undefined, columns].map((customColumns) =>
+      csvParse(billCsv(planned, catalog, "", undefined, customColumns))
+    );
+    expect(after?.columns).toEqual([...(before?.columns ?? []), "watts"]);
+    expect(after?.slice(0, expected.length).map((row) => Number(row.watts))).toEqual(expected);
 
-  const ahead = forecastGrowth(planned.scenario, catalog, "2026-12-21");
-  const workbook = await orderXlsx("", columns, planned, catalog, operations.orders, ahead);
-  const xml = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer()))).map((part) => strFromU8(part));
-  for (const cell of [">Power (W)<", `<v>${expected[0]}</v>`]) expect(xml.join("")).toContain(cell);
+    const forecast = forecastGrowth(planned.scenario, catalog, "2026-12-21");
+    const workbook = await orderXlsx("", columns, planned, catalog, operations.orders, forecast);
+    const xml = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer()))).map((part) => strFromU8(part));
+    for (const cell of [">Power (W)<", `<v>${expected[0]}</v>`]) expect(xml.join("")).toContain(cell);
+  });
 });

@@ -6,7 +6,7 @@ import {bomScenarios, planOf} from "../bom/plans.js";
 
 const parse = (csv: string) => csvParse(csv.slice(1));
 
-describe.each(bomScenarios)("bomCsv() for %s", (_, input) => {
+describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
   const plan = planOf(input);
   const rows = parse(bomCsv(buildBom(plan)));
   const total = (column: string) => sum(rows, (row) => Number(row[column]));
@@ -19,7 +19,7 @@ describe.each(bomScenarios)("bomCsv() for %s", (_, input) => {
     );
   });
 
-  test("ends with the costs in their standard order, which add up to the plan's", () => {
+  test("ends with cost columns that add up to the plan's costs", () => {
     const headings = ["Upfront", "Monthly", "Amortized monthly"].map((name) => `${name} (${code})`);
     const {upfront, eachMonth, month} = plan.cost ?? {};
 
@@ -27,7 +27,7 @@ describe.each(bomScenarios)("bomCsv() for %s", (_, input) => {
     expect(headings.map(total)).toEqual([upfront, eachMonth, month].map((usd) => Math.round((usd?.plan ?? 0) * rate)));
   });
 
-  test("has no prose: every row has a tier, and only numbers after its item", () => {
+  test("has a tier in every row and only numbers in the numeric columns", () => {
     const numeric = rows.columns.slice(rows.columns.indexOf("Quantity"));
     for (const row of rows) {
       expect(row.Tier).not.toBe("");
@@ -37,7 +37,7 @@ describe.each(bomScenarios)("bomCsv() for %s", (_, input) => {
   });
 });
 
-describe("bomCsv()", () => {
+describe("BOM CSV", () => {
   test("names the new servers that the VMs run on", () => {
     const plan = planOf({clusters: 60, provider: "metal3"});
     const [row] = parse(bomCsv(buildBom(plan)));
@@ -46,7 +46,7 @@ describe("bomCsv()", () => {
     expect(row?.["Runs on"]).toContain(`${plan.bought?.orders[0]?.count.plan} new servers in `);
   });
 
-  test.each(["=1+1", "+1+1", "-1+1", "@SUM(A1)"])("keeps a spreadsheet from evaluating the region %s", (name) => {
+  test.each(["=1+1", "+1+1", "-1+1", "@SUM(A1)"])("escapes the region name %s to prevent formula injection", (name) => {
     const {lines, currency} = buildBom(planOf({clusters: 60}));
     const [row] = parse(bomCsv({currency, scope: "", lines: lines.map((line) => ({...line, region: name}))}));
 

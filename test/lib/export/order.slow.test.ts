@@ -18,9 +18,10 @@ import {scenario, withServices} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
 const TODAY = "2026-12-21";
-const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0)) + 0; // none of an option that saves money is -0
+// Adding 0 turns -0, which is zero units of a negative price, into 0.
+const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0)) + 0;
 
-function orderOf(input: ScenarioInput, horizon = 1) {
+function buildOrderInputs(input: ScenarioInput, horizon = 1) {
   const catalog = books[bookOfScenario(input)];
   return [
     plan(input, catalog),
@@ -30,27 +31,30 @@ function orderOf(input: ScenarioInput, horizon = 1) {
   ] as const;
 }
 
-/** As ROUND of a spreadsheet: from the 15 digits that it keeps, and half a cent away from zero. */
-const rounded = (usd: number) => Math.sign(usd) * Math.round(Number(Math.abs(100 * usd).toPrecision(15))) + 0;
+/** Rounds to cents like a spreadsheet's ROUND: to 15 significant digits first, then halves away from zero. */
+const roundToCents = (usd: number) => Math.sign(usd) * Math.round(Number(Math.abs(100 * usd).toPrecision(15))) + 0;
 
-test("orderRows(plan) adds up to the plan's cost to the cent, for any scenario", () => {
-  fc.assert(
-    fc.property(scenario, (input) => {
-      const order = orderOf(input);
-      const [{cost}] = order;
-      const rows = orderRows(...order);
-      for (const {quantity = 0, ...row} of rows.slice(0, -1))
-        expect(
-          [row.unitPrice, row.unitUpfront, row.unitEachMonth].map((price = 0) => rounded(quantity * price))
-        ).toEqual([row.month, row.upfront, row.eachMonth].map(inCents));
-      for (const key of ["month", "upfront", "eachMonth"] as const) {
-        const paid = key === "upfront" ? order[3].money?.atStart : cost?.[key].plan; // with servers for growth
-        expect(rows.at(-1)?.[key]).toBe(paid);
-        expect(sum(rows.slice(0, -1), (row) => inCents(row[key]))).toBe(inCents(paid));
-      }
-    }),
-    {numRuns: tries(60), examples: [[withServices]]}
-  );
+describe("order list totals", () => {
+  test("match the plan's cost to the cent for any scenario", () => {
+    fc.assert(
+      fc.property(scenario, (input) => {
+        const order = buildOrderInputs(input);
+        const [{cost}] = order;
+        const rows = orderRows(...order);
+        for (const {quantity = 0, ...row} of rows.slice(0, -1))
+          expect(
+            [row.unitPrice, row.unitUpfront, row.unitEachMonth].map((price = 0) => roundToCents(quantity * price))
+          ).toEqual([row.month, row.upfront, row.eachMonth].map(inCents));
+        for (const key of ["month", "upfront", "eachMonth"] as const) {
+          // The upfront payment includes the servers for growth.
+          const paid = key === "upfront" ? order[3].money?.atStart : cost?.[key].plan;
+          expect(rows.at(-1)?.[key]).toBe(paid);
+          expect(sum(rows.slice(0, -1), (row) => inCents(row[key]))).toBe(inCents(paid));
+        }
+      }),
+      {numRuns: tries(60), examples: [[withServices]]}
+    );
+  });
 });
 
 describe("a Hetzner plan that needs a volume only at its high bound", () => {
@@ -67,143 +71,153 @@ describe("a Hetzner plan that needs a volume only at its high bound", () => {
   test("pays for the volume only at the high bound", () => {
     const volume = plan(input, books.hetzner).cost?.lines.find(({id}) => id === "mc1-observability/capacity");
 
-    // The high bound has 8 nodes × 932 GiB (1,000 GB) × $0.067496/GiB-month
+    // The high bound has 8 nodes × 932 GiB (1,000 GB) × $0.067496/GiB-month.
     expect(volume?.month).toEqual({low: 0, plan: 0, high: 503.25});
   });
 
   test("orders no volume", () => {
-    const rows = orderRows(...orderOf(input));
+    const rows = orderRows(...buildOrderInputs(input));
 
     expect(rows.map(({item}) => item)).not.toContain("Volume");
-    // 27 × ccx53, 5 × ccx43, 3 × ccx33, 3 × cpx62 and 2 load balancers, at list price
+    // The order has 27 × ccx53, 5 × ccx43, 3 × ccx33, 3 × cpx62 and 2 load balancers, at list price.
     expect(rows.at(-1)?.month).toBeCloseTo(17_012.91 + 1_631.29 + 492.03 + 461.93 + 17.68, 2);
   });
 });
 
-test("orderRows(plan) tells an own figure as one, whatever it is called", () => {
-  const rows = orderRows(...orderOf({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}}));
-  expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
-    {unit: "month", eachMonth: 300, upfront: 0, list: "other"},
-    {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
-  ]);
+describe("order list and workbooks", () => {
+  test("labels custom costs as user-entered, regardless of their names", () => {
+    const rows = orderRows(
+      ...buildOrderInputs({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}})
+    );
+    expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
+      {unit: "month", eachMonth: 300, upfront: 0, list: "other"},
+      {unit: "once", eachMonth: 0, upfront: 4_000, list: "other"}
+    ]);
+  });
+
+  const metal = {clusters: 300, provider: "metal3", hosts: "new"} as const;
+
+  test("lists servers and network parts for the vendor, and running costs separately", () => {
+    const rows = orderRows(...buildOrderInputs(metal));
+    const [server, ...others] = rows.filter(({list}) => list === "order");
+    const servers = server?.quantity ?? 0;
+    expect(server?.specification).toMatch(
+      /64-core CPU \(AMD EPYC.*256 GiB.*dual power supplies.*5 years of support included/
+    );
+    expect(others.map(({item, quantity, unitUpfront}) => [item, quantity, unitUpfront])).toEqual([
+      ["Network card", servers, undefined],
+      ["Switch", 2, undefined],
+      ["Network cable", 2 * servers, undefined],
+      ["Hypervisor", servers, undefined]
+    ]);
+    const otherCosts = rows.filter(({list}) => list === "other");
+    expect(otherCosts.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Rack space"]));
+    expect(otherCosts.at(-1)?.specification).toMatch(/switches and cables; Hypervisor.*; Racks/);
+  });
+
+  test("orders a custom server with its entered specification and separate support", () => {
+    const prices = {"onprem/cores": 32, "onprem/memory-gib": 1_024, "onprem/server-usd": 20_000};
+    const [server, support] = orderRows(...buildOrderInputs({...metal, prices}));
+    expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of support/);
+    expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
+  });
+
+  test("orders servers three months before they are needed", () => {
+    const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
+    const rows = orderRows(...order);
+    expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
+    expect(orderRows(...order, "2027-09-15")[0]).toMatchObject({orderBy: "2027-06-15", neededBy: "2027-09-15"});
+    const purchases = rows.filter(({list, item}) => list === "later" && !item.includes("management cluster"));
+    const later = purchases.filter(({orderBy = ""}) => orderBy > TODAY);
+    expect(later.length).toBeGreaterThan(0);
+    for (const {orderBy = "", neededBy} of later) expect(addMonths(orderBy, 3)).toBe(neededBy);
+  });
+
+  test("orders cloud instances on the day they are needed", () => {
+    expect(orderRows(...buildOrderInputs({clusters: 60, provider: "aws"}))[0]).toMatchObject({
+      orderBy: TODAY,
+      neededBy: TODAY
+    });
+  });
+
+  test("writes totals as formulas with cached results, and user text as plain text", async () => {
+    const order = buildOrderInputs({...metal, name: "=1+1|2", regions: [{name: "=A1", share: 1}]}, 36);
+    const parts = unzipSync(new Uint8Array(await (await orderXlsx("", billColumns(order[0]), ...order)).arrayBuffer()));
+    const readPart = (path: string) => strFromU8(parts[`xl/${path}.xml`] ?? new Uint8Array());
+    const listFormulas = (xml: string) =>
+      Array.from(xml.matchAll(/<c r="(\w+)"[^>]*><f>([^<]*)<\/f><v>([^<]*)<\/v>/g), (found) => found.slice(1));
+    // Row 2 has four servers at $14,700. The four network and hypervisor rows have no price yet.
+    expect(listFormulas(readPart("worksheets/sheet1")).filter(([at]) => at?.startsWith("F"))).toEqual([
+      ["F2", "ROUND(C2*E2,2)", "58800"],
+      ["F3", "ROUND(C3*E3,2)", "0"],
+      ["F4", "ROUND(C4*E4,2)", "0"],
+      ["F5", "ROUND(C5*E5,2)", "0"],
+      ["F6", "ROUND(C6*E6,2)", "0"],
+      ["F7", "SUM(F2:F6)", "58800"]
+    ]);
+    expect(readPart("worksheets/sheet1")).toMatch(/r="C2"[^>]*><v>4<.*r="E2"[^>]*><v>14700</);
+    const sheets = Object.keys(parts).flatMap((path) => /^xl\/(worksheets\/sheet\d)\.xml$/.exec(path)?.[1] ?? []);
+    const all = sheets.map(readPart).join("");
+    expect(all.match(/<f>(?!ROUND\(C|SUM\()/g)).toBeNull();
+    for (const name of ["=1+1|2", "=A1"]) expect(readPart("sharedStrings")).toContain(`>${name}<`);
+    const totals = listFormulas(all).filter(([at, formula]) => at?.startsWith("H") && formula?.startsWith("SUM"));
+    expect(sum(totals, ([, , usd]) => inCents(usd))).toBe(inCents(order[0].cost?.eachMonth.plan));
+  });
+
+  test("orders additional hosts upfront if the existing hosts are insufficient", () => {
+    const order = buildOrderInputs({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
+    const rows = orderRows(...order);
+    // Three etcd members require three hosts. The cheapest server with 512 GiB in the price book costs $33,300.
+    expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 33_300});
+    expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
+  });
+
+  test("states costs for future purchases that add up to the forecast", () => {
+    const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
+    const statedCosts = orderRows(...order).map(
+      ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
+    );
+    expect(sum(statedCosts, (usd) => Number(usd?.replaceAll(",", "")))).toBe(order[3].money?.later);
+    expect(order[3].money?.later).toBeGreaterThan(0);
+  });
+
+  const outgrowing = {...metal, clusters: 1_800, to: 3_100, by: "2030-01-01"} as const;
+
+  test("adds servers to the first order if growth needs them within the lead time", () => {
+    const order = buildOrderInputs(outgrowing, 36);
+    const [{cost}, , , {money}] = order;
+    const rows = orderRows(...order);
+    const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
+    const [today, growthServers] = servers.filter(({upfront}) => upfront);
+    expect(growthServers).toMatchObject({item: "Server for growth", unitUpfront: today?.unitUpfront, orderBy: TODAY});
+    expect(money?.servers).toBe(Number(today?.quantity) + Number(growthServers?.quantity));
+    expect(money?.atStart).toBe(Number(cost?.upfront.plan) + Number(growthServers?.upfront));
+    expect(rows.at(-1)?.upfront).toBe(money?.atStart);
+    expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
+  });
+
+  test("includes quantities but no prices in the vendor workbook", async () => {
+    const parts = unzipSync(new Uint8Array(await (await quoteXlsx(...buildOrderInputs(metal, 36))).arrayBuffer()));
+    expect(Object.keys(parts).filter((path) => /sheet\d\.xml$/.test(path))).toHaveLength(1);
+    const sheet = strFromU8(parts["xl/worksheets/sheet1.xml"] ?? new Uint8Array());
+    expect(sheet).toMatch(/r="C2"[^>]*><v>4</);
+    expect(sheet).toContain("<f>ROUND(C2*E2,2)</f>");
+    expect(sheet).not.toMatch(/14700|58800/);
+    const order = buildOrderInputs(outgrowing, 36);
+    const large = unzipSync(new Uint8Array(await (await quoteXlsx(...order)).arrayBuffer()));
+    expect(strFromU8(large["xl/worksheets/sheet1.xml"] ?? new Uint8Array())).toMatch(
+      new RegExp(`r="C2"[^>]*><v>${order[3].money?.servers}<`)
+    );
+    expect(strFromU8(large["xl/sharedStrings.xml"] ?? new Uint8Array())).not.toContain("for growth");
+  });
 });
 
-const metal = {clusters: 300, provider: "metal3", hosts: "new"} as const;
-
-test("a vendor finds servers with all that a quote needs, their network, and nothing that nobody delivers", () => {
-  const rows = orderRows(...orderOf(metal));
-  const [server, ...others] = rows.filter(({list}) => list === "order");
-  const servers = server?.quantity ?? 0;
-  expect(server?.specification).toMatch(
-    /64-core CPU \(AMD EPYC.*256 GiB.*dual power supplies.*5 years of support included/
-  );
-  expect(others.map(({item, quantity, unitUpfront}) => [item, quantity, unitUpfront])).toEqual([
-    ["Network card", servers, undefined],
-    ["Switch", 2, undefined],
-    ["Network cable", 2 * servers, undefined],
-    ["Hypervisor", servers, undefined]
-  ]);
-  const elsewhere = rows.filter(({list}) => list === "other");
-  expect(elsewhere.map(({item}) => item)).toEqual(expect.arrayContaining(["Electricity", "Rack space"]));
-  expect(elsewhere.at(-1)?.specification).toMatch(/switches and cables; Hypervisor.*; Racks/);
-});
-
-test("a server of one's own is ordered with what was entered, and with support of its own", () => {
-  const prices = {"onprem/cores": 32, "onprem/memory-gib": 1_024, "onprem/server-usd": 20_000};
-  const [server, support] = orderRows(...orderOf({...metal, prices}));
-  expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of support/);
-  expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
-});
-
-test("servers are ordered three months before they are needed, later ones too; machines of a cloud on the day", () => {
-  const order = orderOf({...metal, to: 1_500, by: "2028-12-01"});
-  const rows = orderRows(...order);
-  expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
-  expect(orderRows(...order, "2027-09-15")[0]).toMatchObject({orderBy: "2027-06-15", neededBy: "2027-09-15"});
-  const purchases = rows.filter(({list, item}) => list === "later" && !item.includes("management cluster"));
-  const later = purchases.filter(({orderBy = ""}) => orderBy > TODAY);
-  expect(later.length).toBeGreaterThan(0);
-  for (const {orderBy = "", neededBy} of later) expect(addMonths(orderBy, 3)).toBe(neededBy);
-  expect(orderRows(...orderOf({clusters: 60, provider: "aws"}))[0]).toMatchObject({orderBy: TODAY, neededBy: TODAY});
-});
-
-test("the workbook works its sums out, has their results for previews, and keeps a name that looks like a formula", async () => {
-  const order = orderOf({...metal, name: "=1+1|2", regions: [{name: "=A1", share: 1}]}, 36);
-  const parts = unzipSync(new Uint8Array(await (await orderXlsx("", billColumns(order[0]), ...order)).arrayBuffer()));
-  const textOf = (path: string) => strFromU8(parts[`xl/${path}.xml`] ?? new Uint8Array());
-  const formulasOf = (xml: string) =>
-    Array.from(xml.matchAll(/<c r="(\w+)"[^>]*><f>([^<]*)<\/f><v>([^<]*)<\/v>/g), (found) => found.slice(1));
-  // four servers of 14,700 USD in the second row, and four rows of network and hypervisor that have no price yet
-  expect(formulasOf(textOf("worksheets/sheet1")).filter(([at]) => at?.startsWith("F"))).toEqual([
-    ["F2", "ROUND(C2*E2,2)", "58800"],
-    ["F3", "ROUND(C3*E3,2)", "0"],
-    ["F4", "ROUND(C4*E4,2)", "0"],
-    ["F5", "ROUND(C5*E5,2)", "0"],
-    ["F6", "ROUND(C6*E6,2)", "0"],
-    ["F7", "SUM(F2:F6)", "58800"]
-  ]);
-  expect(textOf("worksheets/sheet1")).toMatch(/r="C2"[^>]*><v>4<.*r="E2"[^>]*><v>14700</);
-  const sheets = Object.keys(parts).flatMap((path) => /^xl\/(worksheets\/sheet\d)\.xml$/.exec(path)?.[1] ?? []);
-  const all = sheets.map(textOf).join("");
-  expect(all.match(/<f>(?!ROUND\(C|SUM\()/g)).toBeNull();
-  for (const name of ["=1+1|2", "=A1"]) expect(textOf("sharedStrings")).toContain(`>${name}<`);
-  const totals = formulasOf(all).filter(([at, formula]) => at?.startsWith("H") && formula?.startsWith("SUM"));
-  expect(sum(totals, ([, , usd]) => inCents(usd))).toBe(inCents(order[0].cost?.eachMonth.plan));
-});
-
-test("hosts that are missing at the start are ordered, and are what is paid then", () => {
-  const order = orderOf({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
-  const rows = orderRows(...order);
-  // three members of etcd take three hosts, and the cheapest server of the price book with 512 GiB costs 33,300 USD
-  expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 33_300});
-  expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
-});
-
-test("every later purchase of the years has its row, with what it costs", () => {
-  const order = orderOf({...metal, to: 1_500, by: "2028-12-01"});
-  const said = orderRows(...order).map(
-    ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
-  );
-  expect(sum(said, (usd) => Number(usd?.replaceAll(",", "")))).toBe(order[3].money?.later);
-  expect(order[3].money?.later).toBeGreaterThan(0);
-});
-
-const outgrowing = {...metal, clusters: 1_800, to: 3_100, by: "2030-01-01"} as const;
-
-test("servers that growth needs before a later order could come are ordered and paid with the first", () => {
-  const order = orderOf(outgrowing, 36);
-  const [{cost}, , , {money}] = order;
-  const rows = orderRows(...order);
-  const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
-  const [today, more] = servers.filter(({upfront}) => upfront);
-  expect(more).toMatchObject({item: "Server for growth", unitUpfront: today?.unitUpfront, orderBy: TODAY});
-  expect(money?.servers).toBe(Number(today?.quantity) + Number(more?.quantity));
-  expect(money?.atStart).toBe(Number(cost?.upfront.plan) + Number(more?.upfront));
-  expect(rows.at(-1)?.upfront).toBe(money?.atStart);
-  expect(rows.find(({item}) => item === "Network card")?.quantity).toBe(money?.servers);
-});
-
-test("a vendor's workbook has the quantities and no price", async () => {
-  const parts = unzipSync(new Uint8Array(await (await quoteXlsx(...orderOf(metal, 36))).arrayBuffer()));
-  expect(Object.keys(parts).filter((path) => /sheet\d\.xml$/.test(path))).toHaveLength(1);
-  const sheet = strFromU8(parts["xl/worksheets/sheet1.xml"] ?? new Uint8Array());
-  expect(sheet).toMatch(/r="C2"[^>]*><v>4</);
-  expect(sheet).toContain("<f>ROUND(C2*E2,2)</f>");
-  expect(sheet).not.toMatch(/14700|58800/);
-  const order = orderOf(outgrowing, 36);
-  const large = unzipSync(new Uint8Array(await (await quoteXlsx(...order)).arrayBuffer()));
-  expect(strFromU8(large["xl/worksheets/sheet1.xml"] ?? new Uint8Array())).toMatch(
-    new RegExp(`r="C2"[^>]*><v>${order[3].money?.servers}<`)
-  );
-  expect(strFromU8(large["xl/sharedStrings.xml"] ?? new Uint8Array())).not.toContain("for growth");
-});
-
-describe("tiers and disk targets", () => {
+describe("tiers and disk targets in the order list", () => {
   const LATENCY = "Max. p99 write latency (ms)";
-  const xl = orderOf(openingScenario, 36);
+  const xl = buildOrderInputs(openingScenario, 36);
   const parse = (order: typeof xl) => csvParse(orderCsv(...order).slice(1));
 
-  test("the order list appends them to its released columns", () => {
+  test("appends the tier and latency columns after the released columns", () => {
     expect(parse(xl).columns).toEqual([
       "Item",
       "Specification",
@@ -225,10 +239,10 @@ describe("tiers and disk targets", () => {
 
   test("VMs of the same size stay separate if their tiers differ", () => {
     const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
-    const alike = parse(xl).filter((row) => row.Place === "us-west" && row.Specification === specification);
+    const sameSize = parse(xl).filter((row) => row.Place === "us-west" && row.Specification === specification);
 
     // Two management clusters with three control plane nodes each, and the fleet controller's two workers.
-    expect(alike.map(({Tier, Quantity}) => [Tier, Quantity])).toEqual([
+    expect(sameSize.map(({Tier, Quantity}) => [Tier, Quantity])).toEqual([
       ["Control plane", "6"],
       ["Fleet controller", "2"]
     ]);
@@ -244,7 +258,7 @@ describe("tiers and disk targets", () => {
   });
 
   test("in a cloud, the latency target is on the volume and not on the instance", () => {
-    const rows = parse(orderOf({clusters: 300, provider: "aws", etcdNodes: "own"}));
+    const rows = parse(buildOrderInputs({clusters: 300, provider: "aws", etcdNodes: "own"}));
     const etcd = rows.filter(({Tier}) => Tier === "Dedicated etcd");
 
     expect(etcd.map((row) => [row.Unit, row[LATENCY]])).toEqual([
@@ -253,7 +267,7 @@ describe("tiers and disk targets", () => {
     ]);
   });
 
-  test("every disk has an orderable size", () => {
+  test("rounds every disk size to a multiple of 10 GiB", () => {
     const sizes = [...orderCsv(...xl).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
 
     expect(sizes.length).toBeGreaterThan(10);

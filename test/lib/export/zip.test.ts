@@ -1,34 +1,42 @@
 import {strFromU8, unzipSync} from "fflate";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {zipFiles} from "../../../src/lib/operations/config/zip.js";
 import {everyFile, fleetContextFor} from "../../fleet-context.js";
 
 const files = everyFile(fleetContextFor({clusters: 300, layout: "sharded", shards: 3}));
 
-test("zipFiles(files) holds every file, and comes back letter by letter", () => {
-  const read = Object.entries(unzipSync(zipFiles(files))).map(([path, bytes]) => [path, strFromU8(bytes)]);
-  expect(read).toEqual(files.map(({path, text}) => [path, text]));
-  const odd = [{path: "ü/é.yaml", text: "naïve: – ✓\n", language: "yaml"}] as const;
-  expect(strFromU8(unzipSync(zipFiles(odd))["ü/é.yaml"] as Uint8Array)).toBe(odd[0].text);
-  expect(unzipSync(zipFiles([]))).toEqual({});
+describe("ZIP archive of generated files", () => {
+  test("round-trips every file's path and contents", () => {
+    const read = Object.entries(unzipSync(zipFiles(files))).map(([path, bytes]) => [path, strFromU8(bytes)]);
+    expect(read).toEqual(files.map(({path, text}) => [path, text]));
+  });
+
+  test("preserves non-ASCII paths and contents", () => {
+    const unicodeFiles = [{path: "ü/é.yaml", text: "naïve: – ✓\n", language: "yaml"}] as const;
+    expect(strFromU8(unzipSync(zipFiles(unicodeFiles))["ü/é.yaml"] as Uint8Array)).toBe(unicodeFiles[0].text);
+  });
+
+  test("is valid with no files", () => {
+    expect(unzipSync(zipFiles([]))).toEqual({});
+  });
+
+  test("is byte-for-byte reproducible", () => {
+    expect(Buffer.from(zipFiles(files)).equals(Buffer.from(zipFiles(files)))).toBe(true);
+  });
+
+  test("marks only shell scripts as executable", () => {
+    const modes = readFileModes(Buffer.from(zipFiles(files)));
+    expect(modes.length).toBeGreaterThan(20);
+    expect(modes).toEqual(files.map(({path, language}) => [path, language === "shell" ? 0o100755 : 0o100644]));
+  });
 });
 
-test("zipFiles(files) is the same for the same files", () => {
-  expect(Buffer.from(zipFiles(files)).equals(Buffer.from(zipFiles(files)))).toBe(true);
-});
-
-test("zipFiles(files) keeps scripts executable", () => {
-  const modes = modesOf(Buffer.from(zipFiles(files)));
-  expect(modes.length).toBeGreaterThan(20);
-  expect(modes).toEqual(files.map(({path, language}) => [path, language === "shell" ? 0o100755 : 0o100644]));
-});
-
-/** Names and Unix modes in the central directory of an archive, in their order. Source: PKWARE's APPNOTE 4.3.12. */
-function modesOf(archive: Buffer): [string, number][] {
+/** Returns the names and Unix modes in an archive's central directory. Source: PKWARE's APPNOTE 4.3.12. */
+function readFileModes(archive: Buffer): [string, number][] {
   const modes: [string, number][] = [];
-  for (let at = archive.indexOf("PK\x01\x02"); at >= 0; at = archive.indexOf("PK\x01\x02", at + 46)) {
-    const name = archive.toString("utf8", at + 46, at + 46 + archive.readUInt16LE(at + 28));
-    modes.push([name, archive.readUInt32LE(at + 38) >>> 16]);
+  for (let offset = archive.indexOf("PK\x01\x02"); offset >= 0; offset = archive.indexOf("PK\x01\x02", offset + 46)) {
+    const name = archive.toString("utf8", offset + 46, offset + 46 + archive.readUInt16LE(offset + 28));
+    modes.push([name, archive.readUInt32LE(offset + 38) >>> 16]);
   }
   return modes;
 }

@@ -5,8 +5,8 @@ import {catalog} from "../../library.js";
 
 const changesFrom = (baseline: ScenarioInput, input: ScenarioInput) => describeChanges(baseline, input, catalog);
 
-describe("describeChanges", () => {
-  test("lists nothing if a default is only spelled out", () => {
+describe("scenario change summary", () => {
+  test("ignores a setting that is explicitly set to its default", () => {
     expect(changesFrom({}, {clusters: 60, machines: 1_200, headroomPercent: 20})).toEqual([]);
   });
 
@@ -15,7 +15,7 @@ describe("describeChanges", () => {
     expect(changesFrom({clusters: 10, machines: 50}, {clusters: 9, machines: 50})).toEqual(["−1 cluster"]);
   });
 
-  test("leaves out the settings that follow the provider", () => {
+  test("omits defaults that change with the provider", () => {
     expect(changesFrom({}, {provider: "aws"})).toEqual(["Infrastructure provider: AWS"]);
   });
 
@@ -26,7 +26,7 @@ describe("describeChanges", () => {
     ]);
   });
 
-  test("shows structured settings in words", () => {
+  test("formats structured settings as readable text", () => {
     const regions = [
       {name: "us", share: 0.7},
       {name: "eu", share: 0.3}

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {
   type ClassDraft,
   type Draft,
@@ -11,55 +11,62 @@ import {
 import {commonClasses, parseClasses} from "../../../src/lib/scenario/parse.js";
 
 const drafts = toClassDrafts(parseClasses("edge:36:1:0:0,standard:18:3:17:1"));
-const but = (row: number, change: Partial<ClassDraft>) =>
+const editRow = (row: number, change: Partial<ClassDraft>) =>
   drafts.map((draft, index) => (index === row ? {...draft, ...change} : draft));
 
-test("fromClassDrafts(toClassDrafts(classes)) gives the same classes", () => {
-  expect(fromClassDrafts(toClassDrafts(commonClasses))).toEqual(commonClasses);
-  expect(fromClassDrafts([])).toEqual([]);
-  expect(fromClassDrafts(but(0, {name: " far edge ", clusters: " 7 "}))[0]).toMatchObject({
-    name: "far edge",
-    clusters: 7
+describe("cluster profile form rows", () => {
+  test("round-trip cluster profiles", () => {
+    expect(fromClassDrafts(toClassDrafts(commonClasses))).toEqual(commonClasses);
+    expect(fromClassDrafts([])).toEqual([]);
   });
-});
 
-test("draftProblem(drafts) names the row and what its cell takes", () => {
-  expect(draftProblem(drafts)).toBeUndefined();
-  expect(draftProblem(but(1, {workers: ""}))).toBe(
-    "Row 2: Workers must be a whole number from 0 to 100,000, got an empty value."
-  );
-  expect(draftProblem(but(0, {controlPlaneMachines: "2"}))).toMatch(/^Row 1: .* to 0, 1, 3 or 5, got 2/);
-  expect(draftProblem(but(1, {name: "a,b"}))).toMatch(
-    /^Row 2: Cluster profiles must have names of 1 to 40 characters, without control characters or separators \(, :\)/
-  );
+  test("trim whitespace around names and numbers", () => {
+    expect(fromClassDrafts(editRow(0, {name: " far edge ", clusters: " 7 "}))[0]).toMatchObject({
+      name: "far edge",
+      clusters: 7
+    });
+  });
+
+  test("report the row and expected value of an invalid cell", () => {
+    expect(draftProblem(drafts)).toBeUndefined();
+    expect(draftProblem(editRow(1, {workers: ""}))).toBe(
+      "Row 2: Workers must be a whole number from 0 to 100,000, got an empty value."
+    );
+    expect(draftProblem(editRow(0, {controlPlaneMachines: "2"}))).toMatch(/^Row 1: .* to 0, 1, 3 or 5, got 2/);
+    expect(draftProblem(editRow(1, {name: "a,b"}))).toMatch(
+      /^Row 2: Cluster profiles must have names of 1 to 40 characters, without control characters or separators \(, :\)/
+    );
+  });
 });
 
 const regionsWith = (...percents: string[]): Draft[] =>
   percents.map((percent, index) => ({name: "abcdefghij"[index] ?? "", percent}));
 const percents = (list: readonly Draft[]) => list.map(({percent}) => percent);
 
-test("toDrafts(regions) writes per cent that add up to 100 as written", () => {
-  expect(
-    percents(
-      toDrafts([
-        {name: "a", share: 0.7},
-        {name: "b", share: 0.3}
-      ])
-    )
-  ).toEqual(["70", "30"]);
-  expect(percents(toDrafts(["a", "b", "c"].map((name) => ({name, share: 1 / 3}))))).toEqual([
-    "33.34",
-    "33.33",
-    "33.33"
-  ]);
-});
+describe("region form rows", () => {
+  test("round percentages so that they add up to 100", () => {
+    expect(
+      percents(
+        toDrafts([
+          {name: "a", share: 0.7},
+          {name: "b", share: 0.3}
+        ])
+      )
+    ).toEqual(["70", "30"]);
+    expect(percents(toDrafts(["a", "b", "c"].map((name) => ({name, share: 1 / 3}))))).toEqual([
+      "33.34",
+      "33.33",
+      "33.33"
+    ]);
+  });
 
-test("fromDrafts(drafts) gives shares that add up to 1, or none where they are even", () => {
-  expect(fromDrafts(regionsWith("70", "30"))).toEqual([
-    {name: "a", share: 0.7},
-    {name: "b", share: 0.3}
-  ]);
-  expect(fromDrafts(regionsWith("33.34", "33.33", "33.33"))).toEqual([{name: "a"}, {name: "b"}, {name: "c"}]);
-  const shares = fromDrafts(regionsWith("33.4", "33.4", "33.21")).map(({share}) => share ?? 0);
-  expect(shares.reduce((a, b) => a + b, 0)).toBeCloseTo(1, 6);
+  test("convert percentages to shares that add up to 1, omitting equal shares", () => {
+    expect(fromDrafts(regionsWith("70", "30"))).toEqual([
+      {name: "a", share: 0.7},
+      {name: "b", share: 0.3}
+    ]);
+    expect(fromDrafts(regionsWith("33.34", "33.33", "33.33"))).toEqual([{name: "a"}, {name: "b"}, {name: "c"}]);
+    const shares = fromDrafts(regionsWith("33.4", "33.4", "33.21")).map(({share}) => share ?? 0);
+    expect(shares.reduce((a, b) => a + b, 0)).toBeCloseTo(1, 6);
+  });
 });

@@ -17,22 +17,22 @@ import {catalogs} from "../../priced.js";
 const forms = {...amountForms, ...fleetForms, ...unitForms} satisfies Record<string, Form>;
 type FormKey = keyof typeof forms;
 
-function contextOf(query: string): FormContext {
+function buildContext(query: string): FormContext {
   const {input, problems} = parseLink(`?${query}&v=${VERSION}`, catalog);
   expect(problems).toEqual([]);
   return {input, scenario: completeScenario(input, catalog), catalog: catalogs[bookOfScenario(input)]};
 }
 
 const submit = (key: FormKey, rows: readonly Row[], query = ""): Changes =>
-  forms[key].toChanges(rows, contextOf(query));
+  forms[key].toChanges(rows, buildContext(query));
 
-describe("forms", () => {
+describe("settings forms", () => {
   test("every structured field has a form", () => {
     const scalars = ["text", "number", "date", "switch", "choice"];
     expect(fieldKeys.filter((key) => !scalars.includes(fields[key].type) && !(key in forms))).toEqual([]);
   });
 
-  test("every name that a field accepts has a box", () => {
+  test("every key that a field accepts has a labeled input", () => {
     for (const key of Object.keys(amountLabels) as (keyof typeof amountLabels)[])
       expect(Object.keys(amountLabels[key]).sort(), key).toEqual([...fields[key].names].sort());
   });
@@ -59,8 +59,8 @@ describe("forms", () => {
     ["growthPercent", "growthPercent=0.5"],
     ["growthPercent", "clustersPercent=2&per=month"],
     ["clustersNumber", "mode=linear&clustersNumber=5&per=month"]
-  ])("%s keeps the value of %s", (key, query) => {
-    const context = contextOf(query);
+  ])("the %s form round-trips %s", (key, query) => {
+    const context = buildContext(query);
     const changes = forms[key].toChanges(forms[key].toRows(context), context);
     const edited = {...context.input, [key]: undefined, ...changes} as ScenarioInput;
     expect(formatLink(edited, catalog)).toBe(formatLink(context.input, catalog));
@@ -77,7 +77,7 @@ describe("forms", () => {
     ["currency", [{code: "eur"}], /^Display currency needs an exchange rate.* EUR/],
     ["currency", [{code: "euro", value: "1"}], /^Display currency must be a three-letter code.*"euro"/],
     ["objectRetentionDays", [{value: "13", unit: "years"}], /^Object storage retention in years must be .* to 10,/]
-  ])("%s rejects %j with its name and the cause", (key, rows, message) => {
+  ])("the %s form rejects %j with an error that names the field", (key, rows, message) => {
     expect(() => submit(key, rows)).toThrow(message);
   });
 
@@ -107,8 +107,8 @@ describe("forms", () => {
   });
 });
 
-describe("whyIrrelevant", () => {
-  /** Returns other values of a field with a single value. */
+describe("irrelevant settings", () => {
+  /** Returns alternative values to try for a scalar field. */
   function otherValues(key: FieldKey): unknown[] {
     const field: Field = fields[key];
     if (field.type === "choice") return [...field.options];
@@ -116,7 +116,7 @@ describe("whyIrrelevant", () => {
     return field.type === "switch" ? [true, false] : [];
   }
 
-  function resultOf(input: ScenarioInput): unknown {
+  function planHardwareAndCost(input: ScenarioInput): unknown {
     const {bought, cost, management} = plan(input, catalogs[bookOfScenario(input)]);
     return [bought?.totals, cost?.month, cost?.upfront, management.clusters];
   }
@@ -126,13 +126,13 @@ describe("whyIrrelevant", () => {
     "clusters=300&provider=aws&layout=single",
     "clusters=1800&basis=guide&regions=us,eu",
     "provider=metal3&classes=edge:40:1:2:1"
-  ])("the settings that it reports for %s change neither hardware nor cost", (query) => {
-    const context = contextOf(query);
+  ])("affect neither hardware nor cost for %s", (query) => {
+    const context = buildContext(query);
     const irrelevant = fieldKeys.filter((key) => whyIrrelevant(key, context));
-    const before = resultOf(context.input);
+    const before = planHardwareAndCost(context.input);
     expect(irrelevant.length).toBeGreaterThan(5);
     for (const key of irrelevant)
       for (const value of otherValues(key))
-        expect.soft(resultOf({...context.input, [key]: value}), `${key}=${value}`).toEqual(before);
+        expect.soft(planHardwareAndCost({...context.input, [key]: value}), `${key}=${value}`).toEqual(before);
   });
 });

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {
   formatScenarioFile,
@@ -13,7 +13,7 @@ import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const input: fc.Arbitrary<ScenarioInput> = fc.record(
+const growthInput: fc.Arbitrary<ScenarioInput> = fc.record(
   {
     start: fc.constantFrom("auto", "2027-01-01", "2028-02-29"),
     mode: fc.constantFrom("compound", "linear", "milestones"),
@@ -31,27 +31,30 @@ const input: fc.Arbitrary<ScenarioInput> = fc.record(
   {requiredKeys: []}
 );
 
-test("a link with growth behind g. opens with those fields, which the address then has in their place", () => {
-  const query = "?clusters=300&g.mode=milestones&g.start=2027-02&g.milestones=2027-01:5:90&w.nodes=500&g.step=6";
-  const milestones = [{date: "2027-01-01", clusters: 5, machines: 90}];
-  const growth = {mode: "milestones", start: "2027-02-01", milestones, purchaseMonths: 6};
-  const {input, problems, readings} = parseLink(query, catalog);
-  expect([input, problems]).toEqual([{clusters: 300, ...growth}, []]);
-  expect(readings?.[0]?.input).toMatchObject({basis: "larger", ...growth}); // the first version wrote such links too
-  expect(pageParametersOf(query)).toBe("w.nodes=500");
-  expect(parseLink("?purchaseMonths=4&g.step=auto", catalog).input).toEqual({purchaseMonths: 4});
-  expect(parseLink("?g.horizon=500", catalog)).toMatchObject({input: {horizon: 120}, problems: [expect.any(String)]});
-});
+describe("growth settings", () => {
+  test("are read from legacy link parameters with the g. prefix", () => {
+    const query = "?clusters=300&g.mode=milestones&g.start=2027-02&g.milestones=2027-01:5:90&w.nodes=500&g.step=6";
+    const milestones = [{date: "2027-01-01", clusters: 5, machines: 90}];
+    const growth = {mode: "milestones", start: "2027-02-01", milestones, purchaseMonths: 6};
+    const {input, problems, readings} = parseLink(query, catalog);
+    expect([input, problems]).toEqual([{clusters: 300, ...growth}, []]);
+    // Version 1 also wrote such links.
+    expect(readings?.[0]?.input).toMatchObject({basis: "larger", ...growth});
+    expect(pageParametersOf(query)).toBe("w.nodes=500");
+    expect(parseLink("?purchaseMonths=4&g.step=auto", catalog).input).toEqual({purchaseMonths: 4});
+    expect(parseLink("?g.horizon=500", catalog)).toMatchObject({input: {horizon: 120}, problems: [expect.any(String)]});
+  });
 
-test("growth comes back from the link and the file of its scenario, and from a file of its own", () => {
-  fc.assert(
-    fc.property(scenario, input, (fleet, growth) => {
-      const set = changedFields({...fleet, ...growth}, catalog);
-      expect(changedFields(parseLink(formatLink(set, catalog), catalog).input, catalog)).toEqual(set);
-      expect(parseScenarioFile(formatScenarioFile(growth)).input).toEqual(growth);
-      const {purchaseMonths: step, ...others} = growth;
-      expect(parseGrowthFile(JSON.stringify({schema: growthFileSchema, step, ...others})).input).toEqual(growth);
-    }),
-    {numRuns: tries(100)}
-  );
+  test("round-trip through links, scenario files and growth files", () => {
+    fc.assert(
+      fc.property(scenario, growthInput, (fleet, growth) => {
+        const changed = changedFields({...fleet, ...growth}, catalog);
+        expect(changedFields(parseLink(formatLink(changed, catalog), catalog).input, catalog)).toEqual(changed);
+        expect(parseScenarioFile(formatScenarioFile(growth)).input).toEqual(growth);
+        const {purchaseMonths: step, ...others} = growth;
+        expect(parseGrowthFile(JSON.stringify({schema: growthFileSchema, step, ...others})).input).toEqual(growth);
+      }),
+      {numRuns: tries(100)}
+    );
+  });
 });

@@ -13,11 +13,14 @@ const fromLink = (link: string) => controlPlaneMachines(parseLink(link, catalog)
 const fromFile = (text: string) => controlPlaneMachines(parseScenarioFile(text, catalog).input);
 
 describe("control plane machines", () => {
-  test.each(hostedFlavours)("default to 0 with %s, so its control planes are in the BOM", (hostedControlPlanes) => {
-    const {scenario, bill} = plan({clusters: 500, provider: "openstack", hostedControlPlanes}, catalog);
-    expect(scenario.controlPlaneMachines).toBe(0);
-    expect(bill.map(({role}) => role)).toContain("hosted-control-planes");
-  });
+  test.each(hostedFlavours)(
+    "default to 0 with %s, which adds hosted control planes to the BOM",
+    (hostedControlPlanes) => {
+      const {scenario, bill} = plan({clusters: 500, provider: "openstack", hostedControlPlanes}, catalog);
+      expect(scenario.controlPlaneMachines).toBe(0);
+      expect(bill.map(({role}) => role)).toContain("hosted-control-planes");
+    }
+  );
 
   test.each([0, 1, 3, 5])("keep the user's value of %i in links and files", (count) => {
     const input = {hostedControlPlanes: "kamaji", controlPlaneMachines: count} as const;
@@ -31,7 +34,7 @@ describe("control plane machines", () => {
     expect(fromFile('{"schema": "headroom.scenario/2", "version": 7, "hostedControlPlanes": "kamaji"}')).toBe(3);
   });
 
-  test("follow a hosted type that is chosen after opening an older link or a saved plan", async () => {
+  test("default to 0 if hosted control planes are enabled on an older link or plan", async () => {
     const {input} = parseLink("?basis=demand&clusters=500&v=7", catalog);
     expect(controlPlaneMachines({...input, hostedControlPlanes: "kamaji"})).toBe(0);
 

@@ -1,122 +1,140 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
 import {formatLink, pageParametersOf, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 
-test("pageParametersOf(query) takes the parameters of every page, as they were written", () => {
-  expect(pageParametersOf("?c.etcd=v3.5&clusters=3&w.nodes=5&w.pods=a%20b")).toBe("c.etcd=v3.5&w.nodes=5&w.pods=a%20b");
-  expect(pageParametersOf("?clusters=3&b.rate=20")).toBe("b.rate=20"); // of a page that nobody has listed
-  expect(parseLink("?clusters=3&b.rate=20", catalog)).toMatchObject({input: {clusters: 3}, problems: []});
-  expect(pageParametersOf("?clusters=3")).toBe("");
-  expect(pageParametersOf("")).toBe("");
+describe("page parameters in links", () => {
+  test("extracts prefixed parameters verbatim, including unknown prefixes", () => {
+    expect(pageParametersOf("?c.etcd=v3.5&clusters=3&w.nodes=5&w.pods=a%20b")).toBe(
+      "c.etcd=v3.5&w.nodes=5&w.pods=a%20b"
+    );
+    expect(pageParametersOf("?clusters=3&b.rate=20")).toBe("b.rate=20"); // No page registers this prefix.
+    expect(parseLink("?clusters=3&b.rate=20", catalog)).toMatchObject({input: {clusters: 3}, problems: []});
+    expect(pageParametersOf("?clusters=3")).toBe("");
+    expect(pageParametersOf("")).toBe("");
+  });
 });
 
 const read = (query: string) => parseLink(query, catalog);
 
-test("formatLink(input) holds only what differs from the defaults, in the order of the fields", () => {
-  expect(formatLink({}, catalog)).toBe(`?basis=demand&v=${VERSION}`);
-  expect(formatLink({clusters: 60, layout: "auto"}, catalog)).toBe(`?basis=demand&v=${VERSION}`);
-  expect(formatLink({machines: 6_000, clusters: 300}, catalog)).toBe(`?clusters=300&basis=demand&v=${VERSION}`);
-  expect(formatLink({clusters: 300, machines: 900, rttMs: 0.5}, catalog)).toBe(
-    `?clusters=300&machines=900&basis=demand&rttMs=0.5&v=${VERSION}`
-  );
-  expect(
-    formatLink(
+describe("scenario links", () => {
+  test("include only non-default values, in field order", () => {
+    expect(formatLink({}, catalog)).toBe(`?basis=demand&v=${VERSION}`);
+    expect(formatLink({clusters: 60, layout: "auto"}, catalog)).toBe(`?basis=demand&v=${VERSION}`);
+    expect(formatLink({machines: 6_000, clusters: 300}, catalog)).toBe(`?clusters=300&basis=demand&v=${VERSION}`);
+    expect(formatLink({clusters: 300, machines: 900, rttMs: 0.5}, catalog)).toBe(
+      `?clusters=300&machines=900&basis=demand&rttMs=0.5&v=${VERSION}`
+    );
+  });
+
+  test("percent-encode special characters in region names", () => {
+    expect(
+      formatLink(
+        {
+          regions: [
+            {name: "us east", share: 0.75},
+            {name: "ü&=", share: 0.25, priceRegion: "x"}
+          ]
+        },
+        catalog
+      )
+    ).toBe(`?regions=us+east:0.75,%C3%BC%26%3D:0.25@x&basis=demand&v=${VERSION}`);
+  });
+
+  test("accept both field keys and flag names", () => {
+    expect(read(`?clusters=300&management-clusters=2&rtt-ms=5&basis=demand&v=${VERSION}`)).toEqual({
+      input: {clusters: 300, managementClusters: 2, rttMs: 5, basis: "demand"},
+      problems: []
+    });
+  });
+
+  test("derive the machine count from the cluster count if it is omitted", () => {
+    expect(completeScenario(read("?clusters=300").input, catalog).machines).toBe(6_000);
+  });
+
+  test("use current defaults without a version, and offer the older defaults", () => {
+    const {input, readings: [{input: older, note} = {input: {}, note: ""}] = []} = read("?clusters=60");
+    expect(input).toEqual({clusters: 60});
+    expect(older).toMatchObject({
+      clusters: 60,
+      basis: "larger",
+      platform: "cluster-api",
+      headroomPercent: 0,
+      hosts: "new"
+    });
+    expect(note).toBe(
+      "If this plan was created before December 21, 2026, it used different defaults (Sizing method: Larger of the two, Platform: Cluster API only, Headroom: 0%, Hosts: New servers)"
+    );
+  });
+
+  test("offer no older defaults if the link is unambiguous", () => {
+    for (const query of [
+      "",
+      "?",
+      "?w.nodes=500",
+      "?clusters=60&platform=flux",
+      "?basis=demand&to=200",
+      `?clusters=60&v=${VERSION}`
+    ])
+      expect(read(query), query).not.toHaveProperty("readings");
+  });
+
+  test("report an unsupported version", () => {
+    expect(read("?clusters=60&v=99").problems).toEqual([expect.stringContaining("v must be a version from 1 to")]);
+  });
+
+  test("use the defaults of their original version when loaded from storage", () => {
+    const stored = (query: string) => parseStoredLink(query, catalog).input;
+    expect(stored("?clusters=60")).toMatchObject({clusters: 60, basis: "larger", headroomPercent: 0});
+    expect(stored("?clusters=60&basis=demand")).toEqual({clusters: 60, basis: "demand", purchaseMonths: 3});
+    expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({clusters: 60, provider: "azure"});
+    expect(stored("?provider=metal3&v=6")).toEqual({provider: "metal3", startsOnDelivery: false});
+    expect(stored(formatLink({}, catalog))).toEqual({basis: "demand"});
+  });
+
+  test("offer the older defaults with a cutoff date for stored version 2 or 3 links", () => {
+    const query = "?name=Fleet+today&clusters=300&basis=demand";
+    expect(parseStoredLink(query, catalog)).toEqual(read(query));
+    expect(read(query).readings).toMatchObject([
       {
-        regions: [
-          {name: "us east", share: 0.75},
-          {name: "ü&=", share: 0.25, priceRegion: "x"}
-        ]
-      },
-      catalog
-    )
-  ).toBe(`?regions=us+east:0.75,%C3%BC%26%3D:0.25@x&basis=demand&v=${VERSION}`);
-});
-
-test("parseLink(query) reads keys and flags alike, machines following the clusters until set", () => {
-  expect(read(`?clusters=300&management-clusters=2&rtt-ms=5&basis=demand&v=${VERSION}`)).toEqual({
-    input: {clusters: 300, managementClusters: 2, rttMs: 5, basis: "demand"},
-    problems: []
+        input: {platform: "cluster-api"},
+        note: expect.stringMatching(/^If this plan was created before December 22, 2026, /)
+      }
+    ]);
+    expect(parseStoredLink("?clusters=300", catalog)).not.toHaveProperty("readings");
   });
-  expect(completeScenario(read("?clusters=300").input, catalog).machines).toBe(6_000);
-});
 
-test("parseLink(query) reads what somebody typed as of today, and says what an older version would have taken", () => {
-  const {input, readings: [{input: older, note} = {input: {}, note: ""}] = []} = read("?clusters=60");
-  expect(input).toEqual({clusters: 60});
-  expect(older).toMatchObject({
-    clusters: 60,
-    basis: "larger",
-    platform: "cluster-api",
-    headroomPercent: 0,
-    hosts: "new"
+  test("offer the older server specification with a custom server price", () => {
+    const {readings} = read("?clusters=300&provider=aws&prices=onprem/server-usd:38000");
+    const prices = {"onprem/server-usd": 38_000};
+    const server = {"onprem/cores": 128, "onprem/memory-gib": 480, "onprem/disk-tb": 24};
+    expect(readings?.map(({input}) => [input.priceBook, input.prices])).toEqual([
+      ["onprem", prices],
+      ["onprem", {...prices, ...server}]
+    ]);
   });
-  expect(note).toBe(
-    "If this plan was created before December 21, 2026, it used different defaults (Sizing method: Larger of the two, Platform: Cluster API only, Headroom: 0%, Hosts: New servers)"
-  );
-  for (const query of [
-    "",
-    "?",
-    "?w.nodes=500",
-    "?clusters=60&platform=flux",
-    "?basis=demand&to=200",
-    `?clusters=60&v=${VERSION}`
-  ])
-    expect(read(query), query).not.toHaveProperty("readings");
-  expect(read("?clusters=60&v=99").problems).toEqual([expect.stringContaining("v must be a version from 1 to")]);
-});
 
-test("parseStoredLink(query) means what the version that wrote it took", () => {
-  const stored = (query: string) => parseStoredLink(query, catalog).input;
-  expect(stored("?clusters=60")).toMatchObject({clusters: 60, basis: "larger", headroomPercent: 0});
-  expect(stored("?clusters=60&basis=demand")).toEqual({clusters: 60, basis: "demand", purchaseMonths: 3});
-  expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({clusters: 60, provider: "azure"});
-  expect(stored("?provider=metal3&v=6")).toEqual({provider: "metal3", startsOnDelivery: false});
-  expect(stored(formatLink({}, catalog))).toEqual({basis: "demand"});
-});
+  test("yield a valid scenario for any query string", () => {
+    fc.assert(
+      fc.property(fc.string({unit: "binary", maxLength: 200}), (query) => {
+        const {clusters, machines} = completeScenario(read(query).input, catalog);
+        expect(machines).toBeGreaterThanOrEqual(clusters);
+      })
+    );
+  });
 
-test("parseStoredLink(query of version 2 or 3) offers what a link offers, and says for which days that holds", () => {
-  const query = "?name=Fleet+today&clusters=300&basis=demand";
-  expect(parseStoredLink(query, catalog)).toEqual(read(query));
-  expect(read(query).readings).toMatchObject([
-    {
-      input: {platform: "cluster-api"},
-      note: expect.stringMatching(/^If this plan was created before December 22, 2026, /)
-    }
-  ]);
-  expect(parseStoredLink("?clusters=300", catalog)).not.toHaveProperty("readings");
-});
-
-test("a price of own servers was for the server of its version", () => {
-  const {readings} = read("?clusters=300&provider=aws&prices=onprem/server-usd:38000");
-  const prices = {"onprem/server-usd": 38_000};
-  const server = {"onprem/cores": 128, "onprem/memory-gib": 480, "onprem/disk-tb": 24};
-  expect(readings?.map(({input}) => [input.priceBook, input.prices])).toEqual([
-    ["onprem", prices],
-    ["onprem", {...prices, ...server}]
-  ]);
-});
-
-test("parseLink(query) never throws and always gives a scenario that holds", () => {
-  fc.assert(
-    fc.property(fc.string({unit: "binary", maxLength: 200}), (query) => {
-      const {clusters, machines} = completeScenario(read(query).input, catalog);
-      expect(machines).toBeGreaterThanOrEqual(clusters);
-    })
-  );
-});
-
-test("parseLink(formatLink(input)) gives the same scenario, for every field", () => {
-  fc.assert(
-    fc.property(scenario, (input) => {
-      fc.pre(Math.abs((input.regions ?? []).reduce((sum, {share}) => sum + share, 0) - 1) < 1e-3);
-      const named = {...input, name: "Q3: 50 % more & some"};
-      const again = read(formatLink(named, catalog));
-      expect(again.problems).toEqual([]);
-      expect(completeScenario(again.input, catalog)).toEqual(completeScenario(named, catalog));
-    })
-  );
+  test("round-trip every scenario field", () => {
+    fc.assert(
+      fc.property(scenario, (input) => {
+        fc.pre(Math.abs((input.regions ?? []).reduce((sum, {share}) => sum + share, 0) - 1) < 1e-3);
+        const named = {...input, name: "Q3: 50 % more & some"};
+        const parsed = read(formatLink(named, catalog));
+        expect(parsed.problems).toEqual([]);
+        expect(completeScenario(parsed.input, catalog)).toEqual(completeScenario(named, catalog));
+      })
+    );
+  });
 });

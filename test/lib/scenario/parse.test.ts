@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
 import {smallestInputs} from "../../../src/lib/catalog/price-books.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -13,26 +13,27 @@ import {onprem as priced} from "../../priced.js";
 import {regions} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-test("parseField(prices) reads what formatAmounts(amounts) writes", () => {
-  expect(parseField(fields.prices, "")).toEqual({value: {}});
-  expect(parseField(fields.prices, "aws/us-east-1/m6i.4xlarge/on-demand:0.7, onprem/pue:1.4")).toEqual({
-    value: {"aws/us-east-1/m6i.4xlarge/on-demand": 0.7, "onprem/pue": 1.4}
+describe("price overrides", () => {
+  test("round-trip through their text format", () => {
+    expect(parseField(fields.prices, "")).toEqual({value: {}});
+    expect(parseField(fields.prices, "aws/us-east-1/m6i.4xlarge/on-demand:0.7, onprem/pue:1.4")).toEqual({
+      value: {"aws/us-east-1/m6i.4xlarge/on-demand": 0.7, "onprem/pue": 1.4}
+    });
+    const key = fc.string({minLength: 1, maxLength: 20, unit: fc.constantFrom(..."abc/-.9".split(""))});
+    fc.assert(
+      fc.property(fc.dictionary(key, realInRange(0, 1e9)), (amounts) => {
+        expect(parseField(fields.prices, formatAmounts(amounts))).toEqual({value: amounts});
+      })
+    );
   });
-  const key = fc.string({minLength: 1, maxLength: 20, unit: fc.constantFrom(..."abc/-.9".split(""))});
-  fc.assert(
-    fc.property(fc.dictionary(key, realInRange(0, 1e9)), (amounts) => {
-      expect(parseField(fields.prices, formatAmounts(amounts))).toEqual({value: amounts});
-    })
-  );
-});
 
-test("checkField(prices) refuses 0 for what is divided by, and every input that it takes gives a finite cost", () => {
-  expect(parseField(fields.prices, "onprem/overcommit:0")).toMatchInlineSnapshot(`
+  test("reject zero for a value that is used as a divisor", () => {
+    expect(parseField(fields.prices, "onprem/overcommit:0")).toMatchInlineSnapshot(`
     {
       "problem": "must have values from 0.1 to 1000000000, got 0 for "onprem/overcommit"",
     }
   `);
-  expect(parseLink("?prices=onprem/amortisation-months:0", catalog)).toMatchInlineSnapshot(`
+    expect(parseLink("?prices=onprem/amortisation-months:0", catalog)).toMatchInlineSnapshot(`
     {
       "input": {},
       "problems": [
@@ -40,14 +41,18 @@ test("checkField(prices) refuses 0 for what is divided by, and every input that 
       ],
     }
   `);
-  const inputs = priced.prices?.host ?? [];
-  for (const {id} of inputs) {
-    const least = smallestInputs[id] ?? 0;
-    const {cost} = plan({clusters: 60, prices: {[id]: least}}, priced);
-    expect([id, checkField(fields.prices, {[id]: least})]).toEqual([id, {value: {[id]: least}}]);
-    expect([id, ...numbersIn(cost).filter((number) => !Number.isFinite(number))]).toEqual([id]);
-  }
-  expect(inputs.length).toBeGreaterThan(20);
+  });
+
+  test("give finite costs at the minimum value of every input", () => {
+    const inputs = priced.prices?.host ?? [];
+    for (const {id} of inputs) {
+      const minimum = smallestInputs[id] ?? 0;
+      const {cost} = plan({clusters: 60, prices: {[id]: minimum}}, priced);
+      expect([id, checkField(fields.prices, {[id]: minimum})]).toEqual([id, {value: {[id]: minimum}}]);
+      expect([id, ...numbersIn(cost).filter((number) => !Number.isFinite(number))]).toEqual([id]);
+    }
+    expect(inputs.length).toBeGreaterThan(20);
+  });
 });
 
 function numbersIn(value: unknown): number[] {
@@ -55,96 +60,101 @@ function numbersIn(value: unknown): number[] {
   return typeof value === "object" && value !== null ? Object.values(value).flatMap(numbersIn) : [];
 }
 
-test("scenarioProblem(input) holds rules about regions to the regions", () => {
-  const regions = [
-    {name: "us", share: 0.5},
-    {name: "eu", share: 0.5}
-  ];
-  expect(scenarioProblem({regions, residency: ["eu"], regionRtt: {"eu/us": 80}})).toBeUndefined();
-  expect(scenarioProblem({regions, residency: ["mars"]})).toEqual({
-    field: "residency",
-    message: 'must refer to the fleet\'s regions (us, eu), got "mars"'
-  });
-  expect(scenarioProblem({regions, regionRtt: {"eu/eu": 3}})).toEqual({
-    field: "regionRtt",
-    message: 'must use region/region pairs from the fleet\'s regions (us, eu), got "eu/eu"'
-  });
-  expect(
-    withoutUnusedFields({regions: regions.slice(0, 1), residency: ["us", "eu"], regionRtt: {"us/eu": 80}})
-  ).toEqual({
-    regions: regions.slice(0, 1),
-    residency: ["us"],
-    regionRtt: {}
+describe("settings that refer to regions", () => {
+  test("must name regions of the fleet, and are dropped with a removed region", () => {
+    const regions = [
+      {name: "us", share: 0.5},
+      {name: "eu", share: 0.5}
+    ];
+    expect(scenarioProblem({regions, residency: ["eu"], regionRtt: {"eu/us": 80}})).toBeUndefined();
+    expect(scenarioProblem({regions, residency: ["mars"]})).toEqual({
+      field: "residency",
+      message: 'must refer to the fleet\'s regions (us, eu), got "mars"'
+    });
+    expect(scenarioProblem({regions, regionRtt: {"eu/eu": 3}})).toEqual({
+      field: "regionRtt",
+      message: 'must use region/region pairs from the fleet\'s regions (us, eu), got "eu/eu"'
+    });
+    expect(
+      withoutUnusedFields({regions: regions.slice(0, 1), residency: ["us", "eu"], regionRtt: {"us/eu": 80}})
+    ).toEqual({
+      regions: regions.slice(0, 1),
+      residency: ["us"],
+      regionRtt: {}
+    });
   });
 });
 
-const wrong = (key: FieldKey, text: string) => {
+const parseValueOrError = (key: FieldKey, text: string) => {
   const checked = parseField(fields[key], text);
   return "problem" in checked ? `${key} ${checked.problem}` : checked.value;
 };
 
-test("parseField(field, text) takes what is right", () => {
-  expect(wrong("clusters", "300")).toBe(300);
-  expect(wrong("clusters", " 300 ")).toBe(300);
-  expect(wrong("managementClusters", "auto")).toBe("auto");
-  expect(wrong("rttMs", "0.5")).toBe(0.5);
-  expect(wrong("name", "")).toBe("");
-});
+describe("field value parsing", () => {
+  test("accepts valid numbers, keywords and empty text", () => {
+    expect(parseValueOrError("clusters", "300")).toBe(300);
+    expect(parseValueOrError("clusters", " 300 ")).toBe(300);
+    expect(parseValueOrError("managementClusters", "auto")).toBe("auto");
+    expect(parseValueOrError("rttMs", "0.5")).toBe(0.5);
+    expect(parseValueOrError("name", "")).toBe("");
+  });
 
-test("checkField(field, value) gives the nearest value that holds for numbers out of range, and for nothing else", () => {
-  expect(checkField(fields.clusters, 1e9)).toMatchObject({nearest: 50_000});
-  expect(checkField(fields.clusters, Number.NEGATIVE_INFINITY)).toMatchObject({nearest: 1});
-  expect(checkField(fields.clusters, Number.NaN)).not.toHaveProperty("nearest");
-  expect(checkField(fields.clusters, 1.5)).not.toHaveProperty("nearest");
-  expect(checkField(fields.layout, 7)).not.toHaveProperty("nearest");
-});
+  test("suggests the nearest valid value only for out-of-range numbers", () => {
+    expect(checkField(fields.clusters, 1e9)).toMatchObject({nearest: 50_000});
+    expect(checkField(fields.clusters, Number.NEGATIVE_INFINITY)).toMatchObject({nearest: 1});
+    expect(checkField(fields.clusters, Number.NaN)).not.toHaveProperty("nearest");
+    expect(checkField(fields.clusters, 1.5)).not.toHaveProperty("nearest");
+    expect(checkField(fields.layout, 7)).not.toHaveProperty("nearest");
+  });
 
-test("checkField(field, value) never throws and agrees with the zod schema", () => {
-  const values = fc.oneof(
-    fc.anything(),
-    fc.double(),
-    logUniformReal(0.001, 1e7),
-    fc.integer(),
-    fc.string(),
-    fc.constantFrom("auto", "none", "regional", "guide")
-  );
-  fc.assert(
-    fc.property(fc.constantFrom(...fieldKeys), values, (key, value) => {
-      fc.pre(value !== undefined && key !== "providerVersion"); // which depends on the provider
-      const machines = key === "clusters" ? {machines: fields.machines.max} : key === "machines" ? {clusters: 1} : {};
-      const parsed = scenarioFileSchema.safeParse({...machines, [key]: value});
-      const ofField = parsed.error?.issues.filter(({path}) => path[0] === key) ?? []; // others compare fields
-      expect("value" in checkField(fields[key], value)).toBe(ofField.length === 0);
-    }),
-    {numRuns: tries(2_000)}
-  );
-});
+  test("agrees with the Zod schema for any value", () => {
+    const values = fc.oneof(
+      fc.anything(),
+      fc.double(),
+      logUniformReal(0.001, 1e7),
+      fc.integer(),
+      fc.string(),
+      fc.constantFrom("auto", "none", "regional", "guide")
+    );
+    fc.assert(
+      fc.property(fc.constantFrom(...fieldKeys), values, (key, value) => {
+        fc.pre(value !== undefined && key !== "providerVersion"); // Valid versions depend on the provider.
+        const machines = key === "clusters" ? {machines: fields.machines.max} : key === "machines" ? {clusters: 1} : {};
+        const parsed = scenarioFileSchema.safeParse({...machines, [key]: value});
+        // Issues at other paths come from cross-field checks.
+        const fieldIssues = parsed.error?.issues.filter(({path}) => path[0] === key) ?? [];
+        expect("value" in checkField(fields[key], value)).toBe(fieldIssues.length === 0);
+      }),
+      {numRuns: tries(2_000)}
+    );
+  });
 
-test("parseField(number, text) reads numbers as people write them, and never a thousandth of one", () => {
-  expect(parseField(fields.clusters, "2.000")).toEqual({value: 2000});
-  expect(parseField(fields.clusters, "2.000", "link")).toEqual({value: 2000});
-  expect(parseField(fields.clusters, "1,500")).toEqual({value: 1500});
-  expect(parseField(fields.rttMs, "2,5", "box")).toEqual({value: 2.5});
-  expect(parseField(fields.upgradeWindowHours, "0,5 h", "box")).toEqual({value: 0.5});
-  expect(parseField(fields.managementClusters, "Auto")).toEqual({value: "auto"});
-  expect(parseField(fields.crsPayloadKB, "43.125", "link")).toEqual({value: 43.125});
-  expect(wrong("crsPayloadKB", "43,750")).toBe(
-    'crsPayloadKB must be written as 43750 or 43.75 to avoid ambiguity, got "43,750"'
-  );
-  expect(parseField(fields.clusters, "300\t6000", "box")).toHaveProperty("problem");
-});
+  test("accepts localized numbers and rejects ambiguous separators", () => {
+    expect(parseField(fields.clusters, "2.000")).toEqual({value: 2000});
+    expect(parseField(fields.clusters, "2.000", "link")).toEqual({value: 2000});
+    expect(parseField(fields.clusters, "1,500")).toEqual({value: 1500});
+    expect(parseField(fields.rttMs, "2,5", "box")).toEqual({value: 2.5});
+    expect(parseField(fields.upgradeWindowHours, "0,5 h", "box")).toEqual({value: 0.5});
+    expect(parseField(fields.managementClusters, "Auto")).toEqual({value: "auto"});
+    expect(parseField(fields.crsPayloadKB, "43.125", "link")).toEqual({value: 43.125});
+    expect(parseValueOrError("crsPayloadKB", "43,750")).toBe(
+      'crsPayloadKB must be written as 43750 or 43.75 to avoid ambiguity, got "43,750"'
+    );
+    expect(parseField(fields.clusters, "300\t6000", "box")).toHaveProperty("problem");
+  });
 
-test("parseField(choice, text) takes any letter case, the label of the form, and versions as tools print them", () => {
-  expect(wrong("provider", "AWS")).toBe("aws");
-  expect(wrong("provider", "in memory")).toBe("in-memory");
-  expect(wrong("priceBook", "Google Cloud")).toBe("gcp");
-  expect(wrong("workersIn", "MachineDeployments")).toBe("machine-deployments");
-  expect(wrong("capiVersion", "1.10")).toBe("v1.10");
-  expect(wrong("capiVersion", "v1.10.4")).toBe("v1.10");
-  expect(wrong("capiVersion", "1.1")).toContain("must be one of");
-  expect(wrong("providerVersion", "1.8.2")).toBe("v1.8");
-  expect(wrong("providerVersion", "Newest")).toBe("newest");
-  expect(wrong("centraliseMetrics", "TRUE")).toBe(true);
+  test("accepts choices in any letter case, by label, or as full version strings", () => {
+    expect(parseValueOrError("provider", "AWS")).toBe("aws");
+    expect(parseValueOrError("provider", "in memory")).toBe("in-memory");
+    expect(parseValueOrError("priceBook", "Google Cloud")).toBe("gcp");
+    expect(parseValueOrError("workersIn", "MachineDeployments")).toBe("machine-deployments");
+    expect(parseValueOrError("capiVersion", "1.10")).toBe("v1.10");
+    expect(parseValueOrError("capiVersion", "v1.10.4")).toBe("v1.10");
+    expect(parseValueOrError("capiVersion", "1.1")).toContain("must be one of");
+    expect(parseValueOrError("providerVersion", "1.8.2")).toBe("v1.8");
+    expect(parseValueOrError("providerVersion", "Newest")).toBe("newest");
+    expect(parseValueOrError("centraliseMetrics", "TRUE")).toBe(true);
+  });
 });
 
 const parse = (text: string) => parseField(fields.regions, text);
@@ -153,66 +163,77 @@ const problem = (text: string) => {
   return "problem" in checked ? checked.problem : undefined;
 };
 
-test("checkField(regions) gives the parts of a region in one order, whatever a file has", () => {
-  const regions = [{priceRegion: "eu-west-1", share: 1, name: "eu"}];
-  expect(JSON.stringify(checkField(fields.regions, regions))).toBe(
-    '{"value":[{"name":"eu","share":1,"priceRegion":"eu-west-1"}]}'
-  );
-});
-
-test("parseField(regions) reads shares as people write them, and asks what parts names", () => {
-  const shares = {
-    value: [
-      {name: "eu", share: 0.7},
-      {name: "us", share: 0.3}
-    ]
-  };
-  for (const text of ["eu 70%, us 30%", "eu (70%), us (30%)", "eu=0.7,us=0.3", "eu .7、us .3"])
-    expect(parse(text), text).toEqual(shares);
-  const two = parse("us-east-1,eu-west-1");
-  for (const text of ["us-east-1/eu-west-1", "us-east-1 | eu-west-1", "us-east-1 eu-west-1"])
-    expect(parse(text), text).toEqual(two);
-  expect(problem("Berlin & Paris")).toContain("use Berlin,Paris, or Berlin & Paris:1 for a single region");
-  expect(parse("Berlin & Paris:1")).toEqual({value: [{name: "Berlin & Paris", share: 1}]});
-});
-
-test("parseField(regions, text, link) parts names at commas alone, as links are written", () => {
-  expect(parseField(fields.regions, "dc1 hall-2", "link")).toEqual({value: [{name: "dc1 hall-2", share: 1}]});
-});
-
-test("parseField(regions) reads lists as people part them, and a number of regions", () => {
-  const list = (...names: string[]) => ({value: names.map((name) => ({name, share: 1 / names.length}))});
-  expect(parse("us-east-1 eu-west-1")).toEqual(list("us-east-1", "eu-west-1"));
-  expect(parse("a;b")).toEqual(list("a", "b"));
-  expect(parse("a\nNew York\n")).toEqual(list("a", "New York"));
-  expect(parse("3")).toEqual(list("region-1", "region-2", "region-3"));
-  expect(parse("us:70%,eu:30%")).toEqual(parse("us:0,7;eu:0,3"));
-  expect(parse("New York")).toEqual(list("New York"));
-  expect(problem("westeurope northeurope")).toBe(
-    'must be comma-separated, got "westeurope northeurope" (use westeurope,northeurope, or westeurope northeurope:1 for a single region)'
-  );
-  expect(problem("us:70,eu:30")).toBe(
-    'must have shares greater than 0 and at most 1, got 70 (use 0.7 or 70%) for "us"'
-  );
-});
-
-test("parseField(regions) keeps what links of before mean, and asks where a number stands alone", () => {
-  const sole = (name: string) => ({value: [{name, share: 1}]});
-  expect(parseField(fields.regions, "data centre", "link")).toEqual(sole("data centre"));
-  expect(parseField(fields.regions, "3", "link")).toEqual({
-    problem: 'must list region names, got "3" (use region-1,region-2,region-3, or 3:1 for a region with that name)'
+describe("region list parsing", () => {
+  test("normalizes the key order of each region", () => {
+    const regions = [{priceRegion: "eu-west-1", share: 1, name: "eu"}];
+    expect(JSON.stringify(checkField(fields.regions, regions))).toBe(
+      '{"value":[{"name":"eu","share":1,"priceRegion":"eu-west-1"}]}'
+    );
   });
-  for (const name of ["3", "data centre", "a-1 b-2"])
-    for (const source of ["link", "flag"] as const)
-      expect(parseField(fields.regions, formatRegions([{name, share: 1}]), source)).toEqual(sole(name));
-});
 
-test("formatRegions(regions) is read back as it was", () => {
-  fc.assert(
-    fc.property(regions, (list) => {
-      const total = list.reduce((sum, {share}) => sum + share, 0);
-      fc.pre(Math.abs(total - 1) < 1e-3);
-      expect(parse(formatRegions(list))).toEqual({value: list});
-    })
-  );
+  test("accepts shares as percentages or fractions in several notations", () => {
+    const shares = {
+      value: [
+        {name: "eu", share: 0.7},
+        {name: "us", share: 0.3}
+      ]
+    };
+    for (const text of ["eu 70%, us 30%", "eu (70%), us (30%)", "eu=0.7,us=0.3", "eu .7、us .3"])
+      expect(parse(text), text).toEqual(shares);
+  });
+
+  test("accepts slashes, pipes and spaces between cloud region names", () => {
+    const twoRegions = parse("us-east-1,eu-west-1");
+    for (const text of ["us-east-1/eu-west-1", "us-east-1 | eu-west-1", "us-east-1 eu-west-1"])
+      expect(parse(text), text).toEqual(twoRegions);
+  });
+
+  test("rejects an ambiguous name with an ampersand unless it has a share", () => {
+    expect(problem("Berlin & Paris")).toContain("use Berlin,Paris, or Berlin & Paris:1 for a single region");
+    expect(parse("Berlin & Paris:1")).toEqual({value: [{name: "Berlin & Paris", share: 1}]});
+  });
+
+  test("splits names only at commas in links", () => {
+    expect(parseField(fields.regions, "dc1 hall-2", "link")).toEqual({value: [{name: "dc1 hall-2", share: 1}]});
+  });
+
+  test("accepts common list separators or a region count", () => {
+    const list = (...names: string[]) => ({value: names.map((name) => ({name, share: 1 / names.length}))});
+    expect(parse("us-east-1 eu-west-1")).toEqual(list("us-east-1", "eu-west-1"));
+    expect(parse("a;b")).toEqual(list("a", "b"));
+    expect(parse("a\nNew York\n")).toEqual(list("a", "New York"));
+    expect(parse("3")).toEqual(list("region-1", "region-2", "region-3"));
+    expect(parse("us:70%,eu:30%")).toEqual(parse("us:0,7;eu:0,3"));
+    expect(parse("New York")).toEqual(list("New York"));
+  });
+
+  test("suggests a fix for ambiguous names or out-of-range shares", () => {
+    expect(problem("westeurope northeurope")).toBe(
+      'must be comma-separated, got "westeurope northeurope" (use westeurope,northeurope, or westeurope northeurope:1 for a single region)'
+    );
+    expect(problem("us:70,eu:30")).toBe(
+      'must have shares greater than 0 and at most 1, got 70 (use 0.7 or 70%) for "us"'
+    );
+  });
+
+  test("preserves names with spaces or digits, but rejects a bare number in links", () => {
+    const singleRegion = (name: string) => ({value: [{name, share: 1}]});
+    expect(parseField(fields.regions, "data centre", "link")).toEqual(singleRegion("data centre"));
+    expect(parseField(fields.regions, "3", "link")).toEqual({
+      problem: 'must list region names, got "3" (use region-1,region-2,region-3, or 3:1 for a region with that name)'
+    });
+    for (const name of ["3", "data centre", "a-1 b-2"])
+      for (const source of ["link", "flag"] as const)
+        expect(parseField(fields.regions, formatRegions([{name, share: 1}]), source)).toEqual(singleRegion(name));
+  });
+
+  test("round-trips any region list", () => {
+    fc.assert(
+      fc.property(regions, (list) => {
+        const total = list.reduce((sum, {share}) => sum + share, 0);
+        fc.pre(Math.abs(total - 1) < 1e-3);
+        expect(parse(formatRegions(list))).toEqual({value: list});
+      })
+    );
+  });
 });

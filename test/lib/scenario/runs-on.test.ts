@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -7,39 +7,42 @@ import {runsOn, runsOnChoices} from "../../../src/lib/scenario/runs-on.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 
-const nameOf = (input: ScenarioInput) => runsOn(completeScenario(input, catalog)).name;
+const getChoiceName = (input: ScenarioInput) => runsOn(completeScenario(input, catalog)).name;
 
-test("every choice is known again from its link, and its plan warns of nothing about pools", () => {
-  expect(runsOnChoices.map(({name}) => name).filter((name) => name.includes(" with "))).toEqual([
-    "AWS with EKS",
-    "Google Cloud with GKE",
-    "Azure with AKS",
-    "Oracle Cloud with OKE"
-  ]);
-  for (const {name, input} of runsOnChoices) {
-    expect(nameOf(parseLink(formatLink(input, catalog), catalog).input)).toBe(name);
-    expect(
-      plan(input, catalog).notices.filter(({level, code}) => level === "warning" && code.includes("pools"))
-    ).toEqual([]);
-  }
-});
+describe("provider and managed service choices", () => {
+  test("include EKS, GKE, AKS and OKE", () => {
+    expect(runsOnChoices.map(({name}) => name).filter((name) => name.includes(" with "))).toEqual([
+      "AWS with EKS",
+      "Google Cloud with GKE",
+      "Azure with AKS",
+      "Oracle Cloud with OKE"
+    ]);
+  });
 
-test("runsOn(scenario) is the provider alone where a part of the managed service is missing", () => {
-  expect(nameOf({provider: "azure", managedControlPlane: true})).toBe("Azure");
-  expect(nameOf({provider: "azure", workersIn: "managed-pools", controlPlaneMachines: 0})).toBe("Azure");
-});
+  test("round-trip through links and cause no node pool warnings", () => {
+    for (const {name, input} of runsOnChoices) {
+      expect(getChoiceName(parseLink(formatLink(input, catalog), catalog).input)).toBe(name);
+      expect(
+        plan(input, catalog).notices.filter(({level, code}) => level === "warning" && code.includes("pools"))
+      ).toEqual([]);
+    }
+  });
 
-test("--provider takes a managed service by its name, and a flag of its own wins wherever it stands", () => {
-  const aks = {provider: "azure", workersIn: "managed-pools", controlPlaneMachines: 0, managedControlPlane: true};
-  for (const name of ["aks", "AKS", "Azure with AKS"])
-    expect(parseArguments(["plan", "--provider", name])).toMatchObject({input: aks});
-  const [provider, own] = [
-    ["--provider", "aks"],
-    ["--managed-control-plane", "false"]
-  ];
-  for (const flags of [
-    [...provider, ...own],
-    [...own, ...provider]
-  ])
-    expect(parseArguments(["plan", ...flags])).toMatchObject({input: {...aks, managedControlPlane: false}});
+  test("show only the provider's name if a managed service is partly configured", () => {
+    expect(getChoiceName({provider: "azure", managedControlPlane: true})).toBe("Azure");
+    expect(getChoiceName({provider: "azure", workersIn: "managed-pools", controlPlaneMachines: 0})).toBe("Azure");
+  });
+
+  test("let --provider name a managed service, with explicit flags taking precedence", () => {
+    const aks = {provider: "azure", workersIn: "managed-pools", controlPlaneMachines: 0, managedControlPlane: true};
+    for (const name of ["aks", "AKS", "Azure with AKS"])
+      expect(parseArguments(["plan", "--provider", name])).toMatchObject({input: aks});
+    const provider = ["--provider", "aks"];
+    const override = ["--managed-control-plane", "false"];
+    for (const flags of [
+      [...provider, ...override],
+      [...override, ...provider]
+    ])
+      expect(parseArguments(["plan", ...flags])).toMatchObject({input: {...aks, managedControlPlane: false}});
+  });
 });

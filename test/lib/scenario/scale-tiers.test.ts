@@ -10,10 +10,10 @@ import {
 } from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 
-const presetOf = (id: string): ScenarioInput => scaleTierPresets.find((preset) => preset.id === id)?.input ?? {};
+const getPreset = (id: string): ScenarioInput => scaleTierPresets.find((preset) => preset.id === id)?.input ?? {};
 const regionsNamed = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
-describe("scaleTierPresets", () => {
+describe("scale tier presets", () => {
   // The ranges are from the guide's "Scale Tiers Overview".
   test.each([
     {id: "small", clusters: [1, 20], machines: [0, 499]},
@@ -23,8 +23,8 @@ describe("scaleTierPresets", () => {
     {id: "extreme", clusters: [2_001, Number.POSITIVE_INFINITY], machines: [50_001, Number.POSITIVE_INFINITY]}
   ] as const)("$id is in the guide's range by both clusters and machines", (tier) => {
     for (const key of ["clusters", "machines"] as const) {
-      expect(presetOf(tier.id)[key]).toBeGreaterThanOrEqual(tier[key][0]);
-      expect(presetOf(tier.id)[key]).toBeLessThanOrEqual(tier[key][1]);
+      expect(getPreset(tier.id)[key]).toBeGreaterThanOrEqual(tier[key][0]);
+      expect(getPreset(tier.id)[key]).toBeLessThanOrEqual(tier[key][1]);
     }
   });
 
@@ -33,50 +33,53 @@ describe("scaleTierPresets", () => {
   });
 
   test("the site opens on XL", () => {
-    expect(openingScenario).toBe(presetOf("xl"));
+    expect(openingScenario).toBe(getPreset("xl"));
   });
 });
 
-describe("applyPreset", () => {
+describe("applying a scale tier preset", () => {
   test("keeps the provider and the currency", () => {
-    const own = {provider: "aws", currency: {EUR: 0.92}} as const;
-    expect(applyPreset({...own, clusters: 90}, presetOf("large"))).toEqual({...own, ...presetOf("large")});
+    const userSettings = {provider: "aws", currency: {EUR: 0.92}} as const;
+    expect(applyPreset({...userSettings, clusters: 90}, getPreset("large"))).toEqual({
+      ...userSettings,
+      ...getPreset("large")
+    });
   });
 
-  test("leaves nothing of the previous preset", () => {
-    expect(applyPreset(presetOf("xl"), presetOf("small"))).toEqual(presetOf("small"));
+  test("replaces all settings of the previous preset", () => {
+    expect(applyPreset(getPreset("xl"), getPreset("small"))).toEqual(getPreset("small"));
   });
 
   test("drops a fixed design and a growth target", () => {
-    const applied = applyPreset({managementClusters: 2, layout: "regional", to: 200}, presetOf("xl"));
-    expect(applied).toEqual(presetOf("xl"));
+    const applied = applyPreset({managementClusters: 2, layout: "regional", to: 200}, getPreset("xl"));
+    expect(applied).toEqual(getPreset("xl"));
   });
 
   test("keeps the user's regions for a regional preset", () => {
     const regions = regionsNamed("dc1", "dc2");
-    expect(applyPreset({regions}, presetOf("xl")).regions).toEqual(regions);
+    expect(applyPreset({regions}, getPreset("xl")).regions).toEqual(regions);
   });
 
   test("replaces a single region for a regional preset", () => {
-    expect(applyPreset({regions: regionsNamed("dc1")}, presetOf("xl")).regions).toHaveLength(3);
+    expect(applyPreset({regions: regionsNamed("dc1")}, getPreset("xl")).regions).toHaveLength(3);
   });
 
   test("keeps the user's first region for a single-region preset", () => {
-    expect(applyPreset({regions: regionsNamed("dc1", "dc2")}, presetOf("small")).regions).toEqual(regionsNamed("dc1"));
+    expect(applyPreset({regions: regionsNamed("dc1", "dc2")}, getPreset("small")).regions).toEqual(regionsNamed("dc1"));
   });
 });
 
-describe("withoutExampleSettings", () => {
-  test("removes all of the unchanged example", () => {
+describe("clearing the example's settings", () => {
+  test("removes every setting of the unmodified example", () => {
     expect(withoutExampleSettings(openingScenario)).toEqual({});
   });
 
   test("keeps the user's settings and regions", () => {
-    const own = {provider: "aws", etcdNodes: "shared", regions: regionsNamed("dc1", "dc2")} as const;
-    expect(withoutExampleSettings({...openingScenario, ...own})).toEqual(own);
+    const userSettings = {provider: "aws", etcdNodes: "shared", regions: regionsNamed("dc1", "dc2")} as const;
+    expect(withoutExampleSettings({...openingScenario, ...userSettings})).toEqual(userSettings);
   });
 
-  test("keeps both counts if one changed", () => {
+  test("keeps both the cluster and machine counts if either changed", () => {
     expect(withoutExampleSettings({...openingScenario, clusters: 350})).toEqual({clusters: 350, machines: 45_000});
   });
 });

@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {compareVersions} from "../../../src/lib/catalog/versions.js";
 import {factsOf} from "../../../src/lib/catalog/vocabulary.js";
 import {capiVersions, providers} from "../../../src/lib/scenario/fields.js";
@@ -6,33 +6,44 @@ import {parseClasses} from "../../../src/lib/scenario/parse.js";
 import {fittingVersions, newestFitting, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
 import {tables} from "../../config-context.js";
 
-test("withoutUnusedFields(input) leaves out what classes have of their own", () => {
-  const classes = parseClasses("edge:36:1:0:0");
-  expect(
-    withoutUnusedFields({classes, clusters: 60, machines: 90, controlPlaneMachines: 1, machineDeployments: 2, rttMs: 5})
-  ).toEqual({classes, rttMs: 5});
-  expect(withoutUnusedFields({classes: [], clusters: 60, machines: 90})).toEqual({
-    classes: [],
-    clusters: 60,
-    machines: 90
+describe("unused scenario fields", () => {
+  test("drops the fleet size fields only if cluster profiles replace them", () => {
+    const classes = parseClasses("edge:36:1:0:0");
+    expect(
+      withoutUnusedFields({
+        classes,
+        clusters: 60,
+        machines: 90,
+        controlPlaneMachines: 1,
+        machineDeployments: 2,
+        rttMs: 5
+      })
+    ).toEqual({classes, rttMs: 5});
+    expect(withoutUnusedFields({classes: [], clusters: 60, machines: 90})).toEqual({
+      classes: [],
+      clusters: 60,
+      machines: 90
+    });
+    expect(withoutUnusedFields({})).toEqual({});
   });
-  expect(withoutUnusedFields({})).toEqual({});
 });
 
-test("fittingVersions(provider, Cluster API) are those of its contracts.csv", () => {
-  for (const provider of providers)
-    for (const capi of capiVersions) {
-      const {manager, versions: known} = factsOf(provider);
-      const row = tables.providerContracts.find(({component}) => component === manager);
-      const isOld = row && compareVersions(capi, row.capi) < 0;
-      const fitting = isOld ? known.slice(0, known.indexOf(row.since)) : known;
-      expect([provider, capi, fittingVersions(provider, capi)]).toEqual([provider, capi, fitting]);
-    }
-});
+describe("provider version compatibility", () => {
+  test("matches each provider's contracts.csv", () => {
+    for (const provider of providers)
+      for (const capi of capiVersions) {
+        const {manager, versions: known} = factsOf(provider);
+        const row = tables.providerContracts.find(({component}) => component === manager);
+        const isOld = row && compareVersions(capi, row.capi) < 0;
+        const fitting = isOld ? known.slice(0, known.indexOf(row.since)) : known;
+        expect([provider, capi, fittingVersions(provider, capi)]).toEqual([provider, capi, fitting]);
+      }
+  });
 
-test("newestFitting(provider, v1.10) still knows the types that v1.10 has", () => {
-  const newest = (["nutanix", "aws", "azure", "in-memory"] as const).map((provider) =>
-    newestFitting(provider, "v1.10")
-  );
-  expect(newest).toEqual(["v1.8", "v2.9", "v1.21", undefined]);
+  test("selects the newest provider version that supports Cluster API v1.10", () => {
+    const newest = (["nutanix", "aws", "azure", "in-memory"] as const).map((provider) =>
+      newestFitting(provider, "v1.10")
+    );
+    expect(newest).toEqual(["v1.8", "v2.9", "v1.21", undefined]);
+  });
 });

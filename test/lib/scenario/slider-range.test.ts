@@ -2,17 +2,17 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {rangeAround} from "../../../src/lib/scenario/slider-range.js";
 
-describe("rangeAround", () => {
+describe("slider range", () => {
   test.each([
     [1, {min: 1, max: 10, step: 1}],
     [60, {min: 30, max: 120, step: 1}],
     [1_800, {min: 900, max: 3_600, step: 50}],
     [50_000, {min: 25_000, max: 50_000, step: 500}]
-  ])("goes from half to twice %i", (value, range) => {
+  ])("spans about half to twice the value %i, within bounds", (value, range) => {
     expect(rangeAround(value, 1, 50_000)).toEqual(range);
   });
 
-  test("has whole stops within the bounds, and comes within a step of the value", () => {
+  test("has step-aligned ends within the bounds and covers the value to one step", () => {
     fc.assert(
       fc.property(fc.integer({min: 1, max: 50_000}), fc.integer({min: 1, max: 40}), (clusters, size) => {
         const machines = clusters * size;

@@ -2,7 +2,7 @@ import {mkdtempSync, rmSync, writeFileSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {DuckDBInstance} from "@duckdb/node-api";
-import {afterAll, beforeAll, expect, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {bookOfScenario} from "../../../src/lib/scenario/scenario.js";
 import {gridSize, scenarioAt} from "../../../src/lib/sweep/grid.js";
@@ -11,7 +11,8 @@ import {books, gridFrom, textOf} from "./grids.js";
 
 const grid = gridFrom({clusters: "1..5000/log12", "regions-count": "1..3", priceBook: "onprem,aws,gcp,azure"});
 const directory = mkdtempSync(join(tmpdir(), "headroom-duckdb-"));
-const [csv, ndjson] = [join(directory, "sweep.csv"), join(directory, "sweep.ndjson")];
+const csv = join(directory, "sweep.csv");
+const ndjson = join(directory, "sweep.ndjson");
 const instance = await DuckDBInstance.create(":memory:");
 const connection = await instance.connect();
 
@@ -31,10 +32,10 @@ async function query(sql: string): Promise<unknown[]> {
   return row ?? [];
 }
 
-/** The cents of all plans, each made on its own and added up in whole numbers. */
-function centsOfPlans(): bigint {
-  return Array.from({length: gridSize(grid)}, (_, place) => {
-    const input = scenarioAt(grid, place);
+/** Plans each scenario separately and returns the total monthly cost in whole cents. */
+function sumPlanCents(): bigint {
+  return Array.from({length: gridSize(grid)}, (_, index) => {
+    const input = scenarioAt(grid, index);
     const prices = books.get(bookOfScenario(input));
     const month = plan(input, {...catalog, ...(prices && {prices})}).cost?.month;
     return BigInt(Math.round((month?.plan ?? Number.NaN) * 100));
@@ -43,24 +44,26 @@ function centsOfPlans(): bigint {
 
 const inCents = (decimal: unknown) => BigInt(String(decimal).replace(".", ""));
 
-test("read_csv finds header, types and rows, and sums the cost to the same cent", async () => {
-  const types = "types = {'usd_month': 'DECIMAL(18, 2)'}";
-  const [sum, count, clusters] = await query(
-    `SELECT sum(usd_month), count(*), max(clusters) FROM read_csv('${csv}', ${types})`
-  );
-  expect([Number(count), Number(clusters)]).toEqual([gridSize(grid), 5_000]);
-  expect(inCents(sum)).toBe(centsOfPlans());
-  expect(
-    await query(`SELECT typeof(row), typeof(binding_utilisation), typeof(tier) FROM read_csv('${csv}') LIMIT 1`)
-  ).toEqual(["BIGINT", "DOUBLE", "VARCHAR"]);
-});
+describe("sweep output in DuckDB", () => {
+  test("loads from CSV with the right types, row count and total cost", async () => {
+    const types = "types = {'usd_month': 'DECIMAL(18, 2)'}";
+    const [sum, count, clusters] = await query(
+      `SELECT sum(usd_month), count(*), max(clusters) FROM read_csv('${csv}', ${types})`
+    );
+    expect([Number(count), Number(clusters)]).toEqual([gridSize(grid), 5_000]);
+    expect(inCents(sum)).toBe(sumPlanCents());
+    expect(
+      await query(`SELECT typeof(row), typeof(binding_utilisation), typeof(tier) FROM read_csv('${csv}') LIMIT 1`)
+    ).toEqual(["BIGINT", "DOUBLE", "VARCHAR"]);
+  });
 
-test("read_json reads the same rows from NDJSON: they join on row, and no cost differs", async () => {
-  const [joined, different, sum] = await query(`
+  test("has the same rows and costs in NDJSON as in CSV", async () => {
+    const [joined, different, sum] = await query(`
     SELECT count(*), count(*) FILTER (WHERE a.usd_month <> b.usd_month::DECIMAL(18, 2) OR a.tier <> b.tier
       OR a.binding_utilisation <> b.binding_utilisation), sum(b.usd_month::DECIMAL(18, 2))
     FROM read_csv('${csv}', types = {'usd_month': 'DECIMAL(18, 2)'}) a
     JOIN read_json('${ndjson}', format = 'newline_delimited') b USING (row)`);
-  expect([Number(joined), Number(different)]).toEqual([gridSize(grid), 0]);
-  expect(inCents(sum)).toBe(centsOfPlans());
+    expect([Number(joined), Number(different)]).toEqual([gridSize(grid), 0]);
+    expect(inCents(sum)).toBe(sumPlanCents());
+  });
 });

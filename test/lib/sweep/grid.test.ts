@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {fieldKeys, fields} from "../../../src/lib/scenario/fields.js";
 import {fieldText} from "../../../src/lib/scenario/link.js";
 import {
@@ -15,102 +15,121 @@ import {
 
 const cells = ({points}: Axis) => points.map(({cell}) => cell);
 
-test("isAxis(field, text): commas and two dots make an axis of a number, commas one of a choice or a switch", () => {
-  for (const text of ["1,2", "1..5", "1..5/lin3", "1..5/log3", "auto,3"])
-    expect(isAxis(fields.clusters, text)).toBe(true);
-  for (const text of ["300", "0.5", "auto", "abc", ""]) expect(isAxis(fields.clusters, text)).toBe(false);
-  expect(isAxis(fields.layout, "single,regional")).toBe(true);
-  expect(isAxis(fields.layout, "single")).toBe(false);
-  expect(isAxis(fields.layout, "single..regional")).toBe(false);
-  expect(isAxis(fields.centraliseMetrics, "true,false")).toBe(true);
+describe("sweep axis detection", () => {
+  test("treats lists and numeric ranges as axes", () => {
+    for (const text of ["1,2", "1..5", "1..5/lin3", "1..5/log3", "auto,3"])
+      expect(isAxis(fields.clusters, text)).toBe(true);
+    for (const text of ["300", "0.5", "auto", "abc", ""]) expect(isAxis(fields.clusters, text)).toBe(false);
+    expect(isAxis(fields.layout, "single,regional")).toBe(true);
+    expect(isAxis(fields.layout, "single")).toBe(false);
+    expect(isAxis(fields.layout, "single..regional")).toBe(false);
+    expect(isAxis(fields.centraliseMetrics, "true,false")).toBe(true);
+  });
+
+  test("treats a text or list field that contains commas as a single value", () => {
+    expect(isAxis(fields.name, "east, 1..5")).toBe(false);
+    expect(isAxis(fields.regions, "us:0.5,eu:0.5")).toBe(false);
+    expect(isAxis(fields.classes, "edge:10:1:0:1,core:5:3:20:1")).toBe(false);
+    expect(isAxis(fields.prices, "a:1,b:2")).toBe(false);
+    expect(isAxis(fields.residency, "us,eu")).toBe(false);
+    const single = {regions: [{name: "us", share: 1}]};
+    for (const key of fieldKeys) expect([key, isAxis(fields[key], fieldText(key, single))]).toEqual([key, false]);
+  });
 });
 
-test("isAxis(field, text): what has commas or dots of its own is one value", () => {
-  expect(isAxis(fields.name, "east, 1..5")).toBe(false);
-  expect(isAxis(fields.regions, "us:0.5,eu:0.5")).toBe(false);
-  expect(isAxis(fields.classes, "edge:10:1:0:1,core:5:3:20:1")).toBe(false);
-  expect(isAxis(fields.prices, "a:1,b:2")).toBe(false);
-  expect(isAxis(fields.residency, "us,eu")).toBe(false);
-  const single = {regions: [{name: "us", share: 1}]};
-  for (const key of fieldKeys) expect([key, isAxis(fields[key], fieldText(key, single))]).toEqual([key, false]);
+describe("sweep axis parsing", () => {
+  test("accepts lists, keywords, and linear or logarithmic ranges", () => {
+    expect(cells(readAxis("clusters", "100, 200,300"))).toEqual([100, 200, 300]);
+    expect(cells(readAxis("managementClusters", "auto,1,5"))).toEqual(["auto", 1, 5]);
+    expect(cells(readAxis("shards", "3..6"))).toEqual([3, 4, 5, 6]);
+    expect(cells(readAxis("clusters", "7..7"))).toEqual([7]);
+    expect(cells(readAxis("clusters", "1..1000/log4"))).toEqual([1, 10, 100, 1_000]);
+    expect(cells(readAxis("machines", "1000..100000/lin3"))).toEqual([1_000, 50_500, 100_000]);
+    expect(cells(readAxis("rttMs", "1..100/10"))).toEqual([1, 12, 23, 34, 45, 56, 67, 78, 89, 100]);
+    expect(cells(readAxis("upgradeWindowHours", "0.5..8/log5"))).toEqual([0.5, 1, 2, 4, 8]);
+  });
+
+  test("removes duplicates and records the requested number of values", () => {
+    expect(readAxis("clusters", "5,6,5")).toMatchObject({asked: 3, points: [{cell: 5}, {cell: 6}]});
+    expect(readAxis("clusters", "1..20/log50")).toMatchObject({asked: 50, points: {length: 20}});
+  });
+
+  test("expands a region count into regions with equal shares", () => {
+    const axis = readRegionsCount("1..3");
+    expect(cells(axis)).toEqual([1, 2, 3]);
+    expect(axis.points[1]?.value).toEqual([
+      {name: "region-1", share: 0.5},
+      {name: "region-2", share: 0.5}
+    ]);
+    expect(cells(readRegionsCount("4"))).toEqual([4]);
+  });
+
+  test("rejects a region count that is not a whole number from 1 to 10", () => {
+    expect(() => readRegionsCount("1..11")).toThrow("must be a whole number from 1 to 10, got 11");
+    expect(() => readRegionsCount("many")).toThrow('must be a whole number from 1 to 10, got "many"');
+  });
 });
 
-test("readAxis(number) takes lists, ranges, and words in lists", () => {
-  expect(cells(readAxis("clusters", "100, 200,300"))).toEqual([100, 200, 300]);
-  expect(cells(readAxis("managementClusters", "auto,1,5"))).toEqual(["auto", 1, 5]);
-  expect(cells(readAxis("shards", "3..6"))).toEqual([3, 4, 5, 6]);
-  expect(cells(readAxis("clusters", "7..7"))).toEqual([7]);
-  expect(cells(readAxis("clusters", "1..1000/log4"))).toEqual([1, 10, 100, 1_000]);
-  expect(cells(readAxis("machines", "1000..100000/lin3"))).toEqual([1_000, 50_500, 100_000]);
-  expect(cells(readAxis("rttMs", "1..100/10"))).toEqual([1, 12, 23, 34, 45, 56, 67, 78, 89, 100]);
-  expect(cells(readAxis("upgradeWindowHours", "0.5..8/log5"))).toEqual([0.5, 1, 2, 4, 8]);
+describe("sweep grid", () => {
+  test("enumerates every combination, with the last axis varying fastest", () => {
+    const grid = gridOf([readAxis("clusters", "10,20"), readAxis("layout", "single,multi,regional")], {edition: "pro"});
+    expect(gridSize(grid)).toBe(6);
+    expect(Array.from({length: 6}, (_, index) => scenarioAt(grid, index))).toEqual([
+      {edition: "pro", clusters: 10, layout: "single"},
+      {edition: "pro", clusters: 10, layout: "multi"},
+      {edition: "pro", clusters: 10, layout: "regional"},
+      {edition: "pro", clusters: 20, layout: "single"},
+      {edition: "pro", clusters: 20, layout: "multi"},
+      {edition: "pro", clusters: 20, layout: "regional"}
+    ]);
+  });
+
+  test("lets an axis override a fixed value of the same field", () => {
+    expect(gridOf([readAxis("clusters", "10,20")], {clusters: 5, rttMs: 2}).fixed).toEqual({rttMs: 2});
+  });
+
+  test("has one scenario if there are no axes", () => {
+    const singleScenarioGrid = gridOf([], {clusters: 5});
+    expect([gridSize(singleScenarioGrid), scenarioAt(singleScenarioGrid, 0)]).toEqual([1, {clusters: 5}]);
+  });
 });
 
-test("readAxis(axis) keeps equal values once and counts what was asked for", () => {
-  expect(readAxis("clusters", "5,6,5")).toMatchObject({asked: 3, points: [{cell: 5}, {cell: 6}]});
-  expect(readAxis("clusters", "1..20/log50")).toMatchObject({asked: 50, points: {length: 20}});
-});
+describe("axis point spacing", () => {
+  test("spaces linear points evenly, with exact endpoints", () => {
+    expect(spacedPoints(1, 100, 10, "lin", 3)).toEqual([1, 12, 23, 34, 45, 56, 67, 78, 89, 100]);
+    expect(spacedPoints(0, 1, 11, "lin", 3)).toEqual([0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1]);
+    expect(spacedPoints(1, 2, 4, "lin", 3)).toEqual([1, 1.333, 1.667, 2]);
+    expect(spacedPoints(1, 4, 3, "lin", 0)).toEqual([1, 3, 4]);
+    expect(spacedPoints(7, 7, 2, "lin", 0)).toEqual([7]);
+  });
 
-test("readRegionsCount(axis) gives so many regions with equal shares, also for one value", () => {
-  const axis = readRegionsCount("1..3");
-  expect(cells(axis)).toEqual([1, 2, 3]);
-  expect(axis.points[1]?.value).toEqual([
-    {name: "region-1", share: 0.5},
-    {name: "region-2", share: 0.5}
-  ]);
-  expect(cells(readRegionsCount("4"))).toEqual([4]);
-  expect(() => readRegionsCount("1..11")).toThrow("must be a whole number from 1 to 10, got 11");
-  expect(() => readRegionsCount("many")).toThrow('must be a whole number from 1 to 10, got "many"');
-});
+  test("spaces logarithmic points at equal ratios", () => {
+    expect(spacedPoints(1, 1_000, 4, "log", 0)).toEqual([1, 10, 100, 1_000]);
+    expect(spacedPoints(1, 16, 5, "log", 3)).toEqual([1, 2, 4, 8, 16]);
+    expect(spacedPoints(100, 15_000, 3, "log", 0)).toEqual([100, 1_225, 15_000]); // sqrt(1,500,000) = 1,224.7
+    expect(spacedPoints(0.001, 1_000, 3, "log", 3)).toEqual([0.001, 1, 1_000]);
+  });
 
-test("scenarioAt(grid, place) goes through every combination, the last axis fastest", () => {
-  const grid = gridOf([readAxis("clusters", "10,20"), readAxis("layout", "single,multi,regional")], {edition: "pro"});
-  expect(gridSize(grid)).toBe(6);
-  expect(Array.from({length: 6}, (_, place) => scenarioAt(grid, place))).toEqual([
-    {edition: "pro", clusters: 10, layout: "single"},
-    {edition: "pro", clusters: 10, layout: "multi"},
-    {edition: "pro", clusters: 10, layout: "regional"},
-    {edition: "pro", clusters: 20, layout: "single"},
-    {edition: "pro", clusters: 20, layout: "multi"},
-    {edition: "pro", clusters: 20, layout: "regional"}
-  ]);
-});
-
-test("gridOf(axes, fixed): an axis takes the place of the field, and no axes are one scenario", () => {
-  expect(gridOf([readAxis("clusters", "10,20")], {clusters: 5, rttMs: 2}).fixed).toEqual({rttMs: 2});
-  const one = gridOf([], {clusters: 5});
-  expect([gridSize(one), scenarioAt(one, 0)]).toEqual([1, {clusters: 5}]);
-});
-
-test("spacedPoints(lin) lie at even distances, rounded half up, and end exactly", () => {
-  expect(spacedPoints(1, 100, 10, "lin", 3)).toEqual([1, 12, 23, 34, 45, 56, 67, 78, 89, 100]);
-  expect(spacedPoints(0, 1, 11, "lin", 3)).toEqual([0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1]);
-  expect(spacedPoints(1, 2, 4, "lin", 3)).toEqual([1, 1.333, 1.667, 2]);
-  expect(spacedPoints(1, 4, 3, "lin", 0)).toEqual([1, 3, 4]);
-  expect(spacedPoints(7, 7, 2, "lin", 0)).toEqual([7]);
-});
-
-test("spacedPoints(log) lie at even ratios: powers of ten and of two come out whole", () => {
-  expect(spacedPoints(1, 1_000, 4, "log", 0)).toEqual([1, 10, 100, 1_000]);
-  expect(spacedPoints(1, 16, 5, "log", 3)).toEqual([1, 2, 4, 8, 16]);
-  expect(spacedPoints(100, 15_000, 3, "log", 0)).toEqual([100, 1_225, 15_000]); // sqrt(1,500,000) = 1,224.7
-  expect(spacedPoints(0.001, 1_000, 3, "log", 3)).toEqual([0.001, 1, 1_000]);
-});
-
-test("spacedPoints(any range) rises from end to end and is the nearest to the powers of floating point", () => {
-  const range = fc.tuple(fc.integer({min: 1, max: 50_000}), fc.integer({min: 0, max: 1_950_000}));
-  fc.assert(
-    fc.property(range, fc.integer({min: 2, max: 60}), fc.constantFrom("lin", "log"), ([from, more], count, spacing) => {
-      const to = from + more;
-      const points = spacedPoints(from, to, count, spacing as "lin" | "log", 0);
-      expect([points[0], points.at(-1)]).toEqual([from, to]);
-      expect(points).toEqual([...new Set(points)].sort((a, b) => a - b));
-      const near = Array.from({length: count}, (_, step) => {
-        const part = step / (count - 1);
-        return spacing === "lin" ? from + (to - from) * part : from * (to / from) ** part;
-      });
-      for (const exact of near)
-        expect(Math.min(...points.map((point) => Math.abs(point - exact)))).toBeLessThan(0.5 + 1e-6);
-    })
-  );
+  test("returns ascending points within rounding error of the exact values", () => {
+    const range = fc.tuple(fc.integer({min: 1, max: 50_000}), fc.integer({min: 0, max: 1_950_000}));
+    fc.assert(
+      fc.property(
+        range,
+        fc.integer({min: 2, max: 60}),
+        fc.constantFrom("lin", "log"),
+        ([from, span], count, spacing) => {
+          const to = from + span;
+          const points = spacedPoints(from, to, count, spacing as "lin" | "log", 0);
+          expect([points[0], points.at(-1)]).toEqual([from, to]);
+          expect(points).toEqual([...new Set(points)].sort((a, b) => a - b));
+          const exactPoints = Array.from({length: count}, (_, step) => {
+            const fraction = step / (count - 1);
+            return spacing === "lin" ? from + (to - from) * fraction : from * (to / from) ** fraction;
+          });
+          for (const exact of exactPoints)
+            expect(Math.min(...points.map((point) => Math.abs(point - exact)))).toBeLessThan(0.5 + 1e-6);
+        }
+      )
+    );
+  });
 });

@@ -1,3 +1,5 @@
+/** Builds sweep grids and renders their output for the sweep tests. */
+
 import type {FieldKey, ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {type Grid, gridOf, REGIONS_COUNT, readAxis, readRegionsCount} from "../../../src/lib/sweep/grid.js";
 import {type PriceBooks, type Shard, type SweepFormat, sweepLines, whole} from "../../../src/lib/sweep/rows.js";
@@ -8,15 +10,15 @@ export const books: PriceBooks = new Map([onprem, aws, gcp, azure].map((book) =>
 
 type AxisTexts = Partial<Record<FieldKey | typeof REGIONS_COUNT, string>>;
 
-/** A grid from axes as they are written, in their order. */
+/** Builds a grid from axes in command-line notation, in the given order. */
 export function gridFrom(axes: AxisTexts, fixed: ScenarioInput = {}): Grid {
-  const read = Object.entries(axes).map(([name, text]) =>
+  const parsedAxes = Object.entries(axes).map(([name, text]) =>
     name === REGIONS_COUNT ? readRegionsCount(text) : readAxis(name as FieldKey, text)
   );
-  return gridOf(read, fixed);
+  return gridOf(parsedAxes, fixed);
 }
 
-/** All that a sweep writes, by the tables of data/. */
+/** Returns the complete output of a sweep, using the built-in catalog and price books. */
 export function textOf(grid: Grid, format: SweepFormat, shard: Shard = whole): string {
   return [...sweepLines({grid, shard, catalog, books}, format).lines].join("");
 }

@@ -17,31 +17,32 @@ const catalog = await pricedCatalog("onprem");
 const xl = {clusters: 1_800, machines: 45_000};
 const axes = wholeMapAxes([xl]);
 
-const summaryOf = (figures: Partial<FleetSummary>) => figures as FleetSummary;
+const stubSummary = (figures: Partial<FleetSummary>) => figures as FleetSummary;
 const byCount = ({managementClusters}: FleetSummary) => String(managementClusters);
 
 /** Refines a grid until nothing is missing, and returns its cells and the number of plans that it took. */
-function complete(grid: MapAxes, countOf: (fleet: FleetPoint) => number) {
+function refineFully(grid: MapAxes, countClusters: (fleet: FleetPoint) => number) {
   const known = new Map<string, FleetSummary>();
   for (;;) {
     const {cells, missing} = fillGrid(grid, (fleet) => known.get(fleetKey(fleet)), byCount);
     if (!missing.length) return {cells, plans: known.size};
-    for (const fleet of missing) known.set(fleetKey(fleet), summaryOf({...fleet, managementClusters: countOf(fleet)}));
+    for (const fleet of missing)
+      known.set(fleetKey(fleet), stubSummary({...fleet, managementClusters: countClusters(fleet)}));
   }
 }
 
-describe("wholeMapAxes", () => {
-  test("has a grid line on each boundary of the guide's scale tiers", () => {
+describe("fleet map axes", () => {
+  test("have a grid line on each boundary of the guide's scale tiers", () => {
     expect(axes.clusters).toEqual(expect.arrayContaining([20, 100, 500, 2_000]));
     expect(axes.machines).toEqual(expect.arrayContaining([500, 2_500, 10_000, 50_000]));
   });
 
-  test("stays the same while the fleet moves within it", () => {
+  test("stay the same while the fleet moves within the map", () => {
     expect(wholeMapAxes([{clusters: 15, machines: 300}])).toEqual(axes);
   });
 });
 
-describe("closeUpAxes", () => {
+describe("fleet map close-up", () => {
   test("includes the baseline only if it is nearby", () => {
     const near = {clusters: 1_200, machines: 30_000};
     const far = {clusters: 15, machines: 300};
@@ -50,7 +51,7 @@ describe("closeUpAxes", () => {
   });
 });
 
-describe("findCell", () => {
+describe("fleet map cell lookup", () => {
   test.each([
     {clusters: 1, machines: 1},
     {clusters: 5, machines: 100},
@@ -76,11 +77,11 @@ describe("findCell", () => {
   });
 });
 
-describe("fillGrid", () => {
+describe("adaptive refinement of the fleet map", () => {
   const positions = cross(range(axes.clusters.length), range(axes.machines.length), (column, row) => ({column, row}));
   const allCells = positions.filter((position) => hasCell(axes, position));
 
-  test("has no cells until plans are known, and asks only for valid fleets", () => {
+  test("has no cells until plans are known, and requests only valid fleets", () => {
     const {cells, missing} = fillGrid(axes, () => undefined, byCount);
     expect(cells).toEqual([]);
     expect(missing.filter(({clusters, machines}) => machines < clusters)).toEqual([]);
@@ -89,31 +90,32 @@ describe("fillGrid", () => {
   test("covers the whole map with the coarse plans alone", () => {
     const coarse = new Map(coarseFleets(axes).map((fleet) => [fleetKey(fleet), fleet]));
     const lookUp = (fleet: FleetPoint) =>
-      coarse.has(fleetKey(fleet)) ? summaryOf({managementClusters: fleet.machines}) : undefined;
+      coarse.has(fleetKey(fleet)) ? stubSummary({managementClusters: fleet.machines}) : undefined;
     expect(fillGrid(axes, lookUp, byCount).cells).toHaveLength(allCells.length);
   });
 
   test("does not refine a uniform map", () => {
-    expect(complete(axes, () => 1).plans).toBe(coarseFleets(axes).length);
+    expect(refineFully(axes, () => 1).plans).toBe(coarseFleets(axes).length);
   });
 
   test("gives each cell the value at its corner, with fewer than half as many plans as cells", () => {
-    const countOf = ({clusters, machines}: FleetPoint) => Math.ceil(Math.max(machines / 60_000, clusters / 4_000));
-    const {cells, plans} = complete(axes, countOf);
+    const countClusters = ({clusters, machines}: FleetPoint) =>
+      Math.ceil(Math.max(machines / 60_000, clusters / 4_000));
+    const {cells, plans} = refineFully(axes, countClusters);
     expect(cells).toHaveLength(allCells.length);
-    expect(cells.filter((cell) => cell.sample.managementClusters !== countOf(fleetAt(axes, cell)))).toEqual([]);
+    expect(cells.filter((cell) => cell.sample.managementClusters !== countClusters(fleetAt(axes, cell)))).toEqual([]);
     expect(plans).toBeLessThan(cells.length / 2);
   });
 
   test("agrees with a plan of every cell in the XL close-up", () => {
     const grid = closeUpAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
-    const countOf = (fleet: FleetPoint) => plan({...openingScenario, ...fleet}, catalog).management.clusters;
-    const {cells} = complete(grid, countOf);
-    expect(cells.filter((cell) => cell.sample.managementClusters !== countOf(fleetAt(grid, cell)))).toEqual([]);
+    const countClusters = (fleet: FleetPoint) => plan({...openingScenario, ...fleet}, catalog).management.clusters;
+    const {cells} = refineFully(grid, countClusters);
+    expect(cells.filter((cell) => cell.sample.managementClusters !== countClusters(fleetAt(grid, cell)))).toEqual([]);
   });
 });
 
-describe("summarizeFleets", () => {
+describe("fleet summaries", () => {
   test("adds a management cluster per region beyond 80% of 12,500 VMs per Prism Central", () => {
     const fleets = [30_000, 30_003].map((machines) => ({clusters: 1_200, machines}));
     const summaries = summarizeFleets(withoutFleetSize(openingScenario), fleets, catalog, false);
@@ -123,7 +125,7 @@ describe("summarizeFleets", () => {
     ]);
   });
 
-  test("reports what is bought, in the display currency", () => {
+  test("reports the purchased hardware and its cost in the display currency", () => {
     const {bought, cost} = plan(openingScenario, catalog);
     const [summary] = summarizeFleets({...openingScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
     expect(summary?.bom).toMatchObject({
@@ -141,20 +143,23 @@ describe("summarizeFleets", () => {
 
 describe("map areas", () => {
   test("count colors step with the number of regions", () => {
-    const areaOf = countAreas(3, true);
-    const legends = [1, 3, 4, 6, 12, 13].map((count) => areaOf(summaryOf({managementClusters: count})).legend);
+    const findArea = countAreas(3, true);
+    const legends = [1, 3, 4, 6, 12, 13].map((count) => findArea(stubSummary({managementClusters: count})).legend);
     expect(legends).toEqual(["1", "2–3", "4–6", "4–6", "10–12", "13 or more"]);
   });
 
   test("the close-up tells the largest counts apart", () => {
-    const areaOf = countAreas(3, false);
-    expect([15, 18].map((count) => areaOf(summaryOf({managementClusters: count})).shortLabel)).toEqual(["15", "18"]);
+    const findArea = countAreas(3, false);
+    expect([15, 18].map((count) => findArea(stubSummary({managementClusters: count})).shortLabel)).toEqual([
+      "15",
+      "18"
+    ]);
   });
 
   test("cost bands are round amounts in the display currency", () => {
     const costing = (amortized: number) => ({bom: {amortized}}) as FleetSummary;
-    const areaOf = costAreas([costing(1), costing(1e6)], {code: "EUR", rate: 0.92});
-    const labels = [10, 11, 100_001].map((amount) => areaOf(costing(amount)).label);
+    const findArea = costAreas([costing(1), costing(1e6)], {code: "EUR", rate: 0.92});
+    const labels = [10, 11, 100_001].map((amount) => findArea(costing(amount)).label);
     expect(labels).toEqual(["Up to €10", "€10–€100", "Over €100,000"]);
   });
 });

@@ -12,7 +12,7 @@ import {formatUnitPrice} from "../../../src/lib/text/format.js";
 const EUR = {code: "EUR", rate: 0.92};
 const CHF = {code: "CHF", rate: 0.8};
 
-describe("displayCurrency", () => {
+describe("display currency", () => {
   test("defaults to USD", () => {
     expect(displayCurrency({})).toEqual({code: "USD", rate: 1});
     expect(displayCurrency({currency: {}})).toEqual({code: "USD", rate: 1});
@@ -24,8 +24,8 @@ describe("displayCurrency", () => {
   });
 });
 
-describe("formatAmount", () => {
-  test.each(["USD", "EUR", "GBP", "JPY", "INR", "CHF"])("writes %s as Intl does", (code) => {
+describe("whole currency amounts", () => {
+  test.each(["USD", "EUR", "GBP", "JPY", "INR", "CHF"])("formats %s like Intl.NumberFormat", (code) => {
     const intl = new Intl.NumberFormat("en-US", {style: "currency", currency: code, maximumFractionDigits: 0});
     expect(formatAmount(1_234_567.6, {code, rate: 3})).toBe(intl.format(1_234_567.6));
   });
@@ -35,12 +35,12 @@ describe("formatAmount", () => {
     expect(formatAmount(-0.4, EUR)).toBe("€0");
   });
 
-  test("treats the name of an object property as an ordinary name", () => {
+  test('accepts "constructor" as a currency name', () => {
     expect(formatAmount(5, {code: "constructor", rate: 1})).toBe("constructor\u00a05");
   });
 });
 
-describe("formatFractionalAmount", () => {
+describe("fractional currency amounts", () => {
   test("shows cents by default, or the digits of a unit price", () => {
     expect(formatFractionalAmount(1_234.5, EUR)).toBe("€1,234.50");
     expect(formatFractionalAmount(0.304128, USD, formatUnitPrice)).toBe("$0.304128");
@@ -52,14 +52,14 @@ describe("formatFractionalAmount", () => {
   });
 });
 
-describe("formatMoney", () => {
+describe("currency conversion", () => {
   test("converts before it rounds", () => {
     expect(formatMoney(30_577, EUR)).toBe("€28,131");
     expect(formatMoney(10.4, {code: "JPY", rate: 150})).toBe("¥1,560");
   });
 });
 
-describe("convertAmounts", () => {
+describe("currency conversion in text", () => {
   test("converts every dollar amount and keeps its decimals", () => {
     expect(convertAmounts("Adds $1,000 to $2,500/month, or $6.25 each.", EUR)).toBe(
       "Adds €920 to €2,300/month, or €5.75 each."

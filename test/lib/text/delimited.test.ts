@@ -4,7 +4,7 @@ import {describe, expect, test} from "vitest";
 import {MAX_CELLS, splitRows} from "../../../src/lib/text/delimited.js";
 import {readTextTable} from "../../../src/lib/text/tables.js";
 
-describe("splitRows", () => {
+describe("delimited text parsing", () => {
   test("finds the same cells and row numbers as d3-dsv", () => {
     const text = fc.string({unit: fc.constantFrom("a", "b", " ", ",", ",", '"', "\n", "\r\n"), size: "medium"});
     const property = fc.property(text, (body) => {
@@ -27,7 +27,7 @@ describe("splitRows", () => {
     ]);
   });
 
-  test("stops one row past the limit", () => {
+  test("stops reading one row after the row limit", () => {
     expect(splitRows("a\n".repeat(100), ",", 10).rows).toHaveLength(11);
   });
 
@@ -38,7 +38,7 @@ describe("splitRows", () => {
   });
 });
 
-describe("readTextTable", () => {
+describe("text table parsing", () => {
   test("skips the blank lines of a table that is aligned with spaces", () => {
     const text = `NAME   NODES\n${"   \n".repeat(1_000)}shop   12\n`;
     const {filled} = readTextTable(text, {isHeader: (names) => names.includes("nodes"), most: 5});

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {addMatcher, excludeForwardedSeries} from "../../../src/lib/text/promql.js";
 
-describe("addMatcher", () => {
+describe("adding a PromQL label matcher", () => {
   test.each([
     ["count(capi_cluster_info)", 'count(capi_cluster_info{c="a"})'],
     ["sum by (name) (rate(workqueue_depth[5m]))", 'sum by (name) (rate(workqueue_depth{c="a"}[5m]))'],
@@ -13,7 +13,7 @@ describe("addMatcher", () => {
     ['count({__name__=~"capi_.{1,9}"})', 'count({c="a", __name__=~"capi_.{1,9}"})'],
     ['label_replace(up, "to", "$1", "from", "(.*)")', 'label_replace(up{c="a"}, "to", "$1", "from", "(.*)")'],
     ['up{abc="x", d="y,c=z"}', 'up{c="a", abc="x", d="y,c=z"}']
-  ])("reaches every selector of %s", (query, expected) => {
+  ])("adds the matcher to every selector of %s", (query, expected) => {
     expect(addMatcher(query, 'c="a"')).toBe(expected);
   });
 
@@ -22,7 +22,7 @@ describe("addMatcher", () => {
   });
 });
 
-describe("excludeForwardedSeries", () => {
+describe("excluding forwarded series", () => {
   test("restricts a query only if metrics are centralized", () => {
     expect(excludeForwardedSeries("up", {centraliseMetrics: true})).toBe('up{cluster=""}');
     expect(excludeForwardedSeries("up", {centraliseMetrics: false})).toBe("up");

@@ -1,13 +1,17 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {unbroken} from "../../../src/lib/text/unbroken.js";
 
-const shown = (text: string) => unbroken(text).replaceAll("\u00a0", "~").replaceAll("\u2011", "=");
+const markNonBreaking = (text: string) => unbroken(text).replaceAll("\u00a0", "~").replaceAll("\u2011", "=");
 
-test("unbroken(text) holds dates, signs and names of regions together, and nothing else", () => {
-  expect(shown("")).toBe("");
-  expect(shown("Order by August 1, 2027, for March 2028.")).toBe("Order by August~1,~2027, for March~2028.");
-  expect(shown("One: − 2,529 USD, + 7 later")).toBe("One: −~2,529 USD, +~7 later");
-  expect(shown("If us-west-2 fails, set --kube-api-qps to 200.")).toBe(
-    "If us=west=2 fails, set --kube-api-qps to 200."
-  );
+describe("non-breaking text", () => {
+  test("prevents line breaks only within dates, signed numbers and region names", () => {
+    expect(markNonBreaking("")).toBe("");
+    expect(markNonBreaking("Order by August 1, 2027, for March 2028.")).toBe(
+      "Order by August~1,~2027, for March~2028."
+    );
+    expect(markNonBreaking("One: − 2,529 USD, + 7 later")).toBe("One: −~2,529 USD, +~7 later");
+    expect(markNonBreaking("If us-west-2 fails, set --kube-api-qps to 200.")).toBe(
+      "If us=west=2 fails, set --kube-api-qps to 200."
+    );
+  });
 });

@@ -1,18 +1,18 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {catalog, reference} from "../../library.js";
 import {statements} from "../../statements.js";
 import {numbersOf} from "./numbers-of.js";
 
 /**
- * Everything S004 states, in its order, with where it went: a number or a piece of advice in the tables, a field or a
- * figure of the page, a threshold, or a correction.
+ * Every claim in source S004, in order, with the place that covers it: a constant, a recommendation, a field, a
+ * calculated value, a threshold or a correction.
  */
 const claims = statements("workload-claims");
 
-const all = claims.flatMap(([, list]) => list);
-const placed = new Set(all.flatMap(([, ...places]) => places));
+const allClaims = claims.flatMap(([, list]) => list);
+const covered = new Set(allClaims.flatMap(([, ...places]) => places));
 const ids = (rows: readonly {readonly id: string}[], kind: string) => rows.map(({id}) => `${kind}:${id}`);
-const ofS004 = <R extends {readonly source: string}>(rows: readonly R[]) =>
+const filterBySource = <R extends {readonly source: string}>(rows: readonly R[]) =>
   rows.filter(({source}) => source === "S004");
 
 const known = new Set([
@@ -25,16 +25,18 @@ const known = new Set([
   ...numbersOf()
 ]);
 
-test("every claim of S004 is in the workbook, or in the corrections with the reason", () => {
-  expect(all).toHaveLength(218);
-  expect(claims).toHaveLength(21);
-  expect([...placed].filter((place) => !known.has(place))).toEqual([]);
-  expect(all.filter(([, ...places]) => !places.length)).toEqual([]);
-});
+describe("coverage of the workload scaling source (S004)", () => {
+  test("maps every claim to a model entry or a correction", () => {
+    expect(allClaims).toHaveLength(218);
+    expect(claims).toHaveLength(21);
+    expect([...covered].filter((place) => !known.has(place))).toEqual([]);
+    expect(allClaims.filter(([, ...places]) => !places.length)).toEqual([]);
+  });
 
-test("nothing is said to be of S004 that it does not state", () => {
-  expect(ids(ofS004(reference.workloadConstants), "constant").filter((id) => !placed.has(id))).toEqual([]);
-  expect(ids(ofS004(reference.workloadPractices), "practice").filter((id) => !placed.has(id))).toEqual([]);
-  const corrections = reference.corrections.filter(({id}) => id.startsWith("s004-"));
-  expect(ids(corrections, "correction").filter((id) => !placed.has(id))).toEqual([]);
+  test("attributes nothing to the source that it does not state", () => {
+    expect(ids(filterBySource(reference.workloadConstants), "constant").filter((id) => !covered.has(id))).toEqual([]);
+    expect(ids(filterBySource(reference.workloadPractices), "practice").filter((id) => !covered.has(id))).toEqual([]);
+    const corrections = reference.corrections.filter(({id}) => id.startsWith("s004-"));
+    expect(ids(corrections, "correction").filter((id) => !covered.has(id))).toEqual([]);
+  });
 });

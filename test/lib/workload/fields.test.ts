@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {fields} from "../../../src/lib/scenario/fields.js";
 import {formatLink, pageParametersOf, parseLink, withPageParameters} from "../../../src/lib/scenario/link.js";
 import {formatWorkload, parseWorkload, workloadFields} from "../../../src/lib/workload/fields.js";
@@ -7,60 +7,65 @@ import {catalog, reference} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const constantOf = (id: string) => reference.workloadConstants.find((row) => row.id === id)?.likely ?? Number.NaN;
+const getConstant = (id: string) => reference.workloadConstants.find((row) => row.id === id)?.likely ?? Number.NaN;
 const numbersIn = (text: string) =>
   [...text.matchAll(/\d[\d,.]*\d|\d/g)].map(([number]) => Number(number.replaceAll(",", "")));
 
-test("what auto takes, as the help of a field says it, is the constant that the model takes", () => {
-  const taken = {
-    pods: ["pods-per-node"],
-    namespaces: ["pods-per-namespace"],
-    services: ["pods-per-service"],
-    requests: ["requests-per-node"],
-    churn: ["pods-changed-per-second", "pods-at-churn"],
-    dnsQueries: ["dns-queries-per-pod"],
-    policies: ["pods-per-policy"],
-    volumes: ["pods-per-volume"]
-  } as const;
-  for (const [key, ids] of Object.entries(taken)) {
-    const [, auto = ""] = workloadFields[key as keyof typeof taken].help.split(". Auto ");
-    expect([key, numbersIn(auto)]).toEqual([key, ids.map(constantOf)]);
-  }
+describe("field help text", () => {
+  test("quotes the same automatic defaults that the model uses", () => {
+    const constantsByField = {
+      pods: ["pods-per-node"],
+      namespaces: ["pods-per-namespace"],
+      services: ["pods-per-service"],
+      requests: ["requests-per-node"],
+      churn: ["pods-changed-per-second", "pods-at-churn"],
+      dnsQueries: ["dns-queries-per-pod"],
+      policies: ["pods-per-policy"],
+      volumes: ["pods-per-volume"]
+    } as const;
+    for (const [key, ids] of Object.entries(constantsByField)) {
+      const [, auto = ""] = workloadFields[key as keyof typeof constantsByField].help.split(". Auto ");
+      expect([key, numbersIn(auto)]).toEqual([key, ids.map(getConstant)]);
+    }
+  });
+
+  test("quotes the scaling guide's cluster caps from the catalog", () => {
+    const inXl = catalog.rules.find(({id}) => id === "xl-policy-cap")?.value;
+    const elsewhere = catalog.limits.find(({id}) => id === "clusters-per-management-cluster")?.value;
+    expect(numbersIn(fields.policyCap.help)).toEqual([elsewhere, inXl]);
+  });
 });
 
-test("the cap of the guide, as the help of the own cap says it, is that of its tables", () => {
-  const inXl = catalog.rules.find(({id}) => id === "xl-policy-cap")?.value;
-  const elsewhere = catalog.limits.find(({id}) => id === "clusters-per-management-cluster")?.value;
-  expect(numbersIn(fields.policyCap.help)).toEqual([elsewhere, inXl]);
-});
+describe("workload cluster link parameters", () => {
+  test("are parsed separately from the scenario's parameters", () => {
+    const query = "?clusters=300&w.nodes=500&regions=a,b&w.ownEventsEtcd=true&w.pods=auto";
+    expect(parseWorkload(query)).toEqual({input: {nodes: 500, ownEventsEtcd: true, pods: "auto"}, problems: []});
+    expect(parseLink(query, catalog)).toMatchObject({input: {clusters: 300}, problems: []});
+    expect(parseWorkload("")).toEqual({input: {}, problems: []});
+    expect(parseWorkload("?nodes=500")).toEqual({input: {}, problems: []});
+  });
 
-test("parseWorkload(query) reads its own parameters and leaves the scenario's alone", () => {
-  const query = "?clusters=300&w.nodes=500&regions=a,b&w.ownEventsEtcd=true&w.pods=auto";
-  expect(parseWorkload(query)).toEqual({input: {nodes: 500, ownEventsEtcd: true, pods: "auto"}, problems: []});
-  expect(parseLink(query, catalog)).toMatchObject({input: {clusters: 300}, problems: []});
-  expect(parseWorkload("")).toEqual({input: {}, problems: []});
-  expect(parseWorkload("?nodes=500")).toEqual({input: {}, problems: []});
-});
-
-test("a workload cluster beside a scenario comes back from the link, and neither changes the other", () => {
-  const cluster = fc.record(
-    {
-      nodes: fc.integer({min: 1, max: 100_000}),
-      cacheHit: fc.nat(1_000).map((tenths) => tenths / 10),
-      ownEventsEtcd: fc.constant(true),
-      podRange: fc.integer({min: 4, max: 30})
-    },
-    {requiredKeys: []}
-  );
-  fc.assert(
-    fc.property(scenario, cluster, (input, own) => {
-      const [alone, beside] = [formatLink(input, catalog), formatWorkload(own)];
-      const link = withPageParameters(alone, beside);
-      expect(parseLink(link, catalog)).toEqual(parseLink(alone, catalog));
-      expect(formatWorkload(parseWorkload(link).input)).toBe(beside);
-      expect(parseWorkload(link).problems).toEqual([]);
-      expect(pageParametersOf(link)).toBe(beside);
-    }),
-    {numRuns: tries(100)}
-  );
+  test("round-trip in the same link as a scenario without affecting it", () => {
+    const cluster = fc.record(
+      {
+        nodes: fc.integer({min: 1, max: 100_000}),
+        cacheHit: fc.nat(1_000).map((tenths) => tenths / 10),
+        ownEventsEtcd: fc.constant(true),
+        podRange: fc.integer({min: 4, max: 30})
+      },
+      {requiredKeys: []}
+    );
+    fc.assert(
+      fc.property(scenario, cluster, (input, settings) => {
+        const scenarioLink = formatLink(input, catalog);
+        const workloadQuery = formatWorkload(settings);
+        const link = withPageParameters(scenarioLink, workloadQuery);
+        expect(parseLink(link, catalog)).toEqual(parseLink(scenarioLink, catalog));
+        expect(formatWorkload(parseWorkload(link).input)).toBe(workloadQuery);
+        expect(parseWorkload(link).problems).toEqual([]);
+        expect(pageParametersOf(link)).toBe(workloadQuery);
+      }),
+      {numRuns: tries(100)}
+    );
+  });
 });

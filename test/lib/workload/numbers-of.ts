@@ -1,7 +1,9 @@
+/** Lists the workload cluster model's inputs and outputs, so that tests can check references to them. */
+
 import {workloadKeys} from "../../../src/lib/workload/fields.js";
 import {reference} from "../../library.js";
 
-/** The names of all fields and figures of the workload cluster: "field:nodes", "figure:dns.replicas". */
+/** Returns the ID of every field and calculated value, such as "field:nodes" or "figure:dns.replicas". */
 export function numbersOf(): string[] {
   const figures = reference.workloadFigures.map(({id}) => `figure:${id}`);
   return [...workloadKeys.map((key) => `field:${key}`), ...figures];

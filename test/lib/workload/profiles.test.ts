@@ -4,7 +4,7 @@ import {applyProfile, FLEET_AVERAGE, findProfile} from "../../../src/lib/workloa
 const edge = {name: "edge", clusters: 2_400, controlPlaneMachines: 1, workers: 0, machineDeployments: 0};
 const large = {name: "large", clusters: 12, controlPlaneMachines: 3, workers: 97, machineDeployments: 2};
 
-describe("findProfile", () => {
+describe("cluster profile lookup", () => {
   test("finds a profile by name", () => {
     expect(findProfile([edge, large], "edge")).toBe(edge);
   });
@@ -20,7 +20,7 @@ describe("findProfile", () => {
   });
 });
 
-describe("applyProfile", () => {
+describe("applying a cluster profile", () => {
   test("counts control plane machines and workers as nodes", () => {
     expect(applyProfile({pods: 500}, large)).toEqual({pods: 500, nodes: 100});
   });

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {levels} from "../../../src/lib/engine/estimates.js";
 import type {Evaluated} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -14,11 +14,11 @@ import {workloadInput} from "../../workload-input.js";
 
 const tables = {catalog, reference};
 const fleet = plan({clusters: 300}, catalog);
-const of = (input: WorkloadInput, from = fleet) => workload(from, input, tables);
+const sizeWorkload = (input: WorkloadInput, from = fleet) => workload(from, input, tables);
 const likely = (figure: Evaluated<WorkloadFigure>) => figure.likely;
 const overLimits = (limits: Workload["limits"]) => limits.filter(({status}) => status === "over");
 
-function at({figures}: Workload, id: string): Evaluated<WorkloadFigure> {
+function getFigure({figures}: Workload, id: string): Evaluated<WorkloadFigure> {
   const figure = figures[id];
   if (!figure) throw new Error(`no figure ${id}`);
   return figure;
@@ -35,152 +35,172 @@ interface Case {
 
 const cases = golden.cases as unknown as Case[];
 
-/** What the model says of a golden case, by the first of its inputs. */
-const answers: Readonly<Record<string, (input: Case["input"]) => Record<string, number>>> = {
+/** Functions that compute the model's result for a golden case, keyed by the name of the case's first input. */
+const calculators: Readonly<Record<string, (input: Case["input"]) => Record<string, number>>> = {
   replicas: ({replicas = 0, metric = 0, target = 0}) => {
-    const cluster = of({hpaReplicas: replicas, hpaMetric: metric, hpaTarget: target});
-    return {desired: at(cluster, "hpa.desired").likely, raw: at(cluster, "hpa.raw").likely};
+    const cluster = sizeWorkload({hpaReplicas: replicas, hpaMetric: metric, hpaTarget: target});
+    return {desired: getFigure(cluster, "hpa.desired").likely, raw: getFigure(cluster, "hpa.raw").likely};
   },
-  req_s: ({req_s = 0}) => ({instances: at(of({requests: req_s}), "controlPlane.apiServers").likely}),
-  qps: ({qps = 0}) => ({coredns: at(of({dnsQueries: qps}), "dns.replicas").likely}),
-  volumes: ({volumes = 0}) => ({hours: at(of({volumes}), "volumes.provisionHours").likely}),
+  req_s: ({req_s = 0}) => ({instances: getFigure(sizeWorkload({requests: req_s}), "controlPlane.apiServers").likely}),
+  qps: ({qps = 0}) => ({coredns: getFigure(sizeWorkload({dnsQueries: qps}), "dns.replicas").likely}),
+  volumes: ({volumes = 0}) => ({hours: getFigure(sizeWorkload({volumes}), "volumes.provisionHours").likely}),
   clusters: ({clusters = 0, nodes = 0, pods = 0}) => {
-    const cluster = of({members: clusters, nodes, pods});
-    return {nodes: at(cluster, "federation.nodes").likely, pods: at(cluster, "federation.pods").likely};
+    const cluster = sizeWorkload({members: clusters, nodes, pods});
+    return {nodes: getFigure(cluster, "federation.nodes").likely, pods: getFigure(cluster, "federation.pods").likely};
   }
 };
 
-for (const {id, input, expected, tolerance, source} of cases) {
-  test(`workload() ${id}: ${JSON.stringify(input)} as in ${source}`, () => {
-    const given = answers[Object.keys(input)[0] ?? ""]?.(input) ?? {};
-    expect(Object.keys(given).sort()).toEqual(Object.keys(expected).sort());
-    for (const [key, value] of Object.entries(expected))
-      expect(Math.abs((given[key] ?? 0) - value)).toBeLessThanOrEqual(tolerance * value + 1e-9);
-  });
-}
-
-test("workload() takes nodes and pods from the plan's density until they are set", () => {
-  expect(likely(at(of({}), "cluster.nodes"))).toBe(20);
-  expect(likely(at(of({}), "cluster.pods"))).toBe(600);
-  expect(likely(at(of({}, plan({clusters: 1, machines: 400}, catalog)), "cluster.nodes"))).toBe(400);
-  expect(likely(at(of({nodes: 7, pods: 0}), "cluster.nodes"))).toBe(7);
-  expect(likely(at(of({nodes: 7, pods: 0}), "cluster.podsPerNode"))).toBe(0);
-});
-
-test("workload() counts addresses: a /24 holds 254, a /23 510, and a /16 has 256 ranges of /24", () => {
-  expect(likely(at(of({nodeMask: 24}), "addresses.perNode"))).toBe(254);
-  expect(likely(at(of({nodeMask: 23}), "addresses.perNode"))).toBe(510);
-  expect(likely(at(of({nodeMask: 24, maxPods: 500}), "addresses.fit"))).toBe(253); // one is the gateway's
-  expect(likely(at(of({podRange: 16}), "addresses.ranges"))).toBe(256);
-  expect(likely(at(of({nodes: 256}), "addresses.range"))).toBe(16);
-  expect(likely(at(of({nodes: 257}), "addresses.range"))).toBe(15);
-  expect(likely(at(of({nodes: 5_000}), "addresses.range"))).toBe(11);
-  expect(likely(at(of({services: 254}), "addresses.serviceRange"))).toBe(24);
-  const [first] = of({nodes: 300, podRange: 16}).limits;
-  expect(first).toMatchObject({id: "pod-range", class: "hard", status: "over", capacity: 256});
-});
-
-test("workload() bounds an HPA by least, most and tolerance", () => {
-  const desired = (input: WorkloadInput) => likely(at(of(input), "hpa.desired"));
-  expect(desired({})).toBe(5);
-  expect(desired({hpaMetric: 500})).toBe(10); // at most
-  expect(desired({hpaMetric: 5})).toBe(2); // at least
-  expect(desired({hpaMetric: 55})).toBe(3); // within 10 %
-  expect(desired({hpaMetric: 55.1})).toBe(4);
-  expect(desired({hpaMetric: 55, hpaTolerance: 0})).toBe(4);
-  expect(desired({hpaMetric: 0, hpaMin: 1})).toBe(1);
-  expect(desired({hpaMin: 20, hpaMax: 10})).toBe(10);
-});
-
-test("workload() paces an HPA as S004 says and as it is by default", () => {
-  const pace = (input: WorkloadInput) => {
-    return ["hpa.minutes", "hpa.minutesByDefault"].map((id) => at(of(input), id).likely);
-  };
-  expect(pace({})).toEqual([1, 0.25]); // 3 to 5
-  expect(pace({hpaReplicas: 2, hpaMetric: 800, hpaMax: 32})).toEqual([4, 1]); // 2, 4, 8, 16, 32; by default 2, 6, 12, 24, 32
-  expect(pace({hpaReplicas: 8, hpaMetric: 10})).toEqual([7, 5]); // 8 to 2 after 5 minutes: 8, 4, 2
-  expect(pace({hpaMetric: 50})).toEqual([0, 0]);
-});
-
-test("workload() schedules as the slowest of benchmark, calls and etcd allows", () => {
-  expect(at(of({}), "scheduler.throughput")).toMatchObject({low: 50, likely: 50, high: 50});
-  expect(at(of({schedulerCalls: 5_000}), "scheduler.throughput")).toMatchObject({low: 100, high: 250});
-  const looksAt = (nodes: number) => likely(at(of({nodes}), "scheduler.looksAt"));
-  expect([50, 100, 200, 1_000, 5_000, 10_000].map(looksAt)).toEqual([50, 100, 100, 420, 500, 500]);
-});
-
-test("workload() attaches S004's 50,000 volumes in 83 minutes, and in 14 hours by default", () => {
-  const cluster = of({volumes: 50_000});
-  expect(likely(at(cluster, "volumes.attachMinutes"))).toBeCloseTo(83.33, 2);
-  expect(likely(at(cluster, "volumes.attachMinutesByDefault"))).toBeCloseTo(833.3, 1);
-  expect(likely(at(cluster, "volumes.nodesForEbs"))).toBe(1_283);
-});
-
-test("workload() at Kubernetes' thresholds is at its limits, and beyond them says so", () => {
-  const full = of({nodes: 5_000, services: 10_000});
-  const used = (id: string) => full.limits.find((limit) => limit.id === id)?.used.likely;
-  for (const id of ["cluster-nodes", "cluster-pods", "cluster-services", "cluster-containers", "cluster-churn"])
-    expect(used(id)).toBe(1);
-  const ids = (nodes: number) => beyondMeasured(of({nodes}), tables).map(({id}) => id);
-  expect(ids(1_000)).toEqual([]);
-  expect(ids(5_000)).toEqual(["etcd-class", "autoscaler"]);
-  expect(ids(5_001)).toEqual(["nodes", "pods", "dns-memory", "etcd-class", "autoscaler"]);
-});
-
-const figuresOf = ({figures}: Workload) => Object.entries(figures);
-
-test("workload() gives finite numbers with low <= likely <= high over the whole range of its fields", () => {
-  fc.assert(
-    fc.property(workloadInput, (settings) => {
-      const answer = of(settings);
-      for (const [name, {low, likely, high}] of figuresOf(answer)) {
-        expect([low, likely, high].every(Number.isFinite), name).toBe(true);
-        expect(low <= likely + 1e-9 && likely <= high + 1e-9, `${name}: ${low}, ${likely}, ${high}`).toBe(true);
-        expect(name === "savings.saved" || name === "addresses.range" || low >= 0, `${name}: ${low}`).toBe(true);
-      }
-      for (const {used} of answer.limits) expect(levels.every((level) => used[level] >= 0)).toBe(true);
-      const order = answer.limits.map(({used}) => used.likely);
-      expect(order).toEqual([...order].sort((a, b) => b - a));
-    }),
-    {numRuns: tries(200)}
-  );
-});
-
-test("workload() with more nodes and pods needs no less of anything", () => {
-  const size = fc.tuple(fc.integer({min: 1, max: 50_000}), fc.integer({min: 1, max: 50_000}));
-  fc.assert(
-    fc.property(size, ([nodes, more]) => {
-      const [small, large] = [of({nodes}), of({nodes: nodes + more})];
-      for (const id of [
-        "controlPlane.apiServers",
-        "controlPlane.writes",
-        "controlPlane.watches",
-        "controlPlane.database",
-        "controlPlane.etcdVcpu",
-        "dns.replicas",
-        "dns.byNodes",
-        "metrics.disk",
-        "volumes.provisionHours",
-        "scheduler.allPods"
-      ])
-        for (const level of levels) expect(at(large, id)[level]).toBeGreaterThanOrEqual(at(small, id)[level]);
-      expect(overLimits(large.limits).length).toBeGreaterThanOrEqual(overLimits(small.limits).length);
-    }),
-    {numRuns: tries(60)}
-  );
-});
-
-test("explainWorkload(path) gives back every number, from inputs and rows of data/", () => {
-  const settings = {nodes: 800, ownEventsEtcd: true};
-  const answer = of(settings);
-  const explained = (path: string) => explainWorkload(fleet, settings, tables, path);
-  for (const [name, figure] of figuresOf(answer).filter(([id]) => id.includes(".")))
-    for (const level of levels) expect(evaluate(explained(`workload.${name}.${level}`)), name).toBe(figure[level]);
-  for (const {id, used, capacity} of answer.limits) {
-    expect(evaluate(explained(`workload.limits.${id}.used.likely`))).toBe(used.likely);
-    expect(explained(`workload.limits.${id}.capacity`).value).toBe(capacity);
+describe("workload cluster model", () => {
+  for (const {id, input, expected, tolerance, source} of cases) {
+    test(`matches the reference result ${id} from ${source} for ${JSON.stringify(input)}`, () => {
+      const actual = calculators[Object.keys(input)[0] ?? ""]?.(input) ?? {};
+      expect(Object.keys(actual).sort()).toEqual(Object.keys(expected).sort());
+      for (const [key, value] of Object.entries(expected))
+        expect(Math.abs((actual[key] ?? 0) - value)).toBeLessThanOrEqual(tolerance * value + 1e-9);
+    });
   }
-  expect(() => explained("workload.dns.nothing")).toThrowErrorMatchingInlineSnapshot(
-    `[Error: workload.dns.nothing: not a workload cluster value. Use a path such as workload.dns.replicas.likely]`
-  );
+
+  test("defaults the node and pod counts to the fleet average", () => {
+    expect(likely(getFigure(sizeWorkload({}), "cluster.nodes"))).toBe(20);
+    expect(likely(getFigure(sizeWorkload({}), "cluster.pods"))).toBe(600);
+    expect(likely(getFigure(sizeWorkload({}, plan({clusters: 1, machines: 400}, catalog)), "cluster.nodes"))).toBe(400);
+    expect(likely(getFigure(sizeWorkload({nodes: 7, pods: 0}), "cluster.nodes"))).toBe(7);
+    expect(likely(getFigure(sizeWorkload({nodes: 7, pods: 0}), "cluster.podsPerNode"))).toBe(0);
+  });
+
+  test("calculates pod and service address capacity from CIDR sizes", () => {
+    expect(likely(getFigure(sizeWorkload({nodeMask: 24}), "addresses.perNode"))).toBe(254);
+    expect(likely(getFigure(sizeWorkload({nodeMask: 23}), "addresses.perNode"))).toBe(510);
+    expect(likely(getFigure(sizeWorkload({nodeMask: 24, maxPods: 500}), "addresses.fit"))).toBe(253); // The gateway uses one address.
+    expect(likely(getFigure(sizeWorkload({podRange: 16}), "addresses.ranges"))).toBe(256);
+    expect(likely(getFigure(sizeWorkload({nodes: 256}), "addresses.range"))).toBe(16);
+    expect(likely(getFigure(sizeWorkload({nodes: 257}), "addresses.range"))).toBe(15);
+    expect(likely(getFigure(sizeWorkload({nodes: 5_000}), "addresses.range"))).toBe(11);
+    expect(likely(getFigure(sizeWorkload({services: 254}), "addresses.serviceRange"))).toBe(24);
+  });
+
+  test("reports an exhausted pod CIDR range as the first hard limit", () => {
+    const [first] = sizeWorkload({nodes: 300, podRange: 16}).limits;
+    expect(first).toMatchObject({id: "pod-range", class: "hard", status: "over", capacity: 256});
+  });
+
+  test("applies the HPA's minimum, maximum and tolerance to the replica count", () => {
+    const desired = (input: WorkloadInput) => likely(getFigure(sizeWorkload(input), "hpa.desired"));
+    expect(desired({})).toBe(5);
+    expect(desired({hpaMetric: 500})).toBe(10); // This is the maximum.
+    expect(desired({hpaMetric: 5})).toBe(2); // This is the minimum.
+    expect(desired({hpaMetric: 55})).toBe(3); // The metric is within the 10% tolerance.
+    expect(desired({hpaMetric: 55.1})).toBe(4);
+    expect(desired({hpaMetric: 55, hpaTolerance: 0})).toBe(4);
+    expect(desired({hpaMetric: 0, hpaMin: 1})).toBe(1);
+    expect(desired({hpaMin: 20, hpaMax: 10})).toBe(10);
+  });
+
+  test("estimates HPA scaling time under the recommended and default policies", () => {
+    const pace = (input: WorkloadInput) => {
+      return ["hpa.minutes", "hpa.minutesByDefault"].map((id) => getFigure(sizeWorkload(input), id).likely);
+    };
+    // The HPA scales from 3 to 5 replicas.
+    expect(pace({})).toEqual([1, 0.25]);
+    // The policy in source S004 steps through 2, 4, 8, 16 and 32. The default steps through 2, 6, 12, 24 and 32.
+    expect(pace({hpaReplicas: 2, hpaMetric: 800, hpaMax: 32})).toEqual([4, 1]);
+    // After 5 minutes, the HPA scales down through 8, 4 and 2.
+    expect(pace({hpaReplicas: 8, hpaMetric: 10})).toEqual([7, 5]);
+    expect(pace({hpaMetric: 50})).toEqual([0, 0]);
+  });
+
+  test("limits scheduler throughput by the slowest of benchmark, API rate and etcd", () => {
+    expect(getFigure(sizeWorkload({}), "scheduler.throughput")).toMatchObject({low: 50, likely: 50, high: 50});
+    expect(getFigure(sizeWorkload({schedulerCalls: 5_000}), "scheduler.throughput")).toMatchObject({
+      low: 100,
+      high: 250
+    });
+  });
+
+  test("calculates how many nodes the scheduler scores at each cluster size", () => {
+    const scoredNodes = (nodes: number) => likely(getFigure(sizeWorkload({nodes}), "scheduler.looksAt"));
+    expect([50, 100, 200, 1_000, 5_000, 10_000].map(scoredNodes)).toEqual([50, 100, 100, 420, 500, 500]);
+  });
+
+  // The 50,000 volumes are the example in source S004.
+  test("attaches 50,000 volumes in 83 minutes when tuned and 14 hours by default", () => {
+    const cluster = sizeWorkload({volumes: 50_000});
+    expect(likely(getFigure(cluster, "volumes.attachMinutes"))).toBeCloseTo(83.33, 2);
+    expect(likely(getFigure(cluster, "volumes.attachMinutesByDefault"))).toBeCloseTo(833.3, 1);
+    expect(likely(getFigure(cluster, "volumes.nodesForEbs"))).toBe(1_283);
+  });
+
+  test("reports 100% utilization at the Kubernetes scalability thresholds", () => {
+    const full = sizeWorkload({nodes: 5_000, services: 10_000});
+    const used = (id: string) => full.limits.find((limit) => limit.id === id)?.used.likely;
+    for (const id of ["cluster-nodes", "cluster-pods", "cluster-services", "cluster-containers", "cluster-churn"])
+      expect(used(id)).toBe(1);
+  });
+
+  test("flags estimates that go beyond the measured cluster sizes", () => {
+    const ids = (nodes: number) => beyondMeasured(sizeWorkload({nodes}), tables).map(({id}) => id);
+    expect(ids(1_000)).toEqual([]);
+    expect(ids(5_000)).toEqual(["etcd-class", "autoscaler"]);
+    expect(ids(5_001)).toEqual(["nodes", "pods", "dns-memory", "etcd-class", "autoscaler"]);
+  });
+
+  const listFigures = ({figures}: Workload) => Object.entries(figures);
+
+  test("returns finite, ordered estimates for any valid input", () => {
+    fc.assert(
+      fc.property(workloadInput, (settings) => {
+        const result = sizeWorkload(settings);
+        for (const [name, {low, likely, high}] of listFigures(result)) {
+          expect([low, likely, high].every(Number.isFinite), name).toBe(true);
+          expect(low <= likely + 1e-9 && likely <= high + 1e-9, `${name}: ${low}, ${likely}, ${high}`).toBe(true);
+          expect(name === "savings.saved" || name === "addresses.range" || low >= 0, `${name}: ${low}`).toBe(true);
+        }
+        for (const {used} of result.limits) expect(levels.every((level) => used[level] >= 0)).toBe(true);
+        const order = result.limits.map(({used}) => used.likely);
+        expect(order).toEqual([...order].sort((a, b) => b - a));
+      }),
+      {numRuns: tries(200)}
+    );
+  });
+
+  test("never requires fewer resources for a larger cluster", () => {
+    const size = fc.tuple(fc.integer({min: 1, max: 50_000}), fc.integer({min: 1, max: 50_000}));
+    fc.assert(
+      fc.property(size, ([nodes, extraNodes]) => {
+        const small = sizeWorkload({nodes});
+        const large = sizeWorkload({nodes: nodes + extraNodes});
+        for (const id of [
+          "controlPlane.apiServers",
+          "controlPlane.writes",
+          "controlPlane.watches",
+          "controlPlane.database",
+          "controlPlane.etcdVcpu",
+          "dns.replicas",
+          "dns.byNodes",
+          "metrics.disk",
+          "volumes.provisionHours",
+          "scheduler.allPods"
+        ])
+          for (const level of levels)
+            expect(getFigure(large, id)[level]).toBeGreaterThanOrEqual(getFigure(small, id)[level]);
+        expect(overLimits(large.limits).length).toBeGreaterThanOrEqual(overLimits(small.limits).length);
+      }),
+      {numRuns: tries(60)}
+    );
+  });
+
+  test("explains every value with a formula that gives the same result", () => {
+    const settings = {nodes: 800, ownEventsEtcd: true};
+    const result = sizeWorkload(settings);
+    const explained = (path: string) => explainWorkload(fleet, settings, tables, path);
+    for (const [name, figure] of listFigures(result).filter(([id]) => id.includes(".")))
+      for (const level of levels) expect(evaluate(explained(`workload.${name}.${level}`)), name).toBe(figure[level]);
+    for (const {id, used, capacity} of result.limits) {
+      expect(evaluate(explained(`workload.limits.${id}.used.likely`))).toBe(used.likely);
+      expect(explained(`workload.limits.${id}.capacity`).value).toBe(capacity);
+    }
+    expect(() => explained("workload.dns.nothing")).toThrowErrorMatchingInlineSnapshot(
+      `[Error: workload.dns.nothing: not a workload cluster value. Use a path such as workload.dns.replicas.likely]`
+    );
+  });
 });
