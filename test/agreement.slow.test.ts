@@ -1,6 +1,6 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import type {PriceBookId} from "../src/lib/catalog/price-books.js";
 import {compareAll, compareTotals} from "../src/lib/compare/compare.js";
 import {memo} from "../src/lib/compare/memo.js";
@@ -24,11 +24,11 @@ import {tries} from "./tries.js";
 const SEED = 20_261_217;
 const TODAY = "2026-12-17";
 
-/** A figure by the name of the place that shows it; the built pages are held against each other in test/site. */
-type Shown = Readonly<Record<string, number | undefined>>;
+/** One value, keyed by the output that shows it. The built pages are compared in test/site. */
+type ValueByOutput = Readonly<Record<string, number | undefined>>;
 
-/** What every place gives for the figures that several of them show; failures, which plan again, where asked for. */
-function figuresOf(input: ScenarioInput, withFailures: boolean): Readonly<Record<string, Shown>> {
+/** Collects the values that several outputs share. Failure analysis replans the fleet, so it is optional. */
+function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Record<string, ValueByOutput>> {
   const catalog = books[bookOfScenario(input)];
   const planned = plan(input, catalog);
   const json = JSON.parse(JSON.stringify(withFailures ? planFile(planned, catalog) : planned));
@@ -43,7 +43,7 @@ function figuresOf(input: ScenarioInput, withFailures: boolean): Readonly<Record
   const groups = rollUpByGroup(planned);
   const inGroups = (figure: "nodes" | "vcpu" | "memoryGiB") =>
     groups.reduce((sum, group) => sum + group[figure].plan, 0);
-  const hardware = (figure: "nodes" | "vcpu" | "memoryGiB", column: string, cell: string): Shown => ({
+  const hardware = (figure: "nodes" | "vcpu" | "memoryGiB", column: string, cell: string): ValueByOutput => ({
     plan: planned.totals[figure].plan,
     json: json.totals[figure].plan,
     "bill, summed": inCsv(column),
@@ -77,70 +77,73 @@ function figuresOf(input: ScenarioInput, withFailures: boolean): Readonly<Record
   };
 }
 
-/** Figures that two places show with another value, each with all of them. */
+/** Lists each value that differs between outputs, with what every output shows. */
 function disagreements(input: ScenarioInput, withFailures = false): string[] {
-  return Object.entries(figuresOf(input, withFailures)).flatMap(([figure, shown]) => {
+  return Object.entries(collectValues(input, withFailures)).flatMap(([figure, shown]) => {
     const values = Object.values(shown);
     expect(values.every((value) => value !== undefined && Number.isFinite(value))).toBe(true);
     return new Set(values).size === 1 ? [] : [`${figure}: ${JSON.stringify(shown)}`];
   });
 }
 
-test("every place that shows a figure of a preset shows the same, in every price book", () => {
-  const ids = Object.keys(books) as PriceBookId[];
-  // failures plan the fleet many times again: each preset has them in one price book, and each book in some presets
-  const withFailures = (book: number, preset: number) => preset % ids.length === book;
-  for (const [book, priceBook] of ids.entries())
-    for (const [preset, {id, input}] of presets.entries())
-      expect([id, priceBook, disagreements({...input, priceBook}, withFailures(book, preset))]).toEqual([
-        id,
-        priceBook,
-        []
-      ]);
-});
-
-test("every place that shows a figure of 60 random fleets shows the same", () => {
-  const inputs = fc.sample(scenario, {numRuns: tries(60), seed: SEED});
-  expect(inputs.flatMap((input) => disagreements(input))).toEqual([]);
-});
-
-test("sentences, layouts and growth count the same nodes, those of pods among them", () => {
-  const centralised = presets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));
-  const withPods = [...presets, ...centralised].filter(({input}) => {
-    const planned = plan(input, books.onprem);
-    const told = formatNumber(hardwareOf(planned).nodes.plan);
-    const [month = ""] =
-      growthText(forecastGrowth({...input, horizon: 1}, books.onprem, TODAY), books.onprem).match(/^\d{4}-.*$/m) ?? [];
-    const present = layoutsOf(input, books.onprem).filter(({isCurrent}) => isCurrent);
-    expect(month.split(/ {2,}/)[5]).toBe(told);
-    expect(present.map((layout) => formatNumber(hardwareOf(layout.plan).nodes.plan))).toEqual([told]);
-    return told !== formatNumber(planned.totals.nodes.plan);
+describe("consistency between outputs", () => {
+  test("shows the same totals in every output, for each preset and price book", () => {
+    const ids = Object.keys(books) as PriceBookId[];
+    // Failure analysis is slow, so each preset runs it with one price book. Every book is still covered.
+    const withFailures = (book: number, preset: number) => preset % ids.length === book;
+    for (const [book, priceBook] of ids.entries())
+      for (const [preset, {id, input}] of presets.entries())
+        expect([id, priceBook, disagreements({...input, priceBook}, withFailures(book, preset))]).toEqual([
+          id,
+          priceBook,
+          []
+        ]);
   });
-  expect(withPods.length).toBeGreaterThan(0);
-});
 
-test("the present layout among the others is the plan", () => {
-  for (const {input} of presets) {
-    const planned = plan(input, books.onprem);
-    const {totals, cost} = layoutsOf(input, books.onprem).find(({isCurrent}) => isCurrent)?.plan ?? {};
-    expect([totals, cost?.month]).toEqual([planned.totals, planned.cost?.month]);
-  }
-});
+  test("shows the same totals in every output for random fleets", () => {
+    const inputs = fc.sample(scenario, {numRuns: tries(60), seed: SEED});
+    expect(inputs.flatMap((input) => disagreements(input))).toEqual([]);
+  });
 
-test("sentences, memo and the text for a terminal say the plan's own cost and hardware", () => {
-  for (const {input} of presets) {
-    const catalog = books.aws;
-    const planned = plan({...input, priceBook: "aws"}, catalog);
-    const usd = formatUsd(planned.cost?.eachMonth.plan ?? Number.NaN);
-    const made = memo([{letter: "a", name: "a", plan: planned, catalog}], catalog, new Date(TODAY));
-    const unwrapped = planText(planned, catalog).replaceAll("\n", " ");
-    expect(costHeadline(planned, catalog)).toContain(`${usd}/month`);
-    expect(unwrapped).toContain(`${usd}/month`);
-    expect(unwrapped).toContain(headline(planned, catalog));
-    expect(headline(planned, catalog)).toContain(formatNumber(planned.bought?.orders[0]?.count.plan ?? Number.NaN));
-    const {unmanaged} = failureOf(planned, catalog).rows[1] ?? {};
-    expect(made.options[0]?.losses["management-cluster"]).toContain(
-      `${formatCount(unmanaged?.clusters ?? Number.NaN, "clusters")} unmanaged`
-    );
-  }
+  test("includes hosted pod nodes in the node counts of forecasts and layouts", () => {
+    const centralised = presets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));
+    const withPods = [...presets, ...centralised].filter(({input}) => {
+      const planned = plan(input, books.onprem);
+      const nodeCount = formatNumber(hardwareOf(planned).nodes.plan);
+      const [month = ""] =
+        growthText(forecastGrowth({...input, horizon: 1}, books.onprem, TODAY), books.onprem).match(/^\d{4}-.*$/m) ??
+        [];
+      const present = layoutsOf(input, books.onprem).filter(({isCurrent}) => isCurrent);
+      expect(month.split(/ {2,}/)[5]).toBe(nodeCount);
+      expect(present.map((layout) => formatNumber(hardwareOf(layout.plan).nodes.plan))).toEqual([nodeCount]);
+      return nodeCount !== formatNumber(planned.totals.nodes.plan);
+    });
+    expect(withPods.length).toBeGreaterThan(0);
+  });
+
+  test("gives the current layout the same totals and cost as the plan", () => {
+    for (const {input} of presets) {
+      const planned = plan(input, books.onprem);
+      const {totals, cost} = layoutsOf(input, books.onprem).find(({isCurrent}) => isCurrent)?.plan ?? {};
+      expect([totals, cost?.month]).toEqual([planned.totals, planned.cost?.month]);
+    }
+  });
+
+  test("quotes the plan's cost, hardware and blast radius in text outputs", () => {
+    for (const {input} of presets) {
+      const catalog = books.aws;
+      const planned = plan({...input, priceBook: "aws"}, catalog);
+      const usd = formatUsd(planned.cost?.eachMonth.plan ?? Number.NaN);
+      const decisionMemo = memo([{letter: "a", name: "a", plan: planned, catalog}], catalog, new Date(TODAY));
+      const unwrapped = planText(planned, catalog).replaceAll("\n", " ");
+      expect(costHeadline(planned, catalog)).toContain(`${usd}/month`);
+      expect(unwrapped).toContain(`${usd}/month`);
+      expect(unwrapped).toContain(headline(planned, catalog));
+      expect(headline(planned, catalog)).toContain(formatNumber(planned.bought?.orders[0]?.count.plan ?? Number.NaN));
+      const {unmanaged} = failureOf(planned, catalog).rows[1] ?? {};
+      expect(decisionMemo.options[0]?.losses["management-cluster"]).toContain(
+        `${formatCount(unmanaged?.clusters ?? Number.NaN, "clusters")} unmanaged`
+      );
+    }
+  });
 });

@@ -1,3 +1,5 @@
+// Renders the text that only the pages show, for comparison with a committed baseline.
+
 import {stringify} from "yaml";
 import {operationsPage} from "../src/lib/catalog/load.js";
 import type {priceBooks} from "../src/lib/catalog/price-books.js";
@@ -40,20 +42,23 @@ const fleets: Readonly<Record<string, ScenarioInput & {readonly priceBook: (type
   }
 };
 
-/** What the pages say that no command prints, of three fleets. */
+/** Returns the page text of three sample fleets as YAML, covering what no CLI command prints. */
 export function answers(): string {
-  const told = Object.entries(fleets).map(([name, input]) => [name, answersTo(input, catalogs[input.priceBook])]);
+  const fleetAnswers = Object.entries(fleets).map(([name, input]) => [
+    name,
+    renderFleet(input, catalogs[input.priceBook])
+  ]);
   const measured = tallySentence(compare(catalog, reference), catalog);
-  return stringify({...Object.fromEntries(told), measured}, (_, value) => rounded(value), {lineWidth: 0});
+  return stringify({...Object.fromEntries(fleetAnswers), measured}, (_, value) => roundNumber(value), {lineWidth: 0});
 }
 
-const rounded = (value: unknown) => (typeof value === "number" ? Number(value.toPrecision(5)) : value);
-const inALine = (row: unknown) => JSON.stringify(row, (_, value) => rounded(value));
+const roundNumber = (value: unknown) => (typeof value === "number" ? Number(value.toPrecision(5)) : value);
+const toJsonLine = (row: unknown) => JSON.stringify(row, (_, value) => roundNumber(value));
 
-const textsOf = (list: ReturnType<typeof stepLists>[number] | undefined) =>
+const listStepTexts = (list: ReturnType<typeof stepLists>[number] | undefined) =>
   list?.groups.flatMap(({steps}) => steps.map(({text}) => plainText(text)));
 
-function answersTo(input: ScenarioInput, priced: typeof catalog) {
+function renderFleet(input: ScenarioInput, priced: typeof catalog) {
   const planned = plan(input, priced);
   const failure = failureOf(planned, priced);
   const layouts = layoutsOf(input, priced);
@@ -73,20 +78,20 @@ function answersTo(input: ScenarioInput, priced: typeof catalog) {
     cost: sheetCsv(costSheet(planned, priced), costRows(planned, priced)).replace("\ufeff", "").trimEnd().split("\r\n"),
     memo: {
       ...decided,
-      options: decided.options.map(({plan: _plan, catalog: _catalog, years: _years, ...said}) => said),
+      options: decided.options.map(({plan: _plan, catalog: _catalog, years: _years, ...summary}) => summary),
       dataVersion: undefined,
       recommendation: recommendation(decided.options, decided.fleet, priced)
     },
     failure: [survivedSentence(failure, priced), ...failure.rows.map((row) => shortFailure(row, priced))],
     layouts: [presentSentence(planned, present, priced), layoutsAhead(input, priced, "2026-11-22").sentence],
     rollout: rolloutHeadline(planned, rollout(planned, priced), priced),
-    steps: textsOf(steps),
-    checks: textsOf(checks),
+    steps: listStepTexts(steps),
+    checks: listStepTexts(checks),
     limits: providerChecks(planned, operationsPage(library), priced).map(
-      ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${rounded(demand?.value)}`
+      ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${roundNumber(demand?.value)}`
     ),
-    books: booksCompared(input, catalogs).map(inALine),
-    commitments: commitmentsOf(input, priced).map(inALine),
+    books: booksCompared(input, catalogs).map(toJsonLine),
+    commitments: commitmentsOf(input, priced).map(toJsonLine),
     next: outgrownName(capacityReached(planned), planned),
     workload: workloadHeadline(today, beyondMeasured(today, {catalog, reference}), catalog)
   };

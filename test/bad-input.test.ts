@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {run} from "../src/lib/cli/run.js";
 import {type FieldKey, fieldKeys, fields, flagOf} from "../src/lib/scenario/fields.js";
@@ -7,8 +7,8 @@ import {parseLink} from "../src/lib/scenario/link.js";
 import {cliFiles} from "./cli-files.js";
 import {catalog} from "./library.js";
 
-/** What a user might type, by the kind of field it is wrong for. */
-const wrong: Readonly<Record<string, readonly unknown[]>> = {
+/** Invalid values that a user might enter, by field type. */
+const invalidValues: Readonly<Record<string, readonly unknown[]>> = {
   number: ["abc", "", "NaN", "1e9", "Infinity", "1,00,0", "1;2", "0x10", 1e9, Number.NaN, null, true, [], {}],
   whole: ["3.5", 3.5],
   choice: ["", "AUTOMATIC", "none of these", 3, null, [], {}],
@@ -52,58 +52,62 @@ const wrong: Readonly<Record<string, readonly unknown[]>> = {
   ]
 };
 
-function wrongFor(key: FieldKey): readonly unknown[] {
+function listInvalidValues(key: FieldKey): readonly unknown[] {
   const field = fields[key];
-  const whole = field.type === "number" && field.whole ? (wrong.whole ?? []) : [];
+  const whole = field.type === "number" && field.whole ? (invalidValues.whole ?? []) : [];
   const zero = field.type === "number" && field.min > 0 ? ["0", 0] : [];
   const below = field.type === "number" ? [Math.min(0, field.min) - 1].flatMap((less) => [String(less), less]) : [];
-  return [...(wrong[field.type] ?? []), ...whole, ...zero, ...below];
+  return [...(invalidValues[field.type] ?? []), ...whole, ...zero, ...below];
 }
 
-test("what does not hold between fields is named, and the rest of a link is kept", async () => {
-  const wrongLinks = {
-    "clusters=5&machines=3": "machines must be at least the number of clusters (5), got 3",
-    "clusters=5&classes=edge:10:1:0": "clusters must match the cluster profile total (10) or be omitted, got 5",
-    "classes=a:50000:1:9,b:50000:1:9": "classes must have at most 50000 clusters in total, got 100000",
-    "provider=nutanix&providerVersion=v9": "providerVersion must be one of newest, v1.4, v1.5",
-    "provider=in-memory&providerVersion=v1.8": 'providerVersion must be one of newest for in-memory, got "v1.8"',
-    "residency=mars": 'residency must refer to the fleet\'s regions (region-1), got "mars"',
-    "regionRtt=a/b:3": 'regionRtt must use region/region pairs from the fleet\'s regions (region-1), got "a/b"'
-  };
-  for (const [query, message] of Object.entries(wrongLinks)) {
-    const {input, problems} = parseLink(`?${query}&edition=pro`, catalog);
-    expect(problems.join("; ")).toContain(message);
-    expect(input.edition).toBe("pro");
-    const flags = query.split("&").map((part) => {
-      const [key = "", value] = part.split("=");
-      return `--${flagOf(key as FieldKey)}=${value}`;
-    });
-    const command = parseArguments(["plan", ...flags]);
-    const ran = run(command as Exclude<typeof command, {name: "help"}>, catalog, cliFiles());
-    const [key = ""] = message.split(" ", 1);
-    await expect(ran).rejects.toThrowError(`--${flagOf(key as FieldKey)}${message.slice(key.length)}`);
-  }
-});
-
-for (const key of fieldKeys) {
-  test(`a wrong ${key} is named with what it takes, as a flag, in a link and in a file`, () => {
-    for (const value of wrongFor(key)) {
-      if (typeof value === "string") {
-        expect(() => parseArguments(["plan", `--${flagOf(key)}=${value}`])).toThrowError(
-          new RegExp(`^--${flagOf(key)} must `)
-        );
-        const {problems} = parseLink(`?${key}=${encodeURIComponent(value)}`, catalog);
-        expect([value, problems.length, problems[0]?.startsWith(`${key} must `)]).toEqual([value, 1, true]);
-      }
-      expect(() => parseScenarioFile(JSON.stringify({[key]: value}))).toThrowError(new RegExp(`^${key} must `));
+describe("invalid scenario input", () => {
+  test("reports conflicting fields in links and flags, keeping the link's other fields", async () => {
+    const conflictingLinks = {
+      "clusters=5&machines=3": "machines must be at least the number of clusters (5), got 3",
+      "clusters=5&classes=edge:10:1:0": "clusters must match the cluster profile total (10) or be omitted, got 5",
+      "classes=a:50000:1:9,b:50000:1:9": "classes must have at most 50000 clusters in total, got 100000",
+      "provider=nutanix&providerVersion=v9": "providerVersion must be one of newest, v1.4, v1.5",
+      "provider=in-memory&providerVersion=v1.8": 'providerVersion must be one of newest for in-memory, got "v1.8"',
+      "residency=mars": 'residency must refer to the fleet\'s regions (region-1), got "mars"',
+      "regionRtt=a/b:3": 'regionRtt must use region/region pairs from the fleet\'s regions (region-1), got "a/b"'
+    };
+    for (const [query, message] of Object.entries(conflictingLinks)) {
+      const {input, problems} = parseLink(`?${query}&edition=pro`, catalog);
+      expect(problems.join("; ")).toContain(message);
+      expect(input.edition).toBe("pro");
+      const flags = query.split("&").map((part) => {
+        const [key = "", value] = part.split("=");
+        return `--${flagOf(key as FieldKey)}=${value}`;
+      });
+      const command = parseArguments(["plan", ...flags]);
+      const ran = run(command as Exclude<typeof command, {name: "help"}>, catalog, cliFiles());
+      const [key = ""] = message.split(" ", 1);
+      await expect(ran).rejects.toThrowError(`--${flagOf(key as FieldKey)}${message.slice(key.length)}`);
     }
   });
-}
 
-test("an unknown parameter is named, as a flag, in a link and in a file", () => {
-  expect(() => parseArguments(["plan", "--nodes=5"])).toThrowError('unknown flag --nodes. See "headroom plan --help".');
-  expect(parseLink("?nodes=5", catalog).problems).toEqual([
-    '"nodes" is not a valid setting for a scenario and was ignored'
-  ]);
-  expect(() => parseScenarioFile('{"nodes": 5}')).toThrowError('"nodes" is not a valid scenario field');
+  for (const key of fieldKeys) {
+    test(`rejects an invalid ${key} in a flag, link or scenario file`, () => {
+      for (const value of listInvalidValues(key)) {
+        if (typeof value === "string") {
+          expect(() => parseArguments(["plan", `--${flagOf(key)}=${value}`])).toThrowError(
+            new RegExp(`^--${flagOf(key)} must `)
+          );
+          const {problems} = parseLink(`?${key}=${encodeURIComponent(value)}`, catalog);
+          expect([value, problems.length, problems[0]?.startsWith(`${key} must `)]).toEqual([value, 1, true]);
+        }
+        expect(() => parseScenarioFile(JSON.stringify({[key]: value}))).toThrowError(new RegExp(`^${key} must `));
+      }
+    });
+  }
+
+  test("reports an unknown setting in a flag, link or scenario file", () => {
+    expect(() => parseArguments(["plan", "--nodes=5"])).toThrowError(
+      'unknown flag --nodes. See "headroom plan --help".'
+    );
+    expect(parseLink("?nodes=5", catalog).problems).toEqual([
+      '"nodes" is not a valid setting for a scenario and was ignored'
+    ]);
+    expect(() => parseScenarioFile('{"nodes": 5}')).toThrowError('"nodes" is not a valid scenario field');
+  });
 });

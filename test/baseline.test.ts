@@ -1,5 +1,5 @@
 import {readdirSync, readFileSync} from "node:fs";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {exitCode} from "../src/lib/cli/exit-codes.js";
 import {run} from "../src/lib/cli/run.js";
@@ -17,36 +17,39 @@ import {catalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
 import {onprem as priced} from "./priced.js";
 
-// Not a check of the figures, which the goldens are: it makes a change of figures show in the diff. `npm run baseline` writes it.
-for (const {id, input} of presets) {
-  test(`the plan of preset ${id} is the one committed`, async () => {
-    const text = planText(plan(input, priced), priced, undefined, {details: true});
-    await expect(text).toMatchFileSnapshot(`baseline/${id}.txt`);
-  });
-}
+describe("committed baselines", () => {
+  // Baselines make changed results visible in a diff; the golden tests check that the results are correct. `npm run
+  // baseline` updates them.
+  for (const {id, input} of presets) {
+    test(`prints the committed plan for the ${id} preset`, async () => {
+      const text = planText(plan(input, priced), priced, undefined, {details: true});
+      await expect(text).toMatchFileSnapshot(`baseline/${id}.txt`);
+    });
+  }
 
-test("what the pages say of three fleets is what is committed", async () => {
-  await expect(answers()).toMatchFileSnapshot("baseline/answers.yaml");
-});
-
-test("the model against measured systems is what the page reads", async () => {
-  const rows = compare(catalog, reference).map(({fitted: _, rows: __, ...row}) =>
-    JSON.stringify(row, (_, value) => (typeof value === "number" ? Number(value.toPrecision(6)) : value))
-  );
-  await expect(`[\n${rows.join(",\n")}\n]\n`).toMatchFileSnapshot("../src/data/evidence.json");
-});
-
-/**
- * Sessions in a terminal, run anew: `$ headroom …` with what it prints, and its exit code where that is not 0. What stands
- * between `$ cat > NAME <<EOF` and `EOF` is a file that later commands read, beside those that they write themselves.
- */
-for (const name of readdirSync("test/baseline").filter((file) => file.startsWith("commands-")))
-  test(`the commands of ${name} answer as written there`, async () => {
-    const file = `test/baseline/${name}`;
-    await expect(await replayed(readFileSync(file, "utf8"))).toMatchFileSnapshot(`baseline/${name}`);
+  test("produces the committed page text for three sample fleets", async () => {
+    await expect(answers()).toMatchFileSnapshot("baseline/answers.yaml");
   });
 
-async function replayed(session: string): Promise<string> {
+  test("keeps evidence.json in sync with the model's benchmark predictions", async () => {
+    const rows = compare(catalog, reference).map(({fitted: _, rows: __, ...row}) =>
+      JSON.stringify(row, (_, value) => (typeof value === "number" ? Number(value.toPrecision(6)) : value))
+    );
+    await expect(`[\n${rows.join(",\n")}\n]\n`).toMatchFileSnapshot("../src/data/evidence.json");
+  });
+
+  /**
+   * Replays terminal transcripts. Each `$ headroom …` line is followed by its output and any nonzero exit code. The text
+   * between `$ cat > NAME <<EOF` and `EOF` becomes a file that later commands can read, as do files that commands write.
+   */
+  for (const name of readdirSync("test/baseline").filter((file) => file.startsWith("commands-")))
+    test(`reproduces the CLI transcript in ${name}`, async () => {
+      const file = `test/baseline/${name}`;
+      await expect(await replayTranscript(readFileSync(file, "utf8"))).toMatchFileSnapshot(`baseline/${name}`);
+    });
+});
+
+async function replayTranscript(session: string): Promise<string> {
   const files = new Map<string, string>();
   const answers: string[] = [];
   for (const step of session.split(/^(?=\$ )/m)) {
@@ -59,24 +62,27 @@ async function replayed(session: string): Promise<string> {
   return `${answers.join("\n")}\n`;
 }
 
-/** What a command line prints, through programs behind a bar such as head and grep; signs for spreadsheets are left out. */
+/**
+ * Returns the output of a command line, piped through filters such as head and grep, without byte order marks or
+ * carriage returns.
+ */
 async function answer(line: string, files: Map<string, string>): Promise<string[]> {
   const [command = "", ...filters] = line.split(" | ");
-  const [program, ...args] = wordsOf(command);
+  const [program, ...args] = splitArguments(command);
   const {output, said, status} =
     program === "cat" ? {output: files.get(args[0] ?? ""), said: []} : await headroom(args, files);
   const input = (output ?? "").replace(/[\ufeff\r]/g, "");
-  const text = filters.reduce((before, filter) => filtered(before, wordsOf(filter)), input);
+  const text = filters.reduce((before, filter) => filtered(before, splitArguments(filter)), input);
   return [text.trimEnd(), ...said, status ? `exit ${status}` : ""].filter(Boolean);
 }
 
-const wordsOf = (line: string) => [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
+const splitArguments = (line: string) => [...line.matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word);
 
-/** The command line without a process of its own. */
+/** Runs the CLI in this process. */
 async function headroom(args: readonly string[], files: Map<string, string>) {
   const said: string[] = [];
   const say = (sentence: string) => said.push(`headroom: ${sentence.replaceAll("\n", "; ")}`);
-  const read = (file: string, most?: number) => files.get(file) ?? readFile(file, most);
+  const read = (file: string, maxBytes?: number) => files.get(file) ?? readFile(file, maxBytes);
   const write = (folder: string, written: readonly ConfigFile[]) => {
     for (const {path, text} of written) files.set(`${folder}/${path}`, text);
     return undefined;

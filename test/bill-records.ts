@@ -1,6 +1,8 @@
+// Parses the BOM's CSV export for tests.
+
 import {autoType, csvParse} from "d3";
 import {billCsv} from "../src/lib/export/plan.js";
 
-/** The rows of the bill's CSV as programs read them. */
-export const billRecords = (...of: Parameters<typeof billCsv>) =>
-  csvParse(billCsv(...of).replace("\ufeff", ""), autoType) as unknown as Record<string, string & number>[];
+/** Returns the rows of the BOM CSV, with numeric cells parsed as numbers. */
+export const billRecords = (...args: Parameters<typeof billCsv>): Record<string, string & number>[] =>
+  csvParse(billCsv(...args).replace("\ufeff", ""), autoType) as unknown as Record<string, string & number>[];

@@ -1,34 +1,45 @@
+// Runs CLI commands in the test process, against an in-memory file system.
+
 import {parseArguments} from "../src/lib/cli/arguments.js";
-import type {Files} from "../src/lib/cli/files.js";
+import type {Files, Result} from "../src/lib/cli/files.js";
 import {run} from "../src/lib/cli/run.js";
 import {sweepLines} from "../src/lib/sweep/rows.js";
 import {tables} from "./config-context.js";
 import {catalog, operations, priceBook, verify} from "./library.js";
 
+/** A command's result, with its standard error messages (`said`) and the lines and notes of its output stream. */
+export type CommandLineResult = Result & {
+  said: string[];
+  lines: string[];
+  notes: readonly string[];
+};
+
 /**
- * Runs a command line without a process of its own: `lines` are those of its stream, `said` what it says on the way.
+ * Runs a command line in this process.
  *
- * @param texts the files that it can read, by their names
+ * @param texts The contents of the files that the command can read, by name.
  */
 export async function commandLine(
   line: string | readonly string[],
   texts: Record<string, string> = {},
   files: Partial<Files> = {}
-) {
-  const [said, lines]: [string[], string[]] = [[], []];
+): Promise<CommandLineResult> {
+  const said: string[] = [];
+  const lines: string[] = [];
   const read = (file: string) => {
     if (texts[file] === undefined) throw new Error("cannot be read: no such file");
     return texts[file];
   };
   const command = parseArguments(typeof line === "string" ? line.split(" ").filter(Boolean) : line);
   const result = await run(command, catalog, cliFiles({read, say: (sentence) => said.push(sentence), ...files}));
-  for await (const one of result.stream?.lines ?? []) lines.push(one);
+  for await (const streamLine of result.stream?.lines ?? []) lines.push(streamLine);
   return {...result, said, lines, notes: result.stream?.notes() ?? []};
 }
 
-export const outputOf = async (...given: Parameters<typeof commandLine>) => (await commandLine(...given)).output;
+export const outputOf = async (...args: Parameters<typeof commandLine>): Promise<string> =>
+  (await commandLine(...args)).output;
 
-/** What commands read and write in tests: nothing, unless a test says so. */
+/** Returns a stub file system that reads and writes nothing, except where `files` overrides it. */
 export function cliFiles(files: Partial<Files> = {}): Files {
   const {read = () => ""} = files;
   return {

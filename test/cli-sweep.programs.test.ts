@@ -2,7 +2,7 @@ import {spawn, spawnSync} from "node:child_process";
 import {once} from "node:events";
 import {readdirSync, readFileSync} from "node:fs";
 import {join} from "node:path";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {run} from "../src/lib/cli/run.js";
@@ -16,7 +16,7 @@ const grid = ["--clusters", "100..3000/log4", "--layout=single,regional", "--nam
 
 const headroom = (...args: string[]) => runHeadroom("sweep", ...args);
 
-/** What the same command gives without a process of its own. */
+/** Returns the output of the same sweep when it runs in this process. */
 async function inProcess(...args: string[]): Promise<string> {
   const command = parseArguments(["sweep", ...args]);
   if (command.name !== "sweep") throw new Error("not a sweep");
@@ -26,69 +26,74 @@ async function inProcess(...args: string[]): Promise<string> {
   return text;
 }
 
-/** What Kubernetes makes of an argument: values for known names, one dollar sign for two, the rest as it is. */
-function expanded(text: string, environment: Readonly<Record<string, string>>): string {
+/** Expands an argument as Kubernetes does: known $(NAME) references are replaced, and $$ becomes $. */
+function expandVariables(text: string, environment: Readonly<Record<string, string>>): string {
   return text.replace(/\$\$|\$\(([^)]*)\)/g, (all, name) => (all === "$$" ? "$" : (environment[name] ?? all)));
 }
 
-test("headroom sweep streams to standard output or a new file, and says what it left out", SLOW, async () => {
-  const directory = folderOfTest();
-  const out = join(directory, "sweep.csv");
-  const whole = await inProcess(...grid);
-  expect(headroom(...grid)).toEqual({status: 0, stdout: whole, stderr: []});
-  expect(headroom(...grid, "--out", out)).toEqual({status: 0, stdout: "", stderr: []});
-  expect(readFileSync(out, "utf8")).toBe(whole);
-  expect(headroom(...grid, "--out", out)).toEqual({
-    status: 2,
-    stdout: "",
-    stderr: [`headroom: --out ${out}: already exists. Choose another name, or add --force to overwrite it.`]
+describe("headroom sweep", () => {
+  test("writes to stdout or a new file, but does not overwrite an existing file", SLOW, async () => {
+    const directory = folderOfTest();
+    const out = join(directory, "sweep.csv");
+    const whole = await inProcess(...grid);
+    expect(headroom(...grid)).toEqual({status: 0, stdout: whole, stderr: []});
+    expect(headroom(...grid, "--out", out)).toEqual({status: 0, stdout: "", stderr: []});
+    expect(readFileSync(out, "utf8")).toBe(whole);
+    expect(headroom(...grid, "--out", out)).toEqual({
+      status: 2,
+      stdout: "",
+      stderr: [`headroom: --out ${out}: already exists. Choose another name, or add --force to overwrite it.`]
+    });
   });
-  expect(headroom("--clusters", "1..20/log50", "--shard", "1/20")).toMatchObject({
-    status: 0,
-    stderr: ["headroom: --clusters 1..20/log50 has only 20 distinct values out of the 50 requested"]
+
+  test("warns when a range has fewer distinct values than requested", SLOW, () => {
+    expect(headroom("--clusters", "1..20/log50", "--shard", "1/20")).toMatchObject({
+      status: 0,
+      stderr: ["headroom: --clusters 1..20/log50 has only 20 distinct values out of the 50 requested"]
+    });
   });
-});
 
-test("headroom sweep ends without an error when its reader does", SLOW, () => {
-  const command = "node bin/headroom.js sweep --clusters 1..50000 | head -n 2 | wc -l";
-  const {stdout, stderr} = spawnSync("bash", ["-c", command], {encoding: "utf8"});
-  expect([stdout.trim(), stderr]).toEqual(["2", ""]);
-});
+  test("exits without an error when the output pipe closes early", SLOW, () => {
+    const command = "node bin/headroom.js sweep --clusters 1..50000 | head -n 2 | wc -l";
+    const {stdout, stderr} = spawnSync("bash", ["-c", command], {encoding: "utf8"});
+    expect([stdout.trim(), stderr]).toEqual(["2", ""]);
+  });
 
-test("the pods of headroom sweep --job write parts that join to one run, byte for byte", SLOW, async () => {
-  const directory = folderOfTest();
-  const manifest = parse(await inProcess(...grid, "--job", "3", "--image", "headroom"));
-  const [{command, args}] = manifest.spec.template.spec.containers;
-  for (let index = 0; index < manifest.spec.completions; index++) {
-    const environment = {JOB_COMPLETION_INDEX: String(index), HOME: "/root"};
-    const [program = "", ...words] = [...command, ...args].map((word: string) =>
-      expanded(word, environment).replaceAll("/sweep/", `${directory}/`)
-    );
-    const {status, stderr} = spawnSync(program, words, {encoding: "utf8", env: {...process.env, ...environment}});
-    expect([status, stderr]).toEqual([0, ""]);
-  }
-  expect(readdirSync(directory)).toEqual(["part-1.csv", "part-2.csv", "part-3.csv"]);
-  const joined = spawnSync("sh", ["-c", "cat part-*.csv"], {cwd: directory, encoding: "utf8"}).stdout;
-  expect(joined).toBe(await inProcess(...grid));
-  expect(joined).toContain("it's $(HOME) $$");
-});
+  test("generates a Job whose shard files concatenate to the unsharded output", SLOW, async () => {
+    const directory = folderOfTest();
+    const manifest = parse(await inProcess(...grid, "--job", "3", "--image", "headroom"));
+    const [{command, args}] = manifest.spec.template.spec.containers;
+    for (let index = 0; index < manifest.spec.completions; index++) {
+      const environment = {JOB_COMPLETION_INDEX: String(index), HOME: "/root"};
+      const [program = "", ...words] = [...command, ...args].map((word: string) =>
+        expandVariables(word, environment).replaceAll("/sweep/", `${directory}/`)
+      );
+      const {status, stderr} = spawnSync(program, words, {encoding: "utf8", env: {...process.env, ...environment}});
+      expect([status, stderr]).toEqual([0, ""]);
+    }
+    expect(readdirSync(directory)).toEqual(["part-1.csv", "part-2.csv", "part-3.csv"]);
+    const joined = spawnSync("sh", ["-c", "cat part-*.csv"], {cwd: directory, encoding: "utf8"}).stdout;
+    expect(joined).toBe(await inProcess(...grid));
+    expect(joined).toContain("it's $(HOME) $$");
+  });
 
-test("headroom sweep leaves nothing behind when it is told to end", SLOW, async () => {
-  const directory = folderOfTest();
-  const running = spawn(process.execPath, [
-    "bin/headroom.js",
-    "sweep",
-    "--clusters=1..50000",
-    `--out=${directory}/a.csv`
-  ]);
-  const ended = once(running, "exit");
-  await expect.poll(() => readdirSync(directory).length, {timeout: 60_000}).toBe(1);
-  running.kill("SIGINT");
-  expect(await ended).toEqual([2, null]);
-  expect(readdirSync(directory)).toEqual([]);
-});
+  test("removes its partial output file on SIGINT", SLOW, async () => {
+    const directory = folderOfTest();
+    const running = spawn(process.execPath, [
+      "bin/headroom.js",
+      "sweep",
+      "--clusters=1..50000",
+      `--out=${directory}/a.csv`
+    ]);
+    const ended = once(running, "exit");
+    await expect.poll(() => readdirSync(directory).length, {timeout: 60_000}).toBe(1);
+    running.kill("SIGINT");
+    expect(await ended).toEqual([2, null]);
+    expect(readdirSync(directory)).toEqual([]);
+  });
 
-test("headroom sweep ends with 1 where no row has a plan", SLOW, () => {
-  const {status, stderr} = headroom("--clusters", "50", "--machines", "1..3");
-  expect([status, stderr]).toEqual([1, ['headroom: 3 rows could not be planned. See the "error" column.']]);
+  test("exits with status 1 if no row can be planned", SLOW, () => {
+    const {status, stderr} = headroom("--clusters", "50", "--machines", "1..3");
+    expect([status, stderr]).toEqual([1, ['headroom: 3 rows could not be planned. See the "error" column.']]);
+  });
 });

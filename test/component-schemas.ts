@@ -1,8 +1,10 @@
+// Validates generated kubeadm, kube-scheduler and Kustomize configuration.
+
 import {z} from "zod";
 
 /*
- * Written from the types of kubeadm, kube-scheduler and Kustomize, as npm has no schemas of them: every field of the
- * parts that the generators write, each as its type says, and none beside them.
+ * npm has no schemas for these components, so the schemas are transcribed from their Go types. They cover every field
+ * of the sections that the generators write, and reject unknown fields.
  *
  * kubeadm: kubernetes/kubernetes, cmd/kubeadm/app/apis/kubeadm/v1beta3 and v1beta4, as Cluster API carries them at
  *   kubernetes-sigs/cluster-api v1.14.0, bootstrap/kubeadm/pkg/types/upstreamv1beta3 and upstreamv1beta4
@@ -27,7 +29,7 @@ const hostPath = z.strictObject({
 });
 const environment = z.array(z.strictObject({name: text, value: z.string().optional()}));
 
-/** An object with one of the alternatives, whatever else it may hold. */
+/** Builds a schema for an object that has exactly one of the alternatives, plus any of the other fields. */
 const oneOf = (alternatives: Readonly<Record<string, z.ZodType>>, others: z.ZodRawShape = {}) => {
   const names = Object.keys(alternatives);
   const shape = Object.fromEntries(Object.entries(alternatives).map(([name, schema]) => [name, schema.optional()]));
@@ -55,7 +57,7 @@ function clusterConfiguration(version: "v1beta3" | "v1beta4") {
     certFile: text,
     keyFile: text
   });
-  const ofVersion = isNew
+  const versionFields = isNew
     ? {
         proxy: z.strictObject({disabled: z.boolean().optional()}).optional(),
         encryptionAlgorithm: text.optional(),
@@ -63,7 +65,7 @@ function clusterConfiguration(version: "v1beta3" | "v1beta4") {
         caCertificateValidityPeriod: duration.optional()
       }
     : {};
-  const ofApiServer = isNew ? {} : {timeoutForControlPlane: duration.optional()};
+  const apiServerFields = isNew ? {} : {timeoutForControlPlane: duration.optional()};
   return z.strictObject({
     apiVersion: z.literal(`kubeadm.k8s.io/${version}`),
     kind: z.literal("ClusterConfiguration"),
@@ -73,7 +75,7 @@ function clusterConfiguration(version: "v1beta3" | "v1beta4") {
       .optional(),
     kubernetesVersion: text.optional(),
     controlPlaneEndpoint: text.optional(),
-    apiServer: z.strictObject({...component, certSANs: texts.optional(), ...ofApiServer}).optional(),
+    apiServer: z.strictObject({...component, certSANs: texts.optional(), ...apiServerFields}).optional(),
     controllerManager: z.strictObject(component).optional(),
     scheduler: z.strictObject(component).optional(),
     dns: z.strictObject({...image, ...(isNew ? {disabled: z.boolean().optional()} : {})}).optional(),
@@ -81,7 +83,7 @@ function clusterConfiguration(version: "v1beta3" | "v1beta4") {
     imageRepository: text.optional(),
     featureGates: z.record(z.string(), z.boolean()).optional(),
     clusterName: text.optional(),
-    ...ofVersion
+    ...versionFields
   });
 }
 
@@ -168,7 +170,7 @@ const kustomization = z.strictObject({
   patches: z.array(oneOf({path: relativePath, patch: text}, {target: target.optional(), options})).optional()
 });
 
-/** What a file below `configurations` may hold of what the generators use. */
+/** The subset of a Kustomize `configurations` file that the generators use. */
 const nameReferences = z.strictObject({
   nameReference: z.array(
     z.strictObject({
@@ -210,17 +212,17 @@ const documents = [
   kustomization
 ];
 
-/** What is wrong with a document of a component by its types; undefined where nothing is. */
+/** Returns a component document's validation error, or undefined if it is valid. */
 export function componentProblem(document: {readonly apiVersion?: string; readonly kind?: string}): string | undefined {
   const {apiVersion, kind} = document;
   const schema = documents.find(({shape}) => shape.kind.value === kind && shape.apiVersion.value === apiVersion);
-  return schema ? problemOf(schema, document) : `${apiVersion} ${kind}: no schema`;
+  return schema ? validate(schema, document) : `${apiVersion} ${kind}: no schema`;
 }
 
-export const jsonPatchProblem = (document: unknown) => problemOf(jsonPatch, document);
-export const nameReferenceProblem = (document: unknown) => problemOf(nameReferences, document);
+export const jsonPatchProblem = (document: unknown): string | undefined => validate(jsonPatch, document);
+export const nameReferenceProblem = (document: unknown): string | undefined => validate(nameReferences, document);
 
-function problemOf(schema: z.ZodType, document: unknown): string | undefined {
+function validate(schema: z.ZodType, document: unknown): string | undefined {
   const {error} = schema.safeParse(document);
   return error && z.prettifyError(error);
 }

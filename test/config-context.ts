@@ -1,6 +1,9 @@
+// Builds the inputs that the configuration generators need in tests.
+
 import {listData, readData} from "../src/data/read-data.js";
 import {loadConfigTables} from "../src/lib/catalog/load.js";
 import {factsOf, managerOf, type Provider} from "../src/lib/catalog/vocabulary.js";
+import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import type {ConfigContext, ConfigVersions} from "../src/lib/operations/config/context.js";
 import {
   apfFile,
@@ -17,36 +20,36 @@ import {plan} from "../src/lib/plan/plan.js";
 import {capiVersions, type providers, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {catalog, reference} from "./library.js";
 
-/** The flag catalogue, read once for all tests of a file. */
+/** The flag catalog, loaded once per test file. */
 export const tables = loadConfigTables(readData, listData, {catalog, reference});
 
-const versionsOf = (component: "etcd" | "kubernetes") =>
+const listVersions = (component: "etcd" | "kubernetes") =>
   tables.configVersions.filter((row) => row.component === component).map(({version}) => version);
-export const etcdVersions = versionsOf("etcd");
-export const kubernetesVersions = versionsOf("kubernetes");
+export const etcdVersions = listVersions("etcd");
+export const kubernetesVersions = listVersions("kubernetes");
 
-/** The etcd that kubeadm of a Kubernetes version installs. */
+/** Returns the etcd version that kubeadm installs with a Kubernetes version. */
 const etcdWith = (kubernetes: string) =>
   tables.configVersions.find((row) => row.component === "kubernetes" && row.version === kubernetes)?.etcd ?? "";
-/** The newest that the newest Cluster API runs on. */
+/** The newest Kubernetes version that the newest Cluster API supports. */
 const newestKubernetes = defaultVersion(tables, "kubernetes", {});
 
-const newestOf = (provider: Provider) => factsOf(provider).versions.at(-1) ?? "";
+const newestProviderVersion = (provider: Provider) => factsOf(provider).versions.at(-1) ?? "";
 
 export const newest: ConfigVersions = {
   capi: capiVersions.at(-1) ?? "",
-  provider: newestOf("nutanix"),
+  provider: newestProviderVersion("nutanix"),
   etcd: etcdWith(newestKubernetes),
   kubernetes: newestKubernetes
 };
 
-/** What the generators read, for a scenario and versions; those of the provider and of etcd follow unless given. */
+/** Builds the generator context for a scenario. Versions that are not given default to compatible ones. */
 export function contextFor(scenario: ScenarioInput, versions: Partial<ConfigVersions> = {}): ConfigContext {
   const {provider: name = "nutanix"} = scenario;
   const planned = plan(scenario, catalog);
   const capi = versions.capi ?? planned.scenario.capiVersion;
   const kubernetes = versions.kubernetes ?? defaultVersion(tables, "kubernetes", {}, capi);
-  const provider = versions.provider ?? newestOf(name);
+  const provider = versions.provider ?? newestProviderVersion(name);
   const isOld = name === "in-memory" && Number(capi.split(".")[1]) < 10;
   const operator = tables.operators.find(
     (row) => name === "metal3" && row.component === "capm3" && row.version === provider
@@ -63,25 +66,25 @@ export function contextFor(scenario: ScenarioInput, versions: Partial<ConfigVers
   return {plan: planned, catalog, tables, versions: chosen};
 }
 
-/** Every version of the catalogue at least once, the oldest of all together and the newest of all together. */
+/** Returns version combinations that cover every catalog version, from all oldest to all newest. */
 export function allVersions(provider: (typeof providers)[number]): ConfigVersions[] {
   const lists = [capiVersions, factsOf(provider).versions, etcdVersions, kubernetesVersions];
   const length = Math.max(...lists.map((list) => list.length));
   const at = (list: readonly string[], index: number) => list[Math.min(index, list.length - 1)] ?? "";
   return Array.from({length}, (_, index) => {
-    const [capi = "", ofProvider = "", etcd = "", kubernetes = ""] = lists.map((list) => at(list, index));
-    return {capi, provider: ofProvider, etcd, kubernetes};
+    const [capi = "", providerVersion = "", etcd = "", kubernetes = ""] = lists.map((list) => at(list, index));
+    return {capi, provider: providerVersion, etcd, kubernetes};
   });
 }
 
-/** The managers, by every way of installing them. */
-export const controllerFiles = (context: ConfigContext) => [
+/** Generates the controller files for every installation method. */
+export const controllerFiles = (context: ConfigContext): ConfigFile[] => [
   ...kustomizeFiles(context),
   ...(context.plan.management.shards > 1 ? shardFiles(tunedManagers(context), context) : [operatorProviders(context)])
 ];
 
-/** The files that set flags of the managers and of the control plane. */
-export const flagFiles = (context: ConfigContext) => [
+/** Generates the files that set controller and control plane flags. */
+export const flagFiles = (context: ConfigContext): ConfigFile[] => [
   ...controllerFiles(context),
   apfFile(context),
   kubeadmFile("stacked", context),

@@ -1,6 +1,6 @@
 import {existsSync, readdirSync, readFileSync} from "node:fs";
 import {dirname, join} from "node:path";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {compileFormula, evaluateFormula} from "../src/lib/engine/formula-compiler.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {plan} from "../src/lib/plan/plan.js";
@@ -14,112 +14,118 @@ const ARCHITECTURE = "docs/contributing/architecture.md";
 const readmes = ["README.md", "data/README.md", "data/providers/README.md"];
 const documents = [...readmes, "CONTRIBUTING.md", "CHANGELOG.md", ...markdownIn("docs")];
 
-test("documents link to files that are there", () => {
-  const links = documents.flatMap((file) =>
-    [...readFileSync(file, "utf8").matchAll(/\]\(([^)#:]+)(?:#[^)]*)?\)/g)].map(([, target = ""]) => ({file, target}))
-  );
-  expect(links.length).toBeGreaterThan(20);
-  expect(links.filter(({file, target}) => !existsSync(join(dirname(file), target)))).toEqual([]);
+describe("documentation", () => {
+  test("links only to files that exist", () => {
+    const links = documents.flatMap((file) =>
+      [...readFileSync(file, "utf8").matchAll(/\]\(([^)#:]+)(?:#[^)]*)?\)/g)].map(([, target = ""]) => ({file, target}))
+    );
+    expect(links.length).toBeGreaterThan(20);
+    expect(links.filter(({file, target}) => !existsSync(join(dirname(file), target)))).toEqual([]);
+  });
+
+  test("links only to headings that exist", () => {
+    const links = documents.flatMap((file) =>
+      [...readFileSync(file, "utf8").matchAll(/\]\(([^)#:]*)#([^)]+)\)/g)].map(([, path, anchor = ""]) => ({
+        file,
+        target: path ? join(dirname(file), path) : file,
+        anchor
+      }))
+    );
+    expect(links.length).toBeGreaterThan(20);
+    expect(links.filter(({target, anchor}) => !listAnchors(target).includes(anchor))).toEqual([]);
+  });
+
+  test("shows the actual CLI output as the README's sample BOM", async () => {
+    const readme = readFileSync("README.md", "utf8");
+    const [, command = ""] = readme.match(/^npm run --silent headroom -- (.+)$/m) ?? [];
+    const [, sample] = readme.match(/```text\n([^`]+)\n```/) ?? [];
+    const output = await outputOf(`${command} --format table`);
+    const [printed = "no BOM"] = output.match(/^Bill of materials.*?^Required today [^\n]*/ms) ?? [];
+    expect(sample).toBe(printed);
+  });
+
+  test("quotes the current calculated and guide vCPU totals in the README", () => {
+    const pattern = /For (\d+) clusters with ([\d,]+) machines, Headroom sizes .*? at (\d+) vCPU\. .* recommends (\d+)/;
+    const quoted = readFileSync("README.md", "utf8").match(pattern) ?? [];
+    const [clusters = 0, machines = 0, vcpu, guide] = quoted.slice(1).map((digits) => Number(digits.replace(",", "")));
+    const {bases} = plan({clusters, machines}, catalog);
+    expect([bases.demand.vcpu.plan, bases.guide.vcpu.plan]).toEqual([vcpu, guide]);
+  });
+
+  test("keeps the worked example in model.md consistent with plan()", () => {
+    const planned = plan({clusters: 300, machines: 6_000, priceBook: "aws"}, priced);
+    const text = readFileSync("docs/model.md", "utf8");
+    const rows = [...text.matchAll(/^\| [^|]+ \|([^|]*)\| \$?([\d,]+(?:\.(\d+))?)[ \w]* \| `(.+)` \|$/gm)];
+    expect(rows).toHaveLength(text.match(/` \|$/gm)?.length ?? Number.NaN);
+    for (const [, arithmetic = "", quoted = "", decimals = "", path = ""] of rows) {
+      const {value} = explain(planned, priced, path);
+      expect(quoted.replaceAll(",", ""), path).toBe(value.toFixed(decimals.length));
+      if (arithmetic.trim())
+        expect(evaluateFormula(compileFormula(arithmetic.trim(), 0), []) / value, path).toBeCloseTo(1, 2);
+    }
+  });
+
+  test("mentions only existing paths in architecture.md", () => {
+    const text = readFileSync(ARCHITECTURE, "utf8");
+    const named = [...text.matchAll(/`([\w.*-]+\/[\w./*-]*)`/g)].map(([, place = ""]) => place);
+    expect(named.length).toBeGreaterThan(50);
+    expect(named.filter((place) => !pathExists(place))).toEqual([]);
+  });
+
+  test("refers only to existing files and npm scripts in GitHub workflows", () => {
+    const texts = readdirSync(".github/workflows").map((file) => readFileSync(`.github/workflows/${file}`, "utf8"));
+    const found = (pattern: RegExp) =>
+      texts.flatMap((text) => [...text.matchAll(pattern)].map(([, name = ""]) => name));
+    const hashed = found(/hashFiles\((.*)\)/g).flatMap((names) => names.split(", "));
+    expect(hashed.length).toBeGreaterThan(0);
+    expect(hashed.filter((name) => !existsSync(name.replaceAll("'", "").replace("/**", "")))).toEqual([]);
+    const {scripts} = JSON.parse(readFileSync("package.json", "utf8"));
+    expect(found(/npm run ([\w:]+)/g).filter((name) => !(name in scripts))).toEqual([]);
+  });
+
+  test("lists the expected number of files for each common task in architecture.md", () => {
+    const expectedFileCounts = {
+      "Change a parameter": 1,
+      "Change a formula": 1,
+      "Change a message": 1,
+      "Add a setting": 2,
+      "Change a default": 1,
+      "Add a limit": 2,
+      "Add a component": 1,
+      "Add a notice": 2,
+      "Add a provider": 1,
+      "Add a price book": 1,
+      "Add a generated file": 1,
+      "Add a page": 2,
+      "Add a command": 4
+    };
+    const rows = [...readFileSync(ARCHITECTURE, "utf8").matchAll(/^\| (\w+ an? [\w ]+) \| (.*) \|$/gm)];
+    expect(rows.map(([, question]) => question)).toEqual(Object.keys(expectedFileCounts));
+    for (const [, question = "", answer = ""] of rows) {
+      const files = [...answer.matchAll(/`([\w-]+\/[\w./-]+\.\w+)`/g)].map(([, file = ""]) => file);
+      expect(files.filter((file) => !existsSync(file))).toEqual([]);
+      expect([question, files.length]).toEqual([
+        question,
+        expectedFileCounts[question as keyof typeof expectedFileCounts]
+      ]);
+    }
+  });
+
+  test("uses only explanation paths that explain() can resolve", () => {
+    const texts = [helpText(), ...[...documents, "src/library.ts"].map((file) => readFileSync(file, "utf8"))];
+    const paths = texts.flatMap((text) =>
+      [...text.matchAll(/(?:such as |explain |, ")((?:bill|limits|totals|cost)\.[\w.-]+\w)/g)].map(
+        ([, path = ""]) => path
+      )
+    );
+    expect(paths.length).toBeGreaterThan(3);
+    const planned = plan({clusters: 300}, catalog);
+    for (const path of paths) expect(explain(planned, catalog, path).value, path).toEqual(expect.any(Number));
+  });
 });
 
-test("links to sections lead to a heading", () => {
-  const links = documents.flatMap((file) =>
-    [...readFileSync(file, "utf8").matchAll(/\]\(([^)#:]*)#([^)]+)\)/g)].map(([, path, anchor = ""]) => ({
-      file,
-      target: path ? join(dirname(file), path) : file,
-      anchor
-    }))
-  );
-  expect(links.length).toBeGreaterThan(20);
-  expect(links.filter(({target, anchor}) => !listAnchors(target).includes(anchor))).toEqual([]);
-});
-
-test("the README's sample BOM is what its command prints", async () => {
-  const readme = readFileSync("README.md", "utf8");
-  const [, command = ""] = readme.match(/^npm run --silent headroom -- (.+)$/m) ?? [];
-  const [, sample] = readme.match(/```text\n([^`]+)\n```/) ?? [];
-  const output = await outputOf(`${command} --format table`);
-  const [printed = "no BOM"] = output.match(/^Bill of materials.*?^Required today [^\n]*/ms) ?? [];
-  expect(sample).toBe(printed);
-});
-
-test("README names the vCPU that the plan and the guide have", () => {
-  const pattern = /For (\d+) clusters with ([\d,]+) machines, Headroom sizes .*? at (\d+) vCPU\. .* recommends (\d+)/;
-  const said = readFileSync("README.md", "utf8").match(pattern) ?? [];
-  const [clusters = 0, machines = 0, vcpu, guide] = said.slice(1).map((digits) => Number(digits.replace(",", "")));
-  const {bases} = plan({clusters, machines}, catalog);
-  expect([bases.demand.vcpu.plan, bases.guide.vcpu.plan]).toEqual([vcpu, guide]);
-});
-
-test("model.md has the figures of its plan, and its arithmetic leads to them", () => {
-  const planned = plan({clusters: 300, machines: 6_000, priceBook: "aws"}, priced);
-  const text = readFileSync("docs/model.md", "utf8");
-  const rows = [...text.matchAll(/^\| [^|]+ \|([^|]*)\| \$?([\d,]+(?:\.(\d+))?)[ \w]* \| `(.+)` \|$/gm)];
-  expect(rows).toHaveLength(text.match(/` \|$/gm)?.length ?? Number.NaN);
-  for (const [, arithmetic = "", said = "", decimals = "", path = ""] of rows) {
-    const {value} = explain(planned, priced, path);
-    expect(said.replaceAll(",", ""), path).toBe(value.toFixed(decimals.length));
-    if (arithmetic.trim())
-      expect(evaluateFormula(compileFormula(arithmetic.trim(), 0), []) / value, path).toBeCloseTo(1, 2);
-  }
-});
-
-test("architecture.md names only places that are there", () => {
-  const text = readFileSync(ARCHITECTURE, "utf8");
-  const named = [...text.matchAll(/`([\w.*-]+\/[\w./*-]*)`/g)].map(([, place = ""]) => place);
-  expect(named.length).toBeGreaterThan(50);
-  expect(named.filter((place) => !isThere(place))).toEqual([]);
-});
-
-test("workflows hash files and run scripts that are there", () => {
-  const texts = readdirSync(".github/workflows").map((file) => readFileSync(`.github/workflows/${file}`, "utf8"));
-  const found = (pattern: RegExp) => texts.flatMap((text) => [...text.matchAll(pattern)].map(([, name = ""]) => name));
-  const hashed = found(/hashFiles\((.*)\)/g).flatMap((names) => names.split(", "));
-  expect(hashed.length).toBeGreaterThan(0);
-  expect(hashed.filter((name) => !existsSync(name.replaceAll("'", "").replace("/**", "")))).toEqual([]);
-  const {scripts} = JSON.parse(readFileSync("package.json", "utf8"));
-  expect(found(/npm run ([\w:]+)/g).filter((name) => !(name in scripts))).toEqual([]);
-});
-
-test("architecture.md answers a newcomer's questions with no more files than promised, all of them there", () => {
-  const most = {
-    "Change a parameter": 1,
-    "Change a formula": 1,
-    "Change a message": 1,
-    "Add a setting": 2,
-    "Change a default": 1,
-    "Add a limit": 2,
-    "Add a component": 1,
-    "Add a notice": 2,
-    "Add a provider": 1,
-    "Add a price book": 1,
-    "Add a generated file": 1,
-    "Add a page": 2,
-    "Add a command": 4
-  };
-  const rows = [...readFileSync(ARCHITECTURE, "utf8").matchAll(/^\| (\w+ an? [\w ]+) \| (.*) \|$/gm)];
-  expect(rows.map(([, question]) => question)).toEqual(Object.keys(most));
-  for (const [, question = "", answer = ""] of rows) {
-    const files = [...answer.matchAll(/`([\w-]+\/[\w./-]+\.\w+)`/g)].map(([, file = ""]) => file);
-    expect(files.filter((file) => !existsSync(file))).toEqual([]);
-    expect([question, files.length]).toEqual([question, most[question as keyof typeof most]]);
-  }
-});
-
-test("paths that documents and help explain lead to a number of the plan they name", () => {
-  const texts = [helpText(), ...[...documents, "src/library.ts"].map((file) => readFileSync(file, "utf8"))];
-  const paths = texts.flatMap((text) =>
-    [...text.matchAll(/(?:such as |explain |, ")((?:bill|limits|totals|cost)\.[\w.-]+\w)/g)].map(
-      ([, path = ""]) => path
-    )
-  );
-  expect(paths.length).toBeGreaterThan(3);
-  const planned = plan({clusters: 300}, catalog);
-  for (const path of paths) expect(explain(planned, catalog, path).value, path).toEqual(expect.any(Number));
-});
-
-/** Whether a path leads somewhere; an asterisk stands for any name. */
-function isThere(place: string): boolean {
+/** Returns whether a path exists. An asterisk matches any name. */
+function pathExists(place: string): boolean {
   const [folder = "", rest] = place.split("*");
   if (rest === undefined) return existsSync(place);
   return readdirSync(folder).some((name) =>

@@ -1,3 +1,5 @@
+// Tests the generated backup, restore and maintenance scripts against a real three-member etcd cluster.
+
 import {spawnSync} from "node:child_process";
 import {chmodSync, mkdirSync, readdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
@@ -5,7 +7,7 @@ import {expect, test} from "vitest";
 import {freePort, inWorkspace, type ServerProcess, startServer, type Workspace} from "../lab/processes.js";
 import {everyFile, fleetContextFor} from "./fleet-context.js";
 
-/** The paths of real programs; `restores` is the one that restores snapshots. */
+/** The paths of the etcd binaries. `restores` is the one that restores snapshots. */
 export interface EtcdPrograms {
   readonly etcd: string;
   readonly etcdctl: string;
@@ -20,17 +22,19 @@ interface Member {
 }
 
 const MEMBERS = ["a", "b", "c"];
-const MINUTES = 3;
+const TIMEOUT_MINUTES = 3;
 
-/** What the generated scripts do to three real members, for a version of etcd. */
+/** Registers the recovery tests for one etcd version. */
 export function recoveryTests(version: string, skip: boolean, programs: () => Promise<EtcdPrograms>): void {
   const run = test.skipIf(skip);
 
-  run(`snapshot.sh, restore.sh: three members of etcd ${version} are one cluster again, with the key`, () =>
-    inWorkspace(MINUTES, async (workspace) => {
+  run(`restore.sh restores a three-member etcd ${version} cluster from a snapshot`, () =>
+    inWorkspace(TIMEOUT_MINUTES, async (workspace) => {
       const etcd = await threeMembers(workspace, version, await programs());
       let running = await etcd.start();
       const [first] = etcd.members as [Member];
+
+      // Take a snapshot, then overwrite the key.
       etcd.call(first, "put", "capacity", "restored");
       expect(etcd.script("backup/snapshot.sh", [], {ENDPOINT: first.client, UPLOAD: "true"})).toMatchObject({
         status: 0
@@ -44,6 +48,8 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
           DATA_DIR: member.data,
           ...env
         });
+
+      // The script refuses to run while etcd or the API server is up, or for an unknown member.
       expect(restore(first)).toMatchObject({status: 1, stderr: expect.stringContaining("etcd is still running")});
       for (const member of running) await member.stop();
       const manifests = join(workspace.folder, "manifests");
@@ -58,6 +64,7 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
         stderr: expect.stringContaining("does not include d")
       });
 
+      // Restore every member. A second run changes nothing.
       for (const member of etcd.members) {
         const {status, stderr} = restore(member);
         expect(status, stderr).toBe(0);
@@ -73,12 +80,13 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
         expect(etcd.call(member, "get", "capacity", "--print-value-only")).toBe("restored");
       expect(etcd.call(first, "member", "list").split("\n")).toHaveLength(MEMBERS.length);
       const revision = Number(/"revision":(\d+)/.exec(etcd.call(first, "endpoint", "status", "-w", "json"))?.[1]);
-      expect(revision > 1e9).toBe(version !== "v3.4"); // which has no flag for it
+      // etcd v3.4 has no flag to bump the revision.
+      expect(revision > 1e9).toBe(version !== "v3.4");
     })
   );
 
-  run(`maintain.sh: etcd ${version} takes writes again after it was full, unless a member is down`, () =>
-    inWorkspace(MINUTES, async (workspace) => {
+  run(`maintain.sh recovers a full etcd ${version} only if every member is up`, () =>
+    inWorkspace(TIMEOUT_MINUTES, async (workspace) => {
       const etcd = await threeMembers(workspace, version, await programs());
       const running = await etcd.start("--quota-backend-bytes=16777216");
       const [first] = etcd.members as [Member];
@@ -102,8 +110,8 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
     })
   );
 
-  run(`snapshot.sh: ends with an error within seconds where no etcd ${version} answers`, () =>
-    inWorkspace(MINUTES, async (workspace) => {
+  run(`snapshot.sh fails promptly if etcd ${version} is unreachable`, () =>
+    inWorkspace(TIMEOUT_MINUTES, async (workspace) => {
       const etcd = await threeMembers(workspace, version, await programs());
       const ENDPOINT = `http://127.0.0.1:${await freePort()}`;
       const {status, stderr} = etcd.script("backup/snapshot.sh", [], {ENDPOINT});
@@ -112,17 +120,18 @@ export function recoveryTests(version: string, skip: boolean, programs: () => Pr
   );
 }
 
-/** Three members on loopback, and the scripts of a plan with what they need to reach them. */
+/** Prepares three members on loopback, and a runner that points the generated scripts at them. */
 async function threeMembers(workspace: Workspace, version: string, {etcd, etcdctl, restores}: EtcdPrograms) {
   const {folder} = workspace;
   const files = everyFile(fleetContextFor({clusters: 900, basis: "guide"}, {etcd: version}));
   const members = await Promise.all(
     MEMBERS.map(async (name): Promise<Member> => {
-      const [client, peer] = [`http://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`];
+      const client = `http://127.0.0.1:${await freePort()}`;
+      const peer = `http://127.0.0.1:${await freePort()}`;
       return {name, client, peer, data: join(folder, name)};
     })
   );
-  const all = members.map(({name, peer}) => `${name}=${peer}`).join(",");
+  const initialCluster = members.map(({name, peer}) => `${name}=${peer}`).join(",");
   const plain = join(folder, "etcdctl");
   writeFileSync(plain, withoutCertificates(etcdctl));
   chmodSync(plain, 0o755);
@@ -138,7 +147,7 @@ async function threeMembers(workspace: Workspace, version: string, {etcd, etcdct
         `--advertise-client-urls=${client}`,
         `--listen-peer-urls=${peer}`,
         `--initial-advertise-peer-urls=${peer}`,
-        `--initial-cluster=${all}`,
+        `--initial-cluster=${initialCluster}`,
         ...flags
       ],
       `${client}/version`,
@@ -161,18 +170,24 @@ async function threeMembers(workspace: Workspace, version: string, {etcd, etcdct
     },
     script: (path: string, args: readonly string[], env: Readonly<Record<string, string>>) => {
       const file = join(folder, path.replace("/", "-"));
-      writeFileSync(file, files.find((one) => one.path === path)?.text ?? "");
-      const own = {ETCDCTL: plain, ETCDUTL: restores, MEMBERS: all, FOLDER: join(folder, "snapshots"), PAUSE: "0"};
+      writeFileSync(file, files.find((generated) => generated.path === path)?.text ?? "");
+      const defaults = {
+        ETCDCTL: plain,
+        ETCDUTL: restores,
+        MEMBERS: initialCluster,
+        FOLDER: join(folder, "snapshots"),
+        PAUSE: "0"
+      };
       return spawnSync("bash", [file, ...args], {
         encoding: "utf8",
-        env: {PATH: process.env.PATH, MANIFESTS: join(folder, "none"), ...own, ...env},
+        env: {PATH: process.env.PATH, MANIFESTS: join(folder, "none"), ...defaults, ...env},
         timeout: 60_000
       });
     }
   };
 }
 
-/** etcdctl for members that serve plain HTTP: without the files that the scripts name. */
+/** Returns an etcdctl wrapper that drops the scripts' certificate flags, because the members serve plain HTTP. */
 const withoutCertificates = (etcdctl: string) => `#!/usr/bin/env bash
 own=()
 for argument in "$@"; do

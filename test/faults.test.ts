@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {priceBooks} from "../src/lib/catalog/price-books.js";
 import {compareAll} from "../src/lib/compare/compare.js";
 import {type Evaluated, evaluateAsNumbers} from "../src/lib/engine/value.js";
@@ -22,150 +22,162 @@ const threeRegions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 const twoRegions = ["us-east", "eu-west"].map((name) => ({name, share: 1 / 2}));
 const limitOf = ({limits}: Plan, id: string) => limits.find((limit) => limit.id === id);
 
-test("one etcd quota: demand, targets, alarm, limit, configuration and operations agree", () => {
-  for (const {input} of presets) {
-    const planned = plan(input, catalog);
-    const [quota, alarm] = [targetValue(planned.targets, "quota"), targetValue(planned.targets, "quota-alarm")];
-    expect([quota, alarm]).toEqual([8, 6]);
-    for (const {etcdQuotaGiB, etcdAlarmMB} of planned.demand.managementClusters) {
-      expect(etcdQuotaGiB).toEqual({low: 8, likely: 8, high: 8});
-      expect(etcdAlarmMB.likely).toBeCloseTo((6 * GIB) / 1e6, 6);
+describe("plan() consistency", () => {
+  test("uses the same etcd quota in demand, targets, limits, config and checklists", () => {
+    for (const {input} of presets) {
+      const planned = plan(input, catalog);
+      const quota = targetValue(planned.targets, "quota");
+      const alarm = targetValue(planned.targets, "quota-alarm");
+      expect([quota, alarm]).toEqual([8, 6]);
+      for (const {etcdQuotaGiB, etcdAlarmMB} of planned.demand.managementClusters) {
+        expect(etcdQuotaGiB).toEqual({low: 8, likely: 8, high: 8});
+        expect(etcdAlarmMB.likely).toBeCloseTo((6 * GIB) / 1e6, 6);
+      }
+      expect(limitOf(planned, "etcd-db")?.capacity).toBeCloseTo((6 * GIB) / 1e6, 6);
+      const flag = etcdSettings(contextFor(input)).find(({name}) => name === "--quota-backend-bytes");
+      expect(Number(flag?.value)).toBe(8 * GIB);
+      expect(planValues(planned, operations, catalog)("quota").filling).toBe(8);
     }
-    expect(limitOf(planned, "etcd-db")?.capacity).toBeCloseTo((6 * GIB) / 1e6, 6);
-    const flag = etcdSettings(contextFor(input)).find(({name}) => name === "--quota-backend-bytes");
-    expect(Number(flag?.value)).toBe(8 * GIB);
-    expect(planValues(planned, operations, catalog)("quota").filling).toBe(8);
-  }
-});
+  });
 
-test("one number of management clusters: no limit asks for more than are planned", () => {
-  const fleets: ScenarioInput[] = [
-    ...presets.map(({input}) => input),
-    {clusters: 1_800, machines: 36_000, regions: threeRegions}
-  ];
-  for (const input of fleets) {
-    const {limits, management, needed} = plan(input, catalog);
-    const mended = limits.filter(({needs, id}) => needs !== null && !id.startsWith("client-"));
-    expect(mended.length).toBeGreaterThan(3);
-    for (const {id, needs, utilisation} of mended) {
-      expect([id, utilisation <= 1]).toEqual([id, true]);
-      expect(needs).toBeLessThanOrEqual(management.clusters);
+  test("plans at least as many management clusters as any limit requires", () => {
+    const fleets: ScenarioInput[] = [
+      ...presets.map(({input}) => input),
+      {clusters: 1_800, machines: 36_000, regions: threeRegions}
+    ];
+    for (const input of fleets) {
+      const {limits, management, needed} = plan(input, catalog);
+      const scalableLimits = limits.filter(({needs, id}) => needs !== null && !id.startsWith("client-"));
+      expect(scalableLimits.length).toBeGreaterThan(3);
+      for (const {id, needs, utilisation} of scalableLimits) {
+        expect([id, utilisation <= 1]).toEqual([id, true]);
+        expect(needs).toBeLessThanOrEqual(management.clusters);
+      }
+      expect(needed.advice.managementClusters).toBeLessThanOrEqual(management.clusters);
     }
-    expect(needed.advice.managementClusters).toBeLessThanOrEqual(management.clusters);
-  }
-});
-
-test("layers above the management clusters are sized by demand", () => {
-  const {bill, demand, totals} = plan(
-    {clusters: 1_800, machines: 45_000, regions: threeRegions, centraliseMetrics: true},
-    catalog
-  );
-  expect(totals.objectTB.plan).toBe(demand.fleet.objectStorageTB.likely);
-  expect(bill.every(({basis}) => basis === "demand")).toBe(true);
-});
-
-test("client limits are held against a restart beside the steady state", () => {
-  expect(60 * restartTime.apply(0, 400, 1, 20)).toBe(20); // 400 calls at once at 20 a second
-  const wave = (input: ScenarioInput) => limitOf(plan(input, catalog), "client-wave");
-  const [old, tuned] = [wave({clusters: 400, capiVersion: "v1.12"}), wave({clusters: 400})];
-  expect([old?.withoutFlags?.capacity, old?.capacity]).toEqual([10, 20]); // the default, and the longest that a flag sets
-  // five times the calls a second: at least the part that waits for the client gets shorter
-  expect(old?.withoutFlags?.demand).toBeGreaterThan(tuned?.demand ?? Number.POSITIVE_INFINITY);
-  expect(wave({clusters: 400, syncPeriodMin: 25})).toMatchObject({capacity: 25, withoutFlags: {capacity: 25}});
-});
-
-test("a fleet that no number of management clusters holds has the most there can be", () => {
-  const input = {machines: 275_640, crsPayloadKB: 100_000, controlPlaneMachines: 0} as const;
-  const [fewer, more, most] = [6_891, 7_087, 50_000].map((clusters) => plan({...input, clusters}, catalog));
-  expect(more?.management.clusters).toBeGreaterThanOrEqual(fewer?.management.clusters ?? Number.POSITIVE_INFINITY);
-  expect(more && limitOf(more, "etcd-db")?.utilisation).toBeLessThanOrEqual(1);
-  expect(most?.management.clusters).toBe(200);
-  expect(most && limitOf(most, "etcd-db")?.utilisation).toBeGreaterThan(1);
-});
-
-test("a comparison sees what a regional layout is for: 70 clusters that lose no manager with the other region", () => {
-  const compared = (["single", "regional"] as const).map((layout) => {
-    const planned = plan({clusters: 140, machines: 3_100, regions: twoRegions, layout}, catalog);
-    return {name: layout, plan: planned, catalog};
   });
-  const [single] = compared;
-  // each region has its part of the fleet, also where the first one manages all of it
-  expect(single?.plan.management.regions.map(({workloadClusters}) => workloadClusters)).toEqual([70, 70]);
-  const ofRegion = (figure: string) =>
-    compareAll(compared)
-      .find((row) => row.id === "region" && row.figure === figure)
-      ?.values.map((value) => value?.plan);
-  expect(ofRegion("clustersDown")).toEqual([70, 70]);
-  expect(ofRegion("clustersUnmanaged")).toEqual([70, 0]);
-});
 
-test("a cap of one's own is a limit once it is set, and not before", () => {
-  const cap = (input: ScenarioInput) =>
-    limitOf(plan({clusters: 140, ...input}, catalog), "clusters-per-management-cluster");
-  expect(cap({})).toBeUndefined();
-  expect(cap({policyCap: 100, layout: "single"})).toMatchObject({
-    class: "policy",
-    capacity: 100,
-    status: "over",
-    needs: 2
+  test("sizes the global tiers from calculated demand", () => {
+    const {bill, demand, totals} = plan(
+      {clusters: 1_800, machines: 45_000, regions: threeRegions, centraliseMetrics: true},
+      catalog
+    );
+    expect(totals.objectTB.plan).toBe(demand.fleet.objectStorageTB.likely);
+    expect(bill.every(({basis}) => basis === "demand")).toBe(true);
   });
-  expect(headline(plan({clusters: 140, policyCap: 100, layout: "single"}, catalog), catalog)).toContain(
-    "140 clusters per management cluster vs. a maximum of 100"
-  );
+
+  test("checks client rate limits against the load of a controller restart", () => {
+    // 400 simultaneous calls at 20 per second take 20 seconds.
+    expect(60 * restartTime.apply(0, 400, 1, 20)).toBe(20);
+    const wave = (input: ScenarioInput) => limitOf(plan(input, catalog), "client-wave");
+    const old = wave({clusters: 400, capiVersion: "v1.12"});
+    const tuned = wave({clusters: 400});
+    // These are the default sync period and the longest one that a flag can set.
+    expect([old?.withoutFlags?.capacity, old?.capacity]).toEqual([10, 20]);
+    // The newer version allows five times the QPS, so the time spent in client throttling is shorter.
+    expect(old?.withoutFlags?.demand).toBeGreaterThan(tuned?.demand ?? Number.POSITIVE_INFINITY);
+    expect(wave({clusters: 400, syncPeriodMin: 25})).toMatchObject({capacity: 25, withoutFlags: {capacity: 25}});
+  });
+
+  test("caps an oversized fleet at 200 management clusters", () => {
+    const input = {machines: 275_640, crsPayloadKB: 100_000, controlPlaneMachines: 0} as const;
+    const [fewer, more, largest] = [6_891, 7_087, 50_000].map((clusters) => plan({...input, clusters}, catalog));
+    expect(more?.management.clusters).toBeGreaterThanOrEqual(fewer?.management.clusters ?? Number.POSITIVE_INFINITY);
+    expect(more && limitOf(more, "etcd-db")?.utilisation).toBeLessThanOrEqual(1);
+    expect(largest?.management.clusters).toBe(200);
+    expect(largest && limitOf(largest, "etcd-db")?.utilisation).toBeGreaterThan(1);
+  });
+
+  test("keeps the surviving region managed only in the regional layout", () => {
+    const compared = (["single", "regional"] as const).map((layout) => {
+      const planned = plan({clusters: 140, machines: 3_100, regions: twoRegions, layout}, catalog);
+      return {name: layout, plan: planned, catalog};
+    });
+    const [single] = compared;
+    // Each region has its share of the fleet, even when the first region manages all of it.
+    expect(single?.plan.management.regions.map(({workloadClusters}) => workloadClusters)).toEqual([70, 70]);
+    const ofRegion = (figure: string) =>
+      compareAll(compared)
+        .find((row) => row.id === "region" && row.figure === figure)
+        ?.values.map((value) => value?.plan);
+    expect(ofRegion("clustersDown")).toEqual([70, 70]);
+    expect(ofRegion("clustersUnmanaged")).toEqual([70, 0]);
+  });
+
+  test("enforces a clusters-per-management-cluster cap only if the user sets one", () => {
+    const cap = (input: ScenarioInput) =>
+      limitOf(plan({clusters: 140, ...input}, catalog), "clusters-per-management-cluster");
+    expect(cap({})).toBeUndefined();
+    expect(cap({policyCap: 100, layout: "single"})).toMatchObject({
+      class: "policy",
+      capacity: 100,
+      status: "over",
+      needs: 2
+    });
+    expect(headline(plan({clusters: 140, policyCap: 100, layout: "single"}, catalog), catalog)).toContain(
+      "140 clusters per management cluster vs. a maximum of 100"
+    );
+  });
 });
 
-/** What a larger fleet shall not have less of; without the cost where a machine fits no host, and is in no total. */
-const grownFigures = ({figures: {totals, management}, month = Number.NaN, incomplete}: Evaluated<FigureRun>) => [
+/**
+ * Returns the values that must not fall as a fleet grows. Cost is omitted if a VM fits no host and is therefore
+ * unpriced.
+ */
+const monotonicValues = ({figures: {totals, management}, month = Number.NaN, incomplete}: Evaluated<FigureRun>) => [
   management.clusters,
   totals.vcpu.plan,
   totals.memoryGiB.plan,
   ...(incomplete ? [] : [month])
 ];
 
-/** What grows: clusters with their machines, more clusters of as many machines, or more machines in as many clusters. */
+/** The ways to grow a fleet: clusters and machines together, clusters only, or machines only. */
 const growths = [["clusters", "machines"], ["clusters"], ["machines"]] as const;
 
-test("a small fleet on hosts that are there costs no less with a cluster more, also where workers get machines of their own", () => {
-  const costs = Array.from({length: 80}, (_, index) => plan({clusters: index + 1, provider: "vsphere"}, priced));
-  const months = costs.map(({cost}) => cost?.month.plan ?? 0);
-  expect(months.filter((month, index) => month < (months[index - 1] ?? 0))).toEqual([]);
-});
-
-// Each fleet grows in 20 steps. The guide's own tiers are left out: their tables fall by themselves.
-test("cost and hardware never fall when clusters or machines grow, step by step", async () => {
-  const books = await Promise.all(
-    priceBooks.map(async (priceBook) => ({priceBook, priced: await pricedCatalog(priceBook)}))
-  );
-  let compared = 0;
-  const fleets = fc.record({
-    book: fc.constantFrom(...books),
-    crsPayloadKB: fc.constantFrom(0, 0, 500, 20_000),
-    layout: fc.constantFrom(...layouts),
-    regions: fc.constantFrom([{name: "a", share: 1}], threeRegions),
-    density: fc.integer({min: 1, max: 40}),
-    start: fc.integer({min: 1, max: 2_000}),
-    grows: fc.constantFrom(...growths),
-    steps: fc.array(fc.double({min: 1.01, max: 1.25, noNaN: true}), {minLength: 20, maxLength: 20})
+describe("fleet growth", () => {
+  test("never lowers the cost of a small fleet on existing hosts when adding a cluster", () => {
+    const costs = Array.from({length: 80}, (_, index) => plan({clusters: index + 1, provider: "vsphere"}, priced));
+    const months = costs.map(({cost}) => cost?.month.plan ?? 0);
+    expect(months.filter((month, index) => month < (months[index - 1] ?? 0))).toEqual([]);
   });
-  fc.assert(
-    fc.property(fleets, ({book: {priceBook, priced}, density, start, grows, steps, ...rest}) => {
-      const planOf = (fleet: {clusters: number; machines: number}) =>
-        grownFigures(
-          evaluateAsNumbers(() => figureRun(completeScenario({...rest, priceBook, ...fleet}, priced), priced))
-        );
-      let fleet = {clusters: start, machines: start * density};
-      let had = planOf(fleet);
-      for (const step of steps) {
-        const larger = {...fleet};
-        for (const key of grows) larger[key] = Math.min(200_000, Math.ceil(fleet[key] * step));
-        fleet = {clusters: Math.min(10_000, larger.clusters), machines: Math.max(larger.clusters, larger.machines)};
-        const has = planOf(fleet);
-        for (const [index, figure] of has.entries()) expect(figure).toBeGreaterThanOrEqual((had[index] ?? 0) - 1e-6);
-        compared++;
-        had = has;
-      }
-    }),
-    {numRuns: tries(150, 15), seed: 42, endOnFailure: true}
-  );
-  expect(compared).toBeGreaterThan(0);
+
+  // Each fleet grows in 20 steps. Guide sizing is excluded because the guide's own tables are not monotonic.
+  test("never lowers cost or hardware when clusters or machines are added", async () => {
+    const books = await Promise.all(
+      priceBooks.map(async (priceBook) => ({priceBook, priced: await pricedCatalog(priceBook)}))
+    );
+    let compared = 0;
+    const fleets = fc.record({
+      book: fc.constantFrom(...books),
+      crsPayloadKB: fc.constantFrom(0, 0, 500, 20_000),
+      layout: fc.constantFrom(...layouts),
+      regions: fc.constantFrom([{name: "a", share: 1}], threeRegions),
+      density: fc.integer({min: 1, max: 40}),
+      start: fc.integer({min: 1, max: 2_000}),
+      grows: fc.constantFrom(...growths),
+      steps: fc.array(fc.double({min: 1.01, max: 1.25, noNaN: true}), {minLength: 20, maxLength: 20})
+    });
+    fc.assert(
+      fc.property(fleets, ({book: {priceBook, priced}, density, start, grows, steps, ...rest}) => {
+        const planOf = (fleet: {clusters: number; machines: number}) =>
+          monotonicValues(
+            evaluateAsNumbers(() => figureRun(completeScenario({...rest, priceBook, ...fleet}, priced), priced))
+          );
+        let fleet = {clusters: start, machines: start * density};
+        let previous = planOf(fleet);
+        for (const step of steps) {
+          const larger = {...fleet};
+          for (const key of grows) larger[key] = Math.min(200_000, Math.ceil(fleet[key] * step));
+          fleet = {clusters: Math.min(10_000, larger.clusters), machines: Math.max(larger.clusters, larger.machines)};
+          const current = planOf(fleet);
+          for (const [index, figure] of current.entries())
+            expect(figure).toBeGreaterThanOrEqual((previous[index] ?? 0) - 1e-6);
+          compared++;
+          previous = current;
+        }
+      }),
+      {numRuns: tries(150, 15), seed: 42, endOnFailure: true}
+    );
+    expect(compared).toBeGreaterThan(0);
+  });
 });

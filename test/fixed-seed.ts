@@ -1,5 +1,6 @@
+// Gives property tests a fixed seed, so that every machine tries the same inputs. Set SEED=7 to try others.
+
 import fc from "fast-check";
 import {tries} from "./tries.js";
 
-/** Properties are tried with the same inputs on every machine, so that a change is judged by itself; SEED=7 tries others. */
 fc.configureGlobal({seed: Number(process.env.SEED ?? 1), numRuns: tries(100)});

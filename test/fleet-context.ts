@@ -1,3 +1,5 @@
+// Builds the scenarios and contexts that the tests of generated files share.
+
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import type {ConfigVersions, FleetContext} from "../src/lib/operations/config/context.js";
 import {filesFor} from "../src/lib/operations/config/files.js";
@@ -7,23 +9,23 @@ import {allVersions, contextFor} from "./config-context.js";
 import {operations} from "./library.js";
 import {isFullRun} from "./tries.js";
 
-/** What the generators of monitoring and GitOps read, for a scenario and versions. */
+/** Builds the context for the monitoring and GitOps generators. */
 export function fleetContextFor(scenario: ScenarioInput, versions: Partial<ConfigVersions> = {}): FleetContext {
   return {...contextFor(scenario, versions), operations};
 }
 
-/** What everybody gets, and all that `--with` adds. */
-export const everyFile = (context: FleetContext) => filesFor(context, ["all"]);
+/** Generates the default files and all the optional ones that `--with` adds. */
+export const everyFile = (context: FleetContext): readonly ConfigFile[] => filesFor(context, ["all"]);
 
 export interface Case {
   readonly name: string;
   readonly context: FleetContext;
-  /** All of its files, written when they are first asked for and kept: a dozen tests read them. */
+  /** Returns all generated files. They are generated on first use and cached, because many tests read them. */
   readonly files: () => readonly ConfigFile[];
 }
 
-/** The providers for which clusters are written: of `other` nothing is known. */
-export const knownProviders = providers.filter((one) => one !== "other");
+/** The providers that have cluster templates, which is all except `other`. */
+export const knownProviders = providers.filter((provider) => provider !== "other");
 
 let cases: readonly Case[] | undefined;
 
@@ -32,12 +34,12 @@ let cases: readonly Case[] | undefined;
  * version, v1.10 and v1.11; in a full run, every provider does.
  */
 export function everyCase(): readonly Case[] {
-  cases ??= contexts().map((one) => {
+  cases ??= contexts().map((named) => {
     let files: readonly ConfigFile[] | undefined;
     return {
-      ...one,
+      ...named,
       files: () => {
-        files ??= everyFile(one.context);
+        files ??= everyFile(named.context);
         return files;
       }
     };
@@ -57,23 +59,23 @@ function contexts(): Named[] {
     {name: "shards", context: fleetContextFor({clusters: 400, machines: 9_000, layout: "sharded"})},
     {name: "etcd of its own", context: fleetContextFor({clusters: 900, basis: "guide"})},
     {name: "classes", context: fleetContextFor({classes})},
-    {name: "awkward names", context: fleetContextFor({clusters: 900, regions: awkward()})},
-    ...providers.flatMap(ofProvider)
+    {name: "awkward names", context: fleetContextFor({clusters: 900, regions: awkwardRegions()})},
+    ...providers.flatMap(providerCases)
   ];
 }
 
-function awkward() {
+function awkwardRegions() {
   return ["Süd #1", "Süd #1!", "€"].map((name) => ({name, share: 1 / 3}));
 }
 
-function ofProvider(provider: (typeof providers)[number]): Named[] {
+function providerCases(provider: (typeof providers)[number]): Named[] {
   const versions = allVersions(provider);
   const picked = versions.filter(
     ({capi}, index) => index === 0 || index === versions.length - 1 || capi === "v1.10" || capi === "v1.11"
   );
   const tested = isFullRun || provider === "nutanix" ? picked : picked.slice(-1);
-  return tested.map((of) => ({
-    name: `${provider} ${of.capi} ${of.provider}`,
-    context: fleetContextFor({clusters: 60, provider}, of)
+  return tested.map((combination) => ({
+    name: `${provider} ${combination.capi} ${combination.provider}`,
+    context: fleetContextFor({clusters: 60, provider}, combination)
   }));
 }

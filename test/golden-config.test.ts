@@ -1,4 +1,4 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {factsOf} from "../src/lib/catalog/vocabulary.js";
 import {checkFlags} from "../src/lib/operations/config/check/check.js";
 import {nominalSeats} from "../src/lib/operations/config/control-plane.js";
@@ -16,8 +16,8 @@ interface Case {
 }
 
 const checks: Readonly<Record<string, (input: Case["input"], expected: Case["expected"]) => void>> = {
-  G38: seats,
-  G39: seats,
+  G38: expectSeats,
+  G39: expectSeats,
   G71: ({capi}, {qps, burst, machine_concurrency}) => {
     const at = (name: string) => defaultOf({catalog, tables}, "core", name, String(capi));
     const given = [at("--kube-api-qps"), at("--kube-api-burst"), at("--machine-concurrency")];
@@ -34,13 +34,15 @@ const checks: Readonly<Record<string, (input: Case["input"], expected: Case["exp
   }
 };
 
-function seats({max_inflight, max_mutating, shares, sum_shares}: Case["input"], {nominal}: Case["expected"]) {
+function expectSeats({max_inflight, max_mutating, shares, sum_shares}: Case["input"], {nominal}: Case["expected"]) {
   const total = Number(max_inflight) + Number(max_mutating);
   expect(nominalSeats(total, Number(shares), Number(sum_shares))).toBe(nominal);
 }
 
-for (const {id, input, expected, source} of golden.cases as unknown as Case[])
-  test(`${id}: ${JSON.stringify(input)} as in ${source}`, () => {
-    expect(checks[id]).toBeDefined();
-    checks[id]?.(input, expected);
-  });
+describe("generated configuration against published values", () => {
+  for (const {id, input, expected, source} of golden.cases as unknown as Case[])
+    test(`matches ${source} for ${JSON.stringify(input)} (${id})`, () => {
+      expect(checks[id]).toBeDefined();
+      checks[id]?.(input, expected);
+    });
+});

@@ -1,3 +1,5 @@
+// Runs the CLI as a child process.
+
 import {type ChildProcessWithoutNullStreams, spawn, spawnSync} from "node:child_process";
 
 const command = "bin/headroom.js";
@@ -5,11 +7,11 @@ const command = "bin/headroom.js";
 export interface Ended {
   readonly status: number | null;
   readonly stdout: string;
-  /** What standard error says, a line each. */
+  /** The lines of standard error. */
   readonly stderr: readonly string[];
 }
 
-/** Runs the command line as a user does, in a process of its own. */
+/** Runs the CLI in its own process and waits for it to exit. */
 export function headroom(...args: string[]): Ended {
   const {status, stdout, stderr} = spawnSync(process.execPath, [command, ...args], {
     encoding: "utf8",
@@ -19,8 +21,8 @@ export function headroom(...args: string[]): Ended {
 }
 
 /**
- * Starts the command line with pipes that nobody reads yet, from a parent that makes them non-blocking, as npm, tsx and
- * other programs of Node do: a write to a full one fails instead of waiting.
+ * Starts the CLI with unread pipes, from a parent that makes them non-blocking as npm and tsx do. Writing to a full
+ * pipe then fails instead of waiting.
  */
 export function startHeadroom(...args: string[]): ChildProcessWithoutNullStreams {
   return spawn(process.execPath, ["-e", parent, "--", command, ...args]);

@@ -1,32 +1,34 @@
+// Lists source files and their imports, for tests of the module structure.
+
 import {readdirSync} from "node:fs";
 import {dirname, join, normalize} from "node:path";
 
-/** One module that a source file takes something from. */
+/** One import of a module by a source file. */
 export interface Import {
   readonly file: string;
   readonly target: string;
-  /** What it takes by name; "*" where it may take everything. */
+  /** The imported names, or "*" if the import can reach every export. */
   readonly names: readonly string[];
 }
 
-const imported = /\b(?:(?:import|export)\s+(?:type\s+)?([\w*{][^;"]*?)\s+from\s*|import\s*\(?\s*)"(\.[^"]+)"/g;
+const importPattern = /\b(?:(?:import|export)\s+(?:type\s+)?([\w*{][^;"]*?)\s+from\s*|import\s*\(?\s*)"(\.[^"]+)"/g;
 
-/** What a text of TypeScript, or of JavaScript in a page, takes from files beside it. */
+/** Lists the relative imports in a TypeScript file or in a page's JavaScript. */
 export function importsOf(file: string, text: string): Import[] {
-  return [...text.matchAll(imported)].map(([, clause, to = ""]) => ({
+  return [...text.matchAll(importPattern)].map(([, clause, to = ""]) => ({
     file,
     target: normalize(join(dirname(file), to)),
-    names: namesOf(clause)
+    names: parseImportedNames(clause)
   }));
 }
 
-function namesOf(clause = "*"): string[] {
+function parseImportedNames(clause = "*"): string[] {
   const [, braced] = /\{([^}]*)\}/.exec(clause) ?? [];
   if (braced === undefined) return ["*"];
   return braced.split(",").flatMap((name) => /^\s*(?:type\s+)?(\w+)/.exec(name)?.[1] ?? []);
 }
 
-/** The paths of all files below a folder that end so, as TypeScript does. */
+/** Lists all files under a directory that have the given extension. */
 export function sourceFiles(folder: string, ending = ".ts"): string[] {
   return readdirSync(folder, {recursive: true, encoding: "utf8"})
     .filter((file) => file.endsWith(ending))

@@ -1,6 +1,8 @@
+// Finds the leaves of an explanation tree.
+
 import type {Explanation} from "../src/lib/model/explanation.js";
 
-/** The inputs and cells an explanation rests on. */
+/** Returns the scenario inputs and table cells that an explanation depends on. */
 export function inputsOf(explanation: Explanation, seen = new Set<Explanation>()): Explanation[] {
   if (seen.has(explanation)) return [];
   seen.add(explanation);

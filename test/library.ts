@@ -1,36 +1,38 @@
+// Loads the data tables and price books that tests share.
+
 import {readData} from "../src/data/read-data.js";
 import {loadCatalog} from "../src/lib/catalog/load.js";
 import {type PriceBook, type PriceBookId, priceBooks} from "../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../src/lib/catalog/price-tables.js";
 import type {Catalog} from "../src/lib/catalog/tables.js";
-import {loadVerify} from "../src/lib/operations/health-check/tables.js";
+import {loadVerify, type VerifyTables} from "../src/lib/operations/health-check/tables.js";
 import {measuredTables, type Reference} from "./measurements/tables.js";
 
-/** The tables of data/, read once for all tests of a file. */
+/** The tables in data/, loaded once per test file. */
 export const library = await loadCatalog(readData);
 export const {catalog, operations} = library;
 export const reference: Reference = {...library.reference, ...measuredTables};
 
 const verifyTables = loadVerify(readData, catalog);
 
-/** What a real cluster is measured with. */
-export const verify = () => verifyTables;
+/** Returns the tables that the health check uses. */
+export const verify = (): VerifyTables => verifyTables;
 
 const books = new Map<PriceBookId, Promise<PriceBook>>();
 
-/** A price book, read once for all tests of a file. */
+/** Returns a price book, loaded once per test file. */
 export function priceBook(id: PriceBookId): Promise<PriceBook> {
   const known = books.get(id) ?? loadPriceBook(id, readData);
   books.set(id, known);
   return known;
 }
 
-/** The catalogue with a price book, so that plans have a cost. */
+/** Returns the catalog with a price book, so that plans have a cost. */
 export async function pricedCatalog(id: PriceBookId): Promise<Catalog> {
   return {...catalog, prices: await priceBook(id)};
 }
 
-/** The same for every price book. */
+/** Returns a priced catalog for every price book. */
 export async function pricedCatalogs(): Promise<Readonly<Record<PriceBookId, Catalog>>> {
   const priced = await Promise.all(priceBooks.map(async (id) => [id, await pricedCatalog(id)]));
   return Object.fromEntries(priced) as Record<PriceBookId, Catalog>;

@@ -1,3 +1,5 @@
+// Validates any generated manifest against the schema for its kind.
+
 import {ApplicationSet} from "@kubernetes-models/argo-cd/argoproj.io/v1alpha1/ApplicationSet";
 import {AppProject} from "@kubernetes-models/argo-cd/argoproj.io/v1alpha1/AppProject";
 import {PodMonitor} from "@kubernetes-models/prometheus-operator/monitoring.coreos.com/v1/PodMonitor";
@@ -20,7 +22,7 @@ import {clusterObjectProblem} from "./cluster-object-problem.js";
 import {componentProblem, jsonPatchProblem, nameReferenceProblem} from "./component-schemas.js";
 import {unreadField} from "./unread-field.js";
 
-/** A document of a manifest, as far as every one has it. */
+/** The fields that all Kubernetes objects share. */
 interface Manifest {
   readonly apiVersion: string;
   readonly kind: string;
@@ -45,13 +47,13 @@ const models = new Map<string, Model>(
   )
 );
 
-/** What is wrong with a document by the schema of its kind, a kind without one included; undefined where nothing is. */
+/** Returns a document's validation error, or undefined if it is valid. A kind without a schema is an error. */
 export function manifestProblem(document: unknown): string | undefined {
   if (Array.isArray(document)) return jsonPatchProblem(document);
   if (!isManifest(document)) return nameReferenceProblem(document);
   const {apiVersion, kind} = document;
   const Model = models.get(`${apiVersion} ${kind}`);
-  if (Model) return problemBy(Model, document);
+  if (Model) return validateWithModel(Model, document);
   return /(^|\.)(cluster\.x-k8s|velero|cert-manager|coreos)\.(io|com)\//.test(apiVersion)
     ? clusterObjectProblem(document)
     : componentProblem(document);
@@ -61,9 +63,9 @@ function isManifest(document: unknown): document is Manifest {
   return typeof document === "object" && document !== null && "apiVersion" in document && "kind" in document;
 }
 
-function problemBy(Model: Model, document: Manifest): string | undefined {
+function validateWithModel(Model: Model, document: Manifest): string | undefined {
   try {
-    const unknown = unreadField(document, (one) => Model.prototype.validate.call(one));
+    const unknown = unreadField(document, (watched) => Model.prototype.validate.call(watched));
     if (unknown !== undefined) return `${document.kind} has no field ${unknown}`;
     return document.metadata?.name ? undefined : "has no name";
   } catch (error) {

@@ -1,5 +1,7 @@
+// Compares planned costs with what others have publicly reported paying for similar fleets.
+
 import {sum} from "d3-array";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import type {PriceBook} from "../src/lib/catalog/price-books.js";
 import {lacksLicences, withoutPrice} from "../src/lib/cost/cost.js";
 import {parsePriceBook} from "../src/lib/cost/custom-price-book.js";
@@ -12,8 +14,6 @@ import {bookOfScenario} from "../src/lib/scenario/scenario.js";
 import {metricsCompared} from "../src/lib/whatif/alternatives.js";
 import {catalog, pricedCatalogs} from "./library.js";
 import {aws, onprem} from "./price-books.js";
-
-/* What others have paid, by their own reports, against the cost of a plan for their fleet. */
 
 const catalogs = await pricedCatalogs();
 
@@ -34,144 +34,168 @@ const vsphere = {clusters: 100, machines: 1_000, provider: "vsphere", platform: 
 const vmware = {prices: {"onprem/licence-usd-per-core": 350}};
 const justice = {clusters: 22, machines: 440, provider: "aws", platform: "argo-cd"} as const;
 const aiven: ScenarioInput = {
-  ...{clusters: 100, machines: 100, controlPlaneMachines: 0, provider: "gcp", platform: "cluster-api"},
-  ...{layout: "single", managementClusters: 1, centraliseMetrics: true, resolutions: 1, objectRetentionDays: 30},
-  seriesPerCluster: 578_000 // for their 22.5 TB
+  clusters: 100,
+  machines: 100,
+  controlPlaneMachines: 0,
+  provider: "gcp",
+  platform: "cluster-api",
+  layout: "single",
+  managementClusters: 1,
+  centraliseMetrics: true,
+  resolutions: 1,
+  objectRetentionDays: 30,
+  seriesPerCluster: 578_000 // This reproduces Aiven's 22.5 TB.
 };
 
-test.each<[string, ScenarioInput, RegExp, number]>([
-  ["Aiven (Thanos's blog, 2023-06-08): machines for metrics", aiven, /observability|thanos/, 14_943],
-  ["Aiven: a month of blocks", aiven, /object-storage\/tier/, 429],
-  ["aws/agent-toolkit-for-aws: the smallest production cluster, 300 to 500", eks, /./, 400],
-  ["pytorch/ci-infra#450: the tier 4XL", {...eks, controlPlaneTier: "4xl"}, /\/tier$/, 5_037],
-  [
-    "pytorch/ci-infra#448: the tier XL, with the usual fee",
-    {...eks, controlPlaneTier: "xl"},
-    /\/(tier|fee)$/,
-    1.75 * 730
-  ],
-  ["Kubernetes-Quickstart-Environments#3: an old version of EKS", {...eks, extendedSupport: true}, /\/fee$/, 438],
-  ["gardener#1135: 17 USD for each API server", {...hosted, hostedControlPlanes: "kamaji"}, /load-balancer/, 1_700],
-  ["redresscompliance.com: 4 hosts of 64 cores", {...vsphere, ...vmware, hosts: "new"}, /licence/, (4 * 64 * 350) / 12],
-  [
-    "ministryofjustice/cloud-platform#8418: 580,000 series at Amazon",
-    {...justice, seriesPerCluster: 26_364, managedMetrics: true},
-    /^metrics/,
-    1_889
-  ]
-])("%s: the plan is within 1.7 times", (_, input, ids, reported) => {
-  expect(Math.abs(Math.log(priced(input).usd(ids) / reported))).toBeLessThan(Math.log(1.7));
+describe("cost against publicly reported bills", () => {
+  test.each<[string, ScenarioInput, RegExp, number]>([
+    ["Aiven (Thanos's blog, 2023-06-08): machines for metrics", aiven, /observability|thanos/, 14_943],
+    ["Aiven: a month of blocks", aiven, /object-storage\/tier/, 429],
+    ["aws/agent-toolkit-for-aws: the smallest production cluster, 300 to 500", eks, /./, 400],
+    ["pytorch/ci-infra#450: the tier 4XL", {...eks, controlPlaneTier: "4xl"}, /\/tier$/, 5_037],
+    [
+      "pytorch/ci-infra#448: the tier XL, with the usual fee",
+      {...eks, controlPlaneTier: "xl"},
+      /\/(tier|fee)$/,
+      1.75 * 730
+    ],
+    ["Kubernetes-Quickstart-Environments#3: an old version of EKS", {...eks, extendedSupport: true}, /\/fee$/, 438],
+    ["gardener#1135: 17 USD for each API server", {...hosted, hostedControlPlanes: "kamaji"}, /load-balancer/, 1_700],
+    [
+      "redresscompliance.com: 4 hosts of 64 cores",
+      {...vsphere, ...vmware, hosts: "new"},
+      /licence/,
+      (4 * 64 * 350) / 12
+    ],
+    [
+      "ministryofjustice/cloud-platform#8418: 580,000 series at Amazon",
+      {...justice, seriesPerCluster: 26_364, managedMetrics: true},
+      /^metrics/,
+      1_889
+    ]
+  ])("is within 1.7× of the reported cost (%s)", (_, input, ids, reported) => {
+    expect(Math.abs(Math.log(priced(input).usd(ids) / reported))).toBeLessThan(Math.log(1.7));
+  });
+
+  test("covers $292/month for a million object reads per hour (thanos#2643)", () => {
+    // Ten stores that sync every 3 minutes read each block 200 times an hour. That implies about 5,000 blocks, or one
+    // year of data from 20 Prometheus pairs.
+    const {usd} = priced({...large, managementClusters: 20, centraliseMetrics: true});
+    const low = usd(/\/reads$/, "low");
+    const high = usd(/\/reads$/, "high");
+    expect([low <= 292, 292 <= high, high / low <= 8]).toEqual([true, true, true]);
+  });
+
+  test("prices cross-zone metrics traffic and lists logs and traces as excluded", () => {
+    const {usd, cost} = priced({...large, centraliseMetrics: true, seriesPerCluster: 20_000});
+    // Source: pokgak.xyz/articles/hidden-cost-lgtm. 6 million series every 30 s send 50 bytes to each of two replicas.
+    // Two-thirds of the traffic crosses zones, at $0.01 per GiB at each end.
+    const written = (((6e6 / 30) * 730 * 3_600 * 50 * 2) / 2 ** 30) * (2 / 3) * 0.02;
+    expect(usd(/zone-write/)).toBeCloseTo(written, 1);
+    expect(withoutPrice(cost)).toContain("Cross-zone log and trace traffic");
+  });
+
+  test("prices a self-managed control plane above EKS (2i2c-org/infrastructure#431)", () => {
+    expect(priced({...eks, managedControlPlane: false}).usd(/control-plane/)).toBeGreaterThan(
+      priced(eks).usd(/control-plane/)
+    );
+  });
+
+  test("prices on-demand at over twice a 3-year commitment (Gardener blog, 2025-04-17)", () => {
+    expect(priced(large).usd(/compute/)).toBeGreaterThan(2 * priced({...large, commitment: "3yr"}).usd(/compute/));
+  });
+
+  test("prices a 256 GiB, 8 TB server near $13,000 (openstreetmap/operations#1372)", () => {
+    const [server] = priced({...vsphere, hosts: "new"}).lines(/\/server$/);
+    expect(Math.abs(Math.log((server?.upfront?.plan ?? 0) / (server?.quantity.plan ?? 1) / 13_000))).toBeLessThan(
+      Math.log(1.7)
+    );
+  });
 });
 
-test("thanos#2643: a million reads an hour, 292 USD a month, lie in a range of at most 8 times", () => {
-  // ten stores that sync every 3 minutes ask 200 times an hour: some 5,000 blocks, which are a year of 20 pairs of Prometheus
-  const {usd} = priced({...large, managementClusters: 20, centraliseMetrics: true});
-  const [low, high] = [usd(/\/reads$/, "low"), usd(/\/reads$/, "high")];
-  expect([low <= 292, 292 <= high, high / low <= 8]).toEqual([true, true, true]);
+describe("managed service pricing", () => {
+  test("notes the extra fees for extended support and larger control plane tiers", () => {
+    expect(priced(eks).said("control-plane-fee")).toMatch(/adds \$365\/month.*\$1,205 to \$10,147\/month/);
+    expect(priced({...eks, provider: "gcp"}).said("control-plane-fee")).toMatch(/adds \$365\/month per cluster\.$/);
+    expect(priced({...eks, extendedSupport: true, controlPlaneTier: "xl"}).said("control-plane-fee")).toBeUndefined();
+  });
+
+  test("prices what it can and reports the prices that a price book lacks", () => {
+    const services = aws.services.filter(({item}) => !/read|write|xl|extended|samples/.test(item));
+    const options = {
+      centraliseMetrics: true,
+      managedMetrics: true,
+      extendedSupport: true,
+      controlPlaneTier: "2xl"
+    } as const;
+    const {usd, said, cost} = priced({...eks, ...options}, {...aws, services});
+    expect([usd(/\/(fee|tier)$/), usd(/reads|writes|^metrics/)]).toEqual([73, 0]);
+    expect(said("control-plane-terms")).toContain(
+      "no price for the 2xl control plane tier and no extended support fee"
+    );
+    expect(cost.unpriced.map(({field}) => field)).toEqual(["managedMetrics"]);
+  });
+
+  test("prices managed metrics by tier and compares them with self-hosting", () => {
+    const input = {...justice, clusters: 10, seriesPerCluster: 300_000} as const;
+    const {planned, usd} = priced({...input, managedMetrics: true});
+    // Of 262,800 million samples, 2,000 cost $0.09, 250,000 cost $0.035 and the rest cost $0.016 per million.
+    expect(usd(/^metrics/)).toBeCloseTo(180 + 8_750 + 172.8, 6);
+    expect(extraCosts(planned).find(({id}) => id === "metrics")?.month.plan).toBe(9_102.8);
+    expect(metricsCompared(planned, catalogs.aws)).toContain("or $9,103/month with the AWS managed service");
+    expect(metricsCompared(priced(input).planned, catalogs.aws)).toBeUndefined();
+  });
+
+  test.each<[ScenarioInput, number]>([
+    [{hostedControlPlanes: "hypershift"}, 101],
+    [{hostedControlPlanes: "kamaji", managedControlPlane: true}, 100],
+    [{hostedControlPlanes: "kamaji", hostedFigures: {balancers: 0}}, 2],
+    [{hostedControlPlanes: "kkp"}, 2],
+    [{hostedControlPlanes: "kkp", managedControlPlane: true}, 1],
+    [{hostedControlPlanes: "kkp", upgradeFirst: "canary"}, 4],
+    [{hostedControlPlanes: "kkp", managementClusters: 3}, 6],
+    [{hostedControlPlanes: "kkp", hostedFigures: {balancers: 1}}, 101]
+  ])("with %o, counts %i load balancers for 100 hosted control planes", (input, count) => {
+    const {lines, planned} = priced({...hosted, ...input});
+    expect(sum(lines(/load-balancer/), ({quantity}) => quantity.plan / 730)).toBe(count);
+    expect(planned.quotas.find(({id}) => id === "aws/load-balancers")?.demand).toBe(count);
+  });
 });
 
-test("pokgak.xyz/articles/hidden-cost-lgtm: metrics cross zones, and logs and traces are named as not counted", () => {
-  const {usd, cost} = priced({...large, centraliseMetrics: true, seriesPerCluster: 20_000});
-  // 6 million series every 30 s, 50 bytes to each of two replicas, two of three across zones, 0.01 USD at both ends
-  const written = (((6e6 / 30) * 730 * 3_600 * 50 * 2) / 2 ** 30) * (2 / 3) * 0.02;
-  expect(usd(/zone-write/)).toBeCloseTo(written, 1);
-  expect(withoutPrice(cost)).toContain("Cross-zone log and trace traffic");
-});
+describe("license costs", () => {
+  test("charges per vCPU or per core, for the fleet or the management plane", () => {
+    // GKE Enterprise costs $0.00822 per vCPU-hour. 5,100 of the 6,000 machines are workers with 8 vCPU.
+    expect(priced({...large, licences: {fleetVcpu: 0.00822 * 8_760}}).usd(/^licences/)).toBeCloseTo(
+      5_100 * 8 * 0.00822 * 730,
+      1
+    );
+    expect(priced({...large, machineSizes: {workerVcpu: 16}, licences: {fleetCore: 120}}).usd(/^licences/)).toBe(
+      5_100 * 8 * 10
+    );
+    // The plan has three m6a.xlarge and five m6a.2xlarge instances, as in docs/model.md.
+    const nkp = {clusters: 300, machines: 6_000, priceBook: "aws"} as const;
+    expect(priced({...nkp, licences: {managementVcpu: 12}}).usd(/^licences/)).toBe(3 * 4 + 5 * 8);
+    expect(priced({...nkp, licences: {managementCore: 12}}).usd(/^licences/)).toBe(3 * 2 + 5 * 4);
+  });
 
-test("2i2c-org/infrastructure#431: a control plane of one's own costs more than that of EKS", () => {
-  expect(priced({...eks, managedControlPlane: false}).usd(/control-plane/)).toBeGreaterThan(
-    priced(eks).usd(/control-plane/)
-  );
-});
+  const customBook = parsePriceBook("id,usd\nonprem/licence-usd-per-core,135", onprem);
 
-test("Gardener's blog (2025-04-17): machines on demand cost twice or more of committed ones", () => {
-  expect(priced(large).usd(/compute/)).toBeGreaterThan(2 * priced({...large, commitment: "3yr"}).usd(/compute/));
-});
-
-test("openstreetmap/operations#1372: a server with 256 GiB and 8 TB of flash for some 13,000 USD", () => {
-  const [server] = priced({...vsphere, hosts: "new"}).lines(/\/server$/);
-  expect(Math.abs(Math.log((server?.upfront?.plan ?? 0) / (server?.quantity.plan ?? 1) / 13_000))).toBeLessThan(
-    Math.log(1.7)
-  );
-});
-
-test("whoever has a managed control plane is told what an old version and a larger tier add", () => {
-  expect(priced(eks).said("control-plane-fee")).toMatch(/adds \$365\/month.*\$1,205 to \$10,147\/month/);
-  expect(priced({...eks, provider: "gcp"}).said("control-plane-fee")).toMatch(/adds \$365\/month per cluster\.$/);
-  expect(priced({...eks, extendedSupport: true, controlPlaneTier: "xl"}).said("control-plane-fee")).toBeUndefined();
-});
-
-test("a book without the prices of requests, tiers, old versions and metrics prices the rest, and says what it lacks", () => {
-  const services = aws.services.filter(({item}) => !/read|write|xl|extended|samples/.test(item));
-  const wishes = {
-    centraliseMetrics: true,
-    managedMetrics: true,
-    extendedSupport: true,
-    controlPlaneTier: "2xl"
-  } as const;
-  const {usd, said, cost} = priced({...eks, ...wishes}, {...aws, services});
-  expect([usd(/\/(fee|tier)$/), usd(/reads|writes|^metrics/)]).toEqual([73, 0]);
-  expect(said("control-plane-terms")).toContain("no price for the 2xl control plane tier and no extended support fee");
-  expect(cost.unpriced.map(({field}) => field)).toEqual(["managedMetrics"]);
-});
-
-test("the managed service for metrics is priced by its tiers, and compared with one's own", () => {
-  const input = {...justice, clusters: 10, seriesPerCluster: 300_000} as const;
-  const {planned, usd} = priced({...input, managedMetrics: true});
-  // 262,800 million samples: 2,000 at 0.09, 250,000 at 0.035, the rest at 0.016
-  expect(usd(/^metrics/)).toBeCloseTo(180 + 8_750 + 172.8, 6);
-  expect(extraCosts(planned).find(({id}) => id === "metrics")?.month.plan).toBe(9_102.8);
-  expect(metricsCompared(planned, catalogs.aws)).toContain("or $9,103/month with the AWS managed service");
-  expect(metricsCompared(priced(input).planned, catalogs.aws)).toBeUndefined();
-});
-
-test.each<[ScenarioInput, number]>([
-  [{hostedControlPlanes: "hypershift"}, 101],
-  [{hostedControlPlanes: "kamaji", managedControlPlane: true}, 100],
-  [{hostedControlPlanes: "kamaji", hostedFigures: {balancers: 0}}, 2],
-  [{hostedControlPlanes: "kkp"}, 2],
-  [{hostedControlPlanes: "kkp", managedControlPlane: true}, 1],
-  [{hostedControlPlanes: "kkp", upgradeFirst: "canary"}, 4],
-  [{hostedControlPlanes: "kkp", managementClusters: 3}, 6],
-  [{hostedControlPlanes: "kkp", hostedFigures: {balancers: 1}}, 101]
-])("100 hosted control planes with %o take %i load balancers, in the bill and of the quota", (input, count) => {
-  const {lines, planned} = priced({...hosted, ...input});
-  expect(sum(lines(/load-balancer/), ({quantity}) => quantity.plan / 730)).toBe(count);
-  expect(planned.quotas.find(({id}) => id === "aws/load-balancers")?.demand).toBe(count);
-});
-
-test("licences follow what their maker counts", () => {
-  // GKE Enterprise: 0.00822 USD for each vCPU and hour; 5,100 of the 6,000 machines are workers, of 8 vCPU
-  expect(priced({...large, licences: {fleetVcpu: 0.00822 * 8_760}}).usd(/^licences/)).toBeCloseTo(
-    5_100 * 8 * 0.00822 * 730,
-    1
-  );
-  expect(priced({...large, machineSizes: {workerVcpu: 16}, licences: {fleetCore: 120}}).usd(/^licences/)).toBe(
-    5_100 * 8 * 10
-  );
-  // three m6a.xlarge and five m6a.2xlarge, as docs/model.md has them
-  const nkp = {clusters: 300, machines: 6_000, priceBook: "aws"} as const;
-  expect(priced({...nkp, licences: {managementVcpu: 12}}).usd(/^licences/)).toBe(3 * 4 + 5 * 8);
-  expect(priced({...nkp, licences: {managementCore: 12}}).usd(/^licences/)).toBe(3 * 2 + 5 * 4);
-});
-
-const ownBook = parsePriceBook("id,usd\nonprem/licence-usd-per-core,135", onprem);
-
-test.each<[string, ScenarioInput, boolean, PriceBook?]>([
-  ["nothing", {}, true],
-  ["a price of hosts, in a cloud", {...vmware, priceBook: "aws"}, true],
-  ["a price for existing hosts", vmware, false],
-  ["a price for new hosts", {...vmware, hosts: "new"}, false],
-  ["a price of 0", {prices: {"onprem/licence-usd-per-core": 0}}, false],
-  ["a price in a book of one's own", {}, false, ownBook],
-  ["a price for the fleet", {licences: {fleetCore: 100}}, false],
-  ["a sum", {ownCosts: {licences: 2_000}}, false]
-])("licences are said to be missing only where nothing was entered: %s", (_, input, isMissing, book) => {
-  const {planned, cost} = priced({...vsphere, ...input}, book);
-  const isSaid = costHeadline(planned, catalog).includes("Licenses are not included");
-  expect([lacksLicences(cost), isSaid, withoutPrice(cost).includes("Licenses")]).toEqual([
-    isMissing,
-    isMissing,
-    isMissing
-  ]);
+  test.each<[string, ScenarioInput, boolean, PriceBook?]>([
+    ["nothing", {}, true],
+    ["a price of hosts, in a cloud", {...vmware, priceBook: "aws"}, true],
+    ["a price for existing hosts", vmware, false],
+    ["a price for new hosts", {...vmware, hosts: "new"}, false],
+    ["a price of 0", {prices: {"onprem/licence-usd-per-core": 0}}, false],
+    ["a price in a book of one's own", {}, false, customBook],
+    ["a price for the fleet", {licences: {fleetCore: 100}}, false],
+    ["a sum", {ownCosts: {licences: 2_000}}, false]
+  ])("reports licenses as excluded only if no price applies (user entered %s)", (_, input, isMissing, book) => {
+    const {planned, cost} = priced({...vsphere, ...input}, book);
+    const isInHeadline = costHeadline(planned, catalog).includes("Licenses are not included");
+    expect([lacksLicences(cost), isInHeadline, withoutPrice(cost).includes("Licenses")]).toEqual([
+      isMissing,
+      isMissing,
+      isMissing
+    ]);
+  });
 });

@@ -1,6 +1,6 @@
 import {csvParse} from "d3";
 import fc from "fast-check";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {memo} from "../src/lib/compare/memo.js";
 import {orderCsv} from "../src/lib/export/order.js";
 import {billCsv, planFileText} from "../src/lib/export/plan.js";
@@ -15,23 +15,25 @@ import {tries} from "./tries.js";
 const today = new Date("2026-12-22");
 const fleets = [withServices, ...fc.sample(scenario, {numRuns: tries(40, 4), seed: 31})];
 
-test("first page, layouts, memo, order list, bill and JSON have the same cost, to the cent", () => {
-  for (const input of fleets) {
-    const catalog = books[bookOfScenario(input)];
-    const planned = plan(input, catalog);
-    const [option] = memo([{letter: "a", name: "", plan: planned, catalog}], catalog, today).options;
-    const total = csvParse(
-      orderCsv(planned, catalog, operations.orders, option?.years ?? expect.fail("is an option")).slice(1)
-    ).at(-1);
-    const [line] = csvParse(billCsv(planned, catalog, "").slice(1));
-    const costs = {
-      layouts: layoutsOf(input, catalog).find(({isCurrent}) => isCurrent)?.plan.cost?.month.plan,
-      memo: option?.plan.cost?.month.plan,
-      order: Number(total?.["Sum a month (USD)"]),
-      bill: Number(line?.total_usd_month),
-      json: JSON.parse(planFileText(planned, catalog)).cost.month.plan
-    };
-    const month = planned.cost?.month.plan;
-    expect([input, costs]).toEqual([input, {layouts: month, memo: month, order: month, bill: month, json: month}]);
-  }
+describe("monthly cost", () => {
+  test("matches to the cent in the plan, layouts, memo, order list, BOM and JSON", () => {
+    for (const input of fleets) {
+      const catalog = books[bookOfScenario(input)];
+      const planned = plan(input, catalog);
+      const [option] = memo([{letter: "a", name: "", plan: planned, catalog}], catalog, today).options;
+      const total = csvParse(
+        orderCsv(planned, catalog, operations.orders, option?.years ?? expect.fail("is an option")).slice(1)
+      ).at(-1);
+      const [line] = csvParse(billCsv(planned, catalog, "").slice(1));
+      const costs = {
+        layouts: layoutsOf(input, catalog).find(({isCurrent}) => isCurrent)?.plan.cost?.month.plan,
+        memo: option?.plan.cost?.month.plan,
+        order: Number(total?.["Sum a month (USD)"]),
+        bill: Number(line?.total_usd_month),
+        json: JSON.parse(planFileText(planned, catalog)).cost.month.plan
+      };
+      const month = planned.cost?.month.plan;
+      expect([input, costs]).toEqual([input, {layouts: month, memo: month, order: month, bill: month, json: month}]);
+    }
+  });
 });

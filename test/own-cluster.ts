@@ -1,4 +1,6 @@
-/** A file as headroom-cluster.sh writes it; the figures are made up. */
+// Provides sample cluster snapshots in the format that headroom-cluster.sh writes.
+
+/** The lines of a snapshot with made-up values. */
 export const lines = [
   "headroom-cluster 1",
   "kubernetes v1.35.2",
@@ -18,9 +20,12 @@ export const lines = [
   "api-server 1.7e9 1000 4e9 5000 100000 0",
   "api-server 1.7e9 1020 4e9 5020 102000 0"
 ];
-export const written = (rows: readonly string[]) => `${rows.join("\n")}\nend ${rows.length}\n`;
+export const written = (rows: readonly string[]): string => `${rows.join("\n")}\nend ${rows.length}\n`;
 
-/** A look at that cluster on a day, with 22 machines and 5 MB of database for each cluster; `changes` replace its words. */
+/**
+ * Returns a snapshot taken on `day`, with 22 machines and 5 MB of etcd data per cluster. `changes` are text
+ * replacements.
+ */
 export function lookOn(
   day: string,
   clusters: number,

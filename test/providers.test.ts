@@ -1,6 +1,6 @@
-// Providers as their users meet them: by what they type, what their clusters tell, and what others reported.
+// Tests provider support against user input, cluster snapshots and public reports.
 
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {filesFor} from "../src/lib/operations/config/files.js";
 import {readCluster, scenarioOf} from "../src/lib/operations/health-check/cluster.js";
 import {plan} from "../src/lib/plan/plan.js";
@@ -12,75 +12,92 @@ import {catalog, pricedCatalog, verify} from "./library.js";
 import {lines, written} from "./own-cluster.js";
 import {onprem as priced} from "./priced.js";
 
-const filesOf = (input: ScenarioInput) =>
+const generateFiles = (input: ScenarioInput) =>
   new Map(filesFor(fleetContextFor({clusters: 20, ...input})).map(({path, text}) => [path, text]));
 
-test("a provider is found by the words that people type, and a refusal names the way out", () => {
-  const typed = {oci: "oci", Oracle: "oci", "Oracle Cloud": "oci", hcloud: "hetzner", PVE: "proxmox", other: "other"};
-  for (const [word, value] of Object.entries(typed)) expect(parseField(fields.provider, word)).toEqual({value});
-  expect(parseField(fields.provider, "kubevirt")).toEqual({
-    problem: expect.stringMatching(/hetzner, oci, in-memory \(or "other" if yours is not listed\), got "kubevirt"$/)
+describe("provider selection", () => {
+  test("accepts common aliases for provider names", () => {
+    const typed = {oci: "oci", Oracle: "oci", "Oracle Cloud": "oci", hcloud: "hetzner", PVE: "proxmox", other: "other"};
+    for (const [word, value] of Object.entries(typed)) expect(parseField(fields.provider, word)).toEqual({value});
+  });
+
+  test('suggests "other" when a provider is not supported', () => {
+    expect(parseField(fields.provider, "kubevirt")).toEqual({
+      problem: expect.stringMatching(/hetzner, oci, in-memory \(or "other" if yours is not listed\), got "kubevirt"$/)
+    });
+  });
+
+  test.each([
+    ["proxmoxmachines", "proxmox"],
+    ["hcloudmachines", "hetzner"],
+    ["hetznerbaremetalmachines", "hetzner"],
+    ["ocimachinepoolmachines", "oci"],
+    ["devmachines", "in-memory"],
+    ["kubevirtmachines", "other"]
+  ])("maps %s in a cluster snapshot to the %s provider", (type, provider) => {
+    const snapshot = readCluster(written(lines.map((line) => line.replace("nutanixmachines", type))));
+    expect(scenarioOf(snapshot, verify().queries, catalog)).toMatchObject({provider, clusters: 140, machines: 3_100});
+  });
+
+  test("sizes and prices an unlisted provider like vSphere, with a warning", () => {
+    const [other, vsphere] = (["other", "vsphere"] as const).map((provider) => plan({clusters: 300, provider}, priced));
+    const bought = (of: typeof other) => [of?.totals.vcpu.plan, of?.totals.memoryGiB.plan, of?.cost?.month.plan];
+    expect(bought(other)).toEqual(bought(vsphere));
+    expect(bought(other)).not.toContain(undefined);
+    expect(other?.notices.find(({code}) => code === "provider-not-counted")).toMatchObject({level: "warning"});
+  });
+
+  test("omits provider-specific configuration for an unlisted provider", () => {
+    const files = generateFiles({provider: "other", clusters: 300});
+    expect(files.get("README.md")).toMatch(/^> These files omit .* clusterctl init --infrastructure NAME/m);
+    expect(files.get("controllers/patch-controllers.sh")?.match(/^patch_manager \S+/gm)).toHaveLength(3);
+    expect([...files.keys()].filter((path) => path.startsWith("cluster"))).toEqual([]);
   });
 });
 
-test.each([
-  ["proxmoxmachines", "proxmox"],
-  ["hcloudmachines", "hetzner"],
-  ["hetznerbaremetalmachines", "hetzner"],
-  ["ocimachinepoolmachines", "oci"],
-  ["devmachines", "in-memory"],
-  ["kubevirtmachines", "other"]
-])("a cluster with %s is planned for %s", (type, provider) => {
-  const own = readCluster(written(lines.map((line) => line.replace("nutanixmachines", type))));
-  expect(scenarioOf(own, verify().queries, catalog)).toMatchObject({provider, clusters: 140, machines: 3_100});
-});
+describe("Hetzner and OCI", () => {
+  test("warns above 3,600 Hetzner API calls per hour (cluster-api-provider-hetzner#1331)", () => {
+    const planFleet = (clusters: number) => plan({clusters, machines: 20 * clusters, provider: "hetzner"}, catalog);
+    const apiCallQuota = (clusters: number) => planFleet(clusters).quotas.find(({id}) => id === "hetzner/api-calls");
+    expect([apiCallQuota(3), apiCallQuota(30)]).toMatchObject([
+      {capacity: 3_600, status: "ok"},
+      {capacity: 3_600, status: "over"}
+    ]);
+    // Each node is looked up every 5 minutes.
+    expect(apiCallQuota(3)?.endsAt).toBeLessThanOrEqual(3_600 / 12 / 20);
+    expect(planFleet(30).notices.find(({code}) => code === "quotas")?.message).toMatch(
+      /across 3 \w+s \(the limit is 3,600 API calls per hour/
+    );
+  });
 
-test("another provider is sized as vSphere is, priced as own hardware, and says what is left out", () => {
-  const [other, vsphere] = (["other", "vsphere"] as const).map((provider) => plan({clusters: 300, provider}, priced));
-  const bought = (of: typeof other) => [of?.totals.vcpu.plan, of?.totals.memoryGiB.plan, of?.cost?.month.plan];
-  expect(bought(other)).toEqual(bought(vsphere));
-  expect(bought(other)).not.toContain(undefined);
-  expect(other?.notices.find(({code}) => code === "provider-not-counted")).toMatchObject({level: "warning"});
-  const files = filesOf({provider: "other", clusters: 300});
-  expect(files.get("README.md")).toMatch(/^> These files omit .* clusterctl init --infrastructure NAME/m);
-  expect(files.get("controllers/patch-controllers.sh")?.match(/^patch_manager \S+/gm)).toHaveLength(3);
-  expect([...files.keys()].filter((path) => path.startsWith("cluster"))).toEqual([]);
-});
+  test("provisions 65 to 144 Hetzner nodes per hour (karpenter-provider-hetzner#70)", () => {
+    const {provisioning} = rollout(plan({clusters: 30, machines: 600, provider: "hetzner"}, catalog), catalog);
 
-test("cluster-api-provider-hetzner#1331: a fleet that would never leave the 3,600 calls an hour is told before", () => {
-  const fleetOf = (clusters: number) => plan({clusters, machines: 20 * clusters, provider: "hetzner"}, catalog);
-  const callsOf = (clusters: number) => fleetOf(clusters).quotas.find(({id}) => id === "hetzner/api-calls");
-  expect([callsOf(3), callsOf(30)]).toMatchObject([
-    {capacity: 3_600, status: "ok"},
-    {capacity: 3_600, status: "over"}
-  ]);
-  expect(callsOf(3)?.endsAt).toBeLessThanOrEqual(3_600 / 12 / 20); // each node is looked up every 5 minutes
-  expect(fleetOf(30).notices.find(({code}) => code === "quotas")?.message).toMatch(
-    /across 3 \w+s \(the limit is 3,600 API calls per hour/
-  );
-});
+    // The report has 25 to 55 API calls per node.
+    expect(600 / provisioning.hours).toBeGreaterThan(65);
+    expect(600 / provisioning.hours).toBeLessThan(144);
+  });
 
-test("karpenter-provider-hetzner#70: at 25 to 55 calls each, a project makes 65 to 144 nodes an hour", () => {
-  const {provisioning} = rollout(plan({clusters: 30, machines: 600, provider: "hetzner"}, catalog), catalog);
-  expect(600 / provisioning.hours).toBeGreaterThan(65);
-  expect(600 / provisioning.hours).toBeLessThan(144);
-});
+  test("takes 10 to 17 minutes to create an OCI cluster (cluster-api-provider-oci#246)", () => {
+    const {newCluster} = rollout(plan({clusters: 1, machines: 6, provider: "oci"}, catalog), catalog);
 
-test("cluster-api-provider-oci#246: three control-plane machines, one after the other, take more than 10 minutes", () => {
-  const {newCluster} = rollout(plan({clusters: 1, machines: 6, provider: "oci"}, catalog), catalog);
-  expect(newCluster.likely).toBeGreaterThan(10);
-  expect(newCluster.likely).toBeLessThan(1.7 * 10);
-});
+    // The three control plane machines are created one after another.
+    expect(newCluster.likely).toBeGreaterThan(10);
+    expect(newCluster.likely).toBeLessThan(1.7 * 10);
+  });
 
-test("clusters on Hetzner have a token of their own, and no placement group for more than ten workers", () => {
-  const files = filesOf({provider: "hetzner"});
-  expect(files.get("clusters/upstream/credentials.yaml")).toMatch(/\{CLUSTER_NAME\}-hcloud.*\{HCLOUD_TOKEN\}/s);
-  expect(files.get("clusters/upstream/cluster/kustomization.yaml")).toMatch(/-md-0.*placementGroupName: null/s);
-});
+  test("generates a per-cluster Hetzner token and no worker placement group", () => {
+    const files = generateFiles({provider: "hetzner"});
+    expect(files.get("clusters/upstream/credentials.yaml")).toMatch(/\{CLUSTER_NAME\}-hcloud.*\{HCLOUD_TOKEN\}/s);
+    expect(files.get("clusters/upstream/cluster/kustomization.yaml")).toMatch(/-md-0.*placementGroupName: null/s);
+  });
 
-test("machines cost what their lists say: a ccx33 138.99 EUR a month, and an E5 0.03 USD for an OCPU and 0.002 for a GB", async () => {
-  const hourly = async (book: "hetzner" | "oci", name: string) =>
-    (await pricedCatalog(book)).prices?.instances.find(({item}) => item === name)?.usd ?? 0;
-  expect((730 * (await hourly("hetzner", "ccx33"))) / 1.18).toBeCloseTo(138.99, 2);
-  expect(await hourly("oci", "VM.Standard.E5.Flex.4.32")).toBeCloseTo(4 * 0.03 + 32 * 0.002, 6);
+  test("matches the list prices of a Hetzner ccx33 and an OCI E5 instance", async () => {
+    const hourly = async (book: "hetzner" | "oci", name: string) =>
+      (await pricedCatalog(book)).prices?.instances.find(({item}) => item === name)?.usd ?? 0;
+
+    // A ccx33 costs €138.99/month. An E5 costs $0.03 per OCPU-hour and $0.002 per GB-hour.
+    expect((730 * (await hourly("hetzner", "ccx33"))) / 1.18).toBeCloseTo(138.99, 2);
+    expect(await hourly("oci", "VM.Standard.E5.Flex.4.32")).toBeCloseTo(4 * 0.03 + 32 * 0.002, 6);
+  });
 });

@@ -1,5 +1,5 @@
 import {readFileSync} from "node:fs";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {run} from "../src/lib/cli/run.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
@@ -15,7 +15,7 @@ const classes = [
   {name: "factories", clusters: 20, controlPlaneMachines: 3, workers: 40, machineDeployments: 4}
 ] as const;
 
-/** Each takes another course through the model. */
+/** Each scenario takes a different path through the model. */
 const scenarios: Readonly<Record<string, ScenarioInput>> = {
   "one cluster": {clusters: 1, machines: 3},
   "the default fleet": {},
@@ -31,56 +31,63 @@ const scenarios: Readonly<Record<string, ScenarioInput>> = {
   "1,000 clusters of one machine on Google Cloud": {clusters: 1_000, machines: 1_000, priceBook: "gcp"}
 };
 
-const made = Object.entries(scenarios).map(([name, scenario]) => vectorOf(name, scenario));
+const currentVectors = Object.entries(scenarios).map(([name, scenario]) => buildVector(name, scenario));
 
-test("schema/vectors.json has the scenarios with their plans and sources", async () => {
-  const used = new Set(made.flatMap(({sources}) => sources));
-  const sources = catalog.sources
-    .filter(({id}) => used.has(id))
-    .map(({id, title, url, date}) => ({id, title, url, date}));
-  expect([...used].filter((id) => !sources.some((source) => source.id === id))).toEqual([]);
-  const list = made.map((vector) => JSON.stringify(vector)).join(",\n");
-  const text = `{"schema": "headroom.vectors/1",\n"sources": ${JSON.stringify(sources)},\n"vectors": [\n${list}\n]}\n`;
-  await expect(text).toMatchFileSnapshot("../schema/vectors.json");
+describe("published test vectors", () => {
+  test("keeps schema/vectors.json in sync with current plans and sources", async () => {
+    const used = new Set(currentVectors.flatMap(({sources}) => sources));
+    const sources = catalog.sources
+      .filter(({id}) => used.has(id))
+      .map(({id, title, url, date}) => ({id, title, url, date}));
+    expect([...used].filter((id) => !sources.some((source) => source.id === id))).toEqual([]);
+    const list = currentVectors.map((vector) => JSON.stringify(vector)).join(",\n");
+    const text = `{"schema": "headroom.vectors/1",\n"sources": ${JSON.stringify(sources)},\n"vectors": [\n${list}\n]}\n`;
+    await expect(text).toMatchFileSnapshot("../schema/vectors.json");
+  });
+
+  test("matches the output of headroom plan byte for byte", async () => {
+    for (const vector of currentVectors) {
+      const command = parseArguments(["plan", "--scenario", "fleet.json"]);
+      if (command.name !== "plan") throw new Error("not a plan");
+      const {output} = await run(command, catalog, cliFiles({read: () => formatScenarioFile(vector.scenario)}));
+      expect([vector.name, withoutVersion(output) === textOf(vector)]).toEqual([vector.name, true]);
+    }
+  });
 });
 
-test("the command gives the plan of every vector, byte for byte", async () => {
-  for (const vector of made) {
-    const command = parseArguments(["plan", "--scenario", "fleet.json"]);
-    if (command.name !== "plan") throw new Error("not a plan");
-    const {output} = await run(command, catalog, cliFiles({read: () => formatScenarioFile(vector.scenario)}));
-    expect([vector.name, withoutVersion(output) === textOf(vector)]).toEqual([vector.name, true]);
-  }
+describe("library API", () => {
+  test("returns consistent results from plan(), explain() and risk()", () => {
+    const scenario: ScenarioInput = {clusters: 100, priceBook: "aws"};
+    const {totals, cost} = plan(scenario);
+    expect(explain(scenario, "totals.nodes.plan").value).toBe(totals.nodes.plan);
+    const {results, draws} = risk(scenario, {draws: 200});
+    expect(draws).toBe(200);
+    expect(results.month?.p10).toBeLessThan(cost?.month.plan ?? Number.NaN);
+    expect(results.month?.p90).toBeGreaterThan(cost?.month.plan ?? Number.NaN);
+  });
+
+  test("names the invalid field when plan() rejects a scenario", () => {
+    expect(() => plan({clusters: 0})).toThrowErrorMatchingInlineSnapshot(
+      `[Error: clusters must be a whole number from 1 to 50000, got 0]`
+    );
+  });
+
+  test("runs the example in docs/api.md", () => {
+    const [, example = ""] = readFileSync("docs/api.md", "utf8").match(/```js\nimport .*\n([^`]*)```/) ?? [];
+    const figures = "[totals.nodes.plan, cost.month.plan, value, limits[0].over]";
+    const run = new Function("explain", "plan", "planJson", "risk", `${example}\nreturn ${figures};`);
+    const [nodes, month, vcpu, over] = run(explain, plan, planJson, risk);
+    expect(Math.min(nodes, month, vcpu)).toBeGreaterThan(0);
+    expect(over).toBeGreaterThanOrEqual(0);
+  });
 });
 
-test("plan(), explain() and risk() of the library agree, and say which field is wrong", () => {
-  const scenario: ScenarioInput = {clusters: 100, priceBook: "aws"};
-  const {totals, cost} = plan(scenario);
-  expect(explain(scenario, "totals.nodes.plan").value).toBe(totals.nodes.plan);
-  const {results, draws} = risk(scenario, {draws: 200});
-  expect(draws).toBe(200);
-  expect(results.month?.p10).toBeLessThan(cost?.month.plan ?? Number.NaN);
-  expect(results.month?.p90).toBeGreaterThan(cost?.month.plan ?? Number.NaN);
-  expect(() => plan({clusters: 0})).toThrowErrorMatchingInlineSnapshot(
-    `[Error: clusters must be a whole number from 1 to 50000, got 0]`
-  );
-});
-
-test("the example of docs/api.md runs", () => {
-  const [, example = ""] = readFileSync("docs/api.md", "utf8").match(/```js\nimport .*\n([^`]*)```/) ?? [];
-  const figures = "[totals.nodes.plan, cost.month.plan, value, limits[0].over]";
-  const run = new Function("explain", "plan", "planJson", "risk", `${example}\nreturn ${figures};`);
-  const [nodes, month, vcpu, over] = run(explain, plan, planJson, risk);
-  expect(Math.min(nodes, month, vcpu)).toBeGreaterThan(0);
-  expect(over).toBeGreaterThanOrEqual(0);
-});
-
-function vectorOf(name: string, scenario: ScenarioInput): Vector {
+function buildVector(name: string, scenario: ScenarioInput): Vector {
   const plan = JSON.parse(withoutVersion(planJson(scenario)));
   return {name, scenario, sources: [...new Set(sourcesIn(plan))].sort(), plan};
 }
 
-/** Every value of a key named source, however deep. */
+/** Collects the value of every `source` key, at any depth. */
 function sourcesIn(value: unknown): string[] {
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([key, entry]) =>

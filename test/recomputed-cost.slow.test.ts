@@ -1,3 +1,6 @@
+// Recomputes plan costs from the BOM and the price tables, with code that shares nothing with the cost model. An
+// independent implementation is unlikely to make the same mistakes.
+
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {computeCost} from "../src/lib/cost/cost.js";
@@ -13,12 +16,7 @@ import {bounds, hostInput, priceIds} from "./recompute/tables.js";
 import {scenario} from "./scenarios.js";
 import {tries} from "./tries.js";
 
-/*
- * The cost of plans, computed once more from the bill and the tables by code that shares nothing with the one it
- * checks: other code may repeat a mistake, but hardly the same one.
- */
-
-/** Regions in these price regions with equal shares. */
+/** Returns equally sized regions in the given price regions. */
 const places = (...priceRegions: string[]) => ({
   regions: priceRegions.map((priceRegion, index) => ({
     name: `r${index + 1}`,
@@ -216,8 +214,8 @@ function withCost(found: Plan): Costed {
 
 const planned = async (input: ScenarioInput) => withCost(plan(input, await pricedCatalog(bookOfScenario(input))));
 
-/** Every sum to the cent, at low, plan and high. */
-function agrees(found: Costed) {
+/** Asserts that every total matches to the cent at the low, plan and high estimates. */
+function expectSameCost(found: Costed) {
   const recomputed = summary(recompute(found));
   expect(summaryOf(found.cost)).toEqual(recomputed);
   const {byKind, byRegion, year} = sharesOf(found.cost);
@@ -225,15 +223,15 @@ function agrees(found: Costed) {
   expect(year).toEqual(recomputed.month.map((cents) => 12 * cents));
 }
 
-/** As many hosts as any packing needs, for the reasons that are given. */
-function hasHostsEnough(found: Costed) {
+/** Asserts that the plan has at least as many hosts as any packing needs, and reports the right constraints. */
+function expectEnoughHosts(found: Costed) {
   for (const {region, hosts, drives, reserve, needs, watts, wattsWithPue} of found.cost.hosts) {
     if (drives.plan > 0) expect(drives).toEqual(drivesFor(found, region, hosts));
     const floors = floorsOf(found, region);
     expect({region, ...needs}).toEqual({region, ...floors.plan.needs});
     expect(reserve).toBe(hostInput("reserve-hosts", found.scenario));
     for (const bound of bounds) {
-      expect(hosts[bound] - reserve).toBeGreaterThanOrEqual(leastOf(floors[bound]));
+      expect(hosts[bound] - reserve).toBeGreaterThanOrEqual(minHostCount(floors[bound]));
     }
     const all = (Number(wattsOf(found)) * hosts.plan + Number(drivesWattsOf(found)) * drives.plan) / 1e24;
     expect(watts).toBeCloseTo(all, 6);
@@ -241,69 +239,71 @@ function hasHostsEnough(found: Costed) {
   }
 }
 
-const leastOf = ({needs}: Floor) => Math.max(...Object.values(needs));
+const minHostCount = ({needs}: Floor) => Math.max(...Object.values(needs));
 
-/** No host more than the least there can be, where first fit already does with that. */
-function hasNoHostTooMany(found: Costed) {
+/** Asserts that the plan uses the minimum host count whenever first-fit packing reaches that minimum. */
+function expectNoExtraHosts(found: Costed) {
   for (const {region, hosts, reserve} of found.cost.hosts) {
     const floors = floorsOf(found, region);
     for (const bound of bounds) {
-      const least = leastOf(floors[bound]);
-      if (floors[bound].firstFit === least) expect(hosts[bound] - reserve).toBe(least);
+      const minHosts = minHostCount(floors[bound]);
+      if (floors[bound].firstFit === minHosts) expect(hosts[bound] - reserve).toBe(minHosts);
     }
   }
 }
 
-describe("a cloud costs what the tables say", () => {
+describe("cloud cost matches an independent calculation", () => {
   test.each(Object.entries(clouds))("%s", async (_, input) => {
-    agrees(await planned(input));
+    expectSameCost(await planned(input));
   });
 });
 
-describe("new servers cost what the tables say", () => {
+describe("new server cost matches an independent calculation", () => {
   test.each(Object.entries(hosts))("%s", async (_, input) => {
     const found = await planned({...input, hosts: "new"});
     expect(found.cost.hosts.length).toBeGreaterThan(0);
-    agrees(found);
-    hasHostsEnough(found);
-    hasNoHostTooMany(found);
+    expectSameCost(found);
+    expectEnoughHosts(found);
+    expectNoExtraHosts(found);
   });
 });
 
-describe("a share of servers that are there costs what the tables say", () => {
+describe("existing host cost matches an independent calculation", () => {
   test.each(Object.entries(hosts))("%s", async (_, input) => {
     const found = await planned({...input, hosts: "existing"});
     expect(found.cost.hosts).toEqual([]);
-    agrees(found);
+    expectSameCost(found);
   });
 });
 
-test("object storage on hosts that are there costs what the disk of a machine does", async () => {
-  const found = await planned({clusters: 1_800, centraliseMetrics: true, hosts: "existing"});
-  const [store] = found.bill.filter(({role}) => role === "object-storage");
-  const [machine] = found.bill.filter(({id}) => id === "thanos-store");
-  if (!store || !machine) throw new Error("the bill lacks a line");
-  const pricing = {
-    book: await priceBook("onprem"),
-    scenario: found.scenario,
-    catalog
-  };
-  const all = (value: number) => ({low: value, plan: value, high: value});
-  const usd = (line: typeof store) =>
-    evaluateAsNumbers(() => computeCost({...found, bill: [line]}, {...pricing})).month.plan;
-  const ofDisks = usd({...machine, storageGB: all(72_100)}) - usd({...machine, storageGB: all(100)});
-  expect(usd({...store, objectTB: all(72)})).toBeCloseTo(ofDisks / (machine.instances ?? 1), 1);
+describe("on-premises cost", () => {
+  test("prices object storage on existing hosts like VM disk", async () => {
+    const found = await planned({clusters: 1_800, centraliseMetrics: true, hosts: "existing"});
+    const [store] = found.bill.filter(({role}) => role === "object-storage");
+    const [machine] = found.bill.filter(({id}) => id === "thanos-store");
+    if (!store || !machine) throw new Error("the bill lacks a line");
+    const pricing = {
+      book: await priceBook("onprem"),
+      scenario: found.scenario,
+      catalog
+    };
+    const all = (value: number) => ({low: value, plan: value, high: value});
+    const usd = (line: typeof store) =>
+      evaluateAsNumbers(() => computeCost({...found, bill: [line]}, {...pricing})).month.plan;
+    const ofDisks = usd({...machine, storageGB: all(72_100)}) - usd({...machine, storageGB: all(100)});
+    expect(usd({...store, objectTB: all(72)})).toBeCloseTo(ofDisks / (machine.instances ?? 1), 1);
+  });
+
+  test("leaves a VM unpriced if it fits on no host", async () => {
+    const {cost} = await planned({clusters: 3_000, basis: "guide", prices: {"onprem/memory-gib": 128}});
+    expect(cost.unpriced.length).toBeGreaterThan(0);
+  });
 });
 
-test("what no host is large enough for is in no total", async () => {
-  const {cost} = await planned({clusters: 3_000, basis: "guide", prices: {"onprem/memory-gib": 128}});
-  expect(cost.unpriced.length).toBeGreaterThan(0);
-});
-
-/** Every price of the clouds by its id, so that any of them can be changed. */
+/** The ID of every cloud price, so that any of them can be overridden. */
 const ids = {aws: priceIds("aws"), gcp: priceIds("gcp"), azure: priceIds("azure")};
 
-/** Prices that are other than the book says, free ones and absurd ones included. */
+/** Generates price overrides, including zero and absurdly high prices. */
 const changes = (priceBook: keyof typeof ids) =>
   fc
     .array(fc.tuple(fc.constantFrom(...ids[priceBook]), fc.constantFrom(0, 0.0000125, 0.05, 0.333333, 7.005, 120)), {
@@ -327,111 +327,129 @@ const inCloud = fc.constantFrom("aws" as const, "gcp" as const, "azure" as const
     })
 );
 
-test("any fleet costs in a cloud what the tables say", async () => {
-  const books = {aws: await pricedCatalog("aws"), gcp: await pricedCatalog("gcp"), azure: await pricedCatalog("azure")};
-  fc.assert(
-    fc.property(inCloud, (input) => agrees(withCost(plan(input, books[input.priceBook as keyof typeof books])))),
-    {numRuns: tries(50, 6)}
-  );
-});
-
-/** Low, plan and high in order, mostly over the decades. */
-const range = (max: number) =>
-  fc.array(fc.oneof(fc.integer({min: 1, max}), logUniform(max)), {minLength: 3, maxLength: 3}).map((values) => {
-    const [low = 1, plan = 1, high = 1] = values.sort((a, b) => a - b);
-    return {low, plan, high};
+describe("independent cost calculation", () => {
+  test("matches the cloud cost of random fleets", async () => {
+    const books = {
+      aws: await pricedCatalog("aws"),
+      gcp: await pricedCatalog("gcp"),
+      azure: await pricedCatalog("azure")
+    };
+    fc.assert(
+      fc.property(inCloud, (input) =>
+        expectSameCost(withCost(plan(input, books[input.priceBook as keyof typeof books])))
+      ),
+      {numRuns: tries(50, 6)}
+    );
   });
 
-/** What a line of a bill may ask for, beyond what the guide and the demand lead to. */
-const asked = fc.record({
-  role: fc.constantFrom("control-plane", "etcd", "platform", "central-observability", "regional-observability"),
-  nodes: range(12),
-  vcpu: range(120),
-  memoryGiB: range(800),
-  storageGB: fc.oneof(range(70_000), fc.constant({low: 0, plan: 0, high: 0})),
-  iops: fc.oneof(fc.constant(null), fc.constantFrom(500, 3_000, 3_001, 5_000, 6_400, 20_000, 64_001, 120_000)),
-  latencyMs: fc.constantFrom(null, 1, 2, 4, 10)
-} as const);
+  /** Generates ordered low, plan and high values across orders of magnitude. */
+  const range = (max: number) =>
+    fc.array(fc.oneof(fc.integer({min: 1, max}), logUniform(max)), {minLength: 3, maxLength: 3}).map((values) => {
+      const [low = 1, plan = 1, high = 1] = values.sort((a, b) => a - b);
+      return {low, plan, high};
+    });
 
-test("any bill costs in a cloud what the tables say", async () => {
-  const costed = async (id: keyof typeof priceRegions) => {
-    const [first = "", second = ""] = priceRegions[id];
-    const found = await planned({priceBook: id, clusters: 1_500, centraliseMetrics: true, ...places(first, second)});
-    const [platform] = found.bill.filter(({role}) => role === "platform");
-    const [store] = found.bill.filter(({role}) => role === "object-storage");
-    if (!platform || !store) throw new Error("the bill lacks a line");
-    return {book: await priceBook(id), found, platform, store};
-  };
-  const plans = {aws: await costed("aws"), gcp: await costed("gcp"), azure: await costed("azure")};
-  const terms = fc.record({
-    architecture: fc.constantFrom("x86" as const, "arm" as const, "any" as const),
-    commitment: fc.constantFrom("on-demand" as const, "1yr" as const, "3yr" as const)
+  /** Generates BOM line requirements, including ones that sizing would never produce. */
+  const lineRequirements = fc.record({
+    role: fc.constantFrom("control-plane", "etcd", "platform", "central-observability", "regional-observability"),
+    nodes: range(12),
+    vcpu: range(120),
+    memoryGiB: range(800),
+    storageGB: fc.oneof(range(70_000), fc.constant({low: 0, plan: 0, high: 0})),
+    iops: fc.oneof(fc.constant(null), fc.constantFrom(500, 3_000, 3_001, 5_000, 6_400, 20_000, 64_001, 120_000)),
+    latencyMs: fc.constantFrom(null, 1, 2, 4, 10)
+  } as const);
+
+  test("matches the cloud cost of random BOMs", async () => {
+    const costed = async (id: keyof typeof priceRegions) => {
+      const [first = "", second = ""] = priceRegions[id];
+      const found = await planned({priceBook: id, clusters: 1_500, centraliseMetrics: true, ...places(first, second)});
+      const [platform] = found.bill.filter(({role}) => role === "platform");
+      const [store] = found.bill.filter(({role}) => role === "object-storage");
+      if (!platform || !store) throw new Error("the bill lacks a line");
+      return {book: await priceBook(id), found, platform, store};
+    };
+    const plans = {aws: await costed("aws"), gcp: await costed("gcp"), azure: await costed("azure")};
+    const terms = fc.record({
+      architecture: fc.constantFrom("x86" as const, "arm" as const, "any" as const),
+      commitment: fc.constantFrom("on-demand" as const, "1yr" as const, "3yr" as const)
+    });
+    const cloud = fc.constantFrom("aws" as const, "gcp" as const, "azure" as const);
+    fc.assert(
+      fc.property(
+        cloud,
+        terms,
+        fc.array(lineRequirements, {maxLength: 8}),
+        range(2_000),
+        (id, terms, lines, objectTB) => {
+          const {book, found, platform, store} = plans[id];
+          const machines = lines.map((line, index) => ({
+            ...platform,
+            ...line,
+            id: `line-${index}`,
+            hostsEtcd: line.role === "etcd",
+            // Lines are identified by their totals, so each line needs its own.
+            total: {vcpu: line.vcpu, memoryGiB: line.memoryGiB, storageGB: line.storageGB}
+          }));
+          const changed = {
+            ...found,
+            bill: [...machines, {...store, objectTB}],
+            scenario: {...found.scenario, ...terms}
+          };
+          const cost = evaluateAsNumbers(() => computeCost(changed, {book, scenario: changed.scenario, catalog}));
+          expectSameCost({...changed, cost});
+        }
+      ),
+      {numRuns: tries(100)}
+    );
   });
-  const cloud = fc.constantFrom("aws" as const, "gcp" as const, "azure" as const);
-  fc.assert(
-    fc.property(cloud, terms, fc.array(asked, {maxLength: 8}), range(2_000), (id, terms, lines, objectTB) => {
-      const {book, found, platform, store} = plans[id];
-      const machines = lines.map((line, index) => ({
-        ...platform,
-        ...line,
-        id: `line-${index}`,
-        hostsEtcd: line.role === "etcd",
-        // a line is known by its totals, and so each has its own
-        total: {vcpu: line.vcpu, memoryGiB: line.memoryGiB, storageGB: line.storageGB}
-      }));
-      const changed = {...found, bill: [...machines, {...store, objectTB}], scenario: {...found.scenario, ...terms}};
-      const cost = evaluateAsNumbers(() => computeCost(changed, {book, scenario: changed.scenario, catalog}));
-      agrees({...changed, cost});
-    }),
-    {numRuns: tries(100)}
+
+  /** Generates realistic overrides of the host parameters. */
+  const hostChanges = fc.record(
+    {
+      "onprem/server-usd": fc.constantFrom(0, 19_999.99, 123_456.78),
+      "onprem/amortisation-months": fc.integer({min: 1, max: 84}),
+      "onprem/cores": fc.integer({min: 16, max: 256}),
+      "onprem/memory-gib": fc.integer({min: 96, max: 2_048}),
+      "onprem/overcommit": fc.constantFrom(1, 2.5, 4),
+      "onprem/reserve-hosts": fc.integer({min: 0, max: 3}),
+      "onprem/utilisation": fc.constantFrom(0, 0.35, 1),
+      "onprem/pue": fc.constantFrom(1, 1.375),
+      "onprem/usd-per-kwh": fc.constantFrom(0, 0.2113)
+    },
+    {requiredKeys: []}
   );
-});
 
-/** Inputs of hosts within what anyone would type. */
-const hostChanges = fc.record(
-  {
-    "onprem/server-usd": fc.constantFrom(0, 19_999.99, 123_456.78),
-    "onprem/amortisation-months": fc.integer({min: 1, max: 84}),
-    "onprem/cores": fc.integer({min: 16, max: 256}),
-    "onprem/memory-gib": fc.integer({min: 96, max: 2_048}),
-    "onprem/overcommit": fc.constantFrom(1, 2.5, 4),
-    "onprem/reserve-hosts": fc.integer({min: 0, max: 3}),
-    "onprem/utilisation": fc.constantFrom(0, 0.35, 1),
-    "onprem/pue": fc.constantFrom(1, 1.375),
-    "onprem/usd-per-kwh": fc.constantFrom(0, 0.2113)
-  },
-  {requiredKeys: []}
-);
+  test("matches the on-premises cost of random fleets", async () => {
+    const book = await pricedCatalog("onprem");
+    fc.assert(
+      fc.property(scenario, fc.constantFrom("existing", "new"), hostChanges, (input, hosts, prices) => {
+        const found = withCost(plan({...input, priceBook: "onprem", hosts, prices}, book));
+        expectSameCost(found);
+        expectEnoughHosts(found);
+      }),
+      {numRuns: tries(50)}
+    );
+  });
 
-test("any fleet costs on own hardware what the tables say", async () => {
-  const book = await pricedCatalog("onprem");
-  fc.assert(
-    fc.property(scenario, fc.constantFrom("existing", "new"), hostChanges, (input, hosts, prices) => {
-      const found = withCost(plan({...input, priceBook: "onprem", hosts, prices}, book));
-      agrees(found);
-      hasHostsEnough(found);
-    }),
-    {numRuns: tries(50)}
-  );
-});
-
-test("the examples that providers publish come out as published", async () => {
-  const input: ScenarioInput = {priceBook: "aws", clusters: 1_500, basis: "guide"};
-  const found = await planned(input);
-  // with every other instance at an absurd price, the one of the example is bought
-  const others = priceIds("aws").filter((id) => /us-east-1.*on-demand$/.test(id) && !id.includes("/m6i.4xlarge/"));
-  const scenario = {...found.scenario, prices: Object.fromEntries(others.map((id) => [id, 1_000]))};
-  const all = (value: number) => ({low: value, plan: value, high: value});
-  const etcd = {nodes: all(1), vcpu: all(16), memoryGiB: all(64), storageGB: all(536.870912), iops: 5_000};
-  const bill = found.bill
-    .filter(({id}) => id === "mc1-etcd" || id === "object-storage")
-    .map((line) => (line.id === "mc1-etcd" ? {...line, ...etcd} : {...line, objectTB: all(60)}));
-  const pricing = {book: await priceBook("aws"), scenario, catalog};
-  const cost = evaluateAsNumbers(() => computeCost({...found, scenario, bill}, pricing));
-  const month = (id: string) => cost.lines.filter((line) => line.id.startsWith(id)).map((line) => line.month.plan);
-  expect(month("mc1-etcd/")).toEqual([560.64, 40, 10]);
-  expect(month("object-storage/tier").reduce((sum, usd) => sum + usd, 0)).toBeCloseTo(1_280.55, 10);
-  const recomputed = summary(recompute({...found, scenario, bill}));
-  expect(recomputed.byLine).toMatchObject({"mc1-etcd": [61_064, 61_064, 61_064]});
-  expect(recomputed.byLine["object-storage"]).toEqual(summaryOf(cost).byLine["object-storage"]);
+  test("reproduces AWS's published pricing examples", async () => {
+    const input: ScenarioInput = {priceBook: "aws", clusters: 1_500, basis: "guide"};
+    const found = await planned(input);
+    // Every other instance type gets an absurd price, so the example's type is chosen.
+    const others = priceIds("aws").filter((id) => /us-east-1.*on-demand$/.test(id) && !id.includes("/m6i.4xlarge/"));
+    const scenario = {...found.scenario, prices: Object.fromEntries(others.map((id) => [id, 1_000]))};
+    const all = (value: number) => ({low: value, plan: value, high: value});
+    const etcd = {nodes: all(1), vcpu: all(16), memoryGiB: all(64), storageGB: all(536.870912), iops: 5_000};
+    const bill = found.bill
+      .filter(({id}) => id === "mc1-etcd" || id === "object-storage")
+      .map((line) => (line.id === "mc1-etcd" ? {...line, ...etcd} : {...line, objectTB: all(60)}));
+    const pricing = {book: await priceBook("aws"), scenario, catalog};
+    const cost = evaluateAsNumbers(() => computeCost({...found, scenario, bill}, pricing));
+    const month = (id: string) => cost.lines.filter((line) => line.id.startsWith(id)).map((line) => line.month.plan);
+    expect(month("mc1-etcd/")).toEqual([560.64, 40, 10]);
+    expect(month("object-storage/tier").reduce((sum, usd) => sum + usd, 0)).toBeCloseTo(1_280.55, 10);
+    const recomputed = summary(recompute({...found, scenario, bill}));
+    expect(recomputed.byLine).toMatchObject({"mc1-etcd": [61_064, 61_064, 61_064]});
+    expect(recomputed.byLine["object-storage"]).toEqual(summaryOf(cost).byLine["object-storage"]);
+  });
 });

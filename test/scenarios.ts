@@ -1,3 +1,5 @@
+// Generates random scenarios for property tests.
+
 import fc from "fast-check";
 import {priceBooks} from "../src/lib/catalog/price-books.js";
 import {commitments, platformIds, workerKeepers} from "../src/lib/catalog/vocabulary.js";
@@ -13,7 +15,7 @@ import {
 } from "../src/lib/scenario/fields.js";
 import {logUniform} from "./distributions.js";
 
-/** Region names as users write them, awkward ones included. */
+/** Generates region names, including awkward ones. */
 const name = fc
   .string({minLength: 1, maxLength: 12, unit: fc.constantFrom(..."abcXYZ019 -_.=+&#%?/éß".split(""))})
   .map((text) => text.trim())
@@ -25,23 +27,31 @@ export const regions: fc.Arbitrary<Region[]> = fc.uniqueArray(name, {minLength: 
     fc.constant(names.map((name) => ({name, share: 1 / names.length}))),
     fc
       .array(fc.integer({min: 1, max: 300}), {minLength: names.length, maxLength: names.length})
-      .map((weights) => unevenly(names, weights))
+      .map((weights) => weightRegions(names, weights))
   )
 );
 
-function unevenly(names: readonly string[], weights: readonly number[]): Region[] {
+function weightRegions(names: readonly string[], weights: readonly number[]): Region[] {
   const total = weights.reduce((a, b) => a + b, 0);
   return names.map((name, index) => ({name, share: Number(((weights[index] ?? 0) / total).toFixed(6)) || 1e-6}));
 }
 
-/** Pays for every service and licence that a cloud's plan can have. */
+/** A scenario that uses every paid cloud service and license. */
 export const withServices: ScenarioInput = {
-  ...{clusters: 100, machines: 600, controlPlaneMachines: 0, hostedControlPlanes: "kamaji", provider: "aws"},
-  ...{managedControlPlane: true, controlPlaneTier: "xl", extendedSupport: true},
-  ...{centraliseMetrics: true, managedMetrics: true, licences: {fleetCore: 100, managementVcpu: 72.5}}
+  clusters: 100,
+  machines: 600,
+  controlPlaneMachines: 0,
+  hostedControlPlanes: "kamaji",
+  provider: "aws",
+  managedControlPlane: true,
+  controlPlaneTier: "xl",
+  extendedSupport: true,
+  centraliseMetrics: true,
+  managedMetrics: true,
+  licences: {fleetCore: 100, managementVcpu: 72.5}
 };
 
-/** Fleets over the whole domain: clusters, machines from one a cluster up, and the borders of the tiers. */
+/** Generates fleet sizes across the whole valid range, including the scale tier boundaries. */
 export const fleet = fc
   .tuple(
     fc.oneof(
@@ -55,7 +65,7 @@ export const fleet = fc
     machines: Math.min(fields.machines.max, Math.max(clusters, clusters * density))
   }));
 
-/** Up to four classes of clusters whose sums are the fleet. */
+/** Generates up to four cluster profiles that together make up a fleet. */
 export const classes: fc.Arbitrary<ClusterClass[]> = fc.uniqueArray(name, {minLength: 1, maxLength: 4}).chain((names) =>
   fc.tuple(
     ...names.map((name) =>
@@ -70,7 +80,7 @@ export const classes: fc.Arbitrary<ClusterClass[]> = fc.uniqueArray(name, {minLe
   )
 );
 
-/** Everything about the clusters, their software and their metrics. */
+/** Generates the cluster, software and metrics settings. */
 const details = fc.record(
   {
     controlPlaneMachines: fc.constantFrom(0, 1, 3, 5),
@@ -114,7 +124,7 @@ const details = fc.record(
   {requiredKeys: []}
 );
 
-/** Whole scenarios of fleets that are not split, and that nothing but limits and regions gives more management clusters. */
+/** Generates unpartitioned scenarios, in which only limits and regions add management clusters. */
 export const plainScenario: fc.Arbitrary<ScenarioInput> = fc
   .tuple(
     fc.oneof({weight: 4, arbitrary: fleet}, {weight: 1, arbitrary: classes.map((list) => ({classes: list}))}),
@@ -137,18 +147,18 @@ export const plainScenario: fc.Arbitrary<ScenarioInput> = fc
     rttMs
   }));
 
-/** One to four environments of a fleet, by shares, numbers or neither; some in its regions or of its classes, some sharing. */
-function environmentsOf({regions = [], classes = []}: ScenarioInput): fc.Arbitrary<Environment[]> {
-  const someOf = (all: readonly {name: string}[]) =>
+/** Generates one to four environments. Some are limited to regions or profiles, or share a management cluster. */
+function generateEnvironments({regions = [], classes = []}: ScenarioInput): fc.Arbitrary<Environment[]> {
+  const pickNames = (all: readonly {name: string}[]) =>
     fc.subarray(all.map(({name}) => name).filter((name) => !/[/=+]/.test(name)));
-  const one = fc.record({
+  const environment = fc.record({
     weight: fc.integer({min: 1, max: 20}),
-    regions: someOf(regions),
-    classes: someOf(classes),
+    regions: pickNames(regions),
+    classes: pickNames(classes),
     shares: fc.boolean()
   });
   const sizes = fc.constantFrom("share", "clusters", "none");
-  return fc.tuple(fc.array(one, {minLength: 1, maxLength: 4}), sizes).map(([all, size]) => {
+  return fc.tuple(fc.array(environment, {minLength: 1, maxLength: 4}), sizes).map(([all, size]) => {
     const total = all.reduce((sum, {weight}) => sum + weight, 0);
     return all.map(({weight, regions, classes, shares}, index) => ({
       name: ["production", "test", "édge 1", "lab"][index] ?? "",
@@ -161,12 +171,14 @@ function environmentsOf({regions = [], classes = []}: ScenarioInput): fc.Arbitra
   });
 }
 
-/** The same with what people decide by: environments, customers, lines, stops and upgrades. */
+/**
+ * Generates scenarios with organizational requirements: environments, customers, connectivity, outages and upgrades.
+ */
 export const decidedScenario: fc.Arbitrary<ScenarioInput> = plainScenario.chain((input) =>
   fc
     .record(
       {
-        environments: environmentsOf(input),
+        environments: generateEnvironments(input),
         customers: fc.constantFrom("none" as const, "none" as const, 2, 3),
         remoteManagement: fc.boolean(),
         connection: fc.constantFrom(...fields.connection.options),
@@ -178,5 +190,5 @@ export const decidedScenario: fc.Arbitrary<ScenarioInput> = plainScenario.chain(
     .map((decided) => ({...input, ...decided}))
 );
 
-/** Whole scenarios. */
+/** Generates any scenario. */
 export const scenario = fc.oneof({weight: 2, arbitrary: plainScenario}, {weight: 1, arbitrary: decidedScenario});

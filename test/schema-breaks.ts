@@ -1,4 +1,6 @@
-/** The parts of JSON Schema that the published ones use and that a reader relies on. */
+// Detects breaking changes between two versions of a JSON schema.
+
+/** The JSON Schema keywords that the published schemas use and that consumers rely on. */
 interface Schema {
   readonly type?: string | readonly string[];
   readonly const?: unknown;
@@ -11,8 +13,8 @@ interface Schema {
 }
 
 /**
- * What a schema no longer says of what one before it said, a path each: a field that is gone, of another type, no longer
- * always there, or that lost a word. What is added breaks nothing.
+ * Lists the breaking changes by path: a field that was removed, changed type, became optional or lost an enum value.
+ * Additions are not breaking.
  */
 export function schemaBreaks(before: Schema, after: Schema | undefined, path = ""): string[] {
   if (!after) return [`${path} is gone`];
@@ -21,27 +23,27 @@ export function schemaBreaks(before: Schema, after: Schema | undefined, path = "
   if ([before.type].flat().some((type) => ![after.type].flat().includes(type)))
     return [`${path} was ${before.type} and is ${after.type}`];
   if (before.const !== after.const) return [`${path} was ${before.const} and is ${after.const}`];
-  const words = (before.enum ?? []).filter((word) => !after.enum?.includes(word));
+  const removedValues = (before.enum ?? []).filter((value) => !after.enum?.includes(value));
   const optional = (before.required ?? []).filter(
     (name) => after.properties?.[name] && !after.required?.includes(name)
   );
-  const below = Object.entries(before.properties ?? {});
+  const properties = Object.entries(before.properties ?? {});
   return [
-    ...words.map((word) => `${path} no longer knows ${word}`),
+    ...removedValues.map((value) => `${path} no longer knows ${value}`),
     ...optional.map((name) => `${path}/${name} may be missing`),
-    ...below.flatMap(([name, schema]) => schemaBreaks(schema, after.properties?.[name], `${path}/${name}`)),
+    ...properties.flatMap(([name, schema]) => schemaBreaks(schema, after.properties?.[name], `${path}/${name}`)),
     ...(before.items ? schemaBreaks(before.items, after.items, `${path}/*`) : []),
     ...valueBreaks(before, after, path)
   ];
 }
 
-/** The values of a map, whose names are free. */
+/** Compares the value schemas of a map with arbitrary keys. */
 function valueBreaks({additionalProperties: before}: Schema, {additionalProperties: after}: Schema, path: string) {
   if (typeof before !== "object") return [];
   return schemaBreaks(before, typeof after === "object" ? after : undefined, `${path}/*`);
 }
 
-/** One of several forms has to be there still; the nearest of the new ones tells what is missing. */
+/** Checks that one alternative still exists, and reports the differences from the closest new alternative. */
 function optionBreaks(option: Schema, {anyOf, ...only}: Schema, path: string): string[] {
   const breaks = (anyOf ?? [only]).map((form) => schemaBreaks(option, form, path));
   return breaks.toSorted((a, b) => a.length - b.length)[0] ?? [];

@@ -1,10 +1,10 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {catalog, operations, reference} from "./library.js";
 import {statements} from "./statements.js";
 
 /**
- * What the guides hold that can be done, asked, read or drawn: each item with the rows and corrections that stand for it. A
- * row is named by its table and id, a correction by its id alone.
+ * The actionable items in the source guides, each with the rows and corrections that cover it. A row is identified by
+ * table and ID, and a correction by ID alone.
  */
 const lists = statements("guides-items");
 
@@ -12,74 +12,77 @@ const {providerLimits, editions, metal3ScaleOut} = catalog;
 const {tools, reading, diagrams, nkpFeatures} = reference;
 const others = {...reference, providerLimits, editions, metal3ScaleOut};
 type Row = {readonly id: string};
-const idsOf = (tables: Readonly<Record<string, readonly Row[]>>) =>
+const listRowIds = (tables: Readonly<Record<string, readonly Row[]>>) =>
   Object.entries(tables).flatMap(([table, rows]) => rows.map(({id}) => `${table}/${id}`));
 
-const known = new Set<string>([...idsOf({...operations, ...others}), ...reference.corrections.map(({id}) => id)]);
+const known = new Set<string>([...listRowIds({...operations, ...others}), ...reference.corrections.map(({id}) => id)]);
 
-test.each(lists)("%s: every item is there, or corrected", (title, items) => {
-  expect(items).toHaveLength(Number(title.split(": ")[1]));
-  expect(new Set(items.map(([item]) => item)).size).toBe(items.length);
-  for (const [item, ...targets] of items)
-    expect(
-      targets.filter((target) => !known.has(target)),
-      item
-    ).toEqual([]);
-  expect(items.filter(([, ...targets]) => !targets.length)).toEqual([]);
-});
+describe("coverage of the source guides", () => {
+  test.each(lists)("has a data row or correction for every item in %s", (title, items) => {
+    expect(items).toHaveLength(Number(title.split(": ")[1]));
+    expect(new Set(items.map(([item]) => item)).size).toBe(items.length);
+    for (const [item, ...targets] of items)
+      expect(
+        targets.filter((target) => !known.has(target)),
+        item
+      ).toEqual([]);
+    expect(items.filter(([, ...targets]) => !targets.length)).toEqual([]);
+  });
 
-test("a row that a correction of the list is about names that correction", () => {
-  const rows = new Map<string, readonly string[]>(
-    Object.entries({...operations, providerLimits, tools, reading, diagrams, nkpFeatures}).flatMap(([table, all]) =>
-      all.map(
-        (row: {id: string; correction?: readonly string[]}) => [`${table}/${row.id}`, row.correction ?? []] as const
+  test("links each corrected row to its correction", () => {
+    const rows = new Map<string, readonly string[]>(
+      Object.entries({...operations, providerLimits, tools, reading, diagrams, nkpFeatures}).flatMap(([table, all]) =>
+        all.map(
+          (row: {id: string; correction?: readonly string[]}) => [`${table}/${row.id}`, row.correction ?? []] as const
+        )
       )
-    )
-  );
-  const unnamed = lists.flatMap(([, items]) =>
-    items.flatMap(([item, ...targets]) => {
-      const named = targets.flatMap((target) => rows.get(target) ?? []);
-      const corrections = targets.filter((target) => !rows.has(target));
-      return targets.some((target) => rows.has(target))
-        ? corrections.filter((id) => !named.includes(id)).map((id) => `${item}: ${id}`)
-        : [];
-    })
-  );
-  expect(unnamed).toEqual([]);
-});
+    );
+    const unnamed = lists.flatMap(([, items]) =>
+      items.flatMap(([item, ...targets]) => {
+        const named = targets.flatMap((target) => rows.get(target) ?? []);
+        const corrections = targets.filter((target) => !rows.has(target));
+        return targets.some((target) => rows.has(target))
+          ? corrections.filter((id) => !named.includes(id)).map((id) => `${item}: ${id}`)
+          : [];
+      })
+    );
+    expect(unnamed).toEqual([]);
+  });
 
-/** What stands below an item of S001's plans, as bullets of its own, by the step that says it: a word of each bullet. */
-const below: Readonly<Record<string, readonly RegExp[]>> = {
-  "small-1/alerts": [/etcd/, /controller|reconcile/i, /API/],
-  "medium-1/nodes": [/control plane nodes/, /workers/],
-  "medium-1/quota": [/quota/i, /compaction/],
-  "medium-2/patches": [/QPS/, /burst/, /for clusters/, /for machines/, /sync period/, /requests and limits/],
-  "medium-3/watch": [/etcd database size/, /reconcile p99 of 30 s/, /mutating request/, /queue depth of 50/],
-  "large-1/sharding": [/shards/i, /multiple management clusters/],
-  "large-2/nodes": [/control plane nodes/, /workers/],
-  "large-5/dashboards": [/status of your/, /usage per shard/, /10 slowest reconciles/],
-  "xl-1/tool": [/Argo CD/, /Rancher Fleet/, /custom tooling/],
-  "xl-3/regional": [/provider endpoint/, /storage classes/, /networks/, /image registries/],
-  "xl-4/failover": [/management cluster failure/, /fleet controller failure/, /isolated region/],
-  "extreme-1/evaluate": [/Karmada/, /Open Cluster Management/, /custom tooling/],
-  "extreme-1/hierarchy": [/global control plane/, /hubs/, /management clusters/],
-  "extreme-1/isolation": [/blast radius/, /fail together/, /waves/],
-  "extreme-2/control-plane": [/federation controller/, /policies/, /fleet-wide view/],
-  "extreme-4/ramp": [/Grow to 500/, /1000/, /2000/],
-  "extreme-4/measure": [/change takes to reach every cluster/, /policy takes to apply/, /reconcile p99/]
-};
+  /** The sub-bullets of S001's plan items, keyed by the step that covers them, with one pattern per bullet. */
+  const subBullets: Readonly<Record<string, readonly RegExp[]>> = {
+    "small-1/alerts": [/etcd/, /controller|reconcile/i, /API/],
+    "medium-1/nodes": [/control plane nodes/, /workers/],
+    "medium-1/quota": [/quota/i, /compaction/],
+    "medium-2/patches": [/QPS/, /burst/, /for clusters/, /for machines/, /sync period/, /requests and limits/],
+    "medium-3/watch": [/etcd database size/, /reconcile p99 of 30 s/, /mutating request/, /queue depth of 50/],
+    "large-1/sharding": [/shards/i, /multiple management clusters/],
+    "large-2/nodes": [/control plane nodes/, /workers/],
+    "large-5/dashboards": [/status of your/, /usage per shard/, /10 slowest reconciles/],
+    "xl-1/tool": [/Argo CD/, /Rancher Fleet/, /custom tooling/],
+    "xl-3/regional": [/provider endpoint/, /storage classes/, /networks/, /image registries/],
+    "xl-4/failover": [/management cluster failure/, /fleet controller failure/, /isolated region/],
+    "extreme-1/evaluate": [/Karmada/, /Open Cluster Management/, /custom tooling/],
+    "extreme-1/hierarchy": [/global control plane/, /hubs/, /management clusters/],
+    "extreme-1/isolation": [/blast radius/, /fail together/, /waves/],
+    "extreme-2/control-plane": [/federation controller/, /policies/, /fleet-wide view/],
+    "extreme-4/ramp": [/Grow to 500/, /1000/, /2000/],
+    "extreme-4/measure": [/change takes to reach every cluster/, /policy takes to apply/, /reconcile p99/]
+  };
 
-test("what stands below a step of S001 is in the text of the step", () => {
-  expect(Object.values(below).flat()).toHaveLength(52);
-  for (const [id, bullets] of Object.entries(below)) {
-    const step = operations.steps.find((row) => row.id === id);
-    const text = `${step?.title} ${step?.text}`.replace(/[{}[\]]/g, ""); // without the marks of its places
-    for (const bullet of bullets) expect(text, id).toMatch(bullet);
-  }
-});
+  test("includes every sub-bullet of guide S001 in the matching checklist step", () => {
+    expect(Object.values(subBullets).flat()).toHaveLength(52);
+    for (const [id, bullets] of Object.entries(subBullets)) {
+      const step = operations.steps.find((row) => row.id === id);
+      // Strip the placeholder delimiters.
+      const text = `${step?.title} ${step?.text}`.replace(/[{}[\]]/g, "");
+      for (const bullet of bullets) expect(text, id).toMatch(bullet);
+    }
+  });
 
-test("every step and check of the guides' lists is in the list above", () => {
-  const named = new Set(lists.flatMap(([, items]) => items.flatMap(([, ...targets]) => targets)));
-  const rows = operations.steps.map(({id}) => `steps/${id}`);
-  expect(rows.filter((id) => !named.has(id))).toEqual([]);
+  test("traces every checklist step to an item in the guides", () => {
+    const named = new Set(lists.flatMap(([, items]) => items.flatMap(([, ...targets]) => targets)));
+    const rows = operations.steps.map(({id}) => `steps/${id}`);
+    expect(rows.filter((id) => !named.has(id))).toEqual([]);
+  });
 });

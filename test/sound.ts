@@ -1,8 +1,10 @@
+// Checks that explanation trees are consistent with their values.
+
 import {type Explanation, ruleOf} from "../src/lib/model/explanation.js";
 
 /**
- * Tells whether an explanation follows by its rules from leaves, all of them good ones. Numbers of a plan share most of
- * their terms, and each of these is looked at once.
+ * Returns a predicate that checks that an explanation follows by its formulas from leaves that satisfy `isLeaf`.
+ * Results are memoized, because a plan's values share most of their terms.
  */
 export function soundness(isLeaf: (leaf: Explanation) => boolean): (explanation: Explanation) => boolean {
   const known = new Map<Explanation, boolean>();
@@ -20,12 +22,12 @@ export function soundness(isLeaf: (leaf: Explanation) => boolean): (explanation:
   return (explanation) => hasLeaf(explanation) && follows(explanation);
 }
 
-/** A sum of nothing has no leaves. */
+/** Returns whether an explanation has any leaf. An empty sum has none. */
 function hasLeaf({terms}: Explanation): boolean {
   return terms ? terms.some(hasLeaf) : true;
 }
 
-/** Computes an explanation anew from its leaves, each of its terms once; equals its value. */
+/** Recomputes an explanation from its leaves, evaluating each term once. The result should equal its value. */
 export function evaluate(explanation: Explanation, known = new Map<Explanation, number>()): number {
   const {terms = [], value} = explanation;
   const found =

@@ -1,9 +1,11 @@
+// Validates generated kube-state-metrics configuration.
+
 import {z} from "zod";
 
 /*
- * Written from the types of kube-state-metrics v2.13.0, pkg/customresourcestate/config.go and
- * config_metrics_types.go, as npm has no schema of them; the fields are the same at v2.20.0. An Info must have labels:
- * registry_factory.go exposes none without.
+ * npm has no schema, so this one is transcribed from kube-state-metrics v2.13.0, pkg/customresourcestate/config.go and
+ * config_metrics_types.go. The fields are the same in v2.20.0. An Info metric must have labels, because
+ * registry_factory.go does not expose it otherwise.
  */
 
 const text = z.string().min(1);
@@ -45,7 +47,7 @@ const stateMetrics = z.strictObject({
   })
 });
 
-/** What is wrong with a configuration of custom resources by the types of kube-state-metrics; undefined where nothing is. */
+/** Returns a custom resource configuration's validation error, or undefined if it is valid. */
 export function stateMetricsProblem(document: unknown): string | undefined {
   const {error} = stateMetrics.safeParse(document);
   return error && z.prettifyError(error);

@@ -1,9 +1,11 @@
+// Reads the lists that map items in the source guides to data rows.
+
 import {readFileSync} from "node:fs";
 
-/** An item of a list in few words, and what stands for it here. */
+/** A short description of a guide item, and the rows that cover it. */
 type Item = readonly [item: string, ...targets: string[]];
 
-/** The lists of test/golden/NAME.txt, a line each: "title | item > target target | item > target". */
+/** Reads test/golden/NAME.txt, which has one list per line: "title | item > target target | item > target". */
 export function statements(name: string): [title: string, items: Item[]][] {
   const lines = readFileSync(`test/golden/${name}.txt`, "utf8").trim().split("\n");
   return lines.map((line) => {

@@ -1,25 +1,27 @@
+// Detects unknown fields in Kubernetes objects.
+
 /**
- * The first field of a document that a check never looks at, as a path; undefined where it looks at all. Published
- * schemas of Kubernetes take any unknown field, which an API server refuses: the code that they compile to reads those
- * alone that a kind has.
+ * Returns the path of the first field that `check` never reads, or undefined if it reads them all. Published Kubernetes
+ * schemas accept unknown fields that an API server rejects, but their compiled validators read only known fields.
  */
 export function unreadField(document: object, check: (document: object) => void): string | undefined {
   const unread = new Set<string>();
-  check(watched(document, "", unread) as object);
+  check(trackReads(document, "", unread) as object);
   return unread.values().next().value;
 }
 
-/** The elements of a generator of Argo CD, whose fields are free. */
-const FREE = "elements";
+/** The `elements` of an Argo CD generator can have arbitrary fields. */
+const FREE_FORM_KEY = "elements";
 
-/** A copy of a value that takes each field from the list when it is read. */
-function watched(value: unknown, path: string, unread: Set<string>): unknown {
+/** Returns a copy of a value that removes each field from `unread` when it is read. */
+function trackReads(value: unknown, path: string, unread: Set<string>): unknown {
   if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map((item, index) => watched(item, `${path}/${index}`, unread));
+  if (Array.isArray(value)) return value.map((item, index) => trackReads(item, `${path}/${index}`, unread));
   const copy: Record<string, unknown> = {};
   for (const [key, part] of Object.entries(value)) {
-    if (key !== "description") unread.add(`${path}/${key}`); // left out of the schemas together with their comments
-    copy[key] = key === FREE ? part : watched(part, `${path}/${key}`, unread);
+    // The published schemas strip `description` fields along with their documentation.
+    if (key !== "description") unread.add(`${path}/${key}`);
+    copy[key] = key === FREE_FORM_KEY ? part : trackReads(part, `${path}/${key}`, unread);
   }
   return new Proxy(copy, {
     get(target, key, receiver) {

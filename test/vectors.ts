@@ -1,7 +1,9 @@
+// Reads and formats the published test vectors.
+
 import {readFileSync} from "node:fs";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 
-/** A scenario with its plan, for others to test themselves against. */
+/** A scenario with its plan, which other implementations can test against. */
 export interface Vector {
   readonly name: string;
   readonly scenario: ScenarioInput;
@@ -15,12 +17,12 @@ export function vectors(): readonly Vector[] {
   return JSON.parse(readFileSync("schema/vectors.json", "utf8")).vectors;
 }
 
-/** The text of a plan's file as vectors have it: without the version of the tables, which any change of data/ gives anew. */
+/** Removes the data version from a plan file. Vectors omit it because it changes with every edit to data/. */
 export function withoutVersion(text: string): string {
   return text.replace(/^ {2}"dataVersion": "[^"]*",\n/m, "");
 }
 
-/** The text that a vector's plan has as a file. */
+/** Formats a vector's plan as a plan file. */
 export function textOf({plan}: Vector): string {
   return `${JSON.stringify(plan, null, 2)}\n`;
 }

@@ -1,8 +1,10 @@
+// Generates random workload cluster inputs for property tests.
+
 import fc from "fast-check";
 import {type WorkloadInput, workloadFields, workloadKeys} from "../src/lib/workload/fields.js";
 import {realInRange} from "./distributions.js";
 
-/** Workload clusters over the whole range of every field, its ends included. */
+/** Generates values across the whole range of every field, including its limits. */
 export const workloadInput: fc.Arbitrary<WorkloadInput> = fc.record(
   Object.fromEntries(
     workloadKeys.map((key) => {

@@ -1,3 +1,5 @@
+// Runs the generated remote write pipeline locally, with real Prometheus and nginx processes.
+
 import {execFileSync} from "node:child_process";
 import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
@@ -6,16 +8,16 @@ import {freePort, startServer, type Workspace} from "../lab/processes.js";
 import {type FleetContext, variable} from "../src/lib/operations/config/context.js";
 import {prometheusFiles, workloadMetricsFiles} from "../src/lib/operations/config/monitoring/prometheus.js";
 
-const ofKey = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
+const keyOptions = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
 
-/** The authority of the fleet, and what gives a folder with a certificate of it, as cert-manager and its Secrets do. */
+/** Creates a CA and returns a function that issues a certificate directory, laid out like a cert-manager Secret. */
 export function authority({folder}: Workspace): (name: string) => string {
   const openssl = (...args: string[]) => execFileSync("openssl", args, {cwd: folder, stdio: "ignore"});
-  openssl("req", "-x509", ...ofKey, "-days", "2", "-subj", "/CN=thanos", "-keyout", "ca.key", "-out", "ca.crt");
+  openssl("req", "-x509", ...keyOptions, "-days", "2", "-subj", "/CN=thanos", "-keyout", "ca.key", "-out", "ca.crt");
   return (name) => {
     mkdirSync(join(folder, name));
     writeFileSync(join(folder, `${name}.ext`), `subjectAltName=DNS:${name}`);
-    openssl("req", "-new", ...ofKey, "-subj", `/CN=${name}`, "-keyout", `${name}/tls.key`, "-out", `${name}.csr`);
+    openssl("req", "-new", ...keyOptions, "-subj", `/CN=${name}`, "-keyout", `${name}/tls.key`, "-out", `${name}.csr`);
     const signed = ["-CA", "ca.crt", "-CAkey", "ca.key", "-CAcreateserial", "-extfile", `${name}.ext`];
     openssl("x509", "-req", "-in", `${name}.csr`, ...signed, "-out", `${name}/tls.crt`);
     cpSync(join(folder, "ca.crt"), join(folder, name, "ca.crt"));
@@ -24,13 +26,19 @@ export function authority({folder}: Workspace): (name: string) => string {
 }
 
 /**
- * The Prometheus of a management cluster, its door, and the agent of the workload cluster "first" that sends to it, by the
- * generated files. Gives the address and the folder of that Prometheus.
+ * Starts a management cluster's Prometheus, its nginx proxy, and the agent of the workload cluster "first", all from
+ * the generated files. Returns the URLs of Prometheus and the proxy (`door`), and the Prometheus data directory.
  */
-export async function startMetrics(workspace: Workspace, context: FleetContext, certificate: (name: string) => string) {
+export async function startMetrics(
+  workspace: Workspace,
+  context: FleetContext,
+  certificate: (name: string) => string
+): Promise<{url: string; door: string; data: string}> {
   const {folder} = workspace;
   const [door, agent] = workloadMetricsFiles(context);
-  const [web, tls, own] = [await freePort(), await freePort(), await freePort()];
+  const web = await freePort();
+  const tls = await freePort();
+  const own = await freePort();
   const url = `http://127.0.0.1:${web}`;
   const start = (name: string, port: number, ...args: string[]) =>
     startServer(
@@ -44,32 +52,33 @@ export async function startMetrics(workspace: Workspace, context: FleetContext, 
   const {spec} = parse(prometheusFiles(context)[0]?.text ?? "");
   const external_labels = {...spec.externalLabels, [spec.replicaExternalLabelName]: "prometheus-management-0"};
   writeFileSync(join(folder, "server.yml"), JSON.stringify({global: {external_labels}}));
-  const blocks = ["min", "max"].map((bound) => `--storage.tsdb.${bound}-block-duration=2h`); // as the operator has them
+  // These are the block durations that the Prometheus Operator sets.
+  const blocks = ["min", "max"].map((bound) => `--storage.tsdb.${bound}-block-duration=2h`);
   const receiver = spec.enableRemoteWriteReceiver ? ["--web.enable-remote-write-receiver"] : [];
   await start("server", web, "--storage.tsdb.path=data", ...blocks, ...receiver);
 
   writeFileSync(
     join(folder, "nginx.conf"),
-    nginxHere(door?.text ?? "", {folder, web, tls}, certificate("remote-write"))
+    localNginxConfig(door?.text ?? "", {folder, web, tls}, certificate("remote-write"))
   );
   await startServer(workspace, "nginx", ["-c", join(folder, "nginx.conf")], async () => true);
 
-  writeFileSync(join(folder, "agent.yml"), agentHere(agent?.text ?? "", {tls, own}, certificate("first")));
+  writeFileSync(join(folder, "agent.yml"), localAgentConfig(agent?.text ?? "", {tls, own}, certificate("first")));
   await start("agent", own, "--enable-feature=agent", "--storage.agent.path=wal");
   return {url, door: `https://127.0.0.1:${tls}`, data: join(folder, "data")};
 }
 
-interface Here {
+interface LocalEndpoints {
   readonly folder: string;
   readonly web: number;
   readonly tls: number;
 }
 
-function nginxHere(text: string, {folder, web, tls}: Here, server: string): string {
+function localNginxConfig(text: string, {folder, web, tls}: LocalEndpoints, server: string): string {
   const objects = parseAllDocuments(text).map((document) => document.toJS());
   const conf: string = objects.find(({kind}) => kind === "ConfigMap").data["nginx.conf"];
   const here = conf
-    .replace(/resolver .*;/, "access_log off;") // no cluster is here to ask for names
+    .replace(/resolver .*;/, "access_log off;") // There is no cluster DNS in this test.
     .replaceAll("/etc/nginx/tls", server)
     .replace(/set \$replica .*;/, "set $replica 127.0.0.1;")
     .replace(":9090", `:${web}`)
@@ -77,10 +86,14 @@ function nginxHere(text: string, {folder, web, tls}: Here, server: string): stri
   return `daemon off;\npid ${folder}/nginx.pid;\nerror_log ${folder}/error.log;\n${here}`;
 }
 
-/** What the operator makes of the values of the chart, for the first replica. */
-function agentHere(text: string, {tls, own}: {readonly tls: number; readonly own: number}, client: string): string {
+/** Converts the chart values to the configuration that the operator would generate for the first replica. */
+function localAgentConfig(
+  text: string,
+  {tls, own}: {readonly tls: number; readonly own: number},
+  client: string
+): string {
   const {prometheus} = parse(parseAllDocuments(text)[0]?.toJS().spec.valuesTemplate);
-  const filled = (value: string) =>
+  const substitute = (value: string) =>
     value
       .replace("{{ .Cluster.metadata.name }}", "first")
       .replace(`${variable("METRICS_ENDPOINT")}:8443`, `127.0.0.1:${tls}`)
@@ -88,17 +101,17 @@ function agentHere(text: string, {tls, own}: {readonly tls: number; readonly own
   const {externalLabels, remoteWrite} = prometheus.prometheusSpec;
   const [{url, tlsConfig, queueConfig, writeRelabelConfigs = []}] = remoteWrite;
   const tls_config = {
-    ca_file: filled(tlsConfig.caFile),
-    cert_file: filled(tlsConfig.certFile),
-    key_file: filled(tlsConfig.keyFile),
+    ca_file: substitute(tlsConfig.caFile),
+    cert_file: substitute(tlsConfig.certFile),
+    key_file: substitute(tlsConfig.keyFile),
     server_name: tlsConfig.serverName
   };
   return JSON.stringify({
-    global: {scrape_interval: "1s", external_labels: {cluster: filled(externalLabels.cluster)}},
+    global: {scrape_interval: "1s", external_labels: {cluster: substitute(externalLabels.cluster)}},
     scrape_configs: [{job_name: "own", static_configs: [{targets: [`127.0.0.1:${own}`]}]}],
     remote_write: [
       {
-        url: filled(url),
+        url: substitute(url),
         tls_config,
         queue_config: {retry_on_http_429: queueConfig.retryOnRateLimit},
         write_relabel_configs: writeRelabelConfigs.map(({sourceLabels, ...rest}: {sourceLabels: string[]}) => ({
@@ -110,10 +123,10 @@ function agentHere(text: string, {tls, own}: {readonly tls: number; readonly own
   });
 }
 
-/** The labels of what a Prometheus or Thanos Query finds. */
+/** Returns the labels of each result of a Prometheus or Thanos query. */
 export async function labelsFound(url: string, query: string): Promise<Readonly<Record<string, string>>[]> {
   const answer = await fetch(`${url}/api/v1/query?query=${encodeURIComponent(query)}`).then(
-    (one) => one.json(),
+    (response) => response.json(),
     () => ({})
   );
   return (answer.data?.result ?? []).map(({metric}: {metric: Record<string, string>}) => metric);

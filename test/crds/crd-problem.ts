@@ -1,3 +1,5 @@
+// Validates Kubernetes objects against the OpenAPI schemas of upstream CRDs.
+
 import {Ajv} from "ajv";
 import {crdsOfKind} from "./upstream-crds.js";
 
@@ -7,20 +9,20 @@ interface KubernetesObject {
 }
 type Check = (object: KubernetesObject) => string | undefined;
 
-/** Go has the flag for any letter case inside the pattern. */
+/** Compiles a Go regular expression, which has its case-insensitive flag inside the pattern. */
 const ofGo = (pattern: string, flags: string) =>
   new RegExp(pattern.replace("(?i)", ""), pattern.includes("(?i)") ? `${flags}i` : flags);
 const regExp = Object.assign(ofGo, {code: "ofGo"});
 
 /**
- * Formats of Kubernetes and rules in CEL are left to a real API server; everything else holds here as well. Schemas are
- * large and judge a few objects each: to write faster code for them takes longer than it saves.
+ * Kubernetes formats and CEL rules are left to tests with a real API server. Code optimization is off because the
+ * schemas are large and each validates only a few objects.
  */
 const ajv = new Ajv({strict: false, validateFormats: false, validateSchema: false, code: {optimize: false, regExp}});
 
 /**
- * What is wrong with an object by the definition of its project, unknown fields included; undefined where nothing is.
- * "unknown" where Go is missing, so that no definition could be read.
+ * Returns the object's validation error, including unknown fields, or undefined if it is valid. Returns "unknown" if Go
+ * is not installed, because the CRDs cannot be fetched.
  */
 export function crdProblem(object: KubernetesObject): string | undefined {
   const name = `${object.apiVersion} ${object.kind}`;
@@ -39,32 +41,34 @@ function checkFor({apiVersion, kind}: KubernetesObject): Check | "unknown" {
     .filter(({spec}) => spec.names.kind === kind)
     .flatMap(({spec}) => spec.versions.map((version) => ({...version, id: `${spec.group}/${version.name}`})));
   const version = versions.find(({id}) => id === apiVersion);
-  return version ? checkOf(version.schema.openAPIV3Schema) : () => `${apiVersion} ${kind}: no schema`;
+  return version ? compileCheck(version.schema.openAPIV3Schema) : () => `${apiVersion} ${kind}: no schema`;
 }
 
-function checkOf(schema: object): Check {
+function compileCheck(schema: object): Check {
   const validate = ajv.compile(strict(schema) as object);
   return (object) => {
-    const holds: boolean = validate(object); // as a guard it would make nothing of what does not hold
-    if (holds) return undefined;
+    // The annotation stops TypeScript from narrowing an invalid object to `never`.
+    const isValid: boolean = validate(object);
+    if (isValid) return undefined;
     const [error] = validate.errors ?? [];
     return `${object.kind} ${error?.instancePath}: ${error?.message} ${JSON.stringify(error?.params)}`;
   };
 }
 
-/** Refuses unknown fields, as strict field validation does, and takes a number or text where either may stand. */
+/** Rewrites a schema to reject unknown fields, like strict field validation, and to accept int-or-string values. */
 function strict(schema: unknown): unknown {
   if (Array.isArray(schema)) return schema.map(strict);
   if (typeof schema !== "object" || schema === null) return schema;
   if ("x-kubernetes-int-or-string" in schema) return {type: ["integer", "string"]};
-  const own = Object.fromEntries(Object.entries(schema).map(([key, value]) => [key, keyword(key, value)]));
+  const rewritten = Object.fromEntries(Object.entries(schema).map(([key, value]) => [key, keyword(key, value)]));
   const {required = [], properties = {}} = schema as {required?: string[]; properties?: Record<string, object>};
-  own.required = required.filter((name) => !("default" in (properties[name] ?? {}))); // the server fills those in first
+  // The API server applies defaults before it checks required fields.
+  rewritten.required = required.filter((name) => !("default" in (properties[name] ?? {})));
   const isOpen = "x-kubernetes-preserve-unknown-fields" in schema || !("properties" in schema);
-  return isOpen ? own : {...own, additionalProperties: false};
+  return isOpen ? rewritten : {...rewritten, additionalProperties: false};
 }
 
-/** Names of fields can be those of keywords, and defaults and choices are values. */
+/** Rewrites one schema keyword. Field names can equal keywords, and defaults and enums are values, not schemas. */
 function keyword(key: string, value: unknown): unknown {
   if (key === "default" || key === "enum" || key === "required") return value;
   if (key !== "properties") return strict(value);

@@ -1,16 +1,18 @@
+// Downloads Go modules so that tests can read their files.
+
 import {spawnSync} from "node:child_process";
 
 const folders = new Map<string, string | undefined>();
 
 /**
- * The folder of a Go module in the module cache; undefined without Go or module. Those named as `others` are looked for
- * with it, and fetched when they are not there: each start of Go takes a while.
+ * Returns a module's directory in the Go module cache, or undefined if Go or the module is unavailable. `others` are
+ * fetched in the same call, because Go is slow to start.
  */
 export function goModule(module: string, others: readonly string[] = []): string | undefined {
   if (!folders.has(module)) {
-    const asked = [module, ...others];
-    const found = download(asked);
-    for (const one of asked) folders.set(one, found.get(one));
+    const requested = [module, ...others];
+    const found = download(requested);
+    for (const name of requested) folders.set(name, found.get(name));
   }
   return folders.get(module);
 }

@@ -1,9 +1,11 @@
+// Loads the CRDs of upstream projects from their Go modules.
+
 import {existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {parseAllDocuments} from "yaml";
 import {goModule} from "./go-module.js";
 
-/** A CustomResourceDefinition, as far as it is looked at. */
+/** The parts of a CustomResourceDefinition that the tests read. */
 export interface Crd {
   readonly metadata: {readonly name: string; readonly annotations?: Readonly<Record<string, string>>};
   readonly spec: {
@@ -14,7 +16,7 @@ export interface Crd {
   };
 }
 
-/** Go modules with the folders in which each project keeps its definitions; none of their files is kept here. */
+/** Each project's Go module and CRD directory. None of these files is vendored. */
 export const crdModules = {
   core: ["sigs.k8s.io/cluster-api@v1.14.0", "core/config/crd/bases"],
   bootstrap: ["sigs.k8s.io/cluster-api@v1.14.0", "bootstrap/kubeadm/config/crd/bases"],
@@ -38,34 +40,36 @@ export const crdModules = {
   helm: ["sigs.k8s.io/cluster-api-addon-provider-helm@v0.6.4", "config/crd/bases"]
 } as const;
 
-/** CAPH is not among these modules: nothing here holds its kinds against their definitions. */
-export const hasDefinition = (kind: string) => !/^(?:Hetzner|HCloud)/.test(kind);
+/** Returns whether a kind can be validated. CAPH is not among the modules, so Hetzner kinds cannot. */
+export const hasDefinition = (kind: string): boolean => !/^(?:Hetzner|HCloud)/.test(kind);
 
 export type CrdModule = keyof typeof crdModules;
 
-/** The definitions of a project at its newest version that the flag catalogue has; undefined where Go is missing. */
-export function upstreamCrds(of: CrdModule): readonly Crd[] | undefined {
-  return filesOf(of)?.flatMap(readCrds);
+/** Returns a project's CRDs at the newest version in the flag catalog, or undefined if Go is not installed. */
+export function upstreamCrds(project: CrdModule): readonly Crd[] | undefined {
+  return loadCrdFiles(project)?.flatMap(readCrds);
 }
 
-/** The definitions of a kind in all projects; undefined where Go is missing. */
+/** Returns the CRDs of a kind across all projects, or undefined if Go is not installed. */
 export function crdsOfKind(kind: string): readonly Crd[] | undefined {
-  const files = (Object.keys(crdModules) as CrdModule[]).map(filesOf);
+  const files = (Object.keys(crdModules) as CrdModule[]).map(loadCrdFiles);
   if (files.includes(undefined)) return undefined;
-  return files.flatMap((some) => (some ?? []).filter(({text}) => text.includes(`kind: ${kind}\n`)).flatMap(readCrds));
+  return files.flatMap((projectFiles) =>
+    (projectFiles ?? []).filter(({text}) => text.includes(`kind: ${kind}\n`)).flatMap(readCrds)
+  );
 }
 
 interface CrdFile {
-  /** Where it is kept once it is read. */
+  /** The path of the parsed JSON cache. */
   readonly cache: string;
   readonly text: string;
 }
 
 const files = new Map<CrdModule, readonly CrdFile[] | undefined>();
 
-function filesOf(of: CrdModule): readonly CrdFile[] | undefined {
-  if (!files.has(of)) files.set(of, findFiles(crdModules[of]));
-  return files.get(of);
+function loadCrdFiles(project: CrdModule): readonly CrdFile[] | undefined {
+  if (!files.has(project)) files.set(project, findFiles(crdModules[project]));
+  return files.get(project);
 }
 
 function findFiles([module, folder]: readonly [string, string]): readonly CrdFile[] | undefined {
@@ -80,7 +84,7 @@ function findFiles([module, folder]: readonly [string, string]): readonly CrdFil
     .map((file) => ({cache: join(cache, `${file}.json`), text: readFileSync(join(root, folder, file), "utf8")}));
 }
 
-/** Reading YAML of megabytes takes seconds: what was read is kept as JSON beside the packages. */
+/** Parses a CRD file. Megabytes of YAML take seconds to parse, so the result is cached as JSON in node_modules. */
 function readCrds({cache, text}: CrdFile): readonly Crd[] {
   if (existsSync(cache)) return JSON.parse(readFileSync(cache, "utf8"));
   const crds = parseAllDocuments(text).map((document) => document.toJS());

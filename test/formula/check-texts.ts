@@ -1,17 +1,19 @@
+// Checks that the formula text of each explanation evaluates to the value that it explains.
+
 import type {Formula} from "../../src/lib/engine/formula.js";
 import {type Explanation, ruleOf} from "../../src/lib/model/explanation.js";
 import {openTerm, type ParsedFormula, readFormula} from "./grammar.js";
 import {hull, type Interval, point} from "./interval.js";
 
-/** What is found of the texts of explanations. */
+/** The accumulated results of checking explanations. */
 export interface Findings {
-  /** Texts that say something else than the number, one for each way of writing it. */
+  /** Formula texts that do not evaluate to their value, with one entry per template. */
   readonly lies: string[];
   readonly rules: Set<Formula>;
   readonly remarks: Set<string>;
-  /** Different texts that were worked out. */
+  /** The number of distinct texts that were evaluated. */
   texts: number;
-  /** Those of them that a reader gets a number from that is more than 0.01 % off, as the terms shown are rounded. */
+  /** The number of texts that are more than 0.01% off when recomputed from their rounded terms. */
   roundedOff: number;
 }
 
@@ -23,34 +25,35 @@ export const nothingFound = (): Findings => ({
   roundedOff: 0
 });
 
-const READABLE = 1e-4;
+const ROUNDING_TOLERANCE = 1e-4;
 
-/** A number as it stands in a text: six digits, and in parentheses below 0. */
+/** Formats a number as formulas display it: six significant digits, in parentheses if negative. */
 export function shown(value: number): string {
   const text = String(Number(value.toPrecision(6)));
   return value < 0 ? `(${text})` : text;
 }
 
-/** Looks at the text of every explanation below a value, once for each rule and its terms. */
+/** Returns a function that checks every explanation within a value, once per formula and set of terms. */
 export function textChecker(findings: Findings): (value: unknown) => void {
   const seen = new Map<string, Set<string>>();
-  const lying = new Set<string>();
+  const reportedTemplates = new Set<string>();
   const check = (explanation: Explanation) => {
     const rule = ruleOf(explanation);
     if (!rule) return;
     findings.rules.add(rule);
-    const template = templateOf(rule, explanation.terms?.length ?? 0);
+    const template = getTemplate(rule, explanation.terms?.length ?? 0);
     const known = seen.get(template) ?? new Set();
     seen.set(template, known);
-    const key = `${explanation.value} of ${explanation.terms?.map(({value}) => value).join()}`; // rules may be written alike
+    // The key includes the value because different formulas can share a template.
+    const key = `${explanation.value} of ${explanation.terms?.map(({value}) => value).join()}`;
     if (known.has(key)) return;
     known.add(key);
     findings.texts++;
     const wording = template.replace(/(?:t\d+ \+ )+/g, "t + ").replace(/\d+ terms/, "terms");
-    const [lie] = liesOf(explanation, rule, template, findings);
-    if (lie === undefined || lying.has(wording)) return;
-    lying.add(wording);
-    findings.lies.push(`${explanation.label} is ${explanation.value}, not ${explanation.substituted}: ${lie}`);
+    const [mismatch] = findMismatches(explanation, rule, template, findings);
+    if (mismatch === undefined || reportedTemplates.has(wording)) return;
+    reportedTemplates.add(wording);
+    findings.lies.push(`${explanation.label} is ${explanation.value}, not ${explanation.substituted}: ${mismatch}`);
   };
   return (value) => walk(value, new Set(), check);
 }
@@ -72,8 +75,8 @@ export function isExplanation(value: unknown): value is Explanation {
 
 const templates = new WeakMap<Formula, Map<number, string>>();
 
-/** The text of a rule with its terms left open. */
-function templateOf(rule: Formula, count: number): string {
+/** Returns a formula's text with placeholders for its terms. */
+function getTemplate(rule: Formula, count: number): string {
   const known = templates.get(rule) ?? new Map<number, string>();
   templates.set(rule, known);
   const template = known.get(count) ?? rule.write(...Array.from({length: count}, (_, index) => openTerm(index)));
@@ -83,7 +86,9 @@ function templateOf(rule: Formula, count: number): string {
 
 const written = new Set<string>();
 
-/** Texts that differ in their digits alone are read alike: one of them is read, the others by the template. */
+/**
+ * Returns whether a text has a new shape. Texts that differ only in digits are parsed once; the rest use the template.
+ */
 function isNewlyWritten(text: string): boolean {
   const form = text.replace(/\d+/g, "0");
   return !written.has(form) && Boolean(written.add(form));
@@ -91,24 +96,24 @@ function isNewlyWritten(text: string): boolean {
 
 const formulas = new Map<string, ParsedFormula>();
 
-function formulaOf(template: string): ParsedFormula {
+function parseTemplate(template: string): ParsedFormula {
   const formula = formulas.get(template) ?? readFormula(template);
   formulas.set(template, formula);
   return formula;
 }
 
-const filled = (template: string, terms: readonly string[]) =>
+const fillTemplate = (template: string, terms: readonly string[]) =>
   template.replace(/\bt(\d+)\b/g, (_, index) => terms[Number(index)] ?? "");
 
-function liesOf(explanation: Explanation, rule: Formula, template: string, findings: Findings): string[] {
+function findMismatches(explanation: Explanation, rule: Formula, template: string, findings: Findings): string[] {
   const {formula, substituted = "", terms = []} = explanation;
-  // terms of one name are told apart by their places
+  // Terms with the same label are distinguished by their location.
   const areAlike = terms.length > 1 && terms.every(({label, place}) => place && label === terms[0]?.label);
   const names = rule.names.length ? rule.names : terms.map(({label, place}) => (areAlike ? `${place} value` : label));
-  const words = [
-    ...(formula === filled(template, names) ? [] : [`the formula is ${formula}`]),
+  const textMismatches = [
+    ...(formula === fillTemplate(template, names) ? [] : [`the formula is ${formula}`]),
     ...(substituted ===
-    filled(
+    fillTemplate(
       template,
       terms.map(({value}) => shown(value))
     )
@@ -116,11 +121,11 @@ function liesOf(explanation: Explanation, rule: Formula, template: string, findi
       : [`the rule writes ${template}`])
   ];
   return rule.prose
-    ? [...words, ...notProse(substituted)]
-    : [...words, ...liesOfFormula(explanation, template, findings)];
+    ? [...textMismatches, ...notProse(substituted)]
+    : [...textMismatches, ...findValueMismatches(explanation, template, findings)];
 }
 
-/** What can be worked out is no prose. */
+/** Reports a text that is marked as prose but parses as a formula. */
 function notProse(text: string): string[] {
   try {
     readFormula(text);
@@ -130,19 +135,19 @@ function notProse(text: string): string[] {
   }
 }
 
-function liesOfFormula({value, substituted = "", terms = []}: Explanation, template: string, findings: Findings) {
+function findValueMismatches({value, substituted = "", terms = []}: Explanation, template: string, findings: Findings) {
   try {
-    const formula = formulaOf(template);
+    const formula = parseTemplate(template);
     findings.remarks.add(formula.remark);
     const exact = formula.evaluate(terms.map((term) => point(term.value)));
     const read = terms.map((term) => Number(term.value.toPrecision(6)));
     const rounded = formula.evaluate(terms.map((term, index) => hull(point(term.value), point(read[index] ?? 0))));
     const isRead = formula.count === undefined && isNewlyWritten(substituted);
     const seen = isRead ? readFormula(substituted).evaluate() : formula.evaluate(read.map(point));
-    if (Math.abs((seen[0] + seen[1]) / 2 - value) > READABLE * Math.abs(value)) findings.roundedOff++;
+    if (Math.abs((seen[0] + seen[1]) / 2 - value) > ROUNDING_TOLERANCE * Math.abs(value)) findings.roundedOff++;
     return [
-      ...(holds(exact, value) ? [] : [`with exact terms it gives ${exact}`]),
-      ...(holds(rounded, value) && meet(rounded, seen) ? [] : [`with the terms shown it gives ${seen}`]),
+      ...(contains(exact, value) ? [] : [`with exact terms it gives ${exact}`]),
+      ...(contains(rounded, value) && overlap(rounded, seen) ? [] : [`with the terms shown it gives ${seen}`]),
       ...(formula.count === undefined || formula.count === terms.length ? [] : [`there are ${terms.length} terms`])
     ];
   } catch (error) {
@@ -150,5 +155,5 @@ function liesOfFormula({value, substituted = "", terms = []}: Explanation, templ
   }
 }
 
-const holds = ([low, high]: Interval, value: number) => low <= value && value <= high;
-const meet = (a: Interval, b: Interval) => a[0] <= b[1] && b[0] <= a[1];
+const contains = ([low, high]: Interval, value: number) => low <= value && value <= high;
+const overlap = (a: Interval, b: Interval) => a[0] <= b[1] && b[0] <= a[1];

@@ -1,11 +1,11 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import type {ConfigValue} from "../../src/lib/operations/config/config-file.js";
 import {everyCase} from "../fleet-context.js";
 import {readFormula, sixDigits} from "./grammar.js";
 import type {Interval} from "./interval.js";
 
 /** Settings whose reason has a multiplication sign but lacks the numbers to calculate the value. */
-const inWords = ["--election-timeout"];
+const proseOnlySettings = ["--election-timeout"];
 
 /** Reasons that give their calculation in prose, each with the formula that it describes. */
 const proseFormulas: readonly (readonly [RegExp, string])[] = [
@@ -31,9 +31,9 @@ const proseFormulas: readonly (readonly [RegExp, string])[] = [
   ]
 ];
 
-/** Returns the formulas of a reason: the one after "ParsedFormula:", and those that its prose describes. */
-function formulasOf({why}: ConfigValue): string[] {
-  const [, written] = /ParsedFormula: (.+?)(?:\. |$)/.exec(why) ?? [];
+/** Returns the formulas of a reason: the one after "Formula:", and those that its prose describes. */
+function extractFormulas({why}: ConfigValue): string[] {
+  const [, written] = /Formula: (.+?)(?:\. |$)/.exec(why) ?? [];
   const described = proseFormulas.flatMap(
     ([pattern, formula]) => pattern.exec(why)?.[0].replace(pattern, formula) ?? []
   );
@@ -47,18 +47,21 @@ function evaluate(formula: string): Interval {
   return [upTo(low), upTo(high)];
 }
 
-test("everyFile(every preset, provider and version): the formula of a value gives the value", () => {
-  const values = new Map<string, ConfigValue>();
-  for (const {files} of everyCase())
-    for (const value of files().flatMap(({values}) => values))
-      values.set(`${value.name} ${value.value} ${value.why}`, value);
-  const all = [...values.values()].map((value) => ({...value, gives: formulasOf(value).map(evaluate)}));
-  const lies = all.filter(({value, gives}) => {
-    const number = Number.parseFloat(String(value)); // 600m and 448Mi are numbers with a unit
-    return !Number.isNaN(number) && gives.some(([low, high]) => number < low || number > high);
+describe("generated configuration", () => {
+  test("justifies each value with a formula that evaluates to that value", () => {
+    const values = new Map<string, ConfigValue>();
+    for (const {files} of everyCase())
+      for (const value of files().flatMap(({values}) => values))
+        values.set(`${value.name} ${value.value} ${value.why}`, value);
+    const all = [...values.values()].map((value) => ({...value, gives: extractFormulas(value).map(evaluate)}));
+    const mismatches = all.filter(({value, gives}) => {
+      // Values such as 600m and 448Mi are numbers with a unit.
+      const number = Number.parseFloat(String(value));
+      return !Number.isNaN(number) && gives.some(([low, high]) => number < low || number > high);
+    });
+    expect(mismatches).toEqual([]);
+    expect(all.filter(({gives}) => gives.length).length).toBeGreaterThan(100);
+    const wordy = all.filter(({why, gives}) => !gives.length && /×|max\(|ceil\(/.test(why)).map(({name}) => name);
+    expect([...new Set(wordy)].sort()).toEqual([...proseOnlySettings].sort());
   });
-  expect(lies).toEqual([]);
-  expect(all.filter(({gives}) => gives.length).length).toBeGreaterThan(100);
-  const wordy = all.filter(({why, gives}) => !gives.length && /×|max\(|ceil\(/.test(why)).map(({name}) => name);
-  expect([...new Set(wordy)].sort()).toEqual([...inWords].sort());
 });

@@ -1,3 +1,5 @@
+// Generates scenarios with extreme values, for property tests.
+
 import fc from "fast-check";
 import {smallestInputs} from "../../src/lib/catalog/price-books.js";
 import type {Field} from "../../src/lib/scenario/field-kinds.js";
@@ -5,8 +7,8 @@ import {fields, type ScenarioInput} from "../../src/lib/scenario/fields.js";
 import type {onprem} from "../price-books.js";
 import {scenario} from "../scenarios.js";
 
-/** The least and the most that a field takes; machines are left to the clusters. */
-const ends = fc.record(
+/** Generates the minimum or maximum of each numeric field, except `machines`, which depends on the cluster count. */
+const extremes = fc.record(
   Object.fromEntries(
     Object.entries<Field>(fields).flatMap(([key, field]) =>
       field.type === "number" && !field.among && key !== "machines"
@@ -17,15 +19,15 @@ const ends = fc.record(
   {requiredKeys: []}
 );
 
-/** Scenarios with fields at their ends, and with inputs of own hardware that are the least, little or a lot. */
+/** Generates scenarios with fields at their limits and with minimal, small or huge on-premises prices. */
 export const extremeScenario = (book: typeof onprem): fc.Arbitrary<ScenarioInput> => {
   const ids = [...book.host, ...book.traffic].map(({id}) => id);
   const prices = fc.dictionary(fc.constantFrom(...ids), fc.constantFrom(0, 0.5, 1, 3.7, 1_000_000), {maxKeys: 4});
-  return fc.tuple(scenario, ends, prices).map(([all, atEnds, drawn]): ScenarioInput => {
+  return fc.tuple(scenario, extremes, prices).map(([all, extremeFields, drawn]): ScenarioInput => {
     const prices = Object.fromEntries(
       Object.entries(drawn).map(([id, value]) => [id, Math.max(value, smallestInputs[id] ?? 0)])
     );
-    const {machines, ...input} = {...all, ...atEnds, prices};
+    const {machines, ...input} = {...all, ...extremeFields, prices};
     return machines === undefined ? input : {...input, machines: Math.max(machines, input.clusters ?? 0)};
   });
 };

@@ -1,12 +1,14 @@
+// Parses the formula text shown to users and evaluates it with interval arithmetic, independently of the model.
+
 import jsep from "jsep";
 import {functions, hull, type Interval, operators, point} from "./interval.js";
 
-/** What a text says, to be worked out with the intervals of terms that are left open in it. */
+/** A parsed formula, which can be evaluated with an interval for each placeholder. */
 export interface ParsedFormula {
   readonly evaluate: (terms?: readonly Interval[]) => Interval;
-  /** Words behind the formula that no number follows from. */
+  /** The words after the formula that do not affect its value. */
   readonly remark: string;
-  /** How many terms the text says there are, where it writes only the first ones. */
+  /** The stated number of terms in an abbreviated sum, or undefined if the sum is written in full. */
   readonly count: number | undefined;
 }
 
@@ -14,17 +16,17 @@ type Evaluate = (terms: readonly Interval[], rest: Interval) => Interval;
 
 const GB_IN_GIB = 1e9 / 1_024 ** 3;
 
-/** What stands behind a number and changes it. */
+/** Suffixes that change the number before them. */
 const suffixes: readonly (readonly [text: string, of: (x: Interval) => Interval])[] = [
-  ["%", (x) => by(x, 0.01)],
+  ["%", (x) => scale(x, 0.01)],
   ["²", (x) => squared(x)],
-  [" GB in GiB", (x) => by(x, GB_IN_GIB)],
-  [" MB in GiB", (x) => by(x, GB_IN_GIB / 1_000)],
-  [" GiB in GB", (x) => by(x, 1 / GB_IN_GIB)],
-  [" GiB in MB", (x) => by(x, 1_000 / GB_IN_GIB)]
+  [" GB in GiB", (x) => scale(x, GB_IN_GIB)],
+  [" MB in GiB", (x) => scale(x, GB_IN_GIB / 1_000)],
+  [" GiB in GB", (x) => scale(x, 1 / GB_IN_GIB)],
+  [" GiB in MB", (x) => scale(x, 1_000 / GB_IN_GIB)]
 ];
 
-/** What is done with the number that the formula before it gives. */
+/** Trailing phrases, each with the function that it applies to the formula's result. */
 const endings: Readonly<Record<string, string>> = {
   "to the cent": "cents",
   "rounded down to the cent": "centsDown",
@@ -32,24 +34,25 @@ const endings: Readonly<Record<string, string>> = {
   "or 0 if the total is 0": "orNone"
 };
 
-/** Units that stand behind a number for the reader. */
+/** Unit labels that do not affect the value. */
 const units = /(?<=[\d)]) (?:h|seconds|minutes|parts|months|for gaps|in reserve|GiB(?! in))(?!\w)/g;
 
-const by = (x: Interval, factor: number) => binary("*")(x, point(factor));
+const scale = (x: Interval, factor: number) => binary("*")(x, point(factor));
 const squared = ([low, high]: Interval): Interval =>
   low < 0 && high > 0 ? [0, Math.max(low * low, high * high)] : hull(point(low * low), point(high * high));
 
-const SUFFIX = 20; // binds more strongly than any operator
+// Suffixes bind more tightly than any operator.
+const SUFFIX = 20;
 for (const [index] of suffixes.entries()) jsep.addBinaryOp(`@${index}`, SUFFIX);
 jsep.addBinaryOp("^", 15, true);
 
-/** How an open term is written in a text, by its place. */
-export const openTerm = (index: number) => `t${index}`;
+/** Returns the placeholder for the term at an index. */
+export const openTerm = (index: number): string => `t${index}`;
 
-/** What a number of a text stands for. */
+/** Converts a numeric literal to the interval that it represents. */
 type Numbers = (value: number, digits: string) => Interval;
 
-/** Numbers of six digits may have had more. */
+/** Treats a literal with six significant digits as rounded. */
 export const sixDigits: Numbers = (value, digits) => {
   const significant = digits.replace(/e.*$/, "").replace(".", "").replace(/^0+/, "");
   const half = significant.length < 6 ? 0 : (value / Number(significant)) * 0.5;
@@ -57,17 +60,17 @@ export const sixDigits: Numbers = (value, digits) => {
 };
 
 /**
- * Reads the text of a formula.
+ * Parses the text of a formula.
  *
- * @param numbers what its numbers stand for: themselves, unless given
- * @throws Error where the text is no formula
+ * @param numbers Converts literals to intervals. By default, literals are exact.
+ * @throws Error if the text is not a formula.
  */
 export function readFormula(text: string, numbers: Numbers = point): ParsedFormula {
   const [formula, ...words] = splitAtCommas(text).flatMap((part) => part.split(/ (?=so that )/));
   const ending = endings[words[0] ?? ""];
   const [, count] = /… \((\d+) terms\)$/.exec(formula ?? "") ?? [];
-  const compiled = compile(jsep(translated(formula ?? "")) as jsep.CoreExpression, {text, numbers});
-  const rounded = ending ? called(ending) : (x: Interval) => x;
+  const compiled = compile(jsep(toParserSyntax(formula ?? "")) as jsep.CoreExpression, {text, numbers});
+  const rounded = ending ? lookUpFunction(ending) : (x: Interval) => x;
   const written = new Set((formula ?? "").match(/\bt\d+\b/g) ?? []).size;
   return {
     evaluate: (terms = []) => rounded(compiled(terms, total(terms.slice(written)))),
@@ -80,7 +83,7 @@ function total(terms: readonly Interval[]): Interval {
   return terms.reduce(binary("+"), point(0));
 }
 
-/** The parts of a text between commas that are in no parentheses. */
+/** Splits a text at the commas outside parentheses. */
 function splitAtCommas(text: string): string[] {
   let depth = 0;
   const parts = [""];
@@ -92,7 +95,7 @@ function splitAtCommas(text: string): string[] {
   return joinThousands(parts).map((part) => part.trim());
 }
 
-/** "86,400" is one number. */
+/** Rejoins numbers such as "86,400" that were split at a thousands separator. */
 function joinThousands(parts: readonly string[]): string[] {
   return parts.reduce<string[]>((joined, part) => {
     const last = joined.at(-1);
@@ -102,8 +105,8 @@ function joinThousands(parts: readonly string[]): string[] {
   }, []);
 }
 
-/** The text in the words of the parser. */
-function translated(text: string): string {
+/** Converts a formula to the syntax that jsep parses. */
+function toParserSyntax(text: string): string {
   let expression = text
     .replace(/… \(\d+ terms\)$/, "rest")
     .replace(/(?<=\d),(?=\d{3}(?!\d))/g, "")
@@ -118,42 +121,42 @@ function translated(text: string): string {
   return expression;
 }
 
-interface Read {
+interface ParseContext {
   readonly text: string;
   readonly numbers: Numbers;
 }
 
-function compile(node: jsep.CoreExpression, read: Read): Evaluate {
+function compile(node: jsep.CoreExpression, read: ParseContext): Evaluate {
   const {text} = read;
   const inner = (child: jsep.Expression) => compile(child as jsep.CoreExpression, read);
   switch (node.type) {
     case "Literal":
       return constant(node.value, node.raw, read);
     case "Identifier":
-      return open(node.name, text);
+      return placeholder(node.name, text);
     case "UnaryExpression":
       return node.operator === "-" ? negative(inner(node.argument)) : notAFormula(text, node.operator);
     case "BinaryExpression":
       return chain(node, inner);
     case "ConditionalExpression":
-      return chosen(inner(node.test), inner(node.consequent), inner(node.alternate));
+      return conditional(inner(node.test), inner(node.consequent), inner(node.alternate));
     case "CallExpression": {
-      const of = called(node.callee.type === "Identifier" ? String(node.callee.name) : "");
+      const operation = lookUpFunction(node.callee.type === "Identifier" ? String(node.callee.name) : "");
       const parts = node.arguments.map(inner);
-      return (terms, rest) => of(...parts.map((part) => part(terms, rest)));
+      return (terms, rest) => operation(...parts.map((part) => part(terms, rest)));
     }
     default:
       return notAFormula(text, node.type);
   }
 }
 
-function constant(value: unknown, digits: string, {text, numbers}: Read): Evaluate {
+function constant(value: unknown, digits: string, {text, numbers}: ParseContext): Evaluate {
   if (typeof value !== "number") return notAFormula(text, String(value));
   const number = numbers(value, digits);
   return () => number;
 }
 
-function open(name: string, text: string): Evaluate {
+function placeholder(name: string, text: string): Evaluate {
   if (name === "rest") return (_, rest) => rest;
   const [, index] = /^t(\d+)$/.exec(name) ?? [];
   if (index === undefined) return notAFormula(text, name);
@@ -161,22 +164,23 @@ function open(name: string, text: string): Evaluate {
 }
 
 const negative =
-  (of: Evaluate): Evaluate =>
+  (operation: Evaluate): Evaluate =>
   (terms, rest) =>
-    binary("-")(point(0), of(terms, rest));
+    binary("-")(point(0), operation(terms, rest));
 
-/** From left to right in a loop: a sum over a thousand management clusters is deeper than the stack. */
+/** Compiles a chain of binary operators iteratively, because a sum of 1,000 terms would overflow the stack. */
 function chain(last: jsep.Expression, inner: (child: jsep.Expression) => Evaluate): Evaluate {
-  const steps: [ReturnType<typeof binary>, Evaluate][] = [];
+  const steps: [(a: Interval, b: Interval) => Interval, Evaluate][] = [];
   let node = last as jsep.CoreExpression;
   for (; node.type === "BinaryExpression"; node = node.left as jsep.CoreExpression)
     steps.push([binary(node.operator), inner(node.right)]);
   const first = inner(node);
-  return (terms, rest) => steps.reduceRight((left, [of, right]) => of(left, right(terms, rest)), first(terms, rest));
+  return (terms, rest) =>
+    steps.reduceRight((left, [operation, right]) => operation(left, right(terms, rest)), first(terms, rest));
 }
 
-/** Where it is not certain which case holds, the result may be either. */
-const chosen =
+/** Compiles a conditional. If the condition is uncertain, the result covers both branches. */
+const conditional =
   (test: Evaluate, yes: Evaluate, no: Evaluate): Evaluate =>
   (terms, rest) => {
     const [low, high] = test(terms, rest);
@@ -186,11 +190,11 @@ const chosen =
 
 function binary(operator: string): (a: Interval, b: Interval) => Interval {
   const [, suffix] = /^@(\d)$/.exec(operator) ?? [];
-  const of = suffix === undefined ? operators[operator] : suffixes[Number(suffix)]?.[1];
-  return of ?? notAFormula(operator, operator);
+  const operation = suffix === undefined ? operators[operator] : suffixes[Number(suffix)]?.[1];
+  return operation ?? notAFormula(operator, operator);
 }
 
-function called(name: string): (...terms: Interval[]) => Interval {
+function lookUpFunction(name: string): (...terms: Interval[]) => Interval {
   return functions[name] ?? notAFormula(name, name);
 }
 

@@ -1,43 +1,49 @@
-/** Every number a quantity may be, since its terms are known to some digits only. */
+// Implements interval arithmetic for the operators and functions of formulas.
+
+/** The range of values that a quantity can have, given that its terms are rounded. */
 export type Interval = readonly [low: number, high: number];
 
-/** Floating point loses no more than this of a number in one step. */
+/** The maximum relative error of one floating-point operation. */
 const EPSILON = 2 ** -50;
-/** What integer functions and comparisons forgive: 2.9999999999 counts as 3, as in the model. */
+/** The tolerance of integer functions and comparisons. As in the model, 2.9999999999 counts as 3. */
 const TINY = 1e-9;
 
 export const point = (value: number): Interval => [value, value];
 
-/** The interval that holds all of these. */
+/** Returns the smallest interval that contains all the given intervals. */
 export const hull = (...intervals: Interval[]): Interval => [
   Math.min(...intervals.map(([low]) => low)),
   Math.max(...intervals.map(([, high]) => high))
 ];
 
-const widened = (values: readonly number[]): Interval => {
-  const [low, high] = [Math.min(...values), Math.max(...values)];
+const widen = (values: readonly number[]): Interval => {
+  const low = Math.min(...values);
+  const high = Math.max(...values);
   return [low - Math.abs(low) * EPSILON, high + Math.abs(high) * EPSILON];
 };
 
-const corners = ([a, b]: Interval, [c, d]: Interval, of: (x: number, y: number) => number): Interval =>
-  widened([of(a, c), of(a, d), of(b, c), of(b, d)]);
+const corners = ([a, b]: Interval, [c, d]: Interval, operation: (x: number, y: number) => number): Interval =>
+  widen([operation(a, c), operation(a, d), operation(b, c), operation(b, d)]);
 
 const monotone =
-  (of: (x: number) => number) =>
-  ([low, high]: Interval): Interval => [of(low), of(high)];
+  (operation: (x: number) => number) =>
+  ([low, high]: Interval): Interval => [operation(low), operation(high)];
 
-const rounded = (of: (x: number) => number) => (x: Interval) => widened(monotone(of)(x));
+const rounded = (operation: (x: number) => number) => (x: Interval) => widen(monotone(operation)(x));
 
 function quotient(a: Interval, b: Interval): Interval {
   const [low, high] = b;
   return low < 0 && high > 0 ? [Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY] : corners(a, b, (x, y) => x / y);
 }
 
-/** What floating point may have lost of a number, and a little more. */
-const near = (x: number) => Math.min(TINY, Math.abs(x) * 2 ** -43);
+/** Returns a generous bound on a number's accumulated floating-point error. */
+const roundingError = (x: number) => Math.min(TINY, Math.abs(x) * 2 ** -43);
 
-/** A comparison is 1 or 0, or either where the operands are not known well enough. */
-const exceeds = ([a, b]: Interval, [c, d]: Interval): Interval => [a - d > TINY ? 1 : 0, b - c > near(b) ? 1 : 0];
+/** Evaluates to 1 or 0, or to both if the operands are too imprecise to compare. */
+const exceeds = ([a, b]: Interval, [c, d]: Interval): Interval => [
+  a - d > TINY ? 1 : 0,
+  b - c > roundingError(b) ? 1 : 0
+];
 const not = ([low, high]: Interval): Interval => [1 - high, 1 - low];
 
 /** Binary operators of formulas. */
@@ -54,11 +60,11 @@ export const operators: Readonly<Record<string, (a: Interval, b: Interval) => In
 
 const ceil = (x: number) => Math.ceil(x - TINY);
 const floor = (x: number) => Math.floor(x + TINY);
-/** Next to a whole number the model may forgive a billionth or not. */
-const ceiling = ([low, high]: Interval): Interval => [ceil(low), Math.ceil(high - near(high))];
-const flooring = ([low, high]: Interval): Interval => [Math.floor(low + near(low)), floor(high)];
+/** Near an integer, the model may or may not apply its tolerance, so both results are allowed. */
+const ceiling = ([low, high]: Interval): Interval => [ceil(low), Math.ceil(high - roundingError(high))];
+const flooring = ([low, high]: Interval): Interval => [Math.floor(low + roundingError(low)), floor(high)];
 const nextOdd = (x: number) => (Math.round(x) % 2 === 0 ? Math.round(x) + 1 : Math.round(x));
-const inCents = (of: (x: number) => number) => (x: number) => of(x * 100) / 100;
+const inCents = (operation: (x: number) => number) => (x: number) => operation(x * 100) / 100;
 const roundHalfUp = (x: number) => floor(x + 0.5);
 
 function absolute([low, high]: Interval): Interval {
@@ -66,7 +72,7 @@ function absolute([low, high]: Interval): Interval {
   return low < 0 && high > 0 ? [0, Math.max(...ends)] : hull(...ends.map(point));
 }
 
-/** Functions of formulas. Those that give whole numbers forgive a billionth. */
+/** The functions of formulas. Those that return integers have a tolerance of one billionth. */
 export const functions: Readonly<Record<string, (...terms: Interval[]) => Interval>> = {
   max: (...terms) => [Math.max(...terms.map(([low]) => low)), Math.max(...terms.map(([, high]) => high))],
   min: (...terms) => [Math.min(...terms.map(([low]) => low)), Math.min(...terms.map(([, high]) => high))],
@@ -84,6 +90,6 @@ export const functions: Readonly<Record<string, (...terms: Interval[]) => Interv
       centsDown: rounded(inCents(floor)),
       centsUp: rounded(inCents(ceil)),
       orNone: ([low, high]: Interval): Interval => (Number.isFinite(low + high) ? [low, high] : point(0))
-    }).map(([name, of]) => [name, (x: Interval = point(Number.NaN)) => of(x)])
+    }).map(([name, operation]) => [name, (x: Interval = point(Number.NaN)) => operation(x)])
   )
 };

@@ -1,28 +1,30 @@
+// Finds the formulas that src/lib implements in code, so that tests can check that each one is exercised.
+
 import {readdirSync, readFileSync} from "node:fs";
 import {fileURLToPath} from "node:url";
 import type {Formula} from "../../src/lib/engine/formula.js";
 
-/** A rule that gives its number by code of its own, as the sources declare it. */
+/** A formula that is implemented in code rather than compiled from text. */
 export interface Declared {
-  /** The file below src/lib and the name in it: "model/rules.ts largest". */
+  /** The file within src/lib and the export name, separated by a space. */
   readonly name: string;
-  /** The rule, or one that its function makes. */
+  /** The formula, or a sample from its factory function. */
   readonly rule: Formula;
   readonly isMade: boolean;
 }
 
 const library = fileURLToPath(new URL("../../src/lib/", import.meta.url));
 
-/** Every rule in code that a file below src/lib declares, by itself or by a function that makes rules. */
+/** Lists every formula that src/lib declares in code, directly or through a factory function. */
 export async function declaredRules(): Promise<Declared[]> {
   const files = readdirSync(library, {recursive: true, encoding: "utf8"}).filter(
-    (file) => file.endsWith(".ts") && file !== "model/formula.ts" // which makes rules of texts
+    (file) => file.endsWith(".ts") && file !== "model/formula.ts" // This module compiles formulas from text.
   );
   const found = await Promise.all(files.sort().map(rulesIn));
   return found.flat();
 }
 
-/** What every rule has, each on a line of its own. */
+/** Patterns for the properties that every formula has, each on its own line. */
 const parts = [/^ +names(?:: |,$)/gm, /^ +write(?:: |,$)/gm, /^ +apply(?:: |,$)/gm];
 
 async function rulesIn(file: string): Promise<Declared[]> {
@@ -49,10 +51,10 @@ function isRule(value: unknown): value is Formula {
   return typeof value === "object" && value !== null && "names" in value && "write" in value && "apply" in value;
 }
 
-/** The code of a rule: those that one function makes have it in common. */
-export const codeOf = ({write, apply}: Formula) => `${write} ${apply}`;
+/** Returns a formula's source code, which is the same for all formulas from one factory. */
+export const codeOf = ({write, apply}: Formula): string => `${write} ${apply}`;
 
-/** Finds the declaration of a rule that was met. */
+/** Returns a function that finds the declaration of a formula. */
 export function declarationFinder(declared: readonly Declared[]): (rule: Formula) => Declared | undefined {
   const constants = new Map(declared.filter(({isMade}) => !isMade).map((each) => [each.rule, each]));
   const made = new Map(declared.filter(({isMade}) => isMade).map((each) => [codeOf(each.rule), each]));

@@ -1,7 +1,9 @@
+// Generates random mutations of valid inputs.
+
 import fc from "fast-check";
 import {uniform} from "../distributions.js";
 
-/** What trips readers up: marks of every format, numbers at their ends, names of prototypes, and very many of one thing. */
+/** Fragments that often break parsers: delimiters, extreme numbers, prototype keys and long repetitions. */
 const hostile = [
   ..."{}[]()\"'`<>&|;:,.=+-#@%$!*?\\/\n\r\t\0 ",
   "\ufeff",
@@ -41,17 +43,19 @@ const change: fc.Arbitrary<Change> = fc.tuple(
   fc.oneof(fc.constantFrom(...hostile), fc.string({unit: "grapheme", maxLength: 8}))
 );
 
-/** One of the texts with up to eight changes: parts cut out, doubled or put in, or the end cut off. */
+/** Generates one of the texts with up to eight deletions, duplications, insertions or truncations. */
 export function mutated(texts: readonly string[]): fc.Arbitrary<string> {
   return fc
     .tuple(fc.constantFrom(...texts), fc.array(change, {maxLength: 8}))
-    .map(([text, changes]) => changes.reduce(applied, text));
+    .map(([text, changes]) => changes.reduce(applyChange, text));
 }
 
-function applied(text: string, [kind, place, length, put]: Change): string {
-  const at = Math.floor(place * text.length);
-  const [before, part, after] = [text.slice(0, at), text.slice(at, at + length), text.slice(at + length)];
+function applyChange(text: string, [kind, position, length, inserted]: Change): string {
+  const at = Math.floor(position * text.length);
+  const before = text.slice(0, at);
+  const part = text.slice(at, at + length);
+  const after = text.slice(at + length);
   if (kind === "cut") return before + after;
   if (kind === "twice") return before + part + part + after;
-  return kind === "end" ? before : before + put + part + after;
+  return kind === "end" ? before : before + inserted + part + after;
 }

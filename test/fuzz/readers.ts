@@ -1,3 +1,5 @@
+// Lists the input parsers to fuzz, with valid sample inputs.
+
 import {readdirSync, readFileSync} from "node:fs";
 import {parseComparison} from "../../src/lib/compare/link.js";
 import {formatPriceBook, parsePriceBook} from "../../src/lib/cost/custom-price-book.js";
@@ -18,7 +20,7 @@ import {healthy} from "../lib/operations/health-check/answers.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {catalog, operations, priceBook, verify} from "../library.js";
 
-/** Something that reads what others write, and texts that it reads well. */
+/** A parser of user input, with texts that it accepts. */
 export interface Reader {
   readonly name: string;
   readonly texts: readonly string[];

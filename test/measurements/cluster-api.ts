@@ -1,3 +1,5 @@
+// Pairs each measurement from this project's Cluster API benchmark with the model's prediction.
+
 import {max, mean, min} from "d3-array";
 import {fleetOf} from "../../lab/capi-tables.js";
 import type {CapiFigure, CapiRun} from "../../lab/schemas.js";
@@ -14,146 +16,155 @@ import {constant, controllerOf, demandIn, isListed, known, type Measured, predic
 import type {Reference} from "./tables.js";
 
 const MB_PER_GB = 1_000;
-const inMB = {times: 1_073.741824}; // from GiB
+// Converts from GiB.
+const inMB = {times: 1_073.741824};
 const MEASURED_CORES = 2;
-const SYNC_MINUTES = 10; // the default, with which all fleets ran
+// Every benchmark fleet ran with this default sync period.
+const SYNC_MINUTES = 10;
 
-interface Found {
+interface RunContext {
   readonly demand: Demand;
   readonly run: CapiRun;
   readonly catalog: Catalog;
   readonly reference: Reference;
 }
 
-/** What the model says of a figure, in the model's unit times `times`. */
+/** How the model predicts a measurement. `times` converts the model's unit to the measured unit. */
 interface Prediction {
-  readonly predicted: (found: Found) => Estimate;
+  readonly predicted: (context: RunContext) => Estimate;
   readonly times?: number;
-  /** Whether the model leaves out what the management cluster takes without clusters, and events. */
+  /** Whether the prediction excludes events and the usage of an empty management cluster. */
   readonly withoutEmpty?: boolean;
   /** Whether it depends on how fast the fleet was created. */
   readonly afterWave?: boolean;
 }
 
-const ofDemand = (figure: (demand: Demand) => Estimate, more: Partial<Prediction> = {}): Prediction => ({
+const fromDemand = (figure: (demand: Demand) => Estimate, more: Partial<Prediction> = {}): Prediction => ({
   predicted: ({demand}) => figure(demand),
   ...more
 });
 
-/** By the two constants that an id begins. */
-function toCreate(id: string, {run, catalog}: Found): Estimate {
-  const [perCluster, perMachine] = [constant(`${id}-per-cluster`, catalog), constant(`${id}-per-machine`, catalog)];
+/** Predicts a creation total from the per-cluster and per-machine parameters that start with `id`. */
+function toCreate(id: string, {run, catalog}: RunContext): Estimate {
+  const perCluster = constant(`${id}-per-cluster`, catalog);
+  const perMachine = constant(`${id}-per-machine`, catalog);
   return predict(sumOfProducts, perCluster, run.clusters, perMachine, run.machines);
 }
 
-/** CPU seconds of a program to create a fleet; two of them take more for workers in a crowd. */
-function workOf(program: string, found: Found): Estimate {
-  const {run, catalog} = found;
-  const usual = toCreate(`${program}-seconds`, found);
-  if (program !== "api" && program !== "core") return usual;
-  const [workers, deployments] = [run.machines - run.controlPlaneMachines, run.machineDeployments];
+/**
+ * Predicts a program's CPU seconds to create a fleet. The API server and core controller need more for large worker
+ * pools.
+ */
+function creationWork(program: string, context: RunContext): Estimate {
+  const {run, catalog} = context;
+  const baseWork = toCreate(`${program}-seconds`, context);
+  if (program !== "api" && program !== "core") return baseWork;
+  const workers = run.machines - run.controlPlaneMachines;
+  const deployments = run.machineDeployments;
   const free = constant("uncrowded", catalog).likely;
   const crowded = crowdedWorkers.apply(run.clusters, workers / run.clusters, free, deployments / run.clusters);
-  return predict(sum, usual, predict(productOf, constant(`${program}-seconds-per-crowded`, catalog), crowded));
+  return predict(sum, baseWork, predict(productOf, constant(`${program}-seconds-per-crowded`, catalog), crowded));
 }
 
-/** Small fleets wait more than they work, and a program takes some CPU while it waits. */
+/** Adds idle CPU to the creation work, because small fleets spend most of their time waiting. */
 const cpuToCreate = (program: string, of: CapiFigure["of"]): Prediction => ({
-  predicted: (found) => predict(sum, workOf(program, found), idleCpu(of, found))
+  predicted: (context) => predict(sum, creationWork(program, context), idleCpu(of, context))
 });
 
 const programs = ["api", "etcd", "core", "kcp", "cabpk", "infrastructure"];
 
 /**
- * The rollout's time by the CPU, on the two cores where the fleet was created, and no less than the machines of one
- * control plane take, which come one by one.
+ * Predicts the CPU-bound creation time on the benchmark's two cores. The minimum is the time to create one control
+ * plane, whose machines start sequentially.
  */
-function creationTime(found: Found): Estimate {
-  const {run, catalog} = found;
-  const work = predict(sum, ...programs.map((program) => workOf(program, found)));
-  const one = constant("in-memory-machine", catalog);
+function creationTime(context: RunContext): Estimate {
+  const {run, catalog} = context;
+  const work = predict(sum, ...programs.map((program) => creationWork(program, context)));
+  const machineSeconds = constant("in-memory-machine", catalog);
   const busy = eachLevel(
-    (level) => 60 * timeByCpu.apply(run.controlPlaneMachines, one[level] / 60, work[level], MEASURED_CORES)
+    (level) => 60 * timeByCpu.apply(run.controlPlaneMachines, machineSeconds[level] / 60, work[level], MEASURED_CORES)
   );
-  return predict(largest, busy, predict(productOf, one, run.controlPlaneMachines / run.clusters));
+  return predict(largest, busy, predict(productOf, machineSeconds, run.controlPlaneMachines / run.clusters));
 }
 
-function takeover(found: Found): Estimate {
-  const resyncs = constant("takeover-resyncs", found.catalog);
-  return predict(takeoverTime, toCreate("takeover-seconds", found), resyncs, SYNC_MINUTES);
+function takeover(context: RunContext): Estimate {
+  const resyncs = constant("takeover-resyncs", context.catalog);
+  return predict(takeoverTime, toCreate("takeover-seconds", context), resyncs, SYNC_MINUTES);
 }
 
-const withoutWave = ({demand, catalog}: Found) =>
+const withoutWave = ({demand, catalog}: RunContext) =>
   predict(etcdMemory, constant("etcd-memory", catalog), constant("etcd-memory-per-byte", catalog), demand.etcdCleanMB);
 
-/** The laboratory copies a cluster while no API server runs: such a fleet has no wave of writes behind it. */
-const statesOf = ({state, section}: CapiRun) =>
+/**
+ * Returns a run's states. The lab copies clusters while the API server is down, so copied fleets have no write burst.
+ */
+const listStates = ({state, section}: CapiRun) =>
   state === "copied" && section.startsWith("npm run measure") ? ["unwritten", state] : [state];
 
-function ofManager(manager: "core" | "kcp" | "cabpk"): Record<string, Prediction> {
+function controllerPredictions(manager: "core" | "kcp" | "cabpk"): Record<string, Prediction> {
   const of = (demand: Demand) => controllerOf(demand, manager);
-  const calls = ({run: {clusters, machines}, catalog}: Found) => {
+  const calls = ({run: {clusters, machines}, catalog}: RunContext) => {
     const each = (per: string) => constant(`${manager}-restart-calls${per}`, catalog);
     return predict(restartCalls, each(""), each("-per-cluster"), clusters, each("-per-machine"), machines);
   };
   return {
-    [`${manager} memory`]: ofDemand((demand) => of(demand).restMemoryGiB, inMB),
-    [`${manager} peak-memory`]: ofDemand((demand) => of(demand).memoryGiB, inMB),
+    [`${manager} memory`]: fromDemand((demand) => of(demand).restMemoryGiB, inMB),
+    [`${manager} peak-memory`]: fromDemand((demand) => of(demand).memoryGiB, inMB),
     [`${manager} cpu`]: cpuToCreate(manager, manager),
-    [`${manager} duration`]: ofDemand((demand) => of(demand).restartMinutes ?? certain(0), {times: 60}),
+    [`${manager} duration`]: fromDemand((demand) => of(demand).restartMinutes ?? certain(0), {times: 60}),
     [`${manager} requests`]: {predicted: calls}
   };
 }
 
-/** By whose figure it is and its quantity, and by the state of the run where that makes a difference. */
+/** Predictions keyed by component and quantity, prefixed with the run's state where that matters. */
 const predictions: Readonly<Record<string, Prediction>> = {
-  "store stored": ofDemand((demand) => demand.logicalMB, {withoutEmpty: true}),
-  "store objects": ofDemand((demand) => demand.objects, {withoutEmpty: true}),
-  "store custom-resources": ofDemand((demand) => demand.customResources, {withoutEmpty: true}),
-  "etcd memory": ofDemand((demand) => demand.etcdMemoryGiB, {...inMB, afterWave: true}),
+  "store stored": fromDemand((demand) => demand.logicalMB, {withoutEmpty: true}),
+  "store objects": fromDemand((demand) => demand.objects, {withoutEmpty: true}),
+  "store custom-resources": fromDemand((demand) => demand.customResources, {withoutEmpty: true}),
+  "etcd memory": fromDemand((demand) => demand.etcdMemoryGiB, {...inMB, afterWave: true}),
   "unwritten etcd memory": {predicted: withoutWave, ...inMB},
-  "etcd database": ofDemand((demand) => demand.etcdDbMB, {afterWave: true}),
-  "stored etcd database": ofDemand((demand) => demand.etcdCleanMB),
-  "copied etcd database": ofDemand((demand) => demand.etcdCleanMB),
-  "api-server memory": ofDemand((demand) => demand.apiServerRestartMemoryGB, {times: MB_PER_GB}),
-  "rest api-server memory": ofDemand((demand) => demand.apiServerMemoryGB, {times: MB_PER_GB, afterWave: true}),
-  "etcd writes": {predicted: (found) => toCreate("writes", found)},
+  "etcd database": fromDemand((demand) => demand.etcdDbMB, {afterWave: true}),
+  "stored etcd database": fromDemand((demand) => demand.etcdCleanMB),
+  "copied etcd database": fromDemand((demand) => demand.etcdCleanMB),
+  "api-server memory": fromDemand((demand) => demand.apiServerRestartMemoryGB, {times: MB_PER_GB}),
+  "rest api-server memory": fromDemand((demand) => demand.apiServerMemoryGB, {times: MB_PER_GB, afterWave: true}),
+  "etcd writes": {predicted: (context) => toCreate("writes", context)},
   "etcd cpu": cpuToCreate("etcd", "etcd"),
   "api-server cpu": cpuToCreate("api", "api-server"),
   "fleet duration": {predicted: creationTime},
   "takeover fleet duration": {predicted: takeover},
-  ...ofManager("core"),
-  ...ofManager("kcp"),
-  ...ofManager("cabpk")
+  ...controllerPredictions("core"),
+  ...controllerPredictions("kcp"),
+  ...controllerPredictions("cabpk")
 };
 
-/** The real Cluster API that this project measured: every figure of a run that the model predicts. */
+/** Returns every Cluster API benchmark measurement that the model predicts. */
 export function ownCapi(catalog: Catalog, reference: Reference): Measured[] {
   const runs = reference.capiRuns.filter(({clusters}) => clusters > 0);
   return runs.flatMap((run) => {
-    const demand = demandIn(plan(fleetOf(run), catalogOf(run, catalog, reference)));
+    const demand = demandIn(plan(fleetOf(run), catalogForRun(run, catalog, reference)));
     return reference.capiFigures
       .filter((figure) => figure.run === run.id && !isListed("capiFigures", figure.id, reference))
-      .map((figure) => compared(figure, {run, demand, catalog, reference}));
+      .map((figure) => compareFigure(figure, {run, demand, catalog, reference}));
   });
 }
 
-function compared(figure: CapiFigure, found: Found): Measured {
-  const {run, reference} = found;
+function compareFigure(figure: CapiFigure, context: RunContext): Measured {
+  const {run, reference} = context;
   const quantity = `${figure.of} ${figure.quantity}`;
   const name =
-    statesOf(run)
+    listStates(run)
       .map((state) => `${state} ${quantity}`)
       .find((own) => predictions[own]) ?? quantity;
   const prediction = known(predictions[name], `a prediction of ${figure.id}, or its row in not-predicted.csv`);
   const {times = 1, afterWave} = prediction;
-  const predicted = prediction.predicted(found);
-  const wave = afterWave ? ownWave(run, reference) : undefined;
+  const predicted = prediction.predicted(context);
+  const wave = afterWave ? findCreationBurst(run, reference) : undefined;
   return {
     id: `capi-${figure.id.replaceAll("/", "-")}`,
     figure: `capi/${name}`,
     at: `${formatCount(run.clusters, "clusters")}, ${run.servedVersions === 1 ? "one API version" : formatCount(run.machines, "machines")}`,
-    measured: figure.value - beside(prediction, figure, run, reference),
+    measured: figure.value - baselineUsage(prediction, figure, run, reference),
     unit: figure.unit,
     predicted: eachLevel((level) => times * predicted[level]),
     rows: [`capiFigures/${figure.id}`],
@@ -163,8 +174,8 @@ function compared(figure: CapiFigure, found: Found): Measured {
   };
 }
 
-/** What the management cluster has of it without clusters, and events, which go after an hour. */
-function beside({withoutEmpty}: Prediction, figure: CapiFigure, run: CapiRun, reference: Reference): number {
+/** Returns the part of a measurement due to the empty management cluster and to events, which expire after an hour. */
+function baselineUsage({withoutEmpty}: Prediction, figure: CapiFigure, run: CapiRun, reference: Reference): number {
   if (!withoutEmpty) return 0;
   const {quantity} = figure;
   const empty = withoutClusters(run, figure, reference);
@@ -174,10 +185,10 @@ function beside({withoutEmpty}: Prediction, figure: CapiFigure, run: CapiRun, re
 }
 
 /**
- * The wave of creation that a fleet at rest had behind it: the last one of the same table before it, as the laboratory
- * writes its rows in the order in which it measures. Fleets whose creation nobody timed have none.
+ * Returns the creation burst that preceded an idle run. The lab writes rows in measurement order, so this is the last
+ * earlier creation run. Returns undefined if creation was not timed.
  */
-function ownWave(run: CapiRun, {capiRuns, capiFigures}: Reference) {
+function findCreationBurst(run: CapiRun, {capiRuns, capiFigures}: Reference) {
   if (run.state !== "rest") return undefined;
   const before = capiRuns.slice(0, capiRuns.indexOf(run));
   const created = before.findLast(({state, date}) => state === "create" && date === run.date);
@@ -186,11 +197,11 @@ function ownWave(run: CapiRun, {capiRuns, capiFigures}: Reference) {
 }
 
 /**
- * The catalogue with the database that the management cluster of a run had without clusters, with the rate of writes of
- * its own wave, and with the writes of that spread over all machines of the fleet.
+ * Returns the catalog adjusted to one run: its empty database size, its write rate, and its burst's writes spread
+ * across all machines in the fleet.
  */
-function catalogOf(run: CapiRun, catalog: Catalog, reference: Reference): Catalog {
-  const wave = ownWave(run, reference);
+function catalogForRun(run: CapiRun, catalog: Catalog, reference: Reference): Catalog {
+  const wave = findCreationBurst(run, reference);
   const share = (wave?.machines ?? run.machines) / run.machines;
   const own: Readonly<Record<string, number | undefined>> = {
     "base-database": withoutClusters(run, {of: "etcd", quantity: "database"}, reference),
@@ -208,24 +219,24 @@ function catalogOf(run: CapiRun, catalog: Catalog, reference: Reference): Catalo
 type Which = Pick<CapiFigure, "of" | "quantity">;
 
 /**
- * A figure of a run's own management cluster before it got clusters: the laboratory watches that first, so that it is
- * the last such run before this one in the table.
+ * Returns a measurement of the run's management cluster before it had clusters. The lab measures that first, so it is
+ * the last earlier run with no clusters.
  */
 function withoutClusters(run: CapiRun, which: Which, reference: Reference): number {
   const {capiRuns} = reference;
   const empty = capiRuns.slice(0, capiRuns.indexOf(run)).findLast(({clusters}) => clusters === 0);
-  return figureOf(known(empty, `a run without clusters before ${run.id}`), which, reference);
+  return measuredValue(known(empty, `a run without clusters before ${run.id}`), which, reference);
 }
 
-/** CPU seconds that a program takes in the time of a run without clusters, by all that were watched. */
-function idleCpu(of: CapiFigure["of"], {run: {seconds}, reference}: Found): Estimate {
-  const taken = reference.capiRuns
+/** Estimates a program's idle CPU seconds over a run's duration, from all runs with no clusters. */
+function idleCpu(of: CapiFigure["of"], {run: {seconds}, reference}: RunContext): Estimate {
+  const samples = reference.capiRuns
     .filter(({clusters}) => clusters === 0)
-    .map((run) => (seconds * figureOf(run, {of, quantity: "cpu"}, reference)) / run.seconds);
-  return {low: min(taken) ?? 0, likely: mean(taken) ?? 0, high: max(taken) ?? 0};
+    .map((run) => (seconds * measuredValue(run, {of, quantity: "cpu"}, reference)) / run.seconds);
+  return {low: min(samples) ?? 0, likely: mean(samples) ?? 0, high: max(samples) ?? 0};
 }
 
-const figureOf = (run: CapiRun, {of, quantity}: Which, {capiFigures}: Reference) => {
+const measuredValue = (run: CapiRun, {of, quantity}: Which, {capiFigures}: Reference) => {
   const id = `${run.id}/${of}/${quantity}`;
   return known(
     capiFigures.find((figure) => figure.id === id),

@@ -1,3 +1,5 @@
+// Compares the model's predictions with every benchmark and field report.
+
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {Evidence} from "../../src/lib/compare/evidence.js";
 import {renderMessage} from "../../src/lib/text/message-template.js";
@@ -8,34 +10,50 @@ import type {Reference} from "./tables.js";
 
 const systems = [ownCapi, metal3, ownEtcd, ownPrometheus, acm, prometheusHosts, etcdBenchmark, fieldReports];
 
-/** Every measured figure that the model predicts, with the rows that it is of and the constants fitted to it. */
-export function compare(catalog: Catalog, reference: Reference) {
+/** Returns each comparison with its source rows and the parameters that were fitted to it. */
+export function compare(
+  catalog: Catalog,
+  reference: Reference
+): (Evidence & {rows: readonly string[]; fitted: string[]})[] {
   return systems
     .flatMap((system): Measured[] => system(catalog, reference))
-    .map(({id, figure, at, measured, predicted: {low, likely, high}, rows, source, section, fillings = {}, ...own}) => {
-      const words = known(
-        reference.figures.find((row) => row.id === figure),
-        figure
-      );
-      const fitted = catalog.constants.filter(({fittedTo}) => fittedTo.includes(id)).map((row) => row.id);
-      const shown = own.shown ?? words.shown;
-      const evidence: Evidence = {
+    .map(
+      ({
         id,
-        system: words.system,
-        what: renderMessage(words.what, fillings),
+        figure,
         at,
         measured,
-        unit: own.unit ?? words.unit,
-        low,
-        likely,
-        high,
-        errorPercent: 100 * (likely / measured - 1),
-        within: low === high ? null : low <= measured && measured <= high,
-        checks: fitted.length ? "fitted" : shown ? "shown" : "checked",
+        predicted: {low, likely, high},
+        rows,
         source,
         section,
-        note: renderMessage(words.note, fillings)
-      };
-      return {...evidence, rows, fitted};
-    });
+        fillings = {},
+        ...overrides
+      }) => {
+        const labels = known(
+          reference.figures.find((row) => row.id === figure),
+          figure
+        );
+        const fitted = catalog.constants.filter(({fittedTo}) => fittedTo.includes(id)).map((row) => row.id);
+        const shown = overrides.shown ?? labels.shown;
+        const evidence: Evidence = {
+          id,
+          system: labels.system,
+          what: renderMessage(labels.what, fillings),
+          at,
+          measured,
+          unit: overrides.unit ?? labels.unit,
+          low,
+          likely,
+          high,
+          errorPercent: 100 * (likely / measured - 1),
+          within: low === high ? null : low <= measured && measured <= high,
+          checks: fitted.length ? "fitted" : shown ? "shown" : "checked",
+          source,
+          section,
+          note: renderMessage(labels.note, fillings)
+        };
+        return {...evidence, rows, fitted};
+      }
+    );
 }

@@ -1,3 +1,5 @@
+// Provides the types and helpers for comparing measurements with predictions.
+
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {Manager} from "../../src/lib/catalog/vocabulary.js";
 import {certain, type Estimate, eachLevel} from "../../src/lib/engine/estimates.js";
@@ -8,10 +10,10 @@ import type {Demand} from "../../src/lib/sizing/demand/demand.js";
 import type {MessageParams} from "../../src/lib/text/message-template.js";
 import type {Reference} from "./tables.js";
 
-/** A figure of a system, and what the model says of it. */
+/** A measurement of a real system, with the model's prediction. */
 export interface Measured {
   readonly id: string;
-  /** The row of text/figures.csv with its words. */
+  /** The row of text/figures.csv that labels the measurement. */
   readonly figure: string;
   readonly at: string;
   readonly measured: number;
@@ -20,7 +22,7 @@ export interface Measured {
   readonly rows: readonly string[];
   readonly source: string;
   readonly section: string;
-  /** Where the row says it, and not its words. */
+  /** Overrides the unit in text/figures.csv. */
   readonly unit?: string;
   readonly shown?: boolean;
   readonly fillings?: MessageParams;
@@ -31,7 +33,7 @@ export function constant(id: string, catalog: Catalog): Estimate {
   return {low, likely, high};
 }
 
-/** A rule of the demand model at each level; plain numbers are the same at all of them. */
+/** Evaluates a formula at the low, likely and high levels. Plain numbers are the same at every level. */
 export function predict(rule: Formula, ...terms: (Estimate | number)[]): Estimate {
   const estimates = terms.map((term) => (typeof term === "number" ? certain(term) : term));
   return eachLevel((level) => rule.apply(...estimates.map((term) => term[level])));
@@ -39,7 +41,7 @@ export function predict(rule: Formula, ...terms: (Estimate | number)[]): Estimat
 
 export const demandIn = ({demand}: Plan): Demand => known(demand.managementClusters[0], "a management cluster");
 
-export const controllerOf = ({controllers}: Demand, manager: Manager) =>
+export const controllerOf = ({controllers}: Demand, manager: Manager): Demand["controllers"][number] =>
   known(
     controllers.find(({id}) => id === manager),
     manager
@@ -50,11 +52,11 @@ export function known<T>(found: T | undefined, what: string): T {
   return found;
 }
 
-/** Whether a measured row is listed among those that nothing predicts; a star in the list stands for anything. */
+/** Returns whether a row is listed as not predicted. An asterisk in the list is a wildcard. */
 export function isListed(table: string, id: string, {notPredicted}: Reference): boolean {
-  const isMeant = (pattern: string) => {
+  const matches = (pattern: string) => {
     const [start = "", end] = pattern.split("*");
     return end === undefined ? id === start : id.startsWith(start) && id.endsWith(end);
   };
-  return notPredicted.some((entry) => entry.table === table && entry.rows.some(isMeant));
+  return notPredicted.some((entry) => entry.table === table && entry.rows.some(matches));
 }

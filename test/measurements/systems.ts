@@ -1,3 +1,5 @@
+// Pairs measurements of etcd, Prometheus, ACM, Metal3 and other systems with the model's predictions.
+
 import {extent, sum} from "d3-array";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {Manager, OperatorId} from "../../src/lib/catalog/vocabulary.js";
@@ -23,8 +25,8 @@ type Figure = readonly [
   more?: Partial<Pick<Measured, "fillings" | "shown" | "unit">>
 ];
 
-/** The same figures of every row of a table. */
-function ofRows<R extends Row>(
+/** Builds the same set of comparisons for every row of a table. */
+function compareRows<R extends Row>(
   [table, system]: readonly [keyof Reference, string],
   rows: readonly R[],
   at: (row: R) => string,
@@ -41,25 +43,27 @@ function ofRows<R extends Row>(
   );
 }
 
-/** The etcd that this project loaded with custom resources: what they take up in its database. */
+/** Compares database size and memory in this project's etcd load test. */
 export function ownEtcd(catalog: Catalog, {etcdLoad}: Reference): Measured[] {
-  const [bolt, fragmentation] = [constant("bolt-factor", catalog), constant("fragmentation", catalog)];
-  const [own, perByte] = [constant("etcd-memory", catalog), constant("etcd-memory-per-byte", catalog)];
-  return ofRows(["etcdLoad", "etcd-load"], etcdLoad, ({resources}) => formatCount(resources, "custom resources"), {
+  const bolt = constant("bolt-factor", catalog);
+  const fragmentation = constant("fragmentation", catalog);
+  const baseMemory = constant("etcd-memory", catalog);
+  const perByte = constant("etcd-memory-per-byte", catalog);
+  return compareRows(["etcdLoad", "etcd-load"], etcdLoad, ({resources}) => formatCount(resources, "custom resources"), {
     "bolt-factor": (row) => [row.loadedInUseMB / row.valueMB, bolt],
     fragmentation: (row) => [row.compactedMB / row.compactedInUseMB, fragmentation],
     database: (row) => [row.compactedMB, predict(productOf, bolt, fragmentation, row.valueMB)],
-    memory: (row) => [row.rssMiB / MIB_PER_GIB, predict(etcdMemory, own, perByte, row.compactedMB)]
+    memory: (row) => [row.rssMiB / MIB_PER_GIB, predict(etcdMemory, baseMemory, perByte, row.compactedMB)]
   });
 }
 
-/** Samples of a series in a block of two hours at an interval of 30 s. */
+/** The samples per series in a two-hour block at a 30 s scrape interval. */
 const SAMPLES_OF_A_BLOCK = 240;
 
-/** The Prometheus that this project had scrape Cluster API series: its memory, and the block it wrote. */
+/** Compares memory and block size in this project's Prometheus load test, which scraped Cluster API series. */
 export function ownPrometheus(catalog: Catalog, {prometheusLoad}: Reference): Measured[] {
   const at = ({series}: {readonly series: number}) => formatCount(series, "series");
-  return ofRows(["prometheusLoad", "prometheus-load"], prometheusLoad, at, {
+  return compareRows(["prometheusLoad", "prometheus-load"], prometheusLoad, at, {
     memory: ({rssMiB, series}) => [(rssMiB * MB_PER_MIB) / MB_PER_GB, memoryBySeries("prometheus", series, 1, catalog)],
     "bytes-per-sample": ({blockSamples, series, blockChunksMB, blockIndexMB, evenShare}) => {
       const samples = Math.round(blockSamples / series);
@@ -73,11 +77,12 @@ export function ownPrometheus(catalog: Catalog, {prometheusLoad}: Reference): Me
 }
 
 function memoryBySeries(program: string, series: number, churn: number, catalog: Catalog): Estimate {
-  const [own, each] = [constant(`${program}-memory`, catalog), constant(`${program}-memory-per-series`, catalog)];
-  return predict(memoryForSeries, own, each, series, churn);
+  const baseMemory = constant(`${program}-memory`, catalog);
+  const perSeries = constant(`${program}-memory-per-series`, catalog);
+  return predict(memoryForSeries, baseMemory, perSeries, series, churn);
 }
 
-/** etcd's own benchmark: how far the limit on writes lies below it. */
+/** Compares the model's write limit with etcd's published benchmark. */
 export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Measured[] {
   const limit = limitRowOf("etcd-writes", catalog);
   const limitSource = known(
@@ -98,23 +103,23 @@ export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Me
   }));
 }
 
-/** Alauda's laboratory runs: the disk that the samples of seven days take. */
+/** Compares the disk usage of seven days of samples with Alauda's lab runs. */
 export function prometheusHosts(catalog: Catalog, {prometheusHosts: rows}: Reference): Measured[] {
-  const [least = 0, most = 0] = extent(rows, (row) => {
+  const [minBytes = 0, maxBytes = 0] = extent(rows, (row) => {
     const bytes = row.writtenGB / samplesGB.apply(row.samplesPerSecond, 1, row.days, 1);
     return Math.round(10 * bytes) / 10;
   });
   const at = (row: (typeof rows)[number]) => `${formatNumber(row.samplesPerSecond)} samples/s`;
-  return ofRows(["prometheusHosts", "prometheus-hosts"], rows, at, {
+  return compareRows(["prometheusHosts", "prometheus-hosts"], rows, at, {
     disk: ({days, writtenGB, samplesPerSecond}) => [
       writtenGB,
       predict(samplesGB, samplesPerSecond, 1, days, constant("bytes-per-sample", catalog)),
-      {fillings: {days, bytes: [...new Set([least, most].map((bytes) => formatNumber(bytes)))].join(" to ")}}
+      {fillings: {days, bytes: [...new Set([minBytes, maxBytes].map((bytes) => formatNumber(bytes)))].join(" to ")}}
     ]
   });
 }
 
-/** The use of ACM's hub: what its database is to its API servers, and Red Hat's own lines for observability. */
+/** Compares an ACM hub's ratio of API server memory to database size, and Red Hat's observability formulas. */
 export function acm(catalog: Catalog, {acmHub}: Reference): Measured[] {
   const [smallest, ...others] = acmHub;
   if (!smallest) return [];
@@ -125,13 +130,13 @@ export function acm(catalog: Catalog, {acmHub}: Reference): Measured[] {
   const perCluster = coefficient("series-single-node", catalog.acmObservability);
   const at = ({clusters}: {readonly clusters: number}) => formatCount(clusters, "clusters");
   return [
-    ...ofRows(["acmHub", "acm-hub"], others, at, {
+    ...compareRows(["acmHub", "acm-hub"], others, at, {
       "api-memory": ({kubeApiMemoryGB, etcdDbMB}) => {
         const memoryMB = (kubeApiMemoryGB - smallest.kubeApiMemoryGB) * MB_PER_GB;
         return [memoryMB / (etcdDbMB - smallest.etcdDbMB), ratio];
       }
     }),
-    ...ofRows(["acmHub", "acm-hub"], acmHub, at, {
+    ...compareRows(["acmHub", "acm-hub"], acmHub, at, {
       "observability-memory": ({obsMemoryGB, timeSeries}) => [
         obsMemoryGB,
         certain(observabilityMemoryGB(timeSeries, catalog.acmObservability))
@@ -157,7 +162,7 @@ const coefficient = (id: string, rows: Catalog["acmObservability"]) =>
     id
   ).value;
 
-const operatorOf = ({operators}: Demand, operator: OperatorId) =>
+const findOperator = ({operators}: Demand, operator: OperatorId) =>
   known(
     operators.find(({id}) => id === operator),
     operator
@@ -174,7 +179,7 @@ const metal3Fleet: ScenarioInput = {
   capiVersion: "v1.4"
 };
 
-/** S003's use at rest of 1,000 clusters of one machine, against the demand of that fleet. */
+/** Compares S003's idle usage of 1,000 single-machine clusters with the model's demand for that fleet. */
 export function metal3(catalog: Catalog, {metal3Idle}: Reference): Measured[] {
   const demand = demandIn(plan(metal3Fleet, catalog));
   const figure = (name: string, component: string, predicted: Estimate): Measured => {
@@ -202,7 +207,7 @@ export function metal3(catalog: Catalog, {metal3Idle}: Reference): Measured[] {
     return [figure(`${name}-memory`, component, restMemoryGiB), figure(`${name}-cpu`, component, cores)];
   };
   const operator = (id: OperatorId, component: string) => {
-    const {memoryGiB, cores} = operatorOf(demand, id);
+    const {memoryGiB, cores} = findOperator(demand, id);
     return [figure(`${id}-memory`, component, memoryGiB), figure(`${id}-cpu`, component, cores)];
   };
   return [
@@ -218,7 +223,7 @@ export function metal3(catalog: Catalog, {metal3Idle}: Reference): Measured[] {
   ];
 }
 
-/** What others told of their systems in public, each beside what the model says to the same load. */
+/** Compares public field reports with the model's prediction for the same load. */
 export function fieldReports(catalog: Catalog, {fieldReports: rows}: Reference): Measured[] {
   return rows.map(({id, figure, at, value, unit, note, isCheck, source, section, ...load}) => ({
     id: `report-${id}`,
@@ -226,7 +231,7 @@ export function fieldReports(catalog: Catalog, {fieldReports: rows}: Reference):
     at,
     measured: value,
     unit,
-    predicted: reported(figure, load, catalog),
+    predicted: predictReport(figure, load, catalog),
     rows: [`fieldReports/${id}`],
     source,
     section,
@@ -237,10 +242,14 @@ export function fieldReports(catalog: Catalog, {fieldReports: rows}: Reference):
 
 type Load = Pick<FieldReport, "series" | "seriesChurn" | "scenario">;
 
-function reported(figure: FieldReport["figure"], {series, seriesChurn, scenario}: Load, catalog: Catalog): Estimate {
+function predictReport(
+  figure: FieldReport["figure"],
+  {series, seriesChurn, scenario}: Load,
+  catalog: Catalog
+): Estimate {
   const bySeries = (program: string) => memoryBySeries(program, series ?? 0, seriesChurn ?? 1, catalog);
   const planned = () => plan(parseLink(scenario, catalog).input, catalog);
-  const operator = (id: OperatorId) => operatorOf(demandIn(planned()), id);
+  const operator = (id: OperatorId) => findOperator(demandIn(planned()), id);
   switch (figure) {
     case "prometheus-memory":
       return bySeries("prometheus");

@@ -1,3 +1,5 @@
+// Loads the measurement tables and validates every column.
+
 import {z} from "zod";
 import {capiFigureRow, capiObjectsRow, capiRunRow, etcdLoadRow, prometheusLoadRow} from "../../lab/schemas.js";
 import {readData} from "../../src/data/read-data.js";
@@ -16,7 +18,7 @@ import {
 } from "../../src/lib/catalog/read-table.js";
 import {referenceTables, type Reference as Shown} from "../../src/lib/catalog/tables.js";
 
-/** One component of a Loki installation, sized for an ingest from, inclusive, to, exclusive. */
+/** One component of a Loki installation, sized for an ingest range that excludes its upper bound. */
 const lokiSizeRow = notedRow({
   tier: oneOf(["below-3", "3-to-30", "30"]),
   ingestTBPerDayFrom: wholeNumber,
@@ -34,7 +36,7 @@ const podUseRow = notedRow({
   memoryMiB: wholeNumber
 });
 
-/** Use of a hub at its peak: parts are maxima of their own, so they do not add up to the hub's. */
+/** A hub's peak usage. Each component's peak is independent, so they do not add up to the hub's total. */
 const hubUseRow = notedRow({
   clusters: wholeNumber,
   etcdDbMB: quantity,
@@ -51,7 +53,7 @@ const hubUseRow = notedRow({
   timeSeries: wholeNumber
 });
 
-/** Another system that manages clusters, with the hardware it used or its maker asks for, in total. */
+/** Another cluster manager, with the total hardware that it used or that its vendor requires. */
 const otherSystemRow = notedRow({
   system: text,
   clusters: wholeNumber,
@@ -100,7 +102,7 @@ const prometheusHostRow = notedRow({
   diskGB: wholeNumber
 });
 
-/** What others told of their systems: a figure that the model has as well, for a scenario or for a number of series. */
+/** A publicly reported value that the model can predict from a scenario or a series count. */
 const fieldReportRow = notedRow({
   figure: oneOf([
     "prometheus-memory",
@@ -112,11 +114,11 @@ const fieldReportRow = notedRow({
     "kamaji-cpu",
     "creation-hours"
   ]),
-  /** The note says why one is none. */
+  /** Whether the report counts as a check. If it does not, the note says why. */
   isCheck: yesNo,
-  /** Where it was seen, in words. */
+  /** Describes the scale at which the value was observed. */
   at: text,
-  /** The system as a link has it; empty where the number of series says enough. */
+  /** The system as a link query, or empty if the series count is enough. */
   scenario: note,
   series: orNull(wholeNumber),
   seriesChurn: orNull(quantity),
@@ -154,7 +156,7 @@ const regionLatencyRow = sourcedRow({
   rttMs: quantity
 });
 
-/** The words of a measured figure that the model predicts, with places; `shown` figures are no checks. */
+/** The message templates that label a measurement. `shown` measurements are for reference only. */
 const figureRow = z.strictObject({id: text, system: text, what: text, unit: note, shown: yesNo, note});
 
 const scaleSetupRow = notedRow({
@@ -167,32 +169,32 @@ const scaleSetupRow = notedRow({
   capiVersion: note
 });
 
-function typed<Row extends z.ZodType<{id: string}>>(name: keyof Shown, row: Row): readonly z.infer<Row>[] {
+function loadTable<Row extends z.ZodType<{id: string}>>(name: keyof Shown, row: Row): readonly z.infer<Row>[] {
   const {file} = referenceTables[name];
   return readTable(file, readData(file), row);
 }
 
-/** What the model is held against, with every column checked. */
+/** The validated tables that the model is compared with. */
 export const measuredTables = {
-  otherSystems: typed("otherSystems", otherSystemRow),
-  prismOperations: typed("prismOperations", prismOperationRow),
-  lokiSizes: typed("lokiSizes", lokiSizeRow),
-  metal3Setups: typed("metal3Setups", scaleSetupRow),
-  metal3Idle: typed("metal3Idle", podUseRow),
-  acmHub: typed("acmHub", hubUseRow),
-  hubDatabase: typed("hubDatabase", hubDatabaseRow),
-  hostedControlPlanes: typed("hostedControlPlanes", hostedControlPlaneRow),
-  openshiftNodes: typed("openshiftNodes", openshiftNodeRow),
-  prometheusHosts: typed("prometheusHosts", prometheusHostRow),
-  fieldReports: typed("fieldReports", fieldReportRow),
-  etcdBenchmarks: typed("etcdBenchmarks", etcdBenchmarkRow),
-  etcdLoad: typed("etcdLoad", etcdLoadRow),
-  capiRuns: typed("capiRuns", capiRunRow),
-  capiFigures: typed("capiFigures", capiFigureRow),
-  capiObjects: typed("capiObjects", capiObjectsRow),
-  regionLatency: typed("regionLatency", regionLatencyRow),
-  prometheusLoad: typed("prometheusLoad", prometheusLoadRow),
-  figures: typed("figures", figureRow)
+  otherSystems: loadTable("otherSystems", otherSystemRow),
+  prismOperations: loadTable("prismOperations", prismOperationRow),
+  lokiSizes: loadTable("lokiSizes", lokiSizeRow),
+  metal3Setups: loadTable("metal3Setups", scaleSetupRow),
+  metal3Idle: loadTable("metal3Idle", podUseRow),
+  acmHub: loadTable("acmHub", hubUseRow),
+  hubDatabase: loadTable("hubDatabase", hubDatabaseRow),
+  hostedControlPlanes: loadTable("hostedControlPlanes", hostedControlPlaneRow),
+  openshiftNodes: loadTable("openshiftNodes", openshiftNodeRow),
+  prometheusHosts: loadTable("prometheusHosts", prometheusHostRow),
+  fieldReports: loadTable("fieldReports", fieldReportRow),
+  etcdBenchmarks: loadTable("etcdBenchmarks", etcdBenchmarkRow),
+  etcdLoad: loadTable("etcdLoad", etcdLoadRow),
+  capiRuns: loadTable("capiRuns", capiRunRow),
+  capiFigures: loadTable("capiFigures", capiFigureRow),
+  capiObjects: loadTable("capiObjects", capiObjectsRow),
+  regionLatency: loadTable("regionLatency", regionLatencyRow),
+  prometheusLoad: loadTable("prometheusLoad", prometheusLoadRow),
+  figures: loadTable("figures", figureRow)
 };
 
 export type Reference = Omit<Shown, keyof typeof measuredTables> & typeof measuredTables;

@@ -1,3 +1,5 @@
+// Recomputes the cloud cost of a plan, independently of the cost model.
+
 import type {BillLine} from "../../src/lib/model/bill.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {decimal, times, toCents, total} from "./decimal.js";
@@ -9,7 +11,7 @@ import {traffic, transfer} from "./transfer.js";
 const HOURS = 730;
 const runByCloud: readonly string[] = ["control-plane", "etcd", "fleet-control-plane"];
 
-/** The cost of a plan in a cloud, from its bill and the tables alone. */
+/** Computes a plan's cloud cost from only its BOM and the price tables. */
 export function cloud(plan: Plan): Recomputed {
   const tables = tablesOf(plan.scenario);
   const {managedControlPlane} = plan.scenario;
@@ -28,30 +30,35 @@ export function cloud(plan: Plan): Recomputed {
   return {entries: [...machines, ...objects, ...fees, ...network, ...transfer(plan, tables)], unpriced};
 }
 
-/** NAT gateways that the makers of the providers create for a cluster, each with an address. */
+/** The NAT gateways that each provider creates per cluster by default. Each has a public address. */
 const gateways: Readonly<Record<string, number>> = {aws: 3, azure: 1, gcp: 1};
 
-/** A load balancer for the API server, unless the cloud runs it, and the gateways of the machines. */
+/** Prices the NAT gateways and, unless the control plane is managed, the API server's load balancer. */
 function networkEntries({id, role, region, managementCluster}: BillLine, plan: Plan, tables: Tables): Entry[] {
   const {scenario} = plan;
   const count = gateways[scenario.priceBook] ?? 0;
-  const own = {"load-balancer": scenario.managedControlPlane ? 0 : 1, "nat-gateway": count, "public-address": count};
+  const managementCounts = {
+    "load-balancer": scenario.managedControlPlane ? 0 : 1,
+    "nat-gateway": count,
+    "public-address": count
+  };
   const hosted = role === "hosted-control-planes" ? {"load-balancer": hostedBalancers(managementCluster, plan)} : {};
-  const counts: Record<string, number> = role === "control-plane" && managementCluster !== null ? own : hosted;
-  return Object.entries(counts).flatMap(([name, many]) => {
+  const counts: Record<string, number> =
+    role === "control-plane" && managementCluster !== null ? managementCounts : hosted;
+  return Object.entries(counts).flatMap(([name, quantity]) => {
     const [price] = tables.tiers(tables.priceRegionOf(region), `network/${name}`);
-    if (!many || !price) return [];
-    const cents = toCents(times(price.usd, decimal(many * HOURS)));
+    if (!quantity || !price) return [];
+    const cents = toCents(times(price.usd, decimal(quantity * HOURS)));
     return [{lineId: id, kind: "network", region, cents: each(() => cents)}];
   });
 }
 
-/** One for each hosted API server, but Kubermatic's stand behind one. */
+/** Counts one load balancer per hosted API server, except that Kubermatic's share a single one. */
 function hostedBalancers(id: string | null, {demand, scenario}: Plan): number {
-  const {clusters = 0} = demand.managementClusters.find((one) => one.id === id) ?? demand.canary ?? {};
+  const {clusters = 0} = demand.managementClusters.find((candidate) => candidate.id === id) ?? demand.canary ?? {};
   const {classes, hostedControlPlanes, hostedFigures} = scenario;
-  const hosted = total(classes.map((one) => (one.controlPlaneMachines ? 0 : one.clusters)));
-  const share = classes.length ? hosted / total(classes.map((one) => one.clusters)) : 1;
+  const hosted = total(classes.map((candidate) => (candidate.controlPlaneMachines ? 0 : candidate.clusters)));
+  const share = classes.length ? hosted / total(classes.map((candidate) => candidate.clusters)) : 1;
   return Math.max(
     1,
     Math.ceil((hostedFigures.balancers ?? (hostedControlPlanes === "kkp" ? 0 : 1)) * clusters * share - 1e-9)
@@ -59,20 +66,22 @@ function hostedBalancers(id: string | null, {demand, scenario}: Plan): number {
 }
 
 function machineEntries(line: BillLine, {scenario}: Plan, tables: Tables): Entry[] | undefined {
-  const buy = (bound: Bound, as?: Alike): Bought | undefined => {
+  const buy = (bound: Bound, as?: Alike): Purchase | undefined => {
     const machine = cheapest(line, bound, scenario, tables, as);
     if (!machine) return undefined;
     const count = countOf(line, bound);
-    const [compute, block] = [paid(machine, "compute", count), paid(machine, "block", count)];
-    return {machine, compute, block, upfront: paidAhead(machine, count)};
+    const compute = monthlyCents(machine, "compute", count);
+    const block = monthlyCents(machine, "block", count);
+    return {machine, compute, block, upfront: upfrontCents(machine, count)};
   };
-  const [cheapestPlan, highest] = [buy("plan"), buy("high")];
+  const cheapestPlan = buy("plan");
+  const highest = buy("high");
   if (!cheapestPlan || !highest) return undefined;
-  // the high end takes something like the plan's, if need be paid another way; where that is not enough, all take what
-  // the high end needs
+  // The high estimate uses a machine like the plan's, with another payment option if necessary. If there is none, all
+  // three estimates use the machine that the high estimate needs.
   const like = {machine: cheapestPlan.machine, isSame: false};
   const alike = buy("high", like) ?? buy("high", {...like, isPaidOtherwise: true});
-  const same = (bound: Bound, {machine}: Bought) => buy(bound, {machine, isSame: true});
+  const same = (bound: Bound, {machine}: Purchase) => buy(bound, {machine, isSame: true});
   const plan = alike ? cheapestPlan : same("plan", highest);
   const low = plan && same("low", plan);
   if (!low) return undefined;
@@ -91,32 +100,32 @@ function machineEntries(line: BillLine, {scenario}: Plan, tables: Tables): Entry
   ];
 }
 
-/** What is bought at a bound, in whole cents. */
-interface Bought {
+/** The purchase for one estimate, in whole cents. */
+interface Purchase {
   readonly machine: Machine;
   readonly compute: number;
   readonly block: number;
   readonly upfront: number;
 }
 
-/** Each charge to the cent. */
-function paid({charges, parts}: Machine, kind: "compute" | "block", count: number): number {
-  const those = charges.filter((charge) => charge.kind === kind);
-  return total(those.map(({price, quantity}) => toCents(times(price.usd, decimal(count * parts * quantity)))));
+/** Sums the monthly charges of one kind, rounding each to the cent. */
+function monthlyCents({charges, parts}: Machine, kind: "compute" | "block", count: number): number {
+  const matching = charges.filter((charge) => charge.kind === kind);
+  return total(matching.map(({price, quantity}) => toCents(times(price.usd, decimal(count * parts * quantity)))));
 }
 
-/** What is paid for the whole term at its start, where the price is one of that kind. */
-function paidAhead({charges, parts}: Machine, count: number): number {
-  const ahead = charges.filter(({price}) => price.allUpfront);
+/** Returns the upfront payment for the whole term of all-upfront prices, in cents. */
+function upfrontCents({charges, parts}: Machine, count: number): number {
+  const upfrontCharges = charges.filter(({price}) => price.allUpfront);
   return total(
-    ahead.map(({price, quantity}) => {
+    upfrontCharges.map(({price, quantity}) => {
       const months = price.id.endsWith("/3yr") ? 36 : 12;
       return toCents(times(price.usd, decimal(count * parts * quantity * months)));
     })
   );
 }
 
-/** Object storage, tier by tier, and what Thanos reads and writes there; two Prometheus have blocks of 14 days each. */
+/** Prices tiered object storage and Thanos requests. Each of two Prometheus replicas has 14-day blocks. */
 function objectEntries({id: lineId, region, objectTB}: BillLine, plan: Plan, tables: Tables): Entry[] {
   if (!objectTB) return [];
   const {scenario, management, bill} = plan;
@@ -143,16 +152,16 @@ function objectEntries({id: lineId, region, objectTB}: BillLine, plan: Plan, tab
   });
 }
 
-/** One fee for each management cluster, beside its control plane in the bill, and one for the fleet control plane. */
+/** Prices one control plane fee per management cluster, plus one for the fleet control plane. */
 function feeEntries({management, bill, demand, scenario}: Plan, tables: Tables): Entry[] {
   const fee = (region: string, lineId: string | null): Entry => {
-    const centsOf = (name: string) =>
+    const feeCents = (name: string) =>
       tables
         .tiers(tables.priceRegionOf(region), `control-plane/${name}`)
         .map(({usd}) => toCents(times(usd, decimal(HOURS))));
-    const [usual = 0] = [...(scenario.extendedSupport ? centsOf("extended") : []), ...centsOf("standard")];
+    const [baseFee = 0] = [...(scenario.extendedSupport ? feeCents("extended") : []), ...feeCents("standard")];
     const isLarger = scenario.controlPlaneTier !== "standard" && lineId !== "fleet-control-plane";
-    const cents = usual + total(isLarger ? centsOf(scenario.controlPlaneTier) : []);
+    const cents = baseFee + total(isLarger ? feeCents(scenario.controlPlaneTier) : []);
     return {lineId, kind: "fee", region, cents: each(() => cents)};
   };
   if (
@@ -160,12 +169,12 @@ function feeEntries({management, bill, demand, scenario}: Plan, tables: Tables):
   ) {
     throw new Error("every management cluster has a demand");
   }
-  const lineOf = (id: string) =>
+  const findControlPlaneLine = (id: string) =>
     bill.find(({role, managementCluster}) => role === "control-plane" && managementCluster === id)?.id ?? null;
   const fleet = bill.find(({role}) => role === "fleet-control-plane");
   return [
-    ...demand.managementClusters.map(({id, region}) => fee(region, lineOf(id))),
-    ...(management.canary === undefined ? [] : [fee(management.canary, lineOf("canary"))]),
+    ...demand.managementClusters.map(({id, region}) => fee(region, findControlPlaneLine(id))),
+    ...(management.canary === undefined ? [] : [fee(management.canary, findControlPlaneLine("canary"))]),
     ...(fleet ? [fee(fleet.region, fleet.id)] : [])
   ];
 }

@@ -1,13 +1,12 @@
-/**
- * Decimal numbers as whole multiples of 10^-24, so that products of prices and quantities are exact and a half cent is
- * a half cent. Nothing here is shared with the code under test.
- */
+// Implements exact decimal arithmetic as integer multiples of 10^-24, so that half cents round correctly. It shares no
+// code with the cost model.
+
 const PLACES = 24;
 const ONE = 10n ** BigInt(PLACES);
 
 export type Decimal = bigint;
 
-/** The number as it prints: 0.1 is a tenth. */
+/** Converts a number by its printed digits, so that 0.1 is exactly one tenth. */
 export function decimal(value: number | string): Decimal {
   const [mantissa = "0", exponent = "0"] = String(value).toLowerCase().split("e");
   const [whole = "0", fraction = ""] = mantissa.split(".");
@@ -20,7 +19,7 @@ export function times(first: Decimal, ...others: Decimal[]): Decimal {
   return others.reduce((product, factor) => (product * factor) / ONE, first);
 }
 
-/** Whole cents, a half rounded up; nothing that is rounded here is negative. */
+/** Rounds a nonnegative amount to whole cents, with halves rounded up. */
 export function toCents(usd: Decimal): number {
   const cent = ONE / 100n;
   return Number((usd + cent / 2n) / cent);

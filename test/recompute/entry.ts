@@ -1,9 +1,11 @@
+// Defines the results of the independent cost calculation.
+
 import type {CostKind} from "../../src/lib/cost/pricing.js";
 import type {Bounds} from "./tables.js";
 
-/** An amount with what it is for, in whole cents. */
+/** One charge, in whole cents. */
 export interface Entry {
-  /** The line of the bill that it pays for, where it pays for one. */
+  /** The BOM line that the charge belongs to, or null if there is none. */
   readonly lineId: string | null;
   readonly kind: CostKind;
   readonly region: string;
@@ -11,7 +13,7 @@ export interface Entry {
   readonly upfront?: Bounds<number>;
 }
 
-/** What is to be paid, and the lines of the bill for which nothing on sale will do. */
+/** All charges, and the BOM lines that no available product can satisfy. */
 export interface Recomputed {
   readonly entries: readonly Entry[];
   readonly unpriced: readonly string[];

@@ -1,3 +1,5 @@
+// Recomputes the on-premises cost and host counts of a plan, independently of the cost model.
+
 import {readData} from "../../src/data/read-data.js";
 import type {BillLine} from "../../src/lib/model/bill.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
@@ -6,24 +8,26 @@ import type {Entry, Recomputed} from "./entry.js";
 import {countOf, isCritical, isDivisible} from "./machines.js";
 import {type Bound, type Bounds, bounds, each, hostInput} from "./tables.js";
 
-/** What differs between the sizes of servers; of those to buy the plan says which it takes. */
+/** The parameters that vary by server size. The plan says which size it buys. */
 const sized: readonly string[] = ["server-usd", "cores", "memory-gib", "disk-tb"];
 
-/** The quotes of the smaller servers have five years of support in them, which counts unless the user says otherwise. */
-function supportOf(plan: Plan): number {
+/**
+ * Returns the support rate. Quotes for the smaller servers include five years of support, unless the user overrides it.
+ */
+function supportRate(plan: Plan): number {
   const size = plan.cost?.hosts[0]?.server;
-  const isSaid = Object.hasOwn(plan.scenario.prices, "onprem/support-rate");
-  return size && !isSaid ? 0 : hostInput("support-rate", plan.scenario);
+  const isOverridden = Object.hasOwn(plan.scenario.prices, "onprem/support-rate");
+  return size && !isOverridden ? 0 : hostInput("support-rate", plan.scenario);
 }
 
-/** An input of the plan's servers. */
+/** Returns a parameter of the plan's server size. */
 function serverInput(id: string, {scenario, cost}: Plan): number {
   const size = cost?.hosts[0]?.server;
   return hostInput(size && sized.includes(id) ? `${size}/${id}` : id, scenario);
 }
 
-/** What each machine takes of hosts that are there, by vCPU, memory and disk, with its part of the spare ones. */
-function shares(plan: Plan): Recomputed {
+/** Prices each VM's share of existing hosts by vCPU, memory and disk, including its share of the spare hosts. */
+function priceExistingHosts(plan: Plan): Recomputed {
   const {scenario} = plan;
   const input = (id: string) => hostInput(id, scenario);
   const kilowatt = Number(wattsOf(plan)) / 1e24 / 1_000;
@@ -35,35 +39,39 @@ function shares(plan: Plan): Recomputed {
     kilowatt * input("usd-per-kw-month");
   const all = input("hosts-in-cluster");
   const price = (month * all) / Math.max(1, all - input("reserve-hosts"));
-  const room = roomOf(plan);
+  const capacity = hostCapacity(plan);
   const weigh = (vcpu: number, gib: number, gb: number) =>
     vcpu * input("weight-vcpu") + gib * input("weight-gib") + gb * input("weight-gb");
-  const host = weigh(room.cores * input("overcommit"), room.memoryGiB, room.storageGB);
+  const host = weigh(capacity.cores * input("overcommit"), capacity.memoryGiB, capacity.storageGB);
   const system = SYSTEM_GB;
   const entries = plan.bill
-    .filter((line) => (line.objectTB ? !isObjectElsewhere(plan) : line.vcpu.plan > 0 && standsOnHosts(line, plan)))
+    .filter((line) => (line.objectTB ? !isObjectElsewhere(plan) : line.vcpu.plan > 0 && fitsOnHost(line, plan)))
     .map((line): Entry => {
-      const usual = input("overcommit") / input("overcommit-etcd");
+      const dedicatedFactor = input("overcommit") / input("overcommit-etcd");
       const cents = each((bound) => {
         const data = line.objectTB ? line.objectTB[bound] * 1_000 : line.storageGB[bound];
         const disk = line.objectTB || line.storageGB.high > 0 ? data : system;
         const vcpu = upTo(2, line.vcpu[bound]);
-        const alone = isCritical(line) ? (line.unsharedVcpu ?? vcpu) : 0;
-        const weight = weigh(alone * usual + vcpu - alone, upTo(4, line.memoryGiB[bound]), disk);
-        return Math.round(((price * countOf(line, bound) * weight) / host) * 100 + SLACK);
+        const dedicatedVcpu = isCritical(line) ? (line.unsharedVcpu ?? vcpu) : 0;
+        const weight = weigh(
+          dedicatedVcpu * dedicatedFactor + vcpu - dedicatedVcpu,
+          upTo(4, line.memoryGiB[bound]),
+          disk
+        );
+        return Math.round(((price * countOf(line, bound) * weight) / host) * 100 + EPSILON);
       });
       return {lineId: line.id, kind: "hosts", region: line.region, cents};
     });
-  return {entries: [...entries, ...objectsOf(plan)], unpriced: tooLarge(plan)};
+  return {entries: [...entries, ...priceObjectStorage(plan)], unpriced: tooLarge(plan)};
 }
 
-/** The disk that a machine without data starts from, as rules.csv has it. */
+/** The boot disk size of a VM without data, from rules.csv. */
 const SYSTEM_GB = Number(/^node-system-storage,(?:"[^"]*"|[^,]*),(\d+)/m.exec(readData("rules.csv"))?.[1]);
 
-/** Object storage is on the hosts unless a TB of it has a price. */
+/** Returns whether object storage is bought separately, which is the case when it has a price per TB. */
 const isObjectElsewhere = ({scenario}: Plan) => hostInput("object-usd-per-tb-month", scenario) > 0;
 
-function objectsOf(plan: Plan): Entry[] {
+function priceObjectStorage(plan: Plan): Entry[] {
   if (!isObjectElsewhere(plan)) return [];
   const price = decimal(hostInput("object-usd-per-tb-month", plan.scenario));
   return plan.bill.flatMap(({id: lineId, region, objectTB}): Entry[] => {
@@ -73,15 +81,21 @@ function objectsOf(plan: Plan): Entry[] {
 }
 
 const tooLarge = (plan: Plan) =>
-  plan.bill.filter((line) => line.vcpu.plan > 0 && !standsOnHosts(line, plan)).map(({id}) => id);
+  plan.bill.filter((line) => line.vcpu.plan > 0 && !fitsOnHost(line, plan)).map(({id}) => id);
 
-/** The cost of own hardware, with the number of hosts taken from the plan. */
+/** Computes the on-premises cost, using the plan's host count. */
 export function onprem(plan: Plan): Recomputed {
-  if (plan.scenario.hosts === "existing") return shares(plan);
+  if (plan.scenario.hosts === "existing") return priceExistingHosts(plan);
   const input = (id: string) => decimal(serverInput(id, plan));
-  const bought = (region: string, what: "server" | "drives", price: Decimal, watts: Decimal, count: Bounds<number>) => {
+  const pricePurchase = (
+    region: string,
+    what: "server" | "drives",
+    price: Decimal,
+    watts: Decimal,
+    count: Bounds<number>
+  ) => {
     const kilowatt = times(watts, decimal("0.001"));
-    // divided last, so that half a cent stays half a cent
+    // Divide last, so that half cents stay exact.
     const entry = (kind: Entry["kind"], usd: (hosts: bigint) => Decimal): Entry => {
       return {lineId: null, kind, region, cents: each((bound) => toCents(usd(BigInt(count[bound]))))};
     };
@@ -92,20 +106,20 @@ export function onprem(plan: Plan): Recomputed {
       },
       entry(
         "support",
-        (hosts) => (times(price, what === "server" ? decimal(supportOf(plan)) : input("support-rate")) * hosts) / 12n
+        (hosts) => (times(price, what === "server" ? decimal(supportRate(plan)) : input("support-rate")) * hosts) / 12n
       ),
       entry("power", (hosts) => times(kilowatt * hosts, decimal(730), input("pue"), input("usd-per-kwh"))),
       entry("space", (hosts) => times(kilowatt * hosts, input("usd-per-kw-month")))
     ];
   };
   const entries = (plan.cost?.hosts ?? []).flatMap(({region, hosts, drives}) => [
-    ...bought(region, "server", input("server-usd"), wattsOf(plan), hosts),
-    ...(drives.plan > 0 ? bought(region, "drives", input("drives-usd"), drivesWattsOf(plan), drives) : [])
+    ...pricePurchase(region, "server", input("server-usd"), wattsOf(plan), hosts),
+    ...(drives.plan > 0 ? pricePurchase(region, "drives", input("drives-usd"), drivesWattsOf(plan), drives) : [])
   ]);
-  return {entries: [...entries, ...objectsOf(plan)], unpriced: tooLarge(plan)};
+  return {entries: [...entries, ...priceObjectStorage(plan)], unpriced: tooLarge(plan)};
 }
 
-/** Electric power of a host in W, without what cooling adds. */
+/** Returns a host's power draw in watts, excluding cooling. */
 export function wattsOf(plan: Plan): Decimal {
   const input = (id: string) => decimal(serverInput(id, plan));
   const idle = input("watts-idle-per-thread");
@@ -117,34 +131,34 @@ export function wattsOf(plan: Plan): Decimal {
   );
 }
 
-/** Electric power of the hard drives of a server in W. */
+/** Returns the power draw of a server's hard drives in watts. */
 export function drivesWattsOf({scenario}: Plan): Decimal {
   return times(decimal(hostInput("drives-tb", scenario)), decimal(hostInput("watts-per-drives-tb", scenario)));
 }
 
-/** Servers of a region that take hard drives where object storage stands on some: N copies, and what may fail. */
+/** Counts a region's servers that need hard drives for object storage: at least one per replica, plus spares. */
 export function drivesFor(plan: Plan, region: string, hosts: Bounds<number>): Bounds<number> {
   const input = (id: string) => hostInput(id, plan.scenario);
   const gb = usableGB(input("drives-tb"), plan);
   return each((bound) => {
-    const servers = Math.ceil(objectGB(plan, region, bound) / gb - SLACK);
+    const servers = Math.ceil(objectGB(plan, region, bound) / gb - EPSILON);
     return Math.min(hosts[bound], Math.max(servers, input("replication-factor")) + input("reserve-hosts"));
   });
 }
 
-/** What raw disks hold of data: some copies of each block, and some room left free. */
+/** Returns the usable capacity of raw disks, after replication and the fill limit. */
 function usableGB(rawTB: number, {scenario}: Plan): number {
   return ((rawTB * 1_000) / hostInput("replication-factor", scenario)) * hostInput("fill-limit", scenario);
 }
 
-/** Object storage on the hosts of a region. */
+/** Returns the object storage on a region's hosts, in GB. */
 function objectGB(plan: Plan, region: string, bound: Bound): number {
   if (isObjectElsewhere(plan) || region !== plan.scenario.regions[0]?.name) return 0;
   return plan.bill.reduce((sum, {objectTB}) => sum + 1_000 * (objectTB?.[bound] ?? 0), 0);
 }
 
-/** What sums of fractions may be off by. */
-const SLACK = 1e-9;
+/** The tolerance for floating-point error in sums. */
+const EPSILON = 1e-9;
 
 interface Size {
   readonly cores: number;
@@ -153,13 +167,13 @@ interface Size {
   readonly iops: number;
 }
 
-/** A virtual machine; those of a group stand on hosts of their own. */
+/** A virtual machine. VMs in the same anti-affinity group need separate hosts. */
 interface Vm extends Size {
   readonly group: string | null;
 }
 
-/** What the machines of a host may take. */
-function roomOf(plan: Plan): Size {
+/** Returns the capacity of one host that is available to VMs. */
+function hostCapacity(plan: Plan): Size {
   const input = (id: string) => serverInput(id, plan);
   return {
     cores: input("cores") - input("cvm-cores") - input("host-reserve-cores"),
@@ -169,29 +183,32 @@ function roomOf(plan: Plan): Size {
   };
 }
 
-/** Whether a host is large enough for the line at every bound; disks are pooled and so never too small. */
-function standsOnHosts(line: BillLine, plan: Plan): boolean {
-  const room = roomOf(plan);
+/** Returns whether the line fits on a host at every estimate. Disks are pooled, so they are never too small. */
+function fitsOnHost(line: BillLine, plan: Plan): boolean {
+  const capacity = hostCapacity(plan);
   return bounds.every((bound) => {
-    const {cores, memoryGiB} = vmOf(line, plan, bound, room);
-    return cores <= room.cores + SLACK && memoryGiB <= room.memoryGiB + SLACK;
+    const {cores, memoryGiB} = buildVm(line, plan, bound, capacity);
+    return cores <= capacity.cores + EPSILON && memoryGiB <= capacity.memoryGiB + EPSILON;
   });
 }
 
-/** Nothing needs no host, and not minus none. */
-const wholeHosts = (share: number) => Math.max(0, Math.ceil(share - SLACK));
+/** Rounds up to whole hosts, avoiding negative zero. */
+const wholeHosts = (share: number) => Math.max(0, Math.ceil(share - EPSILON));
 
-/** Machines are created with pairs of vCPU and with steps of 4 GiB. */
-const upTo = (step: number, size: number) => step * Math.ceil(size / step - SLACK);
+/** Rounds a size up to a step. VMs are sized in steps of 2 vCPU and 4 GiB. */
+const upTo = (step: number, size: number) => step * Math.ceil(size / step - EPSILON);
 
-/** A machine of the line, and how many parts a unit is split into. */
-function vmOf(line: BillLine, {scenario}: Plan, bound: Bound, room: Size): Vm & {readonly parts: number} {
+/** Returns one VM of a line, and the number of parts that each unit is split into. */
+function buildVm(line: BillLine, {scenario}: Plan, bound: Bound, capacity: Size): Vm & {readonly parts: number} {
   const critical = isCritical(line);
-  const [vcpu, memoryGiB] = [upTo(2, line.vcpu[bound]), upTo(4, line.memoryGiB[bound])];
-  const alone = critical ? Math.min(vcpu, line.unsharedVcpu ?? vcpu) : 0; // pods beside a control plane share cores
-  const cores = alone / hostInput("overcommit-etcd", scenario) + (vcpu - alone) / hostInput("overcommit", scenario);
-  const whole = Math.max(cores / room.cores, memoryGiB / room.memoryGiB);
-  const parts = isDivisible(line) ? Math.max(1, Math.ceil(whole - SLACK)) : 1;
+  const vcpu = upTo(2, line.vcpu[bound]);
+  const memoryGiB = upTo(4, line.memoryGiB[bound]);
+  // Pods that run beside a control plane can share cores.
+  const dedicatedVcpu = critical ? Math.min(vcpu, line.unsharedVcpu ?? vcpu) : 0;
+  const cores =
+    dedicatedVcpu / hostInput("overcommit-etcd", scenario) + (vcpu - dedicatedVcpu) / hostInput("overcommit", scenario);
+  const whole = Math.max(cores / capacity.cores, memoryGiB / capacity.memoryGiB);
+  const parts = isDivisible(line) ? Math.max(1, Math.ceil(whole - EPSILON)) : 1;
   return {
     parts,
     cores: cores / parts,
@@ -202,34 +219,34 @@ function vmOf(line: BillLine, {scenario}: Plan, bound: Bound, room: Size): Vm & 
   };
 }
 
-function vmsOf(plan: Plan, region: string, bound: Bound, room: Size): Vm[] {
+function listVms(plan: Plan, region: string, bound: Bound, capacity: Size): Vm[] {
   const [first] = plan.scenario.regions;
   return plan.bill
     .filter((line) => (line.region === "global" ? first?.name : line.region) === region)
-    .filter((line) => line.vcpu.plan > 0 && standsOnHosts(line, plan))
+    .filter((line) => line.vcpu.plan > 0 && fitsOnHost(line, plan))
     .flatMap((line) => {
-      const vm = vmOf(line, plan, bound, room);
+      const vm = buildVm(line, plan, bound, capacity);
       return Array.from({length: countOf(line, bound) * vm.parts}, () => vm);
     });
 }
 
 export interface Floor {
-  /** Hosts that no packing goes below, the reserve not counted. */
+  /** The minimum host count for each constraint, excluding spares. */
   readonly needs: Readonly<Record<"cpu" | "memory" | "disk" | "anti-affinity", number>>;
-  /** Hosts that first fit takes, the largest machines first. */
+  /** The host count from first-fit decreasing packing. */
   readonly firstFit: number;
 }
 
-/** What the machines of a region ask of hosts, by each resource alone and by a packing of one's own. */
+/** Computes a region's minimum host counts by resource, and the count from an independent packing. */
 export function floorsOf(plan: Plan, region: string): Bounds<Floor> {
-  const room = roomOf(plan);
+  const capacity = hostCapacity(plan);
   return each((bound) => {
-    const vms = vmsOf(plan, region, bound, room);
-    const hasDrives = plan.cost?.hosts.some((own) => own.region === region && own.drives.plan > 0);
+    const vms = listVms(plan, region, bound, capacity);
+    const hasDrives = plan.cost?.hosts.some((site) => site.region === region && site.drives.plan > 0);
     const stored = objectGB(plan, region, bound);
     const drives = usableGB(hostInput("drives-tb", plan.scenario), plan);
     const by = (resource: keyof Size, more = 0) =>
-      wholeHosts((more + vms.reduce((sum, vm) => sum + vm[resource], 0)) / room[resource]);
+      wholeHosts((more + vms.reduce((sum, vm) => sum + vm[resource], 0)) / capacity[resource]);
     const groups = new Map<string, number>();
     for (const {group} of vms) if (group !== null) groups.set(group, (groups.get(group) ?? 0) + 1);
     return {
@@ -243,22 +260,24 @@ export function floorsOf(plan: Plan, region: string): Bounds<Floor> {
         ),
         "anti-affinity": Math.max(0, ...groups.values())
       },
-      firstFit: firstFit(vms, room)
+      firstFit: firstFit(vms, capacity)
     };
   });
 }
 
-/** First fit by cores and memory, the largest machines first; the disks of all hosts are one pool. */
-function firstFit(vms: readonly Vm[], room: Size): number {
-  const share = ({cores, memoryGiB}: Vm) => Math.max(cores / room.cores, memoryGiB / room.memoryGiB);
+/** Packs VMs by cores and memory with first-fit decreasing. The disks of all hosts form one pool. */
+function firstFit(vms: readonly Vm[], capacity: Size): number {
+  const share = ({cores, memoryGiB}: Vm) => Math.max(cores / capacity.cores, memoryGiB / capacity.memoryGiB);
   const hosts: {cores: number; memoryGiB: number; groups: Set<string>}[] = [];
   for (const vm of [...vms].sort((a, b) => share(b) - share(a))) {
     let host = hosts.find(
       ({cores, memoryGiB, groups}) =>
-        cores >= vm.cores - SLACK && memoryGiB >= vm.memoryGiB - SLACK && !(vm.group !== null && groups.has(vm.group))
+        cores >= vm.cores - EPSILON &&
+        memoryGiB >= vm.memoryGiB - EPSILON &&
+        !(vm.group !== null && groups.has(vm.group))
     );
     if (!host) {
-      host = {cores: room.cores, memoryGiB: room.memoryGiB, groups: new Set()};
+      host = {cores: capacity.cores, memoryGiB: capacity.memoryGiB, groups: new Set()};
       hosts.push(host);
     }
     host.cores -= vm.cores;

@@ -1,3 +1,5 @@
+// Finds the cheapest cloud instance and disks for a BOM line by exhaustive search.
+
 import type {BillLine} from "../../src/lib/model/bill.js";
 import type {Scenario} from "../../src/lib/scenario/fields.js";
 import {type Decimal, decimal, times} from "./decimal.js";
@@ -9,17 +11,17 @@ const criticalRoles: readonly string[] = ["control-plane", "etcd", "fleet-contro
 const divisibleRoles: readonly string[] = ["central-observability", "regional-observability"];
 const terms = ["on-demand", "1yr", "3yr"];
 
-export const countOf = ({nodes, instances, instanceRange}: BillLine, bound: Bound) =>
+export const countOf = ({nodes, instances, instanceRange}: BillLine, bound: Bound): number =>
   Math.max(nodes[bound], instanceRange?.[bound] ?? instances ?? 0);
 
-/** What may share its cores with nobody: etcd and control planes. */
-export const isCritical = ({hostsEtcd, role}: BillLine) => hostsEtcd || criticalRoles.includes(role);
+/** Returns whether a line needs dedicated cores, as etcd and control planes do. */
+export const isCritical = ({hostsEtcd, role}: BillLine): boolean => hostsEtcd || criticalRoles.includes(role);
 
-/** What may be split into equal parts where nothing is large enough for it. */
-export const isDivisible = ({role}: BillLine) => divisibleRoles.includes(role);
+/** Returns whether a line can be split into equal parts when no instance is large enough. */
+export const isDivisible = ({role}: BillLine): boolean => divisibleRoles.includes(role);
 
-/** GB that every machine has a disk for: its system, images and logs. */
-const SYSTEM = 40;
+/** The disk space in GB that every machine needs for its OS, images and logs. */
+const SYSTEM_GB = 40;
 
 interface Need {
   readonly vcpu: number;
@@ -31,7 +33,7 @@ interface Need {
   readonly critical: boolean;
 }
 
-/** A quantity of one part at a price of the table; `perHour` is paid for every hour. */
+/** The monthly quantity that one part uses, with its unit price. */
 export interface Charge {
   readonly kind: "compute" | "block";
   readonly price: Price;
@@ -40,47 +42,47 @@ export interface Charge {
 
 export interface Machine {
   readonly instance: string;
-  /** The volume with its data, and whether that comes in fixed sizes. */
+  /** The data volume's type. `isFixed` is true if that type comes in fixed sizes. */
   readonly volume: string;
   readonly isFixed: boolean;
   readonly parts: number;
   readonly vcpu: number;
   readonly memoryGiB: number;
   readonly charges: readonly Charge[];
-  /** USD a month for one unit of the bill, before anything is rounded. */
+  /** The unrounded monthly cost of one BOM unit. */
   readonly usd: Decimal;
 }
 
-const worth = (charges: readonly Charge[]) =>
+const totalUsd = (charges: readonly Charge[]) =>
   charges.reduce((sum, {price, quantity}) => sum + times(price.usd, decimal(quantity)), 0n);
 
-/** What a machine must be like: the very same instance for a smaller need, or one no smaller for a larger need. */
+/** A constraint relative to another machine: the same instance for a smaller need, or one at least as large. */
 export interface Alike {
   readonly machine: Machine;
   readonly isSame: boolean;
-  /** Paid at the start where the other is paid by the month, or the other way round. */
+  /** Whether to pay upfront where the other machine is paid monthly, or vice versa. */
   readonly isPaidOtherwise?: boolean;
 }
 
-/** Disks of fixed sizes are one kind, whatever their size. */
+/** Returns a disk's kind. All fixed-size disks count as one kind. */
 const diskKind = ({volume, isFixed}: Pick<Machine, "volume" | "isFixed">) => (isFixed ? "fixed" : volume);
 
-export const isAhead = ({charges}: Machine) => charges.some(({price}) => price.allUpfront);
+export const isAhead = ({charges}: Machine): boolean => charges.some(({price}) => price.allUpfront);
 
-function isLike(one: Machine, {machine, isSame, isPaidOtherwise = false}: Alike): boolean {
-  if (isSame) return one.instance === machine.instance && one.volume === machine.volume;
+function isLike(candidate: Machine, {machine, isSame, isPaidOtherwise = false}: Alike): boolean {
+  if (isSame) return candidate.instance === machine.instance && candidate.volume === machine.volume;
   return (
-    one.vcpu >= machine.vcpu &&
-    one.memoryGiB >= machine.memoryGiB &&
-    (isAhead(one) === isAhead(machine)) !== isPaidOtherwise &&
-    diskKind(one) === diskKind(machine)
+    candidate.vcpu >= machine.vcpu &&
+    candidate.memoryGiB >= machine.memoryGiB &&
+    (isAhead(candidate) === isAhead(machine)) !== isPaidOtherwise &&
+    diskKind(candidate) === diskKind(machine)
   );
 }
 
 /**
- * The cheapest machine with its disk for a unit of the line; the fewest parts where a unit may be divided.
+ * Finds the cheapest instance and disks for one unit of a line, using the fewest parts if the unit can be split.
  *
- * @param as the machine of another bound that this one must be alike
+ * @param as The machine of another estimate that the result must resemble.
  */
 export function cheapest(
   line: BillLine,
@@ -90,11 +92,11 @@ export function cheapest(
   as?: Alike
 ): Machine | undefined {
   const region = tables.priceRegionOf(line.region);
-  const most = isDivisible(line) ? 1_000 : 1;
+  const maxParts = isDivisible(line) ? 1_000 : 1;
   const same = as?.machine.parts;
-  for (let parts = same ?? 1; parts <= (same ?? most); parts++) {
-    const need = needOf(line, bound, parts);
-    // lines of large fleets are alike
+  for (let parts = same ?? 1; parts <= (same ?? maxParts); parts++) {
+    const need = requirements(line, bound, parts);
+    // Large fleets repeat the same lines, so results are cached.
     const key = JSON.stringify([
       need,
       parts,
@@ -104,22 +106,22 @@ export function cheapest(
       as?.isSame,
       as?.isPaidOtherwise
     ]);
-    const found = known(tables, key, () => machinesFor(need, parts, region, scenario, tables, as)[0]);
+    const found = memoize(tables, key, () => machinesFor(need, parts, region, scenario, tables, as)[0]);
     if (found) return found;
   }
   return undefined;
 }
 
-const bought = new WeakMap<Tables, Map<string, Machine | undefined>>();
+const machineCache = new WeakMap<Tables, Map<string, Machine | undefined>>();
 
-function known(tables: Tables, key: string, find: () => Machine | undefined): Machine | undefined {
-  const before = bought.get(tables) ?? new Map<string, Machine | undefined>();
-  bought.set(tables, before);
+function memoize(tables: Tables, key: string, find: () => Machine | undefined): Machine | undefined {
+  const before = machineCache.get(tables) ?? new Map<string, Machine | undefined>();
+  machineCache.set(tables, before);
   if (!before.has(key)) before.set(key, find());
   return before.get(key);
 }
 
-function needOf(line: BillLine, bound: Bound, parts: number): Need {
+function requirements(line: BillLine, bound: Bound, parts: number): Need {
   return {
     vcpu: line.vcpu[bound] / parts,
     memoryGiB: line.memoryGiB[bound] / parts,
@@ -131,7 +133,7 @@ function needOf(line: BillLine, bound: Bound, parts: number): Need {
   };
 }
 
-/** Every shape with its cheapest disk, the cheapest first. */
+/** Lists every suitable instance type with its cheapest disks, cheapest first. */
 function machinesFor(
   need: Need,
   parts: number,
@@ -154,7 +156,7 @@ function machinesFor(
       if (!price) return [];
       const machines = disksFor(need, shape, region, tables).map((disk): Machine => {
         const charges = [{kind: "compute" as const, price, quantity: HOURS}, ...disk.charges];
-        const usd = worth(charges) * BigInt(parts);
+        const usd = totalUsd(charges) * BigInt(parts);
         const size = {vcpu: number(shape, "vcpu"), memoryGiB: number(shape, "memoryGiB")};
         const {volume, isFixed} = disk;
         return {instance: shape.instance ?? "", volume, isFixed, parts, ...size, charges, usd};
@@ -172,7 +174,10 @@ function machinesFor(
 
 const compare = (a: bigint, b: bigint) => (a < b ? -1 : a > b ? 1 : 0);
 
-/** The price of the term asked for, or of the longest shorter one; running all month is worth a discount on demand. */
+/**
+ * Returns the price for the requested term, or the longest shorter one. On-demand prices get the sustained use
+ * discount.
+ */
 function hourlyPrice(shape: Tables["shapes"][number], region: string, scenario: Scenario, tables: Tables) {
   for (let index = terms.indexOf(scenario.commitment); index >= 0; index--) {
     const term = terms[index] ?? "";
@@ -192,11 +197,11 @@ interface Disk {
 }
 
 /**
- * The disks that the shape can have, the cheapest first: a machine that cannot start from the disk with its data has the
- * cheapest from which it can beside it.
+ * Lists an instance type's disk options, cheapest first. If the data disk is not bootable, the cheapest boot disk is
+ * added.
  */
 function disksFor(need: Need, shape: Tables["shapes"][number], region: string, tables: Tables): Disk[] {
-  const system = {...need, storageGB: SYSTEM, iops: null, writeMBps: 0, latencyMs: null};
+  const system = {...need, storageGB: SYSTEM_GB, iops: null, writeMBps: 0, latencyMs: null};
   const [boot] = volumesFor(system, shape, region, tables).filter(({boots}) => boots);
   if (!boot) return [];
   const beside = (disk: Disk) => ({...disk, charges: [...disk.charges, ...boot.charges]});
@@ -204,23 +209,24 @@ function disksFor(need: Need, shape: Tables["shapes"][number], region: string, t
   if (need.storageGB <= 0) return [beside({volume: "none", ...free})];
   const disks = volumesFor(need, shape, region, tables).map((disk) => (disk.boots ? disk : beside(disk)));
   if (shape.localDisk === "nvme" && number(shape, "localDiskGB") >= need.storageGB) {
-    const does = figure(shape, "localIops");
-    if (need.iops === null || (does !== null && does >= need.iops)) disks.push(beside({volume: "local", ...free}));
+    const localIops = figure(shape, "localIops");
+    if (need.iops === null || (localIops !== null && localIops >= need.iops))
+      disks.push(beside({volume: "local", ...free}));
   }
   return disks.sort(cheaperFirst);
 }
 
-const cheaperFirst = (a: Disk, b: Disk) => compare(worth(a.charges), worth(b.charges));
+const cheaperFirst = (a: Disk, b: Disk) => compare(totalUsd(a.charges), totalUsd(b.charges));
 
-/** The volumes that the shape takes, the cheapest first. */
+/** Lists the volumes that an instance type supports, cheapest first. */
 function volumesFor(need: Need, shape: Tables["shapes"][number], region: string, tables: Tables): Disk[] {
   const disks: Disk[] = [];
   const all = figure(shape, "volumeIops");
   if (all === null || all >= (need.iops ?? 0)) {
-    const taken = (shape.volumes ?? "").split(" ");
+    const supported = (shape.volumes ?? "").split(" ");
     for (const volume of tables.volumes) {
       const name = (volume.id ?? "").split("/").at(-1) ?? "";
-      if (!taken.includes(name) || volume.solidState !== "yes") continue;
+      if (!supported.includes(name) || volume.solidState !== "yes") continue;
       const slow = figure(volume, "writeMsHigh");
       if (need.latencyMs !== null && ((slow !== null && slow > need.latencyMs) || volume.steady === "no")) continue;
       const charges = volumeFor(need, name, volume, region, tables);
@@ -231,7 +237,7 @@ function volumesFor(need: Need, shape: Tables["shapes"][number], region: string,
   return disks.sort(cheaperFirst);
 }
 
-/** What a volume of this type costs a month, or undefined where it cannot be had. */
+/** Returns a volume's monthly charges, or undefined if this type cannot meet the need. */
 function volumeFor(
   need: Need,
   name: string,
@@ -243,17 +249,17 @@ function volumeFor(
   const included = number(volume, "includedIops");
   const perGiB = figure(volume, "iopsPerGiB") ?? 0;
   if (iops > number(volume, "maxIops")) return undefined;
-  const carried = figure(volume, "includedMiBps") || figure(volume, "maxMiBps") || Number.POSITIVE_INFINITY;
-  if (((need.writeMBps ?? 0) * 1e6) / 2 ** 20 > carried) return undefined;
-  const asked = Math.ceil((need.storageGB * 1e9) / 2 ** 30);
+  const maxMiBps = figure(volume, "includedMiBps") || figure(volume, "maxMiBps") || Number.POSITIVE_INFINITY;
+  if (((need.writeMBps ?? 0) * 1e6) / 2 ** 20 > maxMiBps) return undefined;
+  const requestedGiB = Math.ceil((need.storageGB * 1e9) / 2 ** 30);
   const block = (price: Price | undefined, quantity: number): Charge[] | undefined =>
     price && [{kind: "block", price, quantity}];
   if (volume.iopsBy === "fixed") {
-    if (asked > number(volume, "maxGiB") || iops > included) return undefined;
+    if (requestedGiB > number(volume, "maxGiB") || iops > included) return undefined;
     return block(tables.tiers(region, `${name}/disk`)[0], 1);
   }
   const grown = perGiB && iops > included ? Math.ceil((volume.iopsBy === "size" ? iops - included : iops) / perGiB) : 0;
-  const size = Math.max(asked, number(volume, "minGiB"), grown);
+  const size = Math.max(requestedGiB, number(volume, "minGiB"), grown);
   if (size > number(volume, "maxGiB")) return undefined;
   const capacity = block(tables.tiers(region, `${name}/capacity`)[0], size);
   if (!capacity || volume.iopsBy === "size") {
@@ -261,7 +267,7 @@ function volumeFor(
   }
   if (iops <= included) return capacity;
   const paid = inTiers(tables.tiers(region, `${name}/iops`), iops);
-  // a type without a price for IOPS gives the included ones and no more
+  // A volume type without an IOPS price provides only its included IOPS.
   if (!paid.length) return undefined;
   return [...capacity, ...paid.map(({tier, quantity}): Charge => ({kind: "block", price: tier, quantity}))];
 }

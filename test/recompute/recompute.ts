@@ -1,3 +1,5 @@
+// Recomputes a plan's cost, and summarizes both that result and the cost model's for comparison.
+
 import type {Cost} from "../../src/lib/cost/cost.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {cloud} from "./cloud.js";
@@ -6,23 +8,23 @@ import type {Entry, Recomputed} from "./entry.js";
 import {onprem} from "./hosts.js";
 import {type Bounds, bounds, each} from "./tables.js";
 
-/** The cost of a plan, from its bill, its demand and the tables. */
+/** Computes a plan's cost from its BOM, its demand and the price tables. */
 export function recompute(plan: Plan): Recomputed {
   const {entries, unpriced} = plan.scenario.priceBook === "onprem" ? onprem(plan) : cloud(plan);
-  const own = Object.values(plan.scenario.ownCosts).map((usd): Entry => {
+  const customCosts = Object.values(plan.scenario.ownCosts).map((usd): Entry => {
     const cents = toCents(decimal(usd));
     return {lineId: null, kind: "own", region: "global", cents: each(() => cents)};
   });
-  const once = Object.values(plan.scenario.oneTimeCosts).map((usd): Entry => {
+  const oneTimeCosts = Object.values(plan.scenario.oneTimeCosts).map((usd): Entry => {
     const cents = toCents(decimal(usd));
     return {lineId: null, kind: "own", region: "global", cents: each(() => 0), upfront: each(() => cents)};
   });
-  return {entries: [...entries, ...own, ...once], unpriced};
+  return {entries: [...entries, ...customCosts, ...oneTimeCosts], unpriced};
 }
 
 type Sums = Record<string, readonly number[]>;
 
-/** What is held against each other: cents for low, plan and high. */
+/** The totals to compare, in cents at the low, plan and high estimates. */
 export interface Summary {
   readonly month: readonly number[];
   readonly upfront: readonly number[];
@@ -62,14 +64,14 @@ export function summary({entries, unpriced}: Recomputed): Summary {
   };
 }
 
-/** A sum of the product in whole cents; it must be one. */
+/** Converts an amount from the cost model to cents. Throws if it is not a whole number of cents. */
 export function wholeCents(usd: number): number {
   const cents = Math.round(usd * 100);
   if (cents / 100 !== usd) throw new Error(`${usd} USD are no whole cents`);
   return cents;
 }
 
-/** The same sums of the cost as the product has them. */
+/** Summarizes the cost model's result in the same form. */
 export function summaryOf(cost: Cost): Summary {
   const cents = (range: Bounds<number>) => each((bound) => wholeCents(range[bound]));
   const entries = cost.lines.map(
@@ -86,8 +88,8 @@ export function summaryOf(cost: Cost): Summary {
   return {...summary({entries, unpriced}), month: list(cost.month), upfront: list(cost.upfront)};
 }
 
-/** The shares that the product itself sums up, without those of nothing. */
-export function sharesOf({byKind, byRegion, year}: Cost) {
+/** Returns the cost model's own subtotals in cents, omitting those that are zero. */
+export function sharesOf({byKind, byRegion, year}: Cost): {byKind: Sums; byRegion: Sums; year: number[]} {
   const list = (range: Bounds<number>) => bounds.map((bound) => wholeCents(range[bound]));
   const of = (shares: readonly {readonly id: string; readonly month: Bounds<number>}[]) =>
     Object.fromEntries(

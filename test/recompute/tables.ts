@@ -1,9 +1,11 @@
+// Reads the price tables directly from CSV, independently of the catalog loader.
+
 import {csvParse, type DSVRowArray} from "d3";
 import {readData} from "../../src/data/read-data.js";
 import type {Scenario} from "../../src/lib/scenario/fields.js";
 import {type Decimal, decimal} from "./decimal.js";
 
-/** The three figures of everything, in the order in which the tables give them. */
+/** The three estimates, in table order. */
 export const bounds = ["low", "plan", "high"] as const;
 export type Bound = (typeof bounds)[number];
 export type Bounds<T> = Record<Bound, T>;
@@ -24,12 +26,12 @@ function table(path: string): Row[] {
   return known as Row[];
 }
 
-/** A cell as a number; empty is unknown. */
+/** Returns a cell as a number, or null if it is empty. */
 export const figure = (row: Row, column: string): number | null => (row[column] ? Number(row[column]) : null);
 
 export const number = (row: Row, column: string): number => Number(row[column]);
 
-/** A price or a tier of it, with what the scenario makes of it. */
+/** A price or price tier, with the scenario's override applied. */
 export interface Price {
   readonly id: string;
   readonly usd: Decimal;
@@ -38,8 +40,21 @@ export interface Price {
   readonly allUpfront: boolean;
 }
 
-/** The tables of a provider as the scenario sees them. */
-export function tablesOf({priceBook, prices: changed, regions: places}: Scenario) {
+/** A cloud's price tables, with a scenario's overrides applied. */
+export interface Tables {
+  readonly priceBook: Scenario["priceBook"];
+  readonly shapes: readonly Row[];
+  readonly volumes: readonly Row[];
+  readonly continentOf: (region: string) => string | undefined;
+  /** Returns the price region of a fleet region. Global resources are in the first region. */
+  readonly priceRegionOf: (name: string) => string;
+  readonly instance: (region: string, item: string, term: string) => Price | undefined;
+  /** Returns a service's price tiers in a region, or its global tiers if it has no regional price. */
+  readonly tiers: (region: string, item: string) => readonly Price[];
+}
+
+/** Loads the tables of the scenario's price book. */
+export function tablesOf({priceBook, prices: changed, regions: places}: Scenario): Tables {
   const rows = (name: string) => table(`prices/${priceBook}/${name}.csv`);
   const services = rows("services");
   const regions = rows("regions");
@@ -58,14 +73,12 @@ export function tablesOf({priceBook, prices: changed, regions: places}: Scenario
     shapes: rows("shapes"),
     volumes: rows("volumes"),
     continentOf: (region: string) => regions.find((row) => row.region === region)?.continent,
-    /** The price region of a region of the fleet; what is global stands in the first. */
     priceRegionOf: (name: string) =>
       (places.find((place) => place.name === name) ?? places[0])?.priceRegion ?? standard,
     instance(region: string, item: string, term: string): Price | undefined {
       const row = instances.get(`${region} ${item} ${term}`);
       return row && priced(row);
     },
-    /** The tiers of a service in a region, or in all of them where it is priced alike everywhere. */
     tiers(region: string, item: string): readonly Price[] {
       const key = `${region} ${item}`;
       const before = known.get(key);
@@ -79,28 +92,29 @@ export function tablesOf({priceBook, prices: changed, regions: places}: Scenario
   };
 }
 
-export type Tables = ReturnType<typeof tablesOf>;
-
-/** What of a quantity falls into each tier. */
-export function inTiers<T extends Pick<Price, "above" | "upTo">>(tiers: readonly T[], quantity: number) {
+/** Splits a quantity across price tiers. */
+export function inTiers<T extends Pick<Price, "above" | "upTo">>(
+  tiers: readonly T[],
+  quantity: number
+): {tier: T; quantity: number}[] {
   return tiers
     .map((tier) => ({tier, quantity: Math.min(quantity, tier.upTo) - tier.above}))
     .filter((part) => part.quantity > 0);
 }
 
-/** The three figures of an input that lies in a table with a range. */
+/** Reads the low, plan and high values of a table row. */
 export function ranged(path: string, id: string): Bounds<number> {
   const row = table(path).find((candidate) => candidate.id === id);
   if (!row) throw new Error(`${path} has no row ${id}`);
   return {low: number(row, "low"), plan: number(row, "likely"), high: number(row, "high")};
 }
 
-/** An input of a host of one's own. */
+/** Returns an on-premises parameter, with the scenario's override applied. */
 export function hostInput(id: string, {prices}: Scenario): number {
   return prices[`onprem/${id}`] ?? ranged("prices/onprem.csv", `onprem/${id}`).plan;
 }
 
-/** The ids of all that a scenario can change in the book of a cloud. */
+/** Lists the IDs of every price that a scenario can override in a cloud's price book. */
 export function priceIds(cloud: string): string[] {
   const files = [`prices/${cloud}/instances.csv`, `prices/${cloud}/services.csv`, "prices/traffic.csv"];
   return files.flatMap((file) => table(file).map(({id}) => id ?? ""));

@@ -1,3 +1,5 @@
+// Recomputes the data transfer cost of a plan, independently of the cost model.
+
 import type {Plan} from "../../src/lib/plan/plan.js";
 import type {Scenario} from "../../src/lib/scenario/fields.js";
 import {decimal, times, toCents, total} from "./decimal.js";
@@ -5,19 +7,19 @@ import type {Entry} from "./entry.js";
 import {type Bounds, each, inTiers, ranged, type Tables} from "./tables.js";
 
 const HOURS = 730;
-/** Two Prometheus side by side upload their own blocks each. */
+/** Each of the two Prometheus replicas uploads its own blocks. */
 const REPLICAS = 2;
 /** GB in a GiB: 2^30 / 10^9. */
 const GB_PER_GIB = 2 ** 30 / 1e9;
 
-/** What is sent, by the table; what the scenario says instead has no range. */
+/** Returns a traffic parameter from the table. A scenario override has no range. */
 export function traffic(name: string, {prices}: Scenario): Bounds<number> {
   const id = `traffic/${name}`;
   const changed = prices[id];
   return changed === undefined ? ranged("prices/traffic.csv", id) : each(() => changed);
 }
 
-/** What the fleet sends between zones and regions in a month. */
+/** Prices the fleet's monthly cross-zone and cross-region traffic. */
 export function transfer(plan: Plan, tables: Tables): Entry[] {
   const {management, bill, scenario} = plan;
   const [first] = management.regions;
@@ -29,9 +31,10 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
   const hasObjects = bill.some(({objectTB}) => objectTB);
   const hasGlobal = bill.some(({region}) => region === "global");
   const send = (from: string, to: string, gib: Bounds<number>): Entry => {
-    const [here, there] = [tables.priceRegionOf(from), tables.priceRegionOf(to)];
+    const here = tables.priceRegionOf(from);
+    const there = tables.priceRegionOf(to);
     const near = tables.continentOf(here) === tables.continentOf(there) ? "transfer/region" : "transfer/continent";
-    return paid(from, here, here === there ? "transfer/zone" : near, gib, tables);
+    return priceTransfer(from, here, here === there ? "transfer/zone" : near, gib, tables);
   };
   const controller = (clusters: number) =>
     each((bound) => (clusters * controllerMB[bound] * HOURS) / 1000 / GB_PER_GIB);
@@ -39,20 +42,20 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
     each(
       (bound) => ((REPLICAS * series[bound] * HOURS * 3600) / scenario.scrapeSeconds / 2 ** 30) * bytes[bound] * part
     );
-  const ways = (management.environments ?? [management]).flatMap(({regions}) => regions);
-  const clustersOf = (some: typeof ways) => total(some.map(({workloadClusters}) => workloadClusters));
+  const routes = (management.environments ?? [management]).flatMap(({regions}) => regions);
+  const countClusters = (selected: typeof routes) => total(selected.map(({workloadClusters}) => workloadClusters));
   return management.regions.flatMap((region) => {
     const {name, managementClusters} = region;
-    // the followers of an etcd that the cloud runs are the cloud's own matter
+    // The replication traffic of a managed etcd is not billed.
     const entries = scenario.managedControlPlane ? [] : [replication(plan, name, tables)];
     entries.push(
       send(name, name, samples(seriesIn(plan, name).scraped, traffic("bytes-per-scrape", scenario), IN_OTHER_ZONES))
     );
     if (hasObjects && region === first) {
       const disks = plan.demand.managementClusters
-        .filter((one) => one.region === name)
-        .map((one) => one.prometheusDiskGB);
-      const disk = each((bound) => total(disks.map((one) => one[likely(bound)])));
+        .filter((item) => item.region === name)
+        .map((item) => item.prometheusDiskGB);
+      const disk = each((bound) => total(disks.map((item) => item[likely(bound)])));
       entries.push(
         send(
           name,
@@ -75,7 +78,7 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
           )
         );
       }
-      // what is watched and pulled from is the fleet layer, which not every layout has
+      // Watch and sync traffic goes to the global tier, which not every layout has.
       if (hasGlobal) {
         entries.push(send(name, first.name, controller(managementClusters)));
         entries.push(
@@ -87,11 +90,11 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
         );
       }
     }
-    for (const manager of new Set(ways.filter((way) => way.name === name).map(({managedFrom}) => managedFrom))) {
-      const managed = ways.filter(({managedFrom}) => managedFrom === manager);
-      const here = clustersOf(managed.filter((way) => way.name === name));
+    for (const manager of new Set(routes.filter((route) => route.name === name).map(({managedFrom}) => managedFrom))) {
+      const managed = routes.filter(({managedFrom}) => managedFrom === manager);
+      const here = countClusters(managed.filter((route) => route.name === name));
       if (manager !== name) entries.push(send(name, manager, controller(here)));
-      const part = (here / (clustersOf(managed) || 1)) * (manager === name ? IN_OTHER_ZONES : 1);
+      const part = (here / (countClusters(managed) || 1)) * (manager === name ? IN_OTHER_ZONES : 1);
       const bytes = traffic("bytes-per-remote-write", scenario);
       if (scenario.centraliseMetrics)
         entries.push(send(name, manager, samples(seriesIn(plan, manager).written, bytes, part)));
@@ -100,23 +103,30 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
   });
 }
 
-/** Of three zones, two are others. */
+/** With three zones, two-thirds of traffic crosses a zone boundary. */
 const IN_OTHER_ZONES = 2 / 3;
 
-/** What the management clusters of a region scrape of themselves, and what workload clusters write to them. */
+/** Returns the series that a region's management clusters scrape locally and receive from workload clusters. */
 function seriesIn({demand, scenario}: Plan, region: string) {
-  const [own, ofNode] = ["own-series", "series-per-management-node"].map((id) => ranged("demand/constants.csv", id));
-  const nodes = (scenario.etcdMembers === "auto" ? 3 : scenario.etcdMembers) + 2; // and two for the controllers
-  const there = demand.managementClusters.filter((one) => one.region === region);
+  const [baseSeries, nodeSeries] = ["own-series", "series-per-management-node"].map((id) =>
+    ranged("demand/constants.csv", id)
+  );
+  // Two more nodes run the controllers.
+  const nodes = (scenario.etcdMembers === "auto" ? 3 : scenario.etcdMembers) + 2;
+  const there = demand.managementClusters.filter((item) => item.region === region);
   const scraped = each((bound) =>
-    total(there.map(({capiSeries}) => capiSeries[likely(bound)] + (own?.[bound] ?? 0) + nodes * (ofNode?.[bound] ?? 0)))
+    total(
+      there.map(
+        ({capiSeries}) => capiSeries[likely(bound)] + (baseSeries?.[bound] ?? 0) + nodes * (nodeSeries?.[bound] ?? 0)
+      )
+    )
   );
   return {scraped, written: each((bound) => total(there.map(({series}) => series[likely(bound)])) - scraped[bound])};
 }
 
 const likely = (bound: "low" | "plan" | "high") => (bound === "plan" ? "likely" : bound);
 
-/** etcd's followers stand in other zones of the same region. */
+/** Prices etcd replication to followers in the region's other zones. */
 function replication(plan: Plan, region: string, tables: Tables): Entry {
   const kB = traffic("kb-per-write", plan.scenario);
   const gib = each((bound) =>
@@ -131,10 +141,10 @@ function replication(plan: Plan, region: string, tables: Tables): Entry {
         })
     )
   );
-  return paid(region, tables.priceRegionOf(region), "transfer/zone", gib, tables);
+  return priceTransfer(region, tables.priceRegionOf(region), "transfer/zone", gib, tables);
 }
 
-function paid(
+function priceTransfer(
   region: string,
   priceRegion: string,
   item: string,
@@ -142,7 +152,7 @@ function paid(
   {priceBook, ...tables}: Tables
 ): Entry {
   const tiers = tables.tiers(priceRegion, item);
-  // between zones, AWS has the receiver pay as much as the sender
+  // AWS bills cross-zone traffic to both the sender and the receiver.
   const ends = item === "transfer/zone" && priceBook === "aws" ? 2 : 1;
   const cents = each((bound) =>
     total(inTiers(tiers, gib[bound] * ends).map(({tier, quantity}) => toCents(times(tier.usd, decimal(quantity)))))
