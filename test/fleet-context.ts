@@ -15,7 +15,7 @@ export function fleetContextFor(scenario: ScenarioInput, versions: Partial<Confi
 }
 
 /** Generates the default files and all the optional ones that `--with` adds. */
-export const everyFile = (context: FleetContext): readonly ConfigFile[] => filesFor(context, ["all"]);
+export const everyFile = (context: FleetContext): ConfigFile[] => filesFor(context, ["all"]);
 
 export interface Case {
   readonly name: string;

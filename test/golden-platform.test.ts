@@ -4,6 +4,7 @@ import {describe, expect, test} from "vitest";
 import type {Range} from "../src/lib/engine/estimates.js";
 import {numberOf} from "../src/lib/engine/value.js";
 import {billCsv} from "../src/lib/export/plan.js";
+import type {Explanation} from "../src/lib/model/explanation.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
 import {carriedByLine} from "../src/lib/plan/roll-up.js";
@@ -18,7 +19,7 @@ const listComponents = ({platform}: Plan) => {
   if (!platform) throw new Error("no platform");
   return platform.parts;
 };
-const sumUsage = (parts: ReturnType<typeof listComponents>, key: "vcpu" | "memoryGiB") =>
+const sumUsage = (parts: NonNullable<Plan["platform"]>["parts"], key: "vcpu" | "memoryGiB") =>
   parts.reduce((sum, part) => sum + part[key].plan, 0);
 
 interface Size {
@@ -77,8 +78,8 @@ describe("platform sizing against published sizes", () => {
     expect([100, 300, 500].map(workers)).toEqual([[[24, 48]], [[48, 96]], [[96, 192]]]);
   });
 
-  // rancher/dartboard, December 2023: 6 cores in use with 100 clusters and 300 nodes; rancher/docs issue 3153: 1.66 cores
-  // and 9.1 GiB with 5 clusters and 93 nodes, on machines of 2 vCPU and 4 GB that were unstable.
+  // rancher/dartboard, December 2023, used 6 cores with 100 clusters and 300 nodes. rancher/docs issue 3153 used 1.66
+  // cores and 9.1 GiB with 5 clusters and 93 nodes, on unstable machines with 2 vCPU and 4 GB.
   test("sizes Rancher nodes above publicly measured usage", () => {
     const nodes = (clusters: number, machines: number) => totalSize(planOf({clusters, machines, platform: "rancher"}));
     expect(nodes(100, 300).vcpu).toBeGreaterThan(6);
@@ -208,7 +209,7 @@ describe("platform sizing", () => {
   test("traces a component's usage to its row in the data tables", () => {
     const planned = planOf({provider: "aws", clusters: 100});
     const inputs = (path: string): string[] => {
-      const leaves = (at: ReturnType<typeof explain>): string[] =>
+      const leaves = (at: Explanation): string[] =>
         at.terms
           ? at.terms.flatMap(leaves)
           : [at.cell ? `${at.cell.file} ${at.cell.row} ${at.cell.column}` : (at.field ?? "")];
