@@ -1,3 +1,5 @@
+// Renders the text that only the pages show, for comparison with a committed baseline.
+
 import {stringify} from "yaml";
 import {selectOperationsPageTables} from "../src/lib/catalog/load.js";
 import type {priceBookIds} from "../src/lib/catalog/price-books.js";
@@ -20,11 +22,7 @@ import {formatRolloutHeadline} from "../src/lib/rollout/headline.js";
 import {estimateRollout} from "../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {comparePriceBooks, compareCommitments} from "../src/lib/whatif/alternatives.js";
-import {
-  findExtrapolationWarnings,
-  sizeWorkloadCluster,
-  summarizeWorkloadCluster
-} from "../src/lib/workload/workload.js";
+import {findExtrapolationWarnings, sizeWorkloadCluster, summarizeWorkloadCluster} from "../src/lib/workload/workload.js";
 import {catalog, library, operations, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
 import {plainText} from "./plain-text.js";
@@ -44,20 +42,23 @@ const fleets: Readonly<Record<string, ScenarioInput & {readonly priceBook: (type
   }
 };
 
-/** What the pages say that no command prints, of three fleets. */
+/** Returns the page text of three sample fleets as YAML, covering what no CLI command prints. */
 export function answers(): string {
-  const told = Object.entries(fleets).map(([name, input]) => [name, answersTo(input, catalogs[input.priceBook])]);
+  const fleetAnswers = Object.entries(fleets).map(([name, input]) => [
+    name,
+    renderFleet(input, catalogs[input.priceBook])
+  ]);
   const measured = summarizeEvidenceCounts(compare(catalog, reference), catalog);
-  return stringify({...Object.fromEntries(told), measured}, (_, value) => rounded(value), {lineWidth: 0});
+  return stringify({...Object.fromEntries(fleetAnswers), measured}, (_, value) => roundNumber(value), {lineWidth: 0});
 }
 
-const rounded = (value: unknown) => (typeof value === "number" ? Number(value.toPrecision(5)) : value);
-const inALine = (row: unknown) => JSON.stringify(row, (_, value) => rounded(value));
+const roundNumber = (value: unknown) => (typeof value === "number" ? Number(value.toPrecision(5)) : value);
+const toJsonLine = (row: unknown) => JSON.stringify(row, (_, value) => roundNumber(value));
 
-const textsOf = (list: ReturnType<typeof buildChecklists>[number] | undefined) =>
+const listStepTexts = (list: ReturnType<typeof buildChecklists>[number] | undefined) =>
   list?.groups.flatMap(({steps}) => steps.map(({text}) => plainText(text)));
 
-function answersTo(input: ScenarioInput, priced: typeof catalog) {
+function renderFleet(input: ScenarioInput, priced: typeof catalog) {
   const planned = plan(input, priced);
   const failure = analyzeFailures(planned, priced);
   const layouts = planAllLayouts(input, priced);
@@ -74,32 +75,23 @@ function answersTo(input: ScenarioInput, priced: typeof catalog) {
   const today = sizeWorkloadCluster(planned, {}, {catalog, reference});
   return {
     plan: [formatPlanHeadline(planned, priced), formatCostHeadline(planned, priced)],
-    cost: formatSheetCsv(defineCostSheet(planned, priced), buildCostTableRows(planned, priced))
-      .replace("\ufeff", "")
-      .trimEnd()
-      .split("\r\n"),
+    cost: formatSheetCsv(defineCostSheet(planned, priced), buildCostTableRows(planned, priced)).replace("\ufeff", "").trimEnd().split("\r\n"),
     memo: {
       ...decided,
-      options: decided.options.map(({plan: _plan, catalog: _catalog, forecast: _years, ...said}) => said),
+      options: decided.options.map(({plan: _plan, catalog: _catalog, years: _years, ...summary}) => summary),
       dataVersion: undefined,
       recommendation: summarizeSelectedOption(decided.options, decided.fleet, priced)
     },
-    failure: [
-      describeFailureTolerance(failure, priced),
-      ...failure.rows.map((row) => formatFailureSummary(row, priced))
-    ],
-    layouts: [
-      describeWorstRegionFailure(planned, present, priced),
-      forecastLayouts(input, priced, "2026-11-22").sentence
-    ],
+    failure: [describeFailureTolerance(failure, priced), ...failure.rows.map((row) => formatFailureSummary(row, priced))],
+    layouts: [describeWorstRegionFailure(planned, present, priced), forecastLayouts(input, priced, "2026-11-22").sentence],
     rollout: formatRolloutHeadline(planned, estimateRollout(planned, priced), priced),
-    steps: textsOf(steps),
-    checks: textsOf(checks),
+    steps: listStepTexts(steps),
+    checks: listStepTexts(checks),
     limits: checkProviderLimits(planned, selectOperationsPageTables(library), priced).map(
-      ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${rounded(demand?.value)}`
+      ({limit, capacity, demand, status}) => `${status}: ${limit}, ${capacity}, ${roundNumber(demand?.value)}`
     ),
-    books: comparePriceBooks(input, catalogs).map(inALine),
-    commitments: compareCommitments(input, priced).map(inALine),
+    books: comparePriceBooks(input, catalogs).map(toJsonLine),
+    commitments: compareCommitments(input, priced).map(toJsonLine),
     next: labelOutgrownEvent(findOutgrownFleet(planned), planned),
     workload: summarizeWorkloadCluster(today, findExtrapolationWarnings(today, {catalog, reference}), catalog)
   };
