@@ -1,9 +1,9 @@
-// Makes the changes that docs/contributing/architecture.md describes, to a copy of the model, and plans with them.
+// Applies the extensions described in docs/contributing/architecture.md to a copy of the model, and plans with them.
 
 import {readFileSync, rmSync} from "node:fs";
 import {resolve} from "node:path";
 import {build, type Plugin} from "esbuild";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {NAMES, namesModule, providerFolders} from "../scripts/names.js";
 import {listData, readData} from "../src/data/read-data.js";
 import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
@@ -16,9 +16,9 @@ const modules = [
   "catalog/price-tables",
   "scenario/link",
   "plan/plan",
-  "config/files",
-  "config/versions",
-  "config/check/check"
+  "operations/config/files",
+  "operations/config/versions",
+  "operations/config/check/check"
 ];
 
 type Model = typeof import("../src/lib/catalog/load.js") &
@@ -29,7 +29,7 @@ type Model = typeof import("../src/lib/catalog/load.js") &
   typeof import("../src/lib/operations/config/versions.js") &
   typeof import("../src/lib/operations/config/check/check.js");
 
-/** The model with one of its source files changed. */
+/** Bundles and imports the model with one source file edited. */
 async function modelWith(file: string, edit: (text: string) => string): Promise<Model> {
   const outfile = resolve(`node_modules/.cache/headroom/${file.replaceAll("/", "-")}-${process.pid}.mjs`);
   const edited: Plugin = {
@@ -43,11 +43,13 @@ async function modelWith(file: string, edit: (text: string) => string): Promise<
   return import(outfile).finally(() => rmSync(outfile));
 }
 
-test("names.ts has the names of data/: `npm run names` writes it", () => {
-  expect(readFileSync(NAMES, "utf8")).toBe(namesModule(readData, providerFolders()));
+describe("generated names", () => {
+  test("names.ts matches what `npm run names` generates from data/", () => {
+    expect(readFileSync(NAMES, "utf8")).toBe(namesModule(readData, providerFolders()));
+  });
 });
 
-/** The folder of vSphere by other names, as that of a provider that no file knows. */
+/** Reads the data files, adding a fictional provider named Nimbus that is a renamed copy of vSphere. */
 const withNimbus: ReadFile = (path) => {
   if (!path.startsWith("providers/nimbus/")) return readData(path);
   const names = {
@@ -68,80 +70,85 @@ const withNimbus: ReadFile = (path) => {
   return text.replaceAll(/,director-(maximums|operations|sessions),/g, ",capn,");
 };
 
-test("a new provider is one folder: it is chosen, planned, priced, configured and checked", async () => {
-  const model = await modelWith(NAMES, () => namesModule(withNimbus, [...providerFolders(), "nimbus"]));
-  const {catalog: unpriced, reference, operations} = await model.loadCatalog(withNimbus);
-  const catalog = {...unpriced, prices: await model.loadPriceBook("onprem", withNimbus)};
-  const tables = model.loadConfigTables(withNimbus, listData, {catalog, reference});
-  const planned = (name: string) =>
-    model.plan(model.parseLink(`?clusters=300&provider=${name}`, catalog).input, catalog);
-  const [vsphere, plan] = [planned("vsphere"), planned("Nimbus")];
-  expect(plan.scenario).toMatchObject({
-    provider: "nimbus",
-    hosts: "existing",
-    capiVersion: vsphere.scenario.capiVersion
+describe("extending the model", () => {
+  test("one data folder adds a provider that can be planned, priced and configured", async () => {
+    const model = await modelWith(NAMES, () => namesModule(withNimbus, [...providerFolders(), "nimbus"]));
+    const {catalog: unpriced, reference, operations} = await model.loadCatalog(withNimbus);
+    const catalog = {...unpriced, prices: await model.loadPriceBook("onprem", withNimbus)};
+    const tables = model.loadConfigTables(withNimbus, listData, {catalog, reference});
+    const planFor = (name: string) =>
+      model.plan(model.parseLink(`?clusters=300&provider=${name}`, catalog).input, catalog);
+    const vsphere = planFor("vsphere");
+    const plan = planFor("Nimbus");
+    expect(plan.scenario).toMatchObject({
+      provider: "nimbus",
+      hosts: "existing",
+      capiVersion: vsphere.scenario.capiVersion
+    });
+    expect(vsphere.cost?.month.plan).toBeGreaterThan(100);
+    expect([plan.totals, plan.cost?.month]).toEqual([vsphere.totals, vsphere.cost?.month]);
+    expect(plan.limits.map(({id}) => id)).toContain("director-vms");
+
+    const generateFiles = (fleetPlan: typeof plan) =>
+      model.filesFor(
+        {plan: fleetPlan, catalog, tables, operations, versions: model.versionsFor(fleetPlan.scenario, {}, tables)},
+        ["all"]
+      );
+    const files = generateFiles(plan);
+    expect(files.map(({path}) => path)).toEqual(
+      generateFiles(vsphere).map(({path}) => path.replace("capv", "capn").replace("vsphere", "nimbus"))
+    );
+    const generatedText = files.map(({text}) => text).join("\n");
+    expect(generatedText).toMatch(/kind: NimbusMachineTemplate/);
+    expect(generatedText).toMatch(/--infrastructure "nimbus:/);
+    expect(generatedText.match(/.*(vsphere|capv).*/gi)).toBeNull();
+
+    const deployment = "containers:\n- image: example.com/cluster-api-nimbus-controller:v1.16.1\n  args: [--none=1]";
+    const {findings} = model.checkText(deployment, model.versionsFor(plan.scenario, {}, tables), tables);
+    expect(findings).toMatchObject([{component: "capn", name: "--none", problem: "unknown"}]);
   });
-  expect(vsphere.cost?.month.plan).toBeGreaterThan(100);
-  expect([plan.totals, plan.cost?.month]).toEqual([vsphere.totals, vsphere.cost?.month]);
-  expect(plan.limits.map(({id}) => id)).toContain("director-vms");
 
-  const configured = (of: typeof plan) =>
-    model.filesFor({plan: of, catalog, tables, operations, versions: model.versionsFor(of.scenario, {}, tables)}, [
-      "all"
-    ]);
-  const files = configured(plan);
-  expect(files.map(({path}) => path)).toEqual(
-    configured(vsphere).map(({path}) => path.replace("capv", "capn").replace("vsphere", "nimbus"))
-  );
-  const written = files.map(({text}) => text).join("\n");
-  expect(written).toMatch(/kind: NimbusMachineTemplate/);
-  expect(written).toMatch(/--infrastructure "nimbus:/);
-  expect(written.match(/.*(vsphere|capv).*/gi)).toBeNull();
+  test("loading a provider with a missing file fails with the file's name", async () => {
+    const without = (name: string) => (path: string) => readData(path === `providers/gcp/${name}` ? "nothing" : path);
+    const missing = (name: string) => `providers/gcp/${name}: file is missing but required for provider gcp`;
+    expect(() => namesModule(without("provider.yaml"), ["gcp"])).toThrow(missing("provider.yaml"));
+    await expect(loadCatalog(without("versions.csv"))).rejects.toThrow(missing("versions.csv"));
+    expect(() => loadConfigTables(without("template.yaml"), listData, library)).toThrow(missing("template.yaml"));
+  });
 
-  const deployment = "containers:\n- image: example.com/cluster-api-nimbus-controller:v1.16.1\n  args: [--none=1]";
-  const {findings} = model.checkText(deployment, model.versionsFor(plan.scenario, {}, tables), tables);
-  expect(findings).toMatchObject([{component: "capn", name: "--none", problem: "unknown"}]);
-});
+  test("a fields.ts entry and a limits.csv row add a configurable limit", async () => {
+    const entry =
+      'seats: field("Limits", "Seats", {...wholeFrom(1, 9_999, "clusters"), caps: "clusters"}, "none")`Seats.`,';
+    const model = await modelWith("scenario/fields.ts", (text) => text.replace("  ...priceFields", `${entry}$&`));
+    const row = /^ip-addresses,.*\n/m
+      .exec(readData("limits.csv"))?.[0]
+      .replace("ip-addresses", "seats")
+      .replace("ipAddresses", "seats");
+    const {catalog} = await model.loadCatalog((path) => readData(path) + (path === "limits.csv" ? row : ""));
+    const seats = (query: string) =>
+      model.plan(model.parseLink(query, catalog).input, catalog).limits.find(({id}) => id === "seats");
+    expect(seats("?clusters=60&seats=50")).toMatchObject({capacity: 50, demand: 60, status: "over"});
+    expect(seats("?clusters=60")).toBeUndefined();
+  });
 
-test("a provider that lacks a file is refused by name when the tables are read", async () => {
-  const without = (name: string) => (path: string) => readData(path === `providers/gcp/${name}` ? "nothing" : path);
-  const missing = (name: string) => `providers/gcp/${name}: file is missing but required for provider gcp`;
-  expect(() => namesModule(without("provider.yaml"), ["gcp"])).toThrow(missing("provider.yaml"));
-  await expect(loadCatalog(without("versions.csv"))).rejects.toThrow(missing("versions.csv"));
-  expect(() => loadConfigTables(without("template.yaml"), listData, library)).toThrow(missing("template.yaml"));
-});
-
-test("a new limit with a field is an entry of fields.ts and a row of limits.csv", async () => {
-  const entry =
-    'seats: field("Limits", "Seats", {...wholeFrom(1, 9_999, "clusters"), caps: "clusters"}, "none")`Seats.`,';
-  const model = await modelWith("scenario/fields.ts", (text) => text.replace("  ...priceFields", `${entry}$&`));
-  const row = /^ip-addresses,.*\n/m
-    .exec(readData("limits.csv"))?.[0]
-    .replace("ip-addresses", "seats")
-    .replace("ipAddresses", "seats");
-  const {catalog} = await model.loadCatalog((path) => readData(path) + (path === "limits.csv" ? row : ""));
-  const seats = (query: string) =>
-    model.plan(model.parseLink(query, catalog).input, catalog).limits.find(({id}) => id === "seats");
-  expect(seats("?clusters=60&seats=50")).toMatchObject({capacity: 50, demand: 60, status: "over"});
-  expect(seats("?clusters=60")).toBeUndefined();
-});
-
-test("a new price book needs an entry of its names and a folder of tables, and nothing else", async () => {
-  const model = await modelWith("price-books.ts", (text) =>
-    text.replace('  gcp: "Google Cloud",', '$&\n  second: "Second Cloud",')
-  );
-  const read: ReadFile = (path) =>
-    path.startsWith("prices/second/")
-      ? readData(path.replace("second", "gcp")).replaceAll(/(^|,)gcp\//gm, "$1second/")
-      : readData(path);
-  const {catalog} = await model.loadCatalog(read);
-  const planned = async (priceBook: string) => {
-    const prices = await model.loadPriceBook(priceBook as PriceBookId, read);
-    const regions = ["europe-west1", "us"].map((name) => ({name, share: 0.5}));
-    return model.plan({clusters: 3_000, basis: "demand", regions, priceBook: prices.id}, {...catalog, prices});
-  };
-  const [gcp, second] = [await planned("gcp"), await planned("second")];
-  expect(gcp.cost?.month.plan).toBeGreaterThan(1_000);
-  expect([second.totals, second.cost?.month]).toEqual([gcp.totals, gcp.cost?.month]);
-  expect(second.cost?.lines[0]?.priceId).toMatch(/^second\//);
+  test("a name entry and a folder of tables add a price book", async () => {
+    const model = await modelWith("price-books.ts", (text) =>
+      text.replace('  gcp: "Google Cloud",', '$&\n  second: "Second Cloud",')
+    );
+    const read: ReadFile = (path) =>
+      path.startsWith("prices/second/")
+        ? readData(path.replace("second", "gcp")).replaceAll(/(^|,)gcp\//gm, "$1second/")
+        : readData(path);
+    const {catalog} = await model.loadCatalog(read);
+    const planFor = async (priceBook: string) => {
+      const prices = await model.loadPriceBook(priceBook as PriceBookId, read);
+      const regions = ["europe-west1", "us"].map((name) => ({name, share: 0.5}));
+      return model.plan({clusters: 3_000, basis: "demand", regions, priceBook: prices.id}, {...catalog, prices});
+    };
+    const gcp = await planFor("gcp");
+    const second = await planFor("second");
+    expect(gcp.cost?.month.plan).toBeGreaterThan(1_000);
+    expect([second.totals, second.cost?.month]).toEqual([gcp.totals, gcp.cost?.month]);
+    expect(second.cost?.lines[0]?.priceId).toMatch(/^second\//);
+  });
 });

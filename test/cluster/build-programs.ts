@@ -1,44 +1,48 @@
+// Global setup for the cluster tests. It builds the Go programs that they run, or records why they are skipped.
+
 import {freemem} from "node:os";
 import type {TestProject} from "vitest/node";
 import {buildProgram, goProblem, type ProgramName, programs} from "../../lab/go-programs.js";
 
 declare module "vitest" {
   interface ProvidedContext {
-    /** Why tests with real programs cannot run here, or nothing where they can. */
+    /** The reason that tests with real programs are skipped, or an empty string if they can run. */
     leftOut: string;
   }
 }
 
-/** What linking an API server takes, and what a small fleet does. */
-const LEAST_GIB = 4;
+/** The free memory needed to link an API server or to run a small fleet. */
+const MIN_FREE_GIB = 4;
 
 /** Limits the Go builds, so that `.ci/run` ends within 60 minutes even with an empty Go cache. */
-const MOST_MINUTES = 18;
+const MAX_BUILD_MINUTES = 18;
 
-/** Builds all programs before the first test needs one; where that is not possible the tests are left out, and say why. */
+/** Builds the programs before the first test. If that is not possible, the tests are skipped with a reason. */
 export default async function setup(project: TestProject): Promise<void> {
-  const leftOut = (await problem()) || (await buildProblem());
+  const leftOut = (await findEnvironmentProblem()) || (await tryBuildPrograms());
   project.provide("leftOut", leftOut);
   if (leftOut) console.log(`Tests with a real Cluster API are left out: ${leftOut}`);
 }
 
-async function buildProblem(): Promise<string> {
-  const since = Number(process.env.TESTS_SINCE ?? Date.now()); // by scripts/test.ts, when it ran other tests before
-  const left = since + MOST_MINUTES * 60_000 - Date.now();
-  const signal = AbortSignal.timeout(Math.max(0, left));
+async function tryBuildPrograms(): Promise<string> {
+  // scripts/test.ts sets TESTS_SINCE when it has run other tests first.
+  const startTime = Number(process.env.TESTS_SINCE ?? Date.now());
+  const remainingMs = startTime + MAX_BUILD_MINUTES * 60_000 - Date.now();
+  const signal = AbortSignal.timeout(Math.max(0, remainingMs));
   try {
-    const needed = (Object.keys(programs) as ProgramName[]).filter((name) => name !== "thanos"); // one test builds it
+    // The only test that needs Thanos builds it.
+    const needed = (Object.keys(programs) as ProgramName[]).filter((name) => name !== "thanos");
     for (const name of needed) await buildProgram(name, {report: console.log, signal});
     return "";
   } catch (error) {
     if (!signal.aborted) throw error;
-    return `its programs were not built ${MOST_MINUTES} minutes after the start; the next run goes on from there`;
+    return `its programs were not built ${MAX_BUILD_MINUTES} minutes after the start; the next run goes on from there`;
   }
 }
 
-async function problem(): Promise<string> {
+async function findEnvironmentProblem(): Promise<string> {
   if (process.platform !== "linux") return "they read /proc, which only Linux has";
   const freeGiB = freemem() / 2 ** 30;
-  if (freeGiB < LEAST_GIB) return `they take ${LEAST_GIB} GiB of memory, and ${freeGiB.toFixed(1)} GiB are free`;
+  if (freeGiB < MIN_FREE_GIB) return `they take ${MIN_FREE_GIB} GiB of memory, and ${freeGiB.toFixed(1)} GiB are free`;
   return (await goProblem()) ?? "";
 }

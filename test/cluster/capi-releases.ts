@@ -1,4 +1,4 @@
-// Releases of Cluster API in a folder, where the real clusterctl finds them in place of their address.
+// Writes Cluster API releases to a local folder, which the real clusterctl reads instead of downloading them.
 
 import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
@@ -8,7 +8,7 @@ import {go, goModule} from "../../lab/go-programs.js";
 import {catalog} from "../library.js";
 import type {Node} from "./node.js";
 
-/** The providers that are released as one, by the names that the laboratory has for their managers. */
+/** The providers in a Cluster API release. `manager` is the name that the lab uses for the controller. */
 export const released = [
   {manager: "core", label: "cluster-api", name: "cluster-api", type: "CoreProvider", flag: "--core"},
   {manager: "cabpk", label: "bootstrap-kubeadm", name: "kubeadm", type: "BootstrapProvider", flag: "--bootstrap"},
@@ -21,14 +21,19 @@ export const released = [
   }
 ] as const;
 
-/** Definitions, rights and webhooks are those of the laboratory, whatever the version. */
+/** The kinds to install. CRDs, RBAC rules and webhooks come from the lab, whatever the version. */
 const KINDS = ["Namespace", "ServiceAccount", "Deployment"];
 
 /**
- * Installs a version with the inventory that `clusterctl init` leaves, which itself would fetch cert-manager. There are the
- * releases of that version and of the last patch of each minor; each has upstream's Deployment with its own image.
+ * Installs a version with the inventory that `clusterctl init` would leave. That command is not used because it
+ * downloads cert-manager. Releases are written for this version and for the latest patch of each minor version. Each
+ * contains the upstream Deployment with the matching image tag.
  */
-export async function installRelease({workspace, kubernetes}: Laboratory, {run}: Node, installed: string) {
+export async function installRelease(
+  {workspace, kubernetes}: Laboratory,
+  {run}: Node,
+  installed: string
+): Promise<void> {
   const {folder, signal} = workspace;
   const {api} = kubernetes.apiServer;
   const source = (
@@ -38,22 +43,24 @@ export async function installRelease({workspace, kubernetes}: Laboratory, {run}:
     installed,
     ...catalog.capiVersions.filter(({component}) => component === "capi").map(({patch}) => patch)
   ];
-  const fileOf = (label: string, version: string, name = "components.yaml") =>
+  const releasePath = (label: string, version: string, name = "components.yaml") =>
     join(folder, "releases", label, version, name);
-  const providers = released.map(({label, name, type}) => ({name, type, url: fileOf(label, installed)}));
+  const providers = released.map(({label, name, type}) => ({name, type, url: releasePath(label, installed)}));
   mkdirSync(join(folder, "cluster-api"));
   writeFileSync(join(folder, "cluster-api/clusterctl.yaml"), JSON.stringify({providers}));
   for (const definition of readManifests(join(source, "cmd/clusterctl/config/manifest/clusterctl-api.yaml")))
     await api.apply(definition);
   await crdsServed(api, signal);
   for (const {manager, label, name, type, flag} of released) {
-    const all = parseAllDocuments(await run(`kubectl kustomize ${join(await manifestsFolder(), manager, "default")}`));
-    const kept = all.map((document) => document.toJS()).filter(({kind}) => KINDS.includes(kind));
+    const documents = parseAllDocuments(
+      await run(`kubectl kustomize ${join(await manifestsFolder(), manager, "default")}`)
+    );
+    const kept = documents.map((document) => document.toJS()).filter(({kind}) => KINDS.includes(kind));
     const components = kept.map((object) => stringify(object, {lineWidth: 0})).join("---\n");
     for (const version of versions) {
-      mkdirSync(fileOf(label, version, ""), {recursive: true});
-      writeFileSync(fileOf(label, version), components.replace(/(image: \S+):\S+/, `$1:${version}`));
-      cpSync(join(source, "metadata.yaml"), fileOf(label, version, "metadata.yaml"));
+      mkdirSync(releasePath(label, version, ""), {recursive: true});
+      writeFileSync(releasePath(label, version), components.replace(/(image: \S+):\S+/, `$1:${version}`));
+      cpSync(join(source, "metadata.yaml"), releasePath(label, version, "metadata.yaml"));
     }
     await run(`CLUSTER_TOPOLOGY=true clusterctl generate provider ${flag} ${name}:${installed} | kubectl apply -f -`);
     const namespace = kept.find(({kind}) => kind === "Namespace").metadata.name;
@@ -66,7 +73,9 @@ export async function installRelease({workspace, kubernetes}: Laboratory, {run}:
       apiVersion: "clusterctl.cluster.x-k8s.io/v1alpha3",
       kind: "Provider",
       metadata: {name: label, namespace, labels},
-      ...{providerName: name, type, version: installed}
+      providerName: name,
+      type,
+      version: installed
     });
   }
 }

@@ -1,3 +1,5 @@
+// Evaluates the generated alert rules against the metrics of a running management cluster.
+
 import {execFileSync, spawnSync} from "node:child_process";
 import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
@@ -6,8 +8,8 @@ import type {Workspace} from "../../lab/processes.js";
 import {variable} from "../../src/lib/operations/config/context.js";
 import type {ManagementCluster} from "./management-cluster.js";
 
-/** Whether the pod that the real kubeadm writes for a configuration serves its metrics to other machines, by its name. */
-async function openedBy(configuration: string, folder: string): Promise<(program: string) => boolean> {
+/** Runs kubeadm on a configuration. The result tells whether a static pod exposes its metrics to other hosts. */
+async function findExposedMetrics(configuration: string, folder: string): Promise<(program: string) => boolean> {
   const text = configuration || "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n";
   const file = join(folder, "kubeadm.yaml");
   writeFileSync(file, `${text.replace(variable("MANAGEMENT_ENDPOINT"), "10.0.0.9")}kubernetesVersion: v1.36.3\n`);
@@ -25,16 +27,16 @@ async function openedBy(configuration: string, folder: string): Promise<(program
 }
 
 /**
- * The alerts of a cluster that fire after two hours, by promtool, on the metrics that its API server and its etcd show now.
- * Its monitors reach the pods that are there, and the control plane as kubeadm makes it by `configuration`; without one,
- * another's Prometheus reads etcd and API server.
+ * Returns the alerts that promtool finds firing after two hours of the current API server and etcd metrics. Monitors
+ * can reach the existing pods, and the control plane as kubeadm sets it up from `configuration`. Without a
+ * configuration, a third-party Prometheus is assumed to scrape etcd and the API server.
  */
 export async function firingAlerts(
   cluster: ManagementCluster,
   {folder}: Workspace,
   configuration?: string
 ): Promise<string[]> {
-  const isOpen = configuration === undefined ? () => true : await openedBy(configuration, folder);
+  const isOpen = configuration === undefined ? () => true : await findExposedMetrics(configuration, folder);
   const groups = (await cluster.items("prometheusrules", "-A")).flatMap(
     ({spec}: {spec: {groups: object[]}}) => spec.groups
   );
@@ -53,15 +55,18 @@ export async function firingAlerts(
       targets.push(`up{job="${metadata.name}",namespace="${namespace}"} ${Number(isUp)}`);
     }
   }
-  const ofEtcd = isOpen("etcd") ? await (await fetch(`${cluster.etcd}/metrics`)).text() : "";
-  const isAsked = (line: string) => /^(?:etcd|apiserver)_/.test(line) && rules.includes(line.replace(/[{ ].*/, ""));
-  const shown = [ofEtcd, (await cluster.api.call("/metrics")).body].flatMap((text) => text.split("\n").filter(isAsked));
-  const input_series = [...targets, ...shown.filter((line) => !line.includes("_bucket{"))].map((line) => {
-    const at = line.lastIndexOf(" ");
-    return {series: line.slice(0, at), values: `${Number(line.slice(at))}+0x30`};
+  const etcdMetrics = isOpen("etcd") ? await (await fetch(`${cluster.etcd}/metrics`)).text() : "";
+  const isUsedByRules = (line: string) =>
+    /^(?:etcd|apiserver)_/.test(line) && rules.includes(line.replace(/[{ ].*/, ""));
+  const metricLines = [etcdMetrics, (await cluster.api.call("/metrics")).body].flatMap((text) =>
+    text.split("\n").filter(isUsedByRules)
+  );
+  const input_series = [...targets, ...metricLines.filter((line) => !line.includes("_bucket{"))].map((line) => {
+    const valueStart = line.lastIndexOf(" ");
+    return {series: line.slice(0, valueStart), values: `${Number(line.slice(valueStart))}+0x30`};
   });
-  const asked = {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: "2h", exp_samples: []};
-  const tests = [{interval: "4m", input_series, promql_expr_test: [asked]}];
+  const firingQuery = {expr: 'count by (alertname) (ALERTS{alertstate="firing"})', eval_time: "2h", exp_samples: []};
+  const tests = [{interval: "4m", input_series, promql_expr_test: [firingQuery]}];
   writeFileSync(join(folder, "rules.json"), rules);
   writeFileSync(
     join(folder, "test.json"),

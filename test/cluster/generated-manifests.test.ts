@@ -1,4 +1,4 @@
-import {afterAll, beforeAll, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import type {ApiServer, Manifest} from "../../lab/kubernetes.js";
 import {openWorkspace} from "../../lab/processes.js";
 import type {Provider} from "../../src/lib/catalog/vocabulary.js";
@@ -14,8 +14,11 @@ import {installDefinitions} from "./install-definitions.js";
 type Fleet = readonly [scenario: Parameters<typeof fleetContextFor>[0], versions?: Partial<ConfigVersions>];
 
 const older = {capi: "v1.10", kubernetes: "v1.33"} as const;
-/** Each provider at the newest versions, with an older Kubernetes, and at older ones, of which Cluster API still writes v1beta1. */
-const ofProviders = providers.map((provider): [Provider, readonly Fleet[]] => {
+/**
+ * Each provider is tested at the newest versions, with an older Kubernetes, and with an older Cluster API that still
+ * uses v1beta1.
+ */
+const fleetsByProvider = providers.map((provider): [Provider, readonly Fleet[]] => {
   const fleet = {clusters: 60, machines: 1_200, provider};
   return [
     provider,
@@ -29,9 +32,9 @@ const ofProviders = providers.map((provider): [Provider, readonly Fleet[]] => {
     ]
   ];
 });
-const large: readonly Fleet[] = [
+const largeFleets: readonly Fleet[] = [
   [{clusters: 1_800, machines: 45_000, layout: "multi", managementClusters: 3}],
-  [{clusters: 900, basis: "guide"}], // with an etcd of its own
+  [{clusters: 900, basis: "guide"}], // This fleet has dedicated etcd nodes.
   [
     {clusters: 15_000, machines: 300_000, managementClusters: 30},
     {capi: "v1.12", kubernetes: "v1.34"}
@@ -48,75 +51,82 @@ let objects: ReadonlyMap<Fleet, readonly GeneratedObject[]>;
 
 beforeAll(async () => {
   if (inject("leftOut")) return;
-  const fleets = [...ofProviders.flatMap(([, some]) => some), ...large];
+  const fleets = [...fleetsByProvider.flatMap(([, providerFleets]) => providerFleets), ...largeFleets];
   objects = new Map(fleets.map((fleet) => [fleet, generatedObjects(everyFile(fleetContextFor(...fleet)))]));
   server = await startControlPlane(workspace);
   const kinds = new Set([...objects.values()].flat().map(({manifest}) => manifest.kind));
   expect(await installDefinitions(server.api, kinds, workspace.signal)).toBeGreaterThan(30);
-  for (const name of ["argocd", "velero"]) // these come with the products
+  // Installing Argo CD and Velero would create these namespaces.
+  for (const name of ["argocd", "velero"])
     await server.api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name}});
 });
 afterAll(() => workspace.close());
 
-/** Applies each object for good, as later ones need the namespaces of earlier ones; gives what was refused or warned of. */
-async function applied(fleet: Fleet): Promise<string[]> {
+/**
+ * Applies a fleet's objects and returns the errors and warnings. It is not a dry run, because later objects need the
+ * namespaces that earlier ones create.
+ */
+async function applyFleet(fleet: Fleet): Promise<string[]> {
   const generated = objects.get(fleet) ?? [];
   const namespace = `plan-${[...objects.keys()].indexOf(fleet)}`;
   await server.api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: namespace}});
   expect(generated.length).toBeGreaterThan(30);
-  // Each plan is another fleet: the size of a volume cannot be changed in place.
+  // Volume sizes differ between plans and cannot be changed in place, so the StatefulSets are deleted first.
   await server.api.call("/apis/apps/v1/namespaces/monitoring/statefulsets", {method: "DELETE"});
   const problems: string[] = [];
   for (const {path, manifest} of generated) {
-    const said = await server.api.apply(placed(manifest, namespace)).then(
+    const messages = await server.api.apply(inNamespace(manifest, namespace)).then(
       ({warnings}) => warnings,
       (error: Error) => [error.message]
     );
-    problems.push(...said.map((one) => `${path}: ${one}`));
+    problems.push(...messages.map((message) => `${path}: ${message}`));
   }
   const isOld = fleet[1]?.capi === older.capi;
   return [...new Set(problems)].filter((problem) => !(isOld && isDeprecated.test(problem)));
 }
 
-/** The newest Cluster API takes what older ones wrote, and says so. */
+/** The newest Cluster API accepts objects for older versions with this warning. */
 const isDeprecated = /cluster\.x-k8s\.io\/v1beta1 \w+ is deprecated/;
 
-/** Cluster API's objects lie in the namespace of their plan: nobody is there to convert those of another version. */
-function placed(manifest: Manifest, namespace: string): Manifest {
+/**
+ * Moves a Cluster API object into its plan's namespace, because no webhook is running to convert between versions.
+ */
+function inNamespace(manifest: Manifest, namespace: string): Manifest {
   if (!manifest.apiVersion.includes("cluster.x-k8s.io/")) return manifest;
   return {...manifest, metadata: {namespace, ...manifest.metadata}};
 }
 
-for (const [provider, fleets] of ofProviders)
+describe("generated manifests on a real API server", () => {
+  for (const [provider, fleets] of fleetsByProvider)
+    test.skipIf(inject("leftOut"))(`the ${provider} manifests apply in order without errors or warnings`, async () => {
+      for (const fleet of sampleCases(fleets, 1)) expect(await applyFleet(fleet)).toEqual([]);
+    });
+
   test.skipIf(inject("leftOut"))(
-    `everyFile(${provider}) is accepted by a real API server, in its order, without an unknown field or a warning`,
+    "the manifests for large and sharded fleets apply without errors or warnings",
     async () => {
-      for (const fleet of sampleCases(fleets, 1)) expect(await applied(fleet)).toEqual([]);
+      for (const fleet of largeFleets) expect(await applyFleet(fleet)).toEqual([]);
     }
   );
 
-test.skipIf(inject("leftOut"))(
-  "everyFile(three and thirty management clusters, shards) is accepted as well",
-  async () => {
-    for (const fleet of large) expect(await applied(fleet)).toEqual([]);
-  }
-);
-
-test.skipIf(inject("leftOut"))(
-  "priority/cluster-api.yaml: a manager's requests fall into its schemas, those for its lease before all others",
-  async () => {
-    const account = {"impersonate-user": "system:serviceaccount:capi-system:capi-manager"};
-    const groups = "system:serviceaccounts,system:serviceaccounts:capi-system,system:authenticated";
-    const schemaOf = async (path: string) => {
-      const {headers} = await server.api.call(path, {headers: {...account, "impersonate-group": groups}});
-      return headers["x-kubernetes-pf-flowschema-uid"];
-    };
-    const uidOf = async (name: string) => {
-      const schema = await server.api.get(`/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/${name}`);
-      return (schema as {metadata: {uid: string}}).metadata.uid;
-    };
-    const lease = "/apis/coordination.k8s.io/v1/namespaces/capi-system/leases/controller-leader-election-capi";
-    expect(await schemaOf(lease)).toBe(await uidOf("cluster-api-leases"));
-    expect(await schemaOf("/apis/cluster.x-k8s.io/v1beta2/clusters")).toBe(await uidOf("cluster-api"));
-  }
-);
+  test.skipIf(inject("leftOut"))(
+    "a controller's lease requests and other requests match separate FlowSchemas",
+    async () => {
+      const account = {"impersonate-user": "system:serviceaccount:capi-system:capi-manager"};
+      const groups = "system:serviceaccounts,system:serviceaccounts:capi-system,system:authenticated";
+      const getMatchedSchemaUid = async (path: string) => {
+        const {headers} = await server.api.call(path, {headers: {...account, "impersonate-group": groups}});
+        return headers["x-kubernetes-pf-flowschema-uid"];
+      };
+      const getSchemaUid = async (name: string) => {
+        const schema = await server.api.get(`/apis/flowcontrol.apiserver.k8s.io/v1/flowschemas/${name}`);
+        return (schema as {metadata: {uid: string}}).metadata.uid;
+      };
+      const lease = "/apis/coordination.k8s.io/v1/namespaces/capi-system/leases/controller-leader-election-capi";
+      expect(await getMatchedSchemaUid(lease)).toBe(await getSchemaUid("cluster-api-leases"));
+      expect(await getMatchedSchemaUid("/apis/cluster.x-k8s.io/v1beta2/clusters")).toBe(
+        await getSchemaUid("cluster-api")
+      );
+    }
+  );
+});

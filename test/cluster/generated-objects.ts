@@ -1,17 +1,19 @@
+// Extracts the Kubernetes objects from generated files, with sample values for their variables.
+
 import {parseAllDocuments} from "yaml";
 import type {Manifest} from "../../lab/kubernetes.js";
 import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
 import {hasDefinition} from "../crds/upstream-crds.js";
 
-/** What clusterctl and envsubst would fill in. */
+/** Substitutes variables as clusterctl and envsubst would. */
 export function filledIn(text: string): string {
   return text.replace(
     /\$\{([A-Z][A-Z0-9_]*)(?::=([^}]+))?\}/g,
-    (_, name: string, given?: string) => given ?? valueFor(name)
+    (_, name: string, defaultValue?: string) => defaultValue ?? valueFor(name)
   );
 }
 
-/** What has a form of its own; every other variable takes its name. */
+/** Returns a sample value for a variable. A variable without a required format gets its own name in kebab case. */
 export const valueFor = (name: string): string => values[name] ?? name.toLowerCase().replaceAll("_", "-");
 
 const values: Readonly<Record<string, string>> = {
@@ -37,8 +39,8 @@ const values: Readonly<Record<string, string>> = {
   OPENSTACK_CLOUD_CACERT_B64: "Y2VydA=="
 };
 
-/** Files whose documents are no objects of an API server: what kubeadm, the scheduler, Kustomize and Helm read. */
-const others = [
+/** These files are read by kubeadm, the scheduler, Kustomize or Helm, and are never sent to an API server. */
+const nonManifestPaths = [
   /^kubeadm\//,
   /^scheduler\//,
   /kustomization\.yaml$/,
@@ -53,10 +55,10 @@ export interface GeneratedObject {
   readonly manifest: Manifest;
 }
 
-/** Every object of the files, as it would be applied. */
+/** Returns every object in the files as it would be applied. */
 export function generatedObjects(files: readonly ConfigFile[]): GeneratedObject[] {
   return files
-    .filter(({path, language}) => language === "yaml" && !others.some((pattern) => pattern.test(path)))
+    .filter(({path, language}) => language === "yaml" && !nonManifestPaths.some((pattern) => pattern.test(path)))
     .flatMap(({path, text}) =>
       parseAllDocuments(filledIn(text)).map((document) => ({path, manifest: document.toJS() as Manifest}))
     )

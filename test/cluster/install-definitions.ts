@@ -1,13 +1,15 @@
+// Installs upstream CRDs on a test API server.
+
 import {crdsServed} from "../../lab/cluster-api.js";
 import type {ApiClient, Manifest} from "../../lab/kubernetes.js";
 import {inParallel} from "../../lab/processes.js";
 import {type Crd, crdsOfKind} from "../crds/upstream-crds.js";
 
-const AT_ONCE = 4;
+const CONCURRENCY = 4;
 
 /**
- * Installs the definitions of these kinds as their projects have them, and gives their number. Nobody is there to
- * convert: each version is taken as it is written. An API server takes seconds for each, so that no others are installed.
+ * Installs the upstream CRDs for the given kinds and returns how many there are. Conversion is disabled because no
+ * webhook is running. Only these CRDs are installed, because each takes the API server several seconds.
  */
 export async function installDefinitions(
   api: ApiClient,
@@ -16,12 +18,12 @@ export async function installDefinitions(
 ): Promise<number> {
   const crds = [...kinds].flatMap((kind) => crdsOfKind(kind)?.filter(({spec}) => spec.names.kind === kind) ?? []);
   const byName = new Map(crds.map((crd) => [crd.metadata.name, crd]));
-  await inParallel([...byName.values()], AT_ONCE, async (crd) => void (await api.apply(unconverted(crd))));
+  await inParallel([...byName.values()], CONCURRENCY, async (crd) => void (await api.apply(withoutConversion(crd))));
   await crdsServed(api, signal);
   return byName.size;
 }
 
-const unconverted = ({metadata, spec}: Crd): Manifest => ({
+const withoutConversion = ({metadata, spec}: Crd): Manifest => ({
   apiVersion: "apiextensions.k8s.io/v1",
   kind: "CustomResourceDefinition",
   metadata,

@@ -2,7 +2,7 @@ import {execFile} from "node:child_process";
 import {mkdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
-import {afterAll, beforeAll, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {parse} from "yaml";
 import {buildProgram} from "../../lab/go-programs.js";
 import {openWorkspace} from "../../lab/processes.js";
@@ -19,8 +19,8 @@ beforeAll(async () => {
 });
 afterAll(() => workspace.close());
 
-/** Writes the files of a fleet, and gives their folder for kubeadm. */
-function folderFor(name: string, ...fleet: Parameters<typeof fleetContextFor>): string {
+/** Writes a fleet's files and returns the path of their kubeadm folder. */
+function writeKubeadmFiles(name: string, ...fleet: Parameters<typeof fleetContextFor>): string {
   const folder = join(workspace.folder, name);
   mkdirSync(folder);
   const files = everyFile(fleetContextFor(...fleet));
@@ -34,8 +34,8 @@ function folderFor(name: string, ...fleet: Parameters<typeof fleetContextFor>): 
 
 const cluster = "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration";
 
-/** The commands of the static pods that kubeadm writes for a configuration. */
-async function commandsOf(...documents: readonly string[]): Promise<string[]> {
+/** Returns the command-line arguments of the static pods that kubeadm writes for a configuration. */
+async function getStaticPodCommands(...documents: readonly string[]): Promise<string[]> {
   const config = join(workspace.folder, "config.yaml");
   writeFileSync(config, documents.join("\n---\n"));
   const env = {...process.env, KUBEADM_INIT_DRYRUN_DIR: workspace.folder};
@@ -48,30 +48,35 @@ async function commandsOf(...documents: readonly string[]): Promise<string[]> {
   });
 }
 
-test.skipIf(inject("leftOut"))("kubeadm reads its generated files, whatever the fleet and the version", async () => {
-  for (const [clusters, kubernetes] of [
-    [5, "v1.33"],
-    [400, "v1.36"],
-    [15_000, "v1.35"]
-  ] as const) {
-    const folder = folderFor(`read-${clusters}`, {clusters, machines: clusters * 20}, {kubernetes});
-    for (const kind of ["stacked", "external"]) {
-      const validate = run(kubeadm, ["config", "validate", "--config", join(folder, `${kind}-etcd.yaml`)]);
-      expect((await validate).stdout, `${kind}, ${clusters} clusters`).toBe("ok\n");
+describe("generated kubeadm files", () => {
+  test.skipIf(inject("leftOut"))(
+    "pass kubeadm validation for several fleet sizes and Kubernetes versions",
+    async () => {
+      for (const [clusters, kubernetes] of [
+        [5, "v1.33"],
+        [400, "v1.36"],
+        [15_000, "v1.35"]
+      ] as const) {
+        const folder = writeKubeadmFiles(`read-${clusters}`, {clusters, machines: clusters * 20}, {kubernetes});
+        for (const kind of ["stacked", "external"]) {
+          const validate = run(kubeadm, ["config", "validate", "--config", join(folder, `${kind}-etcd.yaml`)]);
+          expect((await validate).stdout, `${kind}, ${clusters} clusters`).toBe("ok\n");
+        }
+      }
     }
-  }
-});
+  );
 
-test.skipIf(inject("leftOut"))(
-  "the patches give a control plane the flags that the ClusterConfiguration gives",
-  async () => {
-    const folder = folderFor("patched", {clusters: 400, machines: 9_000});
-    const plain = await commandsOf(cluster);
-    const configured = await commandsOf(readFileSync(join(folder, "stacked-etcd.yaml"), "utf8"));
-    const patches = `apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\npatches: {directory: ${join(folder, "patches")}}`;
-    const patched = await commandsOf(cluster, patches);
-    const added = configured.filter((flag) => !plain.includes(flag));
-    expect(added).toContainEqual(expect.stringMatching(/^kube-apiserver --max-requests-inflight=\d+$/));
-    expect(patched.filter((flag) => !plain.includes(flag)).sort()).toEqual(added.sort());
-  }
-);
+  test.skipIf(inject("leftOut"))(
+    "set the same control plane flags through patches as through ClusterConfiguration",
+    async () => {
+      const folder = writeKubeadmFiles("patched", {clusters: 400, machines: 9_000});
+      const plain = await getStaticPodCommands(cluster);
+      const configured = await getStaticPodCommands(readFileSync(join(folder, "stacked-etcd.yaml"), "utf8"));
+      const patches = `apiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\npatches: {directory: ${join(folder, "patches")}}`;
+      const patched = await getStaticPodCommands(cluster, patches);
+      const added = configured.filter((flag) => !plain.includes(flag));
+      expect(added).toContainEqual(expect.stringMatching(/^kube-apiserver --max-requests-inflight=\d+$/));
+      expect(patched.filter((flag) => !plain.includes(flag)).sort()).toEqual(added.sort());
+    }
+  );
+});

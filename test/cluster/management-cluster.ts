@@ -1,5 +1,5 @@
-// A management cluster as somebody meets it: a real control plane, the real webhooks of Cluster API, nodes and pods that kwok
-// makes ready, and a stand-in for what managers and cloud make of a cluster.
+// Starts a realistic management cluster. The control plane and the Cluster API webhooks are real, kwok makes nodes
+// and pods ready, and a fake provisions clusters in place of the controllers and the cloud.
 
 import {execFile} from "node:child_process";
 import {readFileSync} from "node:fs";
@@ -7,9 +7,23 @@ import {join} from "node:path";
 import {promisify} from "node:util";
 import {startLaboratory} from "../../lab/cluster-api.js";
 import {buildProgram, go, goModule} from "../../lab/go-programs.js";
+import type {ApiClient} from "../../lab/kubernetes.js";
 import {startServer, type Workspace} from "../../lab/processes.js";
 
-export type ManagementCluster = Awaited<ReturnType<typeof startManagementCluster>>;
+export interface ManagementCluster {
+  readonly api: ApiClient;
+  /** The address of etcd. */
+  readonly etcd: string;
+  readonly kubeconfig: string;
+  readonly kubectl: (...args: string[]) => Promise<string>;
+  /** Returns the items that `kubectl get` lists for the arguments. */
+  // biome-ignore lint/suspicious/noExplicitAny: Tests read arbitrary fields of arbitrary Kubernetes objects.
+  readonly items: (...args: string[]) => Promise<any>;
+  readonly addNodes: (groups: readonly Machines[], isTainted: boolean) => Promise<void>;
+  readonly addStorage: () => Promise<unknown>;
+  readonly addHosts: (count: number) => Promise<void>;
+  readonly provision: (boot: (name: string, namespace: string) => Promise<string>) => Promise<void>;
+}
 
 export interface Machines {
   readonly count: number;
@@ -21,7 +35,7 @@ const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 const MERGE = {method: "PATCH", contentType: "application/merge-patch+json"};
 const STAGES = ["node/fast/node-initialize", "pod/fast/pod-ready", "pod/fast/pod-complete", "pod/fast/pod-delete"];
 
-export async function startManagementCluster(workspace: Workspace) {
+export async function startManagementCluster(workspace: Workspace): Promise<ManagementCluster> {
   const {kubernetes, clusterApi} = await startLaboratory(workspace);
   const {api} = kubernetes.apiServer;
   const kubeconfig = kubernetes.apiServer.kubeconfig("admin");
@@ -32,24 +46,25 @@ export async function startManagementCluster(workspace: Workspace) {
 
   await clusterApi.infrastructure.stop();
   await kubectl("label", "customresourcedefinitions", "--all", "clusterctl.cluster.x-k8s.io=");
-  const own = (await kubectl("get", "customresourcedefinitions", "-o", "name")).match(/.*\/(?:dev|docker).*/g) ?? [];
-  await kubectl("delete", ...own);
+  const devCrds =
+    (await kubectl("get", "customresourcedefinitions", "-o", "name")).match(/.*\/(?:dev|docker).*/g) ?? [];
+  await kubectl("delete", ...devCrds);
   for (const name of ["core", "kcp", "cabpk"] as const) {
     await clusterApi[name].stop();
     await clusterApi[name].start(["--watch-filter=nothing"]);
   }
   const source = (await go(goModule("kwok").folder, ["list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/kwok"])).trim();
   const stages = STAGES.map((stage) => `--config=${join(source, "kustomize/stage", stage)}.yaml`);
-  const others = {
+  const argsByProgram = {
     kwok: [...stages, "--manage-all-nodes", "--node-lease-duration-seconds=40"],
     "kube-scheduler": ["--secure-port=0", "--leader-elect=false"]
   };
   for (const name of ["kwok", "kube-scheduler"] as const) {
-    const args = [`--kubeconfig=${kubeconfig}`, ...others[name]];
+    const args = [`--kubeconfig=${kubeconfig}`, ...argsByProgram[name]];
     await startServer(workspace, await buildProgram(name), args, async () => true, {env: {HOME: workspace.folder}});
   }
 
-  /** The first group is the control plane, with the taint of kubeadm unless that is taken away. */
+  /** Adds groups of nodes. The first group is the control plane, which has kubeadm's taint if `isTainted` is true. */
   async function addNodes(groups: readonly Machines[], isTainted: boolean): Promise<void> {
     for (const [group, {count, vcpu, memoryGiB}] of groups.entries())
       for (let index = 0; index < count; index++) {
@@ -88,8 +103,11 @@ export async function startManagementCluster(workspace: Workspace) {
     }
   }
 
-  /** Does for monitoring what cert-manager does, by an authority that is there, and gives each load balancer an address. */
-  async function serve(): Promise<void> {
+  /**
+   * Assigns an address to each load balancer, and issues the monitoring certificates from an existing CA as
+   * cert-manager would.
+   */
+  async function reconcileServicesAndCertificates(): Promise<void> {
     const list = async (path: string) => JSON.parse((await api.call(path)).body.replace(/^404.*/, "{}")).items ?? [];
     for (const {metadata, spec} of await list("/api/v1/services")) {
       const path = `/api/v1/namespaces/${metadata.namespace}/services/${metadata.name}/status`;
@@ -110,53 +128,59 @@ export async function startManagementCluster(workspace: Workspace) {
   }
 
   /**
-   * Makes each new cluster available, with the owners and the machines of a control plane that managers would give it.
-   * Rejects where it names an object that is not there. `boot` gives the kubeconfig of the cluster.
+   * Makes each new cluster available, with the owner references and control plane machines that the controllers
+   * would create. Rejects if a cluster refers to a missing object. `boot` returns the path of the cluster's
+   * kubeconfig.
    */
   async function provision(boot: (name: string, namespace: string) => Promise<string>): Promise<void> {
-    await serve();
+    await reconcileServicesAndCertificates();
     const clusters = JSON.parse((await api.call("/apis/cluster.x-k8s.io/v1beta2/clusters")).body).items;
     for (const {apiVersion, metadata, spec, status} of clusters) {
       if (status?.conditions) continue;
       const {name, namespace, uid} = metadata;
       const path = `/apis/${apiVersion}/namespaces/${namespace}`;
       const labels = {"cluster.x-k8s.io/cluster-name": name};
-      const owned = {ownerReferences: [{apiVersion, kind: "Cluster", name, uid}]};
-      const own = async (ref: {apiGroup: string; kind: string; name: string}) => {
-        const named = ["-n", namespace, `${ref.kind}.${ref.apiGroup}`, ref.name];
+      const ownership = {ownerReferences: [{apiVersion, kind: "Cluster", name, uid}]};
+      const adopt = async (ref: {apiGroup: string; kind: string; name: string}) => {
+        const target = ["-n", namespace, `${ref.kind}.${ref.apiGroup}`, ref.name];
         return JSON.parse(
-          await kubectl("patch", ...named, "--type=merge", "-o=json", "-p", JSON.stringify({metadata: owned}))
+          await kubectl("patch", ...target, "--type=merge", "-o=json", "-p", JSON.stringify({metadata: ownership}))
         );
       };
       if (spec.infrastructureRef) {
         const kinds = ["-n", namespace, "machinedeployments,machinehealthchecks"];
-        const parts = (await items(...kinds)).filter(
-          (one: {spec: {clusterName: string}}) => one.spec.clusterName === name
+        const children = (await items(...kinds)).filter(
+          (resource: {spec: {clusterName: string}}) => resource.spec.clusterName === name
         );
-        await own(spec.infrastructureRef);
-        const plane = (await own(spec.controlPlaneRef)).spec;
-        const {infrastructureRef} = plane.machineTemplate.spec;
-        await own(infrastructureRef);
-        for (const {kind, metadata, spec} of parts) {
-          await own({apiGroup: "cluster.x-k8s.io", kind, name: metadata.name});
+        await adopt(spec.infrastructureRef);
+        const controlPlane = (await adopt(spec.controlPlaneRef)).spec;
+        const {infrastructureRef} = controlPlane.machineTemplate.spec;
+        await adopt(infrastructureRef);
+        for (const {kind, metadata, spec} of children) {
+          await adopt({apiGroup: "cluster.x-k8s.io", kind, name: metadata.name});
           const machine = spec.template?.spec;
-          for (const ref of machine ? [machine.infrastructureRef, machine.bootstrap.configRef] : []) await own(ref);
+          for (const ref of machine ? [machine.infrastructureRef, machine.bootstrap.configRef] : []) await adopt(ref);
         }
-        for (let index = 0; index < plane.replicas; index++) {
-          const machine = {name: `${name}-${index}`, namespace, labels, ...owned};
-          const of = {clusterName: name, infrastructureRef, bootstrap: {dataSecretName: name}};
-          await api.apply({apiVersion, kind: "Machine", metadata: machine, spec: of});
+        for (let index = 0; index < controlPlane.replicas; index++) {
+          const machine = {name: `${name}-${index}`, namespace, labels, ...ownership};
+          const machineSpec = {clusterName: name, infrastructureRef, bootstrap: {dataSecretName: name}};
+          await api.apply({apiVersion, kind: "Machine", metadata: machine, spec: machineSpec});
           await api.call(`${path}/machines/${machine.name}/status`, {
             ...MERGE,
             body: {status: {nodeRef: {name: machine.name}}}
           });
         }
-        const secret = {name: `${name}-kubeconfig`, namespace, labels, ...owned};
+        const secret = {name: `${name}-kubeconfig`, namespace, labels, ...ownership};
         const stringData = {value: readFileSync(await boot(name, namespace), "utf8")};
         await api.apply({apiVersion: "v1", kind: "Secret", metadata: secret, stringData});
       }
-      const since = {status: "True", reason: "Simulated", message: "", lastTransitionTime: metadata.creationTimestamp};
-      const conditions = ["Available", "ControlPlaneInitialized"].map((type) => ({type, ...since}));
+      const condition = {
+        status: "True",
+        reason: "Simulated",
+        message: "",
+        lastTransitionTime: metadata.creationTimestamp
+      };
+      const conditions = ["Available", "ControlPlaneInitialized"].map((type) => ({type, ...condition}));
       const initialization = {infrastructureProvisioned: true, controlPlaneInitialized: true};
       await api.call(`${path}/clusters/${name}/status`, {...MERGE, body: {status: {conditions, initialization}}});
     }

@@ -4,28 +4,30 @@ import {mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync} from "node
 import {tmpdir} from "node:os";
 import {join} from "node:path";
 import {createInterface} from "node:readline";
-import {afterAll, beforeAll, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {capiFigureRow, capiObjectsRow, capiRunRow} from "../../lab/schemas.js";
 import {readTable} from "../../src/lib/catalog/read-table.js";
 
 const folder = mkdtempSync(join(tmpdir(), "headroom-cluster-"));
-const said: string[] = [];
-const [clusters, workers] = [3, 1];
+const outputLines: string[] = [];
+const clusters = 3;
+const workers = 1;
 const machines = clusters * (3 + workers);
 
-/** The servers of this laboratory, by the folder that they work in. */
+/** Returns the process IDs of this run's servers, identified by their working directory. */
 const servers = () =>
   readdirSync("/proc").filter((pid) => {
     try {
       return readlinkSync(`/proc/${pid}/cwd`).startsWith(folder);
     } catch {
-      return false; // no process, or one of another user
+      return false; // The entry is not a process, or belongs to another user.
     }
   });
 
 const stopped = {servers: 0, code: null};
 
-// As one types it, with Ctrl-C once the first copies are measured and a manager is being restarted
+// Runs the command as a user would, and presses Ctrl-C during a controller restart after the first copies are
+// measured.
 beforeAll(async () => {
   if (inject("leftOut")) return;
   const flags = `--clusters ${clusters} --copies 6,12 --workers ${workers} --served-versions 1 --flags planned --replace 1`;
@@ -33,11 +35,11 @@ beforeAll(async () => {
   const env = {...process.env, TMPDIR: folder};
   const child = spawn(process.execPath, [...args, `--out=${folder}`], {env, stdio: ["ignore", "pipe", "inherit"]});
   createInterface(child.stdout).on("line", (line) => {
-    if (said.at(-1)?.includes("Replacing")) {
+    if (outputLines.at(-1)?.includes("Replacing")) {
       stopped.servers = servers().length;
       child.kill("SIGINT");
     }
-    said.push(line);
+    outputLines.push(line);
   });
   [stopped.code] = await once(child, "close");
 });
@@ -46,9 +48,8 @@ afterAll(() => rmSync(folder, {recursive: true}));
 const table = <T extends Parameters<typeof readTable>[2]>(name: string, row: T) =>
   readTable(name, readFileSync(join(folder, `${name}.csv`), "utf8"), row);
 
-test.skipIf(inject("leftOut"))(
-  "the laboratory measures a fleet of three clusters, in rows that the tables take",
-  () => {
+describe("the Cluster API measurement command", () => {
+  test.skipIf(inject("leftOut"))("records valid runs and figures for a fleet of three clusters", () => {
     const runs = table("capi-runs", capiRunRow);
     expect(runs.map(({id}) => id)).toEqual([
       "rest-empty",
@@ -61,48 +62,51 @@ test.skipIf(inject("leftOut"))(
       "replace-6x4"
     ]);
     const figures = new Map(table("capi-figures", capiFigureRow).map(({id, value}) => [id, value]));
-    // Counted by hand on the real thing: ten custom resources for a cluster, three for a machine, six for the class.
+    // Counted by hand on a real cluster: 10 custom resources per cluster, 3 per machine and 6 for the ClusterClass.
     expect(figures.get("rest-3x4/store/custom-resources")).toBe(10 * clusters + 3 * machines + 6);
     for (const part of ["etcd", "api-server", "core", "kcp", "cabpk"])
       expect(figures.get(`rest-3x4/${part}/memory`)).toBeGreaterThan(20);
     expect(figures.get("create-3x4/etcd/writes")).toBeGreaterThan(10 * machines);
     expect(figures.get("restart-core-3x4/core/requests")).toBeGreaterThan(machines);
-  }
-);
+  });
 
-test.skipIf(inject("leftOut"))("the laboratory counts what is stored by kind", () => {
-  const fleet = table("capi-objects", capiObjectsRow).filter(({run}) => run === "rest-3x4");
-  const objects = new Map(fleet.map((row) => [row.type, row]));
-  expect(objects.get("machines.cluster.x-k8s.io")?.count).toBe(machines);
-  expect(objects.get("clusters.cluster.x-k8s.io")?.count).toBe(clusters);
-  expect(objects.get("machines.cluster.x-k8s.io")?.managedFieldsShare).toBeGreaterThan(0.2);
-});
+  test.skipIf(inject("leftOut"))("counts stored objects by kind", () => {
+    const fleet = table("capi-objects", capiObjectsRow).filter(({run}) => run === "rest-3x4");
+    const objects = new Map(fleet.map((row) => [row.type, row]));
+    expect(objects.get("machines.cluster.x-k8s.io")?.count).toBe(machines);
+    expect(objects.get("clusters.cluster.x-k8s.io")?.count).toBe(clusters);
+    expect(objects.get("machines.cluster.x-k8s.io")?.managedFieldsShare).toBeGreaterThan(0.2);
+  });
 
-test.skipIf(inject("leftOut"))("the laboratory says what it does, and how much time is left", () => {
-  expect(said[0]).toMatch(/3 fleets: about .* if nothing else runs on this machine, and about [\d.]+ GiB of memory/);
-  expect(said.join("\n")).toMatch(/12 of 12 machines are available after .* left\./);
-});
+  test.skipIf(inject("leftOut"))("prints its progress and the remaining time", () => {
+    expect(outputLines[0]).toMatch(
+      /3 fleets: about .* if nothing else runs on this machine, and about [\d.]+ GiB of memory/
+    );
+    expect(outputLines.join("\n")).toMatch(/12 of 12 machines are available after .* left\./);
+  });
 
-test.skipIf(inject("leftOut"))(
-  "the managers take copies over as they are, and replace the machine that is deleted",
-  () => {
-    const figures = new Map(table("capi-figures", capiFigureRow).map(({id, value}) => [id, value]));
-    expect(figures.get("rest-6x4-copies/store/custom-resources")).toBe(10 * 6 + 3 * 24 + 6);
-    expect(figures.get("takeover-6x4/core/cpu")).toBeGreaterThan(0);
-    expect(figures.get("replace-6x4/fleet/objects")).toBe(1);
-    expect(figures.get("replace-6x4/etcd/writes")).toBeGreaterThan(30);
-    expect(table("capi-runs", capiRunRow).at(-1)).toMatchObject({
-      servedVersions: 1,
-      flags: expect.stringContaining("api-server --max-requests-inflight=")
-    });
-  }
-);
+  test.skipIf(inject("leftOut"))(
+    "measures controllers adopting copied clusters and replacing a deleted machine",
+    () => {
+      const figures = new Map(table("capi-figures", capiFigureRow).map(({id, value}) => [id, value]));
+      expect(figures.get("rest-6x4-copies/store/custom-resources")).toBe(10 * 6 + 3 * 24 + 6);
+      expect(figures.get("takeover-6x4/core/cpu")).toBeGreaterThan(0);
+      expect(figures.get("replace-6x4/fleet/objects")).toBe(1);
+      expect(figures.get("replace-6x4/etcd/writes")).toBeGreaterThan(30);
+      expect(table("capi-runs", capiRunRow).at(-1)).toMatchObject({
+        servedVersions: 1,
+        flags: expect.stringContaining("api-server --max-requests-inflight=")
+      });
+    }
+  );
 
-test.skipIf(inject("leftOut"))("a run that is stopped half-way leaves whole rows, no processes and no files", () => {
-  expect(stopped.code).toBe(1);
-  expect([stopped.servers >= 6, servers()]).toEqual([true, []]);
-  const left = readdirSync(folder).filter((name) => !name.startsWith("tsx-")); // what the loader has compiled
-  expect(left).toEqual(["capi-figures.csv", "capi-objects.csv", "capi-runs.csv"]);
-  const measured = new Set(table("capi-figures", capiFigureRow).map(({run}) => run));
-  expect([...measured]).toEqual(table("capi-runs", capiRunRow).map(({id}) => id));
+  test.skipIf(inject("leftOut"))("leaves complete rows and no processes or temporary files when interrupted", () => {
+    expect(stopped.code).toBe(1);
+    expect([stopped.servers >= 6, servers()]).toEqual([true, []]);
+    // The tsx- folders hold the loader's compilation cache.
+    const remainingFiles = readdirSync(folder).filter((name) => !name.startsWith("tsx-"));
+    expect(remainingFiles).toEqual(["capi-figures.csv", "capi-objects.csv", "capi-runs.csv"]);
+    const measured = new Set(table("capi-figures", capiFigureRow).map(({run}) => run));
+    expect([...measured]).toEqual(table("capi-runs", capiRunRow).map(({id}) => id));
+  });
 });

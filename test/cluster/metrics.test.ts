@@ -2,7 +2,7 @@ import {execFileSync} from "node:child_process";
 import {chmodSync, mkdirSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {sum} from "d3-array";
-import {expect, inject, test} from "vitest";
+import {describe, expect, inject, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {buildProgram} from "../../lab/go-programs.js";
 import {freePort, inWorkspace, startServer, type Workspace} from "../../lab/processes.js";
@@ -12,19 +12,19 @@ import {authority, labelsFound, startMetrics} from "../workload-metrics.js";
 
 const context = fleetContextFor({clusters: 60, provider: "vsphere", centraliseMetrics: true});
 const files = new Map(thanosTree(context).map(({path, text}) => [path, text]));
-const documentsOf = (text = "") => parseAllDocuments(text).map((document) => document.toJS());
-const documents = (path: string) => documentsOf(files.get(path));
-const argumentsOf = (part: "query" | "store"): string[] =>
-  documents(`thanos/${part}.yaml`)[0].spec.template.spec.containers[0].args;
+const parseDocuments = (text = "") => parseAllDocuments(text).map((document) => document.toJS());
+const documents = (path: string) => parseDocuments(files.get(path));
+const getContainerArgs = (component: "query" | "store"): string[] =>
+  documents(`thanos/${component}.yaml`)[0].spec.template.spec.containers[0].args;
 
-/** No other test needs Thanos: a pipeline shall not wait longer for it. */
-const MOST_MINUTES = 5;
+/** Limits the Thanos build, so that CI does not wait long for a program that only these tests need. */
+const MAX_BUILD_MINUTES = 5;
 
-/** What runs a part of Thanos in a workspace. */
-async function thanosIn(workspace: Workspace, skip: (note: string) => never) {
-  const signal = AbortSignal.timeout(MOST_MINUTES * 60_000);
+/** Builds Thanos and returns a function that starts one of its components in the workspace. */
+async function prepareThanos(workspace: Workspace, skip: (note: string) => never): Promise<StartThanos> {
+  const signal = AbortSignal.timeout(MAX_BUILD_MINUTES * 60_000);
   const thanos = await buildProgram("thanos", {report: console.log, signal}).catch((error) => {
-    if (signal.aborted) skip(`Thanos was not built in ${MOST_MINUTES} minutes; the next run goes on from there`);
+    if (signal.aborted) skip(`Thanos was not built in ${MAX_BUILD_MINUTES} minutes; the next run goes on from there`);
     throw error;
   });
   return async (name: string, args: readonly string[], command = thanos) => {
@@ -35,9 +35,13 @@ async function thanosIn(workspace: Workspace, skip: (note: string) => never) {
   };
 }
 
-type StartThanos = Awaited<ReturnType<typeof thanosIn>>;
+type StartThanos = (
+  name: string,
+  args: readonly string[],
+  command?: string
+) => Promise<{readonly grpc: string | undefined; readonly url: string; readonly stop: () => Promise<unknown>}>;
 
-/** An object store in a folder. */
+/** Creates an object store that is backed by a folder, and returns that folder. */
 function makeBucket(folder: string): string {
   const directory = join(folder, "bucket");
   mkdirSync(directory);
@@ -45,112 +49,121 @@ function makeBucket(folder: string): string {
   return directory;
 }
 
-test.skipIf(inject("leftOut"))(
-  "thanosTree(plan): a sample of a workload cluster is found in a real Thanos Query, by the certificates of the fleet",
-  async ({skip}) => {
-    await inWorkspace(10, async (workspace) => {
-      const url = await startAll(await thanosIn(workspace, skip), workspace);
-      const found = () => labelsFound(url, 'up{cluster="first"}');
-      await expect
-        .poll(found, {timeout: 120_000, interval: 1_000})
-        .toMatchObject([{job: "own", management_cluster: "mc1"}]);
-    });
-  }
-);
-
-/** Sidecar, store gateway and query by their generated flags, beside the Prometheus that gets the samples. */
-async function startAll(start: StartThanos, workspace: Workspace): Promise<string> {
-  const {folder} = workspace;
-  const certificate = authority(workspace);
-  const prometheus = await startMetrics(workspace, context, certificate);
-  const here = (text: string, tls = "") =>
-    text
-      .replaceAll(/\/etc\/thanos\/(objstore|endpoints)/g, folder)
-      .replaceAll("/etc/thanos/tls", tls)
-      .replaceAll("/var/thanos", join(folder, "store"))
-      .replaceAll("/prometheus", prometheus.data);
-
-  makeBucket(folder);
-  const store = await start(
-    "store",
-    argumentsOf("store").map((one) => here(one))
+describe("generated Thanos configuration", () => {
+  test.skipIf(inject("leftOut"))(
+    "lets Thanos Query read a workload cluster's sample over mutual TLS",
+    async ({skip}) => {
+      await inWorkspace(10, async (workspace) => {
+        const url = await startAll(await prepareThanos(workspace, skip), workspace);
+        const found = () => labelsFound(url, 'up{cluster="first"}');
+        await expect
+          .poll(found, {timeout: 120_000, interval: 1_000})
+          .toMatchObject([{job: "own", management_cluster: "mc1"}]);
+      });
+    }
   );
 
-  const [, shown] = documents("regions/region-1/mc1/thanos-sidecar.yaml");
-  const script = join(folder, "start-sidecar.sh");
-  writeFileSync(script, here(files.get("thanos/start-sidecar.sh") ?? "", certificate(shown.spec.dnsNames[0])));
-  chmodSync(script, 0o755);
-  const sidecar = await start("sidecar", [`--prometheus.url=${prometheus.url}`], script);
+  /**
+   * Starts Prometheus, then the sidecar, store gateway and querier with their generated flags. Returns the query URL.
+   */
+  async function startAll(start: StartThanos, workspace: Workspace): Promise<string> {
+    const {folder} = workspace;
+    const certificate = authority(workspace);
+    const prometheus = await startMetrics(workspace, context, certificate);
+    const here = (text: string, tls = "") =>
+      text
+        .replaceAll(/\/etc\/thanos\/(objstore|endpoints)/g, folder)
+        .replaceAll("/etc/thanos/tls", tls)
+        .replaceAll("/var/thanos", join(folder, "store"))
+        .replaceAll("/prometheus", prometheus.data);
 
-  const tls = certificate("thanos-query");
-  const [ofStore, ofSidecar] = parse(documents("thanos/endpoints.yaml")[0].data["endpoints.yaml"]).endpoints;
-  const endpoints = [
-    {...ofStore, address: store.grpc},
-    {...ofSidecar, address: sidecar.grpc}
-  ];
-  writeFileSync(join(folder, "endpoints.yaml"), here(JSON.stringify({endpoints}), tls));
-  const query = await start(
-    "query",
-    argumentsOf("query").map((one) => here(one, tls))
-  );
-  return query.url;
-}
-
-test.skipIf(inject("leftOut"))(
-  "thanosTree(more series than a store holds): each block lies in two of the stores, so that one may be lost",
-  async ({skip}) => {
-    const all = thanosTree(
-      fleetContextFor({clusters: 100, machines: 2_500, centraliseMetrics: true, metricsFilter: "all"})
+    makeBucket(folder);
+    const store = await start(
+      "store",
+      getContainerArgs("store").map((arg) => here(arg))
     );
-    const [set, , {data: shares}] = documentsOf(all.find(({path}) => path === "thanos/store.yaml")?.text);
-    expect(set.spec.replicas).toBe(3);
-    await inWorkspace(10, async (workspace) => {
-      const {folder} = workspace;
-      const start = await thanosIn(workspace, skip);
-      const blocks = makeBlocks(24, folder);
-      for (const [name, text] of Object.entries<string>(shares)) writeFileSync(join(folder, name), text);
-      const stores = [];
-      for (const pod of ["thanos-store-0", "thanos-store-1", "thanos-store-2"]) {
-        const args: string[] = set.spec.template.spec.containers[0].args;
-        const here = args.map((one) =>
-          one
-            .replace("$(POD_NAME)", pod)
-            .replace(/\/etc\/thanos\/(objstore|shares)/, folder)
-            .replace("/var/thanos", join(folder, pod))
-        );
-        stores.push(await start(pod, here));
-      }
-      const held = await Promise.all(stores.map(({url}) => blocksOf(url)));
-      expect(sum(held)).toBe(2 * blocks);
-      expect(Math.max(...held)).toBeLessThan(blocks);
 
-      const endpoints = stores.map(({grpc}) => `--endpoint=${grpc}`);
-      const {url} = await start("query", ["query", ...endpoints]);
-      const found = async () => (await labelsFound(url, "last_over_time(sample[100h])")).length;
-      await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);
-      await stores[1]?.stop();
-      await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);
-    });
+    const [, sidecarCertificate] = documents("regions/region-1/mc1/thanos-sidecar.yaml");
+    const script = join(folder, "start-sidecar.sh");
+    writeFileSync(
+      script,
+      here(files.get("thanos/start-sidecar.sh") ?? "", certificate(sidecarCertificate.spec.dnsNames[0]))
+    );
+    chmodSync(script, 0o755);
+    const sidecar = await start("sidecar", [`--prometheus.url=${prometheus.url}`], script);
+
+    const tls = certificate("thanos-query");
+    const [storeEndpoint, sidecarEndpoint] = parse(
+      documents("thanos/endpoints.yaml")[0].data["endpoints.yaml"]
+    ).endpoints;
+    const endpoints = [
+      {...storeEndpoint, address: store.grpc},
+      {...sidecarEndpoint, address: sidecar.grpc}
+    ];
+    writeFileSync(join(folder, "endpoints.yaml"), here(JSON.stringify({endpoints}), tls));
+    const query = await start(
+      "query",
+      getContainerArgs("query").map((arg) => here(arg, tls))
+    );
+    return query.url;
   }
-);
 
-/** Blocks of two hours in the object store, each with a series of its own. */
+  test.skipIf(inject("leftOut"))(
+    "shards each block to two store gateways, so queries survive the loss of one",
+    async ({skip}) => {
+      const all = thanosTree(
+        fleetContextFor({clusters: 100, machines: 2_500, centraliseMetrics: true, metricsFilter: "all"})
+      );
+      const [statefulSet, , {data: shares}] = parseDocuments(all.find(({path}) => path === "thanos/store.yaml")?.text);
+      expect(statefulSet.spec.replicas).toBe(3);
+      await inWorkspace(10, async (workspace) => {
+        const {folder} = workspace;
+        const start = await prepareThanos(workspace, skip);
+        const blocks = makeBlocks(24, folder);
+        for (const [name, text] of Object.entries<string>(shares)) writeFileSync(join(folder, name), text);
+        const stores = [];
+        for (const pod of ["thanos-store-0", "thanos-store-1", "thanos-store-2"]) {
+          const args: string[] = statefulSet.spec.template.spec.containers[0].args;
+          const here = args.map((arg) =>
+            arg
+              .replace("$(POD_NAME)", pod)
+              .replace(/\/etc\/thanos\/(objstore|shares)/, folder)
+              .replace("/var/thanos", join(folder, pod))
+          );
+          stores.push(await start(pod, here));
+        }
+        const blockCounts = await Promise.all(stores.map(({url}) => countLoadedBlocks(url)));
+        expect(sum(blockCounts)).toBe(2 * blocks);
+        expect(Math.max(...blockCounts)).toBeLessThan(blocks);
+
+        const endpoints = stores.map(({grpc}) => `--endpoint=${grpc}`);
+        const {url} = await start("query", ["query", ...endpoints]);
+        const found = async () => (await labelsFound(url, "last_over_time(sample[100h])")).length;
+        await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);
+        await stores[1]?.stop();
+        await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);
+      });
+    }
+  );
+});
+
+/** Writes two-hour blocks with one distinct series each to the object store, and returns their count. */
 function makeBlocks(count: number, folder: string): number {
   const bucket = makeBucket(folder);
   const first = Math.floor(Date.now() / 7_200_000 - count - 1) * 7_200;
   const samples = Array.from({length: count}, (_, block) => `sample{block="${block}"} 1 ${first + block * 7_200}\n`);
   writeFileSync(join(folder, "samples.txt"), `# TYPE sample gauge\n${samples.join("")}# EOF\n`);
   execFileSync("promtool", ["tsdb", "create-blocks-from", "openmetrics", join(folder, "samples.txt"), bucket]);
-  const made = readdirSync(bucket);
-  for (const block of made) {
+  const blockIds = readdirSync(bucket);
+  for (const block of blockIds) {
     const path = join(bucket, block, "meta.json");
     const thanos = {version: 1, labels: {management_cluster: "mc1"}, downsample: {resolution: 0}, source: "sidecar"};
     writeFileSync(path, JSON.stringify({...JSON.parse(readFileSync(path, "utf8")), thanos}));
   }
-  return made.length;
+  return blockIds.length;
 }
 
-async function blocksOf(url: string): Promise<number> {
+async function countLoadedBlocks(url: string): Promise<number> {
   const metrics = await fetch(`${url}/metrics`).then((answer) => answer.text());
   return Number(/^thanos_bucket_store_blocks_loaded (\d+)$/m.exec(metrics)?.[1]);
 }

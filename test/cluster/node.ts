@@ -1,4 +1,5 @@
-// A stand-in for the node of a management cluster: a shell for its administrator, and a kubelet for etcd and the managers.
+// Simulates a management cluster node, with a shell for the administrator and a kubelet for etcd and the
+// controllers.
 
 import {execFile} from "node:child_process";
 import {mkdirSync, readFileSync, symlinkSync, writeFileSync} from "node:fs";
@@ -14,17 +15,19 @@ import {tables} from "../config-context.js";
 import {released} from "./capi-releases.js";
 
 export interface Node {
-  /** The folder of the real kubectl and clusterctl. */
+  /** The folder that contains the real kubectl and clusterctl. */
   readonly programs: string;
   /**
-   * Runs commands, in which /etc/kubernetes is a folder of the workspace, and gives what they print once all pods are
-   * ready again. Rejects where a command fails or a pod does not start.
+   * Runs commands with /etc/kubernetes mapped to a workspace folder, and returns their output once all pods are
+   * ready again. Rejects if a command fails or a pod does not start.
    */
   readonly run: (commands: string) => Promise<string>;
 }
 
-/** Pauses take no time, everybody is root, and the etcdctl of a pod reaches the laboratory's etcd, which has no TLS. */
-const standIns = (programs: string, etcd: string) => ({
+/**
+ * Returns shims that skip sleeps, bypass sudo, and send a pod's etcdctl calls to the lab's etcd, which has no TLS.
+ */
+const buildShims = (programs: string, etcd: string) => ({
   sleep: "",
   sudo: 'exec "$@"',
   kubectl: `[[ "$*" == *" exec pod/etcd-node -- etcdctl "* ]] || exec ${programs}/kubectl "$@"
@@ -34,20 +37,24 @@ done
 exec ${programs}/etcdctl "\${words[@]}"`
 });
 
-/** Has the laboratory's etcd run by the manifest that kubeadm writes for a quota. */
+/** Starts the node. The lab's etcd runs from the manifest that kubeadm writes for the given quota in bytes. */
 export async function startNode(laboratory: Laboratory, quota: number): Promise<Node> {
   const {workspace, kubernetes} = laboratory;
   const {folder, signal} = workspace;
-  const [programs, shims, etc] = [join(folder, "programs"), join(folder, "stand-ins"), join(folder, "etc")];
+  const programs = join(folder, "programs");
+  const shims = join(folder, "stand-ins");
+  const etc = join(folder, "etc");
   const manifests = join(etc, "manifests");
   for (const path of [programs, shims, manifests]) mkdirSync(path, {recursive: true});
   for (const name of ["kubectl", "kubeadm", "clusterctl", "etcdctl"] as const)
     symlinkSync(await buildProgram(name), join(programs, name));
-  for (const [name, text] of Object.entries(standIns(programs, kubernetes.etcd.address)))
+  for (const [name, text] of Object.entries(buildShims(programs, kubernetes.etcd.address)))
     writeFileSync(join(shims, name), `#!/usr/bin/env bash\n${text}\n`, {mode: 0o755});
   const env = {
     PATH: `${shims}:${programs}:${process.env.PATH}`,
-    ...{HOME: folder, XDG_CONFIG_HOME: folder, CLUSTERCTL_DISABLE_VERSIONCHECK: "true"},
+    HOME: folder,
+    XDG_CONFIG_HOME: folder,
+    CLUSTERCTL_DISABLE_VERSIONCHECK: "true",
     KUBECONFIG: kubernetes.apiServer.kubeconfig("admin")
   };
   const ended = new AbortController();
@@ -57,30 +64,34 @@ export async function startNode(laboratory: Laboratory, quota: number): Promise<
     promisify(execFile)("sh", ["-ec", commands.replaceAll("/etc/kubernetes", etc)], options);
 
   const configuration = {
-    ...{apiVersion: "kubeadm.k8s.io/v1beta4", kind: "ClusterConfiguration"},
+    apiVersion: "kubeadm.k8s.io/v1beta4",
+    kind: "ClusterConfiguration",
     kubernetesVersion: goModule("kubernetes").version,
     etcd: {local: {extraArgs: [{name: "quota-backend-bytes", value: String(quota)}]}}
   };
   writeFileSync(join(folder, "kubeadm.yaml"), JSON.stringify(configuration));
   await shell(`KUBEADM_INIT_DRYRUN_DIR=${manifests} kubeadm init phase etcd local --config kubeadm.yaml --dry-run`);
-  const [runEtcd, runManagers] = [etcdKubelet(laboratory, join(manifests, "etcd.yaml")), managerKubelet(laboratory)];
+  const runEtcd = etcdKubelet(laboratory, join(manifests, "etcd.yaml"));
+  const runManagers = managerKubelet(laboratory);
   await runEtcd();
 
   const run = async (commands: string) => {
-    let isOver = false;
-    const running = shell(commands).finally(() => (isOver = true));
-    const isAtRest = async () => {
-      const wasOver = isOver;
+    let isFinished = false;
+    const running = shell(commands).finally(() => (isFinished = true));
+    const isSettled = async () => {
+      const wasFinished = isFinished;
       await runEtcd();
-      return (await runManagers()) && wasOver;
+      return (await runManagers()) && wasFinished;
     };
-    const [{stdout}] = await Promise.all([running, waitUntil(isAtRest, signal, 250)]);
+    const [{stdout}] = await Promise.all([running, waitUntil(isSettled, signal, 250)]);
     return stdout;
   };
   return {programs, run};
 }
 
-/** Whenever its manifest is another, starts etcd anew with the quota there, and shows the pod. */
+/**
+ * Returns a sync function that restarts etcd with the new quota and updates its pod whenever the manifest changes.
+ */
 function etcdKubelet({kubernetes: {etcd, apiServer}}: Laboratory, file: string) {
   let running = "";
   return async () => {
@@ -107,9 +118,9 @@ interface Deployment {
 }
 
 /**
- * Starts the pods that wait, and tells whether every Deployment is rolled out. One of the minor that the laboratory has is the
- * real manager with the pod's arguments, but for its address and its lease, which only a real pod can take. One of another
- * minor takes the flags that this has, and does nothing.
+ * Returns a sync function that starts pending pods and reports whether every Deployment is rolled out. A pod at the
+ * lab's minor version runs the real controller with the pod's arguments, except for the address and leader election,
+ * which need a real pod. A pod at any other version only has its flags validated.
  */
 function managerKubelet({kubernetes: {apiServer}, clusterApi}: Laboratory) {
   const {api} = apiServer;

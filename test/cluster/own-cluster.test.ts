@@ -1,7 +1,7 @@
 import {readFileSync, statSync} from "node:fs";
 import {join, resolve} from "node:path";
 import {setTimeout as sleep} from "node:timers/promises";
-import {afterAll, beforeAll, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {type Laboratory, startLaboratory} from "../../lab/cluster-api.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import {availabilityOf, createClusters, installClusterClass} from "../../lab/workload-clusters.js";
@@ -16,8 +16,8 @@ import {type Node, startNode} from "./node.js";
 const workspace = openWorkspace(20);
 const file = join(workspace.folder, "headroom-cluster.txt");
 const fleet = {clusters: 2, machines: 6};
-const OLD = "v1.8.5";
-/** A flag of that version, which v1.9 renamed. */
+const OLD_VERSION = "v1.8.5";
+/** This flag exists in the old version and was renamed in v1.9. */
 const OLD_FLAG = "--clustercachetracker-concurrency=20";
 const QUOTA = 64 * 2 ** 20;
 let laboratory: Laboratory;
@@ -25,7 +25,10 @@ let node: Node;
 let text = "";
 let seconds = 0;
 
-/** A cluster that manages itself, with an old Cluster API, two pods without a leader, and an etcd that is two thirds full. */
+/**
+ * Sets up a self-managed cluster with an old Cluster API, two controller pods without leader election, and an etcd
+ * that is two-thirds full.
+ */
 beforeAll(async () => {
   if (inject("leftOut")) return;
   laboratory = await startLaboratory(workspace);
@@ -36,8 +39,9 @@ beforeAll(async () => {
   await installClusterClass(api, workspace.signal);
   await createClusters(api, {from: 0, to: fleet.clusters}, {controlPlaneMachines: 1, workers: 2});
   await waitUntil(async () => (await availabilityOf(api)).machines === fleet.machines, workspace.signal);
-  const counted = sleep(70_000); // an API server counts its objects once a minute
-  await installRelease(laboratory, node, OLD);
+  // An API server counts its objects once a minute.
+  const counted = sleep(70_000);
+  await installRelease(laboratory, node, OLD_VERSION);
   await addToCore(OLD_FLAG, "--leader-elect=false");
   await node.run("kubectl -n capi-system scale deployment capi-controller-manager --replicas 2");
   await addNodes("control-plane", 3, 4, 16);
@@ -49,9 +53,10 @@ beforeAll(async () => {
   );
   while ((await etcd.client.size()).total < (2 / 3) * QUOTA) await etcd.client.put("history", "x".repeat(1e6));
   await counted;
-  const began = Date.now();
-  await readAsReader(`PATH=${node.programs}:${process.env.PATH}`); // with its real pause
-  seconds = (Date.now() - began) / 1_000;
+  const startTime = Date.now();
+  // This PATH omits the shims, so the script really sleeps.
+  await readAsReader(`PATH=${node.programs}:${process.env.PATH}`);
+  seconds = (Date.now() - startTime) / 1_000;
   text = readFileSync(file, "utf8");
 });
 afterAll(() => workspace.close());
@@ -68,7 +73,7 @@ function addToCore(...args: string[]) {
   );
 }
 
-/** Has so many nodes of a role, all of one size. */
+/** Adds `count` nodes with the same role and size. */
 async function addNodes(role: string, count: number, vcpu: number, memoryGiB: number): Promise<void> {
   const {api} = laboratory.kubernetes.apiServer;
   const status = {capacity: {cpu: String(vcpu), memory: `${memoryGiB * 1_024_000}Ki`, "ephemeral-storage": "100Gi"}};
@@ -80,72 +85,76 @@ async function addNodes(role: string, count: number, vcpu: number, memoryGiB: nu
   }
 }
 
-test.skipIf(inject("leftOut"))("headroom-cluster.sh tells the fleet and the nodes, and names nobody", () => {
-  const own = readCluster(text);
-  const {clusters, machines, controlPlaneMachines} = scenarioOf(own, verify().queries, catalog);
-  expect({clusters, machines, controlPlaneMachines}).toEqual({...fleet, controlPlaneMachines: 1});
-  expect(own.nodes).toMatchObject([{nodes: 3, role: "control-plane", vcpu: 4}]);
-  expect(own.unread).toEqual(["resource usage from metrics-server"]);
-  expect(own.managers.map(({version}) => version)).toEqual([OLD, OLD, OLD]);
-  expect(text).not.toMatch(/secret-host|fleet-000|laboratory|127[.]0[.]0[.]1/);
-  expect(statSync(join(workspace.folder, "headroom-cluster.txt")).size).toBeLessThan(20_000);
-  expect(seconds).toBeLessThan(60);
-});
+describe("the health check on a real management cluster", () => {
+  test.skipIf(inject("leftOut"))("headroom-cluster.sh reports the fleet and nodes without identifying names", () => {
+    const snapshot = readCluster(text);
+    const {clusters, machines, controlPlaneMachines} = scenarioOf(snapshot, verify().queries, catalog);
+    expect({clusters, machines, controlPlaneMachines}).toEqual({...fleet, controlPlaneMachines: 1});
+    expect(snapshot.nodes).toMatchObject([{nodes: 3, role: "control-plane", vcpu: 4}]);
+    expect(snapshot.unread).toEqual(["resource usage from metrics-server"]);
+    expect(snapshot.managers.map(({version}) => version)).toEqual([OLD_VERSION, OLD_VERSION, OLD_VERSION]);
+    expect(text).not.toMatch(/secret-host|fleet-000|laboratory|127[.]0[.]0[.]1/);
+    expect(statSync(join(workspace.folder, "headroom-cluster.txt")).size).toBeLessThan(20_000);
+    expect(seconds).toBeLessThan(60);
+  });
 
-test.skipIf(inject("leftOut"))("a plan from the file has the demand that was measured", () => {
-  const own = readCluster(text);
-  const demand = largestClusterDemand(plan(scenarioOf(own, verify().queries, catalog), catalog));
-  const memory = own.answers.get("api-memory");
-  const measured = memory && "samples" in memory ? (memory.samples[0]?.value ?? 0) / 1e9 : 0;
-  expect(measured).toBeGreaterThan(0.1);
-  expect(demand?.apiServerMemoryGB.likely).toBeCloseTo(measured, 2);
-});
+  test.skipIf(inject("leftOut"))("a plan built from the snapshot uses the measured API server memory", () => {
+    const snapshot = readCluster(text);
+    const demand = largestClusterDemand(plan(scenarioOf(snapshot, verify().queries, catalog), catalog));
+    const memory = snapshot.answers.get("api-memory");
+    const measured = memory && "samples" in memory ? (memory.samples[0]?.value ?? 0) / 1e9 : 0;
+    expect(measured).toBeGreaterThan(0.1);
+    expect(demand?.apiServerMemoryGB.likely).toBeCloseTo(measured, 2);
+  });
 
-/** What the command line says to change in the cluster of the file, for a fleet that needs more than the defaults. */
-function stepsOfFile(): Mend[] {
-  const planned = "--clusters 400 --machines 8000 --sync-period-min 1 --format json".split(" ");
-  const {stdout} = headroom("verify", "--cluster", file, ...planned);
-  return JSON.parse(stdout).cluster.mends;
-}
-
-test.skipIf(inject("leftOut"))(
-  "every step of what to change is followed in its order, and all managers run at the end",
-  {retry: 0},
-  async () => {
-    const {kubernetes, clusterApi} = laboratory;
-    const steps = stepsOfFile();
-    expect(steps.flatMap(({setting, command}) => (command ? setting.replace(/ --.*/, "") : []))).toEqual([
-      ...["etcd", "--quota-backend-bytes", "--quota-backend-bytes", "--leader-elect", "Cluster API"],
-      ...["--kube-api-qps", "--kube-api-qps"]
-    ]);
-    for (const {command, setting, value} of steps) {
-      const [count = 0, vcpu = 0, memoryGiB = 0] = Array.from(value.match(/\d+/g) ?? [], Number);
-      if (command) await node.run(command);
-      else if (["worker", "control-plane"].includes(setting)) await addNodes(setting, count, vcpu, memoryGiB);
-    }
-
-    expect((await kubernetes.etcd.client.size()).total).toBeLessThan(QUOTA / 2);
-    const metrics = await (await fetch(`${kubernetes.etcd.address}/metrics`)).text();
-    expect(Number(/^etcd_server_quota_backend_bytes (\S+)/m.exec(metrics)?.[1])).toBe(8 * 2 ** 30);
-    const kept = "{.items[0].spec.kubeadmConfigSpec.clusterConfiguration.etcd.local.extraArgs}";
-    expect(JSON.parse(await node.run(`kubectl -n fleet-0000 get kubeadmcontrolplanes -o 'jsonpath=${kept}'`))).toEqual([
-      {name: "quota-backend-bytes", value: "8589934592"}
-    ]);
-
-    const patched = steps.slice(-2).map(({value}) => `--kube-api-qps=${value.split(" ")[0]}`);
-    const expected = {core: patched[0], cabpk: patched[1], kcp: "--leader-elect"}; // which the laboratory itself never gives
-    for (const name of ["core", "kcp", "cabpk"] as const)
-      expect(readFileSync(`/proc/${clusterApi[name].pid}/cmdline`, "utf8").split("\0")).toContain(expected[name]);
-    // Before the fleet changes: an API server counts each kind at its own time, so that a new cluster is there in parts.
-    await readAsReader();
-    expect(stepsOfFile().filter(({command}) => command)).toEqual([]);
-    // They work as well: a cluster of a class comes up.
-    const {api} = kubernetes.apiServer;
-    await createClusters(api, {from: 2, to: 3}, {controlPlaneMachines: 1, workers: 1});
-    await node.run(
-      "kubectl -n fleet-0002 wait cluster/fleet-0002 --for condition=ControlPlaneInitialized --timeout 3m"
-    );
-
-    await expect(addToCore(OLD_FLAG)).rejects.toThrow(/unknown flag: --clustercachetracker-concurrency/);
+  /** Returns the changes that the CLI recommends for the snapshot, given a fleet that outgrows the default settings. */
+  function getRecommendedSteps(): Mend[] {
+    const planFlags = "--clusters 400 --machines 8000 --sync-period-min 1 --format json".split(" ");
+    const {stdout} = headroom("verify", "--cluster", file, ...planFlags);
+    return JSON.parse(stdout).cluster.mends;
   }
-);
+
+  test.skipIf(inject("leftOut"))(
+    "applying every recommended change in order leaves all controllers working",
+    {retry: 0},
+    async () => {
+      const {kubernetes, clusterApi} = laboratory;
+      const steps = getRecommendedSteps();
+      expect(steps.flatMap(({setting, command}) => (command ? setting.replace(/ --.*/, "") : []))).toEqual([
+        ...["etcd", "--quota-backend-bytes", "--quota-backend-bytes", "--leader-elect", "Cluster API"],
+        ...["--kube-api-qps", "--kube-api-qps"]
+      ]);
+      for (const {command, setting, value} of steps) {
+        const [count = 0, vcpu = 0, memoryGiB = 0] = Array.from(value.match(/\d+/g) ?? [], Number);
+        if (command) await node.run(command);
+        else if (["worker", "control-plane"].includes(setting)) await addNodes(setting, count, vcpu, memoryGiB);
+      }
+
+      expect((await kubernetes.etcd.client.size()).total).toBeLessThan(QUOTA / 2);
+      const metrics = await (await fetch(`${kubernetes.etcd.address}/metrics`)).text();
+      expect(Number(/^etcd_server_quota_backend_bytes (\S+)/m.exec(metrics)?.[1])).toBe(8 * 2 ** 30);
+      const extraArgsPath = "{.items[0].spec.kubeadmConfigSpec.clusterConfiguration.etcd.local.extraArgs}";
+      expect(
+        JSON.parse(await node.run(`kubectl -n fleet-0000 get kubeadmcontrolplanes -o 'jsonpath=${extraArgsPath}'`))
+      ).toEqual([{name: "quota-backend-bytes", value: "8589934592"}]);
+
+      const patched = steps.slice(-2).map(({value}) => `--kube-api-qps=${value.split(" ")[0]}`);
+      // The lab never sets these flags itself.
+      const expected = {core: patched[0], cabpk: patched[1], kcp: "--leader-elect"};
+      for (const name of ["core", "kcp", "cabpk"] as const)
+        expect(readFileSync(`/proc/${clusterApi[name].pid}/cmdline`, "utf8").split("\0")).toContain(expected[name]);
+      // Take the snapshot before the fleet changes. The API server counts each kind at a different time, so a new
+      // cluster would appear only in part.
+      await readAsReader();
+      expect(getRecommendedSteps().filter(({command}) => command)).toEqual([]);
+      // The controllers still work: they provision a cluster from a ClusterClass.
+      const {api} = kubernetes.apiServer;
+      await createClusters(api, {from: 2, to: 3}, {controlPlaneMachines: 1, workers: 1});
+      await node.run(
+        "kubectl -n fleet-0002 wait cluster/fleet-0002 --for condition=ControlPlaneInitialized --timeout 3m"
+      );
+
+      await expect(addToCore(OLD_FLAG)).rejects.toThrow(/unknown flag: --clustercachetracker-concurrency/);
+    }
+  );
+});

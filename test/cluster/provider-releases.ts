@@ -1,4 +1,4 @@
-// What the providers release, made of their Go modules, in a folder where the real clusterctl finds it.
+// Builds provider releases from their Go modules, in a local folder that the real clusterctl can read.
 
 import {execFileSync} from "node:child_process";
 import {cpSync, mkdirSync, readFileSync, writeFileSync} from "node:fs";
@@ -22,31 +22,32 @@ export const shippingProviders = [
 ] as const;
 export type ShippingProvider = (typeof shippingProviders)[number];
 
-const [IPAM, HOST_OPERATOR] = ["ip-address-manager@v1.13.2", "baremetal-operator@v0.13.2"];
+const IPAM = "ip-address-manager@v1.13.2";
+const HOST_OPERATOR = "baremetal-operator@v0.13.2";
 const FLUX = "github.com/fluxcd/kustomize-controller@v1.9.6";
 const IN_CLUSTER = "sigs.k8s.io/cluster-api-ipam-provider-in-cluster@v1.1.0";
-const ofMetal3 = (name: string) => `github.com/metal3-io/${name}`;
+const metal3Module = (name: string) => `github.com/metal3-io/${name}`;
 const modules = [
   ...Object.values(crdModules).map(([module]) => module),
-  ofMetal3(IPAM),
-  ofMetal3(HOST_OPERATOR),
+  metal3Module(IPAM),
+  metal3Module(HOST_OPERATOR),
   IN_CLUSTER,
   FLUX
 ];
-const folderOf = (module: string) => goModule(module, modules) ?? "";
-const versionOf = (module: string) => module.split("@")[1] ?? "";
+const moduleFolder = (module: string) => goModule(module, modules) ?? "";
+const moduleVersion = (module: string) => module.split("@")[1] ?? "";
 
-export const releaseOf = (provider: ShippingProvider) => versionOf(crdModules[provider][0]);
+export const releaseOf = (provider: ShippingProvider): string => moduleVersion(crdModules[provider][0]);
 
-const templateOf = (provider: ShippingProvider) =>
+const templatePath = (provider: ShippingProvider) =>
   join(
-    folderOf(crdModules[provider][0]),
+    moduleFolder(crdModules[provider][0]),
     provider === "metal3" ? "examples/clusterctl-templates/clusterctl-cluster.yaml" : "templates/cluster-template.yaml"
   );
 
-/** What the templates have objects of, and the generated files beside them. */
+/** Returns the kinds of the objects in the providers' cluster templates. */
 export function shippedKinds(): ReadonlySet<string> {
-  const texts = shippingProviders.map((provider) => readFileSync(templateOf(provider), "utf8"));
+  const texts = shippingProviders.map((provider) => readFileSync(templatePath(provider), "utf8"));
   return new Set(texts.flatMap((text) => [...text.matchAll(/^kind: (\w+)$/gm)].map(([, kind = ""]) => kind)));
 }
 
@@ -56,7 +57,10 @@ const definitions = (...kinds: string[]) =>
     .map((crd) => `---\n${JSON.stringify(crd)}\n`)
     .join("");
 
-/** CAPM3's template is of another version than it stores, and nobody is here to convert. */
+/**
+ * Keeps only v1beta1 of a CRD. CAPM3's template does not use the storage version, and no conversion webhook is
+ * running.
+ */
 function inV1beta1(definition: string): string {
   const crd = parse(definition);
   const version = crd.spec.versions.find(({name}: {name: string}) => name === "v1beta1");
@@ -64,8 +68,8 @@ function inV1beta1(definition: string): string {
 }
 
 /**
- * The manifests of a project without its webhooks, which nobody serves here, and without definitions that nothing is made
- * of: an API server takes seconds for each.
+ * Returns a project's manifests without webhooks, which nothing serves here, and without unused CRDs, each of which
+ * takes the API server several seconds.
  */
 function components(kubectl: string, folder: string, kinds: ReadonlySet<string>): string {
   const isKept = (text: string) =>
@@ -80,44 +84,51 @@ function components(kubectl: string, folder: string, kinds: ReadonlySet<string>)
     .replace(/^ {2}conversion:\n(?: {4}.*\n)+/gm, "");
 }
 
-/** Writes the releases, and gives what clusterctl and the programs of outside/ need in their environment to find them. */
+/**
+ * Writes the releases, and returns the environment variables that clusterctl and the fakes in outside/ need to find
+ * them.
+ */
 export async function writeReleases(folder: string): Promise<Readonly<Record<string, string>>> {
   const kubectl = await buildProgram("kubectl");
   const kinds = new Set([...shippedKinds(), "HelmChartProxy", "BareMetalHost", "Metal3RemediationTemplate"]);
-  const release = (type: string, label: string, module: string, config: string, version = versionOf(module)) => {
-    const at = (name: string) => join(folder, label, version, name);
-    const isOfLaboratory = module === crdModules.core[0]; // which has its definitions and webhooks already
-    mkdirSync(at(""), {recursive: true});
-    const text = components(kubectl, join(folderOf(module), config), isOfLaboratory ? new Set() : kinds);
-    writeFileSync(at("components.yaml"), text);
-    cpSync(join(folderOf(module), "metadata.yaml"), at("metadata.yaml"));
+  const release = (type: string, label: string, module: string, config: string, version = moduleVersion(module)) => {
+    const releasePath = (name: string) => join(folder, label, version, name);
+    // The lab has already installed the CRDs and webhooks of this module.
+    const isCoreModule = module === crdModules.core[0];
+    mkdirSync(releasePath(""), {recursive: true});
+    const text = components(kubectl, join(moduleFolder(module), config), isCoreModule ? new Set() : kinds);
+    writeFileSync(releasePath("components.yaml"), text);
+    cpSync(join(moduleFolder(module), "metadata.yaml"), releasePath("metadata.yaml"));
     return {
       name: label.replace(/^(?:control-plane|(?!cluster)\w+)-/, ""),
       type: `${type}Provider`,
-      url: at("components.yaml")
+      url: releasePath("components.yaml")
     };
   };
   const [capi] = crdModules.core;
-  const patch = catalog.capiVersions.find(({id}) => id === `capi-${versionOf(capi).replace(/\.\d+$/, "")}`)?.patch;
+  const patch = catalog.capiVersions.find(({id}) => id === `capi-${moduleVersion(capi).replace(/\.\d+$/, "")}`)?.patch;
   const providers = [
     release("Core", "cluster-api", capi, "core/config/default", patch),
     release("Bootstrap", "bootstrap-kubeadm", capi, "bootstrap/kubeadm/config/default", patch),
     release("ControlPlane", "control-plane-kubeadm", capi, "controlplane/kubeadm/config/default", patch),
     release("Addon", "addon-helm", crdModules.helm[0], "config/default"),
-    release("IPAM", "ipam-metal3", ofMetal3(IPAM), "config/default"),
+    release("IPAM", "ipam-metal3", metal3Module(IPAM), "config/default"),
     release("IPAM", "ipam-in-cluster", IN_CLUSTER, "config/default"),
     ...shippingProviders.map((provider) => {
-      const config = provider === "azure" ? "config/capz" : "config/default"; // which fetches Azure Service Operator
-      const made = release("Infrastructure", `infrastructure-${provider}`, crdModules[provider][0], config);
-      cpSync(templateOf(provider), join(made.url, "../cluster-template.yaml"));
-      return made;
+      // Azure's default configuration would download Azure Service Operator.
+      const config = provider === "azure" ? "config/capz" : "config/default";
+      const providerRelease = release("Infrastructure", `infrastructure-${provider}`, crdModules[provider][0], config);
+      cpSync(templatePath(provider), join(providerRelease.url, "../cluster-template.yaml"));
+      return providerRelease;
     })
   ];
   const certManager = {url: join(folder, "cert-manager/v1.20.0/cert-manager.yaml"), version: "v1.20.0"};
   mkdirSync(join(certManager.url, ".."), {recursive: true});
   const files = {
     "cert-manager.yaml": definitions("Certificate", "Issuer"),
-    "flux.yaml": readFileSync(join(folderOf(FLUX), "config/crd/bases/kustomize.toolkit.fluxcd.io_kustomizations.yaml")),
+    "flux.yaml": readFileSync(
+      join(moduleFolder(FLUX), "config/crd/bases/kustomize.toolkit.fluxcd.io_kustomizations.yaml")
+    ),
     "prometheus-operator.yaml": definitions(
       "Prometheus",
       "Alertmanager",
@@ -125,7 +136,7 @@ export async function writeReleases(folder: string): Promise<Readonly<Record<str
       "PodMonitor",
       "ServiceMonitor"
     ),
-    "baremetal-operator.yaml": components(kubectl, join(folderOf(ofMetal3(HOST_OPERATOR)), "config"), kinds),
+    "baremetal-operator.yaml": components(kubectl, join(moduleFolder(metal3Module(HOST_OPERATOR)), "config"), kinds),
     "cluster-api/clusterctl.yaml": JSON.stringify({providers, "cert-manager": certManager})
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);

@@ -3,7 +3,7 @@ import {cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync
 import {join, resolve} from "node:path";
 import {promisify} from "node:util";
 import {buildSync} from "esbuild";
-import {afterAll, beforeAll, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {buildProgram} from "../../lab/go-programs.js";
 import type {ApiServer} from "../../lab/kubernetes.js";
 import {inParallel, openWorkspace, waitUntil} from "../../lab/processes.js";
@@ -15,17 +15,20 @@ import {startControlPlane} from "./control-plane.js";
 import {installDefinitions} from "./install-definitions.js";
 
 const workspace = openWorkspace(15);
-const at = (name: string) => join(workspace.folder, name);
+const workspacePath = (name: string) => join(workspace.folder, name);
 const script = resolve("data/verify/headroom-cluster.sh");
 const ACCOUNT = "system:serviceaccount:headroom:headroom";
-/** What names anything here has this word in it, but for the namespaces of Headroom and Kubernetes. */
-const NAMES = /private|laboratory|127[.]0[.]0[.]1|[\da-f]{8}-[\da-f]{4}-/;
-/** The fleet at four looks, each a month after the other. */
+/**
+ * Matches identifying data. Every name in this test contains "private", except the Headroom and Kubernetes
+ * namespaces.
+ */
+const IDENTIFYING_DATA = /private|laboratory|127[.]0[.]0[.]1|[\da-f]{8}-[\da-f]{4}-/;
+/** The cluster counts at four monthly snapshots. */
 const fleets = [40, 51, 59, 70];
-const secondsAt = (look: number) => Date.UTC(2026, 8, 1) / 1_000 + look * 2_629_800;
+const secondsAt = (snapshotIndex: number) => Date.UTC(2026, 8, 1) / 1_000 + snapshotIndex * 2_629_800;
 let server: ApiServer;
 let PATH = "";
-/** What is said after the third look, and after the fourth. */
+/** The reviews after the third and fourth snapshots. */
 const reviews: Review[] = [];
 
 interface CronJob {
@@ -43,11 +46,11 @@ async function shell(command: string, env: object = {KUBECONFIG: server.kubeconf
   return (await promisify(execFile)("sh", ["-ec", command], options)).stdout;
 }
 
-/** Runs the command of the CronJob as its service account, with the volumes as folders. */
-async function runCronJob(look: number): Promise<void> {
+/** Runs the CronJob's command as its service account, with local folders in place of the volumes. */
+async function runCronJob(snapshotIndex: number): Promise<void> {
   const [{command}] = (await cronJob()).spec.jobTemplate.spec.template.spec.containers;
-  const words = command.map((word) => word.replace(/^\/(script|tmp)\//, `${at("pod")}/`));
-  await shell(words.join(" "), {KUBECONFIG: at("account.kubeconfig"), NOW: String(secondsAt(look))});
+  const args = command.map((word) => word.replace(/^\/(script|tmp)\//, `${workspacePath("pod")}/`));
+  await shell(args.join(" "), {KUBECONFIG: workspacePath("account.kubeconfig"), NOW: String(secondsAt(snapshotIndex))});
 }
 
 async function growTo(from: number, to: number): Promise<void> {
@@ -70,8 +73,8 @@ async function growTo(from: number, to: number): Promise<void> {
   }, workspace.signal);
 }
 
-/** Three nodes, and a manager with two pods that elect no leader. */
-async function furnish(): Promise<void> {
+/** Creates three nodes and a controller that has two replicas and no leader election. */
+async function createFixtures(): Promise<void> {
   const {api} = server;
   await installDefinitions(api, new Set(["Cluster", "Machine"]), workspace.signal);
   for (const name of ["private-1", "private-2", "private-3"]) {
@@ -87,90 +90,91 @@ async function furnish(): Promise<void> {
   ];
   await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: "capi-system"}});
   await api.apply({
-    ...{apiVersion: "apps/v1", kind: "Deployment"},
+    apiVersion: "apps/v1",
+    kind: "Deployment",
     metadata: {name: "capi-controller-manager", namespace: "capi-system", labels},
     spec: {replicas: 2, selector: {matchLabels: labels}, template: {metadata: {labels}, spec: {containers}}}
   });
 }
 
-async function reviewOfWeeks(): Promise<Review> {
+async function reviewSnapshots(): Promise<Review> {
   await shell(`sh ${script} --fetch`);
   const flags = ["--today", "2026-12-02", "--format", "json"];
-  return JSON.parse(headroom("verify", "--cluster", at("headroom-weeks.txt"), ...flags).stdout).cluster;
+  return JSON.parse(headroom("verify", "--cluster", workspacePath("headroom-weeks.txt"), ...flags).stdout).cluster;
 }
 
-/** Pauses take no time, it is as late as NOW says, and the API server counts its objects all the time. */
+/** In this setup, sleep returns immediately, date reads NOW, and the API server counts its objects continuously. */
 beforeAll(async () => {
   if (inject("leftOut")) return;
-  for (const name of ["programs", "pod"]) mkdirSync(at(name));
-  symlinkSync(await buildProgram("kubectl"), at("programs/kubectl"));
+  for (const name of ["programs", "pod"]) mkdirSync(workspacePath(name));
+  symlinkSync(await buildProgram("kubectl"), workspacePath("programs/kubectl"));
   for (const [name, text] of Object.entries({sleep: "", date: `PATH='${process.env.PATH}' exec date -d "@$NOW" "$@"`}))
-    writeFileSync(at(`programs/${name}`), `#!/bin/sh\n${text}\n`, {mode: 0o755});
-  PATH = `${at("programs")}:${process.env.PATH}`;
+    writeFileSync(workspacePath(`programs/${name}`), `#!/bin/sh\n${text}\n`, {mode: 0o755});
+  PATH = `${workspacePath("programs")}:${process.env.PATH}`;
   const rules = [{level: "Metadata", users: [ACCOUNT, "reader"], omitStages: ["RequestReceived"]}];
-  writeFileSync(at("audit.json"), JSON.stringify({apiVersion: "audit.k8s.io/v1", kind: "Policy", rules}));
-  const audit = [`--audit-policy-file=${at("audit.json")}`, `--audit-log-path=${at("audit.log")}`];
+  writeFileSync(workspacePath("audit.json"), JSON.stringify({apiVersion: "audit.k8s.io/v1", kind: "Policy", rules}));
+  const audit = [
+    `--audit-policy-file=${workspacePath("audit.json")}`,
+    `--audit-log-path=${workspacePath("audit.log")}`
+  ];
   server = await startControlPlane(workspace, ["--etcd-count-metric-poll-period=500ms", ...audit]);
-  await furnish();
+  await createFixtures();
   const install = `sh ${script} --print cronjob --user reader | kubectl apply --warnings-as-errors -f -`;
   await shell(`${install}
     kubectl -n headroom get configmap headroom-script -o 'go-template={{index .data "headroom-cluster.sh"}}' >pod/headroom-cluster.sh
     cp "$KUBECONFIG" account.kubeconfig
     kubectl --kubeconfig account.kubeconfig config set-credentials user --token "$(kubectl -n headroom create token headroom)"`);
-  for (const [look, clusters] of fleets.entries()) {
-    await growTo(fleets[look - 1] ?? 0, clusters);
-    if (look === 3) await shell(`${reviews[0]?.steps[0]?.command}\n${install}`); // installing again keeps the weeks
-    await runCronJob(look);
-    if (look >= 2) reviews.push(await reviewOfWeeks());
+  for (const [snapshotIndex, clusters] of fleets.entries()) {
+    await growTo(fleets[snapshotIndex - 1] ?? 0, clusters);
+    // Reinstalling must keep the earlier snapshots.
+    if (snapshotIndex === 3) await shell(`${reviews[0]?.steps[0]?.command}\n${install}`);
+    await runCronJob(snapshotIndex);
+    if (snapshotIndex >= 2) reviews.push(await reviewSnapshots());
   }
 });
 afterAll(() => workspace.close());
 
 const onServer = test.skipIf(inject("leftOut"));
 
-onServer("the fourth look is within the forecast of the three before", () => {
-  const [forecast = [], fourth = []] = reviews.map(({pace}) => pace.trends);
-  expect(fourth.map(({id}) => id)).toEqual(["clusters", "machines", "objects", "etcd-size", "api-memory"]);
-  expect(fourth.slice(0, 3).map(({now}) => now)).toEqual([70, 210, 490]);
-  expect(forecast[0]?.inMonth.likely).toBeCloseTo(59 + (59 - 40) / 2);
-  for (const [index, {id, inMonth}] of forecast.entries()) {
-    expect(fourth[index]?.now, id).toBeGreaterThanOrEqual(inMonth.low);
-    expect(fourth[index]?.now, id).toBeLessThanOrEqual(inMonth.high);
-  }
-});
+describe("recurring cluster snapshots", () => {
+  onServer("the fourth snapshot falls within the range forecast from the first three", () => {
+    const [forecast = [], fourth = []] = reviews.map(({pace}) => pace.trends);
+    expect(fourth.map(({id}) => id)).toEqual(["clusters", "machines", "objects", "etcd-size", "api-memory"]);
+    expect(fourth.slice(0, 3).map(({now}) => now)).toEqual([70, 210, 490]);
+    expect(forecast[0]?.inMonth.likely).toBeCloseTo(59 + (59 - 40) / 2);
+    for (const [index, {id, inMonth}] of forecast.entries()) {
+      expect(fourth[index]?.now, id).toBeGreaterThanOrEqual(inMonth.low);
+      expect(fourth[index]?.now, id).toBeLessThanOrEqual(inMonth.high);
+    }
+  });
 
-onServer("a step that was taken is among what changed, and no longer among what to change", () => {
-  const hasStep = reviews.map(({steps}) => steps.some(({problem}) => problem.includes("Enable leader election")));
-  expect(hasStep).toEqual([true, false]);
-  expect(reviews[1]?.changes).toContain("The cluster-api controller now runs with --leader-elect=true.");
-});
+  onServer("an applied recommendation is reported as a change and is no longer recommended", () => {
+    const hasStep = reviews.map(({steps}) => steps.some(({problem}) => problem.includes("Enable leader election")));
+    expect(hasStep).toEqual([true, false]);
+    expect(reviews[1]?.changes).toContain("The cluster-api controller now runs with --leader-elect=true.");
+  });
 
-onServer(
-  "the pod of the CronJob is let into its restricted namespace, and keeps no name, address or secret",
-  async () => {
+  onServer("the CronJob runs with restricted privileges and stores no names, addresses or secrets", async () => {
     const body = {metadata: {name: "look"}, spec: (await cronJob()).spec.jobTemplate.spec.template.spec};
     expect((await server.api.call("/api/v1/namespaces/headroom/pods?dryRun=All", {method: "POST", body})).status).toBe(
       201
     );
-    const weeks = readFileSync(at("headroom-weeks.txt"), "utf8");
+    const weeks = readFileSync(workspacePath("headroom-weeks.txt"), "utf8");
     expect(weeks.match(/^fingerprint \d+$/gm)).toHaveLength(4);
-    expect(weeks).not.toMatch(NAMES);
-    const may = (what: string) => shell(`kubectl auth can-i ${what} --as ${ACCOUNT} || true`);
-    const asked = [
+    expect(weeks).not.toMatch(IDENTIFYING_DATA);
+    const checkPermission = (action: string) => shell(`kubectl auth can-i ${action} --as ${ACCOUNT} || true`);
+    const forbiddenActions = [
       "get secrets -A",
       "patch configmap/headroom-script -n headroom",
       "delete machines -A",
       "create pods -n headroom"
     ];
-    for (const what of asked) expect(await may(what), what).toBe("no\n");
-  }
-);
+    for (const action of forbiddenActions) expect(await checkPermission(action), action).toBe("no\n");
+  });
 
-onServer(
-  "the action adds a look to the repository, reports to the run or the pull request, and fails on a bound",
-  {retry: 0},
-  async () => {
-    const [installed, repository] = [at("headroom/node_modules/headroom"), at("repository")];
+  onServer("the GitHub Action commits a snapshot, posts a report and fails on a threshold", {retry: 0}, async () => {
+    const installed = workspacePath("headroom/node_modules/headroom");
+    const repository = workspacePath("repository");
     cpSync("templates", join(installed, "templates"), {recursive: true});
     buildSync({entryPoints: ["src/comment.ts"], outdir: join(installed, "build"), format: "esm"});
     mkdirSync(join(installed, "build/command"));
@@ -181,61 +185,62 @@ onServer(
     writeFileSync(join(repository, "fleet.json"), '{"clusters": 40}');
     const {address, comments, close} = await commentServer();
     workspace.atEnd(async () => close());
-    const act = (look: number, failOn: string, request: string) => {
+    const runAction = (snapshotIndex: number, failOn: string, request: string) => {
       const {run = "", env} =
         actionSteps({
-          ...{
-            "inputs.package": "",
-            "inputs.looks": "capacity",
-            "inputs.scenario": "fleet.json",
-            "inputs.fail-on": failOn
-          },
-          ...{
-            "inputs.token": "private",
-            "github.event.pull_request.base.sha": "",
-            "github.event.pull_request.number": request
-          }
+          "inputs.package": "",
+          "inputs.looks": "capacity",
+          "inputs.scenario": "fleet.json",
+          "inputs.fail-on": failOn,
+          "inputs.token": "private",
+          "github.event.pull_request.base.sha": "",
+          "github.event.pull_request.number": request
         }).at(-1) ?? {};
-      const runner = {RUNNER_TEMP: workspace.folder, GITHUB_STEP_SUMMARY: at("summary.md"), GITHUB_API_URL: address};
+      const runner = {
+        RUNNER_TEMP: workspace.folder,
+        GITHUB_STEP_SUMMARY: workspacePath("summary.md"),
+        GITHUB_API_URL: address
+      };
       const reader = {
         PATH,
         HOME: workspace.folder,
         KUBECONFIG: server.kubeconfig("reader"),
-        NOW: String(secondsAt(look))
+        NOW: String(secondsAt(snapshotIndex))
       };
       return runStep({run, env: {...env, ...runner, ...reader, GITHUB_REPOSITORY: "a/b"}}, repository);
     };
-    const scheduled = await act(3, "", "");
+    const scheduled = await runAction(3, "", "");
     await growTo(70, 75);
-    const requested = await act(4, "cost>1", "7");
+    const requested = await runAction(4, "cost>1", "7");
     expect([scheduled.status, requested.status], scheduled.said + requested.said).toEqual([0, 3]);
-    expect(git(at("origin"), "log", "--all", "--name-only", "--format=")).toBe("capacity/2026-12-01.txt\n");
+    expect(git(workspacePath("origin"), "log", "--all", "--name-only", "--format=")).toBe("capacity/2026-12-01.txt\n");
     expect(comments[1]?.body).toMatch(
       /Changes since December 1, 2026.*cluster count is now \d+ \(up 5\).*USED TODAY.*the plan has 40.*Check failed/s
     );
-    const summary = readFileSync(at("summary.md"), "utf8");
+    const summary = readFileSync(workspacePath("summary.md"), "utf8");
     expect(summary.match(/^### Headroom$/gm)).toHaveLength(2);
-    const looks = readdirSync(join(repository, "capacity")).map((name) =>
+    const snapshots = readdirSync(join(repository, "capacity")).map((name) =>
       readFileSync(join(repository, "capacity", name))
     );
-    expect([summary, scheduled.said, requested.said, ...looks].join()).not.toMatch(NAMES);
-  }
-);
+    expect([summary, scheduled.said, requested.said, ...snapshots].join()).not.toMatch(IDENTIFYING_DATA);
+  });
 
-onServer("the script was refused nothing, asked for lists in pages, and changed only its ConfigMap", () => {
-  const calls: {verb: string; requestURI: string; responseStatus: {code: number}}[] = readFileSync(
-    at("audit.log"),
-    "utf8"
-  )
-    .trim()
-    .split("\n")
-    .map((line) => JSON.parse(line));
-  expect(calls.filter(({responseStatus}) => responseStatus.code === 403)).toEqual([]);
-  const paths = (is: (verb: string) => boolean) => calls.flatMap(({verb, requestURI}) => (is(verb) ? requestURI : []));
-  expect(new Set(paths((verb) => verb === "list").map((path) => /limit=(\d+)/.exec(path)?.[1]))).toEqual(
-    new Set(["200"])
-  );
-  expect(paths((verb) => verb !== "get" && verb !== "list")).toEqual(
-    fleets.map(() => expect.stringContaining("/namespaces/headroom/configmaps/headroom-weeks"))
-  );
+  onServer("the script is never denied, paginates its lists and writes only its own ConfigMap", () => {
+    const calls: {verb: string; requestURI: string; responseStatus: {code: number}}[] = readFileSync(
+      workspacePath("audit.log"),
+      "utf8"
+    )
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line));
+    expect(calls.filter(({responseStatus}) => responseStatus.code === 403)).toEqual([]);
+    const paths = (matches: (verb: string) => boolean) =>
+      calls.flatMap(({verb, requestURI}) => (matches(verb) ? requestURI : []));
+    expect(new Set(paths((verb) => verb === "list").map((path) => /limit=(\d+)/.exec(path)?.[1]))).toEqual(
+      new Set(["200"])
+    );
+    expect(paths((verb) => verb !== "get" && verb !== "list")).toEqual(
+      fleets.map(() => expect.stringContaining("/namespaces/headroom/configmaps/headroom-weeks"))
+    );
+  });
 });

@@ -1,4 +1,4 @@
-import {afterAll, beforeAll, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {type ApiClient, type Manifest, startKubernetes} from "../../lab/kubernetes.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
 import {sweepJob} from "../../src/lib/cli/sweep.js";
@@ -29,7 +29,7 @@ interface Job {
 
 const pods = async () => ((await api.get(`/api/v1${NAMESPACE}/pods`)) as Pods).items;
 
-/** Says of every pod that it has done its part, as the node would that there is not. */
+/** Marks every pending pod as succeeded, as a kubelet would. */
 async function succeed(): Promise<void> {
   for (const {metadata, status} of await pods()) {
     if (status.phase !== "Pending") continue;
@@ -41,28 +41,30 @@ async function succeed(): Promise<void> {
   }
 }
 
-test.skipIf(inject("leftOut"))(
-  "sweepJob() is accepted, gives each pod its index, and is complete with the last",
-  async () => {
-    const grid = {axes: [], fixed: {clusters: 60}};
-    const job = sweepJob(
-      {grid, format: "csv", shards: 3, parallelism: 2, image: "registry.example/headroom", claim: "headroom-sweep"},
-      tables
-    );
-    const {warnings} = await api.apply(job as Manifest);
-    expect(warnings).toEqual([]);
-    await waitUntil(async () => (await pods()).length === 2, workspace.signal);
-    const indexes = (await pods()).map(
-      ({metadata}) => metadata.annotations["batch.kubernetes.io/job-completion-index"]
-    );
-    expect(indexes.sort()).toEqual(["0", "1"]);
-    let status: Job["status"] = {};
-    await waitUntil(async () => {
-      await succeed();
-      ({status} = (await api.get(`/apis/batch/v1${NAMESPACE}/jobs/headroom-sweep`)) as Job);
-      return status.conditions?.some(({type, status: is}) => type === "Complete" && is === "True") === true;
-    }, workspace.signal);
-    expect(status.completedIndexes).toBe("0-2");
-  },
-  120_000
-);
+describe("the sweep Job on a real API server", () => {
+  test.skipIf(inject("leftOut"))(
+    "gives each pod a shard index and completes when all shards succeed",
+    async () => {
+      const grid = {axes: [], fixed: {clusters: 60}};
+      const job = sweepJob(
+        {grid, format: "csv", shards: 3, parallelism: 2, image: "registry.example/headroom", claim: "headroom-sweep"},
+        tables
+      );
+      const {warnings} = await api.apply(job as Manifest);
+      expect(warnings).toEqual([]);
+      await waitUntil(async () => (await pods()).length === 2, workspace.signal);
+      const indexes = (await pods()).map(
+        ({metadata}) => metadata.annotations["batch.kubernetes.io/job-completion-index"]
+      );
+      expect(indexes.sort()).toEqual(["0", "1"]);
+      let status: Job["status"] = {};
+      await waitUntil(async () => {
+        await succeed();
+        ({status} = (await api.get(`/apis/batch/v1${NAMESPACE}/jobs/headroom-sweep`)) as Job);
+        return status.conditions?.some(({type, status: is}) => type === "Complete" && is === "True") === true;
+      }, workspace.signal);
+      expect(status.completedIndexes).toBe("0-2");
+    },
+    120_000
+  );
+});

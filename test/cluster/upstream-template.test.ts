@@ -2,7 +2,7 @@ import {execFile} from "node:child_process";
 import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
-import {afterAll, beforeAll, expect, inject, test} from "vitest";
+import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import {buildProgram} from "../../lab/go-programs.js";
 import type {ApiServer, Manifest} from "../../lab/kubernetes.js";
@@ -16,7 +16,7 @@ import {valueFor} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";
 import {releaseOf, type ShippingProvider, shippedKinds, shippingProviders, writeReleases} from "./provider-releases.js";
 
-const given = {
+const presetVariables = {
   CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10",
   AZURE_CLIENT_ID: "made-before",
   AZURE_NODE_IDENTITY_NAME: "made-before",
@@ -36,39 +36,42 @@ beforeAll(async () => {
 });
 afterAll(() => workspace.close());
 
-/** Some management clusters have workers, and the others none. */
-const contextOf = (provider: ShippingProvider) =>
+/** Builds a fleet's context. Fleet sizes differ so that management clusters with and without workers are covered. */
+const buildContext = (provider: ShippingProvider) =>
   fleetContextFor(
     {clusters: provider === "vsphere" ? 8 : 60, provider, platform: "flux"},
     {provider: releaseOf(provider)}
   );
 
-/** Writes the files of a fleet, and gives the environment of somebody who has filled in what variables.sh demands. */
-function prepared(provider: ShippingProvider): {folder: string; env: Record<string, string | undefined>} {
+/**
+ * Writes a fleet's files, and returns their folder and an environment with every variable that variables.sh
+ * requires.
+ */
+function prepareFleet(provider: ShippingProvider): {folder: string; env: Record<string, string | undefined>} {
   const folder = join(workspace.folder, provider);
-  const files = filesFor(contextOf(provider), ["bootstrap"]);
+  const files = filesFor(buildContext(provider), ["bootstrap"]);
   writeFiles(folder, files, {force: true});
   const text = readFileSync(join(folder, "variables.sh"), "utf8");
-  const demanded = [...(/needed_here=\(([^)]*)\)/.exec(text)?.[1] ?? "").matchAll(/\w+/g)].map(([name]) => name);
-  const filled = demanded.map((name) => [name, valueFor(name)]);
-  const env = {...process.env, ...releases, ...Object.fromEntries(filled), ...given};
+  const requiredNames = [...(/needed_here=\(([^)]*)\)/.exec(text)?.[1] ?? "").matchAll(/\w+/g)].map(([name]) => name);
+  const filled = requiredNames.map((name) => [name, valueFor(name)]);
+  const env = {...process.env, ...releases, ...Object.fromEntries(filled), ...presetVariables};
   return {folder, env};
 }
 
-/** A cluster of its name, made by the real clusterctl and kubectl, as the API server has it. */
-async function madeCluster(provider: ShippingProvider): Promise<Manifest[]> {
+/** Generates a management cluster with the real clusterctl and kubectl, applies it, and returns its objects. */
+async function createManagementCluster(provider: ShippingProvider): Promise<Manifest[]> {
   const size = "management-cluster";
-  const {folder, env} = prepared(provider);
+  const {folder, env} = prepareFleet(provider);
   const namespace = "fleet-clusters";
   await server.api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: namespace}});
-  const written = join(folder, "cluster.yaml");
+  const outputPath = join(folder, "cluster.yaml");
   const kubectl = join(folder, "kubectl");
   const program = `${await buildProgram("kubectl")} --kubeconfig=${server.kubeconfig("admin")}`;
   writeFileSync(kubectl, `#!/usr/bin/env bash\nexec ${program} "$@"\n`, {mode: 0o755});
   const programs = {KUBECTL: kubectl, CLUSTERCTL: await buildProgram("clusterctl")};
-  const options = {env: {...env, ...programs, OUT: written}};
+  const options = {env: {...env, ...programs, OUT: outputPath}};
   await promisify(execFile)("bash", [join(folder, "cluster.sh"), `${provider}-${size}`, size], options);
-  const objects = parseAllDocuments(readFileSync(written, "utf8")).map((document) => document.toJS() as Manifest);
+  const objects = parseAllDocuments(readFileSync(outputPath, "utf8")).map((document) => document.toJS() as Manifest);
   for (const object of objects) await server.api.apply(object);
   return objects;
 }
@@ -81,40 +84,42 @@ const expected: Partial<Record<ShippingProvider, (objects: readonly Manifest[]) 
   vsphere: (objects) => expect(specs(objects, "VSphereMachineTemplate").join()).not.toContain("storagePolicyName")
 };
 
-/** What the template of a machine says of its size, for a control plane and for workers. */
-function sizesOf(provider: ShippingProvider): readonly string[] {
-  const lines = contextOf(provider).plan.bill.filter(({nodes}) => nodes.plan > 0);
-  const most = Math.max(...lines.map(({vcpu}) => vcpu.plan));
-  if (provider === "vsphere") return Array(2).fill(`"numCPUs":${most}`);
+/** Returns the size text expected in the machine templates for the control plane and the workers. */
+function expectedSizes(provider: ShippingProvider): readonly string[] {
+  const lines = buildContext(provider).plan.bill.filter(({nodes}) => nodes.plan > 0);
+  const maxVcpu = Math.max(...lines.map(({vcpu}) => vcpu.plan));
+  if (provider === "vsphere") return Array(2).fill(`"numCPUs":${maxVcpu}`);
   if (provider === "proxmox") return Array(2).fill('"numSockets":1');
   if (provider === "oci") return Array(2).fill('"memoryInGBs"');
-  if (provider === "nutanix") return [`"vcpuSockets":${most}`];
-  return [given.MANAGEMENT_CONTROL_PLANE_TYPE, given.MANAGEMENT_WORKER_TYPE];
+  if (provider === "nutanix") return [`"vcpuSockets":${maxVcpu}`];
+  return [presetVariables.MANAGEMENT_CONTROL_PLANE_TYPE, presetVariables.MANAGEMENT_WORKER_TYPE];
 }
 
-for (const provider of sampleCases(
-  shippingProviders.filter((one) => one !== "metal3"),
-  3
-))
-  test.skipIf(inject("leftOut"))(
-    `the management cluster of management.sh (${provider}) has the machines of the plan, and serves the metrics of etcd`,
-    async () => {
-      const objects = await madeCluster(provider);
-      expected[provider]?.(objects);
-      const lines = contextOf(provider).plan.bill.filter(({managementCluster}) => managementCluster);
-      const replicas = ["KubeadmControlPlane", "MachineDeployment"].map(
-        (kind) => JSON.parse(specs(objects, kind)[0] ?? "").replicas
-      );
-      expect(replicas[0] + replicas[1]).toBe(lines.reduce((sum, {nodes}) => sum + nodes.plan, 0));
-      const [plane = ""] = specs(objects, "KubeadmControlPlane");
-      const nodeIds = provider === "proxmox" ? "provider-id" : "cloud-provider";
-      for (const text of ["http://0.0.0.0:2381", "bind-address", nodeIds, "quota-backend-bytes"])
-        expect(plane).toContain(text);
-      expect(plane.includes('"taints":[]')).toBe(replicas[1] === 0);
-      const templates = objects.filter(({kind}) => kind.endsWith("MachineTemplate"));
-      const inOrder = templates.toSorted((a, b) => a.metadata.name.localeCompare(b.metadata.name));
-      expect(inOrder.map(({spec}) => JSON.stringify(spec))).toEqual(
-        sizesOf(provider).map((text) => expect.stringContaining(text))
-      );
-    }
-  );
+describe("management clusters built from upstream templates", () => {
+  for (const provider of sampleCases(
+    shippingProviders.filter((name) => name !== "metal3"),
+    3
+  ))
+    test.skipIf(inject("leftOut"))(
+      `the ${provider} cluster has the planned machines and exposes etcd metrics`,
+      async () => {
+        const objects = await createManagementCluster(provider);
+        expected[provider]?.(objects);
+        const lines = buildContext(provider).plan.bill.filter(({managementCluster}) => managementCluster);
+        const replicas = ["KubeadmControlPlane", "MachineDeployment"].map(
+          (kind) => JSON.parse(specs(objects, kind)[0] ?? "").replicas
+        );
+        expect(replicas[0] + replicas[1]).toBe(lines.reduce((sum, {nodes}) => sum + nodes.plan, 0));
+        const [controlPlane = ""] = specs(objects, "KubeadmControlPlane");
+        const nodeIds = provider === "proxmox" ? "provider-id" : "cloud-provider";
+        for (const text of ["http://0.0.0.0:2381", "bind-address", nodeIds, "quota-backend-bytes"])
+          expect(controlPlane).toContain(text);
+        expect(controlPlane.includes('"taints":[]')).toBe(replicas[1] === 0);
+        const templates = objects.filter(({kind}) => kind.endsWith("MachineTemplate"));
+        const inOrder = templates.toSorted((a, b) => a.metadata.name.localeCompare(b.metadata.name));
+        expect(inOrder.map(({spec}) => JSON.stringify(spec))).toEqual(
+          expectedSizes(provider).map((text) => expect.stringContaining(text))
+        );
+      }
+    );
+});

@@ -1,4 +1,4 @@
-// The way that README.md gives, for each provider and NKP. What a user would see of it is kept in LOGS.
+// Follows the generated README.md from start to finish for each provider and for NKP. The output is saved in LOGS.
 
 import {spawn} from "node:child_process";
 import {once} from "node:events";
@@ -32,18 +32,23 @@ import {type ShippingProvider, writeReleases} from "./provider-releases.js";
 
 const LOGS = "node_modules/.cache/headroom/whole-way";
 const SECRET = btoa("never to be committed");
-const [workspace, ofKind] = [openWorkspace(60), openWorkspace(40)];
+const workspace = openWorkspace(60);
+const kindWorkspace = openWorkspace(40);
 const WAITING = join(workspace.folder, "waiting");
 const STOPS = join(workspace.folder, "stops");
-/** Steps are told apart by the name of their kubeconfig too: this has that of management.sh, so that none is stopped twice. */
-const AS_MADE = join(workspace.folder, "management.kubeconfig");
+/**
+ * Steps are also identified by their kubeconfig's name. This copy has the name that management.sh uses, so that no
+ * step is interrupted twice.
+ */
+const MANAGEMENT_KUBECONFIG = join(workspace.folder, "management.kubeconfig");
 const BUCKET = join(workspace.folder, "bucket");
 const home = join(workspace.folder, "home");
-let [kind, management]: ManagementCluster[] = [];
+let kind: ManagementCluster | undefined;
+let management: ManagementCluster | undefined;
 let environment: Readonly<Record<string, string>>;
 
-/** Commands that the makers' own quick starts take to a first cluster, without those that set variables. */
-const MAKERS_STEPS = {
+/** The number of commands in each vendor's quick start up to the first cluster, not counting variable assignments. */
+const VENDOR_QUICK_START_STEPS = {
   vsphere: 5,
   aws: 7,
   azure: 7,
@@ -54,12 +59,15 @@ const MAKERS_STEPS = {
   nkp: 2
 };
 
-const MORE: Partial<Record<ShippingProvider, ScenarioInput>> = {
+const EXTRA_SETTINGS: Partial<Record<ShippingProvider, ScenarioInput>> = {
   vsphere: {platform: "flux", centraliseMetrics: true, managementClusters: 2}
 };
 
-/** A fleet's folder, and a shell there of somebody who has its secrets, and takes the examples of values.sh for the rest. */
-function fleetOf(name: string, input: ScenarioInput, wanted: string[] = []) {
+/**
+ * Writes a fleet's folder and returns helpers that run commands in it. Secrets are set in the environment, and other
+ * variables use the examples in values.sh.
+ */
+function createFleet(name: string, input: ScenarioInput, wanted: string[] = []) {
   const folder = join(workspace.folder, name);
   const fleet = {clusters: 20, machines: 400, platform: "argo-cd", capiVersion: "v1.14", ...input} as const;
   writeFiles(folder, planFolderUpdate(fleetContextFor(fleet), wanted, () => undefined).files);
@@ -74,21 +82,22 @@ function fleetOf(name: string, input: ScenarioInput, wanted: string[] = []) {
   });
   writeFileSync(`${folder}.filled`, filled);
   writeFileSync(`${folder}.cloud`, "");
-  const own = {
+  const fleetEnv = {
     ...secrets,
     CLOUD: `${folder}.cloud`,
     EDITOR: `cp ${folder}.filled`,
     ETCD_SNAPSHOT_TARGET: BUCKET
   };
 
-  async function attempt(commands: string, cluster = management, more = {}) {
-    const env = {...environment, ...own, KUBECONFIG: cluster?.kubeconfig, ...more};
+  async function attempt(commands: string, cluster = management, extraEnv = {}) {
+    const env = {...environment, ...fleetEnv, KUBECONFIG: cluster?.kubeconfig, ...extraEnv};
     const shell = spawn("bash", ["--norc", "-evc", `exec 2>&1\n${commands}`], {
       cwd: folder,
       env,
       signal: workspace.signal
     });
-    const [printed, ended] = [text(shell.stdout), once(shell, "close")];
+    const printed = text(shell.stdout);
+    const ended = once(shell, "close");
     try {
       const isOver = async () => {
         if (existsSync(WAITING)) await rm(WAITING).then(() => cluster?.provision(boot));
@@ -106,22 +115,32 @@ function fleetOf(name: string, input: ScenarioInput, wanted: string[] = []) {
     expect(status, printed).toBe(0);
     return printed;
   };
-  /** Runs commands again until they end, and has each step fail once that has never failed before; gives how often that was. */
-  async function runStopped(commands: string, cluster = management, more = {}): Promise<number> {
+  /**
+   * Reruns commands until they succeed, making each step fail the first time. Returns the number of interruptions.
+   */
+  async function runWithInterruptions(commands: string, cluster = management, extraEnv = {}): Promise<number> {
     for (let stops = 0; ; stops++) {
       const before = statSync(STOPS).size;
-      const {status, printed} = await attempt(commands, cluster, {...more, STOPS});
+      const {status, printed} = await attempt(commands, cluster, {...extraEnv, STOPS});
       if (status === 0) return stops;
       expect(statSync(STOPS).size, printed).toBeGreaterThan(before);
     }
   }
   const cloud = () => readFileSync(`${folder}.cloud`, "utf8").split("\n").sort();
-  return {folder, read, attempt, run, runStopped, cloud};
+  return {folder, read, attempt, run, runStopped: runWithInterruptions, cloud};
 }
 
-type Fleet = ReturnType<typeof fleetOf>;
+interface Fleet {
+  readonly folder: string;
+  readonly read: (path: string) => string;
+  readonly run: (commands: string) => Promise<string>;
+  readonly cloud: () => string[];
+}
 
-/** The cluster that management.sh asks for gets the nodes that its objects name, and what the template of vSphere brings. */
+/**
+ * Gives the cluster that management.sh requests the nodes in its manifests and the CSI driver of the vSphere
+ * template.
+ */
 async function boot(name: string, namespace: string): Promise<string> {
   if (!management) throw new Error("no cluster");
   if (!kind || name !== "management") return management.kubeconfig;
@@ -139,8 +158,8 @@ async function boot(name: string, namespace: string): Promise<string> {
   return management.kubeconfig;
 }
 
-/** The commands of a README, but for those that set up a control plane on its own machines. */
-const stepsOf = (readme: string) =>
+/** Returns the commands in a README, except those that set up a control plane on its own machines. */
+const extractCommands = (readme: string) =>
   [...readme.replace(/^## Set up the control plane.*?(?=^## )/ms, "").matchAll(/^```bash\n(.*?)^```/gms)]
     .map(([, block]) => block)
     .join("");
@@ -148,16 +167,19 @@ const stepsOf = (readme: string) =>
 const SET_UP =
   /^(?:deployments|statefulsets|services|resourcequotas|configmaps|secrets|cronjobs|serviceaccounts|(?:cluster)?role(?:binding)?s|.*\.(?:cluster\.x-k8s\.io|coreos\.com|cert-manager\.io))\b.*/gm;
 
-/** All that the scripts have made, without what differs between any two clusters: addresses, tokens and keys. */
-async function stateOf({kubectl, items}: ManagementCluster): Promise<Record<string, Manifest>> {
-  const isOwn = /^(?:management|kubernetes$|kube-root-ca|extension-apiserver|kube-apiserver-legacy|system:)/;
+/**
+ * Returns every object that the scripts created, without the addresses, tokens and keys that differ between
+ * clusters.
+ */
+async function readClusterState({kubectl, items}: ManagementCluster): Promise<Record<string, Manifest>> {
+  const builtInNames = /^(?:management|kubernetes$|kube-root-ca|extension-apiserver|kube-apiserver-legacy|system:)/;
   const kinds = (await kubectl("api-resources", "-o", "name")).match(SET_UP);
   const objects = JSON.parse(JSON.stringify(await items(String(kinds), "--all-namespaces")), (key, value) =>
     /^(?:clusterIPs?|nodePort)$/.test(key) ? undefined : value
   );
   return Object.fromEntries(
     objects.flatMap(({metadata: {name, namespace, labels}, status, data, ...rest}: Manifest) => {
-      if (rest.kind !== "Prometheus" && rest.kind !== "Alertmanager" && isOwn.test(name)) return [];
+      if (rest.kind !== "Prometheus" && rest.kind !== "Alertmanager" && builtInNames.test(name)) return [];
       const isRandom = /^kubernetes.io\/(?:service-account-token|tls)$/.test(String(rest.type));
       const object = {...rest, metadata: {name, namespace, labels}, data: isRandom || data};
       return [[`${rest.kind} ${namespace}/${name}`, object]];
@@ -165,23 +187,26 @@ async function stateOf({kubectl, items}: ManagementCluster): Promise<Record<stri
   );
 }
 
-/** Deletes what a cluster has got since it was in a state. */
-async function goBack(cluster: ManagementCluster, to: Record<string, Manifest>): Promise<void> {
-  const items = Object.entries(await stateOf(cluster)).flatMap(([key, object]) => (key in to ? [] : object));
+/** Deletes the objects that were created since the given state was recorded. */
+async function restoreState(cluster: ManagementCluster, to: Record<string, Manifest>): Promise<void> {
+  const items = Object.entries(await readClusterState(cluster)).flatMap(([key, object]) => (key in to ? [] : object));
   const file = join(workspace.folder, "made.json");
   writeFileSync(file, JSON.stringify({apiVersion: "v1", kind: "List", items}));
   if (items.length) await cluster.kubectl("delete", "-f", file, "--ignore-not-found", "--wait=false");
 }
 
-/** Each manager asks for a lease where hold-managers.sh takes one, and may have it. */
-async function expectHeld({api, items, kubectl}: ManagementCluster, {read}: Fleet): Promise<void> {
+/**
+ * Checks that each controller uses leader election in a namespace that hold-managers.sh covers, and may update
+ * leases.
+ */
+async function expectLeasesCovered({api, items, kubectl}: ManagementCluster, {read}: Fleet): Promise<void> {
   const managers = await items("deployments", "--all-namespaces", "--selector", "cluster.x-k8s.io/provider");
-  const held = read("backup/hold-managers.sh").match(/(?<=^ {2})[\w-]+(?=\/)/gm) ?? [];
+  const heldNamespaces = read("backup/hold-managers.sh").match(/(?<=^ {2})[\w-]+(?=\/)/gm) ?? [];
   for (const {metadata, spec} of managers) {
     const {serviceAccountName = "default", containers} = spec.template.spec;
-    expect(held).toContain(metadata.namespace);
+    expect(heldNamespaces).toContain(metadata.namespace);
     expect(containers[0].args, metadata.name).toContainEqual(expect.stringMatching(/leader-elect(?:ion)?(?:=true)?$/));
-    // Without its groups, which may do all in the laboratory
+    // The account's groups are omitted because they have full access in the lab.
     const user = `system:serviceaccount:${metadata.namespace}:${serviceAccountName}`;
     const resourceAttributes = {
       namespace: metadata.namespace,
@@ -193,17 +218,21 @@ async function expectHeld({api, items, kubectl}: ManagementCluster, {read}: Flee
     const {body} = await api.call("/apis/authorization.k8s.io/v1/subjectaccessreviews", review);
     expect(JSON.parse(body).status.allowed, user).toBe(true);
   }
-  await kubectl("get", "namespace", ...held);
+  await kubectl("get", "namespace", ...heldNamespaces);
 }
 
-/** A command within a sentence of the README. */
-const commandOf = ({read}: Fleet, start: string) => new RegExp(`\`(${start}[^\`]*)\``).exec(read("README.md"))?.[1];
+/** Returns the inline command in the README that starts with the given text. */
+const findInlineCommand = ({read}: Fleet, start: string) =>
+  new RegExp(`\`(${start}[^\`]*)\``).exec(read("README.md"))?.[1];
 
-/** Thanos has all that it mounts, and the first cluster gets an agent and a certificate by which it writes, but cannot read. */
+/**
+ * Checks that every Secret that Thanos mounts exists, and that the first cluster gets an agent and a write-only
+ * certificate.
+ */
 async function expectCentralMetrics(cluster: ManagementCluster, fleet: Fleet): Promise<void> {
-  await fleet.run(`${commandOf(fleet, "kubectl apply --server-side -f thanos")}`);
+  await fleet.run(`${findInlineCommand(fleet, "kubectl apply --server-side -f thanos")}`);
   await cluster.provision(boot);
-  const state = await stateOf(cluster);
+  const state = await readClusterState(cluster);
   const running = JSON.stringify(await cluster.items("-n", "monitoring", "deployments,statefulsets,prometheuses"));
   const mounted = [...running.matchAll(/"secretName":"([\w-]+)"/g)].map(([, name]) => `Secret monitoring/${name}`);
   expect(mounted).toContain("Secret monitoring/thanos-query-tls");
@@ -218,49 +247,59 @@ async function expectCentralMetrics(cluster: ManagementCluster, fleet: Fleet): P
   expect(atob(secret.data["secret.yaml"])).toContain(btoa("first, signed by metrics-writers-ca"));
 }
 
-/** Two clusters come from Git by the commands of the README; what kustomize-controller does with a folder is done here. */
+/**
+ * Checks that the README's commands deliver two clusters from Git. This function does the work of
+ * kustomize-controller.
+ */
 async function expectDelivery(cluster: ManagementCluster, fleet: Fleet): Promise<void> {
-  const write = `${commandOf(fleet, "OUT=")}`;
+  const write = `${findInlineCommand(fleet, "OUT=")}`;
   await fleet.run(`export CONTROL_PLANE_ENDPOINT_HOST=10.0.0.11\n${write}\n${write.replaceAll("second", "third")}`);
   await expectSecretsKept(fleet);
   const clone = `${fleet.folder}.clone`;
   const commit = `git add . && git -c user.name=me -c user.email=me@example.com commit -qm fleet && git clone -q . ${clone}`;
-  await fleet.run([commit, commandOf(fleet, "flux bootstrap"), commandOf(fleet, "kubectl apply -f flux")].join("\n"));
-  const before = await stateOf(cluster);
+  await fleet.run(
+    [commit, findInlineCommand(fleet, "flux bootstrap"), findInlineCommand(fleet, "kubectl apply -f flux")].join("\n")
+  );
+  const before = await readClusterState(cluster);
   const followed = (await cluster.items("-n", "flux-system", "kustomizations")).map(
     ({spec}: {spec: {path: string}}) => spec.path
   );
-  expect(followed).toEqual(["./management", "./regions/region-1/mc1"]); // and nothing of mc2
+  // Flux follows no folder of mc2.
+  expect(followed).toEqual(["./management", "./regions/region-1/mc1"]);
   for (const folder of followed.map((path: string) => join(clone, path))) {
     writeFileSync(join(folder, "kustomization.yaml"), JSON.stringify({resources: readdirSync(folder)}));
     await cluster.kubectl("apply", "--server-side", "--force-conflicts", "--field-manager=flux", "-k", folder);
   }
-  const after = await stateOf(cluster);
+  const after = await readClusterState(cluster);
   expect(after).toMatchObject(before);
   expect(Object.keys(after).filter((key) => key.startsWith("Cluster "))).toEqual(
     ["first", "second", "third"].map((name) => `Cluster fleet-clusters/${name}`)
   );
 }
 
-/** Git would take no secret and no key, and nobody else can read a file that has one. */
+/** Checks that files with secrets or keys are ignored by Git and readable only by their owner. */
 async function expectSecretsKept({folder, run}: Fleet): Promise<void> {
   const secret = new RegExp([SECRET, btoa(SECRET), "PRIVATE KEY", '"token":'].join("|"));
   const paths = readdirSync(folder, {recursive: true, encoding: "utf8"}).map((path) => join(folder, path));
-  const kept = paths.filter((path) => statSync(path).isFile() && secret.test(readFileSync(path, "utf8")));
-  expect(kept.filter((path) => statSync(path).mode & 0o077)).toEqual([]);
+  const secretFiles = paths.filter((path) => statSync(path).isFile() && secret.test(readFileSync(path, "utf8")));
+  expect(secretFiles.filter((path) => statSync(path).mode & 0o077)).toEqual([]);
   const committed = (await run("git init -q 2>/dev/null && git add --dry-run .")).match(/(?<=^add ').*(?=')/gm) ?? [];
   expect(committed).toContain("up.sh");
-  expect(committed.filter((path) => kept.includes(join(folder, path)))).toEqual([]);
+  expect(committed.filter((path) => secretFiles.includes(join(folder, path)))).toEqual([]);
 }
 
-/** The snapshot by the command of backup/README.md; kwok runs no container, so that this does, with an etcd without TLS. */
+/**
+ * Checks the etcd snapshot command in backup/README.md. kwok runs no containers, so this function runs the Job's
+ * commands itself, against an etcd without TLS.
+ */
 async function expectSnapshot({read, run}: Fleet, name: string): Promise<void> {
   rmSync(BUCKET, {recursive: true, force: true});
   const command = /`(kubectl [^`]*--from=cronjob[^`]*)`/.exec(read("backup/README.md"))?.[1]?.replace("NAME", name);
   await run(`${command}\nkubectl -n kube-system wait job/${name} --for=condition=Complete --timeout=2m`);
   const [{spec}] = (await management?.items("-n", "kube-system", "pods", "-l", `job-name=${name}`)) ?? [];
   expect(spec.nodeName).toMatch(/^node-0-/);
-  const [[, ...save], [, , upload]] = [spec.initContainers[0].command, spec.containers[0].command];
+  const [, ...save] = spec.initContainers[0].command;
+  const [, , upload] = spec.containers[0].command;
   const {name: secret, key} = spec.containers[0].env[0].valueFrom.secretKeyRef;
   const commands = [
     `export TARGET=$(kubectl -n kube-system get secret ${secret} -o jsonpath={.data.${key}} | base64 -d)`,
@@ -272,31 +311,34 @@ async function expectSnapshot({read, run}: Fleet, name: string): Promise<void> {
   expect(Number(/"totalKey":(\d+)/.exec(printed)?.[1])).toBeGreaterThan(300);
 }
 
-describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_000}, () => {
+describe.skipIf(inject("leftOut"))("end-to-end deployment", {retry: 0, timeout: 1_200_000}, () => {
   beforeAll(async () => {
     rmSync(LOGS, {recursive: true, force: true});
     for (const folder of [LOGS, join(home, ".ssh")]) mkdirSync(folder, {recursive: true});
     writeFileSync(join(home, ".ssh/id_ed25519.pub"), SECRET);
     const releases = await writeReleases(join(workspace.folder, "releases"));
     management = await startManagementCluster(workspace);
-    cpSync(management.kubeconfig, AS_MADE);
+    cpSync(management.kubeconfig, MANAGEMENT_KUBECONFIG);
     writeFileSync(STOPS, "");
     environment = {
       ...releases,
-      ...{HOME: home, PATH: `${resolve("test/cluster/outside")}:${process.env.PATH}`, SECRET},
-      ...{REAL_KUBECTL: await buildProgram("kubectl"), REAL_CLUSTERCTL: await buildProgram("clusterctl")},
+      HOME: home,
+      PATH: `${resolve("test/cluster/outside")}:${process.env.PATH}`,
+      SECRET,
+      REAL_KUBECTL: await buildProgram("kubectl"),
+      REAL_CLUSTERCTL: await buildProgram("clusterctl"),
       AWS_CONTROLLER_IAM_ROLE: "arn:aws:iam::123456789012:role/capa",
       GCP_SERVICE_ACCOUNT: "capg@fleet-123456.iam.gserviceaccount.com",
       WAITING,
       MADE_BY_NKP: management.kubeconfig
     };
   });
-  afterAll(() => ofKind.close().then(workspace.close));
+  afterAll(() => kindWorkspace.close().then(workspace.close));
 
-  test("management.sh, stopped at every step, moves the cluster into itself and ends as an up.sh that ran through", async () => {
+  test("management.sh resumes after any step, pivots, and matches an uninterrupted up.sh", async () => {
     if (!management) throw new Error("no cluster");
-    kind = await startManagementCluster(ofKind);
-    const fleet = fleetOf("first-management-cluster", {provider: "vsphere"}, ["bootstrap"]);
+    kind = await startManagementCluster(kindWorkspace);
+    const fleet = createFleet("first-management-cluster", {provider: "vsphere"}, ["bootstrap"]);
     await kind.addNodes([{count: 1, vcpu: 4, memoryGiB: 8}], false);
     await fleet.run("$EDITOR values.sh");
     const address = {CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.5"};
@@ -310,32 +352,36 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
 
     await kind.addStorage();
     await fleet.run("./up.sh", kind);
-    expect(await stateOf(management)).toEqual(await stateOf(kind));
-    await ofKind.close();
-    // The managers of Cluster API and the charts stay, as every fleet has them.
-    const ofFleet = "cluster-api,secrets,configmaps,helmchartproxies,podmonitors,servicemonitors,prometheusrules";
+    expect(await readClusterState(management)).toEqual(await readClusterState(kind));
+    await kindWorkspace.close();
+    // The Cluster API controllers and the Helm charts stay installed, because every fleet needs them.
+    const fleetKinds = "cluster-api,secrets,configmaps,helmchartproxies,podmonitors,servicemonitors,prometheusrules";
     for (const namespace of ["fleet-clusters", "monitoring"])
-      await management.kubectl("-n", namespace, "delete", ofFleet, "--all", "--wait=false");
+      await management.kubectl("-n", namespace, "delete", fleetKinds, "--all", "--wait=false");
     await management.kubectl("-n", "capv-system", "delete", "deployments,providers", "--all");
   });
 
-  for (const name of sampleCases(Object.keys(MAKERS_STEPS) as (keyof typeof MAKERS_STEPS)[], 2))
-    test(`README.md (${name}) leads to a cluster, stopped or run twice, with silent alerts and a backup`, async (context) => {
+  for (const name of sampleCases(Object.keys(VENDOR_QUICK_START_STEPS) as (keyof typeof VENDOR_QUICK_START_STEPS)[], 2))
+    test(`the ${name} README steps can be rerun and yield a backed-up cluster with no alerts`, async (context) => {
       const cluster = management;
       if (!cluster) throw new Error("no cluster");
-      const input = name === "nkp" ? ({provider: "nutanix", platform: name} as const) : {provider: name, ...MORE[name]};
-      const [fleet, stopped] = [fleetOf(name, input), fleetOf(`${name}-stopped`, input)];
-      const asked = [...fleet.read("README.md").matchAll(/(\d+) nodes \((\d+) vCPU and (\d+) GiB per node\)/g)];
-      const groups = asked.map(([, ...numbers]) => numbers.map(Number));
+      const input =
+        name === "nkp" ? ({provider: "nutanix", platform: name} as const) : {provider: name, ...EXTRA_SETTINGS[name]};
+      const fleet = createFleet(name, input);
+      const stopped = createFleet(`${name}-stopped`, input);
+      const nodeRequirements = [
+        ...fleet.read("README.md").matchAll(/(\d+) nodes \((\d+) vCPU and (\d+) GiB per node\)/g)
+      ];
+      const groups = nodeRequirements.map(([, ...numbers]) => numbers.map(Number));
       await cluster.addNodes(
         groups.map(([count = 0, vcpu = 0, memoryGiB = 0]) => ({count, vcpu, memoryGiB})),
         groups.length > 1
       );
       await cluster.addStorage();
-      const steps = stepsOf(fleet.read("README.md"));
-      expect(steps.match(/^(?!#|export |\$EDITOR)./gm)?.length).toBeLessThanOrEqual(MAKERS_STEPS[name]);
-      const before = await stateOf(cluster);
-      context.onTestFinished(() => goBack(cluster, before));
+      const steps = extractCommands(fleet.read("README.md"));
+      expect(steps.match(/^(?!#|export |\$EDITOR)./gm)?.length).toBeLessThanOrEqual(VENDOR_QUICK_START_STEPS[name]);
+      const before = await readClusterState(cluster);
+      context.onTestFinished(() => restoreState(cluster, before));
       if (name === "metal3") {
         await cluster.kubectl(
           "delete",
@@ -348,12 +394,14 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
         await fleet.run("kubectl create namespace fleet-clusters --dry-run=client -o yaml | kubectl apply -f -");
         await cluster.addHosts(20);
       }
+
+      // An interrupted setup ends in the same state as an uninterrupted one.
       const [setUp = "", makeCluster = ""] = steps.split(/(?<=^\.\/up\.sh.*\n)/m);
       const ended = async ({cloud}: Fleet) =>
-        cluster.provision(boot).then(async () => [await stateOf(cluster), cloud()]);
-      expect(await stopped.runStopped(setUp, cluster, {KUBECONFIG: AS_MADE})).toBeGreaterThan(1);
+        cluster.provision(boot).then(async () => [await readClusterState(cluster), cloud()]);
+      expect(await stopped.runStopped(setUp, cluster, {KUBECONFIG: MANAGEMENT_KUBECONFIG})).toBeGreaterThan(1);
       const afterStops = await ended(stopped);
-      await goBack(cluster, before);
+      await restoreState(cluster, before);
       await fleet.run(setUp);
       expect(afterStops).toEqual(await ended(fleet));
       for (const again of [steps, makeCluster])
@@ -365,6 +413,7 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
       if (name === "vsphere")
         expect(await firingAlerts(cluster, workspace, "")).toEqual(["EtcdMetricsMissing", "TargetDown"]);
 
+      // On GCP, the controller's credentials refer to a projected service account token.
       if (name === "gcp") {
         const [{spec}] = await cluster.items("-n", "capg-system", "deployments");
         const {volumes, containers} = spec.template.spec;
@@ -372,7 +421,9 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
           const mount = containers[0].volumeMounts.find(({mountPath}: Manifest) => mountPath === dirname(path));
           return volumes.find((volume: Manifest) => volume.name === mount.name);
         };
-        const file = containers[0].env.find((one: Manifest) => one.name === "GOOGLE_APPLICATION_CREDENTIALS").value;
+        const file = containers[0].env.find(
+          (variable: Manifest) => variable.name === "GOOGLE_APPLICATION_CREDENTIALS"
+        ).value;
         const secret = `kubectl -n capg-system get secret ${volumeAt(file).secret.secretName} -o jsonpath='{.data.*}'`;
         const account = JSON.parse((await fleet.run(`${secret} | base64 -d`)).match(/^\{"type.*/ms)?.[0] ?? "");
         const token = account.credential_source.file;
@@ -381,7 +432,7 @@ describe.skipIf(inject("leftOut"))("the whole way", {retry: 0, timeout: 1_200_00
         ]);
       }
 
-      if (name !== "nkp") await expectHeld(cluster, fleet);
+      if (name !== "nkp") await expectLeasesCovered(cluster, fleet);
       await expectSnapshot(fleet, name);
       await fleet.run("TRIES=1 backup/clusters.sh saved");
       const saved = readdirSync(join(fleet.folder, "saved"), {recursive: true, encoding: "utf8"}).join(" ");

@@ -1,3 +1,5 @@
+// Writes a generated GitOps repository to disk and builds its kustomizations.
+
 import {execFile} from "node:child_process";
 import {writeFileSync} from "node:fs";
 import {join} from "node:path";
@@ -10,7 +12,7 @@ import {writeFiles} from "../../src/system/write-files.js";
 
 const run = promisify(execFile);
 
-/** The files of the generated kustomizations that fetch-components.sh would fetch. */
+/** The files that the generated kustomizations expect fetch-components.sh to download. */
 const components: Readonly<Record<ManagerName, string>> = {
   core: "core-components.yaml",
   kcp: "kcp-components.yaml",
@@ -18,13 +20,13 @@ const components: Readonly<Record<ManagerName, string>> = {
   infrastructure: "capd-components.yaml"
 };
 
-/** What `kubectl kustomize` makes of a folder. */
+/** Returns the output of `kubectl kustomize` for a folder. */
 export async function kustomized(folder: string): Promise<string> {
   const kubectl = await buildProgram("kubectl");
   return (await run(kubectl, ["kustomize", folder], {maxBuffer: 2 ** 26})).stdout;
 }
 
-/** Writes generated files for the in-memory provider, with the manifests of the managers as upstream ships them. */
+/** Writes the generated files for the in-memory provider, together with the upstream controller manifests. */
 export async function writeRepository(folder: string, files: readonly ConfigFile[]): Promise<void> {
   writeFiles(folder, files, {force: true});
   const upstream = await manifestsFolder();

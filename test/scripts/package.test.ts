@@ -1,19 +1,20 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {documentedIn, typeOf} from "../../scripts/library-types.js";
 
-test("typeOf(schema) is the type that it describes, and fails on what it does not know", () => {
-  const schema = {
-    type: "object",
-    properties: {
-      a: {type: "integer", description: "How many"},
-      b: {anyOf: [{const: "auto"}, {type: "number"}]},
-      c: {type: "array", items: {enum: [1, "x"]}},
-      d: {type: ["string", "null"]},
-      e: {type: "object", additionalProperties: {type: "boolean"}}
-    },
-    required: ["a"]
-  };
-  expect(typeOf(schema)).toMatchInlineSnapshot(`
+describe("library type declarations", () => {
+  test("convert a JSON Schema to a TypeScript type", () => {
+    const schema = {
+      type: "object",
+      properties: {
+        a: {type: "integer", description: "How many"},
+        b: {anyOf: [{const: "auto"}, {type: "number"}]},
+        c: {type: "array", items: {enum: [1, "x"]}},
+        d: {type: ["string", "null"]},
+        e: {type: "object", additionalProperties: {type: "boolean"}}
+      },
+      required: ["a"]
+    };
+    expect(typeOf(schema)).toMatchInlineSnapshot(`
     "{
       /** How many */
       readonly a: number;
@@ -23,11 +24,14 @@ test("typeOf(schema) is the type that it describes, and fails on what it does no
       readonly e?: Readonly<Record<string, boolean>>;
     }"
   `);
-  expect(() => typeOf({})).toThrow("no type for {}");
-});
+  });
 
-test("documentedIn(source) has what is exported with a comment, without bodies and defaults", () => {
-  const source = `/** Adds. */
+  test("reject a schema without a type", () => {
+    expect(() => typeOf({})).toThrow("no type for {}");
+  });
+
+  test("list documented exports as signatures without function bodies", () => {
+    const source = `/** Adds. */
 export function add(a: number, {b}: Options = {}): number {
   return a;
 }
@@ -40,8 +44,9 @@ function other() {
 export function take(options: Options = {}): void {
 }
 `;
-  expect(documentedIn(source).map(({comment, code}) => [comment, code])).toEqual([
-    ["/** Adds. */", "function add(a: number, {b}: Options = {}): number;"],
-    ["/** Takes what there is. */", "function take(options?: Options): void;"]
-  ]);
+    expect(documentedIn(source).map(({comment, code}) => [comment, code])).toEqual([
+      ["/** Adds. */", "function add(a: number, {b}: Options = {}): number;"],
+      ["/** Takes what there is. */", "function take(options?: Options): void;"]
+    ]);
+  });
 });

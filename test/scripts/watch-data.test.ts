@@ -1,32 +1,34 @@
 import {mkdirSync, renameSync, statSync, utimesSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
-import {expect, test, vi} from "vitest";
+import {describe, expect, test, vi} from "vitest";
 import {watchData} from "../../scripts/framework.js";
 import {folderOfTest} from "../temporary.js";
 
-test("watchData(tables, loaders) makes the loaders newer when a table changes, and nothing else", async () => {
-  const root = folderOfTest();
-  const [table, loader, helper] = ["data/demand/a.csv", "loaders/prices/a.json.ts", "loaders/helper.ts"].map((path) =>
-    join(root, path)
-  ) as [string, string, string];
-  for (const folder of ["data/demand", "loaders/prices"]) mkdirSync(join(root, folder), {recursive: true});
-  for (const file of [table, loader, helper]) {
-    writeFileSync(file, "");
-    utimesSync(file, 0, 0);
-  }
-  const watchers = watchData([join(root, "data")], join(root, "loaders"));
-  const replace = () => {
-    writeFileSync(`${root}/new`, "id\n");
-    renameSync(`${root}/new`, table);
-  };
-  try {
-    for (const change of [() => writeFileSync(table, "id\n"), replace, replace]) {
-      utimesSync(loader, 0, 0);
-      change();
-      await vi.waitFor(() => expect(statSync(loader).mtimeMs).toBeGreaterThan(0), 10_000);
+describe("the data file watcher", () => {
+  test("touches the data loaders, but not their helpers, when a table changes", async () => {
+    const root = folderOfTest();
+    const [table, loader, helper] = ["data/demand/a.csv", "loaders/prices/a.json.ts", "loaders/helper.ts"].map((path) =>
+      join(root, path)
+    ) as [string, string, string];
+    for (const folder of ["data/demand", "loaders/prices"]) mkdirSync(join(root, folder), {recursive: true});
+    for (const file of [table, loader, helper]) {
+      writeFileSync(file, "");
+      utimesSync(file, 0, 0);
     }
-    expect(statSync(helper).mtimeMs).toBe(0);
-  } finally {
-    for (const watcher of watchers) watcher.close();
-  }
+    const watchers = watchData([join(root, "data")], join(root, "loaders"));
+    const replace = () => {
+      writeFileSync(`${root}/new`, "id\n");
+      renameSync(`${root}/new`, table);
+    };
+    try {
+      for (const change of [() => writeFileSync(table, "id\n"), replace, replace]) {
+        utimesSync(loader, 0, 0);
+        change();
+        await vi.waitFor(() => expect(statSync(loader).mtimeMs).toBeGreaterThan(0), 10_000);
+      }
+      expect(statSync(helper).mtimeMs).toBe(0);
+    } finally {
+      for (const watcher of watchers) watcher.close();
+    }
+  });
 });

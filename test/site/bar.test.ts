@@ -1,8 +1,8 @@
-/** The input bar, the baseline strip, the File menu and Share. */
+/** Tests the input bar, the baseline strip, the File menu and the Share button. */
 
 import {readFileSync} from "node:fs";
 import type {Locator, Page} from "playwright-core";
-import {expect, inject, test} from "vitest";
+import {describe, expect, inject, test} from "vitest";
 import {chooseFromFileMenu, enter, headlineOf, narrow, settingsInAddress, visit} from "./browser.js";
 import {open, reload} from "./settled.js";
 import {pressEach, untilCurrent} from "./still.js";
@@ -12,172 +12,179 @@ const button = (page: Page, name: string) => page.getByRole("button", {name, exa
 const clusterSlider = (page: Page) => page.getByRole("slider", {name: "Workload clusters"});
 const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
 const figure = (page: Page, name: string) => page.locator(".key-figures > div", {has: page.getByText(name)});
-const rangeOf = async (slider: Locator) => [await slider.getAttribute("min"), await slider.getAttribute("max")];
+const getSliderRange = async (slider: Locator) => [await slider.getAttribute("min"), await slider.getAttribute("max")];
 
-test("results follow a mouse drag, and slower results are dimmed until they are current", async () => {
-  const {page, problems} = await visit("");
-  await untilCurrent(page);
-  const monthly = figure(page, "Monthly (OpEx)").locator(".number");
-  const before = await monthly.textContent();
-  expect(await page.locator(".zones").first().locator("span").allTextContents()).toEqual([
-    "3",
-    expect.stringMatching(/^6 \w+ clusters$/),
-    "9"
-  ]);
+describe("the input bar", () => {
+  test("updates results during a slider drag and dims those that are still computing", async () => {
+    const {page, problems} = await visit("");
+    await untilCurrent(page);
+    const monthly = figure(page, "Monthly (OpEx)").locator(".number");
+    const before = await monthly.textContent();
+    expect(await page.locator(".zones").first().locator("span").allTextContents()).toEqual([
+      "3",
+      expect.stringMatching(/^6 \w+ clusters$/),
+      "9"
+    ]);
 
-  // The thumb is a third of the way from 900 to 3,600 clusters. Each heading is recorded with the state of the TCO.
-  const track = (await clusterSlider(page).boundingBox()) ?? {x: 0, y: 0, width: 0};
-  const moveTo = (share: number) => page.mouse.move(track.x + share * track.width, track.y + 12, {steps: 4});
-  const dimmed = await page.evaluateHandle(() => {
-    const states: boolean[] = [];
-    const record = () => states.push(document.querySelector(".key-figures > :last-child")?.ariaBusy === "true");
-    new MutationObserver(record).observe(document.querySelector("h1") as Node, {childList: true, subtree: true});
-    return states;
+    // The thumb is a third of the way from 900 to 3,600 clusters. Each heading is recorded with the state of the TCO.
+    const track = (await clusterSlider(page).boundingBox()) ?? {x: 0, y: 0, width: 0};
+    const moveTo = (share: number) => page.mouse.move(track.x + share * track.width, track.y + 12, {steps: 4});
+    const dimmed = await page.evaluateHandle(() => {
+      const states: boolean[] = [];
+      const record = () => states.push(document.querySelector(".key-figures > :last-child")?.ariaBusy === "true");
+      new MutationObserver(record).observe(document.querySelector("h1") as Node, {childList: true, subtree: true});
+      return states;
+    });
+    await moveTo(0.34);
+    await page.mouse.down();
+    await moveTo(0.8);
+    await expect.poll(() => headlineOf(page)).toMatch(/^3,\d+ clusters need 9 management clusters/);
+    expect(await monthly.textContent()).not.toBe(before);
+    expect(await page.locator(".region:has(.tag) .card.new b").allTextContents()).toEqual(["mc3", "mc6", "mc9"]);
+    expect(await figure(page, "Management clusters").locator(".delta").textContent()).toBe("+3");
+    expect(await clusterSlider(page).boundingBox()).toEqual(track);
+    expect(new Set(await dimmed.jsonValue())).toEqual(new Set([true]));
+
+    await moveTo(1);
+    await page.mouse.up();
+    await untilCurrent(page);
+    expect(await page.locator(".what-if").textContent()).toBe("What-if +1,800 clusters; +45,000 machines");
+    expect(await figure(page, "3-year TCO").locator(".delta").textContent()).toMatch(/^\+\$/);
+    expect(await getSliderRange(clusterSlider(page))).toEqual(["1800", "7200"]);
+    await page.keyboard.press("Control+z");
+    await expect.poll(() => box(page, "Workload clusters").inputValue()).not.toBe("3,600");
+    expect(problems).toEqual([]);
   });
-  await moveTo(0.34);
-  await page.mouse.down();
-  await moveTo(0.8);
-  await expect.poll(() => headlineOf(page)).toMatch(/^3,\d+ clusters need 9 management clusters/);
-  expect(await monthly.textContent()).not.toBe(before);
-  expect(await page.locator(".region:has(.tag) .card.new b").allTextContents()).toEqual(["mc3", "mc6", "mc9"]);
-  expect(await figure(page, "Management clusters").locator(".delta").textContent()).toBe("+3");
-  expect(await clusterSlider(page).boundingBox()).toEqual(track);
-  expect(new Set(await dimmed.jsonValue())).toEqual(new Set([true]));
 
-  await moveTo(1);
-  await page.mouse.up();
-  await untilCurrent(page);
-  expect(await page.locator(".what-if").textContent()).toBe("What-if +1,800 clusters; +45,000 machines");
-  expect(await figure(page, "3-year TCO").locator(".delta").textContent()).toMatch(/^\+\$/);
-  expect(await rangeOf(clusterSlider(page))).toEqual(["1800", "7200"]);
-  await page.keyboard.press("Control+z");
-  await expect.poll(() => box(page, "Workload clusters").inputValue()).not.toBe("3,600");
-  expect(problems).toEqual([]);
-});
+  test("keeps the baseline across a reload, and can reset to it or pin a new one", async () => {
+    const {page, problems} = await visit("?clusters=100");
+    await enter(page, "Workload clusters", "150");
+    await inAddress(page).toEqual({clusters: "150"});
+    await reload(page);
+    const strip = page.locator(".baseline-strip");
+    expect(await strip.textContent()).toMatch(/^Baseline 100 clusters, 2,000 machinesWhat-if \+50 clusters/);
 
-test("the baseline travels in the link, and can be restored and replaced", async () => {
-  const {page, problems} = await visit("?clusters=100");
-  await enter(page, "Workload clusters", "150");
-  await inAddress(page).toEqual({clusters: "150"});
-  await reload(page);
-  const strip = page.locator(".baseline-strip");
-  expect(await strip.textContent()).toMatch(/^Baseline 100 clusters, 2,000 machinesWhat-if \+50 clusters/);
+    await button(page, "Reset to baseline").press("Enter");
+    await inAddress(page).toEqual({clusters: "100"});
+    expect(await page.locator(":focus").textContent()).toBe("Reset to baseline");
+    await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
+    await button(page, "Pin as baseline").click();
+    expect(await strip.textContent()).toMatch(/^Baseline 150 clusters/);
+    await expect.poll(() => page.locator(".key-figures .delta:not(:empty)").count()).toBe(0);
+    expect(page.url()).not.toContain("baseline");
+    expect(problems).toEqual([]);
+  });
 
-  await button(page, "Reset to baseline").press("Enter");
-  await inAddress(page).toEqual({clusters: "100"});
-  expect(await page.locator(":focus").textContent()).toBe("Reset to baseline");
-  await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
-  await button(page, "Pin as baseline").click();
-  expect(await strip.textContent()).toMatch(/^Baseline 150 clusters/);
-  await expect.poll(() => page.locator(".key-figures .delta:not(:empty)").count()).toBe(0);
-  expect(page.url()).not.toContain("baseline");
-  expect(problems).toEqual([]);
-});
+  test("scales machines with clusters until the ratio is unlocked", async () => {
+    const {page} = await visit("?clusters=100&machines=500");
+    expect((await clusterSlider(page).boundingBox())?.width).toBeGreaterThanOrEqual(280);
+    await clusterSlider(page).focus();
+    await pressEach(page, ["ArrowRight", "ArrowRight"]);
+    await inAddress(page).toEqual({clusters: "104", machines: "520"});
 
-test("machines follow the clusters until the ratio is unlocked", async () => {
-  const {page} = await visit("?clusters=100&machines=500");
-  expect((await clusterSlider(page).boundingBox())?.width).toBeGreaterThanOrEqual(280);
-  await clusterSlider(page).focus();
-  await pressEach(page, ["ArrowRight", "ArrowRight"]);
-  await inAddress(page).toEqual({clusters: "104", machines: "520"});
+    await button(page, "Locked at 5 per cluster").click();
+    await enter(page, "Workload clusters", "260");
+    await inAddress(page).toEqual({clusters: "260", machines: "520"});
+    await enter(page, "Workload clusters", "600");
+    // Every cluster has at least one machine.
+    await inAddress(page).toEqual({clusters: "600", machines: "600"});
+    expect(await getSliderRange(clusterSlider(page))).toEqual(["300", "1200"]);
 
-  await button(page, "Locked at 5 per cluster").click();
-  await enter(page, "Workload clusters", "260");
-  await inAddress(page).toEqual({clusters: "260", machines: "520"});
-  await enter(page, "Workload clusters", "600");
-  await inAddress(page).toEqual({clusters: "600", machines: "600"}); // every cluster has at least one machine
-  expect(await rangeOf(clusterSlider(page))).toEqual(["300", "1200"]);
+    await enter(page, "Machines", "99");
+    expect(await page.locator(".slider [role=alert]").last().textContent()).toMatch(
+      /^Machines must be .*\(600\), got 99/
+    );
+    await enter(page, "Workload clusters", "many");
+    expect(await page.locator(".slider [role=alert]").first().textContent()).toMatch(
+      /^Workload clusters must .*"many"/
+    );
+    await enter(page, "Machines", "");
+    await inAddress(page).toEqual({clusters: "600"});
+  });
 
-  await enter(page, "Machines", "99");
-  expect(await page.locator(".slider [role=alert]").last().textContent()).toMatch(
-    /^Machines must be .*\(600\), got 99/
-  );
-  await enter(page, "Workload clusters", "many");
-  expect(await page.locator(".slider [role=alert]").first().textContent()).toMatch(/^Workload clusters must .*"many"/);
-  await enter(page, "Machines", "");
-  await inAddress(page).toEqual({clusters: "600"});
-});
+  test("loads a scale tier's example, keeps the provider and highlights the current tier", async () => {
+    const {page, problems} = await visit("?clusters=900&provider=vsphere&regions=us,eu&residency=eu");
+    const activeTier = page.getByRole("group", {name: "Scale tier"}).getByRole("button", {pressed: true});
+    await button(page, "Small").click();
+    await inAddress(page).toMatchObject({clusters: "15", provider: "vsphere", regions: "us"});
+    expect(await activeTier.textContent()).toBe("Small");
+    expect(await getSliderRange(clusterSlider(page))).toEqual(["7", "30"]);
+    await enter(page, "Workload clusters", "300");
+    expect(await activeTier.textContent()).toBe("Large");
+    expect(problems).toEqual([]);
+  });
 
-test("a scale tier loads its example fleet, keeps the provider, and stays lit while the fleet is in it", async () => {
-  const {page, problems} = await visit("?clusters=900&provider=vsphere&regions=us,eu&residency=eu");
-  const lit = page.getByRole("group", {name: "Scale tier"}).getByRole("button", {pressed: true});
-  await button(page, "Small").click();
-  await inAddress(page).toMatchObject({clusters: "15", provider: "vsphere", regions: "us"});
-  expect(await lit.textContent()).toBe("Small");
-  expect(await rangeOf(clusterSlider(page))).toEqual(["7", "30"]);
-  await enter(page, "Workload clusters", "300");
-  expect(await lit.textContent()).toBe("Large");
-  expect(problems).toEqual([]);
-});
+  test("shares a plan, saves it to a file, reopens it and resets it", async () => {
+    const {page, problems} = await visit("?clusters=100", {permissions: ["clipboard-read", "clipboard-write"]});
+    await enter(page, "Workload clusters", "1.200");
+    await button(page, "Share").click();
+    await page.getByText("Link copied").waitFor();
+    const shared = new URL(await page.evaluate(() => navigator.clipboard.readText())).searchParams;
+    expect([shared.get("clusters"), shared.get("start")]).toEqual(["1200", expect.stringMatching(/^\d{4}-\d\d$/)]);
+    expect(shared.get("p.baseline")).toMatch(/^clusters=100&.*start=/);
 
-test("a plan is shared, saved, undone, opened and reset, and keeps its start month", async () => {
-  const {page, problems} = await visit("?clusters=100", {permissions: ["clipboard-read", "clipboard-write"]});
-  await enter(page, "Workload clusters", "1.200");
-  await button(page, "Share").click();
-  await page.getByText("Link copied").waitFor();
-  const shared = new URL(await page.evaluate(() => navigator.clipboard.readText())).searchParams;
-  expect([shared.get("clusters"), shared.get("start")]).toEqual(["1200", expect.stringMatching(/^\d{4}-\d\d$/)]);
-  expect(shared.get("p.baseline")).toMatch(/^clusters=100&.*start=/);
+    const [download] = await Promise.all([page.waitForEvent("download"), chooseFromFileMenu(page, "Save to file")]);
+    const file = await download.path();
+    expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({clusters: 1_200, start: `${shared.get("start")}-01`});
+    await chooseFromFileMenu(page, "Undo");
+    await inAddress(page).toEqual({clusters: "100"});
 
-  const [download] = await Promise.all([page.waitForEvent("download"), chooseFromFileMenu(page, "Save to file")]);
-  const file = await download.path();
-  expect(JSON.parse(readFileSync(file, "utf8"))).toMatchObject({clusters: 1_200, start: `${shared.get("start")}-01`});
-  await chooseFromFileMenu(page, "Undo");
-  await inAddress(page).toEqual({clusters: "100"});
+    await page.getByLabel("Scenario file").setInputFiles({name: "notes.json", mimeType: "", buffer: Buffer.from("{")});
+    await page.getByText(/^notes\.json: .* No settings were changed/).waitFor();
+    await page.getByLabel("Scenario file").setInputFiles(file);
+    await expect.poll(() => headlineOf(page)).toContain("1,200 clusters");
+    await chooseFromFileMenu(page, "Reset all settings");
+    await inAddress(page).toEqual({});
+    expect(problems).toEqual([]);
+  });
 
-  await page.getByLabel("Scenario file").setInputFiles({name: "notes.json", mimeType: "", buffer: Buffer.from("{")});
-  await page.getByText(/^notes\.json: .* No settings were changed/).waitFor();
-  await page.getByLabel("Scenario file").setInputFiles(file);
-  await expect.poll(() => headlineOf(page)).toContain("1,200 clusters");
-  await chooseFromFileMenu(page, "Reset all settings");
-  await inAddress(page).toEqual({});
-  expect(problems).toEqual([]);
-});
+  test("restores a plan saved by an older version and offers on-premises prices", async () => {
+    const query = "?name=Fleet&clusters=300&basis=demand&provider=azure&prices=onprem/server-usd:30000";
+    const {page, problems} = await visit("");
+    await page.evaluate((last) => localStorage.setItem("headroom.last", last), query);
+    await open(page, inject("site"));
+    await chooseFromFileMenu(page, "Restore last plan");
+    expect(await page.locator(".link-message").textContent()).toMatch(/uses Azure prices.*created before/);
+    await inAddress(page).toHaveProperty("provider", "azure");
+    await inAddress(page).not.toHaveProperty("priceBook");
+    await button(page, "Use on-premises prices").click();
+    await inAddress(page).toHaveProperty("priceBook", "onprem");
+    expect(problems).toEqual([]);
+  });
 
-test("a plan that an older version kept in the browser opens as it was, and offers its other readings", async () => {
-  const query = "?name=Fleet&clusters=300&basis=demand&provider=azure&prices=onprem/server-usd:30000";
-  const {page, problems} = await visit("");
-  await page.evaluate((last) => localStorage.setItem("headroom.last", last), query);
-  await open(page, inject("site"));
-  await chooseFromFileMenu(page, "Restore last plan");
-  expect(await page.locator(".link-message").textContent()).toMatch(/uses Azure prices.*created before/);
-  await inAddress(page).toHaveProperty("provider", "azure");
-  await inAddress(page).not.toHaveProperty("priceBook");
-  await button(page, "Use on-premises prices").click();
-  await inAddress(page).toHaveProperty("priceBook", "onprem");
-  expect(problems).toEqual([]);
-});
+  test("fits both sliders on a phone and limits the drawer to half the screen", async () => {
+    const {page} = await visit("?clusters=60", {viewport: narrow});
+    for (const slider of await page.getByRole("slider").all())
+      expect((await slider.boundingBox())?.width).toBeGreaterThan(300);
+    await enter(page, "Workload clusters", "80");
+    await expect.poll(() => headlineOf(page)).toMatch(/^80 clusters/);
 
-test("on a phone both sliders are visible, and the drawer leaves half of the screen to the results", async () => {
-  const {page} = await visit("?clusters=60", {viewport: narrow});
-  for (const slider of await page.getByRole("slider").all())
-    expect((await slider.boundingBox())?.width).toBeGreaterThan(300);
-  await enter(page, "Workload clusters", "80");
-  await expect.poll(() => headlineOf(page)).toMatch(/^80 clusters/);
+    await button(page, "Settings").click();
+    await page.locator(".drawer .common").waitFor();
+    expect((await page.locator(".drawer").boundingBox())?.y).toBeGreaterThanOrEqual(narrow.height / 2);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(narrow.width);
+  });
 
-  await button(page, "Settings").click();
-  await page.locator(".drawer .common").waitFor();
-  expect((await page.locator(".drawer").boundingBox())?.y).toBeGreaterThanOrEqual(narrow.height / 2);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(narrow.width);
-});
+  test("starts a new plan without the example's settings or deltas", async () => {
+    const {page, problems} = await visit("");
+    const strip = page.locator(".baseline-strip");
+    await button(page, "Start my own plan").click();
+    await enter(page, "Workload clusters", "350");
+    await inAddress(page).toEqual({clusters: "350"});
+    expect(await strip.textContent()).toMatch(/^New plan 350 clusters/);
+    expect(page.url()).not.toContain("baseline");
 
-test("a new plan drops the example's settings and shows no deltas until a slider moves", async () => {
-  const {page, problems} = await visit("");
-  const strip = page.locator(".baseline-strip");
-  await button(page, "Start my own plan").click();
-  await enter(page, "Workload clusters", "350");
-  await inAddress(page).toEqual({clusters: "350"});
-  expect(await strip.textContent()).toMatch(/^New plan 350 clusters/);
-  expect(page.url()).not.toContain("baseline");
+    await clusterSlider(page).press("ArrowRight");
+    await expect
+      .poll(() => strip.textContent())
+      .toMatch(/^Baseline 350 clusters, 7,000 machinesWhat-if \+\d+ clusters/);
+    expect(problems).toEqual([]);
+  });
 
-  await clusterSlider(page).press("ArrowRight");
-  await expect.poll(() => strip.textContent()).toMatch(/^Baseline 350 clusters, 7,000 machinesWhat-if \+\d+ clusters/);
-  expect(problems).toEqual([]);
-});
-
-test("Undo returns from a new plan to the example", async () => {
-  const {page} = await visit("");
-  await button(page, "Start my own plan").click();
-  await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
-  expect(await page.locator(".baseline-strip").textContent()).toMatch(/^XL example 1,800 clusters/);
+  test("returns from a new plan to the example on Undo", async () => {
+    const {page} = await visit("");
+    await button(page, "Start my own plan").click();
+    await page.locator(".toast").getByRole("button", {name: "Undo"}).click();
+    expect(await page.locator(".baseline-strip").textContent()).toMatch(/^XL example 1,800 clusters/);
+  });
 });

@@ -1,7 +1,7 @@
 import {readFileSync} from "node:fs";
 import {csvParse, sum} from "d3";
 import type {Locator} from "playwright-core";
-import {expect, inject, test} from "vitest";
+import {describe, expect, inject, test} from "vitest";
 import {VERSION} from "../../src/lib/scenario/legacy-defaults.js";
 import {formatLink, parseLink} from "../../src/lib/scenario/link.js";
 import {catalog} from "../library.js";
@@ -28,108 +28,110 @@ function tableRows(table: Locator): Promise<Record<string, string>[]> {
   });
 }
 
-test.each(scenarios)("the detailed BOM of %s matches the table line by line", async (query) => {
-  const {page} = await visit(`pages/bill${query}`);
-  const csv = await downloadOf(page, "Detailed BOM (CSV)");
-  const rows = csvParse(csv.slice(1));
-  const shown = await tableRows(page.locator("#lines table"));
-  const permalink = `${inject("site")}pages/bill${formatLink(parseLink(`${query}&v=${VERSION}`, catalog).input, catalog)}`;
+describe("BOM page downloads", () => {
+  test.each(scenarios)("the detailed BOM CSV matches the table line by line for %s", async (query) => {
+    const {page} = await visit(`pages/bill${query}`);
+    const csv = await downloadOf(page, "Detailed BOM (CSV)");
+    const rows = csvParse(csv.slice(1));
+    const shown = await tableRows(page.locator("#lines table"));
+    const permalink = `${inject("site")}pages/bill${formatLink(parseLink(`${query}&v=${VERSION}`, catalog).input, catalog)}`;
 
-  expect(csv.startsWith("\ufeff")).toBe(true);
-  expect(csv.replaceAll("\r\n", "")).not.toContain("\n");
-  expect(shown).toHaveLength(rows.length);
-  expect(rows.some((row) => row.bought_item)).toBe(true);
-  for (const [index, row] of rows.entries()) {
-    const cells = shown[index] ?? {};
-    expect(toNumber(cells.VMs)).toBe(Number(row.bought_count));
-    expect(toNumber(cells.vCPU)).toBe(Number(row.bought_vcpu));
-    expect(toNumber(cells["RAM (GiB)"])).toBe(Number(row.bought_memory_gib));
-    expect(Math.abs(toNumber(cells.Monthly) - Number(row.usd_each_month))).toBeLessThan(2);
-    expect(Math.abs(toNumber(cells.Upfront) - Number(row.usd_at_start))).toBeLessThan(2);
-    expect(row.permalink).toBe(permalink);
-  }
-});
+    expect(csv.startsWith("\ufeff")).toBe(true);
+    expect(csv.replaceAll("\r\n", "")).not.toContain("\n");
+    expect(shown).toHaveLength(rows.length);
+    expect(rows.some((row) => row.bought_item)).toBe(true);
+    for (const [index, row] of rows.entries()) {
+      const cells = shown[index] ?? {};
+      expect(toNumber(cells.VMs)).toBe(Number(row.bought_count));
+      expect(toNumber(cells.vCPU)).toBe(Number(row.bought_vcpu));
+      expect(toNumber(cells["RAM (GiB)"])).toBe(Number(row.bought_memory_gib));
+      expect(Math.abs(toNumber(cells.Monthly) - Number(row.usd_each_month))).toBeLessThan(2);
+      expect(Math.abs(toNumber(cells.Upfront) - Number(row.usd_at_start))).toBeLessThan(2);
+      expect(row.permalink).toBe(permalink);
+    }
+  });
 
-test("the requirements before rounding are in the detailed BOM", async () => {
-  const {page} = await visit("pages/bill?clusters=300&priceBook=aws&horizon=1");
-  const rows = csvParse((await downloadOf(page, "Detailed BOM (CSV)")).slice(1)).filter(({role}) => role);
-  const shown = await tableRows(page.locator("#requirements table"));
+  test("the detailed BOM CSV includes the requirements before rounding", async () => {
+    const {page} = await visit("pages/bill?clusters=300&priceBook=aws&horizon=1");
+    const rows = csvParse((await downloadOf(page, "Detailed BOM (CSV)")).slice(1)).filter(({role}) => role);
+    const shown = await tableRows(page.locator("#requirements table"));
 
-  for (const [heading, column] of [
-    ["Total Kubernetes nodes", "nodes"],
-    ["vCPU per node", "vcpu_per_unit"],
-    ["RAM per node (GiB)", "memory_gib_per_unit"],
-    ["Required vCPU", "vcpu_total"],
-    ["Required RAM (GiB)", "memory_gib_total"]
-  ] as const)
-    expect(shown.map((row) => toNumber(row[heading]))).toEqual(rows.map((row) => Number(row[column])));
-});
+    for (const [heading, column] of [
+      ["Total Kubernetes nodes", "nodes"],
+      ["vCPU per node", "vcpu_per_unit"],
+      ["RAM per node (GiB)", "memory_gib_per_unit"],
+      ["Required vCPU", "vcpu_total"],
+      ["Required RAM (GiB)", "memory_gib_total"]
+    ] as const)
+      expect(shown.map((row) => toNumber(row[heading]))).toEqual(rows.map((row) => Number(row[column])));
+  });
 
-test("the JSON is the plan, as its schema says", async () => {
-  const {page} = await visit("pages/bill?clusters=300&basis=guide");
-  const plan = JSON.parse(await downloadOf(page, "Plan (JSON)"));
-  expect(schemaProblems(plan)).toBeUndefined();
-  expect(plan.totals.vcpu.plan).toBe(360);
-});
+  test("the plan JSON conforms to its schema", async () => {
+    const {page} = await visit("pages/bill?clusters=300&basis=guide");
+    const plan = JSON.parse(await downloadOf(page, "Plan (JSON)"));
+    expect(schemaProblems(plan)).toBeUndefined();
+    expect(plan.totals.vcpu.plan).toBe(360);
+  });
 
-test("the JSON of every vector is what library and command give, byte for byte", async () => {
-  const {page} = await visit("pages/bill");
-  for (const vector of vectors()) {
-    await open(page, `${inject("site")}pages/bill${formatLink(vector.scenario, catalog)}`);
-    const same = withoutVersion(await downloadOf(page, "Plan (JSON)")) === textOf(vector);
-    expect([vector.name, same]).toEqual([vector.name, true]);
-  }
-});
+  test("the plan JSON matches every test vector byte for byte", async () => {
+    const {page} = await visit("pages/bill");
+    for (const vector of vectors()) {
+      await open(page, `${inject("site")}pages/bill${formatLink(vector.scenario, catalog)}`);
+      const same = withoutVersion(await downloadOf(page, "Plan (JSON)")) === textOf(vector);
+      expect([vector.name, same]).toEqual([vector.name, true]);
+    }
+  });
 
-test.each([
-  "?clusters=1800&machines=45000&provider=metal3&centraliseMetrics=true&oneTimeCosts=network:9000.5",
-  "?clusters=400&machines=800&regions=a:0.7,b:0.3&priceBook=aws&commitment=1yr"
-])("the BOM page and the order list of %s have the Overview's costs", async (query) => {
-  const {page, problems} = await visit(query);
-  const figures = page.locator(".key-figures");
-  await expect.poll(() => figures.textContent()).toMatch(/P90 budget: \$/);
-  const text = (await figures.locator("dt, dd > b, small").allTextContents()).join("\n");
-  const amountAfter = (label: string) => toNumber(new RegExp(`${label}\\D*([\\d,]*\\d)`).exec(text)?.[1]);
-  const labels = ["Upfront", "Monthly", "Amortized monthly", "3-year TCO", "P90 budget"];
-  const [upfront, monthly, amortized, tco, budget] = labels.map(amountAfter);
+  test.each([
+    "?clusters=1800&machines=45000&provider=metal3&centraliseMetrics=true&oneTimeCosts=network:9000.5",
+    "?clusters=400&machines=800&regions=a:0.7,b:0.3&priceBook=aws&commitment=1yr"
+  ])("the BOM table and order list show the same costs as the Overview for %s", async (query) => {
+    const {page, problems} = await visit(query);
+    const figures = page.locator(".key-figures");
+    await expect.poll(() => figures.textContent()).toMatch(/P90 budget: \$/);
+    const text = (await figures.locator("dt, dd > b, small").allTextContents()).join("\n");
+    const amountAfter = (label: string) => toNumber(new RegExp(`${label}\\D*([\\d,]*\\d)`).exec(text)?.[1]);
+    const labels = ["Upfront", "Monthly", "Amortized monthly", "3-year TCO", "P90 budget"];
+    const [upfront, monthly, amortized, tco, budget] = labels.map(amountAfter);
 
-  await goTo(page, "BOM");
-  const columnSums = async () => {
-    const rows = await tableRows(page.locator("#lines table"));
-    return labels.slice(0, 3).map((heading) => sum(rows, (row) => toNumber(row[heading])));
-  };
-  await expect.poll(columnSums).toEqual([upfront, monthly, amortized]);
+    await goTo(page, "BOM");
+    const columnSums = async () => {
+      const rows = await tableRows(page.locator("#lines table"));
+      return labels.slice(0, 3).map((heading) => sum(rows, (row) => toNumber(row[heading])));
+    };
+    await expect.poll(columnSums).toEqual([upfront, monthly, amortized]);
 
-  const order = await downloadOf(page, "Order list (CSV)");
-  for (const usd of [upfront, monthly, tco, budget]) expect(order).toContain(`$${usd?.toLocaleString("en-US")}`);
-  expect(problems).toEqual([]);
-});
+    const order = await downloadOf(page, "Order list (CSV)");
+    for (const usd of [upfront, monthly, tco, budget]) expect(order).toContain(`$${usd?.toLocaleString("en-US")}`);
+    expect(problems).toEqual([]);
+  });
 
-test("the servers to order add up to the upfront cost, including those for growth", async () => {
-  const {page} = await visit("pages/bill?clusters=2400&provider=metal3&centraliseMetrics=true&to=4000");
-  await page.locator("#servers").getByText("Server for growth").waitFor();
-  await page
-    .locator("#lines")
-    .getByRole("rowheader", {name: /for growth/})
-    .waitFor();
-  const upfrontOf = async (selector: string) =>
-    sum(await tableRows(page.locator(selector)), (row) => toNumber(row.Upfront));
-  const upfront = await upfrontOf("#servers table");
+  test("the servers to order, including those for growth, add up to the upfront cost", async () => {
+    const {page} = await visit("pages/bill?clusters=2400&provider=metal3&centraliseMetrics=true&to=4000");
+    await page.locator("#servers").getByText("Server for growth").waitFor();
+    await page
+      .locator("#lines")
+      .getByRole("rowheader", {name: /for growth/})
+      .waitFor();
+    const sumUpfront = async (selector: string) =>
+      sum(await tableRows(page.locator(selector)), (row) => toNumber(row.Upfront));
+    const upfront = await sumUpfront("#servers table");
 
-  expect(upfront).toBeGreaterThan(0);
-  expect(await upfrontOf("#lines table")).toBe(upfront);
+    expect(upfront).toBeGreaterThan(0);
+    expect(await sumUpfront("#lines table")).toBe(upfront);
 
-  await page.getByRole("button", {name: /^Reserve now/}).click();
-  await page.getByRole("heading", {level: 1, name: /^Reserve now/}).waitFor();
-  expect(await upfrontOf("#lines table")).toBe(upfront);
-});
+    await page.getByRole("button", {name: /^Reserve now/}).click();
+    await page.getByRole("heading", {level: 1, name: /^Reserve now/}).waitFor();
+    expect(await sumUpfront("#lines table")).toBe(upfront);
+  });
 
-test("the Excel files download", async () => {
-  const {page, problems} = await visit("pages/bill?clusters=60");
-  await page.getByText("Other downloads").click();
-  for (const name of ["Order list (Excel)", "Request for quote (Excel)"]) {
-    const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", {name}).click()]);
-    expect(readFileSync(await file.path(), "latin1")).toMatch(/^PK/);
-  }
-  expect(problems).toEqual([]);
+  test("the order list and the request for quote download as Excel files", async () => {
+    const {page, problems} = await visit("pages/bill?clusters=60");
+    await page.getByText("Other downloads").click();
+    for (const name of ["Order list (Excel)", "Request for quote (Excel)"]) {
+      const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", {name}).click()]);
+      expect(readFileSync(await file.path(), "latin1")).toMatch(/^PK/);
+    }
+    expect(problems).toEqual([]);
+  });
 });

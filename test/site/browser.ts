@@ -1,3 +1,5 @@
+// Opens pages of the built site in a browser, and provides the actions that the site tests share.
+
 import {readFileSync} from "node:fs";
 import type {Browser, BrowserContextOptions, Locator, Page, Request} from "playwright-core";
 import {inject, onTestFinished} from "vitest";
@@ -8,13 +10,13 @@ import {formatNumber, formatShort} from "../../src/lib/text/format.js";
 import {open, settled} from "./settled.js";
 import {frame} from "./still.js";
 
-/** Every page of the site, by the path below its root. */
+/** The path of every page, relative to the site root. */
 export const paths = sitePages.map(({path}) => path);
 
 export const wide = {width: 1440, height: 900};
 export const narrow = {width: 390, height: 844};
 
-/** Gives a page another size, and waits until it has it: a busy page follows later. */
+/** Resizes the viewport and waits for the new size to take effect, which can be delayed on a busy page. */
 export async function resize(page: Page, size: {readonly width: number; readonly height: number}): Promise<void> {
   await page.setViewportSize(size);
   await page.waitForFunction((width) => innerWidth === width, size.width);
@@ -23,7 +25,7 @@ export async function resize(page: Page, size: {readonly width: number; readonly
 
 let launched: Promise<Browser> | undefined;
 
-/** One browser for all files of a process, with which it ends. */
+/** Returns the browser that all test files in this process share. It closes when the process exits. */
 function openBrowser(): Promise<Browser> {
   launched ??= launchBrowser();
   return launched;
@@ -31,20 +33,23 @@ function openBrowser(): Promise<Browser> {
 
 export interface Visit {
   readonly page: Page;
-  /** Console errors, page errors and failed requests, as they come. */
+  /** Console errors, page errors and failed requests, in the order in which they occur. */
   readonly problems: string[];
-  /** The responses to requests, with their type and size as transferred with gzip. */
+  /** The URL and resource type of every request that received a response. */
   readonly requests: {readonly url: string; readonly type: string}[];
 }
 
 interface VisitOptions extends BrowserContextOptions {
-  /** Leaves folded what is folded, as a visitor finds it. */
+  /** Leaves collapsed sections closed, as a visitor first sees them. */
   readonly folded?: boolean;
-  /** Where the site is, if not at the usual address. */
+  /** The site's URL, if it differs from the default test server. */
   readonly site?: string;
 }
 
-/** Opens a page of the site in a context of its own, which ends with the test, waits until it shows its answer, and unfolds everything. */
+/**
+ * Opens a page in a new browser context, waits for its results, and expands its sections. The context closes when
+ * the test ends.
+ */
 export async function visit(
   path: string,
   {folded = false, site = inject("site"), ...options}: VisitOptions = {}
@@ -54,47 +59,51 @@ export async function visit(
   onTestFinished(() => context.close());
   const page = await context.newPage();
   const address = page.url.bind(page);
-  page.url = () => address().replace(/[&;]v=\d+/g, ""); // which rises, and says nothing of what is tested
+  // The link version is hidden because it changes between releases and is irrelevant to the tests.
+  page.url = () => address().replace(/[&;]v=\d+/g, "");
   const problems: string[] = [];
   const requests: {url: string; type: string}[] = [];
   page.on("console", (message) => ["error", "warning"].includes(message.type()) && problems.push(message.text()));
   page.on("pageerror", (error) => problems.push(error.message));
-  const isGone = goneWith(page);
+  const isNavigationAbort = trackNavigationAborts(page);
   page.on("requestfailed", (request) => {
-    if (!isGone(request)) problems.push(`${request.failure()?.errorText}: ${request.url()}`);
+    if (!isNavigationAbort(request)) problems.push(`${request.failure()?.errorText}: ${request.url()}`);
   });
   page.on("response", (response) => {
     if (response.status() >= 400) problems.push(`${response.status()}: ${response.url()}`);
     requests.push({url: response.url(), type: response.request().resourceType()});
   });
-  await open(page, site + ofToday(path));
+  await open(page, site + withCurrentVersion(path));
   if (!folded) await unfold(page);
   return {page, problems, requests};
 }
 
-/** Tells of a failed request whether the page that asked for it was left, which ends what it still loads. */
-function goneWith(page: Page): (request: Request) => boolean {
-  let isLeft = false;
+/** Returns a predicate that tells whether a request failed only because the browser navigated away. */
+function trackNavigationAborts(page: Page): (request: Request) => boolean {
+  let hasNavigated = false;
   page.on("request", (request) => {
-    isLeft ||= request.isNavigationRequest() && page.url() !== "about:blank";
+    hasNavigated ||= request.isNavigationRequest() && page.url() !== "about:blank";
   });
-  return (request) => isLeft && request.failure()?.errorText === "net::ERR_ABORTED";
+  return (request) => hasNavigated && request.failure()?.errorText === "net::ERR_ABORTED";
 }
 
-/** A link of a scenario that names its version, as the page itself writes it: of others it says what older ones meant. */
-function ofToday(path: string): string {
+/**
+ * Adds the current version to a scenario link, as the page does. Without it, the page shows a notice about older
+ * links.
+ */
+function withCurrentVersion(path: string): string {
   const [address = "", hash] = path.split("#");
   const [page = "", query = ""] = address.split("?");
   const isScenario = /(^|&)(clusters|machines|classes|basis)=/.test(query) && !/(^|&)(v|[a-e])=/.test(query);
   return isScenario ? `${page}?${query}&v=${VERSION}${hash ? `#${hash}` : ""}` : path;
 }
 
-/** Opens every part of a page that is folded away below its answer, and waits until it is filled. */
+/** Expands every top-level collapsed section and waits for it to render. */
 export async function unfold(page: Page): Promise<void> {
   await openAll(page, "#observablehq-main > details");
 }
 
-/** Opens what is folded, and waits until the page has filled it. */
+/** Expands the matching details elements and waits for them to render. */
 export async function openAll(page: Page, selector: string): Promise<void> {
   await page.locator(selector).evaluateAll((all) => {
     for (const details of all as HTMLDetailsElement[]) details.open = true;
@@ -110,20 +119,21 @@ export async function downloadOf(page: Page, name: string): Promise<string> {
   return readFileSync(await file.path(), "utf8");
 }
 
-/** How many sheets of paper a page takes. */
+/** Returns the number of sheets that the page prints on. */
 export async function sheetsOf(page: Page): Promise<number> {
-  await page.emulateMedia({media: null}); // as the page's own rules for print have it
+  // Clearing the emulation lets the page's print styles apply.
+  await page.emulateMedia({media: null});
   const pdf = await page.pdf({preferCSSPageSize: true});
   return pdf.toString("latin1").match(/\/Type \/Page\b/g)?.length ?? 0;
 }
 
-/** Shows every row of the tables that stand there, of which long ones begin with eight. */
+/** Shows all rows of every table. Long tables initially show eight. */
 export async function showAll(within: Page | Locator): Promise<void> {
-  const more = within.getByRole("button", {name: /^Show all \d+$/});
-  while (await more.count()) await more.first().click();
+  const showAllButtons = within.getByRole("button", {name: /^Show all \d+$/});
+  while (await showAllButtons.count()) await showAllButtons.first().click();
 }
 
-/** Opens the Settings drawer, and unfolds the given groups. */
+/** Opens the Settings drawer and expands the given groups. */
 export async function openDrawer(page: Page, ...groups: readonly string[]): Promise<void> {
   const toggle = page.getByRole("button", {name: "Settings", exact: true});
   if ((await toggle.getAttribute("aria-expanded")) !== "true") await toggle.click();
@@ -138,13 +148,16 @@ export async function chooseFromFileMenu(page: Page, command: string): Promise<v
   await header.getByRole("button", {name: command, exact: true}).click();
 }
 
-/** Types into a text box and leaves it. */
+/** Fills in a text box and moves the focus out of it. */
 export async function enter(page: Page, name: string, text: string): Promise<void> {
   await page.getByRole("textbox", {name, exact: true}).fill(text);
   await page.keyboard.press("Tab");
 }
 
-/** Returns the settings in the page's address, without the version, the default sizing method and the page's own parameters. */
+/**
+ * Returns the settings in the page's URL, without the version, the default sizing method and page-specific
+ * parameters.
+ */
 export function settingsInAddress(page: Page): Record<string, string> {
   const parameters = [...new URL(page.url()).searchParams];
   return Object.fromEntries(parameters.filter(([name, value]) => !name.includes(".") && value !== "demand"));
@@ -152,7 +165,7 @@ export function settingsInAddress(page: Page): Record<string, string> {
 
 /** Goes to a page through its link in the header, and then through its tab if it shares that link with another page. */
 export async function goTo(page: Page, title: string): Promise<void> {
-  const {menu = title} = sitePages.find((one) => one.title === title) ?? {};
+  const {menu = title} = sitePages.find((sitePage) => sitePage.title === title) ?? {};
   await page.getByRole("navigation", {name: "Pages"}).getByRole("link", {name: menu, exact: true}).click();
   await settled(page);
   const tab = page.getByRole("navigation", {name: menu}).getByRole("link", {name: title, exact: true});
@@ -161,13 +174,16 @@ export async function goTo(page: Page, title: string): Promise<void> {
   await settled(page);
 }
 
-/** The answer of a page, as a person sees it: its title, and what stands below. */
+/** Returns the page's heading and lead paragraph as one text. */
 export async function headlineOf(page: Page): Promise<string> {
   const parts = await page.locator("h1, .lead").allTextContents();
   return parts.filter(Boolean).join(" ").replaceAll("\u00a0", " ").replaceAll("\u2011", "-");
 }
 
-/** Whether an explanation's title is about the number in a cell, which may be rounded to three digits or to whole units. */
+/**
+ * Returns whether an explanation's title refers to the number in a cell, which may be rounded to three digits or to
+ * whole units.
+ */
 export function isAbout(title: string, text: string): boolean {
   const exact = Number(
     title

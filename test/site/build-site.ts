@@ -1,3 +1,5 @@
+// Global setup for the site tests. It builds the site and serves it on a local port.
+
 import {execFileSync} from "node:child_process";
 import {cpSync, mkdtempSync, readFileSync, rmSync} from "node:fs";
 import {createServer} from "node:http";
@@ -9,14 +11,17 @@ import type {TestProject} from "vitest/node";
 
 declare module "vitest" {
   interface ProvidedContext {
-    /** Address of the built site, below a path as on GitHub Pages, with the Content-Security-Policy of the build. */
+    /**
+     * The URL of the built site. It is served under a subpath, as on GitHub Pages, with the build's
+     * Content-Security-Policy.
+     */
     site: string;
-    /** The folder of the built site, which stays as it is while a test builds it again. */
+    /** A copy of the built site, which is unaffected when a test rebuilds it. */
     dist: string;
   }
 }
 
-/** Builds the site and serves a copy of it below /headroom/, for all tests of the site; one of them builds it again. */
+/** Builds the site and serves a copy under /headroom/. A copy is needed because one test rebuilds the site. */
 export default async function setup({provide}: TestProject): Promise<() => void> {
   // Vitest runs this once for each project, in the same process.
   if (process.env.SITE_BUILT_BY !== String(process.pid)) execFileSync("npm", ["run", "build"], {stdio: "pipe"});

@@ -1,17 +1,19 @@
+// Provides a fake server for the GitHub and GitLab comment APIs.
+
 import {once} from "node:events";
 import {createServer} from "node:http";
 import type {AddressInfo} from "node:net";
 
-/** A place for comments that answers as the interfaces of GitHub and GitLab do. */
+/** A running fake comment server and the data that it has received. */
 export interface CommentServer {
   readonly address: string;
   readonly comments: {readonly id: number; body: string}[];
-  /** Method and path of every request. */
+  /** The method and path of every request. */
   readonly asked: string[];
   close(): void;
 }
 
-/** Opens one on loopback, with a comment that somebody else wrote. */
+/** Starts the server on the loopback interface, with one existing comment from another author. */
 export async function commentServer(): Promise<CommentServer> {
   const comments = [{id: 1, body: "Looks good."}];
   const asked: string[] = [];

@@ -1,6 +1,6 @@
 import {csvParse, sum} from "d3";
 import type {Page} from "playwright-core";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {downloadOf, headlineOf, showAll, unfold, visit} from "./browser.js";
 import {untilStill} from "./still.js";
 
@@ -14,7 +14,7 @@ function amountIn(text: string): number {
 }
 
 /** Returns the amounts of each row of a table, by the row's heading. */
-async function rowsOf(page: Page, name: string): Promise<Record<string, number[]>> {
+async function readTableAmounts(page: Page, name: string): Promise<Record<string, number[]>> {
   const rows = await page
     .getByRole("region", {name, exact: true})
     .locator("tbody tr, tfoot tr")
@@ -31,72 +31,74 @@ async function moneyFigures(page: Page): Promise<number[]> {
   return names.map((name) => amountIn(text.slice(text.indexOf(name))));
 }
 
-test("an EKS plan is in euros throughout, and its years add up", async () => {
-  const {page, problems} = await visit(`pages/cost${eks}`);
-  const [, , amortized, tco = 0] = await moneyFigures(page);
-  await showAll(page);
+describe("the Cost page", () => {
+  test("shows an EKS plan in euros, with yearly costs that add up to the TCO", async () => {
+    const {page, problems} = await visit(`pages/cost${eks}`);
+    const [, , amortized, tco = 0] = await moneyFigures(page);
+    await showAll(page);
 
-  // The price book is a form, which stays in USD.
-  const text = await page.locator("#observablehq-main > :not(#prices)").allTextContents();
-  expect(text.join(" ").match(/.{0,40}\$\d.{0,20}/g)).toBeNull();
-  expect(await page.locator("#prices caption").textContent()).toContain("(USD)");
-  // 90 clusters × $0.10 × 730 hours × 0.92
-  expect(await headlineOf(page)).toContain("managed control plane fees (€6,044/month");
-  expect(amountIn((await page.locator("#lines tfoot").textContent()) ?? "")).toBe(amortized);
+    // The price book is a form, which stays in USD.
+    const text = await page.locator("#observablehq-main > :not(#prices)").allTextContents();
+    expect(text.join(" ").match(/.{0,40}\$\d.{0,20}/g)).toBeNull();
+    expect(await page.locator("#prices caption").textContent()).toContain("(USD)");
+    // The fee is 90 clusters × $0.10 × 730 hours × 0.92.
+    expect(await headlineOf(page)).toContain("managed control plane fees (€6,044/month");
+    expect(amountIn((await page.locator("#lines tfoot").textContent()) ?? "")).toBe(amortized);
 
-  const years = await rowsOf(page, "Cost by year");
-  const {Total: total = [], "Total at list prices": list = []} = years;
-  const discount = years["Cloud discount (12%), included in the total"] ?? [];
-  expect([sum(total.slice(0, -1)), total.at(-1)]).toEqual([tco, tco]);
-  expect(list.map((amount, index) => amount + (discount[index] ?? 0))).toEqual(total);
-  expect(tco / (list.at(-1) ?? 0)).toBeCloseTo(0.88, 3);
+    const years = await readTableAmounts(page, "Cost by year");
+    const {Total: total = [], "Total at list prices": list = []} = years;
+    const discount = years["Cloud discount (12%), included in the total"] ?? [];
+    expect([sum(total.slice(0, -1)), total.at(-1)]).toEqual([tco, tco]);
+    expect(list.map((amount, index) => amount + (discount[index] ?? 0))).toEqual(total);
+    expect(tco / (list.at(-1) ?? 0)).toBeCloseTo(0.88, 3);
 
-  const exported = csvParse((await downloadOf(page, "Export CSV: cost by year")).slice(1));
-  expect(exported).toContainEqual(expect.objectContaining({"3-year TCO": String(tco), Currency: "EUR"}));
-  expect(problems).toEqual([]);
-});
+    const exported = csvParse((await downloadOf(page, "Export CSV: cost by year")).slice(1));
+    expect(exported).toContainEqual(expect.objectContaining({"3-year TCO": String(tco), Currency: "EUR"}));
+    expect(problems).toEqual([]);
+  });
 
-test("selecting a commitment gives the TCO that its row promised", async () => {
-  const {page, problems} = await visit(`pages/cost${eks}`, {folded: true});
-  await untilStill(page);
-  expect(await page.locator("#commitments").textContent()).toContain("Reserved Instances");
-  const {"3-year commitment": row = []} = await rowsOf(page, "On demand vs. commitments");
-  const promised = row.at(-3);
-  expect(sum(row.slice(3, -3))).toBe(promised);
+  test("shows the TCO from a commitment's row after that commitment is selected", async () => {
+    const {page, problems} = await visit(`pages/cost${eks}`, {folded: true});
+    await untilStill(page);
+    expect(await page.locator("#commitments").textContent()).toContain("Reserved Instances");
+    const {"3-year commitment": row = []} = await readTableAmounts(page, "On demand vs. commitments");
+    const promised = row.at(-3);
+    expect(sum(row.slice(3, -3))).toBe(promised);
 
-  await page.getByRole("button", {name: "Select: 3-year commitment"}).click();
-  await expect.poll(() => headlineOf(page)).toContain("including prepayments");
-  expect((await moneyFigures(page)).slice(0, 4)).toEqual([...row.slice(0, 3), promised]);
-  expect(problems).toEqual([]);
-});
+    await page.getByRole("button", {name: "Select: 3-year commitment"}).click();
+    await expect.poll(() => headlineOf(page)).toContain("including prepayments");
+    expect((await moneyFigures(page)).slice(0, 4)).toEqual([...row.slice(0, 3), promised]);
+    expect(problems).toEqual([]);
+  });
 
-test.each(["?clusters=300&currency=EUR:0.92", "?clusters=300&provider=metal3&growthPercent=60&horizon=36"])(
-  "the figures of %s agree with the Overview and with the tables",
-  async (query) => {
-    const onOverview = await moneyFigures((await visit(query, {folded: true})).page);
-    const {page} = await visit(`pages/cost${query}`, {folded: true});
-    expect(await moneyFigures(page)).toEqual(onOverview);
+  test.each(["?clusters=300&currency=EUR:0.92", "?clusters=300&provider=metal3&growthPercent=60&horizon=36"])(
+    "shows the same costs as the Overview and its own tables for %s",
+    async (query) => {
+      const onOverview = await moneyFigures((await visit(query, {folded: true})).page);
+      const {page} = await visit(`pages/cost${query}`, {folded: true});
+      expect(await moneyFigures(page)).toEqual(onOverview);
 
-    const [upfront, monthly, amortized, tco] = onOverview;
-    for (const name of ["Cost by tier", "Cost by region"]) {
-      const {Total: _, ...rows} = await rowsOf(page, name);
-      const totals = [-3, -2, -1].map((column) => sum(Object.values(rows), (row) => row.at(column)));
-      expect(totals).toEqual([upfront, monthly, amortized]);
+      const [upfront, monthly, amortized, tco] = onOverview;
+      for (const name of ["Cost by tier", "Cost by region"]) {
+        const {Total: _, ...rows} = await readTableAmounts(page, name);
+        const totals = [-3, -2, -1].map((column) => sum(Object.values(rows), (row) => row.at(column)));
+        expect(totals).toEqual([upfront, monthly, amortized]);
+      }
+      expect((await readTableAmounts(page, "Cost by year")).Total?.at(-1)).toBe(tco);
+      expect(await page.locator("#books .selected td").nth(3).textContent().then(String).then(amountIn)).toBe(tco);
     }
-    expect((await rowsOf(page, "Cost by year")).Total?.at(-1)).toBe(tco);
-    expect(await page.locator("#books .selected td").nth(3).textContent().then(String).then(amountIn)).toBe(tco);
-  }
-);
+  );
 
-test("a cost entered in USD is added in the display currency", async () => {
-  const {page, problems} = await visit("pages/cost?clusters=350&machines=8750&currency=EUR:0.5", {folded: true});
-  const [, before = 0] = await moneyFigures(page);
-  // 80% of 12,500 VMs per Prism Central is 400 clusters of 25 machines.
-  expect(await page.locator("#per-cluster").textContent()).toMatch(/1 more management cluster.* 401 clusters/);
+  test("converts a license cost entered in USD to the display currency", async () => {
+    const {page, problems} = await visit("pages/cost?clusters=350&machines=8750&currency=EUR:0.5", {folded: true});
+    const [, before = 0] = await moneyFigures(page);
+    // 80% of 12,500 VMs per Prism Central is 400 clusters of 25 machines.
+    expect(await page.locator("#per-cluster").textContent()).toMatch(/1 more management cluster.* 401 clusters/);
 
-  await unfold(page);
-  await page.getByLabel("Licenses (USD/month)").fill("5,000");
-  await page.keyboard.press("Enter");
-  await expect.poll(async () => (await moneyFigures(page))[1]).toBe(before + 2_500);
-  expect(problems).toEqual([]);
+    await unfold(page);
+    await page.getByLabel("Licenses (USD/month)").fill("5,000");
+    await page.keyboard.press("Enter");
+    await expect.poll(async () => (await moneyFigures(page))[1]).toBe(before + 2_500);
+    expect(problems).toEqual([]);
+  });
 });

@@ -1,32 +1,35 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {headlineOf, visit} from "./browser.js";
 import {reload} from "./settled.js";
 
-test("the rollout plan comes first, and remembers completed steps together with the checklist", async () => {
-  const {page, problems} = await visit("pages/configuration", {folded: true});
-  expect(await headlineOf(page)).toContain("in 12 weeks"); // the guide's XL action plan
-  const sections = await page.locator("#observablehq-main h2").allTextContents();
-  expect(sections.slice(0, 3)).toEqual(["Rollout plan", "Scale test checklist", "Generated files"]);
+describe("the Deploy page", () => {
+  test("shows the rollout plan first and remembers checked steps after a reload", async () => {
+    const {page, problems} = await visit("pages/configuration", {folded: true});
+    // The guide's action plan for the XL tier takes 12 weeks.
+    expect(await headlineOf(page)).toContain("in 12 weeks");
+    const sections = await page.locator("#observablehq-main h2").allTextContents();
+    expect(sections.slice(0, 3)).toEqual(["Rollout plan", "Scale test checklist", "Generated files"]);
 
-  await page.locator(".phases input").first().check();
-  await page.locator(".checklist summary").first().click();
-  await page.locator(".checklist input").first().check();
-  await reload(page);
-  await expect.poll(() => page.locator(".step-list :checked").count()).toBe(2);
+    await page.locator(".phases input").first().check();
+    await page.locator(".checklist summary").first().click();
+    await page.locator(".checklist input").first().check();
+    await reload(page);
+    await expect.poll(() => page.locator(".step-list :checked").count()).toBe(2);
 
-  await page.getByLabel("Sized for").selectOption("mc2");
-  await expect.poll(() => new URL(page.url()).searchParams.get("c.for")).toBe("mc2");
-  expect(problems).toEqual([]);
-});
+    await page.getByLabel("Sized for").selectOption("mc2");
+    await expect.poll(() => new URL(page.url()).searchParams.get("c.for")).toBe("mc2");
+    expect(problems).toEqual([]);
+  });
 
-test("optional files are added on request, and a pasted manifest is checked", async () => {
-  const {page, problems} = await visit("pages/configuration?clusters=8&provider=vsphere&platform=cluster-api");
-  await page.locator(".optional-files [value=scale-test]").check();
-  await expect.poll(() => page.locator("#file-scale-test-create-clusters-sh").count()).toBe(1);
-  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", {name: /ZIP/}).click()]);
-  expect(file.suggestedFilename()).toMatch(/[.]zip$/);
+  test("adds optional files, downloads a ZIP and checks a pasted manifest", async () => {
+    const {page, problems} = await visit("pages/configuration?clusters=8&provider=vsphere&platform=cluster-api");
+    await page.locator(".optional-files [value=scale-test]").check();
+    await expect.poll(() => page.locator("#file-scale-test-create-clusters-sh").count()).toBe(1);
+    const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", {name: /ZIP/}).click()]);
+    expect(file.suggestedFilename()).toMatch(/[.]zip$/);
 
-  await page.getByLabel("Manifest to check").fill("kube-apiserver --etcd-quorum-read=true");
-  await page.getByRole("cell", {name: "--etcd-quorum-read", exact: true}).waitFor();
-  expect(problems).toEqual([]);
+    await page.getByLabel("Manifest to check").fill("kube-apiserver --etcd-quorum-read=true");
+    await page.getByRole("cell", {name: "--etcd-quorum-read", exact: true}).waitFor();
+    expect(problems).toEqual([]);
+  });
 });

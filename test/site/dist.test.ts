@@ -1,17 +1,17 @@
 import {existsSync, readdirSync, readFileSync, statSync} from "node:fs";
 import {dirname, join} from "node:path";
-import {expect, inject, test} from "vitest";
+import {describe, expect, inject, test} from "vitest";
 import {movedPages, sectionNow, sectionOfMovedPage} from "../../src/components/moved.js";
 import {paths} from "./browser.js";
 
-const out = inject("dist");
-const files = readdirSync(out, {recursive: true, encoding: "utf8"}).filter((file) =>
-  statSync(join(out, file)).isFile()
+const distFolder = inject("dist");
+const files = readdirSync(distFolder, {recursive: true, encoding: "utf8"}).filter((file) =>
+  statSync(join(distFolder, file)).isFile()
 );
 const pages = files.filter((file) => file.endsWith(".html"));
-const read = (file: string) => readFileSync(join(out, file), "utf8");
+const read = (file: string) => readFileSync(join(distFolder, file), "utf8");
 
-/** What a page loads or links to: imports of its script, workers, and addresses of its elements. */
+/** Returns everything that a page loads or links to: script imports, workers, and href and src attributes. */
 function references(file: string): string[] {
   const html = read(file);
   const imports = [...html.matchAll(/(?:from |import\(?\s*)"([^"]+)"/g)].map(([, specifier = ""]) => specifier);
@@ -21,104 +21,113 @@ function references(file: string): string[] {
 }
 
 function exists(file: string, reference: string): boolean {
-  const target = join(out, dirname(file), reference.replace(/[?#].*$/, ""));
+  const target = join(distFolder, dirname(file), reference.replace(/[?#].*$/, ""));
   return existsSync(target) || existsSync(`${target}.html`) || existsSync(join(target, "index.html"));
 }
 
-test("the build has the pages, and none shows an error", () => {
-  const all = [...paths, ...Object.keys(movedPages).map((page) => `pages/${page}`)];
-  expect(pages.sort()).toEqual(all.map((path) => `${path || "index"}.html`).sort());
-  expect(pages.filter((page) => read(page).includes("observablehq--error"))).toEqual([]);
-});
-
-/** Sections whose ID is set by a component rather than by the page. */
-const componentOfSection: Readonly<Record<string, string>> = {
-  "measurements#beside": "src/components/sources/guide-comparison.ts",
-  "measurements#not-predicted": "src/components/sources/accuracy.ts"
-};
-
-test("every section that a released page had leads to one that is there", () => {
-  const sections = readFileSync("test/released/anchors.txt", "utf8").trim().split("\n");
-  const missing = sections.filter((section) => {
-    const [page = "", id] = section.split("#");
-    const [name, now] = (page in movedPages ? sectionOfMovedPage(page, `#${id}`) : sectionNow(section)).split("#");
-    const pageFile = name ? `src/pages/${name}.md` : "src/index.md";
-    const source = readFileSync(componentOfSection[`${name}#${now}`] ?? pageFile, "utf8");
-    return !source.includes(`id="${now}"`) && !source.includes(`id: "${now}"`);
+describe("the built site", () => {
+  test("contains exactly the expected pages", () => {
+    const all = [...paths, ...Object.keys(movedPages).map((page) => `pages/${page}`)];
+    expect(pages.sort()).toEqual(all.map((path) => `${path || "index"}.html`).sort());
   });
-  expect(missing).toEqual([]);
-});
 
-test("the sections of the Forecast page lead to Limits, Cost and the Overview", () => {
-  const hashes = ["", "#limits", "#purchases", "#fleet", "#cost", "#payments", "#steps", "#notices"];
-  expect(hashes.map((hash) => sectionOfMovedPage("growth", hash))).toEqual([
-    "limits#forecast",
-    "limits#limits",
-    "limits#purchases",
-    "limits#forecast",
-    "cost#payments",
-    "cost#payments",
-    "#steps",
-    "#notices"
-  ]);
-});
+  test("has no page that shows an error", () => {
+    expect(pages.filter((page) => read(page).includes("observablehq--error"))).toEqual([]);
+  });
 
-test("a row that had an address leads to its section", () => {
-  const rows = [
-    "configuration#trouble-a",
-    "configuration#fix-a",
-    "configuration#alert-a",
-    "configuration#query-a",
-    "verification#query-a",
-    "measurements#about-a"
-  ];
-  expect(rows.map(sectionNow)).toEqual([
-    "configuration#troubleshooting",
-    "configuration#troubleshooting",
-    "configuration#files",
-    "verification#queries",
-    "verification#queries",
-    "measurements#tables"
-  ]);
-});
+  /** Sections whose ID is set by a component rather than by the page. */
+  const componentOfSection: Readonly<Record<string, string>> = {
+    "measurements#beside": "src/components/sources/guide-comparison.ts",
+    "measurements#not-predicted": "src/components/sources/accuracy.ts"
+  };
 
-test("every import of a page is relative, and everything a page names is there", () => {
-  for (const page of pages) {
-    const imports = [...read(page).matchAll(/(?:from |import\(?\s*)"([^"]+)"/g)].map(([, specifier = ""]) => specifier);
-    expect(imports.filter((specifier) => !/^\.\.?\//.test(specifier))).toEqual([]);
-    expect(references(page).filter((reference) => !/^https?:/.test(reference) && !exists(page, reference))).toEqual([]);
-  }
-});
+  test("resolves every released section anchor to an existing section", () => {
+    const sections = readFileSync("test/released/anchors.txt", "utf8").trim().split("\n");
+    const missing = sections.filter((section) => {
+      const [page = "", id] = section.split("#");
+      const [name, now] = (page in movedPages ? sectionOfMovedPage(page, `#${id}`) : sectionNow(section)).split("#");
+      const pageFile = name ? `src/pages/${name}.md` : "src/index.md";
+      const source = readFileSync(componentOfSection[`${name}#${now}`] ?? pageFile, "utf8");
+      return !source.includes(`id="${now}"`) && !source.includes(`id: "${now}"`);
+    });
+    expect(missing).toEqual([]);
+  });
 
-test("no page loads anything from another host", () => {
-  const loaded = /<(?:link|script|img|iframe)\b[^>]*?(?:href|src)="(https?:[^"]*)"/g;
-  expect(pages.flatMap((page) => [...read(page).matchAll(loaded)].map(([, url]) => url))).toEqual([]);
-  const styles = files.filter((file) => file.endsWith(".css"));
-  expect(styles.filter((file) => /url\(["']?https?:|@import\s+["']https?:/.test(read(file)))).toEqual([]);
-});
+  test("redirects sections of the former Forecast page to Limits, Cost and the Overview", () => {
+    const hashes = ["", "#limits", "#purchases", "#fleet", "#cost", "#payments", "#steps", "#notices"];
+    expect(hashes.map((hash) => sectionOfMovedPage("growth", hash))).toEqual([
+      "limits#forecast",
+      "limits#limits",
+      "limits#purchases",
+      "limits#forecast",
+      "cost#payments",
+      "cost#payments",
+      "#steps",
+      "#notices"
+    ]);
+  });
 
-test("no module needs Node, a version that is not known, or a package of a CDN", () => {
-  const modules = files.filter((file) => file.endsWith(".js"));
-  expect(modules.filter((file) => /(?:from|import)\s*["']node:/.test(read(file)))).toEqual([]);
-  expect(files.filter((file) => file.includes("@undefined"))).toEqual([]);
-  expect(existsSync(join(out, "_npm"))).toBe(false);
-});
+  test("redirects former table row anchors to their sections", () => {
+    const rows = [
+      "configuration#trouble-a",
+      "configuration#fix-a",
+      "configuration#alert-a",
+      "configuration#query-a",
+      "verification#query-a",
+      "measurements#about-a"
+    ];
+    expect(rows.map(sectionNow)).toEqual([
+      "configuration#troubleshooting",
+      "configuration#troubleshooting",
+      "configuration#files",
+      "verification#queries",
+      "verification#queries",
+      "measurements#tables"
+    ]);
+  });
 
-test("no page carries zod or arquero", () => {
-  const modules = files.filter((file) => file.endsWith(".js"));
-  expect(modules.filter((file) => /_node\/(zod|arquero)/.test(file) || /ZodError|flechette/.test(read(file)))).toEqual(
-    []
-  );
-});
+  test("uses only relative imports and has no broken local links", () => {
+    for (const page of pages) {
+      const imports = [...read(page).matchAll(/(?:from |import\(?\s*)"([^"]+)"/g)].map(
+        ([, specifier = ""]) => specifier
+      );
+      expect(imports.filter((specifier) => !/^\.\.?\//.test(specifier))).toEqual([]);
+      expect(references(page).filter((reference) => !/^https?:/.test(reference) && !exists(page, reference))).toEqual(
+        []
+      );
+    }
+  });
 
-test("the site carries the notices of the packages that it carries", () => {
-  const notices = read("third-party-notices.txt");
-  for (const name of ["d3-array", "@observablehq/plot", "htl", "@observablehq/runtime"])
-    expect(notices).toMatch(new RegExp(`^${name} \\d+\\.\\d+\\.\\d+, (ISC|MIT)\n\n.*Copyright`, "ms"));
-});
+  test("loads nothing from another host", () => {
+    const loaded = /<(?:link|script|img|iframe)\b[^>]*?(?:href|src)="(https?:[^"]*)"/g;
+    expect(pages.flatMap((page) => [...read(page).matchAll(loaded)].map(([, url]) => url))).toEqual([]);
+    const styles = files.filter((file) => file.endsWith(".css"));
+    expect(styles.filter((file) => /url\(["']?https?:|@import\s+["']https?:/.test(read(file)))).toEqual([]);
+  });
 
-test("the JSON Schemas are published at addresses that stay", () => {
-  const schemas = readdirSync("schema");
-  expect(schemas.length).toBeGreaterThan(3);
-  for (const name of schemas) expect(read(`schema/${name}`)).toBe(readFileSync(`schema/${name}`, "utf8"));
+  test("has no Node.js imports, unversioned modules or CDN packages", () => {
+    const modules = files.filter((file) => file.endsWith(".js"));
+    expect(modules.filter((file) => /(?:from|import)\s*["']node:/.test(read(file)))).toEqual([]);
+    expect(files.filter((file) => file.includes("@undefined"))).toEqual([]);
+    expect(existsSync(join(distFolder, "_npm"))).toBe(false);
+  });
+
+  test("does not bundle zod or arquero", () => {
+    const modules = files.filter((file) => file.endsWith(".js"));
+    expect(
+      modules.filter((file) => /_node\/(zod|arquero)/.test(file) || /ZodError|flechette/.test(read(file)))
+    ).toEqual([]);
+  });
+
+  test("includes license notices for its bundled packages", () => {
+    const notices = read("third-party-notices.txt");
+    for (const name of ["d3-array", "@observablehq/plot", "htl", "@observablehq/runtime"])
+      expect(notices).toMatch(new RegExp(`^${name} \\d+\\.\\d+\\.\\d+, (ISC|MIT)\n\n.*Copyright`, "ms"));
+  });
+
+  test("publishes the JSON Schemas under schema/", () => {
+    const schemas = readdirSync("schema");
+    expect(schemas.length).toBeGreaterThan(3);
+    for (const name of schemas) expect(read(`schema/${name}`)).toBe(readFileSync(`schema/${name}`, "utf8"));
+  });
 });

@@ -1,6 +1,11 @@
+// Removes repeated elements from a page to speed up accessibility checks.
+
 import type {Page} from "playwright-core";
 
-/** Leaves two of all siblings that are built alike, in their tags, classes and attributes: more of the same takes axe minutes. */
+/**
+ * Keeps only two of any siblings with the same tags, classes and attributes. axe would take minutes to check them
+ * all.
+ */
 export function keepFewOfAKind(page: Page): Promise<void> {
   return page.evaluate(() => {
     const prune = (element: Element): string => {

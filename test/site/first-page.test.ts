@@ -1,8 +1,8 @@
-/** The Overview. */
+/** Tests the Overview page. */
 
 import {sum} from "d3";
 import type {Page} from "playwright-core";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {lines, written} from "../own-cluster.js";
 import {downloadOf, headlineOf, narrow, openDrawer, resize, visit} from "./browser.js";
 import {clipped} from "./out-of-sight.js";
@@ -15,123 +15,125 @@ const keyFigure = (page: Page, name: string) => textOf(page, `.key-figures > :ha
 const focusedName = (page: Page) =>
   page.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.textContent);
 
-test("the runway, the chart, the action plan and the utilization table agree on the capacity and its end", async () => {
-  const {page, problems} = await visit("?clusters=60&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256");
-  await untilCurrent(page);
-  const runway = await textOf(page, '.key-figures > :has(dt:text("Capacity runway"))');
-  const [, capacity, month, year] = /Capacity: (\d+) clusters\s*Full in (\w+) (\d+)/.exec(runway) ?? [];
-  const date = `${month}\\w* ${year}`;
-  expect(await textOf(page, "#steps .verdict")).toMatch(new RegExp(date));
-  expect(await textOf(page, "#steps desc")).toMatch(
-    new RegExp(`capacity of ${capacity} clusters in ${date}: .*memory`)
-  );
-  expect(await textOf(page, ".do li:has-text('1 more host')")).toMatch(new RegExp(`${date}.*${capacity} clusters`));
-  expect(await textOf(page, ".utilization tbody tr")).toMatch(new RegExp(`of 256 GiB.*${capacity} clusters${date}`));
-  expect(problems).toEqual([]);
-});
+describe("the Overview", () => {
+  test("shows the same capacity and date in the runway, chart, action plan and table", async () => {
+    const {page, problems} = await visit("?clusters=60&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256");
+    await untilCurrent(page);
+    const runway = await textOf(page, '.key-figures > :has(dt:text("Capacity runway"))');
+    const [, capacity, month, year] = /Capacity: (\d+) clusters\s*Full in (\w+) (\d+)/.exec(runway) ?? [];
+    const date = `${month}\\w* ${year}`;
+    expect(await textOf(page, "#steps .verdict")).toMatch(new RegExp(date));
+    expect(await textOf(page, "#steps desc")).toMatch(
+      new RegExp(`capacity of ${capacity} clusters in ${date}: .*memory`)
+    );
+    expect(await textOf(page, ".do li:has-text('1 more host')")).toMatch(new RegExp(`${date}.*${capacity} clusters`));
+    expect(await textOf(page, ".utilization tbody tr")).toMatch(new RegExp(`of 256 GiB.*${capacity} clusters${date}`));
+    expect(problems).toEqual([]);
+  });
 
-test("the tiers add up to the key figures, and the selected layout has the same TCO", async () => {
-  const {page} = await visit("?clusters=900&provider=metal3&etcdNodes=own&centraliseMetrics=true&currency=EUR:0.92");
-  await page.locator(".layouts").waitFor();
-  await untilCurrent(page);
-  const headings = await page.locator(".bom thead th").allTextContents();
-  const columnSum = async (heading: string) => {
-    const cells = page.locator(`.bom tbody tr > :nth-child(${headings.indexOf(heading) + 1})`);
-    return sum(await cells.allTextContents(), amount);
-  };
-  expect(await columnSum("Upfront")).toBeGreaterThan(0);
-  expect(await columnSum("Upfront")).toBe(amount(await keyFigure(page, "Upfront")));
-  expect(await columnSum("Monthly")).toBe(amount(await keyFigure(page, "Monthly")));
-  expect(await textOf(page, ".layouts .chosen")).toContain(await keyFigure(page, "TCO"));
-  expect(await page.locator("#observablehq-main").textContent()).not.toContain("$");
+  test("shows tier costs and a layout TCO that match the key figures", async () => {
+    const {page} = await visit("?clusters=900&provider=metal3&etcdNodes=own&centraliseMetrics=true&currency=EUR:0.92");
+    await page.locator(".layouts").waitFor();
+    await untilCurrent(page);
+    const headings = await page.locator(".bom thead th").allTextContents();
+    const columnSum = async (heading: string) => {
+      const cells = page.locator(`.bom tbody tr > :nth-child(${headings.indexOf(heading) + 1})`);
+      return sum(await cells.allTextContents(), amount);
+    };
+    expect(await columnSum("Upfront")).toBeGreaterThan(0);
+    expect(await columnSum("Upfront")).toBe(amount(await keyFigure(page, "Upfront")));
+    expect(await columnSum("Monthly")).toBe(amount(await keyFigure(page, "Monthly")));
+    expect(await textOf(page, ".layouts .chosen")).toContain(await keyFigure(page, "TCO"));
+    expect(await page.locator("#observablehq-main").textContent()).not.toContain("$");
 
-  // Figures lead to their sources.
-  expect(await page.locator(".key-figures b a").getAttribute("href")).toContain("cost.html#payments");
-  await page.locator('.key-figures [data-explain^="cost.eachMonth"]').click();
-  expect(await textOf(page, "dialog.explain h2")).toMatch(/^Why €/);
-  await page.keyboard.press("Escape");
-  await page.locator('.bom tr:has-text("Dedicated etcd") [data-explain$=".iops"]').click();
-  await expect.poll(() => textOf(page, "dialog.explain")).toMatch(/data\/.*\.csv/);
-});
+    // Figures lead to their sources.
+    expect(await page.locator(".key-figures b a").getAttribute("href")).toContain("cost.html#payments");
+    await page.locator('.key-figures [data-explain^="cost.eachMonth"]').click();
+    expect(await textOf(page, "dialog.explain h2")).toMatch(/^Why €/);
+    await page.keyboard.press("Escape");
+    await page.locator('.bom tr:has-text("Dedicated etcd") [data-explain$=".iops"]').click();
+    await expect.poll(() => textOf(page, "dialog.explain")).toMatch(/data\/.*\.csv/);
+  });
 
-test("tier switches and the sizing method redraw the architecture and keep the keyboard focus", async () => {
-  const {page, problems} = await visit("");
-  const thanos = page.getByRole("switch", {name: "Thanos"});
-  const before = amount(await keyFigure(page, "Monthly"));
-  await thanos.press("Space");
-  await expect.poll(() => thanos.isChecked()).toBe(false);
-  await untilCurrent(page);
-  expect(await focusedName(page)).toBe("Thanos");
-  const price = amount(await textOf(page, '.card.off:has([role="switch"]) small'));
-  const saved = before - amount(await textOf(page, '.key-figures [data-explain^="cost.eachMonth"]'));
-  expect(Math.abs(price - saved)).toBeLessThanOrEqual(1);
-  await page.keyboard.press("Space");
-  await expect.poll(() => thanos.isChecked()).toBe(true);
+  test("keeps keyboard focus when a tier switch or the sizing method redraws the diagram", async () => {
+    const {page, problems} = await visit("");
+    const thanos = page.getByRole("switch", {name: "Thanos"});
+    const before = amount(await keyFigure(page, "Monthly"));
+    await thanos.press("Space");
+    await expect.poll(() => thanos.isChecked()).toBe(false);
+    await untilCurrent(page);
+    expect(await focusedName(page)).toBe("Thanos");
+    const price = amount(await textOf(page, '.card.off:has([role="switch"]) small'));
+    const saved = before - amount(await textOf(page, '.key-figures [data-explain^="cost.eachMonth"]'));
+    expect(Math.abs(price - saved)).toBeLessThanOrEqual(1);
+    await page.keyboard.press("Space");
+    await expect.poll(() => thanos.isChecked()).toBe(true);
 
-  await page.getByRole("group", {name: "Sizing method"}).getByRole("button", {name: "NKP guide"}).press("Enter");
-  await expect
-    .poll(() => headlineOf(page))
-    .toMatch(/^The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters/);
-  await untilCurrent(page);
-  expect(await focusedName(page)).toBe("NKP guide");
-  expect(await thanos.isDisabled()).toBe(true);
-  await page.getByRole("button", {name: "Show the calculated design"}).press("Enter");
-  await expect.poll(() => focusedName(page)).toBe("Show the guide's design");
-  expect(problems).toEqual([]);
-});
+    await page.getByRole("group", {name: "Sizing method"}).getByRole("button", {name: "NKP guide"}).press("Enter");
+    await expect
+      .poll(() => headlineOf(page))
+      .toMatch(/^The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters/);
+    await untilCurrent(page);
+    expect(await focusedName(page)).toBe("NKP guide");
+    expect(await thanos.isDisabled()).toBe(true);
+    await page.getByRole("button", {name: "Show the calculated design"}).press("Enter");
+    await expect.poll(() => focusedName(page)).toBe("Show the guide's design");
+    expect(problems).toEqual([]);
+  });
 
-test("a region shows its blast radius when it is clicked", async () => {
-  const {page} = await visit("?clusters=900&regions=us,eu,apac&layout=multi");
-  await page.locator(".region .fleet").first().click();
-  expect(await textOf(page, ".blast-radius")).toMatch(
-    /^If region us fails: 300 clusters down, 600 running but unmanaged/
-  );
-  expect(await page.locator(".region .tag").allTextContents()).toEqual(["Down", "Unmanaged", "Unmanaged"]);
+  test("shows a region's blast radius when the region is clicked", async () => {
+    const {page} = await visit("?clusters=900&regions=us,eu,apac&layout=multi");
+    await page.locator(".region .fleet").first().click();
+    expect(await textOf(page, ".blast-radius")).toMatch(
+      /^If region us fails: 300 clusters down, 600 running but unmanaged/
+    );
+    expect(await page.locator(".region .tag").allTextContents()).toEqual(["Down", "Unmanaged", "Unmanaged"]);
 
-  await page.getByRole("button", {name: "eu: show blast radius"}).press("Enter");
-  expect(await textOf(page, ".blast-radius")).toBe("If region eu fails: 300 clusters down (33% of the fleet).");
-  await page.keyboard.press("Enter");
-  expect(await page.locator(".region .tag").count()).toBe(0);
-});
+    await page.getByRole("button", {name: "eu: show blast radius"}).press("Enter");
+    expect(await textOf(page, ".blast-radius")).toBe("If region eu fails: 300 clusters down (33% of the fleet).");
+    await page.keyboard.press("Enter");
+    expect(await page.locator(".region .tag").count()).toBe(0);
+  });
 
-test("200 management clusters fit on the screen and download as SVG", async () => {
-  const {page, problems} = await visit("?clusters=20000&regions=us,eu,apac&managementClusters=200");
-  const counts = await page.locator(".region .card b").filter({hasText: "×"}).allTextContents();
-  expect(sum(counts, amount)).toBe(200);
-  expect((await page.locator(".architecture").boundingBox())?.height).toBeLessThan(700);
-  expect(await downloadOf(page, "Download SVG")).toMatch(/^<svg .*200 management clusters/);
+  test("fits a diagram of 200 management clusters on screen and downloads it as SVG", async () => {
+    const {page, problems} = await visit("?clusters=20000&regions=us,eu,apac&managementClusters=200");
+    const counts = await page.locator(".region .card b").filter({hasText: "×"}).allTextContents();
+    expect(sum(counts, amount)).toBe(200);
+    expect((await page.locator(".architecture").boundingBox())?.height).toBeLessThan(700);
+    expect(await downloadOf(page, "Download SVG")).toMatch(/^<svg .*200 management clusters/);
 
-  await resize(page, narrow);
-  expect(await clipped(page)).toEqual([]);
-  expect(problems).toEqual([]);
-});
+    await resize(page, narrow);
+    expect(await clipped(page)).toEqual([]);
+    expect(problems).toEqual([]);
+  });
 
-test("the drawer leaves the results visible, and Escape closes an explanation before the drawer", async () => {
-  const {page} = await visit("?clusters=60");
-  await untilCurrent(page);
-  await openDrawer(page);
-  const drawer = page.locator(".drawer");
-  const figures = (await page.locator(".key-figures").boundingBox()) ?? {x: 0, width: Number.NaN};
-  expect(figures.x + figures.width).toBeLessThanOrEqual((await drawer.boundingBox())?.x ?? 0);
+  test("keeps results visible beside the drawer, which Escape closes after any dialog", async () => {
+    const {page} = await visit("?clusters=60");
+    await untilCurrent(page);
+    await openDrawer(page);
+    const drawer = page.locator(".drawer");
+    const figures = (await page.locator(".key-figures").boundingBox()) ?? {x: 0, width: Number.NaN};
+    expect(figures.x + figures.width).toBeLessThanOrEqual((await drawer.boundingBox())?.x ?? 0);
 
-  await page.locator(".key-figures .number").first().press("Enter");
-  await page.keyboard.press("Escape");
-  expect([await page.locator("dialog[open]").count(), await drawer.isVisible()]).toEqual([0, true]);
-  await page.keyboard.press("Escape");
-  expect([await drawer.isVisible(), await focusedName(page)]).toEqual([false, "Settings"]);
-});
+    await page.locator(".key-figures .number").first().press("Enter");
+    await page.keyboard.press("Escape");
+    expect([await page.locator("dialog[open]").count(), await drawer.isVisible()]).toEqual([0, true]);
+    await page.keyboard.press("Escape");
+    expect([await drawer.isVisible(), await focusedName(page)]).toEqual([false, "Settings"]);
+  });
 
-test("a snapshot that is dropped on the page replaces the example fleet", async () => {
-  const {page, problems} = await visit("");
-  await page.evaluate(
-    (text) => {
-      const dataTransfer = new DataTransfer();
-      dataTransfer.items.add(new File([text], "headroom-cluster.txt"));
-      document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
-    },
-    written(lines).replace("nodes 4 worker", "nodes 3 worker")
-  );
-  await expect.poll(() => headlineOf(page)).toMatch(/^140 clusters/);
-  await expect.poll(() => textOf(page, "#steps .verdict")).toMatch(/6 nodes/);
-  expect(problems).toEqual([]);
+  test("replaces the example fleet when a cluster snapshot is dropped on the page", async () => {
+    const {page, problems} = await visit("");
+    await page.evaluate(
+      (text) => {
+        const dataTransfer = new DataTransfer();
+        dataTransfer.items.add(new File([text], "headroom-cluster.txt"));
+        document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
+      },
+      written(lines).replace("nodes 4 worker", "nodes 3 worker")
+    );
+    await expect.poll(() => headlineOf(page)).toMatch(/^140 clusters/);
+    await expect.poll(() => textOf(page, "#steps .verdict")).toMatch(/6 nodes/);
+    expect(problems).toEqual([]);
+  });
 });

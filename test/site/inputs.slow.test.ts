@@ -1,7 +1,7 @@
-/** The Settings drawer. */
+/** Tests the Settings drawer. */
 
 import type {Page} from "playwright-core";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {enter, headlineOf, openAll, openDrawer, settingsInAddress, visit} from "./browser.js";
 import {keepFewOfAKind} from "./few-of-a-kind.js";
 import {reload} from "./settled.js";
@@ -9,7 +9,7 @@ import {untilCurrent} from "./still.js";
 import {violations} from "./violations.js";
 
 const box = (page: Page, name: string) => page.getByRole("textbox", {name, exact: true});
-/** A select, or a text box with suggestions. */
+/** Locates a select or a text box with suggestions. */
 const combobox = (page: Page, name: string) => page.getByRole("combobox", {name, exact: true});
 const button = (page: Page, name: string) => page.getByRole("button", {name, exact: true});
 const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
@@ -23,146 +23,148 @@ async function typeCells(page: Page, ...texts: readonly string[]): Promise<void>
   }
 }
 
-test("growth is a rate, a target, a fixed number or milestones", async () => {
-  const {page, problems} = await visit("?clusters=60", {permissions: ["clipboard-write"]});
-  await button(page, "+20%/year").click();
-  await enter(page, "Growth rate (%)", "12,5");
-  await inAddress(page).toEqual({growthPercent: "12.5"});
-  await combobox(page, "Growth rate period").selectOption("per month");
-  await inAddress(page).toEqual({clustersPercent: "12.5", per: "month"});
-  await combobox(page, "Growth rate period").selectOption("per year");
+describe("the Settings drawer", () => {
+  test("accepts growth as a rate, a target cluster count or milestones", async () => {
+    const {page, problems} = await visit("?clusters=60", {permissions: ["clipboard-write"]});
+    await button(page, "+20%/year").click();
+    await enter(page, "Growth rate (%)", "12,5");
+    await inAddress(page).toEqual({growthPercent: "12.5"});
+    await combobox(page, "Growth rate period").selectOption("per month");
+    await inAddress(page).toEqual({clustersPercent: "12.5", per: "month"});
+    await combobox(page, "Growth rate period").selectOption("per year");
 
-  await combobox(page, "Growth model").selectOption("Target cluster count");
-  await enter(page, "Target clusters", "200");
-  await enter(page, "End date", "December 2028");
-  await inAddress(page).toEqual({to: "200", by: "2028-12"});
-  expect(await box(page, "Growth rate (%)").isVisible()).toBe(false);
+    await combobox(page, "Growth model").selectOption("Target cluster count");
+    await enter(page, "Target clusters", "200");
+    await enter(page, "End date", "December 2028");
+    await inAddress(page).toEqual({to: "200", by: "2028-12"});
+    expect(await box(page, "Growth rate (%)").isVisible()).toBe(false);
 
-  await combobox(page, "Growth model").selectOption("Milestones");
-  await button(page, "Add milestone").click();
-  await typeCells(page, "2028-06", "150");
-  await inAddress(page).toEqual({mode: "milestones", milestones: "2028-06:150:", by: "2028-12"});
-  await page.evaluate(() => navigator.clipboard.writeText("2028-01\t100\t2000\n2028-09\t180\t4000"));
-  await page.keyboard.press("Control+v");
-  await inAddress(page).toHaveProperty("milestones", "2028-01:100:2000,2028-09:180:4000");
-  expect(await errors(page)).toEqual([]);
-  expect(problems).toEqual([]);
-});
-
-test("provider, platform and control plane type are one choice each", async () => {
-  const {page} = await visit("?clusters=60");
-  await openDrawer(page);
-  await combobox(page, "Platform").selectOption("NKP Ultimate");
-  await combobox(page, "Control plane type").selectOption("Hosted (Kamaji)");
-  await inAddress(page).toEqual({platform: "nkp", edition: "ultimate", hostedControlPlanes: "kamaji"});
-  expect(await combobox(page, "NKP edition").isVisible()).toBe(false);
-  await combobox(page, "Platform").selectOption("NKP (auto)");
-  await combobox(page, "Control plane type").selectOption("Machines in each cluster");
-
-  await enter(page, "vCPU", "64");
-  await enter(page, "RAM (GiB)", "256 GiB");
-  await inAddress(page).toEqual({free: "vcpu:64,memoryGiB:256"});
-  const provider = combobox(page, "Infrastructure provider");
-  await provider.selectOption("Azure with AKS");
-  await inAddress(page).toMatchObject({provider: "azure", workersIn: "managed-pools", managedControlPlane: "true"});
-  await page.getByText("No effect on this plan. Applies only on-premises.").first().waitFor({state: "attached"});
-  expect(await box(page, "vCPU").inputValue()).toBe("64");
-
-  await reload(page);
-  await openDrawer(page);
-  expect(await provider.inputValue()).toBe("aks");
-  await provider.selectOption("vSphere");
-  await inAddress(page).toEqual({provider: "vsphere", free: "vcpu:64,memoryGiB:256"});
-});
-
-test("retention takes months, and the display currency a code and a rate", async () => {
-  const {page, problems} = await visit("?clusters=60");
-  await openDrawer(page);
-  await page.getByRole("checkbox", {name: "Centralized metrics (Thanos)"}).check();
-  await enter(page, "Object storage retention", "13");
-  expect(await errors(page)).toEqual([expect.stringMatching(/^Object storage retention in years must be/)]);
-  await combobox(page, "Object storage retention unit").selectOption("months");
-
-  await combobox(page, "Currency code").fill("eur");
-  await page.keyboard.press("Tab");
-  expect(await errors(page)).toEqual([expect.stringMatching(/^Display currency needs an exchange rate/)]);
-  await page.keyboard.type("0.92");
-  await inAddress(page).toEqual({centraliseMetrics: "true", objectRetentionDays: "396", currency: "EUR:0.92"});
-  await expect.poll(() => page.locator(".key-figures").textContent()).toContain("€");
-  expect(await errors(page)).toEqual([]);
-  expect(problems).toEqual([]);
-});
-
-test("invalid rows stay as typed while the plan keeps its last valid list", async () => {
-  const {page, problems} = await visit("?clusters=60");
-  await button(page, "1 region").click();
-  await enter(page, "Region 1: Name", "us, eu");
-  await inAddress(page).toEqual({regions: "us,eu"});
-  await enter(page, "Region 1: Share (%)", "70");
-  await enter(page, "Headroom (%)", "30");
-  await inAddress(page).toEqual({regions: "us,eu", headroomPercent: "30"});
-  expect(await errors(page)).toEqual([expect.stringMatching(/^Regions: .* 120%/)]);
-  expect(await box(page, "Region 1: Share (%)").inputValue()).toBe("70");
-  await enter(page, "Region 2: Share (%)", "30");
-  await inAddress(page).toHaveProperty("regions", "us:0.7,eu:0.3");
-
-  await button(page, "Remove region 1").click();
-  await inAddress(page).toHaveProperty("regions", "eu");
-  await page.keyboard.press("Control+z");
-  await expect.poll(() => box(page, "Region 1: Share (%)").inputValue()).toBe("70");
-  expect(problems).toEqual([]);
-});
-
-test("profiles, environments, quotas and residency are entered without a syntax, and pass axe", async () => {
-  const {page, problems} = await visit("?clusters=60&provider=azure&regions=us,eu");
-  await openDrawer(page);
-  await openAll(page, ".drawer details");
-  await button(page, "Add profile").click();
-  await button(page, "Add profile").click();
-  await page.keyboard.press("Control+a");
-  await typeCells(page, "edge", "240", "1", "0");
-  await expect.poll(() => headlineOf(page)).toMatch(/^300 clusters/);
-  await button(page, "Add environment").click();
-  await page.getByRole("group", {name: "Environment 2: Only in these regions"}).getByLabel("eu").check();
-  await button(page, "Add quota").click();
-  await combobox(page, "Quota 1: Quota").selectOption("vCPU per subscription per region (eu only)");
-  await enter(page, "Quota 1: Limit", "350");
-  await page.getByRole("group", {name: "Data residency regions"}).getByLabel("eu").check();
-  await inAddress(page).toMatchObject({
-    classes: "standard:60:3:17:1,edge:240:1:0:1",
-    environments: "production:70%,test:30%@eu",
-    quota: "azure/vcpu@eu:350",
-    residency: "eu"
+    await combobox(page, "Growth model").selectOption("Milestones");
+    await button(page, "Add milestone").click();
+    await typeCells(page, "2028-06", "150");
+    await inAddress(page).toEqual({mode: "milestones", milestones: "2028-06:150:", by: "2028-12"});
+    await page.evaluate(() => navigator.clipboard.writeText("2028-01\t100\t2000\n2028-09\t180\t4000"));
+    await page.keyboard.press("Control+v");
+    await inAddress(page).toHaveProperty("milestones", "2028-01:100:2000,2028-09:180:4000");
+    expect(await errors(page)).toEqual([]);
+    expect(problems).toEqual([]);
   });
 
-  await page.getByLabel("Show settings that have no effect").check();
-  await untilCurrent(page);
-  await keepFewOfAKind(page);
-  await page.evaluate(() => document.querySelector(".drawer")?.scrollTo(0, 0));
-  expect(await violations(page)).toEqual([]);
-  expect(problems).toEqual([]);
-});
+  test("sets the provider, platform and control plane type with one dropdown each", async () => {
+    const {page} = await visit("?clusters=60");
+    await openDrawer(page);
+    await combobox(page, "Platform").selectOption("NKP Ultimate");
+    await combobox(page, "Control plane type").selectOption("Hosted (Kamaji)");
+    await inAddress(page).toEqual({platform: "nkp", edition: "ultimate", hostedControlPlanes: "kamaji"});
+    expect(await combobox(page, "NKP edition").isVisible()).toBe(false);
+    await combobox(page, "Platform").selectOption("NKP (auto)");
+    await combobox(page, "Control plane type").selectOption("Machines in each cluster");
 
-test("existing hosts are typed as rows, and lists of clusters, hosts and milestones are imported", async () => {
-  const {page, problems} = await visit("?clusters=60&mode=milestones");
-  await openDrawer(page, "Hosts and prices");
-  await button(page, "Add host size").click();
-  await typeCells(page, "4", "16", "64", "", "60%");
-  await inAddress(page).toHaveProperty("ownHosts", "hosts:4,cores:16,memoryGiB:64,usedPercent:60");
+    await enter(page, "vCPU", "64");
+    await enter(page, "RAM (GiB)", "256 GiB");
+    await inAddress(page).toEqual({free: "vcpu:64,memoryGiB:256"});
+    const provider = combobox(page, "Infrastructure provider");
+    await provider.selectOption("Azure with AKS");
+    await inAddress(page).toMatchObject({provider: "azure", workersIn: "managed-pools", managedControlPlane: "true"});
+    await page.getByText("No effect on this plan. Applies only on-premises.").first().waitFor({state: "attached"});
+    expect(await box(page, "vCPU").inputValue()).toBe("64");
 
-  const importFile = async (label: string, file: string, report: string | RegExp) => {
-    await page.getByLabel(`${label} file`).setInputFiles(`test/fixtures/lists/${file}`);
-    await page.locator(".drawer").getByText(report).first().waitFor({state: "attached"});
-  };
-  await importFile("Cluster profiles", "inventory.csv", /14 rows .* 10/);
-  await importFile("Existing hosts", "tanzu.csv", "No settings were changed");
-  await importFile("Existing hosts", "rvtools-vhost.csv", "one pool");
-  await importFile("Milestones", "milestones-chart-sheet.xlsx", "Imported milestones-chart-sheet.xlsx");
-  await inAddress(page).toMatchObject({
-    milestones: "2027-01-15:300:6000,2027-07:400:8000",
-    ownHosts: expect.stringContaining("hosts2:1,cores2:24,memoryGiB2:256"),
-    classes: expect.stringMatching(/^cluster-1:1:3:4:1,/)
+    await reload(page);
+    await openDrawer(page);
+    expect(await provider.inputValue()).toBe("aks");
+    await provider.selectOption("vSphere");
+    await inAddress(page).toEqual({provider: "vsphere", free: "vcpu:64,memoryGiB:256"});
   });
-  expect(await box(page, "Host size 2: Cores per host").inputValue()).toBe("24");
-  expect(problems).toEqual([]);
+
+  test("validates and accepts retention in months and a currency with an exchange rate", async () => {
+    const {page, problems} = await visit("?clusters=60");
+    await openDrawer(page);
+    await page.getByRole("checkbox", {name: "Centralized metrics (Thanos)"}).check();
+    await enter(page, "Object storage retention", "13");
+    expect(await errors(page)).toEqual([expect.stringMatching(/^Object storage retention in years must be/)]);
+    await combobox(page, "Object storage retention unit").selectOption("months");
+
+    await combobox(page, "Currency code").fill("eur");
+    await page.keyboard.press("Tab");
+    expect(await errors(page)).toEqual([expect.stringMatching(/^Display currency needs an exchange rate/)]);
+    await page.keyboard.type("0.92");
+    await inAddress(page).toEqual({centraliseMetrics: "true", objectRetentionDays: "396", currency: "EUR:0.92"});
+    await expect.poll(() => page.locator(".key-figures").textContent()).toContain("€");
+    expect(await errors(page)).toEqual([]);
+    expect(problems).toEqual([]);
+  });
+
+  test("keeps invalid region rows as typed while the plan uses the last valid list", async () => {
+    const {page, problems} = await visit("?clusters=60");
+    await button(page, "1 region").click();
+    await enter(page, "Region 1: Name", "us, eu");
+    await inAddress(page).toEqual({regions: "us,eu"});
+    await enter(page, "Region 1: Share (%)", "70");
+    await enter(page, "Headroom (%)", "30");
+    await inAddress(page).toEqual({regions: "us,eu", headroomPercent: "30"});
+    expect(await errors(page)).toEqual([expect.stringMatching(/^Regions: .* 120%/)]);
+    expect(await box(page, "Region 1: Share (%)").inputValue()).toBe("70");
+    await enter(page, "Region 2: Share (%)", "30");
+    await inAddress(page).toHaveProperty("regions", "us:0.7,eu:0.3");
+
+    await button(page, "Remove region 1").click();
+    await inAddress(page).toHaveProperty("regions", "eu");
+    await page.keyboard.press("Control+z");
+    await expect.poll(() => box(page, "Region 1: Share (%)").inputValue()).toBe("70");
+    expect(problems).toEqual([]);
+  });
+
+  test("has accessible form controls for profiles, environments, quotas and residency", async () => {
+    const {page, problems} = await visit("?clusters=60&provider=azure&regions=us,eu");
+    await openDrawer(page);
+    await openAll(page, ".drawer details");
+    await button(page, "Add profile").click();
+    await button(page, "Add profile").click();
+    await page.keyboard.press("Control+a");
+    await typeCells(page, "edge", "240", "1", "0");
+    await expect.poll(() => headlineOf(page)).toMatch(/^300 clusters/);
+    await button(page, "Add environment").click();
+    await page.getByRole("group", {name: "Environment 2: Only in these regions"}).getByLabel("eu").check();
+    await button(page, "Add quota").click();
+    await combobox(page, "Quota 1: Quota").selectOption("vCPU per subscription per region (eu only)");
+    await enter(page, "Quota 1: Limit", "350");
+    await page.getByRole("group", {name: "Data residency regions"}).getByLabel("eu").check();
+    await inAddress(page).toMatchObject({
+      classes: "standard:60:3:17:1,edge:240:1:0:1",
+      environments: "production:70%,test:30%@eu",
+      quota: "azure/vcpu@eu:350",
+      residency: "eu"
+    });
+
+    await page.getByLabel("Show settings that have no effect").check();
+    await untilCurrent(page);
+    await keepFewOfAKind(page);
+    await page.evaluate(() => document.querySelector(".drawer")?.scrollTo(0, 0));
+    expect(await violations(page)).toEqual([]);
+    expect(problems).toEqual([]);
+  });
+
+  test("accepts typed host rows and imports cluster, host and milestone files", async () => {
+    const {page, problems} = await visit("?clusters=60&mode=milestones");
+    await openDrawer(page, "Hosts and prices");
+    await button(page, "Add host size").click();
+    await typeCells(page, "4", "16", "64", "", "60%");
+    await inAddress(page).toHaveProperty("ownHosts", "hosts:4,cores:16,memoryGiB:64,usedPercent:60");
+
+    const importFile = async (label: string, file: string, report: string | RegExp) => {
+      await page.getByLabel(`${label} file`).setInputFiles(`test/fixtures/lists/${file}`);
+      await page.locator(".drawer").getByText(report).first().waitFor({state: "attached"});
+    };
+    await importFile("Cluster profiles", "inventory.csv", /14 rows .* 10/);
+    await importFile("Existing hosts", "tanzu.csv", "No settings were changed");
+    await importFile("Existing hosts", "rvtools-vhost.csv", "one pool");
+    await importFile("Milestones", "milestones-chart-sheet.xlsx", "Imported milestones-chart-sheet.xlsx");
+    await inAddress(page).toMatchObject({
+      milestones: "2027-01-15:300:6000,2027-07:400:8000",
+      ownHosts: expect.stringContaining("hosts2:1,cores2:24,memoryGiB2:256"),
+      classes: expect.stringMatching(/^cluster-1:1:3:4:1,/)
+    });
+    expect(await box(page, "Host size 2: Cores per host").inputValue()).toBe("24");
+    expect(problems).toEqual([]);
+  });
 });

@@ -9,7 +9,7 @@ const slow = {timeout: 30_000};
 
 const options = (page: Page) => page.getByRole("region", {name: "Options"});
 const optionNames = (page: Page) => options(page).locator("thead b").allTextContents();
-const cellsOf = (page: Page, name: string) =>
+const readRowCells = (page: Page, name: string) =>
   options(page)
     .locator("tr", {has: page.getByRole("rowheader", {name, exact: true})})
     .locator("td")
@@ -25,7 +25,7 @@ async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number>
   return pdf.toString("latin1").match(/\/Type \/Page\b/g)?.length ?? 0;
 }
 
-describe("the comparison", () => {
+describe("scenario comparison in the decision memo", () => {
   test("shows a what-if and a saved scenario without a reload, with deltas from the baseline", async () => {
     const {page, problems} = await visit(`pages/memo?${rancher}`);
     await page.getByRole("heading", {name: "Failure impact"}).waitFor();
@@ -41,7 +41,7 @@ describe("the comparison", () => {
     await setClusters(page, 175);
     const names = ["A: 350 clusters", "B: 700 clusters", "C: 175 clusters"];
     await expect.poll(() => optionNames(page), slow).toEqual(names);
-    expect(await cellsOf(page, "Workload clusters")).toEqual(["350", "700 +350 (+100%)", "175 −175 (−50%)"]);
+    expect(await readRowCells(page, "Workload clusters")).toEqual(["350", "700 +350 (+100%)", "175 −175 (−50%)"]);
 
     await page.getByRole("button", {name: "Select option B"}).click();
     await page.getByText("Option B is selected").waitFor();
@@ -50,7 +50,7 @@ describe("the comparison", () => {
     expect(problems).toEqual([]);
   });
 
-  test("opens a released comparison link with its order, selection and rationale", async () => {
+  test("restores the options, selection and rationale from an older comparison link", async () => {
     const {page} = await visit(
       "pages/memo?a=clusters=100;basis=demand;v=7&b=clusters=200;basis=demand;v=7&pick=b&reason=Growth"
     );
@@ -64,7 +64,7 @@ describe("printing", () => {
   test.each([
     ["the XL plan", "pages/memo"],
     ["a Rancher plan", `pages/memo?${rancher}`]
-  ])("the memo for %s is two sheets of A4 or Letter, without controls", async (_, path) => {
+  ])("the memo for %s fits on two A4 or Letter sheets without controls", async (_, path) => {
     const {page} = await visit(path);
     await page.getByRole("textbox", {name: "Rationale"}).fill("We accept the failover risk until the next expansion.");
     await page.getByRole("heading", {name: "Inputs and assumptions"}).waitFor();
@@ -79,7 +79,7 @@ describe("printing", () => {
     expect(await page.locator("button:not(.number), input, select, textarea").filter({visible: true}).count()).toBe(0);
   });
 
-  test("the Overview lists its inputs and has no controls", async () => {
+  test("the printed Overview lists its inputs and hides its controls", async () => {
     const {page} = await visit(`?${rancher}`);
     await page.pdf();
     await page.emulateMedia({media: "print"});

@@ -1,6 +1,8 @@
+// Finds content that overflows the viewport.
+
 import type {Page} from "playwright-core";
 
-/** Elements whose text is cut off: their content is wider than they are, and they do not scroll. */
+/** Returns the elements that extend past the right edge of the viewport and are not in a scrollable container. */
 export function clipped(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const scrolls = (element: Element | null): boolean =>

@@ -1,17 +1,19 @@
+// Runs the steps of the GitHub Action and the GitLab CI template locally.
+
 import {execFileSync, spawn} from "node:child_process";
 import {once} from "node:events";
 import {readFileSync, writeFileSync} from "node:fs";
 import {parse} from "yaml";
 
-/** A command of a pipeline with the variables it is given. */
+/** A CI command and its environment variables. */
 export interface Step {
   readonly run: string;
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** The steps of the action, with values in the place of its expressions. */
+/** Returns the steps of the GitHub Action, with the given values substituted for its expressions. */
 export function actionSteps(values: Readonly<Record<string, string>>): Step[] {
-  const filled = (text: string) =>
+  const substitute = (text: string) =>
     text.replace(/\$\{\{(.*?)\}\}/g, (_, name) => {
       const value = values[name];
       if (value === undefined) throw new Error(`the action asks for ${name}`);
@@ -20,18 +22,18 @@ export function actionSteps(values: Readonly<Record<string, string>>): Step[] {
   const {runs} = parse(readFileSync("action.yml", "utf8"));
   return runs.steps.map(({run, env = {}}: Step) => ({
     run,
-    env: Object.fromEntries(Object.entries(env).map(([name, text]) => [name, filled(text)]))
+    env: Object.fromEntries(Object.entries(env).map(([name, text]) => [name, substitute(text)]))
   }));
 }
 
-/** The script of the template, as one step. */
+/** Returns the script of the GitLab CI template as one step. */
 export function templateStep(values: Readonly<Record<string, string>>): Step {
   const {headroom} = parse(readFileSync("templates/gitlab.yml", "utf8"));
-  const own = Object.entries(headroom.variables).map(([name, text]) => [name, String(text)]);
-  return {run: headroom.script.join("\n"), env: {...Object.fromEntries(own), ...values}};
+  const templateVariables = Object.entries(headroom.variables).map(([name, text]) => [name, String(text)]);
+  return {run: headroom.script.join("\n"), env: {...Object.fromEntries(templateVariables), ...values}};
 }
 
-/** Runs a step as both services do, and says how it ended and what it said. */
+/** Runs a step as GitHub and GitLab do, and returns its exit status and combined output. */
 export async function runStep({run, env}: Step, cwd: string): Promise<{status: number; said: string}> {
   const {PATH = "", HOME = ""} = process.env;
   const child = spawn("bash", ["-e", "-o", "pipefail", "-c", run], {cwd, env: {PATH, HOME, ...env}});
@@ -42,13 +44,13 @@ export async function runStep({run, env}: Step, cwd: string): Promise<{status: n
   return {status, said};
 }
 
-/** Runs git as an author of its own, and gives what it printed. */
+/** Runs git as a test author and returns its output. */
 export function git(cwd: string, ...args: string[]): string {
   const author = ["-c", "user.name=test", "-c", "user.email=test@example.com"];
   return execFileSync("git", [...author, ...args], {cwd, encoding: "utf8"});
 }
 
-/** A repository whose last commit changes fleet.json; gives the commit before. */
+/** Creates a repository whose last commit changes fleet.json, and returns the hash of the previous commit. */
 export function changedRepository(cwd: string, before: object, after: object): string {
   const commit = (scenario: object) => {
     writeFileSync(`${cwd}/fleet.json`, JSON.stringify({schema: "headroom.scenario/2", ...scenario}));

@@ -15,7 +15,7 @@ async function fleetInBar(page: Page): Promise<string> {
 }
 
 describe("Scale map", () => {
-  test("a slider moves only the dot, and a click or the keyboard selects the fleet under the cursor", async () => {
+  test("moves the fleet marker with a slider and selects a fleet by click or keyboard", async () => {
     const {page, problems} = await visit("pages/scale");
     await untilStill(page);
     expect(await headlineOf(page)).toMatch(/XL tier and needs 3 more management clusters in \w+ \d{4}/);
@@ -44,7 +44,7 @@ describe("Scale map", () => {
     expect(problems).toEqual([]);
   });
 
-  test("the cost map, its export and the Overview agree in the display currency", async () => {
+  test("shows the same cost as its CSV export and the Overview in the display currency", async () => {
     // This fleet is a corner of the coarse grid, so the export always has it.
     const query = "?clusters=70&machines=1000&provider=aws&currency=EUR:0.92";
     const {page, problems} = await visit(`pages/scale.html${query}`);
@@ -65,7 +65,7 @@ describe("Scale map", () => {
     expect(problems).toEqual([]);
   });
 
-  test("a tier's figure explains itself, and its plan opens with the figures in the table", async () => {
+  test("explains a scale tier's figures and opens its plan with the same figures", async () => {
     const {page, problems} = await visit("pages/scale.html?clusters=90&provider=aws");
     const figures = page.locator("[data-plan=large-guide] button");
     const inTable = await figures.allTextContents();

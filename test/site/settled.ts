@@ -1,9 +1,13 @@
+// Navigates to pages and waits for their network activity to end.
+
 import {setTimeout} from "node:timers/promises";
 import type {Page, Request} from "playwright-core";
 
-/** As long as this without a request, a page has what it needs; longer where the browser never told the end of one. */
-const REST_MS = 300;
-const LONG_REST_MS = 3_000;
+/**
+ * A page counts as loaded after this long without a request. The longer wait applies while a request is still open.
+ */
+const IDLE_MS = 300;
+const LONG_IDLE_MS = 3_000;
 const POLL_MS = 50;
 
 interface Traffic {
@@ -13,8 +17,8 @@ interface Traffic {
 
 const watched = new WeakMap<Page, Traffic>();
 
-/** What a page requests, from the first call on. */
-function trafficOf(page: Page): Traffic {
+/** Returns a page's network activity, which is tracked from the first call. */
+function trackTraffic(page: Page): Traffic {
   const known = watched.get(page);
   if (known) return known;
   const traffic: Traffic = {open: new Set(), last: Date.now()};
@@ -36,32 +40,33 @@ function trafficOf(page: Page): Traffic {
 }
 
 /**
- * Waits until a page is loaded, requests nothing any more, and shows what it has. On pages with workers the browser's own
- * word for it, "networkidle", is missing once in ten visits, and now and then the end of a request.
+ * Waits until a page has loaded, stopped making requests and rendered. On pages with workers, the browser omits
+ * "networkidle" in about one visit in ten, and sometimes never reports the end of a request.
  */
 export async function settled(page: Page): Promise<void> {
-  const traffic = trafficOf(page);
+  const traffic = trackTraffic(page);
   await page.waitForLoadState("load");
-  let isOver = false;
-  const rests = async () => {
-    while (!isOver && Date.now() - traffic.last < (traffic.open.size ? LONG_REST_MS : REST_MS))
+  let isDone = false;
+  const waitForIdle = async () => {
+    while (!isDone && Date.now() - traffic.last < (traffic.open.size ? LONG_IDLE_MS : IDLE_MS))
       await setTimeout(POLL_MS);
   };
-  await Promise.race([page.waitForLoadState("networkidle", {timeout: 60_000}), rests()]);
-  isOver = true;
-  await page.waitForFunction(() => !document.querySelector("observablehq-loading")); // a busy machine rests before it shows
+  await Promise.race([page.waitForLoadState("networkidle", {timeout: 60_000}), waitForIdle()]);
+  isDone = true;
+  // On a busy machine, the network can go idle before the page renders.
+  await page.waitForFunction(() => !document.querySelector("observablehq-loading"));
 }
 
-/** Opens an address and waits until it has settled. */
+/** Opens a URL and waits until the page has settled. */
 export async function open(page: Page, address: string): Promise<void> {
-  trafficOf(page);
+  trackTraffic(page);
   await page.goto(address);
   await settled(page);
 }
 
-/** Loads a page again and waits until it has settled. */
+/** Reloads a page and waits until it has settled. */
 export async function reload(page: Page): Promise<void> {
-  trafficOf(page);
+  trackTraffic(page);
   await page.reload();
   await settled(page);
 }

@@ -1,28 +1,30 @@
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {visit} from "./browser.js";
 import {settled} from "./settled.js";
 
-test("the Overview links to the guide comparison, which shows the same cost and can be made directly comparable", async () => {
-  const {page, problems} = await visit("?clusters=800&machines=20000&regions=a,b,c&currency=EUR:0.92");
-  const monthly = '[data-explain="cost.eachMonth.plan"]';
-  const onOverview = await page.locator(`.key-figures ${monthly}`).textContent();
-  await page.getByRole("link", {name: "Compare methods"}).click();
-  await settled(page);
+describe("the NKP guide comparison", () => {
+  test("matches the Overview's cost and can switch the plan to the guide's components", async () => {
+    const {page, problems} = await visit("?clusters=800&machines=20000&regions=a,b,c&currency=EUR:0.92");
+    const monthly = '[data-explain="cost.eachMonth.plan"]';
+    const onOverview = await page.locator(`.key-figures ${monthly}`).textContent();
+    await page.getByRole("link", {name: "Compare methods"}).click();
+    await settled(page);
 
-  await page.getByRole("columnheader", {name: "NKP guide (XL)"}).waitFor();
-  expect(await page.locator(`#beside [data-plan=calculated] ${monthly}`).textContent()).toBe(onOverview);
-  expect(await page.locator(".guide-comparison").textContent()).not.toContain("$");
+    await page.getByRole("columnheader", {name: "NKP guide (XL)"}).waitFor();
+    expect(await page.locator(`#beside [data-plan=calculated] ${monthly}`).textContent()).toBe(onOverview);
+    expect(await page.locator(".guide-comparison").textContent()).not.toContain("$");
 
-  // The guide's XL tier has 80 vCPU of etcd in each of three regions.
-  await page
-    .getByRole("row", {name: /^Dedicated etcd/})
-    .getByRole("button", {name: "240"})
-    .click();
-  expect(await page.locator("dialog.explain h2").textContent()).toBe("Why 240 vCPU?");
-  await page.keyboard.press("Escape");
+    // The guide's XL tier has 80 vCPU of etcd in each of three regions.
+    await page
+      .getByRole("row", {name: /^Dedicated etcd/})
+      .getByRole("button", {name: "240"})
+      .click();
+    expect(await page.locator("dialog.explain h2").textContent()).toBe("Why 240 vCPU?");
+    await page.keyboard.press("Escape");
 
-  expect(await page.locator(".caveats").textContent()).toMatch(/^Not directly comparable.*fleet-wide metrics/);
-  await page.getByRole("button", {name: "Switch this plan to the guide's components"}).click();
-  await page.getByText("Directly comparable.", {exact: true}).waitFor();
-  expect(problems).toEqual([]);
+    expect(await page.locator(".caveats").textContent()).toMatch(/^Not directly comparable.*fleet-wide metrics/);
+    await page.getByRole("button", {name: "Switch this plan to the guide's components"}).click();
+    await page.getByText("Directly comparable.", {exact: true}).waitFor();
+    expect(problems).toEqual([]);
+  });
 });

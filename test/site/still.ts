@@ -1,10 +1,12 @@
+// Waits for a page to finish computing and painting.
+
 import type {Page} from "playwright-core";
 import {expect} from "vitest";
 
-/** Longer than the inputs rest before address, charts and draws follow them. */
-const APART_MS = 600;
+/** This interval exceeds the debounce delay between an input and updates to the URL, charts and simulations. */
+const POLL_INTERVAL_MS = 600;
 
-/** Waits until a page has answered: nothing on it is computed any more, and two looks find the same address and the same page. */
+/** Waits until nothing is computing and two consecutive polls find the same URL and HTML. */
 export async function untilStill(page: Page): Promise<void> {
   const isStill = () =>
     page.evaluate(() => {
@@ -13,9 +15,10 @@ export async function untilStill(page: Page): Promise<void> {
       const isSame = now === seen.last;
       seen.last = now;
       const busy = [...document.querySelectorAll(".computing, [aria-busy=true]")];
-      return isSame && !busy.some((node) => node.checkVisibility()); // what is folded away waits until it is seen
+      // Collapsed sections stay busy until they are opened, so they are ignored.
+      return isSame && !busy.some((node) => node.checkVisibility());
     });
-  await expect.poll(isStill, {timeout: 60_000, interval: APART_MS}).toBe(true);
+  await expect.poll(isStill, {timeout: 60_000, interval: POLL_INTERVAL_MS}).toBe(true);
 }
 
 /** Waits until no visible figure is dimmed, which means that every result from the workers is current. */
@@ -28,7 +31,7 @@ export async function untilCurrent(page: Page): Promise<void> {
   );
 }
 
-/** Presses keys one after the other, each once the page has painted what the one before it changed. */
+/** Presses keys in sequence, waiting for a paint after each. */
 export async function pressEach(page: Page, keys: readonly string[]): Promise<void> {
   for (const key of keys) {
     await page.keyboard.press(key);
@@ -36,14 +39,14 @@ export async function pressEach(page: Page, keys: readonly string[]): Promise<vo
   }
 }
 
-/** Waits until a page has painted what changed before. */
+/** Waits until the page has painted all pending changes. */
 export function frame(page: Page): Promise<void> {
   return page.evaluate(
     () => new Promise<void>((painted) => requestAnimationFrame(() => requestAnimationFrame(() => painted())))
   );
 }
 
-/** Collects the elements that shift by themselves from now on. */
+/** Starts recording layout shifts, and returns a function that lists the elements that shifted. */
 export async function watchShifts(page: Page): Promise<() => Promise<string[]>> {
   await page.evaluate(() => {
     type Shift = PerformanceEntry & {sources: readonly {node?: Element}[]};

@@ -1,7 +1,7 @@
 import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import type {Page} from "playwright-core";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {formatLink} from "../../src/lib/scenario/link.js";
 import {openingScenario} from "../../src/lib/scenario/scale-tiers.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
@@ -17,163 +17,177 @@ function loadSnapshot(page: Page, text: string): Promise<void> {
   return page.locator("#own-files").setInputFiles(file);
 }
 
-test("a running cluster is judged from its file, and every other page then plans for it", async () => {
-  const {page, problems} = await visit("pages/verification");
-  const drop = (name: string, text: string) =>
-    page.locator("#own-files").setInputFiles({name, mimeType: "text/plain", buffer: Buffer.from(text)});
-  const tops = await Promise.all(
-    ["h1", "#cluster", ".drop"].map(async (part) => (await page.locator(part).boundingBox())?.y ?? 0)
-  );
-  expect(tops).toEqual(tops.toSorted((a, b) => a - b));
-  expect(await page.locator(".scenario").isVisible()).toBe(false);
-  await drop("headroom-cluster.txt", written(lines));
-  await page.locator(".scenario").waitFor();
-  await expect.poll(() => headlineOf(page)).toMatch(/^Your 7 nodes are (large enough|too small)/);
-  await expect
-    .poll(() => page.locator(".steps pre").allTextContents())
-    .toContainEqual(expect.stringContaining("--quota-backend-bytes=8589934592"));
-  await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
-  expect(new URL(page.url()).searchParams.get("measured")).toContain("etcdDbMB");
-  const healthy = lines.map((line) => line.replace("2147483648", "8589934592").replace("1.5e+09", "3e+08"));
-  await drop("headroom-cluster.txt", written(healthy));
-  await expect.poll(() => page.locator(".steps").textContent()).not.toContain("The database is at");
-  await drop("fio.json", fioFile(fioJob({iops: 90, sync: {50: 4, 99: 31}}), concurrentJob));
-  await expect.poll(() => page.locator("td", {hasText: "31 ms"}).count()).toBe(1);
-  await drop("notes.txt", "nothing of use");
-  await expect.poll(() => page.locator(".drop [role=status]").textContent()).toMatch(/notes.txt was skipped/);
-  expect(await headlineOf(page)).toMatch(/^Your 7 nodes/);
-  await drop("headroom-cluster.txt", written(healthy.filter((line) => !/^(database|api-server)/.test(line))));
-  await expect.poll(() => new URL(page.url()).searchParams.has("measured")).toBe(false); // of the file before
-  await open(page, page.url().replace(/[?].*/, "")); // as from the first page, opened afresh
-  await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
-  await page.getByRole("textbox", {name: "Workload clusters"}).fill("900");
-  await page.keyboard.press("Enter");
-  await expect.poll(() => page.locator(".steps li").first().textContent()).toMatch(/^Now: (Add|Resize)/);
-  await page.getByRole("button", {name: "Plan for this cluster"}).click();
-  await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
-  expect(problems).toEqual([]);
-});
-
-test("Health check, Limits and the Overview report the same capacities", async () => {
-  const {page, problems} = await visit("pages/verification");
-  const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(written(lines))};
-  await page.locator("#own-files").setInputFiles(file);
-  await expect.poll(() => page.url()).toContain("ownNodes");
-  await page.locator("#room tbody b").first().waitFor();
-  const mine = (await page.locator("#room tbody b").allTextContents()).slice(0, 4);
-  const address = await page.evaluate(() => location.href);
-  expect(mine).toContain(`${/They can support (\d+)/.exec(await headlineOf(page))?.[1]} clusters`);
-  for (const path of ["", "pages/limits"]) {
-    await open(page, address.replace("pages/verification", path));
-    for (const capacity of mine)
-      await expect.poll(() => page.locator("#observablehq-main").textContent(), {message: path}).toContain(capacity);
-  }
-  expect(problems).toEqual([]);
-});
-
-test("the files of several months give a pace, and steps with the dates of the first page", async () => {
-  const {page, problems} = await visit("pages/verification?clusters=60&provider=aws");
-  const drop = (...texts: string[]) =>
-    page
-      .locator("#own-files")
-      .setInputFiles(
-        texts.map((text) => ({name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(text)}))
-      );
-  const monthsAgo = (months: number) => new Date(Date.now() - months * 30.4375 * 86_400_000).toISOString();
-  const large = [/database \d+/, "database 1100000000"] as const;
-  await drop(lookOn(monthsAgo(2), 120), lookOn(monthsAgo(1), 130));
-  await page.locator("#changes li").first().waitFor();
-  await drop(lookOn(monthsAgo(0), 140, large)); // the same name, a month later
-  await expect.poll(() => headlineOf(page)).toMatch(/^At the growth rate of the last 2 months, etcd reaches its quota/);
-  expect(new URL(page.url()).searchParams.get("clustersNumber")).toBe("10");
-  await expect.poll(() => page.locator("#changes").textContent()).toMatch(/is now 140 \(up 10\).*from 650 to 1,100 MB/);
-  expect(await page.locator("#differences").textContent()).toContain("has 140 workload clusters; the plan has 60");
-  const mine = (await page.locator(".steps li > b").allTextContents()).map((step) => step.toLowerCase());
-  const address = page.url();
-  await drop(lookOn(monthsAgo(0), 7, ["1234567", "89"]));
-  await expect.poll(() => page.locator(".drop [role=status]").textContent()).toContain("two different clusters");
-  await open(page, address.replace("pages/verification", ""));
-  await page.locator("#steps .do li").first().waitFor();
-  const onOverview = await page.locator("#steps .do li").evaluateAll((items) =>
-    items.map(({childNodes}) =>
-      Array.from(childNodes, ({textContent}) => textContent)
-        .slice(0, -1)
-        .join("")
-        .toLowerCase()
-    )
-  );
-  const dated = onOverview.filter((step) => step.startsWith("by "));
-  expect(dated).toContainEqual(expect.stringMatching(/raise the etcd quota/));
-  expect(dated.filter((step) => !mine.some((own) => own.startsWith(step)))).toEqual([]);
-  expect(problems).toEqual([]);
-});
-
-test("a folder that is dropped is read as its files, and a foreign one among them takes a line", async () => {
-  const folder = folderOfTest();
-  const files = {"1.txt": lookOn("2026-10-15", 120), "2.txt": lookOn("2026-11-15", 130), "README.md": "# Notes"};
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-  const {page, problems} = await visit("pages/verification");
-  const browser = await page.context().newCDPSession(page);
-  const drag = {x: 600, y: 300, data: {items: [], files: [folder], dragOperationsMask: 1}};
-  for (const type of ["dragEnter", "dragOver", "drop"] as const)
-    await browser.send("Input.dispatchDragEvent", {type, ...drag});
-  await expect.poll(() => page.locator("#changes").textContent()).toContain("is now 130 (up 10)");
-  expect(await page.locator(".drop [role=status]").textContent()).toContain("README.md was skipped");
-  expect(problems).toEqual([]);
-});
-
-test("the sample shows a full result, and leaves the user's plan and files as they were", async () => {
-  const {page, problems} = await visit("pages/verification?clusters=60&provider=aws");
-  const state = () => page.evaluate(() => JSON.stringify([location.search, sessionStorage, localStorage]));
-  const showAndCloseSample = async () => {
-    const before = await state();
-    await page.getByRole("button", {name: "Show sample result"}).click();
-    await expect.poll(() => headlineOf(page)).toMatch(/^Sample: /);
-    await expect.poll(() => page.locator(".review").count()).toBe(5);
-    expect(await violations(page)).toEqual([]);
-    expect(await page.locator("#sample").textContent()).toContain("synthetic");
+describe("the Health check page", () => {
+  test("assesses a cluster from its snapshot and uses it as the current plan", async () => {
+    const {page, problems} = await visit("pages/verification");
+    const drop = (name: string, text: string) =>
+      page.locator("#own-files").setInputFiles({name, mimeType: "text/plain", buffer: Buffer.from(text)});
+    const tops = await Promise.all(
+      ["h1", "#cluster", ".drop"].map(async (part) => (await page.locator(part).boundingBox())?.y ?? 0)
+    );
+    expect(tops).toEqual(tops.toSorted((a, b) => a - b));
     expect(await page.locator(".scenario").isVisible()).toBe(false);
-    await page.getByRole("button", {name: "Close sample"}).click();
-    await expect.poll(() => headlineOf(page)).not.toMatch(/^Sample: /);
-    expect(await state()).toBe(before);
-  };
 
-  await showAndCloseSample();
-  await loadSnapshot(page, lookOn("2026-11-15", 75));
-  await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("75");
-  await showAndCloseSample();
-  expect(await page.locator(".key-figures b").first().textContent()).toBe("75");
-  expect(problems).toEqual([]);
-});
+    // Loading a snapshot shows recommendations and updates the plan.
+    await drop("headroom-cluster.txt", written(lines));
+    await page.locator(".scenario").waitFor();
+    await expect.poll(() => headlineOf(page)).toMatch(/^Your 7 nodes are (large enough|too small)/);
+    await expect
+      .poll(() => page.locator(".steps pre").allTextContents())
+      .toContainEqual(expect.stringContaining("--quota-backend-bytes=8589934592"));
+    await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
+    expect(new URL(page.url()).searchParams.get("measured")).toContain("etcdDbMB");
+    const healthy = lines.map((line) => line.replace("2147483648", "8589934592").replace("1.5e+09", "3e+08"));
+    await drop("headroom-cluster.txt", written(healthy));
+    await expect.poll(() => page.locator(".steps").textContent()).not.toContain("The database is at");
 
-test.each([
-  ["a bare address", ""],
-  ["a link to the XL example", formatLink(openingScenario, catalog)]
-])("a snapshot is not compared with the example fleet on %s", async (_, query) => {
-  const {page} = await visit(`pages/verification${query}`);
-  await loadSnapshot(page, written(lines));
-  await page.locator("#room").waitFor();
-  await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
-  expect(page.url()).not.toMatch(/regions|etcdNodes|centraliseMetrics/);
-  expect(await page.locator("#differences").count()).toBe(0);
-});
+    // An fio result is added, and an unrelated file is skipped.
+    await drop("fio.json", fioFile(fioJob({iops: 90, sync: {50: 4, 99: 31}}), concurrentJob));
+    await expect.poll(() => page.locator("td", {hasText: "31 ms"}).count()).toBe(1);
+    await drop("notes.txt", "nothing of use");
+    await expect.poll(() => page.locator(".drop [role=status]").textContent()).toMatch(/notes.txt was skipped/);
+    expect(await headlineOf(page)).toMatch(/^Your 7 nodes/);
+    await drop("headroom-cluster.txt", written(healthy.filter((line) => !/^(database|api-server)/.test(line))));
+    // The measurements of the previous snapshot are discarded.
+    await expect.poll(() => new URL(page.url()).searchParams.has("measured")).toBe(false);
+    // Opening the page without a query restores the plan from the snapshot.
+    await open(page, page.url().replace(/[?].*/, ""));
+    await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
+    await page.getByRole("textbox", {name: "Workload clusters"}).fill("900");
+    await page.keyboard.press("Enter");
+    await expect.poll(() => page.locator(".steps li").first().textContent()).toMatch(/^Now: (Add|Resize)/);
+    await page.getByRole("button", {name: "Plan for this cluster"}).click();
+    await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
+    expect(problems).toEqual([]);
+  });
 
-test("an assumed machine count or provider is labeled, and a detected one is not", async () => {
-  const {page, problems} = await visit("pages/verification");
-  const assumed = () => page.locator(".key-figures > :has(.assumed) dt").allTextContents();
-  await loadSnapshot(page, written(lines.filter((line) => !line.includes("nutanix"))));
-  await expect.poll(assumed).toEqual(["Provider"]);
-  await expect.poll(() => page.locator("#room").textContent()).toContain("VMs per Prism Central (assumed provider)");
+  test("reports the same capacities as Limits and the Overview", async () => {
+    const {page, problems} = await visit("pages/verification");
+    const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(written(lines))};
+    await page.locator("#own-files").setInputFiles(file);
+    await expect.poll(() => page.url()).toContain("ownNodes");
+    await page.locator("#room tbody b").first().waitFor();
+    const healthCheckTexts = (await page.locator("#room tbody b").allTextContents()).slice(0, 4);
+    const address = await page.evaluate(() => location.href);
+    expect(healthCheckTexts).toContain(`${/They can support (\d+)/.exec(await headlineOf(page))?.[1]} clusters`);
+    for (const path of ["", "pages/limits"]) {
+      await open(page, address.replace("pages/verification", path));
+      for (const capacity of healthCheckTexts)
+        await expect.poll(() => page.locator("#observablehq-main").textContent(), {message: path}).toContain(capacity);
+    }
+    expect(problems).toEqual([]);
+  });
 
-  await page.getByRole("button", {name: "Clear files"}).click();
-  await loadSnapshot(page, readFileSync("test/fixtures/snapshots/eks-managed-pools.txt", "utf8"));
-  await expect.poll(assumed).toEqual(["Machines"]);
+  test("derives a growth rate from monthly snapshots and dates steps as the Overview does", async () => {
+    const {page, problems} = await visit("pages/verification?clusters=60&provider=aws");
+    const drop = (...texts: string[]) =>
+      page
+        .locator("#own-files")
+        .setInputFiles(
+          texts.map((text) => ({name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(text)}))
+        );
+    const monthsAgo = (months: number) => new Date(Date.now() - months * 30.4375 * 86_400_000).toISOString();
+    const large = [/database \d+/, "database 1100000000"] as const;
+    await drop(lookOn(monthsAgo(2), 120), lookOn(monthsAgo(1), 130));
+    await page.locator("#changes li").first().waitFor();
+    // A snapshot with the same file name arrives a month later.
+    await drop(lookOn(monthsAgo(0), 140, large));
+    await expect
+      .poll(() => headlineOf(page))
+      .toMatch(/^At the growth rate of the last 2 months, etcd reaches its quota/);
+    expect(new URL(page.url()).searchParams.get("clustersNumber")).toBe("10");
+    await expect
+      .poll(() => page.locator("#changes").textContent())
+      .toMatch(/is now 140 \(up 10\).*from 650 to 1,100 MB/);
+    expect(await page.locator("#differences").textContent()).toContain("has 140 workload clusters; the plan has 60");
+    const healthCheckTexts = (await page.locator(".steps li > b").allTextContents()).map((step) => step.toLowerCase());
+    const address = page.url();
+    await drop(lookOn(monthsAgo(0), 7, ["1234567", "89"]));
+    await expect.poll(() => page.locator(".drop [role=status]").textContent()).toContain("two different clusters");
+    await open(page, address.replace("pages/verification", ""));
+    await page.locator("#steps .do li").first().waitFor();
+    const onOverview = await page.locator("#steps .do li").evaluateAll((items) =>
+      items.map(({childNodes}) =>
+        Array.from(childNodes, ({textContent}) => textContent)
+          .slice(0, -1)
+          .join("")
+          .toLowerCase()
+      )
+    );
+    const dated = onOverview.filter((step) => step.startsWith("by "));
+    expect(dated).toContainEqual(expect.stringMatching(/raise the etcd quota/));
+    expect(dated.filter((step) => !healthCheckTexts.some((text) => text.startsWith(step)))).toEqual([]);
+    expect(problems).toEqual([]);
+  });
 
-  await page.getByRole("button", {name: "Clear files"}).click();
-  await loadSnapshot(page, written(lines));
-  await expect.poll(() => new URL(page.url()).searchParams.get("machines")).toBe("3100");
-  await reload(page); // a link omits the default provider
-  await page.locator("#room").waitFor();
-  expect(await page.locator("#assumptions .caveats").count()).toBe(0);
-  expect(problems).toEqual([]);
+  test("reads the snapshots in a dropped folder and reports an unrelated file as skipped", async () => {
+    const folder = folderOfTest();
+    const files = {"1.txt": lookOn("2026-10-15", 120), "2.txt": lookOn("2026-11-15", 130), "README.md": "# Notes"};
+    for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+    const {page, problems} = await visit("pages/verification");
+    const browser = await page.context().newCDPSession(page);
+    const drag = {x: 600, y: 300, data: {items: [], files: [folder], dragOperationsMask: 1}};
+    for (const type of ["dragEnter", "dragOver", "drop"] as const)
+      await browser.send("Input.dispatchDragEvent", {type, ...drag});
+    await expect.poll(() => page.locator("#changes").textContent()).toContain("is now 130 (up 10)");
+    expect(await page.locator(".drop [role=status]").textContent()).toContain("README.md was skipped");
+    expect(problems).toEqual([]);
+  });
+
+  test("shows a sample result without changing the user's plan or files", async () => {
+    const {page, problems} = await visit("pages/verification?clusters=60&provider=aws");
+    const state = () => page.evaluate(() => JSON.stringify([location.search, sessionStorage, localStorage]));
+    const showAndCloseSample = async () => {
+      const before = await state();
+      await page.getByRole("button", {name: "Show sample result"}).click();
+      await expect.poll(() => headlineOf(page)).toMatch(/^Sample: /);
+      await expect.poll(() => page.locator(".review").count()).toBe(5);
+      expect(await violations(page)).toEqual([]);
+      expect(await page.locator("#sample").textContent()).toContain("synthetic");
+      expect(await page.locator(".scenario").isVisible()).toBe(false);
+      await page.getByRole("button", {name: "Close sample"}).click();
+      await expect.poll(() => headlineOf(page)).not.toMatch(/^Sample: /);
+      expect(await state()).toBe(before);
+    };
+
+    await showAndCloseSample();
+    await loadSnapshot(page, lookOn("2026-11-15", 75));
+    await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("75");
+    await showAndCloseSample();
+    expect(await page.locator(".key-figures b").first().textContent()).toBe("75");
+    expect(problems).toEqual([]);
+  });
+
+  test.each([
+    ["a bare address", ""],
+    ["a link to the XL example", formatLink(openingScenario, catalog)]
+  ])("does not compare a snapshot with the example fleet when opened from %s", async (_, query) => {
+    const {page} = await visit(`pages/verification${query}`);
+    await loadSnapshot(page, written(lines));
+    await page.locator("#room").waitFor();
+    await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
+    expect(page.url()).not.toMatch(/regions|etcdNodes|centraliseMetrics/);
+    expect(await page.locator("#differences").count()).toBe(0);
+  });
+
+  test("labels the machine count or provider as assumed only when it was not detected", async () => {
+    const {page, problems} = await visit("pages/verification");
+    const assumed = () => page.locator(".key-figures > :has(.assumed) dt").allTextContents();
+    await loadSnapshot(page, written(lines.filter((line) => !line.includes("nutanix"))));
+    await expect.poll(assumed).toEqual(["Provider"]);
+    await expect.poll(() => page.locator("#room").textContent()).toContain("VMs per Prism Central (assumed provider)");
+
+    await page.getByRole("button", {name: "Clear files"}).click();
+    await loadSnapshot(page, readFileSync("test/fixtures/snapshots/eks-managed-pools.txt", "utf8"));
+    await expect.poll(assumed).toEqual(["Machines"]);
+
+    await page.getByRole("button", {name: "Clear files"}).click();
+    await loadSnapshot(page, written(lines));
+    await expect.poll(() => new URL(page.url()).searchParams.get("machines")).toBe("3100");
+    // A link omits the default provider, which must still count as detected after a reload.
+    await reload(page);
+    await page.locator("#room").waitFor();
+    expect(await page.locator("#assumptions .caveats").count()).toBe(0);
+    expect(problems).toEqual([]);
+  });
 });

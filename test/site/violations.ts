@@ -1,13 +1,17 @@
+// Runs the axe accessibility checker on a page.
+
 import axe from "axe-core";
 import type {Page} from "playwright-core";
 
-/** What axe finds on a page as it is shown, by all of its rules or by some. */
+/** Returns the accessibility violations on the page, for all axe rules or only the given ones. */
 export async function violations(page: Page, rules?: string[]): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
   return page.evaluate(async (only) => {
     const {violations} = await (window as unknown as {axe: typeof axe}).axe.run({
-      resultTypes: ["violations"], // the rest is not read, and takes a third of the time
-      preload: false, // nothing of a page lies elsewhere
+      // Other result types are unused and would take a third of the time.
+      resultTypes: ["violations"],
+      // Pages have no external assets to preload.
+      preload: false,
       ...(only ? {runOnly: only} : {rules: {"target-size": {enabled: true}}})
     });
     return violations.map(

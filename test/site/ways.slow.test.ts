@@ -1,7 +1,7 @@
-/** Tasks that start on one page and end on another, or that change the plan from outside the input bar. */
+/** Tests tasks that span several pages or that change the plan from outside the input bar. */
 
 import type {Page} from "playwright-core";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {lines, written} from "../own-cluster.js";
 import {downloadOf, enter, goTo, headlineOf, openAll, settingsInAddress, visit} from "./browser.js";
 import {untilCurrent} from "./still.js";
@@ -10,114 +10,117 @@ const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
 const mainText = (page: Page) => page.locator("#observablehq-main").textContent();
 const unfoldAll = (page: Page) => openAll(page, "#observablehq-main details:not(.downloads)");
 
-test("the Overview, Cost and BOM pages show the same upfront cost and the same cost per tier", async () => {
-  const {page} = await visit("?clusters=1800&machines=45000&provider=metal3&etcdNodes=own&centraliseMetrics=true");
-  await untilCurrent(page);
-  const upfront = (await page.locator('.key-figures > :has(dt:text("Upfront")) b').textContent()) ?? "";
-  const etcd = () => page.locator('.bom tr:has-text("Dedicated etcd") [data-explain^="cost."]').allTextContents();
-  const etcdCosts = await etcd();
-  expect(etcdCosts).toHaveLength(3);
+describe("tasks across pages", () => {
+  test("the Overview, Cost and BOM pages agree on upfront and per-tier costs", async () => {
+    const {page} = await visit("?clusters=1800&machines=45000&provider=metal3&etcdNodes=own&centraliseMetrics=true");
+    await untilCurrent(page);
+    const upfront = (await page.locator('.key-figures > :has(dt:text("Upfront")) b').textContent()) ?? "";
+    const etcd = () => page.locator('.bom tr:has-text("Dedicated etcd") [data-explain^="cost."]').allTextContents();
+    const etcdCosts = await etcd();
+    expect(etcdCosts).toHaveLength(3);
 
-  await goTo(page, "Cost");
-  await expect.poll(() => mainText(page)).toContain(upfront);
-  await goTo(page, "BOM");
-  await page.getByRole("button", {name: "By tier"}).click();
-  await expect.poll(() => page.locator(".bom tfoot").first().textContent()).toContain(upfront);
-  expect((await etcd()).slice(0, 3)).toEqual(etcdCosts);
-});
+    await goTo(page, "Cost");
+    await expect.poll(() => mainText(page)).toContain(upfront);
+    await goTo(page, "BOM");
+    await page.getByRole("button", {name: "By tier"}).click();
+    await expect.poll(() => page.locator(".bom tfoot").first().textContent()).toContain(upfront);
+    expect((await etcd()).slice(0, 3)).toEqual(etcdCosts);
+  });
 
-test("a server quote that is imported on the Cost page sets the server price", async () => {
-  const {page, problems} = await visit("pages/cost?clusters=140");
-  await page.getByLabel("Price book file").setInputFiles("test/fixtures/lists/quote.csv");
-  await page.getByRole("button", {name: "Use this server"}).click();
-  await inAddress(page).toHaveProperty("prices", expect.stringContaining("onprem/server-usd:13909.75"));
-  expect(problems).toEqual([]);
-});
+  test("importing a server quote on the Cost page sets the server price", async () => {
+    const {page, problems} = await visit("pages/cost?clusters=140");
+    await page.getByLabel("Price book file").setInputFiles("test/fixtures/lists/quote.csv");
+    await page.getByRole("button", {name: "Use this server"}).click();
+    await inAddress(page).toHaveProperty("prices", expect.stringContaining("onprem/server-usd:13909.75"));
+    expect(problems).toEqual([]);
+  });
 
-test("faster growth adds a management cluster to the action plan and to the list of purchases", async () => {
-  const {page, problems} = await visit("?clusters=140&provider=aws");
-  await page.getByRole("button", {name: "+20%/year"}).click();
-  await enter(page, "Growth rate (%)", "100");
-  await expect.poll(() => page.locator(".do").textContent()).toMatch(/Add 1 management cluster/);
-  await page.keyboard.press("Escape");
+  test("faster growth adds a management cluster to the action plan and purchase list", async () => {
+    const {page, problems} = await visit("?clusters=140&provider=aws");
+    await page.getByRole("button", {name: "+20%/year"}).click();
+    await enter(page, "Growth rate (%)", "100");
+    await expect.poll(() => page.locator(".do").textContent()).toMatch(/Add 1 management cluster/);
+    await page.keyboard.press("Escape");
 
-  await goTo(page, "Limits");
-  await unfoldAll(page);
-  await untilCurrent(page);
-  expect((await downloadOf(page, "Purchases (CSV)")).split("\r\n").length).toBeGreaterThan(2);
-  expect(problems).toEqual([]);
-});
+    await goTo(page, "Limits");
+    await unfoldAll(page);
+    await untilCurrent(page);
+    expect((await downloadOf(page, "Purchases (CSV)")).split("\r\n").length).toBeGreaterThan(2);
+    expect(problems).toEqual([]);
+  });
 
-test("a quota that is entered on the Limits page stays in the address", async () => {
-  const {page, problems} = await visit("pages/limits?clusters=3&machines=18&provider=azure&priceBook=onprem&v=6");
-  const name = "Your quota: vCPU per subscription per region";
-  const row = page.getByRole("row").filter({has: page.getByRole("textbox", {name, exact: true})});
-  await expect.poll(() => row.textContent()).toContain("an increase to 108 vCPU"); // 36 for each cluster
-  await enter(page, name, "350");
-  await expect.poll(() => row.textContent()).toContain("until 10 clusters share this quota");
-  await inAddress(page).toMatchObject({quota: "azure/vcpu:350"});
-  await enter(page, name, "");
-  await expect.poll(() => row.textContent()).toContain("Ask Azure");
-  expect(problems).toEqual([]);
-});
+  test("a quota entered on the Limits page is saved in the URL", async () => {
+    const {page, problems} = await visit("pages/limits?clusters=3&machines=18&provider=azure&priceBook=onprem&v=6");
+    const name = "Your quota: vCPU per subscription per region";
+    const row = page.getByRole("row").filter({has: page.getByRole("textbox", {name, exact: true})});
+    // Each cluster needs 36 vCPU.
+    await expect.poll(() => row.textContent()).toContain("an increase to 108 vCPU");
+    await enter(page, name, "350");
+    await expect.poll(() => row.textContent()).toContain("until 10 clusters share this quota");
+    await inAddress(page).toMatchObject({quota: "azure/vcpu:350"});
+    await enter(page, name, "");
+    await expect.poll(() => row.textContent()).toContain("Ask Azure");
+    expect(problems).toEqual([]);
+  });
 
-test("environments and the canary reach the Deploy page", async () => {
-  const {page, problems} = await visit("pages/configuration?clusters=140&environments=production:70%25,test:30%25");
-  await unfoldAll(page);
-  await page.getByLabel("Sized for").selectOption({label: "canary"});
-  await expect.poll(() => new URL(page.url()).searchParams.get("c.for")).toBe("canary");
-  expect(problems).toEqual([]);
-});
+  test("the Deploy page can size its files for the canary management cluster", async () => {
+    const {page, problems} = await visit("pages/configuration?clusters=140&environments=production:70%25,test:30%25");
+    await unfoldAll(page);
+    await page.getByLabel("Sized for").selectOption({label: "canary"});
+    await expect.poll(() => new URL(page.url()).searchParams.get("c.for")).toBe("canary");
+    expect(problems).toEqual([]);
+  });
 
-test("a snapshot that is dropped on the Overview is checked on the Health check page", async () => {
-  const {page} = await visit("");
-  await page.evaluate((text) => {
-    const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File([text], "headroom-cluster.txt"));
-    document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
-  }, written(lines));
-  await inAddress(page).toHaveProperty("clusters", "140");
-  await goTo(page, "Health check");
-  await expect.poll(() => mainText(page)).toContain("Loaded: headroom-cluster.txt");
-});
+  test("a snapshot dropped on the Overview is loaded on the Health check page", async () => {
+    const {page} = await visit("");
+    await page.evaluate((text) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([text], "headroom-cluster.txt"));
+      document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
+    }, written(lines));
+    await inAddress(page).toHaveProperty("clusters", "140");
+    await goTo(page, "Health check");
+    await expect.poll(() => mainText(page)).toContain("Loaded: headroom-cluster.txt");
+  });
 
-test("the size of one workload cluster stays in the address, and survives a typing error", async () => {
-  const {page, problems} = await visit("pages/workload?clusters=140");
-  await enter(page, "Nodes", "500");
-  await expect.poll(() => headlineOf(page)).toMatch(/500.node/);
-  const parameters = new URL(page.url()).searchParams;
-  expect([parameters.get("w.nodes"), parameters.get("clusters")]).toEqual(["500", "140"]);
+  test("the workload cluster size is saved in the URL and survives invalid input", async () => {
+    const {page, problems} = await visit("pages/workload?clusters=140");
+    await enter(page, "Nodes", "500");
+    await expect.poll(() => headlineOf(page)).toMatch(/500.node/);
+    const parameters = new URL(page.url()).searchParams;
+    expect([parameters.get("w.nodes"), parameters.get("clusters")]).toEqual(["500", "140"]);
 
-  await enter(page, "Nodes", "many");
-  await page.getByText(/^Nodes must be/).waitFor();
-  expect(await headlineOf(page)).toMatch(/500.node/);
-  expect(problems).toEqual([]);
-});
+    await enter(page, "Nodes", "many");
+    await page.getByText(/^Nodes must be/).waitFor();
+    expect(await headlineOf(page)).toMatch(/500.node/);
+    expect(problems).toEqual([]);
+  });
 
-test("the search leads to a setting and to a folded answer, and keeps the plan", async () => {
-  const {page, problems, requests} = await visit("?clusters=140", {folded: true});
-  expect(requests.filter(({url}) => url.includes("search"))).toEqual([]);
-  const search = async (query: string, result: RegExp) => {
-    await page.getByRole("button", {name: "Search"}).click();
-    await page.getByRole("searchbox").fill(query);
-    await page.getByRole("dialog").getByRole("link", {name: result}).first().click();
-  };
+  test("search opens a setting or a collapsed section and keeps the plan", async () => {
+    const {page, problems, requests} = await visit("?clusters=140", {folded: true});
+    expect(requests.filter(({url}) => url.includes("search"))).toEqual([]);
+    const search = async (query: string, result: RegExp) => {
+      await page.getByRole("button", {name: "Search"}).click();
+      await page.getByRole("searchbox").fill(query);
+      await page.getByRole("dialog").getByRole("link", {name: result}).first().click();
+    };
 
-  await search("cloud discount", /^Cloud discount/);
-  await page.getByRole("textbox", {name: "Cloud discount"}).and(page.locator(":focus")).waitFor();
-  await search("database space exceeded", /^etcd rejects writes/);
-  await page.locator("#trouble-etcd-nospace").waitFor();
-  expect(settingsInAddress(page).clusters).toBe("140");
-  expect(problems).toEqual([]);
-});
+    await search("cloud discount", /^Cloud discount/);
+    await page.getByRole("textbox", {name: "Cloud discount"}).and(page.locator(":focus")).waitFor();
+    await search("database space exceeded", /^etcd rejects writes/);
+    await page.locator("#trouble-etcd-nospace").waitFor();
+    expect(settingsInAddress(page).clusters).toBe("140");
+    expect(problems).toEqual([]);
+  });
 
-test.each([
-  ["limits.html?clusters=60#quotas", "provider"],
-  ["configuration.html#file-of-another-plan", "files"],
-  ["operations.html#trouble-etcd-full", "troubleshooting"]
-])("%s is not in this plan and leads to the section %s", async (address, id) => {
-  const {page} = await visit(`pages/${address}`, {folded: true});
-  const isInView = (id: string) =>
-    scrollY > 0 && (document.getElementById(id)?.getBoundingClientRect().top ?? innerHeight) < innerHeight;
-  await expect.poll(() => page.evaluate(isInView, id)).toBe(true);
+  test.each([
+    ["limits.html?clusters=60#quotas", "provider"],
+    ["configuration.html#file-of-another-plan", "files"],
+    ["operations.html#trouble-etcd-full", "troubleshooting"]
+  ])("a link to %s, which this plan lacks, scrolls to the %s section", async (address, id) => {
+    const {page} = await visit(`pages/${address}`, {folded: true});
+    const isInView = (id: string) =>
+      scrollY > 0 && (document.getElementById(id)?.getBoundingClientRect().top ?? innerHeight) < innerHeight;
+    await expect.poll(() => page.evaluate(isInView, id)).toBe(true);
+  });
 });

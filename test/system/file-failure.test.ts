@@ -1,34 +1,39 @@
 import {join} from "node:path";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {fileFailure} from "../../src/system/file-failure.js";
 import {headroom} from "../headroom.js";
 import {folderOfTest} from "../temporary.js";
 
-const failed = (code: string, message: string) => Object.assign(new Error(message), {code, syscall: "open"});
+const systemError = (code: string, message: string) => Object.assign(new Error(message), {code, syscall: "open"});
 
-test("fileFailure(error, done) gives the reason in plain words, without code, call or name", () => {
-  const open = failed("ENOENT", "ENOENT: no such file or directory, open '/a/b.csv.vm-30022.partial'");
-  expect(fileFailure(open, "read")).toBe("cannot be read: it does not exist");
-  expect(fileFailure(open, "written")).toBe(
-    "cannot be written: its directory does not exist or does not allow new files"
-  );
-  expect(fileFailure(failed("ENOSPC", ""), "written")).toBe("cannot be written: the disk is full");
-  expect(fileFailure(failed("EIO", "EIO: i/o error, read"), "read")).toBe("cannot be read: i/o error");
-  expect(fileFailure(failed("E2", "E2: a fault, open '/a, b\n'"), "read")).toBe("cannot be read: a fault");
-  expect(fileFailure(new Error("is not empty"), "written")).toBe("is not empty");
-  expect(fileFailure("odd", "read")).toBe("odd");
-});
-
-test("headroom names files that it cannot read or write as they were typed", () => {
-  const folder = folderOfTest();
-  const gone = join(folder, "gone", "x.csv");
-  const written = "cannot be written: its directory does not exist or does not allow new files";
-  expect(headroom("sweep", "--clusters", "1..2", "--out", gone)).toMatchObject({
-    status: 2,
-    stderr: [`headroom: --out ${gone}: ${written}`]
+describe("file error messages", () => {
+  test("give a plain reason without the error code, system call or path", () => {
+    const open = systemError("ENOENT", "ENOENT: no such file or directory, open '/a/b.csv.vm-30022.partial'");
+    expect(fileFailure(open, "read")).toBe("cannot be read: it does not exist");
+    expect(fileFailure(open, "written")).toBe(
+      "cannot be written: its directory does not exist or does not allow new files"
+    );
+    expect(fileFailure(systemError("ENOSPC", ""), "written")).toBe("cannot be written: the disk is full");
+    expect(fileFailure(systemError("EIO", "EIO: i/o error, read"), "read")).toBe("cannot be read: i/o error");
+    expect(fileFailure(systemError("E2", "E2: a fault, open '/a, b\n'"), "read")).toBe("cannot be read: a fault");
   });
-  expect(headroom("config", "--out", "/proc/xx").stderr).toEqual([`headroom: --out /proc/xx: ${written}`]);
-  expect(headroom("config", "--check", ".").stderr).toEqual([
-    "headroom: --check .: cannot be read: it is a directory, not a file"
-  ]);
+
+  test("pass through errors that do not come from the file system", () => {
+    expect(fileFailure(new Error("is not empty"), "written")).toBe("is not empty");
+    expect(fileFailure("odd", "read")).toBe("odd");
+  });
+
+  test("quote the flag and path as the user typed them", () => {
+    const folder = folderOfTest();
+    const missingPath = join(folder, "gone", "x.csv");
+    const writeFailure = "cannot be written: its directory does not exist or does not allow new files";
+    expect(headroom("sweep", "--clusters", "1..2", "--out", missingPath)).toMatchObject({
+      status: 2,
+      stderr: [`headroom: --out ${missingPath}: ${writeFailure}`]
+    });
+    expect(headroom("config", "--out", "/proc/xx").stderr).toEqual([`headroom: --out /proc/xx: ${writeFailure}`]);
+    expect(headroom("config", "--check", ".").stderr).toEqual([
+      "headroom: --check .: cannot be read: it is a directory, not a file"
+    ]);
+  });
 });

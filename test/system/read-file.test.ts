@@ -1,34 +1,46 @@
 import {writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {gzipSync} from "node:zlib";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {readFile} from "../../src/system/read-file.js";
 import {folderOfFile} from "../temporary.js";
 
 const folder = folderOfFile();
-const written = (bytes: string | Uint8Array) => {
+const writeFixture = (bytes: string | Uint8Array) => {
   const path = join(folder, "file");
   writeFileSync(path, bytes);
   return path;
 };
 
-test("readFile(path) reads UTF-8 and UTF-16 with their marks, and what gzip has packed", () => {
-  const utf16 = Buffer.from("\ufeffgrün", "utf16le");
-  const forms = ["grün", "\ufeffgrün", utf16, Buffer.from(utf16).swap16(), gzipSync("grün"), gzipSync(utf16)];
-  for (const form of forms) expect(readFile(written(form))).toBe("grün");
-});
+describe("reading a text file", () => {
+  test("decodes UTF-8, UTF-16 with a byte order mark, and gzip", () => {
+    const utf16 = Buffer.from("\ufeffgrün", "utf16le");
+    const forms = ["grün", "\ufeffgrün", utf16, Buffer.from(utf16).swap16(), gzipSync("grün"), gzipSync(utf16)];
+    for (const form of forms) expect(readFile(writeFixture(form))).toBe("grün");
+  });
 
-test("readFile(path) names the line that is in an older code page instead of changing its letters", () => {
-  const latin1 = Buffer.from("name,price\ngrün,1\n", "latin1");
-  expect(() => readFile(written(latin1))).toThrowError("must be UTF-8 text, but line 2 contains an invalid character");
-});
+  test("rejects Latin-1 text and reports the first invalid line", () => {
+    const latin1 = Buffer.from("name,price\ngrün,1\n", "latin1");
+    expect(() => readFile(writeFixture(latin1))).toThrowError(
+      "must be UTF-8 text, but line 2 contains an invalid character"
+    );
+  });
 
-test("readFile(path, most) says how large a file may be, packed or without a size of its own", () => {
-  expect(() => readFile(written("x".repeat(11)), 10)).toThrowError(/^must be at most 0 MB$/);
-  expect(() => readFile("/dev/zero", 3_000_000)).toThrowError(/^must be at most 3 MB$/);
-  expect(() => readFile(written(gzipSync(Buffer.alloc(9_000_000))), 3_000_000)).toThrowError("must be at most 3 MB");
-  expect(() => readFile(written(gzipSync("x").subarray(0, 12)))).toThrowError(
-    "cannot be decompressed: unexpected end of file"
-  );
-  expect(() => readFile(folder)).toThrowError("cannot be read: it is a directory, not a file");
+  test("enforces the size limit on regular files, devices and decompressed data", () => {
+    expect(() => readFile(writeFixture("x".repeat(11)), 10)).toThrowError(/^must be at most 0 MB$/);
+    expect(() => readFile("/dev/zero", 3_000_000)).toThrowError(/^must be at most 3 MB$/);
+    expect(() => readFile(writeFixture(gzipSync(Buffer.alloc(9_000_000))), 3_000_000)).toThrowError(
+      "must be at most 3 MB"
+    );
+  });
+
+  test("rejects a truncated gzip file", () => {
+    expect(() => readFile(writeFixture(gzipSync("x").subarray(0, 12)))).toThrowError(
+      "cannot be decompressed: unexpected end of file"
+    );
+  });
+
+  test("rejects a directory", () => {
+    expect(() => readFile(folder)).toThrowError("cannot be read: it is a directory, not a file");
+  });
 });

@@ -1,6 +1,6 @@
 import {existsSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {writeFiles} from "../../src/system/write-files.js";
 import {folderOfTest} from "../temporary.js";
 
@@ -9,61 +9,72 @@ const files = [
   {path: "run.sh", text: "#!/bin/sh\n", language: "shell"}
 ] as const;
 
-test("writeFiles(directory, files) creates directories, and scripts that can be run", () => {
-  const directory = join(folderOfTest(), "new", "one");
-  writeFiles(directory, files);
-  expect(readFileSync(join(directory, "a/b/patch.yaml"), "utf8")).toBe("a: 1\n");
-  expect(statSync(join(directory, "run.sh")).mode & 0o111).toBe(0o111);
-  expect(statSync(join(directory, "a/b/patch.yaml")).mode & 0o111).toBe(0);
-});
+describe("writing generated files", () => {
+  test("creates directories and makes only scripts executable", () => {
+    const directory = join(folderOfTest(), "new", "one");
+    writeFiles(directory, files);
+    expect(readFileSync(join(directory, "a/b/patch.yaml"), "utf8")).toBe("a: 1\n");
+    expect(statSync(join(directory, "run.sh")).mode & 0o111).toBe(0o111);
+    expect(statSync(join(directory, "a/b/patch.yaml")).mode & 0o111).toBe(0);
+  });
 
-test("writeFiles(directory, files) refuses a directory that holds something, unless forced", () => {
-  const directory = folderOfTest();
-  writeFileSync(join(directory, "mine.txt"), "mine");
-  expect(() => writeFiles(directory, files)).toThrow(
-    "is not empty. Choose another directory, or add --force to write to it."
-  );
-  expect(readdirSync(directory)).toEqual(["mine.txt"]);
-  writeFiles(directory, files, {force: true});
-  expect(readFileSync(join(directory, "mine.txt"), "utf8")).toBe("mine");
-  expect(existsSync(join(directory, "run.sh"))).toBe(true);
-  expect(() => writeFiles(join(directory, "mine.txt"), files)).toThrow("is a file, not a directory");
-});
+  test("refuses a non-empty directory unless forced", () => {
+    const directory = folderOfTest();
+    writeFileSync(join(directory, "mine.txt"), "mine");
+    expect(() => writeFiles(directory, files)).toThrow(
+      "is not empty. Choose another directory, or add --force to write to it."
+    );
+    expect(readdirSync(directory)).toEqual(["mine.txt"]);
+    writeFiles(directory, files, {force: true});
+    expect(readFileSync(join(directory, "mine.txt"), "utf8")).toBe("mine");
+    expect(existsSync(join(directory, "run.sh"))).toBe(true);
+  });
 
-test("writeFiles(directory, files) writes nothing at all when a file would lie outside", () => {
-  for (const path of ["../out.yaml", "/tmp/out.yaml", "a/../../out.yaml", "..", "", "a/.."]) {
-    const directory = join(folderOfTest(), "inside");
-    expect(() => writeFiles(directory, [...files, {...files[0], path}])).toThrow("is outside the directory");
-    expect(existsSync(directory)).toBe(false);
-  }
-  const dots = folderOfTest();
-  writeFiles(dots, [{...files[0], path: "..a/b.yaml"}]);
-  expect(existsSync(join(dots, "..a/b.yaml"))).toBe(true);
-});
+  test("refuses a target that is a file", () => {
+    const directory = folderOfTest();
+    writeFileSync(join(directory, "mine.txt"), "mine");
+    expect(() => writeFiles(join(directory, "mine.txt"), files)).toThrow("is a file, not a directory");
+  });
 
-test("writeFiles(directory, files) does not follow links out of the directory", () => {
-  const [directory, elsewhere] = [folderOfTest(), folderOfTest()];
-  symlinkSync(elsewhere, join(directory, "a"));
-  expect(() => writeFiles(directory, files, {force: true})).toThrow("cannot write through the symbolic link a");
-  const other = folderOfTest();
-  mkdirSync(join(other, "x"));
-  symlinkSync(join(elsewhere, "run.sh"), join(other, "run.sh"));
-  expect(() => writeFiles(other, files, {force: true})).toThrow("cannot write through the symbolic link run.sh");
-  expect(readdirSync(elsewhere)).toEqual([]);
-});
+  test("writes nothing if any path is outside the target directory", () => {
+    for (const path of ["../out.yaml", "/tmp/out.yaml", "a/../../out.yaml", "..", "", "a/.."]) {
+      const directory = join(folderOfTest(), "inside");
+      expect(() => writeFiles(directory, [...files, {...files[0], path}])).toThrow("is outside the directory");
+      expect(existsSync(directory)).toBe(false);
+    }
+  });
 
-test("writeFiles(directory, files) leaves nothing half: what fails in the middle changes no file", () => {
-  const directory = folderOfTest();
-  writeFileSync(join(directory, "run.sh"), "mine");
-  const broken = {path: "a/b/patch.yaml/below.yaml", text: "a: 1\n", language: "yaml"} as const;
-  expect(() => writeFiles(directory, [...files, broken], {force: true})).toThrow();
-  expect(readdirSync(directory)).toEqual(["run.sh"]);
-  expect(readFileSync(join(directory, "run.sh"), "utf8")).toBe("mine");
-  const absent = join(folderOfTest(), "new");
-  expect(() => writeFiles(absent, [...files, broken])).toThrow();
-  expect(readdirSync(join(absent, ".."))).toEqual([]);
-});
+  test("accepts a folder name that starts with two dots", () => {
+    const dots = folderOfTest();
+    writeFiles(dots, [{...files[0], path: "..a/b.yaml"}]);
+    expect(existsSync(join(dots, "..a/b.yaml"))).toBe(true);
+  });
 
-test("writeFiles(/proc/headroom, files) fails at once: nothing can be made there", () => {
-  expect(() => writeFiles("/proc/headroom", files)).toThrow("ENOENT");
+  test("refuses to follow symbolic links out of the directory", () => {
+    const directory = folderOfTest();
+    const elsewhere = folderOfTest();
+    symlinkSync(elsewhere, join(directory, "a"));
+    expect(() => writeFiles(directory, files, {force: true})).toThrow("cannot write through the symbolic link a");
+    const other = folderOfTest();
+    mkdirSync(join(other, "x"));
+    symlinkSync(join(elsewhere, "run.sh"), join(other, "run.sh"));
+    expect(() => writeFiles(other, files, {force: true})).toThrow("cannot write through the symbolic link run.sh");
+    expect(readdirSync(elsewhere)).toEqual([]);
+  });
+
+  test("leaves the directory unchanged if a write fails partway", () => {
+    const directory = folderOfTest();
+    writeFileSync(join(directory, "run.sh"), "mine");
+    const broken = {path: "a/b/patch.yaml/below.yaml", text: "a: 1\n", language: "yaml"} as const;
+    expect(() => writeFiles(directory, [...files, broken], {force: true})).toThrow();
+    expect(readdirSync(directory)).toEqual(["run.sh"]);
+    expect(readFileSync(join(directory, "run.sh"), "utf8")).toBe("mine");
+    const absent = join(folderOfTest(), "new");
+    expect(() => writeFiles(absent, [...files, broken])).toThrow();
+    expect(readdirSync(join(absent, ".."))).toEqual([]);
+  });
+
+  test("fails immediately where no directory can be created, such as in /proc", () => {
+    expect(() => writeFiles("/proc/headroom", files)).toThrow("ENOENT");
+  });
 });

@@ -2,57 +2,63 @@ import {pbkdf2} from "node:crypto";
 import {mkdirSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {promisify} from "node:util";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {writeLines} from "../../src/system/write-lines.js";
 import {folderOfTest} from "../temporary.js";
 
-/** Keeps the four threads that open and write files busy, so that what is asked of them comes late. */
+/** Occupies the four threads of Node's I/O pool, so that file operations are delayed. */
 function busyThreads(): Promise<unknown> {
   const derive = promisify(pbkdf2);
   return Promise.all(Array.from({length: 8}, () => derive("", "", 200_000, 64, "sha512")));
 }
 
-test("writeLines(path, lines) writes them all and leaves nothing else", async () => {
-  const directory = folderOfTest();
-  await writeLines(join(directory, "a.csv"), ["1\n", "2\n"]);
-  expect(readFileSync(join(directory, "a.csv"), "utf8")).toBe("1\n2\n");
-  expect(readdirSync(directory)).toEqual(["a.csv"]);
-});
+describe("writing lines to a file", () => {
+  test("writes every line and leaves no temporary file", async () => {
+    const directory = folderOfTest();
+    await writeLines(join(directory, "a.csv"), ["1\n", "2\n"]);
+    expect(readFileSync(join(directory, "a.csv"), "utf8")).toBe("1\n2\n");
+    expect(readdirSync(directory)).toEqual(["a.csv"]);
+  });
 
-test("writeLines(a file that is there) keeps it unless forced", async () => {
-  const directory = folderOfTest();
-  const path = join(directory, "a.csv");
-  writeFileSync(path, "old");
-  await expect(writeLines(path, ["new"])).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: already exists. Choose another name, or add --force to overwrite it.]`
-  );
-  expect(readFileSync(path, "utf8")).toBe("old");
-  await writeLines(path, ["new"], {force: true});
-  expect(readFileSync(path, "utf8")).toBe("new");
-  mkdirSync(join(directory, "b"));
-  await expect(writeLines(join(directory, "b"), ["new"], {force: true})).rejects.toThrowErrorMatchingInlineSnapshot(
-    `[Error: cannot be overwritten because it is not a regular file]`
-  );
-});
+  test("does not overwrite an existing file unless forced", async () => {
+    const directory = folderOfTest();
+    const path = join(directory, "a.csv");
+    writeFileSync(path, "old");
+    await expect(writeLines(path, ["new"])).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[Error: already exists. Choose another name, or add --force to overwrite it.]`
+    );
+    expect(readFileSync(path, "utf8")).toBe("old");
+    await writeLines(path, ["new"], {force: true});
+    expect(readFileSync(path, "utf8")).toBe("new");
+  });
 
-test("writeLines(lines that fail half-way) leaves the file as it was, and no part of the new one", async () => {
-  const directory = folderOfTest();
-  const path = join(directory, "a.csv");
-  writeFileSync(path, "old");
-  function* failing() {
-    yield "new\n";
-    throw new Error("no plan");
-  }
-  const busy = busyThreads();
-  await expect(writeLines(path, failing(), {force: true})).rejects.toThrowError("no plan");
-  await busy;
-  expect(readFileSync(path, "utf8")).toBe("old");
-  expect(readdirSync(directory)).toEqual(["a.csv"]);
-});
+  test("refuses to overwrite a directory even when forced", async () => {
+    const directory = folderOfTest();
+    mkdirSync(join(directory, "b"));
+    await expect(writeLines(join(directory, "b"), ["new"], {force: true})).rejects.toThrowErrorMatchingInlineSnapshot(
+      `[Error: cannot be overwritten because it is not a regular file]`
+    );
+  });
 
-test("writeLines(one new file, by two at once) leaves it to the first, and tells the other", async () => {
-  const path = join(folderOfTest(), "a.csv");
-  const ended = await Promise.allSettled([writeLines(path, ["1"]), writeLines(path, ["1"])]);
-  expect(ended.map(({status}) => status).sort()).toEqual(["fulfilled", "rejected"]);
-  expect(readdirSync(dirname(path))).toEqual(["a.csv"]);
+  test("keeps the old file and leaves no partial file if the input fails", async () => {
+    const directory = folderOfTest();
+    const path = join(directory, "a.csv");
+    writeFileSync(path, "old");
+    function* failing() {
+      yield "new\n";
+      throw new Error("no plan");
+    }
+    const busy = busyThreads();
+    await expect(writeLines(path, failing(), {force: true})).rejects.toThrowError("no plan");
+    await busy;
+    expect(readFileSync(path, "utf8")).toBe("old");
+    expect(readdirSync(directory)).toEqual(["a.csv"]);
+  });
+
+  test("lets only one of two concurrent writers create the file", async () => {
+    const path = join(folderOfTest(), "a.csv");
+    const ended = await Promise.allSettled([writeLines(path, ["1"]), writeLines(path, ["1"])]);
+    expect(ended.map(({status}) => status).sort()).toEqual(["fulfilled", "rejected"]);
+    expect(readdirSync(dirname(path))).toEqual(["a.csv"]);
+  });
 });

@@ -1,20 +1,27 @@
 import {readFileSync} from "node:fs";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {isQuiet, requestsTo} from "../../../lab/capi-figures.js";
 import {parseMetrics} from "../../../lab/readings.js";
 
-/** What a real manager answered while its fleet was being created, and ten seconds after its queues were empty. */
+/** Reads the metrics of a real controller, recorded during fleet creation or ten seconds after its queues emptied. */
 const recorded = (state: "busy" | "quiet") =>
   parseMetrics(readFileSync(`test/fixtures/laboratory/core-${state}.txt`, "utf8"));
 
-test("isQuiet(samples) tells a manager at work from one that only probes its clusters", () => {
-  expect(isQuiet(recorded("busy"))).toBe(false);
-  expect(isQuiet(recorded("quiet"))).toBe(true);
-  expect(isQuiet([])).toBe(false); // a manager that has not begun has empty queues too
-});
+describe("controller metrics", () => {
+  test("distinguish a busy controller from one that only probes its clusters", () => {
+    expect(isQuiet(recorded("busy"))).toBe(false);
+    expect(isQuiet(recorded("quiet"))).toBe(true);
+  });
 
-test("requestsTo(samples, port) leaves out requests to workload clusters", () => {
-  expect(requestsTo(recorded("busy"), 32873)).toBe(1_411); // added up by hand
-  expect(requestsTo(recorded("busy"), 20001)).toBe(13);
-  expect(requestsTo(recorded("busy"), 873)).toBe(0);
+  test("do not count a controller that has not started as idle", () => {
+    // Its queues are empty too.
+    expect(isQuiet([])).toBe(false);
+  });
+
+  test("count only the requests sent to the given API server port", () => {
+    // The expected total was added up by hand.
+    expect(requestsTo(recorded("busy"), 32873)).toBe(1_411);
+    expect(requestsTo(recorded("busy"), 20001)).toBe(13);
+    expect(requestsTo(recorded("busy"), 873)).toBe(0);
+  });
 });

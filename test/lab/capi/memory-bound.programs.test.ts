@@ -1,14 +1,19 @@
 import {setTimeout as sleep} from "node:timers/promises";
-import {expect, test} from "vitest";
+import {describe, expect, test} from "vitest";
 import {boundMemory, inWorkspace} from "../../../lab/processes.js";
 
-const within = (gib: number) =>
+const runWithMemoryLimit = (gib: number) =>
   inWorkspace(1, (workspace) => {
     boundMemory(workspace, () => [process.pid], gib);
     return sleep(1_500, "done", {signal: workspace.signal});
   });
 
-test("boundMemory(workspace, pids, GiB) ends what runs in a workspace above the bound, and nothing below it", async () => {
-  await expect(within(0.01)).rejects.toThrow(/^stopped: the programs took [\d.]+ GiB/);
-  await expect(within(100)).resolves.toBe("done");
+describe("the lab's memory limit", () => {
+  test("aborts a run that exceeds the limit", async () => {
+    await expect(runWithMemoryLimit(0.01)).rejects.toThrow(/^stopped: the programs took [\d.]+ GiB/);
+  });
+
+  test("lets a run below the limit finish", async () => {
+    await expect(runWithMemoryLimit(100)).resolves.toBe("done");
+  });
 });
