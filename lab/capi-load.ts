@@ -4,7 +4,7 @@ import {cpus, freemem, tmpdir} from "node:os";
 import {setTimeout as sleep} from "node:timers/promises";
 import {greatest, sum} from "d3";
 import {formatCount, formatDuration} from "../src/lib/text/format.js";
-import {listRunningPids, readBackgroundCpuSeconds} from "./capi-figures.js";
+import {listRunningPids, readBackgroundCpuSeconds} from "./capi-metrics.js";
 import {
   estimateLabMemoryGiB,
   noExtraComponentFlags,

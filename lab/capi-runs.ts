@@ -15,7 +15,7 @@ import {
   subtractCounters,
   summarizeStoredKinds,
   measureEtcdStorage
-} from "./capi-figures.js";
+} from "./capi-metrics.js";
 import type {LabComponentFlags} from "./capi-forecast.js";
 import type {LabManagementCluster} from "./cluster-api.js";
 import type {LabManagerName} from "./kubernetes.js";

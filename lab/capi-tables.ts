@@ -7,7 +7,7 @@ import type {z} from "zod";
 import {parseDataTable} from "../src/lib/catalog/read-table.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {formatPercent, formatAlignedTable} from "../src/lib/text/format.js";
-import type {LabMeasurement, StoredKindStats} from "./capi-figures.js";
+import type {LabMeasurement, StoredKindStats} from "./capi-metrics.js";
 import {
   type CapiMeasurementRow,
   type CapiObjectsRow,

@@ -10,12 +10,12 @@ import {
 } from "./data/tables.js";
 import {parseArguments} from "./lib/cli/arguments.js";
 import {getExitCode} from "./lib/cli/exit-codes.js";
-import type {CliEnvironment, StreamedOutput} from "./lib/cli/files.js";
+import type {CliEnvironment, StreamedOutput} from "./lib/cli/environment.js";
 import {runCliCommand} from "./lib/cli/run.js";
 import type {ConfigFile} from "./lib/operations/config/config-file.js";
 import {getErrorMessage, escapeControlCharacters} from "./lib/text/parse.js";
 import {describeFileError} from "./system/file-failure.js";
-import {runSweepInParallel} from "./system/parallel-lines.js";
+import {runSweepInParallel} from "./system/parallel-sweep.js";
 import {STDIN_FILE_NAME, readInputFile, readTableFile} from "./system/read-file.js";
 import {listFileNames, readFileIfPresent, readConfigFolder} from "./system/read-folder.js";
 import {writeFilesToDirectory} from "./system/write-files.js";

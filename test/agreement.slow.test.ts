@@ -6,7 +6,7 @@ import {comparePlansInFull, compareTotals} from "../src/lib/compare/compare.js";
 import {buildDecisionMemo} from "../src/lib/compare/memo.js";
 import {formatForecastReport} from "../src/lib/export/growth.js";
 import {formatDetailedBomCsv, buildPlanFile} from "../src/lib/export/plan.js";
-import {planText} from "../src/lib/export/terminal.js";
+import {planText} from "../src/lib/export/explanation.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
 import {forecastGrowth} from "../src/lib/growth/forecast.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";

@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {getExitCode} from "../src/lib/cli/exit-codes.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
-import {planText} from "../src/lib/export/terminal.js";
+import {planText} from "../src/lib/export/explanation.js";
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {scenarioPresets} from "../src/lib/scenario/scenario.js";

@@ -1,7 +1,7 @@
 // Runs CLI commands in the test process, against an in-memory file system.
 
 import {parseArguments} from "../src/lib/cli/arguments.js";
-import type {CliEnvironment, CommandResult} from "../src/lib/cli/files.js";
+import type {CliEnvironment, CommandResult} from "../src/lib/cli/environment.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
 import {streamSweepOutput} from "../src/lib/sweep/rows.js";
 import {tables} from "./config-context.js";

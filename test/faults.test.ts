@@ -7,7 +7,7 @@ import {createStepValueResolver} from "../src/lib/operations/checklists/values.j
 import {computeEtcdFlags} from "../src/lib/operations/config/control-plane.js";
 import {formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
-import {type SizingAndCost, computeSizingAndCost} from "../src/lib/risk/draws.js";
+import {type SizingAndCost, computeSizingAndCost} from "../src/lib/risk/simulate.js";
 import {layoutIds, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {completeScenario, scenarioPresets} from "../src/lib/scenario/scenario.js";
 import {restartMinutesFormula} from "../src/lib/sizing/demand/controllers.js";

@@ -2,7 +2,7 @@
 
 import {describe, expect, test} from "vitest";
 import {generateConfigFiles} from "../src/lib/operations/config/files.js";
-import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../src/lib/operations/health-check/cluster.js";
+import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../src/lib/operations/health-check/snapshot.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {estimateRollout} from "../src/lib/rollout/rollout.js";
 import {fields, type ScenarioInput} from "../src/lib/scenario/fields.js";

@@ -1,7 +1,7 @@
 import {html} from "htl";
 import type {PriceBook} from "../lib/catalog/price-books.js";
 import type {PriceTableEntry} from "../lib/cost/custom-price-book.js";
-import {parseDistribution} from "../lib/risk/marks.js";
+import {parseDistribution} from "../lib/risk/overrides.js";
 import type {NamedAmounts} from "../lib/scenario/field-kinds.js";
 import {fields, type ScenarioInput} from "../lib/scenario/fields.js";
 import {getAmountBounds, validateFieldValue} from "../lib/scenario/parse.js";

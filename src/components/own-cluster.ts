@@ -2,7 +2,7 @@ import {sort} from "d3-array";
 import {html} from "htl";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {detectScenarioFromFiles} from "../lib/operations/detected-scenario.js";
-import type {NamedTextFile} from "../lib/operations/health-check/looks.js";
+import type {NamedTextFile} from "../lib/operations/health-check/snapshot-history.js";
 import {detectMeasurementFileKind, parseMeasurementFiles} from "../lib/operations/health-check/measurements.js";
 import {MAX_OBJECT_LIST_BYTES} from "../lib/operations/health-check/objects.js";
 import type {HealthCheckData} from "../lib/operations/health-check/tables.js";

@@ -7,7 +7,7 @@ import {sectionNow} from "../components/moved.js";
 import {sitePages} from "../components/site-pages.js";
 import type {CatalogBundle} from "../lib/catalog/load.js";
 import {demandFigures} from "../lib/catalog/vocabulary.js";
-import {OPTIONAL_FILE_GROUPS} from "../lib/operations/config/parts.js";
+import {OPTIONAL_FILE_GROUPS} from "../lib/operations/config/optional-files.js";
 import {type FieldKey, fieldKeys, fields} from "../lib/scenario/fields.js";
 import {formatExact, formatQuantity} from "../lib/text/format.js";
 import type {SearchDocument, SearchVocabulary} from "../lib/text/search.js";

@@ -4,7 +4,7 @@ import {max} from "d3-array";
 import {csvParseRows} from "d3-dsv";
 import type {CloudWithPublicPriceList} from "../lib/catalog/price-books.js";
 import type {Commitment} from "../lib/catalog/vocabulary.js";
-import type {CloudListPrice, PriceListRequest, PriceListClient} from "../lib/cli/files.js";
+import type {CloudListPrice, PriceListRequest, PriceListClient} from "../lib/cli/environment.js";
 import {downloadJson, downloadLines} from "./download.js";
 
 /** Each cloud has a client for its public price list, which expects the format that the cloud documents. */

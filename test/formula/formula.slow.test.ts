@@ -15,7 +15,7 @@ import {buildRolloutValues} from "../../src/lib/rollout/rollout.js";
 import {sizingMethodIds, type ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {scenarioPresets} from "../../src/lib/scenario/scenario.js";
 import {evaluateWorkloadCluster} from "../../src/lib/workload/workload.js";
-import {withPlaces} from "../lib/layout/book.js";
+import {withPlaces} from "../lib/layout/region-coordinates.js";
 import {catalog, priceBook, pricedCatalog, reference} from "../library.js";
 import {scenario} from "../scenarios.js";
 import {tries} from "../tries.js";

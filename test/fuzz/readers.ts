@@ -16,7 +16,7 @@ import {parseLink} from "../../src/lib/scenario/link.js";
 import {parseMilestonesTable} from "../../src/lib/scenario/milestones-table.js";
 import {parseWorkloadParameters} from "../../src/lib/workload/fields.js";
 import {newest, tables} from "../config-context.js";
-import {healthyResponses} from "../lib/operations/health-check/answers.js";
+import {healthyResponses} from "../lib/operations/health-check/prometheus-responses.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {catalog, operations, priceBook, verify} from "../library.js";
 

@@ -3,7 +3,7 @@
 import * as Plot from "@observablehq/plot";
 import {sum} from "d3-array";
 import {getRoleDisplayName} from "../../lib/catalog/vocabulary.js";
-import {buildDetailedBomColumns} from "../../lib/export/bill.js";
+import {buildDetailedBomColumns} from "../../lib/export/detailed-bom.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {groupIdenticalBillLines} from "../../lib/plan/roll-up.js";
 import {pickColumns} from "../../lib/text/columns.js";

@@ -1,7 +1,7 @@
 /** The BOM page's export button, and the menu of its other files. The code for those files is loaded on demand. */
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {buildDetailedBomColumns} from "../../lib/export/bill.js";
+import {buildDetailedBomColumns} from "../../lib/export/detailed-bom.js";
 import {bomCsv} from "../../lib/export/bom.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {PercentileRange} from "../../lib/risk/summary.js";
@@ -34,7 +34,7 @@ export function otherDownloads(): HTMLElement {
   return menu(
     "Other downloads",
     download("Order list (Excel): items, prices and order dates", "order", "xlsx", async (plan, catalog, link) => {
-      const {buildOrderWorkbook: orderXlsx} = await import("../../lib/export/cost-xlsx.js");
+      const {buildOrderWorkbook: orderXlsx} = await import("../../lib/export/workbooks.js");
       return orderXlsx(
         link,
         buildDetailedBomColumns(plan),
@@ -46,7 +46,7 @@ export function otherDownloads(): HTMLElement {
       return orderCsv(...(await prepareOrder(plan, catalog, await budgetOf(plan.scenario))));
     }),
     download("Request for quote (Excel): for vendors, without prices", "quote", "xlsx", async (plan, catalog) => {
-      const {buildQuoteRequestWorkbook: quoteXlsx} = await import("../../lib/export/cost-xlsx.js");
+      const {buildQuoteRequestWorkbook: quoteXlsx} = await import("../../lib/export/workbooks.js");
       return quoteXlsx(...(await prepareOrder(plan, catalog)));
     }),
     download("Detailed BOM (CSV): all columns, with ranges and sources", "bill", "csv", async (plan, catalog, link) => {

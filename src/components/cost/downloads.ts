@@ -14,7 +14,7 @@ export function costDownloads(input: ScenarioInput): HTMLElement {
     }),
     download("Cost workbook in USD (Excel)", "cost", "xlsx", async (plan, catalog, link) => {
       const [{buildCostWorkbook: costXlsx}, {forecastWithBudget: budgeted}, budget] = await Promise.all([
-        import("../../lib/export/cost-xlsx.js"),
+        import("../../lib/export/workbooks.js"),
         import("../../lib/risk/budget.js"),
         budgetOf(input)
       ]);

@@ -1,7 +1,7 @@
 /** The inputs that select which configuration files are generated. */
 
 import type {ConfigTables} from "../../lib/catalog/tables.js";
-import {OPTIONAL_FILE_GROUPS} from "../../lib/operations/config/parts.js";
+import {OPTIONAL_FILE_GROUPS} from "../../lib/operations/config/optional-files.js";
 import {
   type VersionSelectableComponent,
   type SelectedComponentVersions,

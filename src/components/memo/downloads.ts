@@ -11,7 +11,7 @@ export function memoDownloads({memo, forecast}: MemoState, rationale: {readonly 
   const {catalog, input} = forecast;
   const cells = async () => buildMemoCells(memo, rationale.value, catalog, await budgetOf(input));
   const workbook = async () =>
-    (await import("../../lib/export/cost-xlsx.js")).buildSingleSheetWorkbook("Decision memo", await cells());
+    (await import("../../lib/export/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
   const comparison = async () =>
     (await import("../../lib/export/compare.js")).formatComparisonCsv(memo.options, catalog);
 

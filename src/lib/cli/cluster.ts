@@ -4,14 +4,14 @@ import type {Catalog} from "../catalog/tables.js";
 import {specifiesGrowth} from "../growth/fleet.js";
 import {formatMessage} from "../model/messages.js";
 import {describeAssumedInputs} from "../operations/health-check/assumptions.js";
-import {inferScenarioFromSnapshot} from "../operations/health-check/cluster.js";
-import {type SnapshotWithFileName, parseSnapshotFile, buildSnapshotHistory} from "../operations/health-check/looks.js";
+import {inferScenarioFromSnapshot} from "../operations/health-check/snapshot.js";
+import {type SnapshotWithFileName, parseSnapshotFile, buildSnapshotHistory} from "../operations/health-check/snapshot-history.js";
 import {
   describeExcessGrowth,
   findTrendsOutgrowingFleet,
   toLinearGrowthSettings,
   estimateObservedGrowth
-} from "../operations/pace.js";
+} from "../operations/observed-growth.js";
 import {fieldKeys, fields, type ScenarioInput} from "../scenario/fields.js";
 import {isGrowthModeSpecific} from "../scenario/growth-fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
@@ -19,7 +19,7 @@ import {completeScenario} from "../scenario/scenario.js";
 import {formatList} from "../text/format.js";
 import {getErrorMessage} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
-import type {CliEnvironment} from "./files.js";
+import type {CliEnvironment} from "./environment.js";
 
 interface SnapshotContext {
   readonly command: ParsedCommand;

@@ -7,7 +7,7 @@ import {type ConfigCheckVersions, checkConfigText} from "../operations/config/ch
 import type {ConfigVersions, FleetConfigContext} from "../operations/config/context.js";
 import {diffConfigFiles, generateConfigFiles} from "../operations/config/files.js";
 import {formatConfigHeadline, listConfigNotices} from "../operations/config/notices.js";
-import {OPTIONAL_FILE_GROUP_NAMES} from "../operations/config/parts.js";
+import {OPTIONAL_FILE_GROUP_NAMES} from "../operations/config/optional-files.js";
 import {
   formatConfigDiffReport,
   formatFlagValidationReport,
@@ -25,7 +25,7 @@ import {formatCount} from "../text/format.js";
 import {withErrorPrefix} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
 import {getExitCode} from "./exit-codes.js";
-import {type PartialCommandResult, type CliEnvironment, formatJsonOutput} from "./files.js";
+import {type PartialCommandResult, type CliEnvironment, formatJsonOutput} from "./environment.js";
 import {parseFlagChoice} from "./flags.js";
 import {type CommandContext, readWithErrorPrefix, resolveCommandScenario} from "./inputs.js";
 

@@ -4,7 +4,7 @@ import {cloudsWithPublicPriceList} from "../catalog/price-books.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import type {Distribution} from "../risk/distributions.js";
 import {parseSimulationSetting} from "../risk/link.js";
-import {parseDistribution} from "../risk/marks.js";
+import {parseDistribution} from "../risk/overrides.js";
 import type {DistributionOverrides} from "../risk/parameters.js";
 import {fields} from "../scenario/fields.js";
 import {parseFieldText} from "../scenario/parse.js";

@@ -12,7 +12,7 @@ import {
 import {defaultToFirstMilestone, type ResolvedGrowth, specifiesGrowth} from "../growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {forecastHeadroom} from "../growth/headroom/table.js";
-import {addIdleCostToBands} from "../growth/limits.js";
+import {addIdleCostToBands} from "../growth/limit-timelines.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {simulateP90Budget} from "../risk/budget.js";
 import {listGrowthRateParameters, simulateGrowthRisk} from "../risk/growth-risk.js";
@@ -24,7 +24,7 @@ import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
 import {formatList} from "../text/format.js";
 import type {ParsedCommand} from "./arguments.js";
 import {describeFailedChecks} from "./exit-codes.js";
-import {type PartialCommandResult, type CliEnvironment, formatJsonOutput} from "./files.js";
+import {type PartialCommandResult, type CliEnvironment, formatJsonOutput} from "./environment.js";
 import {type CommandContext, resolveScenarioWithPrices, resolveSimulationSettings} from "./inputs.js";
 
 /** Runs `headroom grow`, and checks the --fail-on conditions against every month of the forecast. */

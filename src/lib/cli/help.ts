@@ -1,9 +1,9 @@
 // Builds the help text from data/text/help.txt, the flag table and the scenario fields.
 
 import {MAX_COMPARED_SCENARIOS} from "../compare/comparison.js";
-import {OPTIONAL_FILE_GROUPS} from "../operations/config/parts.js";
+import {OPTIONAL_FILE_GROUPS} from "../operations/config/optional-files.js";
 import {DEFAULT_VERSION_DESCRIPTIONS} from "../operations/config/versions.js";
-import {renderTextTemplate} from "../operations/config/yaml.js";
+import {renderTextTemplate} from "../operations/config/template-renderer.js";
 import {defaultSimulationSettings} from "../risk/parameters.js";
 import {type ChoiceField, type FieldDefinition, type NumberField, getFieldKeyword} from "../scenario/field-kinds.js";
 import {type FieldKey, fieldKeys, fields, listFieldsInGroup, toFlagName, fieldGroupNames} from "../scenario/fields.js";

@@ -7,9 +7,9 @@ import {priceBookTableFormat} from "../cost/custom-price-rows.js";
 import {getOverridablePriceIds} from "../cost/pricing.js";
 import {memoize} from "../engine/memoize.js";
 import type {ImportableFieldKey} from "../lists/lists.js";
-import type {SnapshotWithFileName} from "../operations/health-check/looks.js";
+import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
 import {findUnknownQuotaName} from "../plan/open-quotas.js";
-import {findOverrideProblem} from "../risk/marks.js";
+import {findOverrideProblem} from "../risk/overrides.js";
 import {defaultSimulationSettings, type SimulationParameter, type SimulationSettings} from "../risk/parameters.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {type GrowthFile, parseGrowthFile, parseScenarioFile} from "../scenario/file.js";
@@ -19,7 +19,7 @@ import {resolvePriceBookId, completeScenario, findScenarioProblem} from "../scen
 import {truncateProblemList, formatList} from "../text/format.js";
 import {getErrorMessage} from "../text/parse.js";
 import {type ParsedCommand, formatFlagAsTyped} from "./arguments.js";
-import type {CliEnvironment} from "./files.js";
+import type {CliEnvironment} from "./environment.js";
 
 /**
  * Every command handler receives this context, which holds the parsed command line and access to its inputs.

@@ -17,7 +17,7 @@ import {
   formatTitledSection,
   wrapText
 } from "../text/terminal.js";
-import {formatJsonOutput} from "./files.js";
+import {formatJsonOutput} from "./environment.js";
 
 const layoutNames = {
   single: "Single",

@@ -7,7 +7,7 @@ import {formatPriceBook} from "../cost/custom-price-book.js";
 import {formatCount, formatList, formatPercent} from "../text/format.js";
 import {throwInvalidValue} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
-import type {PartialCommandResult, CliEnvironment, CloudListPrice} from "./files.js";
+import type {PartialCommandResult, CliEnvironment, CloudListPrice} from "./environment.js";
 
 /**
  * Downloads a cloud's instance prices as a custom price book. Nothing is written until every region has been read.

@@ -11,7 +11,7 @@ import {formatDetailedBomCsv, formatPlanJson} from "../export/plan.js";
 import {formatPlanReport} from "../export/plan-text.js";
 import {formatUncertainParametersCsv, formatRiskResultsCsv, formatSensitivityCsv} from "../export/risk.js";
 import {formatRiskReport} from "../export/risk-text.js";
-import {formatExplanationJson, formatExplanationTree} from "../export/terminal.js";
+import {formatExplanationJson, formatExplanationTree} from "../export/explanation.js";
 import {summarizeGrowth} from "../growth/actions.js";
 import {forecastGrowth} from "../growth/forecast.js";
 import {findAddedPurchase} from "../growth/money.js";
@@ -26,7 +26,7 @@ import type {ScenarioInput} from "../scenario/fields.js";
 import {formatLink} from "../scenario/link.js";
 import type {ParsedCommand} from "./arguments.js";
 import {describeFailedChecks, formatFailedChecksMarkdown} from "./exit-codes.js";
-import {type PartialCommandResult, type CliEnvironment, formatJsonOutput, type CommandResult} from "./files.js";
+import {type PartialCommandResult, type CliEnvironment, formatJsonOutput, type CommandResult} from "./environment.js";
 import {runGrowCommand, reportExistingNodeCapacity} from "./grow.js";
 import {
   type CommandContext,

@@ -3,7 +3,7 @@
 import {getConfigRuleValue} from "../catalog/flags.js";
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {ConfigTables} from "../catalog/tables.js";
-import {renderNamedObjects, toYaml} from "../operations/config/yaml.js";
+import {renderNamedObjects, toYaml} from "../operations/config/template-renderer.js";
 import {toFlagName, type ScenarioInput} from "../scenario/fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
 import {resolvePriceBookId} from "../scenario/scenario.js";
@@ -13,7 +13,7 @@ import {formatCount} from "../text/format.js";
 import {parseLocalizedNumber} from "../text/numbers.js";
 import {throwInvalidValue, valueOrThrow, withErrorPrefix} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
-import type {PartialCommandResult} from "./files.js";
+import type {PartialCommandResult} from "./environment.js";
 import {type CommandContext, readScenarioFlagFile} from "./inputs.js";
 
 /** Runs `headroom sweep` and streams one row per scenario. With --job, it returns a Kubernetes Job manifest instead. */

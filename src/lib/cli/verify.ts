@@ -2,7 +2,7 @@
 
 import {formatMessage} from "../model/messages.js";
 import {describeAssumedInputs} from "../operations/health-check/assumptions.js";
-import {inferFleetFromMetrics, addSnapshotMachinePools} from "../operations/health-check/cluster.js";
+import {inferFleetFromMetrics, addSnapshotMachinePools} from "../operations/health-check/snapshot.js";
 import {buildFioCommand, parseFioResults} from "../operations/health-check/fio.js";
 import {runHealthCheck} from "../operations/health-check/measurements.js";
 import {MAX_OBJECT_LIST_BYTES, parseObjectLists} from "../operations/health-check/objects.js";
@@ -22,7 +22,7 @@ import {withErrorPrefix} from "../text/parse.js";
 import {wrapText} from "../text/terminal.js";
 import {formatFlagAsTyped} from "./arguments.js";
 import {getExitCode, describeFailedChecks, formatFailedChecksMarkdown} from "./exit-codes.js";
-import {type PartialCommandResult, formatJsonOutput} from "./files.js";
+import {type PartialCommandResult, formatJsonOutput} from "./environment.js";
 import {type CommandContext, readScenarioFromFile, resolveCommandScenario} from "./inputs.js";
 
 /** Runs `headroom verify`. If no fleet size is given, it plans the fleet that the measurements describe. */

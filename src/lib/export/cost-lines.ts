@@ -9,7 +9,7 @@ import {isOnExistingHosts, hasAmortizedCost} from "../plan/headline.js";
 import type {Plan} from "../plan/plan.js";
 import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 import {formatDecimal, formatPrice, formatUnitPrice} from "../text/format.js";
-import {formatRegionList} from "./bill.js";
+import {formatRegionList} from "./detailed-bom.js";
 
 /** A row of the cost table is either one line item or the total. All amounts are in USD. */
 export interface CostTableRow {

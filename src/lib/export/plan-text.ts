@@ -64,7 +64,7 @@ import {
   formatNoticeList,
   formatPaymentsByYear,
   formatReserveNowLine
-} from "./terminal-parts.js";
+} from "./terminal-sections.js";
 
 /** These options control how much the terminal report of a plan shows. */
 export interface PlanReportOptions {

@@ -16,7 +16,7 @@ import {
   upperFirst
 } from "../text/format.js";
 import {formatTerminalTable, formatTitledSection, wrapText} from "../text/terminal.js";
-import {formatProbability} from "./terminal-parts.js";
+import {formatProbability} from "./terminal-sections.js";
 
 const MAX_PARAMETERS = 12;
 const PERCENTILE_HEADINGS = ["PLAN", "P10", "P50", "P90"];

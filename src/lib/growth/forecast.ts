@@ -42,7 +42,7 @@ import {
   computeAssetCosts,
   requiredInventory
 } from "./inventory.js";
-import {type LimitTimeline, buildLimitTimelines} from "./limits.js";
+import {type LimitTimeline, buildLimitTimelines} from "./limit-timelines.js";
 import {type CostSummary, summarizeForecastCosts} from "./money.js";
 import {
   groupPaymentsByYear,

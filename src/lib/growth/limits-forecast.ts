@@ -5,7 +5,7 @@ import {type GrowthAction, scheduleActions} from "./actions.js";
 import type {GrowthForecast} from "./forecast.js";
 import {describeFleetGrowth} from "./headline.js";
 import {forecastHeadroom, type HeadroomRow} from "./headroom/table.js";
-import type {LimitTimeline} from "./limits.js";
+import type {LimitTimeline} from "./limit-timelines.js";
 
 /** The fleet, hardware, payment and limit utilization of one month on the Limits page. */
 export interface LimitsPageMonth {

@@ -13,9 +13,9 @@ import {
   type ClusterSnapshot,
   getEtcdQuotaBytes,
   inferScenarioFromSnapshot
-} from "./health-check/cluster.js";
+} from "./health-check/snapshot.js";
 import type {HealthCheckData} from "./health-check/tables.js";
-import {getSnapshotMetric} from "./pace.js";
+import {getSnapshotMetric} from "./observed-growth.js";
 
 /** Returns one sentence for each change between two snapshots in fleet size, etcd, nodes, versions or flags. */
 export function describeSnapshotChanges(

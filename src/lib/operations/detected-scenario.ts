@@ -2,10 +2,10 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {inferFleetFromMetrics, inferScenarioFromSnapshot} from "./health-check/cluster.js";
+import {inferFleetFromMetrics, inferScenarioFromSnapshot} from "./health-check/snapshot.js";
 import type {LoadedFiles} from "./health-check/measurements.js";
 import type {HealthCheckData} from "./health-check/tables.js";
-import {toLinearGrowthSettings, estimateObservedGrowth} from "./pace.js";
+import {toLinearGrowthSettings, estimateObservedGrowth} from "./observed-growth.js";
 
 export type {LoadedFiles};
 

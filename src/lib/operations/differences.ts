@@ -10,11 +10,11 @@ import {formatFieldForDisplay} from "../scenario/link.js";
 import {findNumericTarget} from "../sizing/demand/targets.js";
 import {roundToThreeDigits} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
-import {summarizeExistingNodes, type ClusterSnapshot, inferScenarioFromSnapshot} from "./health-check/cluster.js";
+import {summarizeExistingNodes, type ClusterSnapshot, inferScenarioFromSnapshot} from "./health-check/snapshot.js";
 import {compareMeasurementsWithPlan} from "./health-check/compare.js";
 import {listPlannedNodes} from "./health-check/limits.js";
 import type {HealthCheckData} from "./health-check/tables.js";
-import {getReviewRuleValue} from "./pace.js";
+import {getReviewRuleValue} from "./observed-growth.js";
 
 /**
  * Returns one sentence, with the likely cause, for each difference between a snapshot and its baseline plan. Resource

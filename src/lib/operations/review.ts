@@ -17,9 +17,9 @@ import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
 import {formatRoundedNumber, upperFirst} from "../text/format.js";
 import {describeSnapshotChanges} from "./changes.js";
 import {describeBaselineDifferences} from "./differences.js";
-import type {ClusterSnapshot} from "./health-check/cluster.js";
+import type {ClusterSnapshot} from "./health-check/snapshot.js";
 import type {HealthCheckData} from "./health-check/tables.js";
-import {type ClusterAssessment, assessRunningCluster, type ClusterRemediation} from "./own-cluster.js";
+import {type ClusterAssessment, assessRunningCluster, type ClusterRemediation} from "./cluster-assessment.js";
 import {
   formatSnapshotDate,
   countDaysBetween,
@@ -32,7 +32,7 @@ import {
   getReviewRuleValue,
   computeRelativeMonthlyGrowth,
   type MetricTrend
-} from "./pace.js";
+} from "./observed-growth.js";
 
 interface ReviewContext {
   readonly catalog: Catalog;

@@ -7,7 +7,7 @@ import {plan} from "../plan/plan.js";
 import type {GrowthRisk} from "../risk/growth-risk.js";
 import {simulateGrowthRisk} from "../risk/growth-risk.js";
 import {parseUncertainty} from "../risk/link.js";
-import {filterValidDistributions} from "../risk/marks.js";
+import {filterValidDistributions} from "../risk/overrides.js";
 import {listSimulationParameters, type DistributionOverrides} from "../risk/parameters.js";
 import {type RiskSimulation, simulatePlanRisk} from "../risk/risk.js";
 import {type RangeEndPlans, planRangeEnds, analyzeSensitivity} from "../risk/sensitivity.js";

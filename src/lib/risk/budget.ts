@@ -7,10 +7,10 @@ import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import type {GrowthMonth} from "../growth/inventory.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import type {SimulatedPlans} from "./draws.js";
+import type {SimulatedPlans} from "./simulate.js";
 import {simulateForecastMonths} from "./growth-risk.js";
 import {parseUncertainty} from "./link.js";
-import {filterValidDistributions} from "./marks.js";
+import {filterValidDistributions} from "./overrides.js";
 import {defaultSimulationSettings, listSimulationParameters, type SimulationSettings} from "./parameters.js";
 import {roundSimulatedValue, summarizeSamples} from "./summary.js";
 

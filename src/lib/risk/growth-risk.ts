@@ -3,7 +3,7 @@
 import {range, sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {fleetAtMonth, type ResolvedGrowth, withFleetSize} from "../growth/fleet.js";
-import type {PercentileBand, ForecastPercentileBands} from "../growth/limits.js";
+import type {PercentileBand, ForecastPercentileBands} from "../growth/limit-timelines.js";
 import {plan} from "../plan/plan.js";
 import {fieldsByGrowthMode} from "../scenario/growth-fields.js";
 import {
@@ -12,7 +12,7 @@ import {
   simulatePlans,
   type ParameterSample,
   sampleParameters
-} from "./draws.js";
+} from "./simulate.js";
 import type {DistributionOverrides} from "./parameters.js";
 import {
   createFieldParameter,

@@ -2,7 +2,7 @@
 
 import {type NumberParseResult, parseLocalizedNumber} from "../text/numbers.js";
 import type {Distribution} from "./distributions.js";
-import {parseDistribution} from "./marks.js";
+import {parseDistribution} from "./overrides.js";
 import {defaultSimulationSettings, type SimulationSettings} from "./parameters.js";
 
 const bounds = {draws: {min: 100, max: 100_000}, seed: {min: 0, max: 999_999}};

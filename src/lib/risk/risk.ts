@@ -14,8 +14,8 @@ import {
   simulatedHardwareKeys,
   type ParameterSample,
   sampleParameters
-} from "./draws.js";
-import {filterValidDistributions} from "./marks.js";
+} from "./simulate.js";
+import {filterValidDistributions} from "./overrides.js";
 import {
   defaultSimulationSettings,
   type SimulationParameter,

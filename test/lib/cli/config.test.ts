@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import type {CliEnvironment} from "../../../src/lib/cli/files.js";
+import type {CliEnvironment} from "../../../src/lib/cli/environment.js";
 import type {ConfigFile} from "../../../src/lib/operations/config/config-file.js";
 import {generateConfigFiles} from "../../../src/lib/operations/config/files.js";
 import {formatConfigHeadline} from "../../../src/lib/operations/config/notices.js";

@@ -2,7 +2,7 @@ import {createServer, type IncomingMessage, type ServerResponse} from "node:http
 import type {AddressInfo} from "node:net";
 import {afterEach, describe, expect, test} from "vitest";
 import {loadBuiltInPriceBook} from "../../../src/data/tables.js";
-import type {CliEnvironment} from "../../../src/lib/cli/files.js";
+import type {CliEnvironment} from "../../../src/lib/cli/environment.js";
 import {parseCustomPriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {priceListClients} from "../../../src/system/price-lists.js";
 import {commandLine} from "../../cli-files.js";

@@ -4,7 +4,7 @@ import {parse} from "yaml";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {formatSweepFlags, buildSweepJobManifest} from "../../../src/lib/cli/sweep.js";
 import {formatPriceBook} from "../../../src/lib/cost/custom-price-book.js";
-import {toYaml} from "../../../src/lib/operations/config/yaml.js";
+import {toYaml} from "../../../src/lib/operations/config/template-renderer.js";
 import type {SweepGrid} from "../../../src/lib/sweep/grid.js";
 import {commandLine} from "../../cli-files.js";
 import {tables} from "../../config-context.js";

@@ -4,7 +4,7 @@ import {formatRoundedNumber} from "../../../src/lib/text/format.js";
 import {commandLine} from "../../cli-files.js";
 import {pricedCatalog} from "../../library.js";
 import {lines, written} from "../../own-cluster.js";
-import {healthyResponses, vectorResponse} from "../operations/health-check/answers.js";
+import {healthyResponses, vectorResponse} from "../operations/health-check/prometheus-responses.js";
 import {concurrentJob, fioFile, fioJob} from "../operations/health-check/fio-results.js";
 
 const [cluster, machineObject] = ["Cluster", "Machine"].map((kind) => ({apiVersion: "cluster.x-k8s.io/v1beta2", kind}));

@@ -1,8 +1,8 @@
 import {csvParse} from "d3";
 import {strFromU8, unzipSync} from "fflate";
 import {describe, expect, test} from "vitest";
-import {type DetailedBomRow, buildDetailedBomColumns} from "../../../src/lib/export/bill.js";
-import {buildOrderWorkbook} from "../../../src/lib/export/cost-xlsx.js";
+import {type DetailedBomRow, buildDetailedBomColumns} from "../../../src/lib/export/detailed-bom.js";
+import {buildOrderWorkbook} from "../../../src/lib/export/workbooks.js";
 import {formatDetailedBomCsv} from "../../../src/lib/export/plan.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";

@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {recommendNodeUpgrades, checkExistingNodeCapacity} from "../../../src/lib/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {forecastHeadroom, computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
-import {summarizeExistingNodes, parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../src/lib/operations/health-check/cluster.js";
+import {summarizeExistingNodes, parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../src/lib/operations/health-check/snapshot.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
 import {findRequiredNodeUpgrades} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";

@@ -8,7 +8,7 @@ import {formatForecastReport, formatPaymentsCsv} from "../../../src/lib/export/g
 import {buildMemoCells} from "../../../src/lib/export/memo.js";
 import {formatOrderListCsv} from "../../../src/lib/export/order.js";
 import {formatDetailedBomCsv} from "../../../src/lib/export/plan.js";
-import {planText} from "../../../src/lib/export/terminal.js";
+import {planText} from "../../../src/lib/export/explanation.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";

@@ -8,7 +8,7 @@ import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {inputsOf} from "../../inputs-of.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {evaluate} from "../../sound.js";
-import {withPlaces} from "./book.js";
+import {withPlaces} from "./region-coordinates.js";
 import {regionsNamed} from "./fleets.js";
 
 const regions = ["a", "b", "c", "d"].map((name) => ({name, share: 0.25}));

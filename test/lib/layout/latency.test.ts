@@ -5,7 +5,7 @@ import {estimateRttFromDistance, getRttBetweenRegions} from "../../../src/lib/la
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog, reference} from "../../library.js";
-import {withPlaces} from "./book.js";
+import {withPlaces} from "./region-coordinates.js";
 import {regionsNamed} from "./fleets.js";
 
 const findRtt = (input: ScenarioInput, from = catalog) =>

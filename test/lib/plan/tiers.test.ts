@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {planText} from "../../../src/lib/export/terminal.js";
+import {planText} from "../../../src/lib/export/explanation.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {quoteManagedControlPlane, listOptionalTiers, buildTierRows} from "../../../src/lib/plan/tiers.js";
 import {pricedCatalog} from "../../library.js";

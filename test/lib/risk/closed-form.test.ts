@@ -4,10 +4,10 @@ import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/engine/va
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type SampledValue, startColumnRun} from "../../../src/lib/risk/columns.js";
 import {type PertDistribution, computeConstantQuantiles, computePriceQuantiles} from "../../../src/lib/risk/distributions.js";
-import {simulatePlans, sampleParameters} from "../../../src/lib/risk/draws.js";
+import {simulatePlans, sampleParameters} from "../../../src/lib/risk/simulate.js";
 import {type SimulationParameter, listSimulationParameters, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
 import {onprem as priced} from "../../priced.js";
-import {drawnCatalog} from "./drawn-catalog.js";
+import {drawnCatalog} from "./sampled-catalog.js";
 import {pertMoments} from "./pert-moments.js";
 
 /** A simulated mean may differ from the closed form by this many standard errors. */

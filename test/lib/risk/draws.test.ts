@@ -3,14 +3,14 @@ import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {guideTierIds} from "../../../src/lib/catalog/vocabulary.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {simulatePlans, simulatedResultKeys, sampleParameters, sampleLatinHypercube} from "../../../src/lib/risk/draws.js";
+import {simulatePlans, simulatedResultKeys, sampleParameters, sampleLatinHypercube} from "../../../src/lib/risk/simulate.js";
 import {listSimulationParameters, type DistributionOverrides, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario, scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {scenario, withServices} from "../../scenarios.js";
 import {tries} from "../../tries.js";
-import {drawnCatalog} from "./drawn-catalog.js";
+import {drawnCatalog} from "./sampled-catalog.js";
 
 /**
  * Checks each simulation against plan() with the sampled values written into the catalog. Returns the number of

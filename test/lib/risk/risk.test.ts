@@ -6,7 +6,7 @@ import {computeRankCorrelations, planRangeEnds, rankValues, computeTornadoBars, 
 import {computeProbability, computeValueProbabilities, summarizeSamples} from "../../../src/lib/risk/summary.js";
 import {catalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
-import {drawnCatalog} from "./drawn-catalog.js";
+import {drawnCatalog} from "./sampled-catalog.js";
 
 describe("simulation statistics", () => {
   test("interpolates percentiles between samples", () => {

@@ -7,7 +7,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {fleetContextFor} from "../../fleet-context.js";
 import {catalog} from "../../library.js";
-import {createFleetFolder} from "../operations/config/stand-ins.js";
+import {createFleetFolder} from "../operations/config/fake-programs.js";
 
 const parent = mkdtempSync(join(tmpdir(), "headroom-watchers-"));
 afterAll(() => rmSync(parent, {recursive: true, force: true}));

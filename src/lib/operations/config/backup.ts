@@ -14,7 +14,7 @@ import {
   listShardNumbers
 } from "./context.js";
 import {listControllerDeployments} from "./providers.js";
-import {renderTextTemplate, renderScriptFile} from "./yaml.js";
+import {renderTextTemplate, renderScriptFile} from "./template-renderer.js";
 
 /** Returns whether the fleet is small enough to verify a restore manually, without the comparison script. */
 const isVerifiedManually = (context: FleetConfigContext) =>

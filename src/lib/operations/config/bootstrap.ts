@@ -19,7 +19,7 @@ import {
 import {buildKubeadmExtraArgs, computeStackedControlPlaneFlags} from "./control-plane.js";
 import {needsClusterTemplates} from "./providers.js";
 import {resolveClusterApiVersion} from "./versions.js";
-import {findVariableReferences, renderNamedObjects, renderScriptFile} from "./yaml.js";
+import {findVariableReferences, renderNamedObjects, renderScriptFile} from "./template-renderer.js";
 
 /** The template parameters for the node counts and node sizes of a management cluster. */
 type ManagementMachineParams = Record<

@@ -30,7 +30,7 @@ import {formatFlagArgument, filterNonDefaultSettings, findFlagDefault, createFla
 import {countControllerInstances, type ControllerDeployment, listControllerDeployments} from "./providers.js";
 import {ETCD_ENDPOINTS_VARIABLE} from "./user-values/address-names.js";
 import {findNewestApiVersion} from "./versions.js";
-import {renderManifestFile, renderScriptFile, renderComponentSettings, toYaml} from "./yaml.js";
+import {renderManifestFile, renderScriptFile, renderComponentSettings, toYaml} from "./template-renderer.js";
 
 export function generateExternalEtcdScripts(context: ConfigContext): ConfigFile[] {
   const values = computeEtcdFlags(context);

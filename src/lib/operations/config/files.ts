@@ -55,12 +55,12 @@ import {
   generateRemoteWriteFiles
 } from "./monitoring/prometheus.js";
 import {hasKeylessObjectStore, generateThanosFiles, generateThanosKustomizeTree} from "./monitoring/thanos.js";
-import {type OptionalFileGroupName, OPTIONAL_FILE_GROUPS} from "./parts.js";
+import {type OptionalFileGroupName, OPTIONAL_FILE_GROUPS} from "./optional-files.js";
 import {usesClusterApiForWorkloads} from "./providers.js";
 import {generateConfigReadme} from "./readme.js";
 import {findShellVariablesInFiles, type ShellVariable, generateSetupScripts} from "./setup.js";
 import {formatVersionQueryString} from "./versions.js";
-import {renderManifestFile, renderScriptFile} from "./yaml.js";
+import {renderManifestFile, renderScriptFile} from "./template-renderer.js";
 
 type FileGenerator = (context: FleetConfigContext) => ConfigFile[];
 

@@ -12,7 +12,7 @@ import {
   listManagementClusterSites
 } from "./context.js";
 import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
-import {createKustomizationFile, renderManifestFile} from "./yaml.js";
+import {createKustomizationFile, renderManifestFile} from "./template-renderer.js";
 
 /**
  * Generates the Argo CD project and ApplicationSet. Without the GitOps tree, Argo CD runs in a management cluster, so a

@@ -16,7 +16,7 @@ import {
   listControllerDeployments
 } from "./providers.js";
 import {VERSION_SELECTABLE_COMPONENTS, findKubernetesVersionRow, getClusterApiSupport} from "./versions.js";
-import {renderNamedObjects, type ManifestTemplateParams} from "./yaml.js";
+import {renderNamedObjects, type ManifestTemplateParams} from "./template-renderer.js";
 
 export interface ConfigNotice {
   readonly level: "warning" | "note";

@@ -24,11 +24,11 @@ import {
 } from "./context.js";
 import {findControllerCredentials, resolveControllerRelease} from "./controllers/installed.js";
 import {listConfigNotices} from "./notices.js";
-import {OPTIONAL_FILE_GROUPS} from "./parts.js";
+import {OPTIONAL_FILE_GROUPS} from "./optional-files.js";
 import {findHostedControlPlaneProvider} from "./providers.js";
 import {listCreatableClusterSizes} from "./setup.js";
 import {formatEtcdTargetsVariableName, formatThanosSidecarsVariableName} from "./user-values/address-names.js";
-import {findVariableReferences, renderObjectTemplate, renderTextTemplate, type ManifestTemplateParams} from "./yaml.js";
+import {findVariableReferences, renderObjectTemplate, renderTextTemplate, type ManifestTemplateParams} from "./template-renderer.js";
 
 /**
  * Generates the README for the files with these paths: the prerequisites, the deployment steps and the follow-up tasks.

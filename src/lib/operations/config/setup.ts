@@ -34,11 +34,11 @@ import {
 } from "./controllers/installed.js";
 import {tuneControllers} from "./controllers/settings.js";
 import {BUNDLED_PROMETHEUS_LABEL} from "./monitoring/objects.js";
-import type {OptionalFileGroupName} from "./parts.js";
+import type {OptionalFileGroupName} from "./optional-files.js";
 import {findHostedControlPlaneProvider} from "./providers.js";
 import {formatShellExport} from "./user-values/assignments.js";
 import {resolveClusterApiVersion, getClusterApiSupport} from "./versions.js";
-import {findVariableReferences, renderObjectTemplate, renderTextTemplate, renderScriptFile} from "./yaml.js";
+import {findVariableReferences, renderObjectTemplate, renderTextTemplate, renderScriptFile} from "./template-renderer.js";
 
 /** A variable that the user sets in values.sh or in the environment. */
 export interface ShellVariable {

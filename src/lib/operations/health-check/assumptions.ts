@@ -3,7 +3,7 @@
 import {getProviderFacts} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Scenario, ScenarioInput} from "../../scenario/fields.js";
-import {CLUSTER_API_GROUP, type ClusterSnapshot} from "./cluster.js";
+import {CLUSTER_API_GROUP, type ClusterSnapshot} from "./snapshot.js";
 import type {HealthCheckMessages} from "./tables.js";
 
 /**

@@ -1,6 +1,6 @@
 // Generates sample snapshots for the health check. They are synthetic: no real cluster was recorded.
 
-import type {NamedTextFile} from "./looks.js";
+import type {NamedTextFile} from "./snapshot-history.js";
 
 const SECONDS_PER_DAY = 86_400;
 const MACHINES_PER_CLUSTER = 22;

@@ -1,6 +1,6 @@
 // Formats the terminal output of `headroom verify`: measurements of a running cluster compared with the plan.
 
-import {formatLimitName, terminalLimitStatusLabels, terminalLimitTypeLabels} from "../../export/terminal-parts.js";
+import {formatLimitName, terminalLimitStatusLabels, terminalLimitTypeLabels} from "../../export/terminal-sections.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import type {PlanLimit} from "../../sizing/base/limits.js";

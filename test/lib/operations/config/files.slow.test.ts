@@ -4,7 +4,7 @@ import {parse, parseAllDocuments} from "yaml";
 import type {FleetConfigContext} from "../../../../src/lib/operations/config/context.js";
 import {generateConfigFiles, detectOptionalFileGroups} from "../../../../src/lib/operations/config/files.js";
 import {listDistinctSettings} from "../../../../src/lib/operations/config/notices.js";
-import {OPTIONAL_FILE_GROUPS} from "../../../../src/lib/operations/config/parts.js";
+import {OPTIONAL_FILE_GROUPS} from "../../../../src/lib/operations/config/optional-files.js";
 import {resolveConfigVersions} from "../../../../src/lib/operations/config/versions.js";
 import {explain} from "../../../../src/lib/plan/explain.js";
 import {plan} from "../../../../src/lib/plan/plan.js";

@@ -6,7 +6,7 @@ import {generateConfigFiles} from "../../../../src/lib/operations/config/files.j
 import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {fleetContextFor, knownProviders} from "../../../fleet-context.js";
 import {folderOfFile} from "../../../temporary.js";
-import {createFleetFolder} from "./stand-ins.js";
+import {createFleetFolder} from "./fake-programs.js";
 
 const parent = folderOfFile();
 

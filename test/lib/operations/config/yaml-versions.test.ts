@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
-import {toClusterctlTemplateYaml, toYaml} from "../../../../src/lib/operations/config/yaml.js";
+import {toClusterctlTemplateYaml, toYaml} from "../../../../src/lib/operations/config/template-renderer.js";
 import {everyFile, fleetContextFor, knownProviders} from "../../../fleet-context.js";
 import {sampleCases} from "../../../tries.js";
 

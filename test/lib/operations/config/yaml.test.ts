@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {renderObjectTemplate} from "../../../../src/lib/operations/config/yaml.js";
+import {renderObjectTemplate} from "../../../../src/lib/operations/config/template-renderer.js";
 
 describe("object templates", () => {
   const parameters = {count: 2, flags: ["--a", "--b"], shards: undefined, large: true, small: false};

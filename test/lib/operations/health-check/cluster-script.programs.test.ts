@@ -2,7 +2,7 @@ import {spawnSync} from "node:child_process";
 import {readFileSync, writeFileSync} from "node:fs";
 import {join, resolve} from "node:path";
 import {describe, expect, test} from "vitest";
-import {parseClusterSnapshot} from "../../../../src/lib/operations/health-check/cluster.js";
+import {parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
 import {folderOfTest} from "../../../temporary.js";
 
 const EARLIER = "the file of an earlier run";

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../../src/lib/operations/health-check/cluster.js";
+import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
 import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, verify} from "../../../library.js";

@@ -9,7 +9,7 @@ import {
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {sizingMethodIds, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {catalog, verify} from "../../../library.js";
-import {healthyResponses, vectorResponse} from "./answers.js";
+import {healthyResponses, vectorResponse} from "./prometheus-responses.js";
 
 const {queries} = verify();
 const fleet = plan({clusters: 300, basis: "guide"}, catalog);

@@ -1,6 +1,6 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../../src/lib/operations/health-check/cluster.js";
+import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
 import {commandLine} from "../../../cli-files.js";
 import {catalog, verify} from "../../../library.js";
 import {written} from "../../../own-cluster.js";

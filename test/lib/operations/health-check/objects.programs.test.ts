@@ -16,7 +16,7 @@ import {applyMeasuredInputs} from "../../../../src/lib/operations/health-check/v
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, reference, verify} from "../../../library.js";
 import {folderOfTest} from "../../../temporary.js";
-import {vectorResponse} from "./answers.js";
+import {vectorResponse} from "./prometheus-responses.js";
 import {sampleObjects, toKubectlList} from "./listed-objects.js";
 
 /** Converts a kind in the model to the plural name used in etcd keys. */

@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {resolveMeasuredValues} from "../../../../src/lib/operations/health-check/limits.js";
 import {parsePrometheusResults} from "../../../../src/lib/operations/health-check/prometheus.js";
 import {verify} from "../../../library.js";
-import {healthyResponses, vectorResponse} from "./answers.js";
+import {healthyResponses, vectorResponse} from "./prometheus-responses.js";
 
 const {queries} = verify();
 const read = (content: unknown, name = "") =>

@@ -10,7 +10,7 @@ import {
   renderComponentSettings,
   type ManifestTemplateParams,
   toClusterctlTemplateYaml
-} from "../yaml.js";
+} from "../template-renderer.js";
 
 const PATH = "clusters/addons.yaml";
 

@@ -3,7 +3,7 @@
 import {isVersionAtLeast} from "../../../catalog/versions.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {type FleetConfigContext, formatVariableReference} from "../context.js";
-import {toClusterctlTemplateYaml} from "../yaml.js";
+import {toClusterctlTemplateYaml} from "../template-renderer.js";
 import {formatAddonComments, listRequiredAddons} from "./addons.js";
 import {CLUSTER_CLASS_FILE_NAME, listWorkloadClusterSizes} from "./sizes.js";
 import {

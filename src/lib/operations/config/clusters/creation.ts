@@ -13,7 +13,7 @@ import {
   formatSixSignificantDigits
 } from "../context.js";
 import {resolveClusterApiVersion} from "../versions.js";
-import {renderSettingsWithoutDefaults, renderScriptFile} from "../yaml.js";
+import {renderSettingsWithoutDefaults, renderScriptFile} from "../template-renderer.js";
 import {listWorkloadClusterSizes} from "./sizes.js";
 
 const STEP_MINUTES = 5;

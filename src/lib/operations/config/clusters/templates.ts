@@ -21,7 +21,7 @@ import {
   renderScriptFile,
   type ManifestTemplateParams,
   toClusterctlTemplateYaml
-} from "../yaml.js";
+} from "../template-renderer.js";
 import {buildAddonSelectorLabels, formatAddonComments, listRequiredAddons} from "./addons.js";
 import {computeNodeStartupTimeout} from "./creation.js";
 import {type ClusterSize, listTemplatedClusterSizes} from "./sizes.js";

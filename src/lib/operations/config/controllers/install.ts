@@ -19,7 +19,7 @@ import {
   renderScriptFile,
   type ManifestTemplateParams,
   toClusterctlTemplateYaml
-} from "../yaml.js";
+} from "../template-renderer.js";
 import {
   listAuxiliaryProviders,
   type InstalledProvider,

@@ -11,7 +11,7 @@ import {
   listShardNumbers
 } from "../context.js";
 import {formatFlagArgument, filterNonDefaultSettings, isFlagSupported, createFlagSetting} from "../flags.js";
-import {createKustomizationFile, renderManifestFile, renderNamedObjects, toYaml} from "../yaml.js";
+import {createKustomizationFile, renderManifestFile, renderNamedObjects, toYaml} from "../template-renderer.js";
 import {
   listAuxiliaryProviders,
   type InstalledProvider,

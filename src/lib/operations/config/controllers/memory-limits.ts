@@ -7,7 +7,7 @@ import {findManagementClusterContext} from "../../../sizing/base/environments.js
 import {estimateComponentRequestRange, resolvePlatform, countWatchedObjects} from "../../../sizing/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
 import {type ConfigContext, isSmallFleet, requireLargestClusterDemand} from "../context.js";
-import {renderScriptFile} from "../yaml.js";
+import {renderScriptFile} from "../template-renderer.js";
 
 /**
  * Generates limit-memory.sh, unless the fleet is small and has no custom operators. Each limit covers the high estimate

@@ -34,7 +34,7 @@ import {
   type ControllerDeployment,
   listControllerDeployments
 } from "../providers.js";
-import {renderNamedObjects} from "../yaml.js";
+import {renderNamedObjects} from "../template-renderer.js";
 
 /**
  * Enables leader election if the upstream manifest omits it. Otherwise, two CAPM3 pods can assign one host to two

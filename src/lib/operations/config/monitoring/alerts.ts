@@ -12,7 +12,7 @@ import {excludeForwardedSeries} from "../../../text/promql.js";
 import {estimateBatchTimes} from "../clusters/creation.js";
 import {type ConfigFile, type ConfigSetting, createSettingWithoutDefault} from "../config-file.js";
 import {type FleetConfigContext, requireLargestClusterDemand, formatSixSignificantDigits} from "../context.js";
-import {renderManifestFile} from "../yaml.js";
+import {renderManifestFile} from "../template-renderer.js";
 import {listClusterApiStateMetrics} from "./kube-state-metrics.js";
 
 /** Generates the PrometheusRule manifest. `isServed` filters out alerts whose metrics the target Prometheus lacks. */

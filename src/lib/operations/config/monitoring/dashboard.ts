@@ -7,7 +7,7 @@ import {widenPromqlRangeWindows} from "../../../sizing/demand/targets.js";
 import {addLabelMatcher, excludeForwardedSeries} from "../../../text/promql.js";
 import {type ConfigFile, createConfigFile} from "../config-file.js";
 import {MANAGEMENT_CLUSTER_LABEL, type FleetConfigContext, requireLargestClusterDemand} from "../context.js";
-import {renderSettingsWithoutDefaults, renderObjectTemplate, type ManifestTemplateParams} from "../yaml.js";
+import {renderSettingsWithoutDefaults, renderObjectTemplate, type ManifestTemplateParams} from "../template-renderer.js";
 
 /** Generates the Grafana dashboard JSON. `isServed` filters out panels whose metrics the target Prometheus lacks. */
 export function generateGrafanaDashboard(context: FleetConfigContext, isServed = (_expr: string) => true): ConfigFile {

@@ -16,7 +16,7 @@ import {
   renderComponentSettings,
   type ManifestTemplateParams,
   toYaml
-} from "../yaml.js";
+} from "../template-renderer.js";
 import {formatMemoryRequestAndLimit, computeScrapeTiming} from "./prometheus.js";
 
 /**

@@ -11,7 +11,7 @@ import {
   listManagementClusterSites
 } from "../context.js";
 import {generateApfManifest} from "../control-plane.js";
-import {renderManifestFile} from "../yaml.js";
+import {renderManifestFile} from "../template-renderer.js";
 import {generatePrometheusRuleManifest} from "./alerts.js";
 import {generateGrafanaDashboard} from "./dashboard.js";
 import {generateMonitoringHelmValues, generateKubeStateMetricsFiles} from "./kube-state-metrics.js";

@@ -27,7 +27,7 @@ import {
 } from "../context.js";
 import {type ControllerDeployment, listControllerDeployments} from "../providers.js";
 import {formatEtcdTargetsVariableName} from "../user-values/address-names.js";
-import {renderManifestFile, renderManifestText, renderSettingsWithoutDefaults} from "../yaml.js";
+import {renderManifestFile, renderManifestText, renderSettingsWithoutDefaults} from "../template-renderer.js";
 
 /**
  * Returns the number of Prometheus shards. All management clusters use the same number, because they share one remote

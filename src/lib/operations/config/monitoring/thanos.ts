@@ -14,7 +14,7 @@ import {
 } from "../flags.js";
 import {formatThanosSidecarsVariableName} from "../user-values/address-names.js";
 import {resolveClusterApiVersion} from "../versions.js";
-import {renderManifestFile, renderManifestText, renderScriptFile, renderComponentSettings, toYaml} from "../yaml.js";
+import {renderManifestFile, renderManifestText, renderScriptFile, renderComponentSettings, toYaml} from "../template-renderer.js";
 import {listPrometheusPodSuffixes} from "./prometheus.js";
 
 /** Generates one manifest for the fleet-wide Thanos components, plus the setup script and the object store Secret. */

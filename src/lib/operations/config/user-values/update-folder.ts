@@ -6,7 +6,7 @@ import type {ConfigFile} from "../config-file.js";
 import type {FleetConfigContext} from "../context.js";
 import {generateConfigFiles, hasGeneratedHeader, listShellVariables, detectOptionalFileGroups} from "../files.js";
 import type {ConfigNotice} from "../notices.js";
-import {findVariableReferences} from "../yaml.js";
+import {findVariableReferences} from "../template-renderer.js";
 import {type AddressSetting, isPlaceholderAddress, listAddressSettings} from "./addresses.js";
 import {type ShellAssignment, findLastNonEmptyAssignment, parseShellAssignments} from "./assignments.js";
 import {

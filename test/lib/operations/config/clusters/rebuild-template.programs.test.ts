@@ -6,7 +6,7 @@ import type {ScenarioInput} from "../../../../../src/lib/scenario/fields.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
 import {folderOfTest} from "../../../../temporary.js";
-import {createFleetFolder} from "../stand-ins.js";
+import {createFleetFolder} from "../fake-programs.js";
 
 const PLAN = {clusters: 15, machines: 300, provider: "hetzner", platform: "argo-cd"} as const;
 

@@ -13,7 +13,7 @@ import {
   buildAlertRules,
   generatePrometheusRuleManifest
 } from "../../../../../src/lib/operations/config/monitoring/alerts.js";
-import {renderManifestFile} from "../../../../../src/lib/operations/config/yaml.js";
+import {renderManifestFile} from "../../../../../src/lib/operations/config/template-renderer.js";
 import {everyCase, fleetContextFor} from "../../../../fleet-context.js";
 import {operations} from "../../../../library.js";
 import {folderOfFile} from "../../../../temporary.js";

@@ -6,7 +6,7 @@ import {
   generateControllerMonitors,
   generatePrometheusManifests
 } from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
-import {renderManifestFile} from "../../../../../src/lib/operations/config/yaml.js";
+import {renderManifestFile} from "../../../../../src/lib/operations/config/template-renderer.js";
 import type {providers} from "../../../../../src/lib/scenario/fields.js";
 import {everyCase, everyFile, fleetContextFor} from "../../../../fleet-context.js";
 

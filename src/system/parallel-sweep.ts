@@ -5,7 +5,7 @@ import {existsSync} from "node:fs";
 import {availableParallelism} from "node:os";
 import {fileURLToPath} from "node:url";
 import {MessageChannel, Worker} from "node:worker_threads";
-import type {SweepOutput} from "../lib/cli/files.js";
+import type {SweepOutput} from "../lib/cli/environment.js";
 import {countSweepScenarios} from "../lib/sweep/grid.js";
 import {type SweepShard, type SweepJob, type SweepFormat, streamSweepOutput} from "../lib/sweep/rows.js";
 import type {SweepBatchRequest, SweepBatchResult} from "./sweep-worker.js";

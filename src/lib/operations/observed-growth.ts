@@ -7,7 +7,7 @@ import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {formatLongDate} from "../text/dates.js";
 import {roundToThreeDigits} from "../text/format.js";
-import type {ClusterSnapshot} from "./health-check/cluster.js";
+import type {ClusterSnapshot} from "./health-check/snapshot.js";
 import {findMeasuredValue, resolveMeasuredValues} from "./health-check/limits.js";
 import type {HealthCheckData} from "./health-check/tables.js";
 

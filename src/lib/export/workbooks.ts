@@ -12,11 +12,11 @@ import {listBillLinesUngrouped} from "../plan/roll-up.js";
 import {type ColumnDefinitions, keyColumnsByTitle} from "../text/columns.js";
 import {USD} from "../text/currency.js";
 import type {CsvCell} from "../text/format.js";
-import type {DetailedBomRow} from "./bill.js";
+import type {DetailedBomRow} from "./detailed-bom.js";
 import {bomColumns} from "./bom.js";
 import {buildCostTableRows, defineCostWorkbookSheet} from "./cost.js";
 import type {CostTableRow} from "./cost-lines.js";
-import {buildTcoSheetTables, type ForecastPaymentsAndBudget} from "./money.js";
+import {buildTcoSheetTables, type ForecastPaymentsAndBudget} from "./tco-tables.js";
 import {laterOrdersSheetDefinition, type OrderListRow, buildOrderListRows, quoteSheetDefinition} from "./order.js";
 import {buildExcelRows, cachedFormulaResultsFeature} from "./sheet.js";
 

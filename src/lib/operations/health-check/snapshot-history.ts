@@ -3,7 +3,7 @@
 import {sort} from "d3-array";
 import {formatMessage} from "../../model/messages.js";
 import {withErrorPrefix} from "../../text/parse.js";
-import {type ClusterSnapshot, parseClusterSnapshot} from "./cluster.js";
+import {type ClusterSnapshot, parseClusterSnapshot} from "./snapshot.js";
 import type {HealthCheckMessages} from "./tables.js";
 
 export interface NamedTextFile {

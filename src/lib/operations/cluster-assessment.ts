@@ -37,7 +37,7 @@ import {
   type ClusterSnapshot,
   type SnapshotController,
   getEtcdQuotaBytes
-} from "./health-check/cluster.js";
+} from "./health-check/snapshot.js";
 import type {HealthCheckMessages} from "./health-check/tables.js";
 
 /** A change that a running management cluster needs, with the setting to change and the command that does it. */
