@@ -1,28 +1,24 @@
+// Loads the measurement tables and validates every column.
+
 import {z} from "zod";
-import {
-  capiMeasurementRowSchema,
-  capiObjectsRowSchema,
-  capiRunRowSchema,
-  etcdLoadRowSchema,
-  prometheusLoadRowSchema
-} from "../../lab/schemas.js";
+import {capiMeasurementRowSchema, capiObjectsRowSchema, capiRunRowSchema, etcdLoadRowSchema, prometheusLoadRowSchema} from "../../lab/schemas.js";
 import {readDataFile} from "../../src/data/read-data.js";
 import {
-  createRowWithNoteSchema,
-  createSourcedRowSchema,
-  enumCellSchema,
-  integerCellSchema,
-  nullableCellSchema,
   optionalTextCellSchema,
-  parseDataTable,
+  createRowWithNoteSchema,
+  enumCellSchema,
+  nullableCellSchema,
   quantityCellSchema,
+  parseDataTable,
   signedCellSchema,
+  createSourcedRowSchema,
   textCellSchema,
+  integerCellSchema,
   yesNoCellSchema
 } from "../../src/lib/catalog/read-table.js";
 import {referenceTables, type ReferenceTables as Shown} from "../../src/lib/catalog/tables.js";
 
-/** One component of a Loki installation, sized for an ingest from, inclusive, to, exclusive. */
+/** One component of a Loki installation, sized for an ingest range that excludes its upper bound. */
 const lokiSizeRow = createRowWithNoteSchema({
   tier: enumCellSchema(["below-3", "3-to-30", "30"]),
   ingestTBPerDayFrom: integerCellSchema,
@@ -40,7 +36,7 @@ const podUseRow = createRowWithNoteSchema({
   memoryMiB: integerCellSchema
 });
 
-/** Use of a hub at its peak: parts are maxima of their own, so they do not add up to the hub's. */
+/** A hub's peak usage. Each component's peak is independent, so they do not add up to the hub's total. */
 const hubUseRow = createRowWithNoteSchema({
   clusters: integerCellSchema,
   etcdDbMB: quantityCellSchema,
@@ -57,7 +53,7 @@ const hubUseRow = createRowWithNoteSchema({
   timeSeries: integerCellSchema
 });
 
-/** Another system that manages clusters, with the hardware it used or its maker asks for, in total. */
+/** Another cluster manager, with the total hardware that it used or that its vendor requires. */
 const otherSystemRow = createRowWithNoteSchema({
   system: textCellSchema,
   clusters: integerCellSchema,
@@ -106,7 +102,7 @@ const prometheusHostRow = createRowWithNoteSchema({
   diskGB: integerCellSchema
 });
 
-/** What others told of their systems: a figure that the model has as well, for a scenario or for a number of series. */
+/** A publicly reported value that the model can predict from a scenario or a series count. */
 const fieldReportRow = createRowWithNoteSchema({
   figure: enumCellSchema([
     "prometheus-memory",
@@ -118,11 +114,11 @@ const fieldReportRow = createRowWithNoteSchema({
     "kamaji-cpu",
     "creation-hours"
   ]),
-  /** The note says why one is none. */
+  /** Whether the report counts as a check. If it does not, the note says why. */
   isCheck: yesNoCellSchema,
-  /** Where it was seen, in words. */
+  /** Describes the scale at which the value was observed. */
   at: textCellSchema,
-  /** The system as a link has it; empty where the number of series says enough. */
+  /** The system as a link query, or empty if the series count is enough. */
   scenario: optionalTextCellSchema,
   series: nullableCellSchema(integerCellSchema),
   seriesChurn: nullableCellSchema(quantityCellSchema),
@@ -160,15 +156,8 @@ const regionLatencyRow = createSourcedRowSchema({
   rttMs: quantityCellSchema
 });
 
-/** The words of a measured figure that the model predicts, with places; `shown` figures are no checks. */
-const figureRow = z.strictObject({
-  id: textCellSchema,
-  system: textCellSchema,
-  what: textCellSchema,
-  unit: optionalTextCellSchema,
-  shown: yesNoCellSchema,
-  note: optionalTextCellSchema
-});
+/** The message templates that label a measurement. `shown` measurements are for reference only. */
+const figureRow = z.strictObject({id: textCellSchema, system: textCellSchema, what: textCellSchema, unit: optionalTextCellSchema, shown: yesNoCellSchema, note: optionalTextCellSchema});
 
 const scaleSetupRow = createRowWithNoteSchema({
   label: textCellSchema,
@@ -180,32 +169,32 @@ const scaleSetupRow = createRowWithNoteSchema({
   capiVersion: optionalTextCellSchema
 });
 
-function typed<Row extends z.ZodType<{id: string}>>(name: keyof Shown, row: Row): readonly z.infer<Row>[] {
+function loadTable<Row extends z.ZodType<{id: string}>>(name: keyof Shown, row: Row): readonly z.infer<Row>[] {
   const {file} = referenceTables[name];
   return parseDataTable(file, readDataFile(file), row);
 }
 
-/** What the model is held against, with every column checked. */
+/** The validated tables that the model is compared with. */
 export const measuredTables = {
-  otherSystems: typed("otherSystems", otherSystemRow),
-  prismOperations: typed("prismOperations", prismOperationRow),
-  lokiSizes: typed("lokiSizes", lokiSizeRow),
-  metal3Setups: typed("metal3Setups", scaleSetupRow),
-  metal3Idle: typed("metal3Idle", podUseRow),
-  acmHub: typed("acmHub", hubUseRow),
-  hubDatabase: typed("hubDatabase", hubDatabaseRow),
-  hostedControlPlanes: typed("hostedControlPlanes", hostedControlPlaneRow),
-  openshiftNodes: typed("openshiftNodes", openshiftNodeRow),
-  prometheusHosts: typed("prometheusHosts", prometheusHostRow),
-  fieldReports: typed("fieldReports", fieldReportRow),
-  etcdBenchmarks: typed("etcdBenchmarks", etcdBenchmarkRow),
-  etcdLoad: typed("etcdLoad", etcdLoadRowSchema),
-  capiRuns: typed("capiRuns", capiRunRowSchema),
-  capiFigures: typed("capiFigures", capiMeasurementRowSchema),
-  capiObjects: typed("capiObjects", capiObjectsRowSchema),
-  regionLatency: typed("regionLatency", regionLatencyRow),
-  prometheusLoad: typed("prometheusLoad", prometheusLoadRowSchema),
-  figures: typed("figures", figureRow)
+  otherSystems: loadTable("otherSystems", otherSystemRow),
+  prismOperations: loadTable("prismOperations", prismOperationRow),
+  lokiSizes: loadTable("lokiSizes", lokiSizeRow),
+  metal3Setups: loadTable("metal3Setups", scaleSetupRow),
+  metal3Idle: loadTable("metal3Idle", podUseRow),
+  acmHub: loadTable("acmHub", hubUseRow),
+  hubDatabase: loadTable("hubDatabase", hubDatabaseRow),
+  hostedControlPlanes: loadTable("hostedControlPlanes", hostedControlPlaneRow),
+  openshiftNodes: loadTable("openshiftNodes", openshiftNodeRow),
+  prometheusHosts: loadTable("prometheusHosts", prometheusHostRow),
+  fieldReports: loadTable("fieldReports", fieldReportRow),
+  etcdBenchmarks: loadTable("etcdBenchmarks", etcdBenchmarkRow),
+  etcdLoad: loadTable("etcdLoad", etcdLoadRowSchema),
+  capiRuns: loadTable("capiRuns", capiRunRowSchema),
+  capiFigures: loadTable("capiFigures", capiMeasurementRowSchema),
+  capiObjects: loadTable("capiObjects", capiObjectsRowSchema),
+  regionLatency: loadTable("regionLatency", regionLatencyRow),
+  prometheusLoad: loadTable("prometheusLoad", prometheusLoadRowSchema),
+  figures: loadTable("figures", figureRow)
 };
 
 export type Reference = Omit<Shown, keyof typeof measuredTables> & typeof measuredTables;

@@ -1,7 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {checkExistingNodeCapacity, recommendNodeUpgrades} from "../../../src/lib/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {computeCurrentHeadroom, forecastHeadroom} from "../../../src/lib/growth/headroom/table.js";
+import {forecastHeadroom, computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
+import {summarizeExistingNodes, parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../src/lib/operations/health-check/snapshot.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
 import {
   inferScenarioFromSnapshot,

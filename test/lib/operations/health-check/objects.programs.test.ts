@@ -16,6 +16,7 @@ import {applyMeasuredInputs} from "../../../../src/lib/operations/health-check/v
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, reference, verify} from "../../../library.js";
 import {folderOfTest} from "../../../temporary.js";
+import {vectorResponse} from "./prometheus-responses.js";
 import {sampleObjects, toKubectlList} from "./listed-objects.js";
 import {vectorResponse} from "./prometheus-responses.js";
 
