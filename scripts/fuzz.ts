@@ -1,7 +1,7 @@
 // Gives every reader of links and files so many changed texts: `npm run fuzz -- 100000 42`, the number and the seed.
 
 import fc from "fast-check";
-import {faultOf} from "../test/fuzz/fault-of.js";
+import {findReaderFault} from "../test/fuzz/reader-fault.js";
 import {mutated} from "../test/fuzz/mutated.js";
 import {readers} from "../test/fuzz/readers.js";
 
@@ -11,7 +11,7 @@ console.log(`${numRuns * readers.length} texts, seed ${seed}`);
 
 for (const reader of readers) {
   const property = fc.property(mutated(reader.texts), (text) => {
-    const fault = faultOf(reader, text);
+    const fault = findReaderFault(reader, text);
     if (fault) throw new Error(fault);
   });
   const {failed, counterexample, errorInstance} = fc.check(property, {seed, numRuns, endOnFailure: true});

@@ -4,9 +4,9 @@ import {describe, expect, test} from "vitest";
 import type {PriceBookId} from "../src/lib/catalog/price-books.js";
 import {comparePlansInFull, compareTotals} from "../src/lib/compare/compare.js";
 import {buildDecisionMemo} from "../src/lib/compare/memo.js";
-import {formatForecastReport} from "../src/lib/export/growth.js";
-import {formatDetailedBomCsv, buildPlanFile} from "../src/lib/export/plan.js";
 import {planText} from "../src/lib/export/explanation.js";
+import {formatForecastReport} from "../src/lib/export/growth.js";
+import {buildPlanFile, formatDetailedBomCsv} from "../src/lib/export/plan.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
 import {forecastGrowth} from "../src/lib/growth/forecast.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";
@@ -111,8 +111,9 @@ describe("consistency between outputs", () => {
       const planned = plan(input, books.onprem);
       const nodeCount = formatNumber(getPlannedHardware(planned).nodes.plan);
       const [month = ""] =
-        formatForecastReport(forecastGrowth({...input, horizon: 1}, books.onprem, TODAY), books.onprem).match(/^\d{4}-.*$/m) ??
-        [];
+        formatForecastReport(forecastGrowth({...input, horizon: 1}, books.onprem, TODAY), books.onprem).match(
+          /^\d{4}-.*$/m
+        ) ?? [];
       const present = planAllLayouts(input, books.onprem).filter(({isCurrent}) => isCurrent);
       expect(month.split(/ {2,}/)[5]).toBe(nodeCount);
       expect(present.map((layout) => formatNumber(getPlannedHardware(layout.plan).nodes.plan))).toEqual([nodeCount]);
@@ -134,12 +135,18 @@ describe("consistency between outputs", () => {
       const catalog = books.aws;
       const planned = plan({...input, priceBook: "aws"}, catalog);
       const usd = formatUsd(planned.cost?.eachMonth.plan ?? Number.NaN);
-      const decisionMemo = buildDecisionMemo([{letter: "a", name: "a", plan: planned, catalog}], catalog, new Date(TODAY));
+      const decisionMemo = buildDecisionMemo(
+        [{letter: "a", name: "a", plan: planned, catalog}],
+        catalog,
+        new Date(TODAY)
+      );
       const unwrapped = planText(planned, catalog).replaceAll("\n", " ");
       expect(formatCostHeadline(planned, catalog)).toContain(`${usd}/month`);
       expect(unwrapped).toContain(`${usd}/month`);
       expect(unwrapped).toContain(formatPlanHeadline(planned, catalog));
-      expect(formatPlanHeadline(planned, catalog)).toContain(formatNumber(planned.bought?.orders[0]?.count.plan ?? Number.NaN));
+      expect(formatPlanHeadline(planned, catalog)).toContain(
+        formatNumber(planned.bought?.orders[0]?.count.plan ?? Number.NaN)
+      );
       const {unmanaged} = analyzeFailures(planned, catalog).rows[1] ?? {};
       expect(decisionMemo.options[0]?.losses["management-cluster"]).toContain(
         `${formatCount(unmanaged?.clusters ?? Number.NaN, "clusters")} unmanaged`

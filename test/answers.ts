@@ -9,7 +9,7 @@ import {buildDecisionMemo, summarizeSelectedOption} from "../src/lib/compare/mem
 import {buildCostTableRows, defineCostSheet} from "../src/lib/export/cost.js";
 import {formatSheetCsv} from "../src/lib/export/sheet.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
-import {formatFailureSummary, describeFailureTolerance} from "../src/lib/failure/messages.js";
+import {describeFailureTolerance, formatFailureSummary} from "../src/lib/failure/messages.js";
 import {describeWorstRegionFailure} from "../src/lib/layout/compare.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";
 import {buildChecklists} from "../src/lib/operations/checklists/checklists.js";
@@ -21,8 +21,12 @@ import {forecastLayouts} from "../src/lib/queries/layout-forecast.js";
 import {formatRolloutHeadline} from "../src/lib/rollout/headline.js";
 import {estimateRollout} from "../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {comparePriceBooks, compareCommitments} from "../src/lib/whatif/alternatives.js";
-import {findExtrapolationWarnings, sizeWorkloadCluster, summarizeWorkloadCluster} from "../src/lib/workload/workload.js";
+import {compareCommitments, comparePriceBooks} from "../src/lib/whatif/alternatives.js";
+import {
+  findExtrapolationWarnings,
+  sizeWorkloadCluster,
+  summarizeWorkloadCluster
+} from "../src/lib/workload/workload.js";
 import {catalog, library, operations, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
 import {plainText} from "./plain-text.js";
@@ -43,7 +47,7 @@ const fleets: Readonly<Record<string, ScenarioInput & {readonly priceBook: (type
 };
 
 /** Returns the page text of three sample fleets as YAML, covering what no CLI command prints. */
-export function answers(): string {
+export function renderPageAnswers(): string {
   const fleetAnswers = Object.entries(fleets).map(([name, input]) => [
     name,
     renderFleet(input, catalogs[input.priceBook])
@@ -75,15 +79,24 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
   const today = sizeWorkloadCluster(planned, {}, {catalog, reference});
   return {
     plan: [formatPlanHeadline(planned, priced), formatCostHeadline(planned, priced)],
-    cost: formatSheetCsv(defineCostSheet(planned, priced), buildCostTableRows(planned, priced)).replace("\ufeff", "").trimEnd().split("\r\n"),
+    cost: formatSheetCsv(defineCostSheet(planned, priced), buildCostTableRows(planned, priced))
+      .replace("\ufeff", "")
+      .trimEnd()
+      .split("\r\n"),
     memo: {
       ...decided,
       options: decided.options.map(({plan: _plan, catalog: _catalog, years: _years, ...summary}) => summary),
       dataVersion: undefined,
       recommendation: summarizeSelectedOption(decided.options, decided.fleet, priced)
     },
-    failure: [describeFailureTolerance(failure, priced), ...failure.rows.map((row) => formatFailureSummary(row, priced))],
-    layouts: [describeWorstRegionFailure(planned, present, priced), forecastLayouts(input, priced, "2026-11-22").sentence],
+    failure: [
+      describeFailureTolerance(failure, priced),
+      ...failure.rows.map((row) => formatFailureSummary(row, priced))
+    ],
+    layouts: [
+      describeWorstRegionFailure(planned, present, priced),
+      forecastLayouts(input, priced, "2026-11-22").sentence
+    ],
     rollout: formatRolloutHeadline(planned, estimateRollout(planned, priced), priced),
     steps: listStepTexts(steps),
     checks: listStepTexts(checks),

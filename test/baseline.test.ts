@@ -9,9 +9,9 @@ import {plan} from "../src/lib/plan/plan.js";
 import {scenarioPresets} from "../src/lib/scenario/scenario.js";
 import {getErrorMessage} from "../src/lib/text/parse.js";
 import {readInputFile} from "../src/system/read-file.js";
-import {answers} from "./answers.js";
+import {renderPageAnswers} from "./answers.js";
 import {cliFiles} from "./cli-files.js";
-import {filtered} from "./filters.js";
+import {applyShellFilter} from "./filters.js";
 import {commandHelp} from "./help.js";
 import {catalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
@@ -28,7 +28,7 @@ describe("committed baselines", () => {
   }
 
   test("produces the committed page text for three sample fleets", async () => {
-    await expect(answers()).toMatchFileSnapshot("baseline/answers.yaml");
+    await expect(renderPageAnswers()).toMatchFileSnapshot("baseline/answers.yaml");
   });
 
   test("keeps evidence.json in sync with the model's benchmark predictions", async () => {
@@ -72,7 +72,7 @@ async function answer(line: string, files: Map<string, string>): Promise<string[
   const {output, said, status} =
     program === "cat" ? {output: files.get(args[0] ?? ""), said: []} : await headroom(args, files);
   const input = (output ?? "").replace(/[\ufeff\r]/g, "");
-  const text = filters.reduce((before, filter) => filtered(before, splitArguments(filter)), input);
+  const text = filters.reduce((before, filter) => applyShellFilter(before, splitArguments(filter)), input);
   return [text.trimEnd(), ...said, status ? `exit ${status}` : ""].filter(Boolean);
 }
 

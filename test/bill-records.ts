@@ -5,4 +5,7 @@ import {formatDetailedBomCsv} from "../src/lib/export/plan.js";
 
 /** Returns the rows of the BOM CSV, with numeric cells parsed as numbers. */
 export const billRecords = (...args: Parameters<typeof formatDetailedBomCsv>): Record<string, string & number>[] =>
-  csvParse(formatDetailedBomCsv(...args).replace("\ufeff", ""), autoType) as unknown as Record<string, string & number>[];
+  csvParse(formatDetailedBomCsv(...args).replace("\ufeff", ""), autoType) as unknown as Record<
+    string,
+    string & number
+  >[];

@@ -31,12 +31,16 @@ export async function commandLine(
     return texts[file];
   };
   const command = parseArguments(typeof line === "string" ? line.split(" ").filter(Boolean) : line);
-  const result = await runCliCommand(command, catalog, cliFiles({read, say: (sentence) => said.push(sentence), ...files}));
+  const result = await runCliCommand(
+    command,
+    catalog,
+    cliFiles({read, say: (sentence) => said.push(sentence), ...files})
+  );
   for await (const streamLine of result.stream?.lines ?? []) lines.push(streamLine);
   return {...result, said, lines, notes: result.stream?.notes() ?? []};
 }
 
-export const outputOf = async (...args: Parameters<typeof commandLine>): Promise<string> =>
+export const commandOutput = async (...args: Parameters<typeof commandLine>): Promise<string> =>
   (await commandLine(...args)).output;
 
 /** Returns a stub file system that reads and writes nothing, except where `files` overrides it. */

@@ -9,7 +9,7 @@ import {runCliCommand} from "../src/lib/cli/run.js";
 import {cliFiles} from "./cli-files.js";
 import {headroom as runHeadroom} from "./headroom.js";
 import {catalog} from "./library.js";
-import {folderOfTest} from "./temporary.js";
+import {tempDirForTest} from "./temporary.js";
 
 const SLOW = {timeout: 240_000};
 const grid = ["--clusters", "100..3000/log4", "--layout=single,regional", "--name", "it's $(HOME) $$"];
@@ -33,7 +33,7 @@ function expandVariables(text: string, environment: Readonly<Record<string, stri
 
 describe("headroom sweep", () => {
   test("writes to stdout or a new file, but does not overwrite an existing file", SLOW, async () => {
-    const directory = folderOfTest();
+    const directory = tempDirForTest();
     const out = join(directory, "sweep.csv");
     const whole = await inProcess(...grid);
     expect(headroom(...grid)).toEqual({status: 0, stdout: whole, stderr: []});
@@ -60,7 +60,7 @@ describe("headroom sweep", () => {
   });
 
   test("generates a Job whose shard files concatenate to the unsharded output", SLOW, async () => {
-    const directory = folderOfTest();
+    const directory = tempDirForTest();
     const manifest = parse(await inProcess(...grid, "--job", "3", "--image", "headroom"));
     const [{command, args}] = manifest.spec.template.spec.containers;
     for (let index = 0; index < manifest.spec.completions; index++) {
@@ -78,7 +78,7 @@ describe("headroom sweep", () => {
   });
 
   test("removes its partial output file on SIGINT", SLOW, async () => {
-    const directory = folderOfTest();
+    const directory = tempDirForTest();
     const running = spawn(process.execPath, [
       "bin/headroom.js",
       "sweep",

@@ -5,7 +5,7 @@ import {fileURLToPath} from "node:url";
 import {describe, expect, test} from "vitest";
 import {headroom} from "./headroom.js";
 import {concurrentJob, fioFile, fioJob} from "./lib/operations/health-check/fio-results.js";
-import {folderOfTest} from "./temporary.js";
+import {tempDirForTest} from "./temporary.js";
 
 describe("headroom CLI process", () => {
   test("exits with status 2 and a one-line error on invalid input", () => {
@@ -49,7 +49,7 @@ describe("headroom CLI process", () => {
   });
 
   test("verify exits with 0 on success, 3 on a missed target and 2 on an unusable file", () => {
-    const folder = folderOfTest();
+    const folder = tempDirForTest();
     const file = (name: string, text: string) => {
       writeFileSync(join(folder, name), text);
       return join(folder, name);
@@ -75,7 +75,7 @@ describe("headroom CLI process", () => {
   });
 
   test("config writes, diffs and checks files with the documented exit statuses", () => {
-    const directory = folderOfTest();
+    const directory = tempDirForTest();
     const out = join(directory, "config");
     const written = headroom("config", "--out", out, "--clusters", "300");
     expect(written).toMatchObject({status: 0, stderr: [], stdout: expect.stringContaining("management/objects.yaml")});
@@ -136,7 +136,7 @@ describe("headroom CLI process", () => {
   test("plan starts from the compiled bundle and loads no unneeded modules", () => {
     // The first run recompiles the bundle if the sources have changed.
     headroom("--help");
-    const folder = folderOfTest();
+    const folder = tempDirForTest();
     // V8 coverage records which scripts were loaded.
     const env = {...process.env, NODE_V8_COVERAGE: folder};
     spawnSync(process.execPath, ["bin/headroom.js", "plan"], {env});

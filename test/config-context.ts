@@ -12,7 +12,10 @@ import {
   generateKubeadmPatches,
   generateSchedulerConfig
 } from "../src/lib/operations/config/control-plane.js";
-import {generateControllerInstallFiles, generateOperatorProviderManifest} from "../src/lib/operations/config/controllers/install.js";
+import {
+  generateControllerInstallFiles,
+  generateOperatorProviderManifest
+} from "../src/lib/operations/config/controllers/install.js";
 import {generateShardOverlays} from "../src/lib/operations/config/controllers/kustomize.js";
 import {tuneControllers} from "../src/lib/operations/config/controllers/settings.js";
 import {getDefaultComponentVersion} from "../src/lib/operations/config/versions.js";
@@ -80,7 +83,9 @@ export function allVersions(provider: (typeof providers)[number]): ConfigVersion
 /** Generates the controller files for every installation method. */
 export const controllerFiles = (context: ConfigContext): ConfigFile[] => [
   ...generateControllerInstallFiles(context),
-  ...(context.plan.management.shards > 1 ? generateShardOverlays(tuneControllers(context), context) : [generateOperatorProviderManifest(context)])
+  ...(context.plan.management.shards > 1
+    ? generateShardOverlays(tuneControllers(context), context)
+    : [generateOperatorProviderManifest(context)])
 ];
 
 /** Generates the files that set controller and control plane flags. */

@@ -4,7 +4,7 @@ import {describe, expect, test} from "vitest";
 import {compileFormula, evaluateFormula} from "../src/lib/engine/formula-compiler.js";
 import {explain} from "../src/lib/plan/explain.js";
 import {plan} from "../src/lib/plan/plan.js";
-import {outputOf} from "./cli-files.js";
+import {commandOutput} from "./cli-files.js";
 import {helpText} from "./help.js";
 import {catalog} from "./library.js";
 import {aws as priced} from "./priced.js";
@@ -39,7 +39,7 @@ describe("documentation", () => {
     const readme = readFileSync("README.md", "utf8");
     const [, command = ""] = readme.match(/^npm run --silent headroom -- (.+)$/m) ?? [];
     const [, sample] = readme.match(/```text\n([^`]+)\n```/) ?? [];
-    const output = await outputOf(`${command} --format table`);
+    const output = await commandOutput(`${command} --format table`);
     const [printed = "no BOM"] = output.match(/^Bill of materials.*?^Required today [^\n]*/ms) ?? [];
     expect(sample).toBe(printed);
   });

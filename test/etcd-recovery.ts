@@ -4,7 +4,7 @@ import {spawnSync} from "node:child_process";
 import {chmodSync, mkdirSync, readdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {expect, test} from "vitest";
-import {reserveFreePort, runInWorkspace, type ServerProcess, startServer, type LabWorkspace} from "../lab/processes.js";
+import {type LabWorkspace, reserveFreePort, runInWorkspace, type ServerProcess, startServer} from "../lab/processes.js";
 import {everyFile, fleetContextFor} from "./fleet-context.js";
 
 /** The paths of the etcd binaries. `restores` is the one that restores snapshots. */

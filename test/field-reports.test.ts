@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {variadicProductFormula} from "../src/lib/engine/common-formulas.js";
-import {type Estimate, buildEstimate, type Range} from "../src/lib/engine/estimates.js";
+import {buildEstimate, type Estimate, type Range} from "../src/lib/engine/estimates.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
 import {generateConfigFiles} from "../src/lib/operations/config/files.js";
 import {plan} from "../src/lib/plan/plan.js";
@@ -44,7 +44,11 @@ describe("model against public field reports", () => {
       parameter("heap-per-native-byte"),
       0
     );
-    expectInRange("MB for 10,000 Kustomizations", 1_074, predict(variadicProductFormula, parameter("heap-factor"), heap));
+    expectInRange(
+      "MB for 10,000 Kustomizations",
+      1_074,
+      predict(variadicProductFormula, parameter("heap-factor"), heap)
+    );
   });
 
   test("covers the 5.2× in-memory size of custom resources (kubernetes#142062)", () => {
@@ -63,7 +67,8 @@ describe("model against public field reports", () => {
   }
 
   test("predicts the storage overhead of Thanos downsampling", () => {
-    const times = (seconds: number) => predict(downsamplingFactorFormula, parameter("downsampled-aggregates"), seconds, 3);
+    const times = (seconds: number) =>
+      predict(downsamplingFactorFormula, parameter("downsampled-aggregates"), seconds, 3);
     for (const reported of [1.17, 1.3]) expectInRange("times", reported, times(30));
     for (const reported of [1.15, 1.25]) expectInRange("times", reported, times(15));
     expect(times(3_600).likely).toBe(3);
@@ -210,7 +215,9 @@ describe("safeguards against publicly reported problems", () => {
     expect(analyzeFailures(plan(fleet, catalog), catalog).note).toContain(
       "Velero restores have caused machines to be replaced"
     );
-    const readme = generateConfigFiles(fleetContextFor(fleet), ["velero"]).find(({path}) => path === "backup/README.md");
+    const readme = generateConfigFiles(fleetContextFor(fleet), ["velero"]).find(
+      ({path}) => path === "backup/README.md"
+    );
     expect(readme?.text).toContain("Do not restore Cluster API objects with Velero");
   });
 

@@ -1,7 +1,7 @@
 // Emulates head, tail, cut, grep and sed -n, so that CLI transcripts replay on any operating system.
 
 /** Applies a filter command to a text. Throws if the command or its options are not supported. */
-export function filtered(text: string, [program = "", ...args]: readonly string[]): string {
+export function applyShellFilter(text: string, [program = "", ...args]: readonly string[]): string {
   const lines = filters[program]?.(text.replace(/\n$/, "").split("\n"), args);
   if (!lines) throw new Error(`test/filters.ts does not know: ${[program, ...args].join(" ")}`);
   return lines.map((line) => `${line}\n`).join("");

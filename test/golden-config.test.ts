@@ -2,7 +2,12 @@ import {describe, expect, test} from "vitest";
 import {getProviderFacts} from "../src/lib/catalog/vocabulary.js";
 import {validateFlagUses} from "../src/lib/operations/config/check/check.js";
 import {computeNominalApfSeats} from "../src/lib/operations/config/control-plane.js";
-import {findFlagDefault, findFlagAtVersion, isFlagDeprecated, isFlagSupported} from "../src/lib/operations/config/flags.js";
+import {
+  findFlagAtVersion,
+  findFlagDefault,
+  isFlagDeprecated,
+  isFlagSupported
+} from "../src/lib/operations/config/flags.js";
 import {newest, tables} from "./config-context.js";
 import golden from "./golden/config.json" with {type: "json"};
 import {catalog} from "./library.js";

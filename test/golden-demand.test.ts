@@ -1,7 +1,11 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
-import {seriesMemoryGBFormula, prometheusDiskGBFormula, objectStorageTBFormula} from "../src/lib/sizing/demand/demand.js";
+import {
+  objectStorageTBFormula,
+  prometheusDiskGBFormula,
+  seriesMemoryGBFormula
+} from "../src/lib/sizing/demand/demand.js";
 import {findEtcdHardwareClass} from "../src/lib/sizing/nodes/node-sizes.js";
 import golden from "./golden/demand.json" with {type: "json"};
 import peers from "./golden/peers.json" with {type: "json"};
@@ -111,7 +115,8 @@ describe("demand model against published values", () => {
 
   each("thanos", has("object_tb"), (input, expected) => {
     const {interval_s, days, bytes, resolutions} = input as Record<string, number>;
-    const tb = (series: number) => objectStorageTBFormula.apply(series, interval_s ?? 0, days ?? 0, bytes ?? 0, resolutions ?? 0, 1);
+    const tb = (series: number) =>
+      objectStorageTBFormula.apply(series, interval_s ?? 0, days ?? 0, bytes ?? 0, resolutions ?? 0, 1);
     const [from, to] = expected.series_millions as unknown as [number, number];
     const [low, high] = input.object_tb as unknown as [number, number];
     expectClose(tb(from * 1e6), low);

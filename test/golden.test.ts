@@ -4,7 +4,11 @@ import {evaluateAsNumbers} from "../src/lib/engine/value.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {createSizingContext} from "../src/lib/sizing/base/context.js";
-import {buildGuideBillLines, interpolateControlPlaneLadder, classifyFleetScaleTier} from "../src/lib/sizing/base/guide.js";
+import {
+  buildGuideBillLines,
+  classifyFleetScaleTier,
+  interpolateControlPlaneLadder
+} from "../src/lib/sizing/base/guide.js";
 import {etcdElectionTimeoutFormula} from "../src/lib/sizing/demand/targets.js";
 import golden from "./golden/guides.json" with {type: "json"};
 import {catalog, reference} from "./library.js";
@@ -103,7 +107,9 @@ describe("guide sizing against published values", () => {
     "seed-table",
     ({ladder}) => ladder === "S000",
     ({clusters}, expected) => {
-      const {etcd, apiServer, controller} = evaluateAsNumbers(() => interpolateControlPlaneLadder(Number(clusters), 0, catalog));
+      const {etcd, apiServer, controller} = evaluateAsNumbers(() =>
+        interpolateControlPlaneLadder(Number(clusters), 0, catalog)
+      );
       expect({
         etcd_total_vcpu: etcd.totalVcpu,
         etcd_total_ram_gb: etcd.totalMemoryGiB,

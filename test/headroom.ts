@@ -4,7 +4,7 @@ import {type ChildProcessWithoutNullStreams, spawn, spawnSync} from "node:child_
 
 const command = "bin/headroom.js";
 
-export interface Ended {
+export interface ProcessResult {
   readonly status: number | null;
   readonly stdout: string;
   /** The lines of standard error. */
@@ -12,7 +12,7 @@ export interface Ended {
 }
 
 /** Runs the CLI in its own process and waits for it to exit. */
-export function headroom(...args: string[]): Ended {
+export function headroom(...args: string[]): ProcessResult {
   const {status, stdout, stderr} = spawnSync(process.execPath, [command, ...args], {
     encoding: "utf8",
     maxBuffer: 100_000_000

@@ -14,7 +14,7 @@ export interface Import {
 const importPattern = /\b(?:(?:import|export)\s+(?:type\s+)?([\w*{][^;"]*?)\s+from\s*|import\s*\(?\s*)"(\.[^"]+)"/g;
 
 /** Lists the relative imports in a TypeScript file or in a page's JavaScript. */
-export function importsOf(file: string, text: string): Import[] {
+export function parseImports(file: string, text: string): Import[] {
   return [...text.matchAll(importPattern)].map(([, clause, to = ""]) => ({
     file,
     target: normalize(join(dirname(file), to)),

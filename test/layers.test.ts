@@ -2,7 +2,7 @@
 
 import {existsSync, readdirSync, readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {type Import, importsOf, sourceFiles} from "./imports.js";
+import {type Import, parseImports, sourceFiles} from "./imports.js";
 
 const LIB = "src/lib";
 const SIZING = `${LIB}/sizing`;
@@ -64,7 +64,7 @@ describe("src/lib/sizing", () => {
 describe("lab", () => {
   test("is not imported by anything in src", () => {
     const files = sourceFiles("src").filter((file) => !file.startsWith("src/.observablehq/"));
-    const imports = files.flatMap((file) => importsOf(file, readFileSync(file, "utf8")));
+    const imports = files.flatMap((file) => parseImports(file, readFileSync(file, "utf8")));
     expect(imports.filter(({target}) => target.startsWith("lab/"))).toEqual([]);
   });
 });
@@ -92,7 +92,8 @@ describe("architecture.md", () => {
 });
 
 describe("findViolations", () => {
-  const checkCostModule = (source: string) => findViolations(importsOf("src/lib/cost/cost.ts", source), LIB, libLayers);
+  const checkCostModule = (source: string) =>
+    findViolations(parseImports("src/lib/cost/cost.ts", source), LIB, libLayers);
 
   test("reports type-only and dynamic imports from a higher layer", () => {
     const source = 'import type {Plan} from "../plan/plan.js";\nconst later = () => import("../export/plan.js");';
@@ -111,7 +112,7 @@ describe("findViolations", () => {
   });
 
   test("reports a sizing step that imports a later step", () => {
-    const imports = importsOf(`${SIZING}/demand/demand.ts`, 'import {a} from "../fleet/a.js";');
+    const imports = parseImports(`${SIZING}/demand/demand.ts`, 'import {a} from "../fleet/a.js";');
     expect(findViolations(imports, SIZING, sizingLayers)).toHaveLength(1);
   });
 });
@@ -123,7 +124,7 @@ describe("findCyclicModules", () => {
 });
 
 function readImports(directory: string): Import[] {
-  return sourceFiles(directory).flatMap((file) => importsOf(file, readFileSync(file, "utf8")));
+  return sourceFiles(directory).flatMap((file) => parseImports(file, readFileSync(file, "utf8")));
 }
 
 function listDirectories(parent: string): string[] {

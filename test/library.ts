@@ -5,7 +5,7 @@ import {loadCatalog} from "../src/lib/catalog/load.js";
 import {type PriceBook, type PriceBookId, priceBookIds} from "../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../src/lib/catalog/price-tables.js";
 import type {Catalog} from "../src/lib/catalog/tables.js";
-import {loadHealthCheckTables, type HealthCheckData} from "../src/lib/operations/health-check/tables.js";
+import {type HealthCheckData, loadHealthCheckTables} from "../src/lib/operations/health-check/tables.js";
 import {measuredTables, type Reference} from "./measurements/tables.js";
 
 /** The tables in data/, loaded once per test file. */

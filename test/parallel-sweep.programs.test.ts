@@ -3,7 +3,7 @@ import {join} from "node:path";
 import {DuckDBInstance} from "@duckdb/node-api";
 import {describe, expect, test} from "vitest";
 import {headroom} from "./headroom.js";
-import {folderOfTest} from "./temporary.js";
+import {tempDirForTest} from "./temporary.js";
 
 const parts = (...args: string[]) =>
   ["1/2", "2/2"].map((shard) => headroom("sweep", ...args, "--shard", shard).stdout).join("");
@@ -22,7 +22,7 @@ describe("headroom sweep", () => {
   });
 
   test("writes a Parquet file with the same rows as the CSV when given --parquet", async () => {
-    const folder = folderOfTest();
+    const folder = tempDirForTest();
     const out = join(folder, "it's.csv");
     const sweep = () => headroom("sweep", "--clusters", "1..40", "--out", out, "--parquet");
     expect(sweep()).toEqual({status: 0, stdout: "", stderr: []});

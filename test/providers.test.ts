@@ -2,14 +2,14 @@
 
 import {describe, expect, test} from "vitest";
 import {generateConfigFiles} from "../src/lib/operations/config/files.js";
-import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../src/lib/operations/health-check/snapshot.js";
+import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../src/lib/operations/health-check/snapshot.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {estimateRollout} from "../src/lib/rollout/rollout.js";
 import {fields, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {parseFieldText} from "../src/lib/scenario/parse.js";
+import {formatSnapshot, lines} from "./cluster-snapshot.js";
 import {fleetContextFor} from "./fleet-context.js";
 import {catalog, pricedCatalog, verify} from "./library.js";
-import {lines, written} from "./own-cluster.js";
 import {onprem as priced} from "./priced.js";
 
 const generateFiles = (input: ScenarioInput) =>
@@ -35,8 +35,12 @@ describe("provider selection", () => {
     ["devmachines", "in-memory"],
     ["kubevirtmachines", "other"]
   ])("maps %s in a cluster snapshot to the %s provider", (type, provider) => {
-    const snapshot = parseClusterSnapshot(written(lines.map((line) => line.replace("nutanixmachines", type))));
-    expect(inferScenarioFromSnapshot(snapshot, verify().queries, catalog)).toMatchObject({provider, clusters: 140, machines: 3_100});
+    const snapshot = parseClusterSnapshot(formatSnapshot(lines.map((line) => line.replace("nutanixmachines", type))));
+    expect(inferScenarioFromSnapshot(snapshot, verify().queries, catalog)).toMatchObject({
+      provider,
+      clusters: 140,
+      machines: 3_100
+    });
   });
 
   test("sizes and prices an unlisted provider like vSphere, with a warning", () => {

@@ -7,7 +7,7 @@ import {formatScenarioFile} from "../src/lib/scenario/file.js";
 import {explain, plan, planJson, risk} from "../src/library.js";
 import {cliFiles} from "./cli-files.js";
 import {catalog} from "./library.js";
-import {textOf, type Vector, withoutVersion} from "./vectors.js";
+import {formatVectorPlan, type Vector, withoutVersion} from "./vectors.js";
 
 const halves = ["us-east", "eu-west"].map((name) => ({name, share: 0.5}));
 const classes = [
@@ -49,8 +49,12 @@ describe("published test vectors", () => {
     for (const vector of currentVectors) {
       const command = parseArguments(["plan", "--scenario", "fleet.json"]);
       if (command.name !== "plan") throw new Error("not a plan");
-      const {output} = await runCliCommand(command, catalog, cliFiles({read: () => formatScenarioFile(vector.scenario)}));
-      expect([vector.name, withoutVersion(output) === textOf(vector)]).toEqual([vector.name, true]);
+      const {output} = await runCliCommand(
+        command,
+        catalog,
+        cliFiles({read: () => formatScenarioFile(vector.scenario)})
+      );
+      expect([vector.name, withoutVersion(output) === formatVectorPlan(vector)]).toEqual([vector.name, true]);
     }
   });
 });

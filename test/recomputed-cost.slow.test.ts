@@ -10,8 +10,8 @@ import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {resolvePriceBookId} from "../src/lib/scenario/scenario.js";
 import {logUniform} from "./distributions.js";
 import {catalog, priceBook, pricedCatalog} from "./library.js";
-import {drivesFor, drivesWattsOf, type Floor, floorsOf, wattsOf} from "./recompute/hosts.js";
-import {recompute, sharesOf, summary, summaryOf} from "./recompute/recompute.js";
+import {computeHostLowerBounds, drivesFor, driveWatts, type HostLowerBound, hostWatts} from "./recompute/hosts.js";
+import {costBreakdownCents, recompute, summarizeCost, summarizeRecomputed} from "./recompute/recompute.js";
 import {bounds, hostInput, priceIds} from "./recompute/tables.js";
 import {scenario} from "./scenarios.js";
 import {tries} from "./tries.js";
@@ -216,9 +216,9 @@ const planned = async (input: ScenarioInput) => withCost(plan(input, await price
 
 /** Asserts that every total matches to the cent at the low, plan and high estimates. */
 function expectSameCost(found: Costed) {
-  const recomputed = summary(recompute(found));
-  expect(summaryOf(found.cost)).toEqual(recomputed);
-  const {byKind, byRegion, year} = sharesOf(found.cost);
+  const recomputed = summarizeRecomputed(recompute(found));
+  expect(summarizeCost(found.cost)).toEqual(recomputed);
+  const {byKind, byRegion, year} = costBreakdownCents(found.cost);
   expect({byKind, byRegion}).toEqual({byKind: recomputed.byKind, byRegion: recomputed.byRegion});
   expect(year).toEqual(recomputed.month.map((cents) => 12 * cents));
 }
@@ -227,24 +227,24 @@ function expectSameCost(found: Costed) {
 function expectEnoughHosts(found: Costed) {
   for (const {region, hosts, drives, reserve, needs, watts, wattsWithPue} of found.cost.hosts) {
     if (drives.plan > 0) expect(drives).toEqual(drivesFor(found, region, hosts));
-    const floors = floorsOf(found, region);
+    const floors = computeHostLowerBounds(found, region);
     expect({region, ...needs}).toEqual({region, ...floors.plan.needs});
     expect(reserve).toBe(hostInput("reserve-hosts", found.scenario));
     for (const bound of bounds) {
       expect(hosts[bound] - reserve).toBeGreaterThanOrEqual(minHostCount(floors[bound]));
     }
-    const all = (Number(wattsOf(found)) * hosts.plan + Number(drivesWattsOf(found)) * drives.plan) / 1e24;
+    const all = (Number(hostWatts(found)) * hosts.plan + Number(driveWatts(found)) * drives.plan) / 1e24;
     expect(watts).toBeCloseTo(all, 6);
     expect(wattsWithPue).toBeCloseTo(all * hostInput("pue", found.scenario), 6);
   }
 }
 
-const minHostCount = ({needs}: Floor) => Math.max(...Object.values(needs));
+const minHostCount = ({needs}: HostLowerBound) => Math.max(...Object.values(needs));
 
 /** Asserts that the plan uses the minimum host count whenever first-fit packing reaches that minimum. */
 function expectNoExtraHosts(found: Costed) {
   for (const {region, hosts, reserve} of found.cost.hosts) {
-    const floors = floorsOf(found, region);
+    const floors = computeHostLowerBounds(found, region);
     for (const bound of bounds) {
       const minHosts = minHostCount(floors[bound]);
       if (floors[bound].firstFit === minHosts) expect(hosts[bound] - reserve).toBe(minHosts);
@@ -448,8 +448,8 @@ describe("independent cost calculation", () => {
     const month = (id: string) => cost.lines.filter((line) => line.id.startsWith(id)).map((line) => line.month.plan);
     expect(month("mc1-etcd/")).toEqual([560.64, 40, 10]);
     expect(month("object-storage/tier").reduce((sum, usd) => sum + usd, 0)).toBeCloseTo(1_280.55, 10);
-    const recomputed = summary(recompute({...found, scenario, bill}));
+    const recomputed = summarizeRecomputed(recompute({...found, scenario, bill}));
     expect(recomputed.byLine).toMatchObject({"mc1-etcd": [61_064, 61_064, 61_064]});
-    expect(recomputed.byLine["object-storage"]).toEqual(summaryOf(cost).byLine["object-storage"]);
+    expect(recomputed.byLine["object-storage"]).toEqual(summarizeCost(cost).byLine["object-storage"]);
   });
 });

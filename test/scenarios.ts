@@ -5,13 +5,13 @@ import {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {commitmentTerms, platformIds, workerManagementKinds} from "../src/lib/catalog/vocabulary.js";
 import type {ClusterProfile, Environment, Region} from "../src/lib/scenario/field-kinds.js";
 import {
-  sizingMethodIds,
   capiVersions,
-  nkpEditionIds,
   fields,
   layoutIds,
+  nkpEditionIds,
   providers,
-  type ScenarioInput
+  type ScenarioInput,
+  sizingMethodIds
 } from "../src/lib/scenario/fields.js";
 import {logUniform} from "./distributions.js";
 
@@ -66,19 +66,21 @@ export const fleet = fc
   }));
 
 /** Generates up to four cluster profiles that together make up a fleet. */
-export const classes: fc.Arbitrary<ClusterProfile[]> = fc.uniqueArray(name, {minLength: 1, maxLength: 4}).chain((names) =>
-  fc.tuple(
-    ...names.map((name) =>
-      fc.record({
-        name: fc.constant(name.replace(/[,:]/g, "") || "x"),
-        clusters: logUniform(5_000),
-        controlPlaneMachines: fc.constantFrom(0, 1, 3, 5),
-        workers: logUniform(60),
-        machineDeployments: fc.integer({min: 0, max: 4})
-      })
+export const classes: fc.Arbitrary<ClusterProfile[]> = fc
+  .uniqueArray(name, {minLength: 1, maxLength: 4})
+  .chain((names) =>
+    fc.tuple(
+      ...names.map((name) =>
+        fc.record({
+          name: fc.constant(name.replace(/[,:]/g, "") || "x"),
+          clusters: logUniform(5_000),
+          controlPlaneMachines: fc.constantFrom(0, 1, 3, 5),
+          workers: logUniform(60),
+          machineDeployments: fc.integer({min: 0, max: 4})
+        })
+      )
     )
-  )
-);
+  );
 
 /** Generates the cluster, software and metrics settings. */
 const details = fc.record(

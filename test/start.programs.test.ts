@@ -3,11 +3,11 @@ import {readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {compileCommand} from "../scripts/bundle.js";
-import {folderOfTest} from "./temporary.js";
+import {tempDirForTest} from "./temporary.js";
 
 describe("CLI startup", () => {
   test("caches compiled code and rebuilds a corrupt cache", async () => {
-    const folder = folderOfTest();
+    const folder = tempDirForTest();
     await compileCommand(folder);
     const start = () => spawnSync(process.execPath, [join(folder, "start.js"), "plan", "--clusters", "300"]);
     const listCacheFiles = () => readdirSync(folder).filter((name) => name.endsWith(process.version));

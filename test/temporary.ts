@@ -12,7 +12,7 @@ function createTempDir(hook: (remove: () => void) => void): string {
 }
 
 /** Creates an empty directory that is removed when the test ends. */
-export const folderOfTest = (): string => createTempDir(onTestFinished);
+export const tempDirForTest = (): string => createTempDir(onTestFinished);
 
 /** Creates an empty directory that is removed after the file's last test. */
-export const folderOfFile = (): string => createTempDir(afterAll);
+export const tempDirForFile = (): string => createTempDir(afterAll);

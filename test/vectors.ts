@@ -23,6 +23,6 @@ export function withoutVersion(text: string): string {
 }
 
 /** Formats a vector's plan as a plan file. */
-export function textOf({plan}: Vector): string {
+export function formatVectorPlan({plan}: Vector): string {
   return `${JSON.stringify(plan, null, 2)}\n`;
 }

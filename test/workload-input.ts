@@ -1,7 +1,7 @@
 // Generates random workload cluster inputs for property tests.
 
 import fc from "fast-check";
-import {type WorkloadInput, workloadFields, workloadFieldKeys} from "../src/lib/workload/fields.js";
+import {type WorkloadInput, workloadFieldKeys, workloadFields} from "../src/lib/workload/fields.js";
 import {realInRange} from "./distributions.js";
 
 /** Generates values across the whole range of every field, including its limits. */

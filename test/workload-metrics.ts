@@ -4,14 +4,17 @@ import {execFileSync} from "node:child_process";
 import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parse, parseAllDocuments} from "yaml";
-import {reserveFreePort, startServer, type LabWorkspace} from "../lab/processes.js";
+import {type LabWorkspace, reserveFreePort, startServer} from "../lab/processes.js";
 import {type FleetConfigContext, formatVariableReference} from "../src/lib/operations/config/context.js";
-import {generatePrometheusManifests, generateRemoteWriteFiles} from "../src/lib/operations/config/monitoring/prometheus.js";
+import {
+  generatePrometheusManifests,
+  generateRemoteWriteFiles
+} from "../src/lib/operations/config/monitoring/prometheus.js";
 
 const keyOptions = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
 
 /** Creates a CA and returns a function that issues a certificate directory, laid out like a cert-manager Secret. */
-export function authority({folder}: LabWorkspace): (name: string) => string {
+export function createCertificateAuthority({folder}: LabWorkspace): (name: string) => string {
   const openssl = (...args: string[]) => execFileSync("openssl", args, {cwd: folder, stdio: "ignore"});
   openssl("req", "-x509", ...keyOptions, "-days", "2", "-subj", "/CN=thanos", "-keyout", "ca.key", "-out", "ca.crt");
   return (name) => {
@@ -124,7 +127,7 @@ function localAgentConfig(
 }
 
 /** Returns the labels of each result of a Prometheus or Thanos query. */
-export async function labelsFound(url: string, query: string): Promise<Readonly<Record<string, string>>[]> {
+export async function queryLabels(url: string, query: string): Promise<Readonly<Record<string, string>>[]> {
   const answer = await fetch(`${url}/api/v1/query?query=${encodeURIComponent(query)}`).then(
     (response) => response.json(),
     () => ({})

@@ -3,13 +3,18 @@
 import {cpSync, mkdirSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {parseAllDocuments, stringify} from "yaml";
-import {waitUntilCrdsEstablished, type LabManagementCluster, prepareUpstreamManifests, readManifests} from "../../lab/cluster-api.js";
-import {runGoCommand, prepareGoModule} from "../../lab/go-programs.js";
+import {
+  type LabManagementCluster,
+  prepareUpstreamManifests,
+  readManifests,
+  waitUntilCrdsEstablished
+} from "../../lab/cluster-api.js";
+import {prepareGoModule, runGoCommand} from "../../lab/go-programs.js";
 import {catalog} from "../library.js";
 import type {Node} from "./node.js";
 
 /** The providers in a Cluster API release. `manager` is the name that the lab uses for the controller. */
-export const released = [
+export const capiProviders = [
   {manager: "core", label: "cluster-api", name: "cluster-api", type: "CoreProvider", flag: "--core"},
   {manager: "cabpk", label: "bootstrap-kubeadm", name: "kubeadm", type: "BootstrapProvider", flag: "--bootstrap"},
   {
@@ -37,7 +42,13 @@ export async function installRelease(
   const {folder, signal} = workspace;
   const {api} = kubernetes.apiServer;
   const source = (
-    await runGoCommand(prepareGoModule("cluster-api").folder, ["list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/cluster-api"])
+    await runGoCommand(prepareGoModule("cluster-api").folder, [
+      "list",
+      "-m",
+      "-f",
+      "{{.Dir}}",
+      "sigs.k8s.io/cluster-api"
+    ])
   ).trim();
   const versions = [
     installed,
@@ -45,13 +56,13 @@ export async function installRelease(
   ];
   const releasePath = (label: string, version: string, name = "components.yaml") =>
     join(folder, "releases", label, version, name);
-  const providers = released.map(({label, name, type}) => ({name, type, url: releasePath(label, installed)}));
+  const providers = capiProviders.map(({label, name, type}) => ({name, type, url: releasePath(label, installed)}));
   mkdirSync(join(folder, "cluster-api"));
   writeFileSync(join(folder, "cluster-api/clusterctl.yaml"), JSON.stringify({providers}));
   for (const definition of readManifests(join(source, "cmd/clusterctl/config/manifest/clusterctl-api.yaml")))
     await api.apply(definition);
   await waitUntilCrdsEstablished(api, signal);
-  for (const {manager, label, name, type, flag} of released) {
+  for (const {manager, label, name, type, flag} of capiProviders) {
     const documents = parseAllDocuments(
       await run(`kubectl kustomize ${join(await prepareUpstreamManifests(), manager, "default")}`)
     );

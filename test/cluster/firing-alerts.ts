@@ -12,7 +12,10 @@ import type {ManagementCluster} from "./management-cluster.js";
 async function findExposedMetrics(configuration: string, folder: string): Promise<(program: string) => boolean> {
   const text = configuration || "apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\n";
   const file = join(folder, "kubeadm.yaml");
-  writeFileSync(file, `${text.replace(formatVariableReference("MANAGEMENT_ENDPOINT"), "10.0.0.9")}kubernetesVersion: v1.36.3\n`);
+  writeFileSync(
+    file,
+    `${text.replace(formatVariableReference("MANAGEMENT_ENDPOINT"), "10.0.0.9")}kubernetesVersion: v1.36.3\n`
+  );
   const options = {env: {...process.env, KUBEADM_INIT_DRYRUN_DIR: folder}, stdio: "pipe"} as const;
   for (const phase of ["control-plane all", "etcd local"])
     execFileSync(

@@ -7,7 +7,7 @@ import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {startLabManagementCluster} from "../../lab/cluster-api.js";
 import {buildGoProgram} from "../../lab/go-programs.js";
 import type {ApiServerProcess} from "../../lab/kubernetes.js";
-import {reserveFreePort, isPortInUse, openWorkspace, startServer, waitUntil} from "../../lab/processes.js";
+import {isPortInUse, openWorkspace, reserveFreePort, startServer, waitUntil} from "../../lab/processes.js";
 import {generateBackupFiles} from "../../src/lib/operations/config/backup.js";
 import {generateClusterClassFiles} from "../../src/lib/operations/config/clusters/cluster-class.js";
 import {generateScaleTestScript} from "../../src/lib/operations/config/clusters/creation.js";
@@ -48,7 +48,10 @@ const MACHINES = 4;
 async function becomesAvailable(name: string, files: readonly ConfigFile[]): Promise<void> {
   const {api} = server;
   await api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name}});
-  const namedFiles = files.map((file) => ({...file, text: file.text.replaceAll(formatVariableReference("CLUSTER_NAME"), name)}));
+  const namedFiles = files.map((file) => ({
+    ...file,
+    text: file.text.replaceAll(formatVariableReference("CLUSTER_NAME"), name)
+  }));
   for (const {manifest} of generatedObjects(namedFiles))
     await api.apply({...manifest, metadata: {...manifest.metadata, namespace: name}});
   const path = `/apis/cluster.x-k8s.io/v1beta2/namespaces/${name}`;
@@ -94,7 +97,10 @@ describe("generated files on a real Cluster API", () => {
     const fleet = fleetContextFor({clusters: 2, machines: 4, provider: "in-memory"});
     const [template] = generateClusterTemplates(fleet);
     // The observation pause between batches is removed.
-    const script = writeExecutable("create-clusters.sh", generateScaleTestScript(fleet).text.replaceAll(' 300"', ' 0"'));
+    const script = writeExecutable(
+      "create-clusters.sh",
+      generateScaleTestScript(fleet).text.replaceAll(' 300"', ' 0"')
+    );
     await server.api.apply({apiVersion: "v1", kind: "Namespace", metadata: {name: "fleet-clusters"}});
     const env = {...process.env, KUBECTL: await kubectl(), CLUSTERCTL: await clusterctl()};
     const arguments_ = [script, writeExecutable("template.yaml", template?.text ?? ""), "v1.35.0"];

@@ -6,15 +6,15 @@ import type {ConfigFile} from "../../src/lib/operations/config/config-file.js";
 import {hasDefinition} from "../crds/upstream-crds.js";
 
 /** Substitutes variables as clusterctl and envsubst would. */
-export function filledIn(text: string): string {
+export function substituteVariables(text: string): string {
   return text.replace(
     /\$\{([A-Z][A-Z0-9_]*)(?::=([^}]+))?\}/g,
-    (_, name: string, defaultValue?: string) => defaultValue ?? valueFor(name)
+    (_, name: string, defaultValue?: string) => defaultValue ?? sampleValueFor(name)
   );
 }
 
 /** Returns a sample value for a variable. A variable without a required format gets its own name in kebab case. */
-export const valueFor = (name: string): string => values[name] ?? name.toLowerCase().replaceAll("_", "-");
+export const sampleValueFor = (name: string): string => values[name] ?? name.toLowerCase().replaceAll("_", "-");
 
 const values: Readonly<Record<string, string>> = {
   KUBERNETES_VERSION: "v1.35.0",
@@ -60,7 +60,10 @@ export function generatedObjects(files: readonly ConfigFile[]): GeneratedObject[
   return files
     .filter(({path, language}) => language === "yaml" && !nonManifestPaths.some((pattern) => pattern.test(path)))
     .flatMap(({path, text}) =>
-      parseAllDocuments(filledIn(text)).map((document) => ({path, manifest: document.toJS() as KubernetesManifest}))
+      parseAllDocuments(substituteVariables(text)).map((document) => ({
+        path,
+        manifest: document.toJS() as KubernetesManifest
+      }))
     )
     .filter(({manifest}) => hasDefinition(manifest.kind));
 }

@@ -9,7 +9,7 @@ import type {ApiServerProcess, KubernetesManifest} from "../../lab/kubernetes.js
 import {openWorkspace} from "../../lab/processes.js";
 import {everyFile, fleetContextFor} from "../fleet-context.js";
 import {startControlPlane} from "./control-plane.js";
-import {kustomized, writeRepository} from "./write-repository.js";
+import {runKustomize, writeRepository} from "./write-repository.js";
 
 const run = promisify(execFile);
 const workspace = openWorkspace(30);
@@ -54,14 +54,14 @@ describe("the generated GitOps repository", () => {
         const folders = fleets[name].filter(({path}) => path.endsWith("/kustomization.yaml"));
         expect(folders.length).toBeGreaterThan(8);
         for (const {path} of folders)
-          expect((await kustomized(join(fleetFolder(name), dirname(path)))).length, path).toBeGreaterThan(100);
+          expect((await runKustomize(join(fleetFolder(name), dirname(path)))).length, path).toBeGreaterThan(100);
       }
     );
 
   test.skipIf(inject("leftOut"))(
     "patch-controllers.sh, run twice, gives controllers the same settings as Kustomize",
     async () => {
-      const managers = parseDeployments(await kustomized(join(fleetFolder("plain"), "controllers")));
+      const managers = parseDeployments(await runKustomize(join(fleetFolder("plain"), "controllers")));
       expect(managers).toHaveLength(4);
       const shipped = ["core", "kcp", "cabpk", "capd"].flatMap((name) =>
         parseDeployments(

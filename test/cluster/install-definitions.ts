@@ -18,7 +18,11 @@ export async function installDefinitions(
 ): Promise<number> {
   const crds = [...kinds].flatMap((kind) => crdsOfKind(kind)?.filter(({spec}) => spec.names.kind === kind) ?? []);
   const byName = new Map(crds.map((crd) => [crd.metadata.name, crd]));
-  await forEachConcurrently([...byName.values()], CONCURRENCY, async (crd) => void (await api.apply(withoutConversion(crd))));
+  await forEachConcurrently(
+    [...byName.values()],
+    CONCURRENCY,
+    async (crd) => void (await api.apply(withoutConversion(crd)))
+  );
   await waitUntilCrdsEstablished(api, signal);
   return byName.size;
 }

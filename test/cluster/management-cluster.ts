@@ -6,9 +6,9 @@ import {readFileSync} from "node:fs";
 import {join} from "node:path";
 import {promisify} from "node:util";
 import {startLabManagementCluster} from "../../lab/cluster-api.js";
-import {buildGoProgram, runGoCommand, prepareGoModule} from "../../lab/go-programs.js";
+import {buildGoProgram, prepareGoModule, runGoCommand} from "../../lab/go-programs.js";
 import type {KubernetesApiClient} from "../../lab/kubernetes.js";
-import {startServer, type LabWorkspace} from "../../lab/processes.js";
+import {type LabWorkspace, startServer} from "../../lab/processes.js";
 
 export interface ManagementCluster {
   readonly api: KubernetesApiClient;
@@ -53,7 +53,9 @@ export async function startManagementCluster(workspace: LabWorkspace): Promise<M
     await clusterApi[name].stop();
     await clusterApi[name].start(["--watch-filter=nothing"]);
   }
-  const source = (await runGoCommand(prepareGoModule("kwok").folder, ["list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/kwok"])).trim();
+  const source = (
+    await runGoCommand(prepareGoModule("kwok").folder, ["list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/kwok"])
+  ).trim();
   const stages = STAGES.map((stage) => `--config=${join(source, "kustomize/stage", stage)}.yaml`);
   const argsByProgram = {
     kwok: [...stages, "--manage-all-nodes", "--node-lease-duration-seconds=40"],

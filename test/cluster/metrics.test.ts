@@ -5,10 +5,10 @@ import {sum} from "d3-array";
 import {describe, expect, inject, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import {buildGoProgram} from "../../lab/go-programs.js";
-import {reserveFreePort, runInWorkspace, startServer, type LabWorkspace} from "../../lab/processes.js";
+import {type LabWorkspace, reserveFreePort, runInWorkspace, startServer} from "../../lab/processes.js";
 import {generateThanosKustomizeTree} from "../../src/lib/operations/config/monitoring/thanos.js";
 import {fleetContextFor} from "../fleet-context.js";
-import {authority, labelsFound, startMetrics} from "../workload-metrics.js";
+import {createCertificateAuthority, queryLabels, startMetrics} from "../workload-metrics.js";
 
 const context = fleetContextFor({clusters: 60, provider: "vsphere", centraliseMetrics: true});
 const files = new Map(generateThanosKustomizeTree(context).map(({path, text}) => [path, text]));
@@ -55,7 +55,7 @@ describe("generated Thanos configuration", () => {
     async ({skip}) => {
       await runInWorkspace(10, async (workspace) => {
         const url = await startAll(await prepareThanos(workspace, skip), workspace);
-        const found = () => labelsFound(url, 'up{cluster="first"}');
+        const found = () => queryLabels(url, 'up{cluster="first"}');
         await expect
           .poll(found, {timeout: 120_000, interval: 1_000})
           .toMatchObject([{job: "own", management_cluster: "mc1"}]);
@@ -68,7 +68,7 @@ describe("generated Thanos configuration", () => {
    */
   async function startAll(start: StartThanos, workspace: LabWorkspace): Promise<string> {
     const {folder} = workspace;
-    const certificate = authority(workspace);
+    const certificate = createCertificateAuthority(workspace);
     const prometheus = await startMetrics(workspace, context, certificate);
     const here = (text: string, tls = "") =>
       text
@@ -138,7 +138,7 @@ describe("generated Thanos configuration", () => {
 
         const endpoints = stores.map(({grpc}) => `--endpoint=${grpc}`);
         const {url} = await start("query", ["query", ...endpoints]);
-        const found = async () => (await labelsFound(url, "last_over_time(sample[100h])")).length;
+        const found = async () => (await queryLabels(url, "last_over_time(sample[100h])")).length;
         await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);
         await stores[1]?.stop();
         await expect.poll(found, {timeout: 60_000, interval: 1_000}).toBe(blocks);

@@ -12,7 +12,7 @@ import {waitUntil} from "../../lab/processes.js";
 import {toMinorVersion} from "../../src/lib/catalog/versions.js";
 import {isFlagSupported} from "../../src/lib/operations/config/flags.js";
 import {tables} from "../config-context.js";
-import {released} from "./capi-releases.js";
+import {capiProviders} from "./capi-releases.js";
 
 export interface Node {
   /** The folder that contains the real kubectl and clusterctl. */
@@ -129,7 +129,7 @@ function managerKubelet({kubernetes: {apiServer}, clusterApi}: LabManagementClus
   const start = async ({metadata, spec}: Pod) => {
     const [{image, args}] = spec.containers;
     const version = image.replace(/.*:/, "");
-    const name = released.find(({label}) => label === metadata.labels["cluster.x-k8s.io/provider"])?.manager;
+    const name = capiProviders.find(({label}) => label === metadata.labels["cluster.x-k8s.io/provider"])?.manager;
     if (!name) throw new Error(`${metadata.name} is no manager`);
     if (toMinorVersion(version) === toMinorVersion(prepareGoModule("cluster-api").version)) {
       const {stop, start, ports} = clusterApi[name];

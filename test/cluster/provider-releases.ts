@@ -37,7 +37,7 @@ const modules = [
 const moduleFolder = (module: string) => goModule(module, modules) ?? "";
 const moduleVersion = (module: string) => module.split("@")[1] ?? "";
 
-export const releaseOf = (provider: ShippingProvider): string => moduleVersion(crdModules[provider][0]);
+export const getProviderVersion = (provider: ShippingProvider): string => moduleVersion(crdModules[provider][0]);
 
 const templatePath = (provider: ShippingProvider) =>
   join(

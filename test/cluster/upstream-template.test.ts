@@ -12,9 +12,15 @@ import {writeFilesToDirectory} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {sampleCases} from "../tries.js";
 import {startControlPlane} from "./control-plane.js";
-import {valueFor} from "./generated-objects.js";
+import {sampleValueFor} from "./generated-objects.js";
 import {installDefinitions} from "./install-definitions.js";
-import {releaseOf, type ShippingProvider, shippedKinds, shippingProviders, writeReleases} from "./provider-releases.js";
+import {
+  getProviderVersion,
+  type ShippingProvider,
+  shippedKinds,
+  shippingProviders,
+  writeReleases
+} from "./provider-releases.js";
 
 const presetVariables = {
   CONTROL_PLANE_ENDPOINT_HOST: "10.0.0.10",
@@ -40,7 +46,7 @@ afterAll(() => workspace.close());
 const buildContext = (provider: ShippingProvider) =>
   fleetContextFor(
     {clusters: provider === "vsphere" ? 8 : 60, provider, platform: "flux"},
-    {provider: releaseOf(provider)}
+    {provider: getProviderVersion(provider)}
   );
 
 /**
@@ -53,7 +59,7 @@ function prepareFleet(provider: ShippingProvider): {folder: string; env: Record<
   writeFilesToDirectory(folder, files, {force: true});
   const text = readFileSync(join(folder, "variables.sh"), "utf8");
   const requiredNames = [...(/needed_here=\(([^)]*)\)/.exec(text)?.[1] ?? "").matchAll(/\w+/g)].map(([name]) => name);
-  const filled = requiredNames.map((name) => [name, valueFor(name)]);
+  const filled = requiredNames.map((name) => [name, sampleValueFor(name)]);
   const env = {...process.env, ...releases, ...Object.fromEntries(filled), ...presetVariables};
   return {folder, env};
 }
@@ -71,7 +77,9 @@ async function createManagementCluster(provider: ShippingProvider): Promise<Kube
   const programs = {KUBECTL: kubectl, CLUSTERCTL: await buildGoProgram("clusterctl")};
   const options = {env: {...env, ...programs, OUT: outputPath}};
   await promisify(execFile)("bash", [join(folder, "cluster.sh"), `${provider}-${size}`, size], options);
-  const objects = parseAllDocuments(readFileSync(outputPath, "utf8")).map((document) => document.toJS() as KubernetesManifest);
+  const objects = parseAllDocuments(readFileSync(outputPath, "utf8")).map(
+    (document) => document.toJS() as KubernetesManifest
+  );
   for (const object of objects) await server.api.apply(object);
   return objects;
 }

@@ -21,7 +21,7 @@ const components: Readonly<Record<LabManagerName, string>> = {
 };
 
 /** Returns the output of `kubectl kustomize` for a folder. */
-export async function kustomized(folder: string): Promise<string> {
+export async function runKustomize(folder: string): Promise<string> {
   const kubectl = await buildGoProgram("kubectl");
   return (await run(kubectl, ["kustomize", folder], {maxBuffer: 2 ** 26})).stdout;
 }
@@ -31,7 +31,7 @@ export async function writeRepository(folder: string, files: readonly ConfigFile
   writeFilesToDirectory(folder, files, {force: true});
   const upstream = await prepareUpstreamManifests();
   for (const name of labManagerNames) {
-    const text = await kustomized(join(upstream, name, "default"));
+    const text = await runKustomize(join(upstream, name, "default"));
     writeFileSync(join(folder, "controllers/cluster-api", components[name]), text);
   }
 }

@@ -8,7 +8,7 @@ import {hull, type Interval, point} from "./interval.js";
 /** The accumulated results of checking explanations. */
 export interface Findings {
   /** Formula texts that do not evaluate to their value, with one entry per template. */
-  readonly lies: string[];
+  readonly mismatches: string[];
   readonly rules: Set<Formula>;
   readonly remarks: Set<string>;
   /** The number of distinct texts that were evaluated. */
@@ -17,8 +17,8 @@ export interface Findings {
   roundedOff: number;
 }
 
-export const nothingFound = (): Findings => ({
-  lies: [],
+export const emptyFindings = (): Findings => ({
+  mismatches: [],
   rules: new Set(),
   remarks: new Set(),
   texts: 0,
@@ -28,7 +28,7 @@ export const nothingFound = (): Findings => ({
 const ROUNDING_TOLERANCE = 1e-4;
 
 /** Formats a number as formulas display it: six significant digits, in parentheses if negative. */
-export function shown(value: number): string {
+export function formatTerm(value: number): string {
   const text = String(Number(value.toPrecision(6)));
   return value < 0 ? `(${text})` : text;
 }
@@ -53,7 +53,9 @@ export function textChecker(findings: Findings): (value: unknown) => void {
     const [mismatch] = findMismatches(explanation, rule, template, findings);
     if (mismatch === undefined || reportedTemplates.has(wording)) return;
     reportedTemplates.add(wording);
-    findings.lies.push(`${explanation.label} is ${explanation.value}, not ${explanation.substituted}: ${mismatch}`);
+    findings.mismatches.push(
+      `${explanation.label} is ${explanation.value}, not ${explanation.substituted}: ${mismatch}`
+    );
   };
   return (value) => walk(value, new Set(), check);
 }
@@ -115,7 +117,7 @@ function findMismatches(explanation: Explanation, rule: Formula, template: strin
     ...(substituted ===
     fillTemplate(
       template,
-      terms.map(({value}) => shown(value))
+      terms.map(({value}) => formatTerm(value))
     )
       ? []
       : [`the rule writes ${template}`])

@@ -12,7 +12,7 @@ import {evaluateWithExplanations} from "../../src/lib/model/explanation.js";
 import {explain} from "../../src/lib/plan/explain.js";
 import {buildPlan, plan} from "../../src/lib/plan/plan.js";
 import {buildRolloutValues} from "../../src/lib/rollout/rollout.js";
-import {sizingMethodIds, type ScenarioInput} from "../../src/lib/scenario/fields.js";
+import {type ScenarioInput, sizingMethodIds} from "../../src/lib/scenario/fields.js";
 import {scenarioPresets} from "../../src/lib/scenario/scenario.js";
 import {evaluateWorkloadCluster} from "../../src/lib/workload/workload.js";
 import {withPlaces} from "../lib/layout/region-coordinates.js";
@@ -20,14 +20,14 @@ import {catalog, priceBook, pricedCatalog, reference} from "../library.js";
 import {scenario} from "../scenarios.js";
 import {tries} from "../tries.js";
 import {workloadInput} from "../workload-input.js";
-import {nothingFound, textChecker} from "./check-texts.js";
+import {emptyFindings, textChecker} from "./check-texts.js";
 import {extremeScenario} from "./extreme-scenario.js";
-import {codeOf, declarationFinder, declaredRules} from "./inventory.js";
+import {declarationFinder, declaredRules, formulaSource} from "./inventory.js";
 
 const {SEED = 20_261_201} = process.env;
 const seed = Number(SEED);
 const scenarios = tries(160, 24);
-const findings = nothingFound();
+const findings = emptyFindings();
 const check = textChecker(findings);
 const books = Object.fromEntries(
   await Promise.all(priceBookIds.map(async (id) => [id, await pricedCatalog(id)] as const))
@@ -38,8 +38,9 @@ const explained = (input: ScenarioInput) => evaluateWithExplanations(() => build
 describe("explanation formulas", () => {
   test("evaluate to the explained value for every preset, sizing method and price book", () => {
     for (const priceBook of priceBookIds)
-      for (const basis of sizingMethodIds) for (const {input} of scenarioPresets) check(explained({...input, basis, priceBook}));
-    expect(findings.lies).toEqual([]);
+      for (const basis of sizingMethodIds)
+        for (const {input} of scenarioPresets) check(explained({...input, basis, priceBook}));
+    expect(findings.mismatches).toEqual([]);
     expect(findings.texts).toBeGreaterThan(5_000);
   });
 
@@ -60,7 +61,7 @@ describe("explanation formulas", () => {
       {clusters: 60, platform: "acm", basis: "larger"} as const
     ];
     for (const input of inputs) check(explained(input));
-    expect(findings.lies).toEqual([]);
+    expect(findings.mismatches).toEqual([]);
   }); // This checks about 100,000 formulas, which takes 30 seconds on an idle machine.
 
   test("evaluate to the explained value for tiered prices", async () => {
@@ -78,12 +79,16 @@ describe("explanation formulas", () => {
     const input = {clusters: 1_800, machines: 45_000, priceBook: "aws", regions} as const;
     check(evaluateWithExplanations(() => buildPlan(input, {...catalog, prices: {...book, services}})));
     expect(findings.rules).toContain(quantityInTierFormula);
-    expect(findings.lies).toEqual([]);
+    expect(findings.mismatches).toEqual([]);
   });
 
   test("evaluate to the explained value for rollouts, layouts and failures", () => {
     const hosted = {clusters: 90, controlPlaneMachines: 0, hostedControlPlanes: "kamaji", provider: "metal3"} as const;
-    for (const input of [...scenarioPresets.map(({input}) => input), hosted, ...fc.sample(scenario, {numRuns: 20, seed})]) {
+    for (const input of [
+      ...scenarioPresets.map(({input}) => input),
+      hosted,
+      ...fc.sample(scenario, {numRuns: 20, seed})
+    ]) {
       const planned = evaluateWithExplanations(() => buildPlan(input, catalog));
       check(evaluateWithExplanations(() => buildRolloutValues(planned, catalog)));
       check(evaluateWithExplanations(() => computeLayoutFigures(planned, catalog)));
@@ -108,14 +113,14 @@ describe("explanation formulas", () => {
       for (const loss of evaluateWithExplanations(() => computeBlastRadii(planned, catalogOf(lost))))
         check(evaluateWithExplanations(() => analyzeSingleFailure(loss, planned, catalogOf(lost))));
     }
-    expect(findings.lies).toEqual([]);
+    expect(findings.mismatches).toEqual([]);
   });
 
   test("evaluate to the explained value for workload cluster sizing", () => {
     const fleet = plan({clusters: 300}, catalog);
     for (const input of [{}, ...fc.sample(workloadInput, {numRuns: tries(200), seed})])
       check(evaluateWithExplanations(() => evaluateWorkloadCluster(fleet, input, {catalog, reference})));
-    expect(findings.lies).toEqual([]);
+    expect(findings.mismatches).toEqual([]);
   });
 
   test("evaluate to the explained value for totals that explain() derives", () => {
@@ -129,18 +134,18 @@ describe("explanation formulas", () => {
       check(explain(priced, books.aws ?? catalog, path));
     const {months} = forecastGrowth({clusters: 300, horizon: 12, clustersPercent: 50}, catalog, "2026-11-22");
     check(explainForecastValue(months, planned, catalog, "growth.12.totals.nodes.plan"));
-    expect(findings.lies).toEqual([]);
+    expect(findings.mismatches).toEqual([]);
   });
 
   test("fail the check if they give the wrong value or are mislabeled as prose", () => {
     const findMismatches = (rule: Omit<Formula, "names">) => {
-      const found = nothingFound();
+      const found = emptyFindings();
       const half = evaluateWithExplanations(() => {
         const terms = [7, 2].map((value) => fromScenario("clusters", "Clusters", "", value));
         return figure("Half", "", {names: ["all", "two"], ...rule}, ...terms);
       });
       textChecker(found)(half);
-      return found.lies;
+      return found.mismatches;
     };
     const apply = (all: number, two: number) => all / two;
     expect(findMismatches({write: (all, two) => `${all} / ${two}`, apply})).toEqual([]);
@@ -157,7 +162,7 @@ describe("explanation formulas", () => {
   test("are all exercised by the tests in this file", async () => {
     const declared = await declaredRules();
     const find = declarationFinder(declared);
-    expect([...findings.rules].filter((rule) => !rule.calculation && !find(rule)).map(codeOf)).toEqual([]);
+    expect([...findings.rules].filter((rule) => !rule.calculation && !find(rule)).map(formulaSource)).toEqual([]);
     const exercised = new Set([...findings.rules].map((rule) => find(rule)?.name));
     expect(declared.map(({name}) => name).filter((name) => !exercised.has(name))).toEqual([]);
     expect(exercised).toContain("model/sums.ts sum");

@@ -5,18 +5,18 @@ import {fileURLToPath} from "node:url";
 import type {Formula} from "../../src/lib/engine/formula.js";
 
 /** A formula that is implemented in code rather than compiled from text. */
-export interface Declared {
+export interface DeclaredFormula {
   /** The file within src/lib and the export name, separated by a space. */
   readonly name: string;
   /** The formula, or a sample from its factory function. */
   readonly rule: Formula;
-  readonly isMade: boolean;
+  readonly isFromFactory: boolean;
 }
 
 const library = fileURLToPath(new URL("../../src/lib/", import.meta.url));
 
 /** Lists every formula that src/lib declares in code, directly or through a factory function. */
-export async function declaredRules(): Promise<Declared[]> {
+export async function declaredRules(): Promise<DeclaredFormula[]> {
   const files = readdirSync(library, {recursive: true, encoding: "utf8"}).filter(
     (file) => file.endsWith(".ts") && file !== "model/formula.ts" // This module compiles formulas from text.
   );
@@ -27,7 +27,7 @@ export async function declaredRules(): Promise<Declared[]> {
 /** Patterns for the properties that every formula has, each on its own line. */
 const parts = [/^ +names(?:: |,$)/gm, /^ +write(?:: |,$)/gm, /^ +apply(?:: |,$)/gm];
 
-async function rulesIn(file: string): Promise<Declared[]> {
+async function rulesIn(file: string): Promise<DeclaredFormula[]> {
   const source = readFileSync(`${library}${file}`, "utf8");
   const written = Math.min(...parts.map((part) => [...source.matchAll(part)].length));
   const typed = [...source.matchAll(/: Rule (?:=|\{|=> )/g)].length;
@@ -52,11 +52,15 @@ function isRule(value: unknown): value is Formula {
 }
 
 /** Returns a formula's source code, which is the same for all formulas from one factory. */
-export const codeOf = ({write, apply}: Formula): string => `${write} ${apply}`;
+export const formulaSource = ({write, apply}: Formula): string => `${write} ${apply}`;
 
 /** Returns a function that finds the declaration of a formula. */
-export function declarationFinder(declared: readonly Declared[]): (rule: Formula) => Declared | undefined {
-  const constants = new Map(declared.filter(({isMade}) => !isMade).map((each) => [each.rule, each]));
-  const made = new Map(declared.filter(({isMade}) => isMade).map((each) => [codeOf(each.rule), each]));
-  return (rule) => constants.get(rule) ?? made.get(codeOf(rule));
+export function declarationFinder(
+  declared: readonly DeclaredFormula[]
+): (rule: Formula) => DeclaredFormula | undefined {
+  const constants = new Map(declared.filter(({isFromFactory: isMade}) => !isMade).map((each) => [each.rule, each]));
+  const made = new Map(
+    declared.filter(({isFromFactory: isMade}) => isMade).map((each) => [formulaSource(each.rule), each])
+  );
+  return (rule) => constants.get(rule) ?? made.get(formulaSource(rule));
 }

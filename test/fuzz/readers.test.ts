@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {tries} from "../tries.js";
-import {faultOf} from "./fault-of.js";
 import {mutated} from "./mutated.js";
+import {findReaderFault} from "./reader-fault.js";
 import {readers} from "./readers.js";
 
 describe("input fuzzing", () => {
@@ -10,7 +10,7 @@ describe("input fuzzing", () => {
   for (const reader of readers) {
     test(`parses mutated ${reader.name} or rejects them with a clear error`, () => {
       for (const text of reader.texts) expect(() => reader.read(text)).not.toThrow();
-      const property = fc.property(mutated(reader.texts), (text) => faultOf(reader, text) === undefined);
+      const property = fc.property(mutated(reader.texts), (text) => findReaderFault(reader, text) === undefined);
       fc.assert(property, {seed: 17, numRuns: tries(150)});
     });
   }
@@ -21,7 +21,7 @@ describe("input fuzzing", () => {
     const refusing = reader(() => {
       throw new Error("must be a number");
     });
-    expect(faultOf(broken, "")).toMatch(/^throws TypeError/);
-    expect(faultOf(refusing, "")).toBeUndefined();
+    expect(findReaderFault(broken, "")).toMatch(/^throws TypeError/);
+    expect(findReaderFault(refusing, "")).toBeUndefined();
   });
 });

@@ -8,7 +8,7 @@ import {parseHostList} from "../../src/lib/lists/hosts.js";
 import {parseVendorQuote} from "../../src/lib/lists/quote.js";
 import {checkConfigText} from "../../src/lib/operations/config/check/check.js";
 import {parseFioResults} from "../../src/lib/operations/health-check/fio.js";
-import {summarizeObjectLists, parseObjectLists} from "../../src/lib/operations/health-check/objects.js";
+import {parseObjectLists, summarizeObjectLists} from "../../src/lib/operations/health-check/objects.js";
 import {parsePrometheusResults} from "../../src/lib/operations/health-check/prometheus.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import {parseGrowthFile, parseScenarioFile} from "../../src/lib/scenario/file.js";
@@ -16,8 +16,8 @@ import {parseLink} from "../../src/lib/scenario/link.js";
 import {parseMilestonesTable} from "../../src/lib/scenario/milestones-table.js";
 import {parseWorkloadParameters} from "../../src/lib/workload/fields.js";
 import {newest, tables} from "../config-context.js";
-import {healthyResponses} from "../lib/operations/health-check/prometheus-responses.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
+import {healthyResponses} from "../lib/operations/health-check/prometheus-responses.js";
 import {catalog, operations, priceBook, verify} from "../library.js";
 
 /** A parser of user input, with texts that it accepts. */

@@ -1,5 +1,10 @@
 import {describe, expect, test} from "vitest";
-import {countClustersForTarget, generateObjectName, syntheticClusterCounts, expandRowsForCluster} from "../../lab/synthetic-fleet.js";
+import {
+  countClustersForTarget,
+  expandRowsForCluster,
+  generateObjectName,
+  syntheticClusterCounts
+} from "../../lab/synthetic-fleet.js";
 
 describe("the synthetic fleet", () => {
   test("repeats each row once per cluster, control plane machine or worker", () => {

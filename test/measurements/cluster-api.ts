@@ -4,15 +4,28 @@ import {max, mean, min} from "d3-array";
 import {labFleetToScenario} from "../../lab/capi-tables.js";
 import type {CapiMeasurementRow, CapiRunRow} from "../../lab/schemas.js";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import {maxFormula, variadicProductFormula, sumFormula, sumOfProductsFormula} from "../../src/lib/engine/common-formulas.js";
-import {fixedEstimate, type Estimate, buildEstimate} from "../../src/lib/engine/estimates.js";
+import {
+  maxFormula,
+  sumFormula,
+  sumOfProductsFormula,
+  variadicProductFormula
+} from "../../src/lib/engine/common-formulas.js";
+import {buildEstimate, type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import {contendedWorkerCountFormula, cpuBoundCreationMinutesFormula} from "../../src/lib/rollout/creation.js";
 import {restartApiCallsFormula} from "../../src/lib/sizing/demand/controllers.js";
-import {type ManagementClusterDemand, etcdMemoryFormula} from "../../src/lib/sizing/demand/demand.js";
+import {etcdMemoryFormula, type ManagementClusterDemand} from "../../src/lib/sizing/demand/demand.js";
 import {initialReconcileSecondsFormula} from "../../src/lib/sizing/placement/recovery-time.js";
 import {formatCount} from "../../src/lib/text/format.js";
-import {constant, controllerOf, demandIn, isListed, known, type Measured, predict} from "./measured.js";
+import {
+  constant,
+  demandIn,
+  findController,
+  isListedAsUnpredicted,
+  type Measured,
+  predict,
+  requireDefined
+} from "./measured.js";
 import type {Reference} from "./tables.js";
 
 const MB_PER_GB = 1_000;
@@ -39,7 +52,10 @@ interface Prediction {
   readonly afterWave?: boolean;
 }
 
-const fromDemand = (figure: (demand: ManagementClusterDemand) => Estimate, more: Partial<Prediction> = {}): Prediction => ({
+const fromDemand = (
+  figure: (demand: ManagementClusterDemand) => Estimate,
+  more: Partial<Prediction> = {}
+): Prediction => ({
   predicted: ({demand}) => figure(demand),
   ...more
 });
@@ -62,8 +78,17 @@ function creationWork(program: string, context: RunContext): Estimate {
   const workers = run.machines - run.controlPlaneMachines;
   const deployments = run.machineDeployments;
   const free = constant("uncrowded", catalog).likely;
-  const crowded = contendedWorkerCountFormula.apply(run.clusters, workers / run.clusters, free, deployments / run.clusters);
-  return predict(sumFormula, baseWork, predict(variadicProductFormula, constant(`${program}-seconds-per-crowded`, catalog), crowded));
+  const crowded = contendedWorkerCountFormula.apply(
+    run.clusters,
+    workers / run.clusters,
+    free,
+    deployments / run.clusters
+  );
+  return predict(
+    sumFormula,
+    baseWork,
+    predict(variadicProductFormula, constant(`${program}-seconds-per-crowded`, catalog), crowded)
+  );
 }
 
 /** Adds idle CPU to the creation work, because small fleets spend most of their time waiting. */
@@ -82,9 +107,20 @@ function creationTime(context: RunContext): Estimate {
   const work = predict(sumFormula, ...programs.map((program) => creationWork(program, context)));
   const machineSeconds = constant("in-memory-machine", catalog);
   const busy = buildEstimate(
-    (level) => 60 * cpuBoundCreationMinutesFormula.apply(run.controlPlaneMachines, machineSeconds[level] / 60, work[level], MEASURED_CORES)
+    (level) =>
+      60 *
+      cpuBoundCreationMinutesFormula.apply(
+        run.controlPlaneMachines,
+        machineSeconds[level] / 60,
+        work[level],
+        MEASURED_CORES
+      )
   );
-  return predict(maxFormula, busy, predict(variadicProductFormula, machineSeconds, run.controlPlaneMachines / run.clusters));
+  return predict(
+    maxFormula,
+    busy,
+    predict(variadicProductFormula, machineSeconds, run.controlPlaneMachines / run.clusters)
+  );
 }
 
 function takeover(context: RunContext): Estimate {
@@ -93,7 +129,12 @@ function takeover(context: RunContext): Estimate {
 }
 
 const withoutWave = ({demand, catalog}: RunContext) =>
-  predict(etcdMemoryFormula, constant("etcd-memory", catalog), constant("etcd-memory-per-byte", catalog), demand.etcdCleanMB);
+  predict(
+    etcdMemoryFormula,
+    constant("etcd-memory", catalog),
+    constant("etcd-memory-per-byte", catalog),
+    demand.etcdCleanMB
+  );
 
 /**
  * Returns a run's states. The lab copies clusters while the API server is down, so copied fleets have no write burst.
@@ -102,7 +143,7 @@ const listStates = ({state, section}: CapiRunRow) =>
   state === "copied" && section.startsWith("npm run measure") ? ["unwritten", state] : [state];
 
 function controllerPredictions(manager: "core" | "kcp" | "cabpk"): Record<string, Prediction> {
-  const of = (demand: ManagementClusterDemand) => controllerOf(demand, manager);
+  const of = (demand: ManagementClusterDemand) => findController(demand, manager);
   const calls = ({run: {clusters, machines}, catalog}: RunContext) => {
     const each = (per: string) => constant(`${manager}-restart-calls${per}`, catalog);
     return predict(restartApiCallsFormula, each(""), each("-per-cluster"), clusters, each("-per-machine"), machines);
@@ -139,12 +180,12 @@ const predictions: Readonly<Record<string, Prediction>> = {
 };
 
 /** Returns every Cluster API benchmark measurement that the model predicts. */
-export function ownCapi(catalog: Catalog, reference: Reference): Measured[] {
+export function capiBenchmarks(catalog: Catalog, reference: Reference): Measured[] {
   const runs = reference.capiRuns.filter(({clusters}) => clusters > 0);
   return runs.flatMap((run) => {
     const demand = demandIn(plan(labFleetToScenario(run), catalogForRun(run, catalog, reference)));
     return reference.capiFigures
-      .filter((figure) => figure.run === run.id && !isListed("capiFigures", figure.id, reference))
+      .filter((figure) => figure.run === run.id && !isListedAsUnpredicted("capiFigures", figure.id, reference))
       .map((figure) => compareFigure(figure, {run, demand, catalog, reference}));
   });
 }
@@ -156,7 +197,7 @@ function compareFigure(figure: CapiMeasurementRow, context: RunContext): Measure
     listStates(run)
       .map((state) => `${state} ${quantity}`)
       .find((own) => predictions[own]) ?? quantity;
-  const prediction = known(predictions[name], `a prediction of ${figure.id}, or its row in not-predicted.csv`);
+  const prediction = requireDefined(predictions[name], `a prediction of ${figure.id}, or its row in not-predicted.csv`);
   const {times = 1, afterWave} = prediction;
   const predicted = prediction.predicted(context);
   const wave = afterWave ? findCreationBurst(run, reference) : undefined;
@@ -175,7 +216,12 @@ function compareFigure(figure: CapiMeasurementRow, context: RunContext): Measure
 }
 
 /** Returns the part of a measurement due to the empty management cluster and to events, which expire after an hour. */
-function baselineUsage({withoutEmpty}: Prediction, figure: CapiMeasurementRow, run: CapiRunRow, reference: Reference): number {
+function baselineUsage(
+  {withoutEmpty}: Prediction,
+  figure: CapiMeasurementRow,
+  run: CapiRunRow,
+  reference: Reference
+): number {
   if (!withoutEmpty) return 0;
   const {quantity} = figure;
   const empty = withoutClusters(run, figure, reference);
@@ -225,7 +271,7 @@ type Which = Pick<CapiMeasurementRow, "of" | "quantity">;
 function withoutClusters(run: CapiRunRow, which: Which, reference: Reference): number {
   const {capiRuns} = reference;
   const empty = capiRuns.slice(0, capiRuns.indexOf(run)).findLast(({clusters}) => clusters === 0);
-  return measuredValue(known(empty, `a run without clusters before ${run.id}`), which, reference);
+  return measuredValue(requireDefined(empty, `a run without clusters before ${run.id}`), which, reference);
 }
 
 /** Estimates a program's idle CPU seconds over a run's duration, from all runs with no clusters. */
@@ -238,7 +284,7 @@ function idleCpu(of: CapiMeasurementRow["of"], {run: {seconds}, reference}: RunC
 
 const measuredValue = (run: CapiRunRow, {of, quantity}: Which, {capiFigures}: Reference) => {
   const id = `${run.id}/${of}/${quantity}`;
-  return known(
+  return requireDefined(
     capiFigures.find((figure) => figure.id === id),
     id
   ).value;

@@ -6,7 +6,7 @@ import {plan} from "../../src/lib/plan/plan.js";
 import {compareWithMeasuredRanges} from "../../src/lib/sizing/demand/demand.js";
 import {catalog, reference} from "../library.js";
 import {compare} from "./compare.js";
-import {isListed} from "./measured.js";
+import {isListedAsUnpredicted} from "./measured.js";
 
 const rows = compare(catalog, reference);
 
@@ -147,7 +147,11 @@ describe("model predictions against benchmarks", () => {
   test("compares every measurement or records why it is excluded", () => {
     const compared = new Set(rows.flatMap((comparison) => comparison.rows));
     for (const [table, id] of measured)
-      expect([table, id, compared.has(`${table}/${id}`) !== isListed(table, id, reference)]).toEqual([table, id, true]);
+      expect([table, id, compared.has(`${table}/${id}`) !== isListedAsUnpredicted(table, id, reference)]).toEqual([
+        table,
+        id,
+        true
+      ]);
     const exists = new Set(measured.map(([table, id]) => `${table}/${id}`));
     expect([...compared].filter((id) => !exists.has(id))).toEqual([]);
   });

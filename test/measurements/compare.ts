@@ -3,12 +3,29 @@
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {MeasuredEvidence} from "../../src/lib/compare/evidence.js";
 import {renderMessage} from "../../src/lib/text/message-template.js";
-import {ownCapi} from "./cluster-api.js";
-import {known, type Measured} from "./measured.js";
-import {acm, etcdBenchmark, fieldReports, metal3, ownEtcd, ownPrometheus, prometheusHosts} from "./systems.js";
+import {capiBenchmarks} from "./cluster-api.js";
+import {type Measured, requireDefined} from "./measured.js";
+import {
+  acm,
+  etcdBenchmark,
+  etcdLoadTests,
+  fieldReports,
+  metal3,
+  prometheusHosts,
+  prometheusLoadTests
+} from "./systems.js";
 import type {Reference} from "./tables.js";
 
-const systems = [ownCapi, metal3, ownEtcd, ownPrometheus, acm, prometheusHosts, etcdBenchmark, fieldReports];
+const systems = [
+  capiBenchmarks,
+  metal3,
+  etcdLoadTests,
+  prometheusLoadTests,
+  acm,
+  prometheusHosts,
+  etcdBenchmark,
+  fieldReports
+];
 
 /** Returns each comparison with its source rows and the parameters that were fitted to it. */
 export function compare(
@@ -30,7 +47,7 @@ export function compare(
         fillings = {},
         ...overrides
       }) => {
-        const labels = known(
+        const labels = requireDefined(
           reference.figures.find((row) => row.id === figure),
           figure
         );

@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {ControllerManagerId} from "../../src/lib/catalog/vocabulary.js";
-import {fixedEstimate, type Estimate, buildEstimate} from "../../src/lib/engine/estimates.js";
+import {buildEstimate, type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
 import type {Formula} from "../../src/lib/engine/formula.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {getDemandConstantRow} from "../../src/lib/sizing/base/context.js";
@@ -39,21 +39,25 @@ export function predict(rule: Formula, ...terms: (Estimate | number)[]): Estimat
   return buildEstimate((level) => rule.apply(...estimates.map((term) => term[level])));
 }
 
-export const demandIn = ({demand}: Plan): ManagementClusterDemand => known(demand.managementClusters[0], "a management cluster");
+export const demandIn = ({demand}: Plan): ManagementClusterDemand =>
+  requireDefined(demand.managementClusters[0], "a management cluster");
 
-export const controllerOf = ({controllers}: ManagementClusterDemand, manager: ControllerManagerId): ManagementClusterDemand["controllers"][number] =>
-  known(
+export const findController = (
+  {controllers}: ManagementClusterDemand,
+  manager: ControllerManagerId
+): ManagementClusterDemand["controllers"][number] =>
+  requireDefined(
     controllers.find(({id}) => id === manager),
     manager
   );
 
-export function known<T>(found: T | undefined, what: string): T {
+export function requireDefined<T>(found: T | undefined, what: string): T {
   if (found === undefined) throw new Error(`${what} is missing`);
   return found;
 }
 
 /** Returns whether a row is listed as not predicted. An asterisk in the list is a wildcard. */
-export function isListed(table: string, id: string, {notPredicted}: Reference): boolean {
+export function isListedAsUnpredicted(table: string, id: string, {notPredicted}: Reference): boolean {
   const matches = (pattern: string) => {
     const [start = "", end] = pattern.split("*");
     return end === undefined ? id === start : id.startsWith(start) && id.endsWith(end);

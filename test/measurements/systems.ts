@@ -4,14 +4,19 @@ import {extent, sum} from "d3-array";
 import type {Catalog} from "../../src/lib/catalog/tables.js";
 import type {ControllerManagerId, OperatorId} from "../../src/lib/catalog/vocabulary.js";
 import {variadicProductFormula} from "../../src/lib/engine/common-formulas.js";
-import {fixedEstimate, type Estimate} from "../../src/lib/engine/estimates.js";
+import {type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import {parseLink} from "../../src/lib/scenario/link.js";
 import {getLimitRow} from "../../src/lib/sizing/base/context.js";
-import {type ManagementClusterDemand, etcdMemoryFormula, seriesMemoryGBFormula, prometheusDiskGBFormula} from "../../src/lib/sizing/demand/demand.js";
+import {
+  etcdMemoryFormula,
+  type ManagementClusterDemand,
+  prometheusDiskGBFormula,
+  seriesMemoryGBFormula
+} from "../../src/lib/sizing/demand/demand.js";
 import {formatCount, formatNumber} from "../../src/lib/text/format.js";
-import {constant, controllerOf, demandIn, known, type Measured, predict} from "./measured.js";
+import {constant, demandIn, findController, type Measured, predict, requireDefined} from "./measured.js";
 import type {FieldReport, Reference} from "./tables.js";
 
 const MIB_PER_GIB = 1_024;
@@ -44,7 +49,7 @@ function compareRows<R extends Row>(
 }
 
 /** Compares database size and memory in this project's etcd load test. */
-export function ownEtcd(catalog: Catalog, {etcdLoad}: Reference): Measured[] {
+export function etcdLoadTests(catalog: Catalog, {etcdLoad}: Reference): Measured[] {
   const bolt = constant("bolt-factor", catalog);
   const fragmentation = constant("fragmentation", catalog);
   const baseMemory = constant("etcd-memory", catalog);
@@ -61,7 +66,7 @@ export function ownEtcd(catalog: Catalog, {etcdLoad}: Reference): Measured[] {
 const SAMPLES_OF_A_BLOCK = 240;
 
 /** Compares memory and block size in this project's Prometheus load test, which scraped Cluster API series. */
-export function ownPrometheus(catalog: Catalog, {prometheusLoad}: Reference): Measured[] {
+export function prometheusLoadTests(catalog: Catalog, {prometheusLoad}: Reference): Measured[] {
   const at = ({series}: {readonly series: number}) => formatCount(series, "series");
   return compareRows(["prometheusLoad", "prometheus-load"], prometheusLoad, at, {
     memory: ({rssMiB, series}) => [(rssMiB * MB_PER_MIB) / MB_PER_GB, memoryBySeries("prometheus", series, 1, catalog)],
@@ -85,7 +90,7 @@ function memoryBySeries(program: string, series: number, churn: number, catalog:
 /** Compares the model's write limit with etcd's published benchmark. */
 export function etcdBenchmark(catalog: Catalog, {etcdBenchmarks}: Reference): Measured[] {
   const limit = getLimitRow("etcd-writes", catalog);
-  const limitSource = known(
+  const limitSource = requireDefined(
     catalog.sources.find(({id}) => id === limit.source),
     limit.source
   );
@@ -157,13 +162,13 @@ export function observabilityMemoryGB(series: number, rows: Catalog["acmObservab
 }
 
 const coefficient = (id: string, rows: Catalog["acmObservability"]) =>
-  known(
+  requireDefined(
     rows.find((row) => row.id === id),
     id
   ).value;
 
 const findOperator = ({operators}: ManagementClusterDemand, operator: OperatorId) =>
-  known(
+  requireDefined(
     operators.find(({id}) => id === operator),
     operator
   );
@@ -203,7 +208,7 @@ export function metal3(catalog: Catalog, {metal3Idle}: Reference): Measured[] {
     };
   };
   const manager = (name: string, component: string, id: ControllerManagerId) => {
-    const {restMemoryGiB, cores} = controllerOf(demand, id);
+    const {restMemoryGiB, cores} = findController(demand, id);
     return [figure(`${name}-memory`, component, restMemoryGiB), figure(`${name}-cpu`, component, cores)];
   };
   const operator = (id: OperatorId, component: string) => {

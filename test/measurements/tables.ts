@@ -1,19 +1,25 @@
 // Loads the measurement tables and validates every column.
 
 import {z} from "zod";
-import {capiMeasurementRowSchema, capiObjectsRowSchema, capiRunRowSchema, etcdLoadRowSchema, prometheusLoadRowSchema} from "../../lab/schemas.js";
+import {
+  capiMeasurementRowSchema,
+  capiObjectsRowSchema,
+  capiRunRowSchema,
+  etcdLoadRowSchema,
+  prometheusLoadRowSchema
+} from "../../lab/schemas.js";
 import {readDataFile} from "../../src/data/read-data.js";
 import {
-  optionalTextCellSchema,
   createRowWithNoteSchema,
-  enumCellSchema,
-  nullableCellSchema,
-  quantityCellSchema,
-  parseDataTable,
-  signedCellSchema,
   createSourcedRowSchema,
-  textCellSchema,
+  enumCellSchema,
   integerCellSchema,
+  nullableCellSchema,
+  optionalTextCellSchema,
+  parseDataTable,
+  quantityCellSchema,
+  signedCellSchema,
+  textCellSchema,
   yesNoCellSchema
 } from "../../src/lib/catalog/read-table.js";
 import {referenceTables, type ReferenceTables as Shown} from "../../src/lib/catalog/tables.js";
@@ -157,7 +163,14 @@ const regionLatencyRow = createSourcedRowSchema({
 });
 
 /** The message templates that label a measurement. `shown` measurements are for reference only. */
-const figureRow = z.strictObject({id: textCellSchema, system: textCellSchema, what: textCellSchema, unit: optionalTextCellSchema, shown: yesNoCellSchema, note: optionalTextCellSchema});
+const figureRow = z.strictObject({
+  id: textCellSchema,
+  system: textCellSchema,
+  what: textCellSchema,
+  unit: optionalTextCellSchema,
+  shown: yesNoCellSchema,
+  note: optionalTextCellSchema
+});
 
 const scaleSetupRow = createRowWithNoteSchema({
   label: textCellSchema,

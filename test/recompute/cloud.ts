@@ -4,8 +4,8 @@ import type {BillLine} from "../../src/lib/model/bill.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {decimal, times, toCents, total} from "./decimal.js";
 import type {Entry, Recomputed} from "./entry.js";
-import {type Alike, cheapest, countOf, isAhead, type Machine} from "./machines.js";
-import {type Bound, each, inTiers, ranged, type Tables, tablesOf} from "./tables.js";
+import {findCheapestMachine, isPaidUpfront, type Machine, type MachineConstraint, unitCount} from "./machines.js";
+import {type Bound, inTiers, loadPriceTables, mapBounds, readRange, type Tables} from "./tables.js";
 import {traffic, transfer} from "./transfer.js";
 
 const HOURS = 730;
@@ -13,7 +13,7 @@ const runByCloud: readonly string[] = ["control-plane", "etcd", "fleet-control-p
 
 /** Computes a plan's cloud cost from only its BOM and the price tables. */
 export function cloud(plan: Plan): Recomputed {
-  const tables = tablesOf(plan.scenario);
+  const tables = loadPriceTables(plan.scenario);
   const {managedControlPlane} = plan.scenario;
   const bought = plan.bill.filter(
     ({role, vcpu}) => vcpu.plan > 0 && !(managedControlPlane && runByCloud.includes(role))
@@ -49,7 +49,7 @@ function networkEntries({id, role, region, managementCluster}: BillLine, plan: P
     const [price] = tables.tiers(tables.priceRegionOf(region), `network/${name}`);
     if (!quantity || !price) return [];
     const cents = toCents(times(price.usd, decimal(quantity * HOURS)));
-    return [{lineId: id, kind: "network", region, cents: each(() => cents)}];
+    return [{lineId: id, kind: "network", region, cents: mapBounds(() => cents)}];
   });
 }
 
@@ -66,10 +66,10 @@ function hostedBalancers(id: string | null, {demand, scenario}: Plan): number {
 }
 
 function machineEntries(line: BillLine, {scenario}: Plan, tables: Tables): Entry[] | undefined {
-  const buy = (bound: Bound, as?: Alike): Purchase | undefined => {
-    const machine = cheapest(line, bound, scenario, tables, as);
+  const buy = (bound: Bound, as?: MachineConstraint): Purchase | undefined => {
+    const machine = findCheapestMachine(line, bound, scenario, tables, as);
     if (!machine) return undefined;
-    const count = countOf(line, bound);
+    const count = unitCount(line, bound);
     const compute = monthlyCents(machine, "compute", count);
     const block = monthlyCents(machine, "block", count);
     return {machine, compute, block, upfront: upfrontCents(machine, count)};
@@ -93,10 +93,12 @@ function machineEntries(line: BillLine, {scenario}: Plan, tables: Tables): Entry
       lineId,
       kind: "compute",
       region,
-      cents: each((bound) => all[bound].compute),
-      upfront: each((bound) => (isAhead(plan.machine) ? (isAhead(all[bound].machine) ? all[bound] : plan).upfront : 0))
+      cents: mapBounds((bound) => all[bound].compute),
+      upfront: mapBounds((bound) =>
+        isPaidUpfront(plan.machine) ? (isPaidUpfront(all[bound].machine) ? all[bound] : plan).upfront : 0
+      )
     },
-    {lineId, kind: "block", region, cents: each((bound) => all[bound].block)}
+    {lineId, kind: "block", region, cents: mapBounds((bound) => all[bound].block)}
   ];
 }
 
@@ -130,13 +132,13 @@ function objectEntries({id: lineId, region, objectTB}: BillLine, plan: Plan, tab
   if (!objectTB) return [];
   const {scenario, management, bill} = plan;
   const input = (name: string, bound: Bound) => traffic(name, scenario)[bound];
-  const days = each(
-    (bound) => scenario.objectRetentionDays + ranged("demand/constants.csv", "object-days-beyond")[bound]
+  const days = mapBounds(
+    (bound) => scenario.objectRetentionDays + readRange("demand/constants.csv", "object-days-beyond")[bound]
   );
-  const blocks = each(
+  const blocks = mapBounds(
     (bound) => 2 * management.clusters * ((scenario.resolutions * days[bound]) / 14 + input("recent-blocks", bound))
   );
-  const stores = total(bill.map((line) => (line.role === "thanos-store" ? countOf(line, "plan") : 0)));
+  const stores = total(bill.map((line) => (line.role === "thanos-store" ? unitCount(line, "plan") : 0)));
   const used: Record<string, (bound: Bound) => number> = {
     capacity: (bound) => (objectTB[bound] * 1e12) / 2 ** 30,
     read: (bound) => 0.73 * blocks[bound] * (input("compactor-reads", bound) + stores * input("store-reads", bound)),
@@ -145,7 +147,7 @@ function objectEntries({id: lineId, region, objectTB}: BillLine, plan: Plan, tab
   };
   return Object.entries(used).map(([item, amount]) => {
     const tiers = tables.tiers(tables.priceRegionOf(region), `object/${item}`);
-    const cents = each((bound) =>
+    const cents = mapBounds((bound) =>
       total(inTiers(tiers, amount(bound)).map(({tier, quantity}) => toCents(times(tier.usd, decimal(quantity)))))
     );
     return {lineId, kind: "object", region, cents};
@@ -162,7 +164,7 @@ function feeEntries({management, bill, demand, scenario}: Plan, tables: Tables):
     const [baseFee = 0] = [...(scenario.extendedSupport ? feeCents("extended") : []), ...feeCents("standard")];
     const isLarger = scenario.controlPlaneTier !== "standard" && lineId !== "fleet-control-plane";
     const cents = baseFee + total(isLarger ? feeCents(scenario.controlPlaneTier) : []);
-    return {lineId, kind: "fee", region, cents: each(() => cents)};
+    return {lineId, kind: "fee", region, cents: mapBounds(() => cents)};
   };
   if (
     total(management.regions.map(({managementClusters}) => managementClusters)) !== demand.managementClusters.length

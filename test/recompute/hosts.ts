@@ -5,8 +5,8 @@ import type {BillLine} from "../../src/lib/model/bill.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {type Decimal, decimal, times, toCents} from "./decimal.js";
 import type {Entry, Recomputed} from "./entry.js";
-import {countOf, isCritical, isDivisible} from "./machines.js";
-import {type Bound, type Bounds, bounds, each, hostInput} from "./tables.js";
+import {isCritical, isDivisible, unitCount} from "./machines.js";
+import {type Bound, type Bounds, bounds, hostInput, mapBounds} from "./tables.js";
 
 /** The parameters that vary by server size. The plan says which size it buys. */
 const sized: readonly string[] = ["server-usd", "cores", "memory-gib", "disk-tb"];
@@ -30,7 +30,7 @@ function serverInput(id: string, {scenario, cost}: Plan): number {
 function priceExistingHosts(plan: Plan): Recomputed {
   const {scenario} = plan;
   const input = (id: string) => hostInput(id, scenario);
-  const kilowatt = Number(wattsOf(plan)) / 1e24 / 1_000;
+  const kilowatt = Number(hostWatts(plan)) / 1e24 / 1_000;
   const month =
     input("server-usd") / input("amortisation-months") +
     (input("server-usd") * input("support-rate")) / 12 +
@@ -48,7 +48,7 @@ function priceExistingHosts(plan: Plan): Recomputed {
     .filter((line) => (line.objectTB ? !isObjectElsewhere(plan) : line.vcpu.plan > 0 && fitsOnHost(line, plan)))
     .map((line): Entry => {
       const dedicatedFactor = input("overcommit") / input("overcommit-etcd");
-      const cents = each((bound) => {
+      const cents = mapBounds((bound) => {
         const data = line.objectTB ? line.objectTB[bound] * 1_000 : line.storageGB[bound];
         const disk = line.objectTB || line.storageGB.high > 0 ? data : system;
         const vcpu = upTo(2, line.vcpu[bound]);
@@ -58,7 +58,7 @@ function priceExistingHosts(plan: Plan): Recomputed {
           upTo(4, line.memoryGiB[bound]),
           disk
         );
-        return Math.round(((price * countOf(line, bound) * weight) / host) * 100 + EPSILON);
+        return Math.round(((price * unitCount(line, bound) * weight) / host) * 100 + EPSILON);
       });
       return {lineId: line.id, kind: "hosts", region: line.region, cents};
     });
@@ -76,7 +76,9 @@ function priceObjectStorage(plan: Plan): Entry[] {
   const price = decimal(hostInput("object-usd-per-tb-month", plan.scenario));
   return plan.bill.flatMap(({id: lineId, region, objectTB}): Entry[] => {
     if (!objectTB) return [];
-    return [{lineId, kind: "object", region, cents: each((bound) => toCents(times(decimal(objectTB[bound]), price)))}];
+    return [
+      {lineId, kind: "object", region, cents: mapBounds((bound) => toCents(times(decimal(objectTB[bound]), price)))}
+    ];
   });
 }
 
@@ -97,12 +99,12 @@ export function onprem(plan: Plan): Recomputed {
     const kilowatt = times(watts, decimal("0.001"));
     // Divide last, so that half cents stay exact.
     const entry = (kind: Entry["kind"], usd: (hosts: bigint) => Decimal): Entry => {
-      return {lineId: null, kind, region, cents: each((bound) => toCents(usd(BigInt(count[bound]))))};
+      return {lineId: null, kind, region, cents: mapBounds((bound) => toCents(usd(BigInt(count[bound]))))};
     };
     return [
       {
         ...entry(what, (hosts) => (price * hosts * decimal(1)) / input("amortisation-months")),
-        upfront: each((bound) => toCents(price * BigInt(count[bound])))
+        upfront: mapBounds((bound) => toCents(price * BigInt(count[bound])))
       },
       entry(
         "support",
@@ -113,14 +115,14 @@ export function onprem(plan: Plan): Recomputed {
     ];
   };
   const entries = (plan.cost?.hosts ?? []).flatMap(({region, hosts, drives}) => [
-    ...pricePurchase(region, "server", input("server-usd"), wattsOf(plan), hosts),
-    ...(drives.plan > 0 ? pricePurchase(region, "drives", input("drives-usd"), drivesWattsOf(plan), drives) : [])
+    ...pricePurchase(region, "server", input("server-usd"), hostWatts(plan), hosts),
+    ...(drives.plan > 0 ? pricePurchase(region, "drives", input("drives-usd"), driveWatts(plan), drives) : [])
   ]);
   return {entries: [...entries, ...priceObjectStorage(plan)], unpriced: tooLarge(plan)};
 }
 
 /** Returns a host's power draw in watts, excluding cooling. */
-export function wattsOf(plan: Plan): Decimal {
+export function hostWatts(plan: Plan): Decimal {
   const input = (id: string) => decimal(serverInput(id, plan));
   const idle = input("watts-idle-per-thread");
   const thread = idle + times(input("utilisation"), input("watts-full-per-thread") - idle);
@@ -132,7 +134,7 @@ export function wattsOf(plan: Plan): Decimal {
 }
 
 /** Returns the power draw of a server's hard drives in watts. */
-export function drivesWattsOf({scenario}: Plan): Decimal {
+export function driveWatts({scenario}: Plan): Decimal {
   return times(decimal(hostInput("drives-tb", scenario)), decimal(hostInput("watts-per-drives-tb", scenario)));
 }
 
@@ -140,7 +142,7 @@ export function drivesWattsOf({scenario}: Plan): Decimal {
 export function drivesFor(plan: Plan, region: string, hosts: Bounds<number>): Bounds<number> {
   const input = (id: string) => hostInput(id, plan.scenario);
   const gb = usableGB(input("drives-tb"), plan);
-  return each((bound) => {
+  return mapBounds((bound) => {
     const servers = Math.ceil(objectGB(plan, region, bound) / gb - EPSILON);
     return Math.min(hosts[bound], Math.max(servers, input("replication-factor")) + input("reserve-hosts"));
   });
@@ -226,11 +228,11 @@ function listVms(plan: Plan, region: string, bound: Bound, capacity: Size): Vm[]
     .filter((line) => line.vcpu.plan > 0 && fitsOnHost(line, plan))
     .flatMap((line) => {
       const vm = buildVm(line, plan, bound, capacity);
-      return Array.from({length: countOf(line, bound) * vm.parts}, () => vm);
+      return Array.from({length: unitCount(line, bound) * vm.parts}, () => vm);
     });
 }
 
-export interface Floor {
+export interface HostLowerBound {
   /** The minimum host count for each constraint, excluding spares. */
   readonly needs: Readonly<Record<"cpu" | "memory" | "disk" | "anti-affinity", number>>;
   /** The host count from first-fit decreasing packing. */
@@ -238,9 +240,9 @@ export interface Floor {
 }
 
 /** Computes a region's minimum host counts by resource, and the count from an independent packing. */
-export function floorsOf(plan: Plan, region: string): Bounds<Floor> {
+export function computeHostLowerBounds(plan: Plan, region: string): Bounds<HostLowerBound> {
   const capacity = hostCapacity(plan);
-  return each((bound) => {
+  return mapBounds((bound) => {
     const vms = listVms(plan, region, bound, capacity);
     const hasDrives = plan.cost?.hosts.some((site) => site.region === region && site.drives.plan > 0);
     const stored = objectGB(plan, region, bound);

@@ -11,7 +11,7 @@ const criticalRoles: readonly string[] = ["control-plane", "etcd", "fleet-contro
 const divisibleRoles: readonly string[] = ["central-observability", "regional-observability"];
 const terms = ["on-demand", "1yr", "3yr"];
 
-export const countOf = ({nodes, instances, instanceRange}: BillLine, bound: Bound): number =>
+export const unitCount = ({nodes, instances, instanceRange}: BillLine, bound: Bound): number =>
   Math.max(nodes[bound], instanceRange?.[bound] ?? instances ?? 0);
 
 /** Returns whether a line needs dedicated cores, as etcd and control planes do. */
@@ -57,7 +57,7 @@ const totalUsd = (charges: readonly Charge[]) =>
   charges.reduce((sum, {price, quantity}) => sum + times(price.usd, decimal(quantity)), 0n);
 
 /** A constraint relative to another machine: the same instance for a smaller need, or one at least as large. */
-export interface Alike {
+export interface MachineConstraint {
   readonly machine: Machine;
   readonly isSame: boolean;
   /** Whether to pay upfront where the other machine is paid monthly, or vice versa. */
@@ -67,14 +67,14 @@ export interface Alike {
 /** Returns a disk's kind. All fixed-size disks count as one kind. */
 const diskKind = ({volume, isFixed}: Pick<Machine, "volume" | "isFixed">) => (isFixed ? "fixed" : volume);
 
-export const isAhead = ({charges}: Machine): boolean => charges.some(({price}) => price.allUpfront);
+export const isPaidUpfront = ({charges}: Machine): boolean => charges.some(({price}) => price.allUpfront);
 
-function isLike(candidate: Machine, {machine, isSame, isPaidOtherwise = false}: Alike): boolean {
+function isLike(candidate: Machine, {machine, isSame, isPaidOtherwise = false}: MachineConstraint): boolean {
   if (isSame) return candidate.instance === machine.instance && candidate.volume === machine.volume;
   return (
     candidate.vcpu >= machine.vcpu &&
     candidate.memoryGiB >= machine.memoryGiB &&
-    (isAhead(candidate) === isAhead(machine)) !== isPaidOtherwise &&
+    (isPaidUpfront(candidate) === isPaidUpfront(machine)) !== isPaidOtherwise &&
     diskKind(candidate) === diskKind(machine)
   );
 }
@@ -84,12 +84,12 @@ function isLike(candidate: Machine, {machine, isSame, isPaidOtherwise = false}: 
  *
  * @param as The machine of another estimate that the result must resemble.
  */
-export function cheapest(
+export function findCheapestMachine(
   line: BillLine,
   bound: Bound,
   scenario: Scenario,
   tables: Tables,
-  as?: Alike
+  as?: MachineConstraint
 ): Machine | undefined {
   const region = tables.priceRegionOf(line.region);
   const maxParts = isDivisible(line) ? 1_000 : 1;
@@ -140,7 +140,7 @@ function machinesFor(
   region: string,
   scenario: Scenario,
   tables: Tables,
-  as?: Alike
+  as?: MachineConstraint
 ): Machine[] {
   const {architecture} = scenario;
   return tables.shapes

@@ -6,18 +6,18 @@ import {cloud} from "./cloud.js";
 import {decimal, toCents} from "./decimal.js";
 import type {Entry, Recomputed} from "./entry.js";
 import {onprem} from "./hosts.js";
-import {type Bounds, bounds, each} from "./tables.js";
+import {type Bounds, bounds, mapBounds} from "./tables.js";
 
 /** Computes a plan's cost from its BOM, its demand and the price tables. */
 export function recompute(plan: Plan): Recomputed {
   const {entries, unpriced} = plan.scenario.priceBook === "onprem" ? onprem(plan) : cloud(plan);
   const customCosts = Object.values(plan.scenario.ownCosts).map((usd): Entry => {
     const cents = toCents(decimal(usd));
-    return {lineId: null, kind: "own", region: "global", cents: each(() => cents)};
+    return {lineId: null, kind: "own", region: "global", cents: mapBounds(() => cents)};
   });
   const oneTimeCosts = Object.values(plan.scenario.oneTimeCosts).map((usd): Entry => {
     const cents = toCents(decimal(usd));
-    return {lineId: null, kind: "own", region: "global", cents: each(() => 0), upfront: each(() => cents)};
+    return {lineId: null, kind: "own", region: "global", cents: mapBounds(() => 0), upfront: mapBounds(() => cents)};
   });
   return {entries: [...entries, ...customCosts, ...oneTimeCosts], unpriced};
 }
@@ -38,7 +38,7 @@ function sums(entries: readonly Entry[], keyOf: (entry: Entry) => string): Sums 
   const found = new Map<string, Bounds<number>>();
   for (const entry of entries) {
     const key = keyOf(entry);
-    const sum = found.get(key) ?? each(() => 0);
+    const sum = found.get(key) ?? mapBounds(() => 0);
     for (const bound of bounds) sum[bound] += entry.cents[bound];
     found.set(key, sum);
   }
@@ -51,7 +51,7 @@ function sums(entries: readonly Entry[], keyOf: (entry: Entry) => string): Sums 
   );
 }
 
-export function summary({entries, unpriced}: Recomputed): Summary {
+export function summarizeRecomputed({entries, unpriced}: Recomputed): Summary {
   const sum = (of: (entry: Entry) => Bounds<number> | undefined) =>
     bounds.map((bound) => entries.reduce((before, entry) => before + (of(entry)?.[bound] ?? 0), 0));
   return {
@@ -72,24 +72,24 @@ export function wholeCents(usd: number): number {
 }
 
 /** Summarizes the cost model's result in the same form. */
-export function summaryOf(cost: Cost): Summary {
-  const cents = (range: Bounds<number>) => each((bound) => wholeCents(range[bound]));
+export function summarizeCost(cost: Cost): Summary {
+  const cents = (range: Bounds<number>) => mapBounds((bound) => wholeCents(range[bound]));
   const entries = cost.lines.map(
     ({lineId, kind, region, month, upfront}): Entry => ({
       lineId,
       kind,
       region,
       cents: cents(month),
-      upfront: upfront ? cents(upfront) : each(() => 0)
+      upfront: upfront ? cents(upfront) : mapBounds(() => 0)
     })
   );
   const list = (range: Bounds<number>) => bounds.map((bound) => wholeCents(range[bound]));
   const unpriced = [...new Set(cost.unpriced.map(({lineId}) => lineId))];
-  return {...summary({entries, unpriced}), month: list(cost.month), upfront: list(cost.upfront)};
+  return {...summarizeRecomputed({entries, unpriced}), month: list(cost.month), upfront: list(cost.upfront)};
 }
 
 /** Returns the cost model's own subtotals in cents, omitting those that are zero. */
-export function sharesOf({byKind, byRegion, year}: Cost): {byKind: Sums; byRegion: Sums; year: number[]} {
+export function costBreakdownCents({byKind, byRegion, year}: Cost): {byKind: Sums; byRegion: Sums; year: number[]} {
   const list = (range: Bounds<number>) => bounds.map((bound) => wholeCents(range[bound]));
   const of = (shares: readonly {readonly id: string; readonly month: Bounds<number>}[]) =>
     Object.fromEntries(

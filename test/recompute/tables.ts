@@ -10,7 +10,7 @@ export const bounds = ["low", "plan", "high"] as const;
 export type Bound = (typeof bounds)[number];
 export type Bounds<T> = Record<Bound, T>;
 
-export const each = <T>(value: (bound: Bound) => T): Bounds<T> => ({
+export const mapBounds = <T>(value: (bound: Bound) => T): Bounds<T> => ({
   low: value("low"),
   plan: value("plan"),
   high: value("high")
@@ -54,7 +54,7 @@ export interface Tables {
 }
 
 /** Loads the tables of the scenario's price book. */
-export function tablesOf({priceBook, prices: changed, regions: places}: Scenario): Tables {
+export function loadPriceTables({priceBook, prices: changed, regions: places}: Scenario): Tables {
   const rows = (name: string) => table(`prices/${priceBook}/${name}.csv`);
   const services = rows("services");
   const regions = rows("regions");
@@ -103,7 +103,7 @@ export function inTiers<T extends Pick<Price, "above" | "upTo">>(
 }
 
 /** Reads the low, plan and high values of a table row. */
-export function ranged(path: string, id: string): Bounds<number> {
+export function readRange(path: string, id: string): Bounds<number> {
   const row = table(path).find((candidate) => candidate.id === id);
   if (!row) throw new Error(`${path} has no row ${id}`);
   return {low: number(row, "low"), plan: number(row, "likely"), high: number(row, "high")};
@@ -111,7 +111,7 @@ export function ranged(path: string, id: string): Bounds<number> {
 
 /** Returns an on-premises parameter, with the scenario's override applied. */
 export function hostInput(id: string, {prices}: Scenario): number {
-  return prices[`onprem/${id}`] ?? ranged("prices/onprem.csv", `onprem/${id}`).plan;
+  return prices[`onprem/${id}`] ?? readRange("prices/onprem.csv", `onprem/${id}`).plan;
 }
 
 /** Lists the IDs of every price that a scenario can override in a cloud's price book. */

@@ -4,7 +4,7 @@ import type {Plan} from "../../src/lib/plan/plan.js";
 import type {Scenario} from "../../src/lib/scenario/fields.js";
 import {decimal, times, toCents, total} from "./decimal.js";
 import type {Entry} from "./entry.js";
-import {type Bounds, each, inTiers, ranged, type Tables} from "./tables.js";
+import {type Bounds, inTiers, mapBounds, readRange, type Tables} from "./tables.js";
 
 const HOURS = 730;
 /** Each of the two Prometheus replicas uploads its own blocks. */
@@ -16,7 +16,7 @@ const GB_PER_GIB = 2 ** 30 / 1e9;
 export function traffic(name: string, {prices}: Scenario): Bounds<number> {
   const id = `traffic/${name}`;
   const changed = prices[id];
-  return changed === undefined ? ranged("prices/traffic.csv", id) : each(() => changed);
+  return changed === undefined ? readRange("prices/traffic.csv", id) : mapBounds(() => changed);
 }
 
 /** Prices the fleet's monthly cross-zone and cross-region traffic. */
@@ -27,7 +27,7 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
   const share = traffic("queried-share", scenario);
   const controllerMB = traffic("controller-mb-per-cluster-hour", scenario);
   const syncGB = traffic("sync-gb-per-management-cluster", scenario);
-  const sampleBytes = ranged("demand/constants.csv", "bytes-per-sample");
+  const sampleBytes = readRange("demand/constants.csv", "bytes-per-sample");
   const hasObjects = bill.some(({objectTB}) => objectTB);
   const hasGlobal = bill.some(({region}) => region === "global");
   const send = (from: string, to: string, gib: Bounds<number>): Entry => {
@@ -37,9 +37,9 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
     return priceTransfer(from, here, here === there ? "transfer/zone" : near, gib, tables);
   };
   const controller = (clusters: number) =>
-    each((bound) => (clusters * controllerMB[bound] * HOURS) / 1000 / GB_PER_GIB);
+    mapBounds((bound) => (clusters * controllerMB[bound] * HOURS) / 1000 / GB_PER_GIB);
   const samples = (series: Bounds<number>, bytes: Bounds<number>, part = 1) =>
-    each(
+    mapBounds(
       (bound) => ((REPLICAS * series[bound] * HOURS * 3600) / scenario.scrapeSeconds / 2 ** 30) * bytes[bound] * part
     );
   const routes = (management.environments ?? [management]).flatMap(({regions}) => regions);
@@ -55,26 +55,26 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
       const disks = plan.demand.managementClusters
         .filter((item) => item.region === name)
         .map((item) => item.prometheusDiskGB);
-      const disk = each((bound) => total(disks.map((item) => item[likely(bound)])));
+      const disk = mapBounds((bound) => total(disks.map((item) => item[likely(bound)])));
       entries.push(
         send(
           name,
           name,
-          each((bound) => (IN_OTHER_ZONES * share[bound] * disk[bound]) / GB_PER_GIB)
+          mapBounds((bound) => (IN_OTHER_ZONES * share[bound] * disk[bound]) / GB_PER_GIB)
         )
       );
     }
     if (region !== first && managementClusters > 0) {
       const demands = plan.demand.managementClusters.filter((demand) => demand.region === name);
       if (hasObjects) {
-        const series = each((bound) => total(demands.map((demand) => demand.series[likely(bound)])));
-        const disk = each((bound) => total(demands.map((demand) => demand.prometheusDiskGB[likely(bound)])));
+        const series = mapBounds((bound) => total(demands.map((demand) => demand.series[likely(bound)])));
+        const disk = mapBounds((bound) => total(demands.map((demand) => demand.prometheusDiskGB[likely(bound)])));
         entries.push(send(name, first.name, samples(series, sampleBytes)));
         entries.push(
           send(
             name,
             first.name,
-            each((bound) => (share[bound] * disk[bound]) / GB_PER_GIB)
+            mapBounds((bound) => (share[bound] * disk[bound]) / GB_PER_GIB)
           )
         );
       }
@@ -85,7 +85,7 @@ export function transfer(plan: Plan, tables: Tables): Entry[] {
           send(
             first.name,
             name,
-            each((bound) => (managementClusters * syncGB[bound]) / GB_PER_GIB)
+            mapBounds((bound) => (managementClusters * syncGB[bound]) / GB_PER_GIB)
           )
         );
       }
@@ -109,19 +109,22 @@ const IN_OTHER_ZONES = 2 / 3;
 /** Returns the series that a region's management clusters scrape locally and receive from workload clusters. */
 function seriesIn({demand, scenario}: Plan, region: string) {
   const [baseSeries, nodeSeries] = ["own-series", "series-per-management-node"].map((id) =>
-    ranged("demand/constants.csv", id)
+    readRange("demand/constants.csv", id)
   );
   // Two more nodes run the controllers.
   const nodes = (scenario.etcdMembers === "auto" ? 3 : scenario.etcdMembers) + 2;
   const there = demand.managementClusters.filter((item) => item.region === region);
-  const scraped = each((bound) =>
+  const scraped = mapBounds((bound) =>
     total(
       there.map(
         ({capiSeries}) => capiSeries[likely(bound)] + (baseSeries?.[bound] ?? 0) + nodes * (nodeSeries?.[bound] ?? 0)
       )
     )
   );
-  return {scraped, written: each((bound) => total(there.map(({series}) => series[likely(bound)])) - scraped[bound])};
+  return {
+    scraped,
+    written: mapBounds((bound) => total(there.map(({series}) => series[likely(bound)])) - scraped[bound])
+  };
 }
 
 const likely = (bound: "low" | "plan" | "high") => (bound === "plan" ? "likely" : bound);
@@ -129,7 +132,7 @@ const likely = (bound: "low" | "plan" | "high") => (bound === "plan" ? "likely" 
 /** Prices etcd replication to followers in the region's other zones. */
 function replication(plan: Plan, region: string, tables: Tables): Entry {
   const kB = traffic("kb-per-write", plan.scenario);
-  const gib = each((bound) =>
+  const gib = mapBounds((bound) =>
     total(
       plan.demand.managementClusters
         .filter((demand) => demand.region === region)
@@ -154,7 +157,7 @@ function priceTransfer(
   const tiers = tables.tiers(priceRegion, item);
   // AWS bills cross-zone traffic to both the sender and the receiver.
   const ends = item === "transfer/zone" && priceBook === "aws" ? 2 : 1;
-  const cents = each((bound) =>
+  const cents = mapBounds((bound) =>
     total(inTiers(tiers, gib[bound] * ends).map(({tier, quantity}) => toCents(times(tier.usd, decimal(quantity)))))
   );
   return {lineId: null, kind: "transfer", region, cents};

@@ -3,7 +3,7 @@ import {once} from "node:events";
 import {readFileSync, rmSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {folderOfTest} from "../temporary.js";
+import {tempDirForTest} from "../temporary.js";
 
 describe("npm start", () => {
   test("keeps serving while a build deletes and rewrites files", async () => {
@@ -12,7 +12,7 @@ describe("npm start", () => {
       .replace(/^.*sirv dist --port \d+/, "")
       .split(" ")
       .filter(Boolean);
-    const folder = folderOfTest();
+    const folder = tempDirForTest();
     const page = join(folder, "index.html");
     writeFileSync(page, "before");
     const server = spawn("node_modules/.bin/sirv", [folder, "--port", "0", "--host", "127.0.0.1", ...options]);

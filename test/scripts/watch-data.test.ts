@@ -2,11 +2,11 @@ import {mkdirSync, renameSync, statSync, utimesSync, writeFileSync} from "node:f
 import {join} from "node:path";
 import {describe, expect, test, vi} from "vitest";
 import {watchData} from "../../scripts/framework.js";
-import {folderOfTest} from "../temporary.js";
+import {tempDirForTest} from "../temporary.js";
 
 describe("the data file watcher", () => {
   test("touches the data loaders, but not their helpers, when a table changes", async () => {
-    const root = folderOfTest();
+    const root = tempDirForTest();
     const [table, loader, helper] = ["data/demand/a.csv", "loaders/prices/a.json.ts", "loaders/helper.ts"].map((path) =>
       join(root, path)
     ) as [string, string, string];

@@ -6,9 +6,9 @@ import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.j
 import {formatLink, parseLink} from "../../src/lib/scenario/link.js";
 import {catalog} from "../library.js";
 import {schemaProblems} from "../plan-schema.js";
-import {textOf, vectors, withoutVersion} from "../vectors.js";
-import {downloadOf, goTo, visit} from "./browser.js";
-import {open} from "./settled.js";
+import {formatVectorPlan, vectors, withoutVersion} from "../vectors.js";
+import {downloadText, goTo, visit} from "./browser.js";
+import {open} from "./page-load.js";
 
 const scenarios = [
   "?clusters=300",
@@ -31,7 +31,7 @@ function tableRows(table: Locator): Promise<Record<string, string>[]> {
 describe("BOM page downloads", () => {
   test.each(scenarios)("the detailed BOM CSV matches the table line by line for %s", async (query) => {
     const {page} = await visit(`pages/bill${query}`);
-    const csv = await downloadOf(page, "Detailed BOM (CSV)");
+    const csv = await downloadText(page, "Detailed BOM (CSV)");
     const rows = csvParse(csv.slice(1));
     const shown = await tableRows(page.locator("#lines table"));
     const permalink = `${inject("site")}pages/bill${formatLink(parseLink(`${query}&v=${CURRENT_DEFAULTS_VERSION}`, catalog).input, catalog)}`;
@@ -53,7 +53,7 @@ describe("BOM page downloads", () => {
 
   test("the detailed BOM CSV includes the requirements before rounding", async () => {
     const {page} = await visit("pages/bill?clusters=300&priceBook=aws&horizon=1");
-    const rows = csvParse((await downloadOf(page, "Detailed BOM (CSV)")).slice(1)).filter(({role}) => role);
+    const rows = csvParse((await downloadText(page, "Detailed BOM (CSV)")).slice(1)).filter(({role}) => role);
     const shown = await tableRows(page.locator("#requirements table"));
 
     for (const [heading, column] of [
@@ -68,7 +68,7 @@ describe("BOM page downloads", () => {
 
   test("the plan JSON conforms to its schema", async () => {
     const {page} = await visit("pages/bill?clusters=300&basis=guide");
-    const plan = JSON.parse(await downloadOf(page, "Plan (JSON)"));
+    const plan = JSON.parse(await downloadText(page, "Plan (JSON)"));
     expect(schemaProblems(plan)).toBeUndefined();
     expect(plan.totals.vcpu.plan).toBe(360);
   });
@@ -77,7 +77,7 @@ describe("BOM page downloads", () => {
     const {page} = await visit("pages/bill");
     for (const vector of vectors()) {
       await open(page, `${inject("site")}pages/bill${formatLink(vector.scenario, catalog)}`);
-      const same = withoutVersion(await downloadOf(page, "Plan (JSON)")) === textOf(vector);
+      const same = withoutVersion(await downloadText(page, "Plan (JSON)")) === formatVectorPlan(vector);
       expect([vector.name, same]).toEqual([vector.name, true]);
     }
   });
@@ -101,7 +101,7 @@ describe("BOM page downloads", () => {
     };
     await expect.poll(columnSums).toEqual([upfront, monthly, amortized]);
 
-    const order = await downloadOf(page, "Order list (CSV)");
+    const order = await downloadText(page, "Order list (CSV)");
     for (const usd of [upfront, monthly, tco, budget]) expect(order).toContain(`$${usd?.toLocaleString("en-US")}`);
     expect(problems).toEqual([]);
   });

@@ -7,20 +7,20 @@ import {launchBrowser} from "../../scripts/browser.js";
 import {sitePages} from "../../src/components/site-pages.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
 import {formatNumber, formatRoundedNumber} from "../../src/lib/text/format.js";
-import {open, settled} from "./settled.js";
-import {frame} from "./still.js";
+import {open, waitForPageLoad} from "./page-load.js";
+import {waitForPaint} from "./rendering.js";
 
 /** The path of every page, relative to the site root. */
 export const paths = sitePages.map(({path}) => path);
 
-export const wide = {width: 1440, height: 900};
-export const narrow = {width: 390, height: 844};
+export const desktopViewport = {width: 1440, height: 900};
+export const phoneViewport = {width: 390, height: 844};
 
 /** Resizes the viewport and waits for the new size to take effect, which can be delayed on a busy page. */
 export async function resize(page: Page, size: {readonly width: number; readonly height: number}): Promise<void> {
   await page.setViewportSize(size);
   await page.waitForFunction((width) => innerWidth === width, size.width);
-  await frame(page);
+  await waitForPaint(page);
 }
 
 let launched: Promise<Browser> | undefined;
@@ -55,7 +55,7 @@ export async function visit(
   {folded = false, site = inject("site"), ...options}: VisitOptions = {}
 ): Promise<Visit> {
   const browser = await openBrowser();
-  const context = await browser.newContext({viewport: wide, ...options});
+  const context = await browser.newContext({viewport: desktopViewport, ...options});
   onTestFinished(() => context.close());
   const page = await context.newPage();
   const address = page.url.bind(page);
@@ -74,7 +74,7 @@ export async function visit(
     requests.push({url: response.url(), type: response.request().resourceType()});
   });
   await open(page, site + withCurrentVersion(path));
-  if (!folded) await unfold(page);
+  if (!folded) await expandSections(page);
   return {page, problems, requests};
 }
 
@@ -99,7 +99,7 @@ function withCurrentVersion(path: string): string {
 }
 
 /** Expands every top-level collapsed section and waits for it to render. */
-export async function unfold(page: Page): Promise<void> {
+export async function expandSections(page: Page): Promise<void> {
   await openAll(page, "#observablehq-main > details");
 }
 
@@ -108,11 +108,11 @@ export async function openAll(page: Page, selector: string): Promise<void> {
   await page.locator(selector).evaluateAll((all) => {
     for (const details of all as HTMLDetailsElement[]) details.open = true;
   });
-  await frame(page);
+  await waitForPaint(page);
 }
 
 /** Clicks a download button, which may be in a Download menu, and returns the text of the file. */
-export async function downloadOf(page: Page, name: string): Promise<string> {
+export async function downloadText(page: Page, name: string): Promise<string> {
   const button = page.getByRole("button", {name}).first();
   if (!(await button.isVisible())) await openAll(page, "#observablehq-main .downloads");
   const [file] = await Promise.all([page.waitForEvent("download"), button.click()]);
@@ -120,7 +120,7 @@ export async function downloadOf(page: Page, name: string): Promise<string> {
 }
 
 /** Returns the number of sheets that the page prints on. */
-export async function sheetsOf(page: Page): Promise<number> {
+export async function countPrintedSheets(page: Page): Promise<number> {
   // Clearing the emulation lets the page's print styles apply.
   await page.emulateMedia({media: null});
   const pdf = await page.pdf({preferCSSPageSize: true});
@@ -167,15 +167,15 @@ export function settingsInAddress(page: Page): Record<string, string> {
 export async function goTo(page: Page, title: string): Promise<void> {
   const {menu = title} = sitePages.find((sitePage) => sitePage.title === title) ?? {};
   await page.getByRole("navigation", {name: "Pages"}).getByRole("link", {name: menu, exact: true}).click();
-  await settled(page);
+  await waitForPageLoad(page);
   const tab = page.getByRole("navigation", {name: menu}).getByRole("link", {name: title, exact: true});
   if (menu === title || (await tab.getAttribute("aria-current"))) return;
   await tab.click();
-  await settled(page);
+  await waitForPageLoad(page);
 }
 
 /** Returns the page's heading and lead paragraph as one text. */
-export async function headlineOf(page: Page): Promise<string> {
+export async function readHeadline(page: Page): Promise<string> {
   const parts = await page.locator("h1, .lead").allTextContents();
   return parts.filter(Boolean).join(" ").replaceAll("\u00a0", " ").replaceAll("\u2011", "-");
 }
@@ -184,7 +184,7 @@ export async function headlineOf(page: Page): Promise<string> {
  * Returns whether an explanation's title refers to the number in a cell, which may be rounded to three digits or to
  * whole units.
  */
-export function isAbout(title: string, text: string): boolean {
+export function explainsNumber(title: string, text: string): boolean {
   const exact = Number(
     title
       .replace(/^Why \$?/, "")

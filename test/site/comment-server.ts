@@ -14,7 +14,7 @@ export interface CommentServer {
 }
 
 /** Starts the server on the loopback interface, with one existing comment from another author. */
-export async function commentServer(): Promise<CommentServer> {
+export async function startCommentServer(): Promise<CommentServer> {
   const comments = [{id: 1, body: "Looks good."}];
   const asked: string[] = [];
   const server = createServer(async (request, response) => {

@@ -1,8 +1,8 @@
 import {csvParse, sum} from "d3";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {downloadOf, headlineOf, showAll, unfold, visit} from "./browser.js";
-import {untilStill} from "./still.js";
+import {downloadText, expandSections, readHeadline, showAll, visit} from "./browser.js";
+import {waitUntilStable} from "./rendering.js";
 
 const eks =
   "?clusters=90&provider=aws&controlPlaneMachines=0&managedControlPlane=true&discountPercent=12&currency=EUR:0.92";
@@ -24,7 +24,7 @@ async function readTableAmounts(page: Page, name: string): Promise<Record<string
 
 /** Returns the five standard money figures, which the Overview shows partly as notes. */
 async function moneyFigures(page: Page): Promise<number[]> {
-  await untilStill(page);
+  await waitUntilStable(page);
   const text = (await page.locator(".key-figures").locator("dt, dd > b, small").allTextContents()).join(" ");
   const names = ["Upfront (CapEx)", "Monthly (OpEx)", "Amortized monthly", "3-year TCO", "P90 budget"];
   for (const name of names) expect(text).toContain(name);
@@ -42,7 +42,7 @@ describe("the Cost page", () => {
     expect(text.join(" ").match(/.{0,40}\$\d.{0,20}/g)).toBeNull();
     expect(await page.locator("#prices caption").textContent()).toContain("(USD)");
     // The fee is 90 clusters × $0.10 × 730 hours × 0.92.
-    expect(await headlineOf(page)).toContain("managed control plane fees (€6,044/month");
+    expect(await readHeadline(page)).toContain("managed control plane fees (€6,044/month");
     expect(amountIn((await page.locator("#lines tfoot").textContent()) ?? "")).toBe(amortized);
 
     const years = await readTableAmounts(page, "Cost by year");
@@ -52,21 +52,21 @@ describe("the Cost page", () => {
     expect(list.map((amount, index) => amount + (discount[index] ?? 0))).toEqual(total);
     expect(tco / (list.at(-1) ?? 0)).toBeCloseTo(0.88, 3);
 
-    const exported = csvParse((await downloadOf(page, "Export CSV: cost by year")).slice(1));
+    const exported = csvParse((await downloadText(page, "Export CSV: cost by year")).slice(1));
     expect(exported).toContainEqual(expect.objectContaining({"3-year TCO": String(tco), Currency: "EUR"}));
     expect(problems).toEqual([]);
   });
 
   test("shows the TCO from a commitment's row after that commitment is selected", async () => {
     const {page, problems} = await visit(`pages/cost${eks}`, {folded: true});
-    await untilStill(page);
+    await waitUntilStable(page);
     expect(await page.locator("#commitments").textContent()).toContain("Reserved Instances");
     const {"3-year commitment": row = []} = await readTableAmounts(page, "On demand vs. commitments");
     const promised = row.at(-3);
     expect(sum(row.slice(3, -3))).toBe(promised);
 
     await page.getByRole("button", {name: "Select: 3-year commitment"}).click();
-    await expect.poll(() => headlineOf(page)).toContain("including prepayments");
+    await expect.poll(() => readHeadline(page)).toContain("including prepayments");
     expect((await moneyFigures(page)).slice(0, 4)).toEqual([...row.slice(0, 3), promised]);
     expect(problems).toEqual([]);
   });
@@ -95,7 +95,7 @@ describe("the Cost page", () => {
     // 80% of 12,500 VMs per Prism Central is 400 clusters of 25 machines.
     expect(await page.locator("#per-cluster").textContent()).toMatch(/1 more management cluster.* 401 clusters/);
 
-    await unfold(page);
+    await expandSections(page);
     await page.getByLabel("Licenses (USD/month)").fill("5,000");
     await page.keyboard.press("Enter");
     await expect.poll(async () => (await moneyFigures(page))[1]).toBe(before + 2_500);

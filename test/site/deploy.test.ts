@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
-import {headlineOf, visit} from "./browser.js";
-import {reload} from "./settled.js";
+import {readHeadline, visit} from "./browser.js";
+import {reload} from "./page-load.js";
 
 describe("the Deploy page", () => {
   test("shows the rollout plan first and remembers checked steps after a reload", async () => {
     const {page, problems} = await visit("pages/configuration", {folded: true});
     // The guide's action plan for the XL tier takes 12 weeks.
-    expect(await headlineOf(page)).toContain("in 12 weeks");
+    expect(await readHeadline(page)).toContain("in 12 weeks");
     const sections = await page.locator("#observablehq-main h2").allTextContents();
     expect(sections.slice(0, 3)).toEqual(["Rollout plan", "Scale test checklist", "Generated files"]);
 

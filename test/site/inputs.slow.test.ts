@@ -2,11 +2,11 @@
 
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {enter, headlineOf, openAll, openDrawer, settingsInAddress, visit} from "./browser.js";
-import {keepFewOfAKind} from "./few-of-a-kind.js";
-import {reload} from "./settled.js";
-import {untilCurrent} from "./still.js";
-import {violations} from "./violations.js";
+import {enter, openAll, openDrawer, readHeadline, settingsInAddress, visit} from "./browser.js";
+import {reload} from "./page-load.js";
+import {pruneRepeatedElements} from "./prune-repeated-elements.js";
+import {waitForCurrentResults} from "./rendering.js";
+import {findAxeViolations} from "./violations.js";
 
 const box = (page: Page, name: string) => page.getByRole("textbox", {name, exact: true});
 /** Locates a select or a text box with suggestions. */
@@ -122,7 +122,7 @@ describe("the Settings drawer", () => {
     await button(page, "Add profile").click();
     await page.keyboard.press("Control+a");
     await typeCells(page, "edge", "240", "1", "0");
-    await expect.poll(() => headlineOf(page)).toMatch(/^300 clusters/);
+    await expect.poll(() => readHeadline(page)).toMatch(/^300 clusters/);
     await button(page, "Add environment").click();
     await page.getByRole("group", {name: "Environment 2: Only in these regions"}).getByLabel("eu").check();
     await button(page, "Add quota").click();
@@ -137,10 +137,10 @@ describe("the Settings drawer", () => {
     });
 
     await page.getByLabel("Show settings that have no effect").check();
-    await untilCurrent(page);
-    await keepFewOfAKind(page);
+    await waitForCurrentResults(page);
+    await pruneRepeatedElements(page);
     await page.evaluate(() => document.querySelector(".drawer")?.scrollTo(0, 0));
-    expect(await violations(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
     expect(problems).toEqual([]);
   });
 

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
-import {headlineOf, visit} from "./browser.js";
-import {settled} from "./settled.js";
-import {untilStill} from "./still.js";
+import {readHeadline, visit} from "./browser.js";
+import {waitForPageLoad} from "./page-load.js";
+import {waitUntilStable} from "./rendering.js";
 
 const twoRegions = "clusters=140&provider=aws&regions=us-east-1,eu-west-1";
 
@@ -9,7 +9,7 @@ describe("the Layouts page", () => {
   test("shows the comparison, failures and relevant questions in the display currency", async () => {
     const {page, problems} = await visit("pages/layouts?clusters=90&provider=aws&currency=EUR:0.92");
     await page.getByRole("region", {name: "Layout comparison"}).waitFor();
-    await untilStill(page);
+    await waitUntilStable(page);
 
     const sections = await page.locator("main > section[id]").evaluateAll((all) => all.map(({id}) => id));
     expect(sections).toEqual(["layouts", "failures", "questions"]);
@@ -27,10 +27,10 @@ describe("the Layouts page", () => {
     const {page, problems} = await visit(`pages/layouts?${twoRegions}`);
     const openPage = async (name: string) => {
       await page.getByRole("navigation", {name: "Pages"}).getByRole("link", {name, exact: true}).click();
-      await settled(page);
+      await waitForPageLoad(page);
     };
     await page.getByRole("button", {name: "Use layout: Regional"}).click();
-    await expect.poll(() => headlineOf(page)).toMatch(/^Regional layout: 2 management clusters/);
+    await expect.poll(() => readHeadline(page)).toMatch(/^Regional layout: 2 management clusters/);
 
     await openPage("Decision memo");
     await page.getByText("B: Regional layout").first().waitFor();
@@ -38,7 +38,7 @@ describe("the Layouts page", () => {
     await page.keyboard.press("Tab");
 
     await openPage("Overview");
-    expect(await headlineOf(page)).toContain("2 management clusters");
+    expect(await readHeadline(page)).toContain("2 management clusters");
     await openPage("Decision memo");
     expect(await page.getByRole("textbox", {name: "Rationale"}).inputValue()).toBe("Smaller blast radius");
     expect(problems).toEqual([]);

@@ -1,7 +1,7 @@
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {visit} from "./browser.js";
-import {untilStill} from "./still.js";
+import {waitUntilStable} from "./rendering.js";
 
 const rancher =
   "clusters=350&machines=9000&regions=dc1,dc2&platform=rancher&etcdNodes=own&provider=vsphere&objectRetentionDays=396&centraliseMetrics=true";
@@ -68,7 +68,7 @@ describe("printing", () => {
     const {page} = await visit(path);
     await page.getByRole("textbox", {name: "Rationale"}).fill("We accept the failover risk until the next expansion.");
     await page.getByRole("heading", {name: "Inputs and assumptions"}).waitFor();
-    await untilStill(page);
+    await waitUntilStable(page);
     expect([await countSheets(page, "A4"), await countSheets(page, "Letter")]).toEqual([2, 2]);
 
     await page.emulateMedia({media: "print"});

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {headlineOf, visit} from "./browser.js";
+import {readHeadline, visit} from "./browser.js";
 
 describe("page loading", () => {
   test("reports a price book that fails to load, and loads it on retry", async () => {
@@ -12,7 +12,7 @@ describe("page loading", () => {
     await message.getByRole("button", {name: "Try again"}).click();
     await expect.poll(() => message.count()).toBe(0);
     await expect.poll(() => page.locator("#observablehq-main").textContent()).toContain("Cloud charges");
-    expect(await headlineOf(page)).toContain("management cluster");
+    expect(await readHeadline(page)).toContain("management cluster");
   });
 
   test("reloads failed data tables when the browser comes back online", async () => {
@@ -23,7 +23,7 @@ describe("page loading", () => {
     await expect.poll(() => message.isVisible()).toBe(true);
     await page.context().unroute(/catalog/);
     await page.evaluate(() => dispatchEvent(new Event("online")));
-    await expect.poll(() => headlineOf(page)).toContain("management clusters");
+    await expect.poll(() => readHeadline(page)).toContain("management clusters");
     expect(await message.count()).toBe(0);
   });
 
@@ -34,7 +34,7 @@ describe("page loading", () => {
       script.textContent = "document.title = 'taken over'";
       document.head.append(script);
     });
-    expect(await headlineOf(page)).not.toBe("");
+    expect(await readHeadline(page)).not.toBe("");
     expect(await page.title()).not.toBe("taken over");
     expect(problems.join()).toContain("Content Security Policy");
   });

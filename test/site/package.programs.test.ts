@@ -18,10 +18,10 @@ import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {plan} from "../../src/lib/plan/plan.js";
 import {fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {catalog} from "../library.js";
-import {textOf, vectors, withoutVersion} from "../vectors.js";
-import {headlineOf, visit} from "./browser.js";
-import {commentServer} from "./comment-server.js";
-import {actionSteps, changedRepository, git, runStep, templateStep} from "./pipelines.js";
+import {formatVectorPlan, vectors, withoutVersion} from "../vectors.js";
+import {readHeadline, visit} from "./browser.js";
+import {startCommentServer} from "./comment-server.js";
+import {actionSteps, createRepositoryWithChange, git, runStep, templateStep} from "./pipelines.js";
 
 const MAX_TARBALL_BYTES = 8_000_000;
 
@@ -134,7 +134,7 @@ describe("the npm package", () => {
           .first()
           .inputValue()
       ).toBe("140");
-      expect([await headlineOf(page), problems]).toEqual([expect.stringContaining("140 clusters need"), []]);
+      expect([await readHeadline(page), problems]).toEqual([expect.stringContaining("140 clusters need"), []]);
       await page.context().close();
       for (const path of ["/..%2fpackage.json", "/%2e%2e/%2e%2e/package.json", "/%", "/none"])
         expect([path, (await fetch(address.origin + path)).status]).toEqual([path, 404]);
@@ -189,7 +189,7 @@ describe("the npm package", () => {
     const file = join(installed, "build/index.js");
     const library = (await import(/* @vite-ignore */ file)) as typeof import("../../src/library.js");
     for (const vector of vectors())
-      expect([vector.name, withoutVersion(library.planJson(vector.scenario)) === textOf(vector)]).toEqual([
+      expect([vector.name, withoutVersion(library.planJson(vector.scenario)) === formatVectorPlan(vector)]).toEqual([
         vector.name,
         true
       ]);
@@ -198,12 +198,12 @@ describe("the npm package", () => {
   test("keeps one cost comment updated from GitHub or GitLab CI and enforces thresholds", async () => {
     const repository = join(folder, "repository");
     mkdirSync(repository);
-    const BASE = changedRepository(
+    const BASE = createRepositoryWithChange(
       repository,
       {version: 4, clusters: 140, priceBook: "aws"},
       {version: 4, clusters: 900, priceBook: "aws"}
     );
-    const {address, comments, asked, close} = await commentServer();
+    const {address, comments, asked, close} = await startCommentServer();
     const common = {RUNNER_TEMP: folder, GITHUB_ACTION_PATH: ".", GITHUB_API_URL: address, GITHUB_REPOSITORY: "a/b"};
     const [install, review] = actionSteps({
       "inputs.package": tarball,

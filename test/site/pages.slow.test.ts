@@ -6,19 +6,19 @@ import {describe, expect, inject, test} from "vitest";
 import {movedPages} from "../../src/components/moved.js";
 import {sitePages} from "../../src/components/site-pages.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
-import {headlineOf, isAbout, narrow, resize, type Visit, visit, wide} from "./browser.js";
-import {keepFewOfAKind} from "./few-of-a-kind.js";
-import {clipped} from "./out-of-sight.js";
-import {open} from "./settled.js";
-import {untilStill} from "./still.js";
-import {violations} from "./violations.js";
+import {desktopViewport, explainsNumber, phoneViewport, readHeadline, resize, type Visit, visit} from "./browser.js";
+import {findClippedElements} from "./clipped-elements.js";
+import {open} from "./page-load.js";
+import {pruneRepeatedElements} from "./prune-repeated-elements.js";
+import {waitUntilStable} from "./rendering.js";
+import {findAxeViolations} from "./violations.js";
 
 describe("every page", () => {
   for (const {path} of sitePages)
     test(`/${path} renders without errors and passes accessibility, layout and size checks`, async () => {
       const {page, problems, requests} = await visit(path, {colorScheme: "light"});
-      await untilStill(page);
-      expect.soft((await headlineOf(page)).length).toBeGreaterThan(20);
+      await waitUntilStable(page);
+      expect.soft((await readHeadline(page)).length).toBeGreaterThan(20);
       expect.soft(await page.locator(".observablehq--error").allTextContents()).toEqual([]);
       expect.soft(await page.locator("#observablehq-main").textContent()).not.toMatch(/undefined|NaN/);
       const number = page.locator("#observablehq-main [data-explain]:not([data-explain=''])").first();
@@ -26,23 +26,23 @@ describe("every page", () => {
         const text = (await number.textContent()) ?? "";
         await number.click();
         const title = (await page.locator("dialog.explain h2").textContent()) ?? "";
-        expect.soft(isAbout(title, text.split(" ")[0] ?? ""), `${title} for ${text}`).toBe(true);
+        expect.soft(explainsNumber(title, text.split(" ")[0] ?? ""), `${title} for ${text}`).toBe(true);
         await page.keyboard.press("Escape");
       }
       await page.emulateMedia({media: "print"});
       expect.soft(await page.locator("h1").isVisible(), "the answer is on paper").toBe(true);
       await page.emulateMedia({media: null});
-      await resize(page, narrow);
-      expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(narrow.width);
-      expect.soft(await clipped(page), "clipped at 390 px").toEqual([]);
-      await resize(page, wide);
-      await keepFewOfAKind(page);
+      await resize(page, phoneViewport);
+      expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phoneViewport.width);
+      expect.soft(await findClippedElements(page), "clipped at 390 px").toEqual([]);
+      await resize(page, desktopViewport);
+      await pruneRepeatedElements(page);
       // axe would report a target that is half hidden by the bar as too small.
       await page.evaluate(() => scrollTo(0, 0));
-      expect.soft(await violations(page), "axe, light").toEqual([]);
+      expect.soft(await findAxeViolations(page), "axe, light").toEqual([]);
       await page.emulateMedia({colorScheme: "dark"});
       // Only contrast depends on the theme.
-      expect.soft(await violations(page, ["color-contrast"]), "axe, dark").toEqual([]);
+      expect.soft(await findAxeViolations(page, ["color-contrast"]), "axe, dark").toEqual([]);
       expect.soft(problems).toEqual([]);
       expect.soft(requests.filter(({url}) => !url.startsWith(inject("site")))).toEqual([]);
       expect.soft(scriptBytes(requests)).toBeLessThan(350_000);
@@ -74,7 +74,9 @@ describe("redirects", () => {
       ["growth", "#steps", `${query}#steps`],
       ["limits", "#failures", `pages/layouts.html${query}#failures`]
     ]) {
-      await page.goto(`${inject("site")}pages/${old}.html${query}&v=${CURRENT_DEFAULTS_VERSION}${hash}`, {waitUntil: "commit"});
+      await page.goto(`${inject("site")}pages/${old}.html${query}&v=${CURRENT_DEFAULTS_VERSION}${hash}`, {
+        waitUntil: "commit"
+      });
       await expect.poll(() => page.url()).toBe(inject("site") + now);
     }
   });

@@ -51,7 +51,7 @@ export function git(cwd: string, ...args: string[]): string {
 }
 
 /** Creates a repository whose last commit changes fleet.json, and returns the hash of the previous commit. */
-export function changedRepository(cwd: string, before: object, after: object): string {
+export function createRepositoryWithChange(cwd: string, before: object, after: object): string {
   const commit = (scenario: object) => {
     writeFileSync(`${cwd}/fleet.json`, JSON.stringify({schema: "headroom.scenario/2", ...scenario}));
     git(cwd, "add", "fleet.json");

@@ -1,8 +1,8 @@
 import {csvParse} from "d3-dsv";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {downloadOf, goTo, headlineOf, visit} from "./browser.js";
-import {frame, pressEach, untilStill} from "./still.js";
+import {downloadText, goTo, readHeadline, visit} from "./browser.js";
+import {pressEach, waitForPaint, waitUntilStable} from "./rendering.js";
 
 const wholeMap = (page: Page) => page.getByRole("application", {name: "Scale map"});
 const readoutFigures = (page: Page) => page.locator(".readout button.number").allTextContents();
@@ -17,8 +17,8 @@ async function fleetInBar(page: Page): Promise<string> {
 describe("Scale map", () => {
   test("moves the fleet marker with a slider and selects a fleet by click or keyboard", async () => {
     const {page, problems} = await visit("pages/scale");
-    await untilStill(page);
-    expect(await headlineOf(page)).toMatch(/XL tier and needs 3 more management clusters in \w+ \d{4}/);
+    await waitUntilStable(page);
+    expect(await readHeadline(page)).toMatch(/XL tier and needs 3 more management clusters in \w+ \d{4}/);
 
     // The slider is held down, so nothing has settled yet.
     const dot = wholeMap(page).locator(".fleet-dot");
@@ -35,7 +35,7 @@ describe("Scale map", () => {
     await wholeMap(page).click({position: {x: 300, y: 300}});
     await expect.poll(() => fleetInBar(page)).toBe(pointed);
 
-    await untilStill(page);
+    await waitUntilStable(page);
     await pressEach(page, ["ArrowUp", "ArrowRight"]);
     const stepped = await page.locator(".readout b").textContent();
     expect(stepped).not.toBe(pointed);
@@ -49,12 +49,12 @@ describe("Scale map", () => {
     const query = "?clusters=70&machines=1000&provider=aws&currency=EUR:0.92";
     const {page, problems} = await visit(`pages/scale.html${query}`);
     await page.getByRole("button", {name: "Cost", exact: true}).click();
-    await untilStill(page);
+    await waitUntilStable(page);
     expect(await page.locator(".map-legend").textContent()).toContain("€");
     expect(await page.locator("#observablehq-main").textContent()).not.toContain("$");
 
     const [, vcpu = "", monthly = ""] = await readoutFigures(page);
-    const rows = csvParse((await downloadOf(page, "Export map (CSV)")).replace("\ufeff", ""));
+    const rows = csvParse((await downloadText(page, "Export map (CSV)")).replace("\ufeff", ""));
     const row = rows.find(({Clusters, Machines}) => Clusters === "70" && Machines === "1000");
     expect([row?.vCPU, row?.["Monthly (EUR)"]]).toEqual([vcpu, monthly.replace(/\D/g, "")]);
 
@@ -76,7 +76,7 @@ describe("Scale map", () => {
 
     await page.getByRole("button", {name: "Open the guide's Large plan"}).click();
     await expect.poll(() => page.locator(".scale-tiers th.current b").textContent()).toBe("Large");
-    await frame(page);
+    await waitForPaint(page);
     expect(inTable).toEqual(expect.arrayContaining(await readoutFigures(page)));
     expect(problems).toEqual([]);
   });

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {visit} from "./browser.js";
-import {settled} from "./settled.js";
+import {waitForPageLoad} from "./page-load.js";
 
 describe("the NKP guide comparison", () => {
   test("matches the Overview's cost and can switch the plan to the guide's components", async () => {
@@ -8,7 +8,7 @@ describe("the NKP guide comparison", () => {
     const monthly = '[data-explain="cost.eachMonth.plan"]';
     const onOverview = await page.locator(`.key-figures ${monthly}`).textContent();
     await page.getByRole("link", {name: "Compare methods"}).click();
-    await settled(page);
+    await waitForPageLoad(page);
 
     await page.getByRole("columnheader", {name: "NKP guide (XL)"}).waitFor();
     expect(await page.locator(`#beside [data-plan=calculated] ${monthly}`).textContent()).toBe(onOverview);

@@ -4,13 +4,13 @@ import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
 import {formatLink} from "../../src/lib/scenario/link.js";
 import {openingScenario} from "../../src/lib/scenario/scale-tiers.js";
+import {formatSnapshot, lines, snapshotOn} from "../cluster-snapshot.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {catalog} from "../library.js";
-import {lines, lookOn, written} from "../own-cluster.js";
-import {folderOfTest} from "../temporary.js";
-import {headlineOf, visit} from "./browser.js";
-import {open, reload} from "./settled.js";
-import {violations} from "./violations.js";
+import {tempDirForTest} from "../temporary.js";
+import {readHeadline, visit} from "./browser.js";
+import {open, reload} from "./page-load.js";
+import {findAxeViolations} from "./violations.js";
 
 function loadSnapshot(page: Page, text: string): Promise<void> {
   const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(text)};
@@ -29,16 +29,16 @@ describe("the Health check page", () => {
     expect(await page.locator(".scenario").isVisible()).toBe(false);
 
     // Loading a snapshot shows recommendations and updates the plan.
-    await drop("headroom-cluster.txt", written(lines));
+    await drop("headroom-cluster.txt", formatSnapshot(lines));
     await page.locator(".scenario").waitFor();
-    await expect.poll(() => headlineOf(page)).toMatch(/^Your 7 nodes are (large enough|too small)/);
+    await expect.poll(() => readHeadline(page)).toMatch(/^Your 7 nodes are (large enough|too small)/);
     await expect
       .poll(() => page.locator(".steps pre").allTextContents())
       .toContainEqual(expect.stringContaining("--quota-backend-bytes=8589934592"));
     await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
     expect(new URL(page.url()).searchParams.get("measured")).toContain("etcdDbMB");
     const healthy = lines.map((line) => line.replace("2147483648", "8589934592").replace("1.5e+09", "3e+08"));
-    await drop("headroom-cluster.txt", written(healthy));
+    await drop("headroom-cluster.txt", formatSnapshot(healthy));
     await expect.poll(() => page.locator(".steps").textContent()).not.toContain("The database is at");
 
     // An fio result is added, and an unrelated file is skipped.
@@ -46,8 +46,8 @@ describe("the Health check page", () => {
     await expect.poll(() => page.locator("td", {hasText: "31 ms"}).count()).toBe(1);
     await drop("notes.txt", "nothing of use");
     await expect.poll(() => page.locator(".drop [role=status]").textContent()).toMatch(/notes.txt was skipped/);
-    expect(await headlineOf(page)).toMatch(/^Your 7 nodes/);
-    await drop("headroom-cluster.txt", written(healthy.filter((line) => !/^(database|api-server)/.test(line))));
+    expect(await readHeadline(page)).toMatch(/^Your 7 nodes/);
+    await drop("headroom-cluster.txt", formatSnapshot(healthy.filter((line) => !/^(database|api-server)/.test(line))));
     // The measurements of the previous snapshot are discarded.
     await expect.poll(() => new URL(page.url()).searchParams.has("measured")).toBe(false);
     // Opening the page without a query restores the plan from the snapshot.
@@ -63,13 +63,13 @@ describe("the Health check page", () => {
 
   test("reports the same capacities as Limits and the Overview", async () => {
     const {page, problems} = await visit("pages/verification");
-    const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(written(lines))};
+    const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(formatSnapshot(lines))};
     await page.locator("#own-files").setInputFiles(file);
     await expect.poll(() => page.url()).toContain("ownNodes");
     await page.locator("#room tbody b").first().waitFor();
     const healthCheckTexts = (await page.locator("#room tbody b").allTextContents()).slice(0, 4);
     const address = await page.evaluate(() => location.href);
-    expect(healthCheckTexts).toContain(`${/They can support (\d+)/.exec(await headlineOf(page))?.[1]} clusters`);
+    expect(healthCheckTexts).toContain(`${/They can support (\d+)/.exec(await readHeadline(page))?.[1]} clusters`);
     for (const path of ["", "pages/limits"]) {
       await open(page, address.replace("pages/verification", path));
       for (const capacity of healthCheckTexts)
@@ -88,12 +88,12 @@ describe("the Health check page", () => {
         );
     const monthsAgo = (months: number) => new Date(Date.now() - months * 30.4375 * 86_400_000).toISOString();
     const large = [/database \d+/, "database 1100000000"] as const;
-    await drop(lookOn(monthsAgo(2), 120), lookOn(monthsAgo(1), 130));
+    await drop(snapshotOn(monthsAgo(2), 120), snapshotOn(monthsAgo(1), 130));
     await page.locator("#changes li").first().waitFor();
     // A snapshot with the same file name arrives a month later.
-    await drop(lookOn(monthsAgo(0), 140, large));
+    await drop(snapshotOn(monthsAgo(0), 140, large));
     await expect
-      .poll(() => headlineOf(page))
+      .poll(() => readHeadline(page))
       .toMatch(/^At the growth rate of the last 2 months, etcd reaches its quota/);
     expect(new URL(page.url()).searchParams.get("clustersNumber")).toBe("10");
     await expect
@@ -102,7 +102,7 @@ describe("the Health check page", () => {
     expect(await page.locator("#differences").textContent()).toContain("has 140 workload clusters; the plan has 60");
     const healthCheckTexts = (await page.locator(".steps li > b").allTextContents()).map((step) => step.toLowerCase());
     const address = page.url();
-    await drop(lookOn(monthsAgo(0), 7, ["1234567", "89"]));
+    await drop(snapshotOn(monthsAgo(0), 7, ["1234567", "89"]));
     await expect.poll(() => page.locator(".drop [role=status]").textContent()).toContain("two different clusters");
     await open(page, address.replace("pages/verification", ""));
     await page.locator("#steps .do li").first().waitFor();
@@ -121,8 +121,12 @@ describe("the Health check page", () => {
   });
 
   test("reads the snapshots in a dropped folder and reports an unrelated file as skipped", async () => {
-    const folder = folderOfTest();
-    const files = {"1.txt": lookOn("2026-10-15", 120), "2.txt": lookOn("2026-11-15", 130), "README.md": "# Notes"};
+    const folder = tempDirForTest();
+    const files = {
+      "1.txt": snapshotOn("2026-10-15", 120),
+      "2.txt": snapshotOn("2026-11-15", 130),
+      "README.md": "# Notes"
+    };
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
     const {page, problems} = await visit("pages/verification");
     const browser = await page.context().newCDPSession(page);
@@ -140,18 +144,18 @@ describe("the Health check page", () => {
     const showAndCloseSample = async () => {
       const before = await state();
       await page.getByRole("button", {name: "Show sample result"}).click();
-      await expect.poll(() => headlineOf(page)).toMatch(/^Sample: /);
+      await expect.poll(() => readHeadline(page)).toMatch(/^Sample: /);
       await expect.poll(() => page.locator(".review").count()).toBe(5);
-      expect(await violations(page)).toEqual([]);
+      expect(await findAxeViolations(page)).toEqual([]);
       expect(await page.locator("#sample").textContent()).toContain("synthetic");
       expect(await page.locator(".scenario").isVisible()).toBe(false);
       await page.getByRole("button", {name: "Close sample"}).click();
-      await expect.poll(() => headlineOf(page)).not.toMatch(/^Sample: /);
+      await expect.poll(() => readHeadline(page)).not.toMatch(/^Sample: /);
       expect(await state()).toBe(before);
     };
 
     await showAndCloseSample();
-    await loadSnapshot(page, lookOn("2026-11-15", 75));
+    await loadSnapshot(page, snapshotOn("2026-11-15", 75));
     await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("75");
     await showAndCloseSample();
     expect(await page.locator(".key-figures b").first().textContent()).toBe("75");
@@ -163,7 +167,7 @@ describe("the Health check page", () => {
     ["a link to the XL example", formatLink(openingScenario, catalog)]
   ])("does not compare a snapshot with the example fleet when opened from %s", async (_, query) => {
     const {page} = await visit(`pages/verification${query}`);
-    await loadSnapshot(page, written(lines));
+    await loadSnapshot(page, formatSnapshot(lines));
     await page.locator("#room").waitFor();
     await expect.poll(() => new URL(page.url()).searchParams.get("clusters")).toBe("140");
     expect(page.url()).not.toMatch(/regions|etcdNodes|centraliseMetrics/);
@@ -173,7 +177,7 @@ describe("the Health check page", () => {
   test("labels the machine count or provider as assumed only when it was not detected", async () => {
     const {page, problems} = await visit("pages/verification");
     const assumed = () => page.locator(".key-figures > :has(.assumed) dt").allTextContents();
-    await loadSnapshot(page, written(lines.filter((line) => !line.includes("nutanix"))));
+    await loadSnapshot(page, formatSnapshot(lines.filter((line) => !line.includes("nutanix"))));
     await expect.poll(assumed).toEqual(["Provider"]);
     await expect.poll(() => page.locator("#room").textContent()).toContain("VMs per Prism Central (assumed provider)");
 
@@ -182,7 +186,7 @@ describe("the Health check page", () => {
     await expect.poll(assumed).toEqual(["Machines"]);
 
     await page.getByRole("button", {name: "Clear files"}).click();
-    await loadSnapshot(page, written(lines));
+    await loadSnapshot(page, formatSnapshot(lines));
     await expect.poll(() => new URL(page.url()).searchParams.get("machines")).toBe("3100");
     // A link omits the default provider, which must still count as detected after a reload.
     await reload(page);

@@ -4,7 +4,7 @@ import axe from "axe-core";
 import type {Page} from "playwright-core";
 
 /** Returns the accessibility violations on the page, for all axe rules or only the given ones. */
-export async function violations(page: Page, rules?: string[]): Promise<string[]> {
+export async function findAxeViolations(page: Page, rules?: string[]): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
   return page.evaluate(async (only) => {
     const {violations} = await (window as unknown as {axe: typeof axe}).axe.run({

@@ -2,7 +2,7 @@ import {join} from "node:path";
 import {describe, expect, test} from "vitest";
 import {describeFileError} from "../../src/system/file-failure.js";
 import {headroom} from "../headroom.js";
-import {folderOfTest} from "../temporary.js";
+import {tempDirForTest} from "../temporary.js";
 
 const systemError = (code: string, message: string) => Object.assign(new Error(message), {code, syscall: "open"});
 
@@ -24,7 +24,7 @@ describe("file error messages", () => {
   });
 
   test("quote the flag and path as the user typed them", () => {
-    const folder = folderOfTest();
+    const folder = tempDirForTest();
     const missingPath = join(folder, "gone", "x.csv");
     const writeFailure = "cannot be written: its directory does not exist or does not allow new files";
     expect(headroom("sweep", "--clusters", "1..2", "--out", missingPath)).toMatchObject({

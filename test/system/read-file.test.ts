@@ -3,9 +3,9 @@ import {join} from "node:path";
 import {gzipSync} from "node:zlib";
 import {describe, expect, test} from "vitest";
 import {readInputFile} from "../../src/system/read-file.js";
-import {folderOfFile} from "../temporary.js";
+import {tempDirForFile} from "../temporary.js";
 
-const folder = folderOfFile();
+const folder = tempDirForFile();
 const writeFixture = (bytes: string | Uint8Array) => {
   const path = join(folder, "file");
   writeFileSync(path, bytes);

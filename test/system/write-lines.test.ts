@@ -4,7 +4,7 @@ import {dirname, join} from "node:path";
 import {promisify} from "node:util";
 import {describe, expect, test} from "vitest";
 import {writeLinesToFile} from "../../src/system/write-lines.js";
-import {folderOfTest} from "../temporary.js";
+import {tempDirForTest} from "../temporary.js";
 
 /** Occupies the four threads of Node's I/O pool, so that file operations are delayed. */
 function busyThreads(): Promise<unknown> {
@@ -14,14 +14,14 @@ function busyThreads(): Promise<unknown> {
 
 describe("writing lines to a file", () => {
   test("writes every line and leaves no temporary file", async () => {
-    const directory = folderOfTest();
+    const directory = tempDirForTest();
     await writeLinesToFile(join(directory, "a.csv"), ["1\n", "2\n"]);
     expect(readFileSync(join(directory, "a.csv"), "utf8")).toBe("1\n2\n");
     expect(readdirSync(directory)).toEqual(["a.csv"]);
   });
 
   test("does not overwrite an existing file unless forced", async () => {
-    const directory = folderOfTest();
+    const directory = tempDirForTest();
     const path = join(directory, "a.csv");
     writeFileSync(path, "old");
     await expect(writeLinesToFile(path, ["new"])).rejects.toThrowErrorMatchingInlineSnapshot(
@@ -33,15 +33,15 @@ describe("writing lines to a file", () => {
   });
 
   test("refuses to overwrite a directory even when forced", async () => {
-    const directory = folderOfTest();
+    const directory = tempDirForTest();
     mkdirSync(join(directory, "b"));
-    await expect(writeLinesToFile(join(directory, "b"), ["new"], {force: true})).rejects.toThrowErrorMatchingInlineSnapshot(
-      `[Error: cannot be overwritten because it is not a regular file]`
-    );
+    await expect(
+      writeLinesToFile(join(directory, "b"), ["new"], {force: true})
+    ).rejects.toThrowErrorMatchingInlineSnapshot(`[Error: cannot be overwritten because it is not a regular file]`);
   });
 
   test("keeps the old file and leaves no partial file if the input fails", async () => {
-    const directory = folderOfTest();
+    const directory = tempDirForTest();
     const path = join(directory, "a.csv");
     writeFileSync(path, "old");
     function* failing() {
@@ -56,7 +56,7 @@ describe("writing lines to a file", () => {
   });
 
   test("lets only one of two concurrent writers create the file", async () => {
-    const path = join(folderOfTest(), "a.csv");
+    const path = join(tempDirForTest(), "a.csv");
     const ended = await Promise.allSettled([writeLinesToFile(path, ["1"]), writeLinesToFile(path, ["1"])]);
     expect(ended.map(({status}) => status).sort()).toEqual(["fulfilled", "rejected"]);
     expect(readdirSync(dirname(path))).toEqual(["a.csv"]);

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {fitResourceUse, solveLeastSquares, readCapiMeasurementTables} from "../../../lab/capi-tables.js";
+import {fitResourceUse, readCapiMeasurementTables, solveLeastSquares} from "../../../lab/capi-tables.js";
 
 const recorded = readCapiMeasurementTables("data/measurements");
 const runs = recorded.runs.filter(({date}) => date === "2026-12-01");

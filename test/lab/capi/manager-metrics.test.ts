@@ -1,6 +1,6 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {isManagerIdle, countApiServerRequests} from "../../../lab/capi-metrics.js";
+import {countApiServerRequests, isManagerIdle} from "../../../lab/capi-metrics.js";
 import {parseMetrics} from "../../../lab/readings.js";
 
 /** Reads the metrics of a real controller, recorded during fleet creation or ten seconds after its queues emptied. */

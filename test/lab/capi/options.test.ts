@@ -24,7 +24,9 @@ describe("Cluster API measurement options", () => {
 describe("the measurement run estimate", () => {
   // A fleet of 1,000 clusters with 8 machines each was measured at 13.4 GB (12.5 GiB), not counting the provider.
   test("rejects a fleet that would exceed the memory limit", () => {
-    expect(() => estimateCapiMeasurement(options("--copies 250,1000 --memory 12.5"))).toThrow(/^--copies 1000: with 8,000 machines/);
+    expect(() => estimateCapiMeasurement(options("--copies 250,1000 --memory 12.5"))).toThrow(
+      /^--copies 1000: with 8,000 machines/
+    );
   });
 
   test("reports the duration and memory limit for a fleet that fits", () => {

@@ -2,10 +2,10 @@ import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
 import {roundUpToOrderableDiskGiB} from "../../../src/lib/cost/disk-size.js";
-import {bomScenarios, planOf} from "./plans.js";
+import {bomScenarios, buildPricedPlan} from "./plans.js";
 
 describe.each(bomScenarios)("BOM for %s", (_, input) => {
-  const plan = planOf(input);
+  const plan = buildPricedPlan(input);
   const {lines} = buildBom(plan);
   const [rate = 1] = Object.values(input.currency ?? {});
 
@@ -33,7 +33,7 @@ describe.each(bomScenarios)("BOM for %s", (_, input) => {
 
 describe("BOM lines", () => {
   test("adds a purchase for growth as an upfront cost without hardware", () => {
-    const plan = planOf({clusters: 60, currency: {EUR: 0.9}});
+    const plan = buildPricedPlan({clusters: 60, currency: {EUR: 0.9}});
     const {lines} = buildBom(plan, {addedPurchase: {name: "2 servers for growth", usd: 29_400}});
 
     expect(lines.at(-1)).toMatchObject({item: "2 servers for growth", quantity: 0, upfront: 26_460, monthly: 0});
@@ -42,14 +42,14 @@ describe("BOM lines", () => {
   test("shows the same monthly and amortized cost for a line with nothing to amortize", () => {
     const regions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
     const input = {clusters: 300, provider: "aws", managedControlPlane: true, commitment: "3yr", regions} as const;
-    const unpaidUpfront = buildBom(planOf(input)).lines.filter(({upfront}) => upfront === 0);
+    const unpaidUpfront = buildBom(buildPricedPlan(input)).lines.filter(({upfront}) => upfront === 0);
 
     expect(unpaidUpfront.length).toBeGreaterThan(1);
     expect(unpaidUpfront.map(({amortized}) => amortized)).toEqual(unpaidUpfront.map(({monthly}) => monthly));
   });
 
   test("lists a managed control plane as a service without VMs or disk targets", () => {
-    const {lines} = buildBom(planOf({clusters: 60, provider: "aws", managedControlPlane: true}));
+    const {lines} = buildBom(buildPricedPlan({clusters: 60, provider: "aws", managedControlPlane: true}));
     const controlPlane = lines.find(({tier}) => tier === "control-plane");
 
     expect(controlPlane).toMatchObject({item: "Managed service", quantity: 0, diskGiB: 0, iops: undefined});

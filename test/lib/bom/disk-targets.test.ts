@@ -3,9 +3,9 @@ import {findGuideDiskTargets, listDiskTargets} from "../../../src/lib/bom/disk-t
 import {diskSizePath, explainWithBom, guideTargetPath} from "../../../src/lib/bom/explain.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {onprem} from "../../priced.js";
-import {planOf} from "./plans.js";
+import {buildPricedPlan} from "./plans.js";
 
-const xl = planOf(openingScenario);
+const xl = buildPricedPlan(openingScenario);
 
 describe("etcd disk targets from the scaling guide", () => {
   // Source: the guide's "etcd Configuration" of each tier, and the 25 ms of its "Scale Testing Checklist".

@@ -3,10 +3,10 @@ import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
 import {describeSizes, describeSpecification, groupBom, sumLines} from "../../../src/lib/bom/groups.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
-import {bomScenarios, planOf} from "./plans.js";
+import {bomScenarios, buildPricedPlan} from "./plans.js";
 
 describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
-  const bom = buildBom(planOf(input));
+  const bom = buildBom(buildPricedPlan(input));
 
   test.each(["tier", "region", "line"] as const)(
     "grouping by %s includes each line once and preserves the totals",
@@ -22,7 +22,7 @@ describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
 });
 
 describe("BOM grouping", () => {
-  const bom = buildBom(planOf(openingScenario));
+  const bom = buildBom(buildPricedPlan(openingScenario));
 
   test("lists the regions in their order, and the global tier last", () => {
     expect(groupBom(bom, "region").map(({name}) => name)).toEqual(["us-west", "us-east", "eu", "Global tier"]);
@@ -42,7 +42,7 @@ describe("BOM grouping", () => {
 });
 
 describe("BOM line descriptions", () => {
-  const [first] = buildBom(planOf({clusters: 60})).lines;
+  const [first] = buildBom(buildPricedPlan({clusters: 60})).lines;
   const line = {...(first as NonNullable<typeof first>), quantity: 3, vcpu: 4, memoryGiB: 16, diskGiB: 100};
 
   test("counts the VMs of each size", () => {

@@ -7,8 +7,8 @@ import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {catalogs} from "../../priced.js";
 
-export const catalogOf = (input: ScenarioInput): Catalog => catalogs[resolvePriceBookId(input)];
-export const planOf = (input: ScenarioInput): Plan => plan(input, catalogOf(input));
+export const catalogForScenario = (input: ScenarioInput): Catalog => catalogs[resolvePriceBookId(input)];
+export const buildPricedPlan = (input: ScenarioInput): Plan => plan(input, catalogForScenario(input));
 
 const twoRegions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5}));
 

@@ -5,9 +5,9 @@ import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {findReservedPlan} from "../../../src/lib/growth/reserve.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
-import {catalogOf} from "./plans.js";
+import {catalogForScenario} from "./plans.js";
 
-const forecastScenario = (input: ScenarioInput) => forecastGrowth(input, catalogOf(input), "2026-12-21");
+const forecastScenario = (input: ScenarioInput) => forecastGrowth(input, catalogForScenario(input), "2026-12-21");
 
 describe("hardware reserved for growth", () => {
   test.each<[string, ScenarioInput]>([

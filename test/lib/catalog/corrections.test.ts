@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {auditGuideTotals} from "../../../src/lib/catalog/stated-totals.js";
 import {explainGuideTotal} from "../../../src/lib/plan/explain.js";
+import {evaluate} from "../../explanation-checker.js";
 import {catalog, reference} from "../../library.js";
-import {evaluate} from "../../sound.js";
 
 const ids = reference.corrections.map(({id}) => id);
 
@@ -27,11 +27,11 @@ describe("audit of the scaling guide's totals", () => {
 
   test("explains each total with a formula that gives the same sum", () => {
     for (const {id, low, high} of auditGuideTotals(catalog)) {
-      expect([id, evaluate(explainGuideTotal(catalog, id, "low")), evaluate(explainGuideTotal(catalog, id, "high"))]).toEqual([
+      expect([
         id,
-        low,
-        high
-      ]);
+        evaluate(explainGuideTotal(catalog, id, "low")),
+        evaluate(explainGuideTotal(catalog, id, "high"))
+      ]).toEqual([id, low, high]);
     }
   });
 

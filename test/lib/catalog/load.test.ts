@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {listDataTemplates, readDataFile} from "../../../src/data/read-data.js";
-import {loadCatalog, loadConfigTables, findRowsDueForReview} from "../../../src/lib/catalog/load.js";
+import {findRowsDueForReview, loadCatalog, loadConfigTables} from "../../../src/lib/catalog/load.js";
 import {catalog, library, reference} from "../../library.js";
 
 const loadEditedCatalog = (file: string, from: string, to: string) =>
@@ -79,7 +79,10 @@ describe("catalog loading", () => {
 });
 
 const loadEditedTables = (file: string, edit: (text: string) => string) =>
-  loadConfigTables((path) => (path === file ? edit(readDataFile(path)) : readDataFile(path)), listDataTemplates, {catalog, reference});
+  loadConfigTables((path) => (path === file ? edit(readDataFile(path)) : readDataFile(path)), listDataTemplates, {
+    catalog,
+    reference
+  });
 
 describe("configuration table loading", () => {
   test("loads the flags, and a correction for every known invalid flag", () => {

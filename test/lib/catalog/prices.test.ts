@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
-import {priceBookIds, findStalePrices} from "../../../src/lib/catalog/price-books.js";
+import {findStalePrices, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
 import {aws, azure, clouds, gcp, onprem} from "../../price-books.js";
 
@@ -214,7 +214,10 @@ describe("stale price detection", () => {
     ]);
     expect(ids("2026-11-22")).toContain("gcp/us-central1/pd-extreme/iops");
     expect(ids("2026-11-22")).not.toContain("gcp/us-central1/n2-standard-64/3yr");
-    expect(findStalePrices(azure, "2024-01-01")).toContainEqual({id: "azure/eastus/premium-ssd-v2/capacity", asOf: null});
+    expect(findStalePrices(azure, "2024-01-01")).toContainEqual({
+      id: "azure/eastus/premium-ssd-v2/capacity",
+      asOf: null
+    });
     expect(findStalePrices(gcp, "2027-08-20").some(({asOf}) => asOf === "2026-08-20")).toBe(false);
     expect(findStalePrices(gcp, "2027-08-21").some(({asOf}) => asOf === "2026-08-20")).toBe(true);
   });

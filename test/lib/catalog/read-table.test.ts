@@ -1,7 +1,12 @@
 import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
 import {freeformSourcedRowSchema, parseDataTable} from "../../../src/lib/catalog/read-table.js";
-import {guideBillRowSchema, sourceCorrectionSchema, ruleRowSchema, scaleTierSchema} from "../../../src/lib/catalog/schemas.js";
+import {
+  guideBillRowSchema,
+  ruleRowSchema,
+  scaleTierSchema,
+  sourceCorrectionSchema
+} from "../../../src/lib/catalog/schemas.js";
 
 const tiers = readDataFile("guide/tiers.csv");
 const readEditedTiers = (from: string, to: string) => () =>
@@ -46,12 +51,16 @@ describe("CSV data tables", () => {
   test("rejects a file that ends inside a quoted cell", () => {
     const bill = readDataFile("guide/bill.csv");
     const truncated = bill.slice(0, bill.lastIndexOf('"'));
-    expect(() => parseDataTable("guide/bill.csv", truncated, guideBillRowSchema)).toThrowError(/guide\/bill\.csv row \d+/);
+    expect(() => parseDataTable("guide/bill.csv", truncated, guideBillRowSchema)).toThrowError(
+      /guide\/bill\.csv row \d+/
+    );
   });
 
   test("reports at most ten errors", () => {
     const rules = readDataFile("rules.csv").replaceAll("2026-11-22", "yesterday");
-    expect(() => parseDataTable("rules.csv", rules, ruleRowSchema)).toThrowError(/^(rules\.csv row .*\n){10}and \d+ more$/);
+    expect(() => parseDataTable("rules.csv", rules, ruleRowSchema)).toThrowError(
+      /^(rules\.csv row .*\n){10}and \d+ more$/
+    );
   });
 });
 
@@ -82,6 +91,8 @@ describe("data tables with arbitrary columns", () => {
     expect(JSON.stringify(parseDataTable("any.csv", text, freeformSourcedRowSchema))).toBe(
       '[{"id":"a","cores":1.5,"note":"fast","more":null,"source":"S001","section":"Tables","kind":"guide"}]'
     );
-    expect(() => parseDataTable("any.csv", text.replace("S001", ""), freeformSourcedRowSchema)).toThrow("any.csv row 2, column source");
+    expect(() => parseDataTable("any.csv", text.replace("S001", ""), freeformSourcedRowSchema)).toThrow(
+      "any.csv row 2, column source"
+    );
   });
 });

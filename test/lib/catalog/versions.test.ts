@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {compareVersions, getControllerDefault, findControllerDefaultRow} from "../../../src/lib/catalog/versions.js";
+import {compareVersions, findControllerDefaultRow, getControllerDefault} from "../../../src/lib/catalog/versions.js";
 import {capiComponents} from "../../../src/lib/catalog/vocabulary.js";
 import {catalog} from "../../library.js";
 

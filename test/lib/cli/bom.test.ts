@@ -1,6 +1,6 @@
 import {csvParse, sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {outputOf} from "../../cli-files.js";
+import {commandOutput} from "../../cli-files.js";
 
 const xl = [
   "--clusters 1800 --machines 45000 --regions us-west,us-east,eu",
@@ -27,12 +27,12 @@ describe.each([
     totalRow: "First order"
   }
 ])("the reports for $name", async ({flags, code, rate, totalRow}) => {
-  const {money} = JSON.parse(await outputOf(`grow ${flags}`));
-  const rows = csvParse((await outputOf(`plan --format bom ${flags}`)).slice(1));
+  const {money} = JSON.parse(await commandOutput(`grow ${flags}`));
+  const rows = csvParse((await commandOutput(`plan --format bom ${flags}`)).slice(1));
   const reports = {
-    plan: await outputOf(`plan --format table ${flags}`),
-    grow: await outputOf(`grow --format table ${flags}`),
-    compare: await outputOf(`compare a.json b.json ${flags}`, {"a.json": "{}", "b.json": "{}"})
+    plan: await commandOutput(`plan --format table ${flags}`),
+    grow: await commandOutput(`grow --format table ${flags}`),
+    compare: await commandOutput(`compare a.json b.json ${flags}`, {"a.json": "{}", "b.json": "{}"})
   };
 
   const convert = (usd: number) => Math.round(usd * rate);

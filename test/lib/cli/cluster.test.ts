@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {commandLine} from "../../cli-files.js";
-import {lines, written} from "../../own-cluster.js";
+import {formatSnapshot, lines} from "../../cluster-snapshot.js";
 
 /** Runs `headroom plan` on a cluster snapshot and returns its diagnostic messages. */
 async function collectMessages(rows: readonly string[], ...flags: string[]): Promise<string[]> {
   const {output, said: messages} = await commandLine(["plan", "--cluster", "mine.txt", ...flags], {
-    "mine.txt": written(rows)
+    "mine.txt": formatSnapshot(rows)
   });
   expect(JSON.parse(output).scenario.clusters).toBeGreaterThan(0);
   return messages;

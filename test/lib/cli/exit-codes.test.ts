@@ -15,7 +15,9 @@ describe("exit codes", () => {
   });
 
   test("map each outcome to its documented number", () => {
-    expect([getExitCode("done"), getExitCode("nothingDone"), getExitCode("badInput"), getExitCode("failed")]).toEqual([0, 1, 2, 3]);
+    expect([getExitCode("done"), getExitCode("nothingDone"), getExitCode("badInput"), getExitCode("failed")]).toEqual([
+      0, 1, 2, 3
+    ]);
     expect(getExitCode("nothingChecked")).toBe(4);
   });
 });

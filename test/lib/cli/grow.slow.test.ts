@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {commandLine, outputOf} from "../../cli-files.js";
+import {commandLine, commandOutput} from "../../cli-files.js";
 
 describe("headroom grow", () => {
   test("combines growth settings from flags and files, with flags taking precedence", async () => {
@@ -7,14 +7,16 @@ describe("headroom grow", () => {
       "growth.json": '{"clustersPercent": 50, "horizon": 12, "leadMonths": 9}',
       "fleet.csv": "date,clusters,machines\n2027-03-01,400,8000\n"
     };
-    const fromFile = JSON.parse(await outputOf("grow --growth growth.json --lead-months 1 --format json", files));
+    const fromFile = JSON.parse(await commandOutput("grow --growth growth.json --lead-months 1 --format json", files));
     expect(fromFile.growth).toMatchObject({clustersPercent: 50, horizon: 12, leadMonths: 1, leadDays: 0});
-    const table = JSON.parse(await outputOf("grow --milestones fleet.csv --horizon 6 --format json", files));
+    const table = JSON.parse(await commandOutput("grow --milestones fleet.csv --horizon 6 --format json", files));
     expect(table.growth).toMatchObject({mode: "milestones", milestones: [{date: "2027-03-01", clusters: 400}]});
     expect(table.months[6]).toMatchObject({date: "2027-09-01", clusters: 400, machines: 8_000});
-    const saved = {"plan.json": await outputOf("plan --milestones fleet.csv --horizon 6", files)};
-    expect(JSON.parse(await outputOf("grow --scenario plan.json", saved)).months.at(-1)).toMatchObject({clusters: 400});
-    expect(JSON.parse(await outputOf("grow --step 3 --purchase-months 6")).growth.step).toBe(3);
+    const saved = {"plan.json": await commandOutput("plan --milestones fleet.csv --horizon 6", files)};
+    expect(JSON.parse(await commandOutput("grow --scenario plan.json", saved)).months.at(-1)).toMatchObject({
+      clusters: 400
+    });
+    expect(JSON.parse(await commandOutput("grow --step 3 --purchase-months 6")).growth.step).toBe(3);
   });
 
   test("fails --fail-on if a limit or budget is exceeded within the horizon", async () => {
@@ -42,7 +44,7 @@ describe("growth files", () => {
       "fleet.json": '{"purchaseMonths": 6}'
     };
     const line = `grow --clusters 900 --hosts new --growth growth.json --today 2026-12-26 ${flags}`;
-    const {growth, start} = JSON.parse(await outputOf(line, files));
+    const {growth, start} = JSON.parse(await commandOutput(line, files));
     return {step: growth.step, start};
   };
 

@@ -51,7 +51,9 @@ describe.each(cliCommandNames)("headroom %s --help", (command) => {
   });
 
   test("lists each of its flags once, and no others", () => {
-    const commandFlags = Object.entries(cliFlagDefinitions).flatMap(([key, flag]) => (flag.commands.includes(command) ? key : []));
+    const commandFlags = Object.entries(cliFlagDefinitions).flatMap(([key, flag]) =>
+      flag.commands.includes(command) ? key : []
+    );
     const keys = command === "cluster" ? ["print"] : [...commandFlags, ...(command === "prices" ? [] : fieldKeys)];
     expect(listedFlags(text).sort()).toEqual(keys.map((key) => toStandardFlagName(toFlagName(key))).sort());
   });

@@ -4,7 +4,7 @@ import {formatPriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {fieldKeys, toFlagName} from "../../../src/lib/scenario/fields.js";
 import {toStandardFlagName} from "../../../src/lib/scenario/flag-names.js";
-import {outputOf} from "../../cli-files.js";
+import {commandOutput} from "../../cli-files.js";
 import {helpText} from "../../help.js";
 import {priceBook} from "../../library.js";
 import {aws as priced} from "../../priced.js";
@@ -14,7 +14,9 @@ describe("headroom risk", () => {
     const marks = {"input/clusters": {kind: "pert", low: 250, likely: 300, high: 400} as const};
     const {risk} = simulatePlanRisk({clusters: 300, priceBook: "aws"}, priced, {marks, draws: 300, seed: 9});
     const result = JSON.parse(
-      await outputOf("risk --clusters 300 --price-book aws --uncertain input/clusters=250~300~400 --draws 300 --seed 9")
+      await commandOutput(
+        "risk --clusters 300 --price-book aws --uncertain input/clusters=250~300~400 --draws 300 --seed 9"
+      )
     );
     expect(result.results).toEqual(risk.results);
     expect(result.limits).toEqual(JSON.parse(JSON.stringify(risk.limits)));
@@ -56,7 +58,7 @@ describe("flag value parsing", () => {
 describe("headroom plan", () => {
   test("lets flags override the scenario file", async () => {
     const scenario = JSON.parse(
-      await outputOf("plan --scenario a.json --clusters 40 --regions us:0.5,eu:0.5 --rtt-ms 0.5 --edition pro", {
+      await commandOutput("plan --scenario a.json --clusters 40 --regions us:0.5,eu:0.5 --rtt-ms 0.5 --edition pro", {
         "a.json": '{"clusters": 300, "layout": "regional"}'
       })
     ).scenario;
@@ -68,18 +70,18 @@ describe("headroom plan", () => {
   });
 
   test("rescales a saved plan's machine count when --clusters changes", async () => {
-    const files = {"p.json": await outputOf("plan --clusters 300")};
-    const {scenario} = JSON.parse(await outputOf("plan --scenario p.json --clusters 600", files));
+    const files = {"p.json": await commandOutput("plan --clusters 300")};
+    const {scenario} = JSON.parse(await commandOutput("plan --scenario p.json --clusters 600", files));
     expect(scenario).toMatchObject({clusters: 600, machines: 12_000});
   });
 
   test("uses the selected price book and commitment", async () => {
-    const onAws = JSON.parse(await outputOf("plan --clusters 60 --price-book aws --commitment 3yr"));
+    const onAws = JSON.parse(await commandOutput("plan --clusters 60 --price-book aws --commitment 3yr"));
     expect(onAws.cost).toMatchObject({currency: "USD", priceBook: "aws", commitment: "3yr", ownBook: ""});
   });
 
   test("shows the 3-year TCO on existing hosts by default", async () => {
-    expect(await outputOf("plan --clusters 60 --format table")).toMatch(
+    expect(await commandOutput("plan --clusters 60 --format table")).toMatch(
       /^3-year TCO +\$[\d,]+ [\s\S]*?existing\s+hosts/m
     );
   });
@@ -88,12 +90,12 @@ describe("headroom plan", () => {
     const book = formatPriceBook(await priceBook("onprem"));
     const expensiveBook = book.replace(/^(onprem\/server-usd,.*?,)30000,35000,52500,/m, "$130000,50000,52500,");
     expect(expensiveBook).not.toBe(book);
-    const custom = JSON.parse(await outputOf("plan --clusters 60 --book mine.csv", {"mine.csv": expensiveBook}));
-    const builtIn = JSON.parse(await outputOf("plan --clusters 60"));
+    const custom = JSON.parse(await commandOutput("plan --clusters 60 --book mine.csv", {"mine.csv": expensiveBook}));
+    const builtIn = JSON.parse(await commandOutput("plan --clusters 60"));
     expect(custom.cost.ownBook).toBe("mine.csv");
     expect(custom.cost.month.plan).toBeGreaterThan(builtIn.cost.month.plan);
     await expect(
-      outputOf("plan --book bad.csv", {"bad.csv": book.replace(/,35000,/, ",-1,")})
+      commandOutput("plan --book bad.csv", {"bad.csv": book.replace(/,35000,/, ",-1,")})
     ).rejects.toThrowErrorMatchingInlineSnapshot(
       `[Error: --book bad.csv: row 2, column likely: must be a number of at least 0, got -1]`
     );
@@ -102,25 +104,27 @@ describe("headroom plan", () => {
 
 describe("unknown price IDs", () => {
   test("are an error in --prices for plan and serve", async () => {
-    await expect(outputOf("plan --prices onprem/server-uds:1")).rejects.toThrowErrorMatchingInlineSnapshot(
+    await expect(commandOutput("plan --prices onprem/server-uds:1")).rejects.toThrowErrorMatchingInlineSnapshot(
       `[Error: --prices must use price IDs from the onprem price book, got "onprem/server-uds". To find an ID, download the price book from the Cost page and see its id column]`
     );
-    await expect(outputOf("plan --prices onprem/server-usd:1 --price-book aws")).rejects.toThrow(
+    await expect(commandOutput("plan --prices onprem/server-usd:1 --price-book aws")).rejects.toThrow(
       /from the aws price book/
     );
-    await expect(outputOf("serve --prices onprem/server-uds:1")).rejects.toThrow(/server-uds/);
+    await expect(commandOutput("serve --prices onprem/server-uds:1")).rejects.toThrow(/server-uds/);
   });
 
   test("are a notice in a plan's scenario file, but an error in compare and sweep flags", async () => {
     const files = {"a.json": '{"prices": {"onprem/server-uds": 1}}', "b.json": '{"priceBook": "aws"}'};
-    const {notices} = JSON.parse(await outputOf("plan --scenario a.json", files));
+    const {notices} = JSON.parse(await commandOutput("plan --scenario a.json", files));
     expect(notices.map(({code}: {code: string}) => code)).toContain("unknown-price");
-    expect(await outputOf("compare a.json b.json --prices onprem/server-usd:1", files)).toMatch(/^A: a\.json/);
-    await expect(outputOf("compare a.json b.json --prices onprem/server-uds:1", files)).rejects.toThrow(
+    expect(await commandOutput("compare a.json b.json --prices onprem/server-usd:1", files)).toMatch(/^A: a\.json/);
+    await expect(commandOutput("compare a.json b.json --prices onprem/server-uds:1", files)).rejects.toThrow(
       /from a price book/
     );
-    await expect(outputOf("sweep --clusters 1,2 --prices onprem/server-uds:1")).rejects.toThrow(/from a price book/);
-    await expect(outputOf("sweep --clusters 1,2 --scenario a.json --job 2 --image a", files)).rejects.toThrow(
+    await expect(commandOutput("sweep --clusters 1,2 --prices onprem/server-uds:1")).rejects.toThrow(
+      /from a price book/
+    );
+    await expect(commandOutput("sweep --clusters 1,2 --scenario a.json --job 2 --image a", files)).rejects.toThrow(
       /server-uds/
     );
   });
@@ -128,7 +132,7 @@ describe("unknown price IDs", () => {
 
 describe("headroom explain", () => {
   test("includes the formula and substituted values at every level of the JSON", async () => {
-    const result = JSON.parse(await outputOf("explain totals.nodes.plan --clusters 300 --format json"));
+    const result = JSON.parse(await commandOutput("explain totals.nodes.plan --clusters 300 --format json"));
     const levels = [result];
     for (const level of levels) levels.push(...(level.terms ?? []));
     expect(levels.length).toBeGreaterThan(20);
@@ -141,7 +145,7 @@ describe("headroom explain", () => {
 
 describe("headroom serve", () => {
   const address = "http://127.0.0.1:3000/";
-  const serve = (flags: string) => outputOf(`serve ${flags}`, {"empty.json": "{}"}, {serve: async () => address});
+  const serve = (flags: string) => commandOutput(`serve ${flags}`, {"empty.json": "{}"}, {serve: async () => address});
 
   test("prints the bare address without scenario flags", async () => {
     expect(await serve("--port 3000")).toBe(`${address}\n`);

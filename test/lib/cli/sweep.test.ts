@@ -2,14 +2,14 @@ import {Job} from "kubernetes-models/batch/v1/Job";
 import {describe, expect, test} from "vitest";
 import {parse} from "yaml";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
-import {formatSweepFlags, buildSweepJobManifest} from "../../../src/lib/cli/sweep.js";
+import {buildSweepJobManifest, formatSweepFlags} from "../../../src/lib/cli/sweep.js";
 import {formatPriceBook} from "../../../src/lib/cost/custom-price-book.js";
 import {toYaml} from "../../../src/lib/operations/config/template-renderer.js";
 import type {SweepGrid} from "../../../src/lib/sweep/grid.js";
 import {commandLine} from "../../cli-files.js";
 import {tables} from "../../config-context.js";
 import {priceBook} from "../../library.js";
-import {gridFrom} from "../sweep/grids.js";
+import {buildTestGrid} from "../sweep/grids.js";
 
 const sweep = (args: string, files: Record<string, string> = {}) => commandLine(`sweep ${args}`, files);
 
@@ -44,7 +44,7 @@ const jobFor = (grid: SweepGrid) => parse(toYaml(buildSweepJobManifest({...input
 
 describe("Kubernetes Job for a sweep", () => {
   test("is an indexed Job that is valid against the batch/v1 schema", () => {
-    const job = jobFor(gridFrom({clusters: "100..15000/log50", "regions-count": "1..5"}, {edition: "pro"}));
+    const job = jobFor(buildTestGrid({clusters: "100..15000/log50", "regions-count": "1..5"}, {edition: "pro"}));
     new Job(job).validate();
     expect(() => new Job({...job, spec: {...job.spec, completions: "7"}}).validate()).toThrow();
     expect(job.spec).toMatchObject({
@@ -65,7 +65,7 @@ describe("Kubernetes Job for a sweep", () => {
   });
 
   test("passes flags that parse back to the same grid", () => {
-    const grid = gridFrom(
+    const grid = buildTestGrid(
       {machines: "1000..9000/5", clusters: "100,200", managementClusters: "auto,3"},
       {
         regions: [
@@ -82,7 +82,7 @@ describe("Kubernetes Job for a sweep", () => {
   });
 
   test("escapes dollar signs so that Kubernetes does not expand them", () => {
-    const {args} = jobFor(gridFrom({clusters: "1,2"}, {name: "$(HOSTNAME) $$"})).spec.template.spec.containers[0];
+    const {args} = jobFor(buildTestGrid({clusters: "1,2"}, {name: "$(HOSTNAME) $$"})).spec.template.spec.containers[0];
     expect(args).toContain("--name=$$(HOSTNAME) $$$$");
   });
 });

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
-import {measureDisplayWidth, formatTerminalTable, wrapText} from "../../../src/lib/text/terminal.js";
-import {outputOf} from "../../cli-files.js";
+import {formatTerminalTable, measureDisplayWidth, wrapText} from "../../../src/lib/text/terminal.js";
+import {commandOutput} from "../../cli-files.js";
 
 const longLines = (text: string) => text.split("\n").filter((line) => measureDisplayWidth(line) > 100);
 
@@ -20,7 +20,7 @@ const plans = {
 describe("plan fits in 100 columns", () => {
   // The details include the summary. A short horizon keeps the budget simulation fast.
   test.each(Object.entries(plans))("with the %s scenario", async (_, flags) => {
-    expect(longLines(await outputOf(`plan --details --horizon 2 ${flags}`))).toEqual([]);
+    expect(longLines(await commandOutput(`plan --details --horizon 2 ${flags}`))).toEqual([]);
   });
 });
 
@@ -32,7 +32,7 @@ describe("other reports fit in 100 columns", () => {
     "risk --format table --draws 100 --clusters 3000 --provider aws",
     "explain cost.month.plan --clusters 300"
   ])("headroom %s", async (line) => {
-    expect(longLines(await outputOf(line))).toEqual([]);
+    expect(longLines(await commandOutput(line))).toEqual([]);
   });
 
   test.each([2, 3, 5])("compare with %i scenarios", async (count) => {
@@ -41,7 +41,7 @@ describe("other reports fit in 100 columns", () => {
       JSON.stringify({clusters: 10 + 2_000 * index, provider: "aws", horizon: 1})
     ]);
     const line = `compare ${files.map(([name]) => name).join(" ")}`;
-    expect(longLines(await outputOf(line, Object.fromEntries(files)))).toEqual([]);
+    expect(longLines(await commandOutput(line, Object.fromEntries(files)))).toEqual([]);
   });
 });
 
@@ -49,21 +49,21 @@ describe("plan --format table", () => {
   const titles = (text: string) => [...text.matchAll(/\n\n([A-Z][\w ]*\w).*:$/gm)].map(([, title]) => title);
 
   test("shows the BOM, cost, closest limits and warnings after the summary", async () => {
-    const text = await outputOf("plan --format table --clusters 300 --provider aws --horizon 1");
+    const text = await commandOutput("plan --format table --clusters 300 --provider aws --horizon 1");
     expect(titles(text)).toEqual(["Bill of materials", "Cost", "Limits you will reach first", "Warnings"]);
     expect(text.trimEnd().split("\n").at(-1)).toContain("--details");
   });
 
   test("shows the remaining sections with --details", async () => {
-    const text = await outputOf("plan --details");
+    const text = await commandOutput("plan --details");
     expect(titles(text)).toEqual(expect.arrayContaining(["Action plan", "Optional tiers", "All limits", "Notes"]));
     expect(text).not.toContain("--details");
   });
 
   test("totals the purchased instance sizes, not the required sizes", async () => {
     const flags = "--clusters 600 --provider aws --horizon 1";
-    const {bought, totals} = JSON.parse(await outputOf(`plan ${flags}`));
-    const [, row = ""] = /^Required today(.*)$/m.exec(await outputOf(`plan --format table ${flags}`)) ?? [];
+    const {bought, totals} = JSON.parse(await commandOutput(`plan ${flags}`));
+    const [, row = ""] = /^Required today(.*)$/m.exec(await commandOutput(`plan --format table ${flags}`)) ?? [];
     const {instances, vcpu, memoryGiB} = bought.totals;
 
     expect(memoryGiB.plan).toBeGreaterThan(totals.memoryGiB.plan);
@@ -75,7 +75,7 @@ describe("plan --format table", () => {
 
 describe("hardware labels in reports", () => {
   test.each(["plan", "grow"])("%s labels the hardware required today and the hardware to reserve", async (command) => {
-    const text = await outputOf(`${command} --format table --clusters 300 --to 1500 --by 2029-12`);
+    const text = await commandOutput(`${command} --format table --clusters 300 --to 1500 --by 2029-12`);
     expect(text).toMatch(/^Required today.*\nReserve now \(covers growth to \w+ \d{4}\): \d+ vCPU/m);
   });
 });

@@ -2,10 +2,10 @@ import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {formatRoundedNumber} from "../../../src/lib/text/format.js";
 import {commandLine} from "../../cli-files.js";
+import {formatSnapshot, lines} from "../../cluster-snapshot.js";
 import {pricedCatalog} from "../../library.js";
-import {lines, written} from "../../own-cluster.js";
-import {healthyResponses, vectorResponse} from "../operations/health-check/prometheus-responses.js";
 import {concurrentJob, fioFile, fioJob} from "../operations/health-check/fio-results.js";
+import {healthyResponses, vectorResponse} from "../operations/health-check/prometheus-responses.js";
 
 const [cluster, machineObject] = ["Cluster", "Machine"].map((kind) => ({apiVersion: "cluster.x-k8s.io/v1beta2", kind}));
 const files: Record<string, string> = {
@@ -65,7 +65,11 @@ describe("headroom verify", () => {
 
   test("takes the fleet size from Prometheus unless a flag sets it", async () => {
     const provider = vectorResponse(["1700", {resource: "awsmachines"}]);
-    files["fleet.json"] = JSON.stringify({clusters: vectorResponse(["85"]), machines: vectorResponse(["1700"]), provider});
+    files["fleet.json"] = JSON.stringify({
+      clusters: vectorResponse(["85"]),
+      machines: vectorResponse(["1700"]),
+      provider
+    });
     const verifyFleet = async (flags: string) => {
       const {output} = await headroom(`verify --prometheus fleet.json --format json${flags}`);
       const {demand, limits} = JSON.parse(output).prometheus;
@@ -96,14 +100,16 @@ describe("headroom verify", () => {
       );
       const machine = priced.bought?.lines.find(({lineId}) => lineId === "mc1-control-plane")?.memoryGiB.plan ?? 0;
       expect(machine).toBeGreaterThan(0);
-      expect(over).toContain(`the limit is ${formatRoundedNumber(Math.round(0.6 * machine))} GiB at the planned node size`);
+      expect(over).toContain(
+        `the limit is ${formatRoundedNumber(Math.round(0.6 * machine))} GiB at the planned node size`
+      );
     }
   });
 
   test("--cluster uses the smallest etcd member quota and reports it once", async () => {
     const raised = "etcd --quota-backend-bytes=8589934592";
     const members = lines.flatMap((line) => (line.startsWith("etcd") ? [raised, "etcd", raised] : line));
-    files["cluster.txt"] = written(members).replace("1.5e+09", "1.8e+09");
+    files["cluster.txt"] = formatSnapshot(members).replace("1.5e+09", "1.8e+09");
     const {output, over} = await headroom("verify --cluster cluster.txt");
     expect(over).toBe("targets missed: the etcd database is 1,800 MB; the limit is 1,611 MB (75% of your 2 GiB quota)");
     expect(output).toMatch(/^Address the etcd quota first: the database is 84% full/);
@@ -112,7 +118,7 @@ describe("headroom verify", () => {
   });
 
   test("--cluster reports that the etcd quota is unknown if it was not collected", async () => {
-    files["managed.txt"] = written(lines.map((line) => (line.startsWith("etcd") ? "unread etcd" : line)));
+    files["managed.txt"] = formatSnapshot(lines.map((line) => (line.startsWith("etcd") ? "unread etcd" : line)));
     const {output} = await headroom("verify --cluster managed.txt");
     expect(output.replace(/\s+/g, " ")).toContain("your actual quota is unknown");
   });

@@ -1,6 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {type ComparedPlan, comparePlanHardwareAndCost, comparePlansInFull} from "../../../src/lib/compare/compare.js";
-import {formatComparisonSummary, formatPullRequestComment, buildComparisonRecords} from "../../../src/lib/export/compare.js";
+import {
+  buildComparisonRecords,
+  formatComparisonSummary,
+  formatPullRequestComment
+} from "../../../src/lib/export/compare.js";
 import {formatComparisonReport} from "../../../src/lib/export/compare-text.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";

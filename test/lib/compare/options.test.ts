@@ -4,7 +4,7 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
-import {regionsNamed} from "../layout/fleets.js";
+import {numberedRegions} from "../layout/fleets.js";
 
 const today = "2026-11-22";
 const baseline = {clusters: 350};
@@ -77,9 +77,9 @@ describe("comparison option names", () => {
     );
 
   test("names only the settings that tell the options apart", () => {
-    const two = {regions: regionsNamed(2), platform: "rancher"} as const;
+    const two = {regions: numberedRegions(2), platform: "rancher"} as const;
     const larger = {...two, clusters: 600, machines: 15_430};
-    expect(names({...two, clusters: 350, machines: 9_000}, larger, {...larger, regions: regionsNamed(3)})).toEqual([
+    expect(names({...two, clusters: 350, machines: 9_000}, larger, {...larger, regions: numberedRegions(3)})).toEqual([
       "350 clusters, 2 regions",
       "600 clusters, 2 regions",
       "600 clusters, 3 regions"

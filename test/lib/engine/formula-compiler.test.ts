@@ -2,9 +2,9 @@ import {describe, expect, test} from "vitest";
 import {
   compileFormula,
   evaluateFormula,
-  roundUpToOdd,
+  evaluateFormulaOnSamples,
   roundHalfUp,
-  evaluateFormulaOnSamples
+  roundUpToOdd
 } from "../../../src/lib/engine/formula-compiler.js";
 
 const evaluate = (text: string, ...terms: number[]) => evaluateFormula(compileFormula(text, terms.length), terms);

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {formula, formulaFromTemplate, formatOperandGroups} from "../../../src/lib/engine/formula.js";
+import {formatOperandGroups, formula, formulaFromTemplate} from "../../../src/lib/engine/formula.js";
 
 describe("formula definitions", () => {
   test("evaluates and renders named terms in order", () => {
@@ -29,6 +29,9 @@ describe("formula definitions", () => {
   });
 
   test("renders terms in fixed-size groups", () => {
-    expect(formatOperandGroups(2, ["a", "b", "c", "d"], (count, size) => `${count} × ${size}`)).toEqual(["a × b", "c × d"]);
+    expect(formatOperandGroups(2, ["a", "b", "c", "d"], (count, size) => `${count} × ${size}`)).toEqual([
+      "a × b",
+      "c × d"
+    ]);
   });
 });

@@ -3,10 +3,10 @@ import {fixedEstimate} from "../../../src/lib/engine/estimates.js";
 import {formula, variadicFormula} from "../../../src/lib/engine/formula.js";
 import {memoize} from "../../../src/lib/engine/memoize.js";
 import {
-  getActiveEvaluator,
   evaluateAsNumbers,
   figure,
   fromScenario,
+  getActiveEvaluator,
   lazy,
   toConcreteNumber,
   withLocation

@@ -1,9 +1,9 @@
 import {csvParse} from "d3";
 import {strFromU8, unzipSync} from "fflate";
 import {describe, expect, test} from "vitest";
-import {type DetailedBomRow, buildDetailedBomColumns} from "../../../src/lib/export/detailed-bom.js";
-import {buildOrderWorkbook} from "../../../src/lib/export/workbooks.js";
+import {buildDetailedBomColumns, type DetailedBomRow} from "../../../src/lib/export/detailed-bom.js";
 import {formatDetailedBomCsv} from "../../../src/lib/export/plan.js";
+import {buildOrderWorkbook} from "../../../src/lib/export/workbooks.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {defineColumn} from "../../../src/lib/text/columns.js";

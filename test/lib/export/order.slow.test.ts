@@ -4,8 +4,8 @@ import {strFromU8, unzipSync} from "fflate";
 import {readSheet} from "read-excel-file/node";
 import {describe, expect, test} from "vitest";
 import {buildDetailedBomColumns} from "../../../src/lib/export/detailed-bom.js";
+import {buildOrderListRows, formatOrderListCsv} from "../../../src/lib/export/order.js";
 import {buildOrderWorkbook, buildQuoteRequestWorkbook} from "../../../src/lib/export/workbooks.js";
-import {formatOrderListCsv, buildOrderListRows} from "../../../src/lib/export/order.js";
 import {addMonths} from "../../../src/lib/growth/dates.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
@@ -126,7 +126,10 @@ describe("order list and workbooks", () => {
     const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
     const rows = buildOrderListRows(...order);
     expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
-    expect(buildOrderListRows(...order, "2027-09-15")[0]).toMatchObject({orderBy: "2027-06-15", neededBy: "2027-09-15"});
+    expect(buildOrderListRows(...order, "2027-09-15")[0]).toMatchObject({
+      orderBy: "2027-06-15",
+      neededBy: "2027-09-15"
+    });
     const purchases = rows.filter(({list, item}) => list === "later" && !item.includes("management cluster"));
     const later = purchases.filter(({orderBy = ""}) => orderBy > TODAY);
     expect(later.length).toBeGreaterThan(0);
@@ -142,7 +145,9 @@ describe("order list and workbooks", () => {
 
   test("writes totals as formulas with cached results, and user text as plain text", async () => {
     const order = buildOrderInputs({...metal, name: "=1+1|2", regions: [{name: "=A1", share: 1}]}, 36);
-    const parts = unzipSync(new Uint8Array(await (await buildOrderWorkbook("", buildDetailedBomColumns(order[0]), ...order)).arrayBuffer()));
+    const parts = unzipSync(
+      new Uint8Array(await (await buildOrderWorkbook("", buildDetailedBomColumns(order[0]), ...order)).arrayBuffer())
+    );
     const readPart = (path: string) => strFromU8(parts[`xl/${path}.xml`] ?? new Uint8Array());
     const listFormulas = (xml: string) =>
       Array.from(xml.matchAll(/<c r="(\w+)"[^>]*><f>([^<]*)<\/f><v>([^<]*)<\/v>/g), (found) => found.slice(1));
@@ -197,7 +202,9 @@ describe("order list and workbooks", () => {
   });
 
   test("includes quantities but no prices in the vendor workbook", async () => {
-    const parts = unzipSync(new Uint8Array(await (await buildQuoteRequestWorkbook(...buildOrderInputs(metal, 36))).arrayBuffer()));
+    const parts = unzipSync(
+      new Uint8Array(await (await buildQuoteRequestWorkbook(...buildOrderInputs(metal, 36))).arrayBuffer())
+    );
     expect(Object.keys(parts).filter((path) => /sheet\d\.xml$/.test(path))).toHaveLength(1);
     const sheet = strFromU8(parts["xl/worksheets/sheet1.xml"] ?? new Uint8Array());
     expect(sheet).toMatch(/r="C2"[^>]*><v>4</);
@@ -249,7 +256,9 @@ describe("tiers and disk targets in the order list", () => {
   });
 
   test("the vendor workbook has etcd's latency target", async () => {
-    const [headings = [], ...rows] = await readSheet(Buffer.from(await (await buildQuoteRequestWorkbook(...xl)).arrayBuffer()));
+    const [headings = [], ...rows] = await readSheet(
+      Buffer.from(await (await buildQuoteRequestWorkbook(...xl)).arrayBuffer())
+    );
     const etcd = rows.filter((row) => row.at(-2) === "Dedicated etcd");
 
     expect(headings.slice(-2)).toEqual(["Tier", LATENCY]);

@@ -14,7 +14,7 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {aws} from "../../priced.js";
 import {tries} from "../../tries.js";
-import {placed, regionsNamed} from "../layout/fleets.js";
+import {multiRegionScenario, numberedRegions} from "../layout/fleets.js";
 
 /** The fleet from defects A7 and A9: two equal regions with the same prices. */
 const twoRegions: ScenarioInput = {
@@ -22,7 +22,7 @@ const twoRegions: ScenarioInput = {
   machines: 3_100,
   priceBook: "aws",
   basis: "guide",
-  regions: regionsNamed(2)
+  regions: numberedRegions(2)
 };
 
 const analyzeFailures = (input: ScenarioInput, tables = catalog) => {
@@ -80,7 +80,7 @@ describe("failure analysis", () => {
 
   test("sizes failover hardware as a two-region plan minus the surviving hardware", () => {
     const fleet = {clusters: 1_500, layout: "regional", fleetController: true} as const;
-    const {rows, planned} = analyzeFailures({...fleet, regions: regionsNamed(3)});
+    const {rows, planned} = analyzeFailures({...fleet, regions: numberedRegions(3)});
     const regions = ["r1", "r3"].map((name) => ({name, share: 0.5}));
     const after = plan({...fleet, regions, managementClusters: 2}, catalog);
     const surviving = planned.bill.filter(({region}) => region !== "r2");
@@ -133,7 +133,7 @@ describe("failure analysis", () => {
 
   test("takes hosted control planes down with their management cluster", () => {
     const hosted = {controlPlaneMachines: 0, hostedControlPlanes: "hypershift"} as const;
-    const singleLayout = {clusters: 200, machines: 4_000, regions: regionsNamed(2), layout: "single"} as const;
+    const singleLayout = {clusters: 200, machines: 4_000, regions: numberedRegions(2), layout: "single"} as const;
     expect(summarizeRows({...singleLayout, ...hosted}).slice(1)).toEqual([
       ["management-cluster", "mc1", 200, 0, "restored", false],
       ["region", "r1", 200, 0, "restored", false],
@@ -175,7 +175,7 @@ describe("failure analysis", () => {
     const {rows} = analyzeFailures({
       clusters: 20_000,
       machines: 400_000,
-      regions: regionsNamed(2),
+      regions: numberedRegions(2),
       layout: "regional",
       managementClusters: 2,
       basis: "guide"
@@ -210,7 +210,7 @@ describe("failure analysis", () => {
 
   test("has consistent cluster counts and finite, non-negative figures for any fleet", () => {
     fc.assert(
-      fc.property(placed, (input) => {
+      fc.property(multiRegionScenario, (input) => {
         const {rows, planned} = analyzeFailures(input);
         const {clusters, regions, hostedControlPlanes} = planned.scenario;
         const lost = rows.filter(({scope}) => scope === "region");
@@ -253,13 +253,13 @@ describe("failure analysis", () => {
   test("reports whether centralized metrics survive the loss of each region", () => {
     const regions = (input: ScenarioInput) => analyzeFailures(input).rows.filter(({scope}) => scope === "region");
     const central = {clusters: 100, centraliseMetrics: true};
-    const [first, second] = regions({...central, regions: regionsNamed(2)});
+    const [first, second] = regions({...central, regions: numberedRegions(2)});
     for (const row of [first, ...regions(central)]) {
       expect(row?.message).toContain("Centralized metrics are unavailable for all clusters");
       expect(row && formatFailureSummary(row, catalog)).toContain("centralized metrics unavailable");
     }
     expect(second?.message).toContain(`Centralized metrics remain available in ${first?.id}`);
-    expect(JSON.stringify(regions({clusters: 100, regions: regionsNamed(2)}))).not.toContain("metrics");
+    expect(JSON.stringify(regions({clusters: 100, regions: numberedRegions(2)}))).not.toContain("metrics");
   });
 });
 

@@ -1,21 +1,19 @@
 import {describe, expect, test} from "vitest";
 import {checkExistingNodeCapacity, recommendNodeUpgrades} from "../../../src/lib/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {forecastHeadroom, computeCurrentHeadroom} from "../../../src/lib/growth/headroom/table.js";
-import {summarizeExistingNodes, parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../src/lib/operations/health-check/snapshot.js";
+import {computeCurrentHeadroom, forecastHeadroom } from "../../../src/lib/growth/headroom/table.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
-import {
-  inferScenarioFromSnapshot,
-  parseClusterSnapshot,
-  summarizeExistingNodes
-} from "../../../src/lib/operations/health-check/snapshot.js";
+import {inferScenarioFromSnapshot, 
+  inferScenarioFromSnapshot,parseClusterSnapshot, 
+  parseClusterSnapshot,summarizeExistingNodes, 
+  summarizeExistingNodes} from "../../../src/lib/operations/health-check/snapshot.js";
 import {findRequiredNodeUpgrades} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {buildOverviewForecast} from "../../../src/lib/queries/overview.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../../src/lib/sizing/nodes/existing-nodes.js";
 import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
+import {formatSnapshot, lines } from "../../cluster-snapshot.js";
 import {catalog, verify} from "../../library.js";
-import {lines, written} from "../../own-cluster.js";
 
 const fleet = (clusters: number) => plan({clusters, machines: 22 * clusters, provider: "aws"}, catalog);
 const buildNodes = (workers: number, workerGiB: number, controlPlaneVcpu = 4) =>
@@ -75,7 +73,7 @@ describe("capacity check of a running cluster's nodes", () => {
 
   const planFromSnapshot = (line: string, by: string) =>
     plan(
-      inferScenarioFromSnapshot(parseClusterSnapshot(written(lines).replace(line, by)), verify().queries, catalog),
+      inferScenarioFromSnapshot(parseClusterSnapshot(formatSnapshot(lines).replace(line, by)), verify().queries, catalog),
       catalog
     );
 
@@ -90,7 +88,7 @@ describe("capacity check of a running cluster's nodes", () => {
   });
 
   test("does not count platform pods against the control plane when workers exist", () => {
-    const snapshot = written(lines)
+    const snapshot = formatSnapshot(lines)
       .replace(/ 140\b/g, " 40")
       .replaceAll(" 3100", " 800");
     const planned = plan(inferScenarioFromSnapshot(parseClusterSnapshot(snapshot), verify().queries, catalog), catalog);
@@ -118,7 +116,7 @@ describe("capacity check of a running cluster's nodes", () => {
   });
 
   test("lists the urgent etcd quota and resize actions first in the forecast", () => {
-    const file = written(lines).replace("1.5e+09", "2.0e+09").replace("4 16384256Ki", "2 4148044Ki");
+    const file = formatSnapshot(lines).replace("1.5e+09", "2.0e+09").replace("4 16384256Ki", "2 4148044Ki");
     const {actions} = buildOverviewForecast(
       forecastGrowth(
         inferScenarioFromSnapshot(parseClusterSnapshot(file), verify().queries, catalog),
@@ -156,7 +154,7 @@ describe("capacity check of a running cluster's nodes", () => {
     ["4e9 5", "8.2e9 5", "api-memory", "Resize the control plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
     ["5020", "5032", "api-cpu", "Resize the control plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
   ])("recommends a resize that relieves a tight limit when usage rises from %s to %s", (from, to, id, what) => {
-    const snapshot = parseClusterSnapshot(written(lines).replaceAll(from, to));
+    const snapshot = parseClusterSnapshot(formatSnapshot(lines).replaceAll(from, to));
     const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);
     const limitsOn = (candidate: Plan) =>
       runHealthCheck({own: snapshot}, candidate, {...verify(), catalog}).measured?.limits ?? [];

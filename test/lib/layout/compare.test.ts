@@ -9,12 +9,11 @@ import {planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
-import {inputsOf} from "../../inputs-of.js";
+import {evaluate} from "../../explanation-checker.js";
+import {collectExplanationInputs} from "../../explanation-inputs.js";
 import {catalog, pricedCatalog} from "../../library.js";
-import {evaluate} from "../../sound.js";
-import {withPlaces} from "./region-coordinates.js";
-import {regionsNamed} from "./fleets.js";
-import {withPlaces} from "./region-coordinates.js";
+import {numberedRegions} from "./fleets.js";
+import {withPlaces, withPlaces} from "./region-coordinates.js";
 
 const regions = ["a", "b", "c", "d"].map((name) => ({name, share: 0.25}));
 
@@ -33,7 +32,7 @@ describe("layout comparison", () => {
 
   const inputs: ScenarioInput[] = [
     {clusters: 60},
-    {clusters: 1_500, regions: regionsNamed(3), residency: ["r2"], regionRtt: {"r1/r3": 120}},
+    {clusters: 1_500, regions: numberedRegions(3), residency: ["r2"], regionRtt: {"r1/r3": 120}},
     {
       clusters: 300,
       regions: ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}))
@@ -54,7 +53,7 @@ describe("layout comparison", () => {
           const explanation = explainLayoutFigure(option, path, withPlaces);
           expect(explanation.value, path).toBe(numberAt(option, path));
           expect(evaluate(explanation)).toBe(explanation.value);
-          for (const leaf of inputsOf(explanation)) {
+          for (const leaf of collectExplanationInputs(explanation)) {
             if (leaf.field) expect(Object.hasOwn(fields, leaf.field)).toBe(true);
             else expect([leaf.cell?.file, leaf.source, leaf.section, leaf.kind].every(Boolean), path).toBe(true);
           }

@@ -6,11 +6,11 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {scenario} from "../../scenarios.js";
 
 /** Returns equally sized regions named r1, r2 and so on. */
-export const regionsNamed = (count: number): Region[] =>
+export const numberedRegions = (count: number): Region[] =>
   Array.from({length: count}, (_, index) => ({name: `r${index + 1}`, share: 1 / count}));
 
 /** Generates scenarios, some with data residency requirements and explicit RTTs between regions. */
-export const placed: fc.Arbitrary<ScenarioInput> = fc
+export const multiRegionScenario: fc.Arbitrary<ScenarioInput> = fc
   .tuple(scenario, fc.nat(1_023), fc.nat(1_000))
   .map(([input, bits, ms]) => {
     const names = (input.regions ?? []).map(({name}) => name);

@@ -5,13 +5,12 @@ import {estimateRttFromDistance, getRttBetweenRegions} from "../../../src/lib/la
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog, reference} from "../../library.js";
-import {withPlaces} from "./region-coordinates.js";
-import {regionsNamed} from "./fleets.js";
-import {withPlaces} from "./region-coordinates.js";
+import {numberedRegions} from "./fleets.js";
+import {withPlaces, withPlaces} from "./region-coordinates.js";
 
 const findRtt = (input: ScenarioInput, from = catalog) =>
   evaluateAsNumbers(() =>
-    getRttBetweenRegions("r1", "r2", completeScenario({regions: regionsNamed(2), ...input}, from), from)
+    getRttBetweenRegions("r1", "r2", completeScenario({regions: numberedRegions(2), ...input}, from), from)
   );
 
 const regionsAt = (...priceRegions: string[]) =>

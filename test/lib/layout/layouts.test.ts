@@ -8,7 +8,7 @@ import {checkScenario} from "../../../src/lib/scenario/file.js";
 import {findClusterctlRateLimit} from "../../../src/lib/sizing/placement/recovery-time.js";
 import {catalog} from "../../library.js";
 import {tries} from "../../tries.js";
-import {placed, regionsNamed} from "./fleets.js";
+import {multiRegionScenario, numberedRegions} from "./fleets.js";
 
 const listOptions = (input: ScenarioInput) => planAllLayouts(input, catalog);
 const table = (input: ScenarioInput) =>
@@ -29,26 +29,26 @@ function numbersIn(value: unknown, path = ""): [string, number][] {
 describe("layout options", () => {
   test("switches from Single to Regional above 500 clusters in three regions", () => {
     const current = (clusters: number) =>
-      listOptions({clusters, regions: regionsNamed(3)}).find(({isCurrent}) => isCurrent)?.id;
+      listOptions({clusters, regions: numberedRegions(3)}).find(({isCurrent}) => isCurrent)?.id;
     expect([current(500), current(501)]).toEqual(["single", "regional"]);
   });
 
   test("offers the default layout as automatic even when another one is selected", () => {
-    const fleet = {clusters: 140, regions: regionsNamed(2)};
+    const fleet = {clusters: 140, regions: numberedRegions(2)};
     const single = (input: ScenarioInput) => listOptions(input).find(({id}) => id === "single");
     expect(single({...fleet, layout: "regional"})?.plan).toEqual(single(fleet)?.plan);
     expect(single({...fleet, layout: "regional"})?.input.layout).toBe("auto");
   });
 
   test("reports each layout's blast radius for a management cluster and a region", () => {
-    expect(table({clusters: 1_500, regions: regionsNamed(3)})).toEqual([
+    expect(table({clusters: 1_500, regions: numberedRegions(3)})).toEqual([
       ["single", 1, 1, 1],
       ["sharded", 1, 1, 1],
       ["multi", 3, 0.3333, 1],
       ["regional", 3, 0.3333, 0.3333],
       ["hierarchical", 3, 0.3333, 0.3333]
     ]);
-    expect(table({clusters: 15_000, machines: 100_000, regions: regionsNamed(10), basis: "guide"})).toEqual([
+    expect(table({clusters: 15_000, machines: 100_000, regions: numberedRegions(10), basis: "guide"})).toEqual([
       ["single", 1, 1, 1],
       ["sharded", 1, 1, 1],
       ["multi", 30, 0.0333, 1],
@@ -60,7 +60,7 @@ describe("layout options", () => {
   test("includes remotely managed regions in the blast radius of their managing region", () => {
     const [, , , regional] = listOptions({
       clusters: 40,
-      regions: regionsNamed(4),
+      regions: numberedRegions(4),
       managementClusters: 2,
       layout: "regional",
       fleetController: true
@@ -80,7 +80,7 @@ describe("layout options", () => {
 
   test("advises against stretching etcd across regions at any RTT", () => {
     const stretched = (regionRtt: Record<string, number>, count: number) =>
-      listOptions({regions: regionsNamed(count), regionRtt})[3]?.stretched;
+      listOptions({regions: numberedRegions(count), regionRtt})[3]?.stretched;
     expect(stretched({"r1/r2": 40, "r2/r3": 140, "r3/r1": 90}, 3)).toContain(
       "Between r2 and r3, every write would wait 140 ms"
     );
@@ -91,7 +91,7 @@ describe("layout options", () => {
 
   test("matches plan() for every layout, with blast radius shares between 0 and 1", () => {
     fc.assert(
-      fc.property(placed, (input) => {
+      fc.property(multiRegionScenario, (input) => {
         const options = listOptions(input);
         expect(options.map(({id}) => id)).toEqual(comparedLayouts);
         expect(options.filter(({isCurrent}) => isCurrent)).toHaveLength(1);

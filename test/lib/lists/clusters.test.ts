@@ -3,7 +3,7 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {parseClusterList} from "../../../src/lib/lists/clusters.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
-import {validateFieldValue, profileCountKeys, parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
+import {parseClusterProfiles, profileCountKeys, validateFieldValue} from "../../../src/lib/scenario/parse.js";
 import {operations} from "../../library.js";
 
 describe("cluster list import", () => {

@@ -13,7 +13,9 @@ async function importList(flag: string, source: string) {
   const messages: string[] = [];
   const bytes = source.includes("\n") ? Buffer.from(source) : readFileSync(`test/fixtures/lists/${source}`);
   const files = cliFiles({table: (_, form) => decodeTableFile(bytes, form), say: (line) => messages.push(line)});
-  const {input} = await resolveScenarioWithPrices(await createCommandContext(parseArguments(["plan", `--${flag}`, "list.txt"]), catalog, files));
+  const {input} = await resolveScenarioWithPrices(
+    await createCommandContext(parseArguments(["plan", `--${flag}`, "list.txt"]), catalog, files)
+  );
   return {scenario: completeScenario(input, catalog), messages: messages.join("\n")};
 }
 

@@ -1,21 +1,20 @@
 import {describe, expect, test} from "vitest";
 import {listDataTemplates, readDataFile} from "../../../src/data/read-data.js";
 import {loadConfigTables} from "../../../src/lib/catalog/load.js";
-import {assessRunningCluster} from "../../../src/lib/operations/cluster-assessment.js";
+import {assessRunningCluster, assessRunningCluster} from "../../../src/lib/operations/cluster-assessment.js";
 import {isFlagSupported} from "../../../src/lib/operations/config/flags.js";
-import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../src/lib/operations/health-check/snapshot.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
-import {assessRunningCluster} from "../../../src/lib/operations/cluster-assessment.js";
+import {inferScenarioFromSnapshot, parseClusterSnapshot } from "../../../src/lib/operations/health-check/snapshot.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {capiVersions} from "../../../src/lib/scenario/fields.js";
+import {formatSnapshot, lines } from "../../cluster-snapshot.js";
 import {catalog, library, verify} from "../../library.js";
-import {lines, written} from "../../own-cluster.js";
 
 const tables = {...loadConfigTables(readDataFile, listDataTemplates, library), ...verify()};
 
 /** Assesses the sample snapshot after applying the text replacements. */
 function assessSnapshot(...changes: readonly (readonly [from: string | RegExp, to: string])[]) {
-  const text = changes.reduce((all, [from, to]) => all.replace(from, to), written(lines));
+  const text = changes.reduce((all, [from, to]) => all.replace(from, to), formatSnapshot(lines));
   const snapshot = parseClusterSnapshot(text);
   const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);
   const {limits} = runHealthCheck({own: snapshot}, planned, {...verify(), catalog}).measured ?? {};
@@ -143,7 +142,7 @@ describe("remediation steps for a running cluster", () => {
   });
 
   test("address node shortages in order of urgency, then the provider's VM limit", () => {
-    const snapshot = parseClusterSnapshot(written(lines));
+    const snapshot = parseClusterSnapshot(formatSnapshot(lines));
     const scenario = {
       ...inferScenarioFromSnapshot(snapshot, verify().queries, catalog),
       clusters: 900,

@@ -9,7 +9,7 @@ import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog, library, operations} from "../../library.js";
-import {folderOfFile} from "../../temporary.js";
+import {tempDirForFile} from "../../temporary.js";
 
 const tables = selectOperationsPageTables(library);
 const listChecks = (input: ScenarioInput) => checkProviderLimits(plan(input, catalog), tables, catalog);
@@ -164,7 +164,7 @@ describe("provider limit checks", () => {
   });
 });
 
-const directory = folderOfFile();
+const directory = tempDirForFile();
 
 /** Writes the files and runs promtool. Returns its output on failure, or an empty string. */
 function promtool(args: readonly string[], files: Readonly<Record<string, string>>): string {

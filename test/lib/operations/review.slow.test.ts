@@ -9,14 +9,14 @@ import {parseClusterSnapshot} from "../../../src/lib/operations/health-check/sna
 import {estimateObservedGrowth} from "../../../src/lib/operations/observed-growth.js";
 import type {ClusterReview} from "../../../src/lib/operations/review.js";
 import {cliFiles} from "../../cli-files.js";
+import {formatSnapshot, lines, snapshotOn} from "../../cluster-snapshot.js";
 import {catalog, verify} from "../../library.js";
-import {lines, lookOn, written} from "../../own-cluster.js";
 
 /** Returns the 15th of a month in 2026. */
 const day = (month: number) => `2026-${String(month).padStart(2, "0")}-15`;
 /** Builds monthly snapshots that end in December 2026. A count of zero skips that month. */
 const monthlySnapshots = (...clusters: number[]) =>
-  clusters.flatMap((count, index) => (count ? lookOn(day(13 - clusters.length + index), count) : []));
+  clusters.flatMap((count, index) => (count ? snapshotOn(day(13 - clusters.length + index), count) : []));
 
 /** Runs a command on a folder of snapshots named 1.txt, 2.txt and so on. `saved` is the content of plan.json. */
 async function headroom(line: string, snapshots: readonly string[], saved: object = {}) {
@@ -70,16 +70,16 @@ describe("growth rate from snapshots", () => {
 
   test("is unavailable from one snapshot, or from two that are a week apart", () => {
     expect(computeGrowthRate(monthlySnapshots(100))).toMatchObject({trends: [], notes: []});
-    expect(computeGrowthRate([lookOn("2026-12-08", 100), lookOn("2026-12-15", 110)])).toMatchObject({
+    expect(computeGrowthRate([snapshotOn("2026-12-08", 100), snapshotOn("2026-12-15", 110)])).toMatchObject({
       trends: [],
       notes: [expect.stringMatching(/^No growth rate is available yet/)]
     });
   });
 
   test("ignores snapshots that are more than a year old", () => {
-    expect(computeGrowthRate([lookOn("2024-12-15", 1), ...monthlySnapshots(100, 100)]).trends[0]?.perMonth.likely).toBe(
-      0
-    );
+    expect(
+      computeGrowthRate([snapshotOn("2024-12-15", 1), ...monthlySnapshots(100, 100)]).trends[0]?.perMonth.likely
+    ).toBe(0);
   });
 
   test("gives a one-year range that covers about 80% of randomly growing fleets", () => {
@@ -89,7 +89,7 @@ describe("growth rate from snapshots", () => {
       const clusters = walk.at(-1) ?? 0;
       const snapshots = walk
         .slice(0, 6)
-        .map((count, month) => lookOn(addDays("2026-01-01", Math.round(30.44 * month)), count));
+        .map((count, month) => snapshotOn(addDays("2026-01-01", Math.round(30.44 * month)), count));
       const {low = 0, high = 0} = computeGrowthRate(snapshots).trends[0]?.inYear ?? {};
       return low <= clusters && clusters <= high;
     });
@@ -107,7 +107,7 @@ describe("growth rate from snapshots", () => {
     ["grow --clusters-percent 100 --horizon 12", 12, 280]
   ])("is the default for `%s` unless a flag overrides it", async (line, months, clusters) => {
     const snapshots = [120, 130, 140].map((count, month) =>
-      lookOn(new Date(1.79e12 + month * 2_629_800_000).toISOString(), count)
+      snapshotOn(new Date(1.79e12 + month * 2_629_800_000).toISOString(), count)
     );
     const grown = JSON.parse((await headroom(line, snapshots)).output).months;
     expect([grown.length - 1, grown.at(-1).clusters]).toEqual([months, clusters]);
@@ -115,7 +115,7 @@ describe("growth rate from snapshots", () => {
 
   /** Builds six monthly snapshots of 100 clusters in which one other value grows. */
   const growing = (from: RegExp, to: (month: number) => string) =>
-    [0, 1, 2, 3, 4, 5].map((month) => lookOn(day(7 + month), 100, [from, to(month)]));
+    [0, 1, 2, 3, 4, 5].map((month) => snapshotOn(day(7 + month), 100, [from, to(month)]));
 
   test("forecasts a shortage when machines grow within the same clusters", async () => {
     const machines = await runReview(growing(/ 2200/g, (month) => ` ${2_200 + 200 * month}`));
@@ -173,15 +173,15 @@ describe("changes between snapshots", () => {
       /to 3 control plane nodes \(8 vCPU, 16 GiB\)[.] Its capacity is now \d+ clusters, up from/
     ]
   ])("are reported when %s becomes %s", (from, to, expected) => {
-    const before = parseClusterSnapshot(lookOn(day(11), 140));
-    const now = parseClusterSnapshot(lookOn(day(12), 140, [from, to]));
+    const before = parseClusterSnapshot(snapshotOn(day(11), 140));
+    const now = parseClusterSnapshot(snapshotOn(day(12), 140, [from, to]));
     expect(describeSnapshotChanges(before, now, catalog, verify())).toEqual([expect.stringMatching(expected)]);
   });
 });
 
 describe("verify --cluster", () => {
   test("lists recent changes first and applies --fail-on to measured values", async () => {
-    const snapshots = [lookOn(day(11), 130), lookOn(day(12), 140, [/database \d+/, "database 2000000000"])];
+    const snapshots = [snapshotOn(day(11), 130), snapshotOn(day(12), 140, [/database \d+/, "database 2000000000"])];
     expect((await headroom("verify", snapshots)).output).toMatch(
       /^Changes since November 15, 2026:\n- The cluster count is now 140 \(up 10\)/
     );
@@ -194,7 +194,7 @@ describe("verify --cluster", () => {
   });
 
   test("gives each step the same date as the grow command", async () => {
-    const snapshots = [lookOn(day(12), 140, [/ 4e9 5/g, " 8.2e9 5"], [/database \d+/, "database 1200000000"])];
+    const snapshots = [snapshotOn(day(12), 140, [/ 4e9 5/g, " 8.2e9 5"], [/database \d+/, "database 1200000000"])];
     const {steps, mends} = await runReview(snapshots);
     const actions: {date: string; what: string}[] = JSON.parse((await headroom("grow", snapshots)).output).actions;
     expect(mends.map(({setting}) => setting)).toContain("control-plane");
@@ -206,7 +206,7 @@ describe("verify --cluster", () => {
   });
 
   test("does not request quota increases that the running fleet must already have", async () => {
-    const onAws = (clusters: number) => [lookOn(day(12), clusters, [/nutanix/g, "aws"])];
+    const onAws = (clusters: number) => [snapshotOn(day(12), clusters, [/nutanix/g, "aws"])];
     const requests = async (clusters: number) =>
       (await runReview(onAws(clusters), " --to 200")).steps.map(({why}) => why).join();
     expect(await requests(2)).toContain("VPCs"); // An account has a default quota of 5 VPCs.
@@ -220,7 +220,7 @@ describe("verify --cluster", () => {
   });
 
   test("lists each difference from the --made-by plan with its likely cause", async () => {
-    const snapshots = [lookOn(day(12), 140, [/database \d+/, "database 1900000000"])];
+    const snapshots = [snapshotOn(day(12), 140, [/database \d+/, "database 1900000000"])];
     const saved = {clusters: 100, machines: 2_200, platform: "flux", capiVersion: "v1.13"};
     const {differences} = await runReview(snapshots, " --made-by plan.json", saved);
     expect(differences.filter((sentence) => !/Likely cause|probably/.test(sentence))).toEqual([]);
@@ -233,7 +233,7 @@ describe("verify --cluster", () => {
     const saved = {clusters: 140, machines: 3_080, platform: "argo-cd", capiVersion: "v1.12"};
     const {bought} = JSON.parse(
       (
-        await headroom("plan --cluster 1.txt --scenario plan.json", [written(lines)], {
+        await headroom("plan --cluster 1.txt --scenario plan.json", [formatSnapshot(lines)], {
           ...saved,
           measured: {},
           ownNodes: {}
@@ -244,7 +244,7 @@ describe("verify --cluster", () => {
       ({lineId, count, vcpu, memoryGiB}: {lineId: string} & Record<"count" | "vcpu" | "memoryGiB", {plan: number}>) =>
         `nodes ${count.plan} ${lineId.endsWith("control-plane") ? "control-plane" : "worker"} ${vcpu.plan} ${memoryGiB.plan}Gi 100Gi`
     );
-    const snapshot = lookOn(
+    const snapshot = snapshotOn(
       day(12),
       140,
       [/nodes .*\nnodes .*/, nodes.join("\n")],
@@ -265,10 +265,10 @@ describe("verify --cluster", () => {
 
   test("rejects snapshots from two different clusters", async () => {
     const snapshots = monthlySnapshots(130, 140);
-    await expect(headroom("verify", [...snapshots, lookOn(day(10), 7, ["1234567", "89"])])).rejects.toThrow(
+    await expect(headroom("verify", [...snapshots, snapshotOn(day(10), 7, ["1234567", "89"])])).rejects.toThrow(
       /^--cluster: 1.txt and 3.txt come from two different clusters[.] Provide snapshots of only one cluster$/
     );
-    const unmarked = [written(lines), written(lines).replaceAll("nutanix", "aws")];
+    const unmarked = [formatSnapshot(lines), formatSnapshot(lines).replaceAll("nutanix", "aws")];
     await expect(headroom("plan", unmarked)).rejects.toThrow("two different clusters");
   });
 
@@ -276,7 +276,7 @@ describe("verify --cluster", () => {
     await expect(headroom("plan", [])).rejects.toThrow(
       /^--cluster looks: the directory has no readable snapshots from headroom-cluster.sh$/
     );
-    await expect(headroom("plan --cluster 1.txt 2.txt", [written(lines), "{}"])).rejects.toThrow(
+    await expect(headroom("plan --cluster 1.txt 2.txt", [formatSnapshot(lines), "{}"])).rejects.toThrow(
       /^--cluster 2.txt: not a snapshot/
     );
   });
@@ -291,7 +291,7 @@ describe("verify --cluster", () => {
   });
 
   test("recommends no node orders if the snapshot has no node data", async () => {
-    const {heading, steps} = await runReview([lookOn(day(12), 140, [/nodes .*\nnodes .*/, "unread nodes"])]);
+    const {heading, steps} = await runReview([snapshotOn(day(12), 140, [/nodes .*\nnodes .*/, "unread nodes"])]);
     expect(heading).toBe("The snapshot has no node data.");
     expect(steps.filter(({problem}) => /^(Order|Reserve|Launch)/.test(problem))).toEqual([]);
   });

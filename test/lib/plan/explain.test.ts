@@ -8,10 +8,10 @@ import {buildPlan, type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
 import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {escapePathSegment} from "../../../src/lib/text/format.js";
-import {inputsOf} from "../../inputs-of.js";
+import {createExplanationChecker, evaluate} from "../../explanation-checker.js";
+import {collectExplanationInputs} from "../../explanation-inputs.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
-import {evaluate, soundness} from "../../sound.js";
 import {tries} from "../../tries.js";
 
 /** Lists every number in a plan with its path, except for the scenario's regions and cluster profiles. */
@@ -72,7 +72,7 @@ describe("explain()", () => {
         const planned = plan({...input, edition}, catalog);
         const explained = evaluateWithExplanations(() => buildPlan({...input, edition}, catalog));
         const numbers = listNumbers(planned).filter(([path]) => !path.startsWith("scenario."));
-        const isSound = soundness(isLeaf);
+        const isSound = createExplanationChecker(isLeaf);
         const unsound = numbers.filter(([path, value]) => {
           const explanation = at(explained, path);
           return explanation.value !== value || !isSound(explanation);
@@ -113,7 +113,9 @@ describe("explain()", () => {
       "ladder.fleet.etcd.vcpu",
       "management.clusters"
     ];
-    const leaves = paths.flatMap((path) => inputsOf(explain(planned, catalog, path)).map((leaf) => ({path, leaf})));
+    const leaves = paths.flatMap((path) =>
+      collectExplanationInputs(explain(planned, catalog, path)).map((leaf) => ({path, leaf}))
+    );
     const cells = new Map<string, {leaf: Explanation; paths: Set<string>}>();
     for (const {path, leaf} of leaves) {
       if (!leaf.cell || leaf.value === 0) continue;

@@ -3,13 +3,12 @@ import type {Formula} from "../../../src/lib/engine/formula.js";
 import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type SampledValue, startColumnRun} from "../../../src/lib/risk/columns.js";
-import {type PertDistribution, computeConstantQuantiles, computePriceQuantiles} from "../../../src/lib/risk/distributions.js";
-import {simulatePlans, sampleParameters} from "../../../src/lib/risk/simulate.js";
-import {type SimulationParameter, listSimulationParameters, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
+import {computeConstantQuantiles, computePriceQuantiles, type PertDistribution } from "../../../src/lib/risk/distributions.js";
+import {listSimulationParameters, type SimulationParameter, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
+import {sampleParameters, simulatePlans } from "../../../src/lib/risk/simulate.js";
 import {onprem as priced} from "../../priced.js";
-import {drawnCatalog} from "./sampled-catalog.js";
 import {pertMoments} from "./pert-moments.js";
-import {drawnCatalog} from "./sampled-catalog.js";
+import {drawnCatalog, drawnCatalog} from "./sampled-catalog.js";
 
 /** A simulated mean may differ from the closed form by this many standard errors. */
 const MAX_STANDARD_ERRORS = 4;

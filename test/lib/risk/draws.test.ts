@@ -3,8 +3,17 @@ import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {guideTierIds} from "../../../src/lib/catalog/vocabulary.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {simulatePlans, simulatedResultKeys, sampleParameters, sampleLatinHypercube} from "../../../src/lib/risk/simulate.js";
-import {listSimulationParameters, type DistributionOverrides, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
+import {
+  type DistributionOverrides,
+  listSimulationParameters,
+  selectParametersToSample
+} from "../../../src/lib/risk/parameters.js";
+import {
+  sampleLatinHypercube,
+  sampleParameters,
+  simulatedResultKeys,
+  simulatePlans
+} from "../../../src/lib/risk/simulate.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario, scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {catalog, pricedCatalog} from "../../library.js";

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {parseUncertainty} from "../../../src/lib/risk/link.js";
-import {parseDistribution, filterValidDistributions} from "../../../src/lib/risk/overrides.js";
+import {filterValidDistributions, parseDistribution} from "../../../src/lib/risk/overrides.js";
 import {defaultSimulationSettings, listSimulationParameters} from "../../../src/lib/risk/parameters.js";
 import {simulateCostPercentiles, simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {catalog, pricedCatalog} from "../../library.js";

@@ -3,7 +3,8 @@ import {describeScenarioChanges} from "../../../src/lib/scenario/describe-change
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 
-const changesFrom = (baseline: ScenarioInput, input: ScenarioInput) => describeScenarioChanges(baseline, input, catalog);
+const changesFrom = (baseline: ScenarioInput, input: ScenarioInput) =>
+  describeScenarioChanges(baseline, input, catalog);
 
 describe("scenario change summary", () => {
   test("ignores a setting that is explicitly set to its default", () => {

@@ -1,14 +1,14 @@
 import {describe, expect, test} from "vitest";
 import {
-  type ProfileDraft,
-  type ShareDraft,
   findProfileDraftProblem,
+  type ProfileDraft,
   parseProfileDrafts,
   parseRegionDrafts,
+  type ShareDraft,
   toProfileDrafts,
   toRegionDrafts
 } from "../../../src/lib/scenario/drafts.js";
-import {typicalClusterProfiles, parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
+import {parseClusterProfiles, typicalClusterProfiles} from "../../../src/lib/scenario/parse.js";
 
 const drafts = toProfileDrafts(parseClusterProfiles("edge:36:1:0:0,standard:18:3:17:1"));
 const editRow = (row: number, change: Partial<ProfileDraft>) =>
@@ -32,7 +32,9 @@ describe("cluster profile form rows", () => {
     expect(findProfileDraftProblem(editRow(1, {workers: ""}))).toBe(
       "Row 2: Workers must be a whole number from 0 to 100,000, got an empty value."
     );
-    expect(findProfileDraftProblem(editRow(0, {controlPlaneMachines: "2"}))).toMatch(/^Row 1: .* to 0, 1, 3 or 5, got 2/);
+    expect(findProfileDraftProblem(editRow(0, {controlPlaneMachines: "2"}))).toMatch(
+      /^Row 1: .* to 0, 1, 3 or 5, got 2/
+    );
     expect(findProfileDraftProblem(editRow(1, {name: "a,b"}))).toMatch(
       /^Row 2: Cluster profiles must have names of 1 to 40 characters, without control characters or separators \(, :\)/
     );

@@ -3,12 +3,12 @@ import {describe, expect, test} from "vitest";
 import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {
-  serializeSavedScenarios,
+  addSavedScenario,
   formatScenarioFile,
   MAX_SAVED_SCENARIOS,
   parseSavedScenarios,
   parseScenarioFile,
-  addSavedScenario
+  serializeSavedScenarios
 } from "../../../src/lib/scenario/file.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -100,7 +100,10 @@ const names = (text: string) => parseSavedScenarios(text).scenarios.map(({name})
 
 describe("saved scenarios", () => {
   test("round-trip through storage", () => {
-    const saved = addSavedScenario(addSavedScenario(noneSaved, {name: "Q3", query: "?clusters=300"}), {name: "now", query: ""});
+    const saved = addSavedScenario(addSavedScenario(noneSaved, {name: "Q3", query: "?clusters=300"}), {
+      name: "now",
+      query: ""
+    });
     expect(parseSavedScenarios(serializeSavedScenarios(saved))).toEqual(saved);
     expect(names(serializeSavedScenarios(saved))).toEqual(["Q3", "now"]);
   });
@@ -118,7 +121,10 @@ describe("saved scenarios", () => {
       '{"schema":"headroom.saved/2","scenarios":[]}',
       '{"schema":"headroom.saved/1"}'
     ])
-      expect(parseSavedScenarios(text)).toMatchObject({scenarios: [], problem: expect.stringContaining("headroom.saved/1")});
+      expect(parseSavedScenarios(text)).toMatchObject({
+        scenarios: [],
+        problem: expect.stringContaining("headroom.saved/1")
+      });
   });
 
   test("get a numbered name instead of overwriting, up to a limit of 50", () => {
@@ -132,7 +138,9 @@ describe("saved scenarios", () => {
   });
 
   test("are rejected if the link exceeds 20,000 characters", () => {
-    expect(() => addSavedScenario(noneSaved, {name: "long", query: "x".repeat(20_001)})).toThrow("exceeds 20000 characters");
+    expect(() => addSavedScenario(noneSaved, {name: "long", query: "x".repeat(20_001)})).toThrow(
+      "exceeds 20000 characters"
+    );
   });
 });
 

@@ -5,12 +5,12 @@ import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../../../src
 import {amountForms} from "../../../src/lib/scenario/forms/amount-forms.js";
 import {amountLabels} from "../../../src/lib/scenario/forms/amount-labels.js";
 import {fleetForms} from "../../../src/lib/scenario/forms/fleet-forms.js";
-import type {ScenarioChanges, SettingForm, FormContext, FormRow} from "../../../src/lib/scenario/forms/form.js";
+import type {FormContext, FormRow, ScenarioChanges, SettingForm} from "../../../src/lib/scenario/forms/form.js";
 import {explainWhySettingHasNoEffect} from "../../../src/lib/scenario/forms/relevance.js";
 import {convertDaysToLargestUnit, unitForms} from "../../../src/lib/scenario/forms/unit-forms.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
-import {resolvePriceBookId, completeScenario} from "../../../src/lib/scenario/scenario.js";
+import {completeScenario, resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {catalogs} from "../../priced.js";
 

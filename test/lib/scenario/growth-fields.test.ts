@@ -7,7 +7,7 @@ import {
   parseGrowthFile,
   parseScenarioFile
 } from "../../../src/lib/scenario/file.js";
-import {formatLink, extractPageParameters, parseLink} from "../../../src/lib/scenario/link.js";
+import {extractPageParameters, formatLink, parseLink} from "../../../src/lib/scenario/link.js";
 import {pickNonDefaultFields} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";

@@ -4,8 +4,8 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../../../src/lib/scenario/file.js";
 import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
-import {pickNonDefaultFields, completeScenario} from "../../../src/lib/scenario/scenario.js";
-import {outputOf} from "../../cli-files.js";
+import {completeScenario, pickNonDefaultFields} from "../../../src/lib/scenario/scenario.js";
+import {commandOutput} from "../../cli-files.js";
 import {catalog} from "../../library.js";
 
 const controlPlaneMachines = (input: ScenarioInput) => completeScenario(input, catalog).controlPlaneMachines;
@@ -38,8 +38,8 @@ describe("control plane machines", () => {
     const {input} = parseLink("?basis=demand&clusters=500&v=7", catalog);
     expect(controlPlaneMachines({...input, hostedControlPlanes: "kamaji"})).toBe(0);
 
-    const files = {"plan.json": await outputOf("plan")};
-    const hosted = JSON.parse(await outputOf("plan --scenario plan.json --hosted-control-planes kamaji", files));
+    const files = {"plan.json": await commandOutput("plan")};
+    const hosted = JSON.parse(await commandOutput("plan --scenario plan.json --hosted-control-planes kamaji", files));
     expect(hosted.scenario.controlPlaneMachines).toBe(0);
   });
 });

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
-import {formatLink, extractPageParameters, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
+import {extractPageParameters, formatLink, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -24,7 +24,9 @@ describe("scenario links", () => {
   test("include only non-default values, in field order", () => {
     expect(formatLink({}, catalog)).toBe(`?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
     expect(formatLink({clusters: 60, layout: "auto"}, catalog)).toBe(`?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
-    expect(formatLink({machines: 6_000, clusters: 300}, catalog)).toBe(`?clusters=300&basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
+    expect(formatLink({machines: 6_000, clusters: 300}, catalog)).toBe(
+      `?clusters=300&basis=demand&v=${CURRENT_DEFAULTS_VERSION}`
+    );
     expect(formatLink({clusters: 300, machines: 900, rttMs: 0.5}, catalog)).toBe(
       `?clusters=300&machines=900&basis=demand&rttMs=0.5&v=${CURRENT_DEFAULTS_VERSION}`
     );

@@ -26,7 +26,9 @@ describe("milestone table import", () => {
   });
 
   test("reads a table with a single row", () => {
-    expect(parseMilestonesTable("2027-01-01,1,1")).toEqual({milestones: [{date: "2027-01-01", clusters: 1, machines: 1}]});
+    expect(parseMilestonesTable("2027-01-01,1,1")).toEqual({
+      milestones: [{date: "2027-01-01", clusters: 1, machines: 1}]
+    });
   });
 
   test("reads dates and numbers in English and German Excel formats", () => {
@@ -41,7 +43,9 @@ describe("milestone table import", () => {
     ])
       expect(parseMilestonesTable(text), text).toEqual({milestones: [january, july]});
     // 6000.000 has no thousands separator, so the points in 300.000 and 450.000 must also be decimal points.
-    expect(parseMilestonesTable("2027-01,300.000,6000.000\n2027-07,450.000,9500.000")).toEqual({milestones: [january, july]});
+    expect(parseMilestonesTable("2027-01,300.000,6000.000\n2027-07,450.000,9500.000")).toEqual({
+      milestones: [january, july]
+    });
   });
 
   const table = (...rows: string[]) => parseMilestonesTable(["date,clusters,machines", ...rows].join("\n"));

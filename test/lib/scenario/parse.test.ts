@@ -5,7 +5,7 @@ import {costInputMinimums} from "../../../src/lib/catalog/price-books.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type FieldKey, fieldKeys, fields} from "../../../src/lib/scenario/fields.js";
 import {parseLink} from "../../../src/lib/scenario/link.js";
-import {validateFieldValue, formatAmounts, formatRegions, parseFieldText} from "../../../src/lib/scenario/parse.js";
+import {formatAmounts, formatRegions, parseFieldText, validateFieldValue} from "../../../src/lib/scenario/parse.js";
 import {findScenarioProblem, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
 import {logUniformReal, realInRange} from "../../distributions.js";
 import {catalog} from "../../library.js";

@@ -3,7 +3,11 @@ import {compareVersions} from "../../../src/lib/catalog/versions.js";
 import {getProviderFacts} from "../../../src/lib/catalog/vocabulary.js";
 import {capiVersions, providers} from "../../../src/lib/scenario/fields.js";
 import {parseClusterProfiles} from "../../../src/lib/scenario/parse.js";
-import {listCompatibleProviderVersions, findLatestCompatibleProviderVersion, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
+import {
+  findLatestCompatibleProviderVersion,
+  listCompatibleProviderVersions,
+  withoutUnusedFields
+} from "../../../src/lib/scenario/scenario.js";
 import {tables} from "../../config-context.js";
 
 describe("unused scenario fields", () => {

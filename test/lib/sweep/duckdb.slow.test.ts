@@ -7,9 +7,9 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {countSweepScenarios, getSweepScenario} from "../../../src/lib/sweep/grid.js";
 import {catalog} from "../../library.js";
-import {books, gridFrom, textOf} from "./grids.js";
+import {books, buildTestGrid, renderSweep} from "./grids.js";
 
-const grid = gridFrom({clusters: "1..5000/log12", "regions-count": "1..3", priceBook: "onprem,aws,gcp,azure"});
+const grid = buildTestGrid({clusters: "1..5000/log12", "regions-count": "1..3", priceBook: "onprem,aws,gcp,azure"});
 const directory = mkdtempSync(join(tmpdir(), "headroom-duckdb-"));
 const csv = join(directory, "sweep.csv");
 const ndjson = join(directory, "sweep.ndjson");
@@ -17,8 +17,8 @@ const instance = await DuckDBInstance.create(":memory:");
 const connection = await instance.connect();
 
 beforeAll(() => {
-  writeFileSync(csv, textOf(grid, "csv"));
-  writeFileSync(ndjson, textOf(grid, "ndjson"));
+  writeFileSync(csv, renderSweep(grid, "csv"));
+  writeFileSync(ndjson, renderSweep(grid, "ndjson"));
 });
 
 afterAll(() => {

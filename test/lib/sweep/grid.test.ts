@@ -3,14 +3,14 @@ import {describe, expect, test} from "vitest";
 import {fieldKeys, fields} from "../../../src/lib/scenario/fields.js";
 import {serializeFieldValue} from "../../../src/lib/scenario/link.js";
 import {
-  type SweepAxis,
-  createSweepGrid,
   countSweepScenarios,
-  isSweepAxisText,
-  parseSweepAxis,
-  parseRegionCountAxis,
+  createSweepGrid,
+  generateSpacedValues,
   getSweepScenario,
-  generateSpacedValues
+  isSweepAxisText,
+  parseRegionCountAxis,
+  parseSweepAxis,
+  type SweepAxis
 } from "../../../src/lib/sweep/grid.js";
 
 const cells = ({points}: SweepAxis) => points.map(({cell}) => cell);
@@ -33,7 +33,8 @@ describe("sweep axis detection", () => {
     expect(isSweepAxisText(fields.prices, "a:1,b:2")).toBe(false);
     expect(isSweepAxisText(fields.residency, "us,eu")).toBe(false);
     const single = {regions: [{name: "us", share: 1}]};
-    for (const key of fieldKeys) expect([key, isSweepAxisText(fields[key], serializeFieldValue(key, single))]).toEqual([key, false]);
+    for (const key of fieldKeys)
+      expect([key, isSweepAxisText(fields[key], serializeFieldValue(key, single))]).toEqual([key, false]);
   });
 });
 
@@ -72,7 +73,10 @@ describe("sweep axis parsing", () => {
 
 describe("sweep grid", () => {
   test("enumerates every combination, with the last axis varying fastest", () => {
-    const grid = createSweepGrid([parseSweepAxis("clusters", "10,20"), parseSweepAxis("layout", "single,multi,regional")], {edition: "pro"});
+    const grid = createSweepGrid(
+      [parseSweepAxis("clusters", "10,20"), parseSweepAxis("layout", "single,multi,regional")],
+      {edition: "pro"}
+    );
     expect(countSweepScenarios(grid)).toBe(6);
     expect(Array.from({length: 6}, (_, index) => getSweepScenario(grid, index))).toEqual([
       {edition: "pro", clusters: 10, layout: "single"},
@@ -90,7 +94,10 @@ describe("sweep grid", () => {
 
   test("has one scenario if there are no axes", () => {
     const singleScenarioGrid = createSweepGrid([], {clusters: 5});
-    expect([countSweepScenarios(singleScenarioGrid), getSweepScenario(singleScenarioGrid, 0)]).toEqual([1, {clusters: 5}]);
+    expect([countSweepScenarios(singleScenarioGrid), getSweepScenario(singleScenarioGrid, 0)]).toEqual([
+      1,
+      {clusters: 5}
+    ]);
   });
 });
 

@@ -1,8 +1,20 @@
 /** Builds sweep grids and renders their output for the sweep tests. */
 
 import type {FieldKey, ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {type SweepGrid, createSweepGrid, REGIONS_COUNT_FLAG, parseSweepAxis, parseRegionCountAxis} from "../../../src/lib/sweep/grid.js";
-import {type PriceBooksById, type SweepShard, type SweepFormat, streamSweepOutput, FULL_SWEEP_SHARD} from "../../../src/lib/sweep/rows.js";
+import {
+  createSweepGrid,
+  parseRegionCountAxis,
+  parseSweepAxis,
+  REGIONS_COUNT_FLAG,
+  type SweepGrid
+} from "../../../src/lib/sweep/grid.js";
+import {
+  FULL_SWEEP_SHARD,
+  type PriceBooksById,
+  type SweepFormat,
+  type SweepShard,
+  streamSweepOutput
+} from "../../../src/lib/sweep/rows.js";
 import {catalog} from "../../library.js";
 import {aws, azure, gcp, onprem} from "../../price-books.js";
 
@@ -11,7 +23,7 @@ export const books: PriceBooksById = new Map([onprem, aws, gcp, azure].map((book
 type AxisTexts = Partial<Record<FieldKey | typeof REGIONS_COUNT_FLAG, string>>;
 
 /** Builds a grid from axes in command-line notation, in the given order. */
-export function gridFrom(axes: AxisTexts, fixed: ScenarioInput = {}): SweepGrid {
+export function buildTestGrid(axes: AxisTexts, fixed: ScenarioInput = {}): SweepGrid {
   const parsedAxes = Object.entries(axes).map(([name, text]) =>
     name === REGIONS_COUNT_FLAG ? parseRegionCountAxis(text) : parseSweepAxis(name as FieldKey, text)
   );
@@ -19,6 +31,6 @@ export function gridFrom(axes: AxisTexts, fixed: ScenarioInput = {}): SweepGrid 
 }
 
 /** Returns the complete output of a sweep, using the built-in catalog and price books. */
-export function textOf(grid: SweepGrid, format: SweepFormat, shard: SweepShard = FULL_SWEEP_SHARD): string {
+export function renderSweep(grid: SweepGrid, format: SweepFormat, shard: SweepShard = FULL_SWEEP_SHARD): string {
   return [...streamSweepOutput({grid, shard, catalog, books}, format).lines].join("");
 }

@@ -8,9 +8,16 @@ import {
   summarizeFleets,
   withoutFleetSize
 } from "../../../src/lib/sweep/fleet-summary.js";
-import {createCostBandClassifier, createClusterCountClassifier} from "../../../src/lib/sweep/map-areas.js";
-import {computeCloseUpAxes, type MapAxes, computeFullMapAxes} from "../../../src/lib/sweep/map-axes.js";
-import {listCoarseGridFleets, fillMapGrid, findMapCell, getFleetAtGridPoint, getFleetSizeKey, isValidMapCell} from "../../../src/lib/sweep/map-grid.js";
+import {createClusterCountClassifier, createCostBandClassifier} from "../../../src/lib/sweep/map-areas.js";
+import {computeCloseUpAxes, computeFullMapAxes, type MapAxes} from "../../../src/lib/sweep/map-axes.js";
+import {
+  fillMapGrid,
+  findMapCell,
+  getFleetAtGridPoint,
+  getFleetSizeKey,
+  isValidMapCell,
+  listCoarseGridFleets
+} from "../../../src/lib/sweep/map-grid.js";
 import {pricedCatalog} from "../../library.js";
 
 const catalog = await pricedCatalog("onprem");
@@ -103,7 +110,9 @@ describe("adaptive refinement of the fleet map", () => {
       Math.ceil(Math.max(machines / 60_000, clusters / 4_000));
     const {cells, plans} = refineFully(axes, countClusters);
     expect(cells).toHaveLength(allCells.length);
-    expect(cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetAtGridPoint(axes, cell)))).toEqual([]);
+    expect(
+      cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetAtGridPoint(axes, cell)))
+    ).toEqual([]);
     expect(plans).toBeLessThan(cells.length / 2);
   });
 
@@ -111,7 +120,9 @@ describe("adaptive refinement of the fleet map", () => {
     const grid = computeCloseUpAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
     const countClusters = (fleet: FleetPoint) => plan({...openingScenario, ...fleet}, catalog).management.clusters;
     const {cells} = refineFully(grid, countClusters);
-    expect(cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetAtGridPoint(grid, cell)))).toEqual([]);
+    expect(
+      cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetAtGridPoint(grid, cell)))
+    ).toEqual([]);
   });
 });
 

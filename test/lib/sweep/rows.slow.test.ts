@@ -1,11 +1,11 @@
 import {csvParse} from "d3";
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {resolvePriceBookId, completeScenario} from "../../../src/lib/scenario/scenario.js";
+import {completeScenario, resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {countSweepScenarios, getSweepScenario} from "../../../src/lib/sweep/grid.js";
-import {parseSweepShard, createSweepPlanner, getShardIndexRange} from "../../../src/lib/sweep/rows.js";
+import {createSweepPlanner, getShardIndexRange, parseSweepShard} from "../../../src/lib/sweep/rows.js";
 import {catalog} from "../../library.js";
-import {books, gridFrom, textOf} from "./grids.js";
+import {books, buildTestGrid, renderSweep} from "./grids.js";
 
 describe("sweep sharding", () => {
   test("parses i/n with shards numbered from 1", () => {
@@ -46,7 +46,7 @@ const parseNdjson = (text: string) =>
 
 describe("sweep output", () => {
   test("matches the scaling guide's Large and XL designs", () => {
-    const middle = parseCsv(textOf(gridFrom({clusters: "300"}, {machines: 6_000, basis: "guide"}), "csv"))[0];
+    const middle = parseCsv(renderSweep(buildTestGrid({clusters: "300"}, {machines: 6_000, basis: "guide"}), "csv"))[0];
     expect(middle).toMatchObject({
       tier: "large",
       planned_management_clusters: "1",
@@ -55,22 +55,22 @@ describe("sweep output", () => {
       memory_gib: "1360"
     });
     const [oneRegion, threeRegions] = parseCsv(
-      textOf(gridFrom({"regions-count": "1,3"}, {clusters: 1_800, machines: 45_000, basis: "guide"}), "csv")
+      renderSweep(buildTestGrid({"regions-count": "1,3"}, {clusters: 1_800, machines: 45_000, basis: "guide"}), "csv")
     );
     expect([oneRegion?.regions_count, threeRegions?.regions_count]).toEqual(["1", "3"]);
     expect(threeRegions).toMatchObject({tier: "xl", planned_layout: "regional", planned_management_clusters: "3"});
   });
 
   test("matches plan() for every row in CSV and NDJSON", () => {
-    const grid = gridFrom({
+    const grid = buildTestGrid({
       clusters: "20..3000/log4",
       "regions-count": "1,3",
       layout: "auto,single,regional",
       commitment: "on-demand,3yr",
       priceBook: "onprem,aws"
     });
-    const csv = parseCsv(textOf(grid, "csv"));
-    const json = parseNdjson(textOf(grid, "ndjson"));
+    const csv = parseCsv(renderSweep(grid, "csv"));
+    const json = parseNdjson(renderSweep(grid, "ndjson"));
     expect([csv.length, json.length]).toEqual([96, 96]);
     for (const [rowIndex, row] of json.entries()) {
       const input = getSweepScenario(grid, rowIndex);
@@ -111,7 +111,7 @@ describe("sweep output", () => {
   });
 
   test("plans each scenario independently of the previous ones", () => {
-    const grid = gridFrom(
+    const grid = buildTestGrid(
       {priceBook: "onprem,aws", clusters: "50,800", managedControlPlane: "true,false", architecture: "x86,arm"},
       {ownCosts: {staff: 1_000}}
     );
@@ -128,11 +128,11 @@ describe("sweep output", () => {
   });
 
   test("is identical to the concatenated output of its shards", () => {
-    const grid = gridFrom({clusters: "1..2000/log9", machines: "100..40000/lin3"}, {edition: "pro"});
+    const grid = buildTestGrid({clusters: "1..2000/log9", machines: "100..40000/lin3"}, {edition: "pro"});
     for (const format of ["csv", "ndjson"] as const) {
-      const unsharded = textOf(grid, format);
+      const unsharded = renderSweep(grid, format);
       for (const of of [1, 7, 40]) {
-        const parts = Array.from({length: of}, (_, index) => textOf(grid, format, {index: index + 1, of}));
+        const parts = Array.from({length: of}, (_, index) => renderSweep(grid, format, {index: index + 1, of}));
         expect(parts.join("")).toBe(unsharded);
         expect(parts.map((part) => part.split("\n").length - 1).reduce((a, b) => a + b)).toBe(
           27 + Number(format === "csv")

@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {
   convertDollarAmountsInText,
-  getDisplayCurrency,
   formatCurrencyAmount,
   formatFractionalAmount,
   formatMoney,
+  getDisplayCurrency,
   USD
 } from "../../../src/lib/text/currency.js";
 import {formatUnitPrice} from "../../../src/lib/text/format.js";

@@ -1,7 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {insertNonBreakingCharacters} from "../../../src/lib/text/unbroken.js";
 
-const markNonBreaking = (text: string) => insertNonBreakingCharacters(text).replaceAll("\u00a0", "~").replaceAll("\u2011", "=");
+const markNonBreaking = (text: string) =>
+  insertNonBreakingCharacters(text).replaceAll("\u00a0", "~").replaceAll("\u2011", "=");
 
 describe("non-breaking text", () => {
   test("prevents line breaks only within dates, signed numbers and region names", () => {

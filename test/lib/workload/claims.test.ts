@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
+import {readGuideItems} from "../../guide-items.js";
 import {catalog, reference} from "../../library.js";
-import {statements} from "../../statements.js";
-import {numbersOf} from "./numbers-of.js";
+import {listWorkloadValueIds} from "./value-ids.js";
 
 /**
  * Every claim in source S004, in order, with the place that covers it: a constant, a recommendation, a field, a
  * calculated value, a threshold or a correction.
  */
-const claims = statements("workload-claims");
+const claims = readGuideItems("workload-claims");
 
 const allClaims = claims.flatMap(([, list]) => list);
 const covered = new Set(allClaims.flatMap(([, ...places]) => places));
@@ -22,7 +22,7 @@ const known = new Set([
   ...ids(reference.kubernetesThresholds, "threshold"),
   ...ids(catalog.rolloutConstants, "rollout"),
   ...ids(catalog.limits, "limit"),
-  ...numbersOf()
+  ...listWorkloadValueIds()
 ]);
 
 describe("coverage of the workload scaling source (S004)", () => {

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {fields} from "../../../src/lib/scenario/fields.js";
-import {formatLink, extractPageParameters, parseLink, withPageParameters} from "../../../src/lib/scenario/link.js";
+import {extractPageParameters, formatLink, parseLink, withPageParameters} from "../../../src/lib/scenario/link.js";
 import {formatWorkloadParameters, parseWorkloadParameters, workloadFields} from "../../../src/lib/workload/fields.js";
 import {catalog, reference} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -39,7 +39,10 @@ describe("field help text", () => {
 describe("workload cluster link parameters", () => {
   test("are parsed separately from the scenario's parameters", () => {
     const query = "?clusters=300&w.nodes=500&regions=a,b&w.ownEventsEtcd=true&w.pods=auto";
-    expect(parseWorkloadParameters(query)).toEqual({input: {nodes: 500, ownEventsEtcd: true, pods: "auto"}, problems: []});
+    expect(parseWorkloadParameters(query)).toEqual({
+      input: {nodes: 500, ownEventsEtcd: true, pods: "auto"},
+      problems: []
+    });
     expect(parseLink(query, catalog)).toMatchObject({input: {clusters: 300}, problems: []});
     expect(parseWorkloadParameters("")).toEqual({input: {}, problems: []});
     expect(parseWorkloadParameters("?nodes=500")).toEqual({input: {}, problems: []});

@@ -5,10 +5,15 @@ import type {Evaluated} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {WorkloadInput} from "../../../src/lib/workload/fields.js";
 import type {WorkloadFigure} from "../../../src/lib/workload/figures.js";
-import {findExtrapolationWarnings, explainWorkload, type WorkloadClusterSizing, sizeWorkloadCluster} from "../../../src/lib/workload/workload.js";
+import {
+  explainWorkload,
+  findExtrapolationWarnings,
+  sizeWorkloadCluster,
+  type WorkloadClusterSizing
+} from "../../../src/lib/workload/workload.js";
+import {evaluate} from "../../explanation-checker.js";
 import golden from "../../golden/workload.json" with {type: "json"};
 import {catalog, reference} from "../../library.js";
-import {evaluate} from "../../sound.js";
 import {tries} from "../../tries.js";
 import {workloadInput} from "../../workload-input.js";
 
@@ -194,7 +199,8 @@ describe("workload cluster model", () => {
     const result = sizeWorkload(settings);
     const explained = (path: string) => explainWorkload(fleet, settings, tables, path);
     for (const [name, figure] of listFigures(result).filter(([id]) => id.includes(".")))
-      for (const level of estimateLevels) expect(evaluate(explained(`workload.${name}.${level}`)), name).toBe(figure[level]);
+      for (const level of estimateLevels)
+        expect(evaluate(explained(`workload.${name}.${level}`)), name).toBe(figure[level]);
     for (const {id, used, capacity} of result.limits) {
       expect(evaluate(explained(`workload.limits.${id}.used.likely`))).toBe(used.likely);
       expect(explained(`workload.limits.${id}.capacity`).value).toBe(capacity);

@@ -5,10 +5,10 @@ import {parse, parseAllDocuments} from "yaml";
 import {generateConfigFiles} from "../../../../src/lib/operations/config/files.js";
 import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {fleetContextFor, knownProviders} from "../../../fleet-context.js";
-import {folderOfFile} from "../../../temporary.js";
+import {tempDirForFile} from "../../../temporary.js";
 import {createFleetFolder} from "./fake-programs.js";
 
-const parent = folderOfFile();
+const parent = tempDirForFile();
 
 const generateText = (input: ScenarioInput, path: string) =>
   generateConfigFiles(fleetContextFor(input)).find((file) => file.path === path)?.text ?? "";

@@ -3,7 +3,7 @@ import {readFileSync, writeFileSync} from "node:fs";
 import {join, resolve} from "node:path";
 import {describe, expect, test} from "vitest";
 import {parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
-import {folderOfTest} from "../../../temporary.js";
+import {tempDirForTest} from "../../../temporary.js";
 
 const EARLIER = "the file of an earlier run";
 
@@ -12,7 +12,7 @@ const EARLIER = "the file of an earlier run";
  * kubectl.
  */
 function run(cases: string, ...args: string[]) {
-  const folder = folderOfTest();
+  const folder = tempDirForTest();
   const kubectl = `echo "$1 $2 $3" >>calls\ncase "$*" in "config current-context") echo staging;; ${cases} *) echo refused >&2; exit 1;; esac`;
   for (const [name, text] of Object.entries({kubectl, sleep: ""}))
     writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, {mode: 0o755});

@@ -1,14 +1,13 @@
 import {describe, expect, test} from "vitest";
-import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
 import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
-import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
+import {inferScenarioFromSnapshot, inferScenarioFromSnapshot, parseClusterSnapshot, parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
+import {formatSnapshot, lines } from "../../../cluster-snapshot.js";
 import {catalog, verify} from "../../../library.js";
-import {lines, written} from "../../../own-cluster.js";
 
 describe("cluster snapshots", () => {
   test("are parsed into nodes, controller flags and measurements", () => {
-    const snapshot = parseClusterSnapshot(written(lines));
+    const snapshot = parseClusterSnapshot(formatSnapshot(lines));
     expect(snapshot.nodes.map(({nodes, role, vcpu, memoryGiB}) => [nodes, role, vcpu, Math.round(memoryGiB)])).toEqual([
       [3, "control-plane", 4, 16],
       [4, "worker", 8, 31]
@@ -23,7 +22,7 @@ describe("cluster snapshots", () => {
 
   test("convert to a scenario with the cluster's fleet, nodes and measurements", () => {
     const {measured, ownNodes, ...found} = inferScenarioFromSnapshot(
-      parseClusterSnapshot(written(lines)),
+      parseClusterSnapshot(formatSnapshot(lines)),
       verify().queries,
       catalog
     );
@@ -41,16 +40,16 @@ describe("cluster snapshots", () => {
   });
 
   test("are rejected with a one-line error if malformed or incomplete", () => {
-    const replaceInSnapshot = (from: string, to: string) => written(lines).replace(from, to);
+    const replaceInSnapshot = (from: string, to: string) => formatSnapshot(lines).replace(from, to);
     const errors = [
       "",
       "{}",
-      written(lines).slice(0, 400),
+      formatSnapshot(lines).slice(0, 400),
       replaceInSnapshot("database 1.5e+09\n", ""),
       replaceInSnapshot("machines.cluster.x-k8s.io 3100", "machines.cluster.x-k8s.io many"),
       replaceInSnapshot("database", "databases"),
-      written(["headroom-cluster 1", "objects pods 12"]),
-      written(["headroom-cluster 1", "unread metrics"])
+      formatSnapshot(["headroom-cluster 1", "objects pods 12"]),
+      formatSnapshot(["headroom-cluster 1", "unread metrics"])
     ].map((text) => {
       try {
         return parseClusterSnapshot(text);
@@ -73,7 +72,7 @@ describe("cluster snapshots", () => {
   });
 
   test("set the memory limit from the cluster's actual node size", () => {
-    const snapshot = parseClusterSnapshot(written(lines));
+    const snapshot = parseClusterSnapshot(formatSnapshot(lines));
     const {queries, sentences} = verify();
     const {measured} = runHealthCheck(
       {own: snapshot},

@@ -1,12 +1,12 @@
 import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
-import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
+import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
 import {commandLine} from "../../../cli-files.js";
+import {formatSnapshot} from "../../../cluster-snapshot.js";
 import {catalog, verify} from "../../../library.js";
-import {written} from "../../../own-cluster.js";
 
 const fixture = (name: string) => readFileSync(`test/fixtures/snapshots/${name}.txt`, "utf8");
-const snapshot = (...lines: string[]) => written(["headroom-cluster 1", core("clusters", 40), ...lines]);
+const snapshot = (...lines: string[]) => formatSnapshot(["headroom-cluster 1", core("clusters", 40), ...lines]);
 const detect = (text: string) => inferScenarioFromSnapshot(parseClusterSnapshot(text), verify().queries, catalog);
 const controller = (name: string) => `manager infrastructure-${name} v0.0.1 1`;
 const core = (type: string, count: number) => `objects ${type}.cluster.x-k8s.io ${count}`;

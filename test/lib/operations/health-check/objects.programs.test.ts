@@ -15,10 +15,9 @@ import {parsePrometheusResults} from "../../../../src/lib/operations/health-chec
 import {applyMeasuredInputs} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, reference, verify} from "../../../library.js";
-import {folderOfTest} from "../../../temporary.js";
-import {vectorResponse} from "./prometheus-responses.js";
+import {tempDirForTest} from "../../../temporary.js";
 import {sampleObjects, toKubectlList} from "./listed-objects.js";
-import {vectorResponse} from "./prometheus-responses.js";
+import {vectorResponse, vectorResponse} from "./prometheus-responses.js";
 
 /** Converts a kind in the model to the plural name used in etcd keys. */
 const plural = (type: string) => `${type.toLowerCase()}s`;
@@ -124,7 +123,7 @@ function page(kind: string, objects: readonly object[], next?: string): string {
 
 /** Runs headroom-objects.sh with a fake kubectl that serves the given pages. */
 function runScript(answers: Record<string, string>): string {
-  const folder = folderOfTest();
+  const folder = tempDirForTest();
   for (const [request, answer] of Object.entries(answers)) writeFileSync(join(folder, request), answer);
   writeFileSync(
     join(folder, "kubectl"),

@@ -19,13 +19,13 @@ import {buildPromqlScript, parsePrometheusResults} from "../../../../src/lib/ope
 import {applyMeasuredInputs} from "../../../../src/lib/operations/health-check/verdict.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, verify} from "../../../library.js";
-import {folderOfFile} from "../../../temporary.js";
+import {tempDirForFile} from "../../../temporary.js";
 import {metricsPage} from "./metrics-page.js";
 
 const {queries, fioOptions} = verify();
 const fleet = plan({clusters: 300}, catalog);
 
-const folder = folderOfFile();
+const folder = tempDirForFile();
 
 describe("disk benchmark with a real fio", () => {
   test("measures every target with the generated command", () => {

@@ -5,7 +5,7 @@ import {generateConfigFiles} from "../../../../../src/lib/operations/config/file
 import type {ScenarioInput} from "../../../../../src/lib/scenario/fields.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
-import {folderOfTest} from "../../../../temporary.js";
+import {tempDirForTest} from "../../../../temporary.js";
 import {createFleetFolder} from "../fake-programs.js";
 
 const PLAN = {clusters: 15, machines: 300, provider: "hetzner", platform: "argo-cd"} as const;
@@ -25,7 +25,7 @@ if [[ $* == *jsonpath* ]]; then echo True; fi
 
 /** Creates a folder that has already made one cluster, so that it has a built template. */
 function createUsedFolder(wanted: readonly string[] = []) {
-  const root = folderOfTest();
+  const root = tempDirForTest();
   const fleet = createFleetFolder(root, PLAN, wanted);
   const programs = {CLUSTERCTL: join(root, "clusterctl"), KUBECTL: join(root, "kubectl")};
   writeFileSync(programs.CLUSTERCTL, CLUSTERCTL, {mode: 0o755});

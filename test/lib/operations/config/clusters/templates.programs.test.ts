@@ -7,9 +7,9 @@ import {generateUpstreamTemplatePatches} from "../../../../../src/lib/operations
 import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {everyFile, fleetContextFor, knownProviders} from "../../../../fleet-context.js";
-import {folderOfFile} from "../../../../temporary.js";
+import {tempDirForFile} from "../../../../temporary.js";
 
-const folder = folderOfFile();
+const folder = tempDirForFile();
 
 const listOverlayPaths = (...fleet: Parameters<typeof fleetContextFor>) =>
   generateUpstreamTemplatePatches(fleetContextFor(...fleet)).map(({path}) => path.replace("clusters/upstream/", ""));

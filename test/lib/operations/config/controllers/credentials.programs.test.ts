@@ -6,9 +6,9 @@ import {parse} from "yaml";
 import {providers} from "../../../../../src/lib/scenario/fields.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
-import {folderOfFile} from "../../../../temporary.js";
+import {tempDirForFile} from "../../../../temporary.js";
 
-const folder = folderOfFile();
+const folder = tempDirForFile();
 
 type Provider = (typeof providers)[number];
 const generateFiles = (provider: Provider, overrides = {}) =>

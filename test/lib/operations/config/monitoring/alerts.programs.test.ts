@@ -16,7 +16,7 @@ import {
 import {renderManifestFile} from "../../../../../src/lib/operations/config/template-renderer.js";
 import {everyCase, fleetContextFor} from "../../../../fleet-context.js";
 import {operations} from "../../../../library.js";
-import {folderOfFile} from "../../../../temporary.js";
+import {tempDirForFile} from "../../../../temporary.js";
 import {type AlertCase, alertCases} from "../alert-cases.js";
 
 type Labels = Readonly<Record<string, string>>;
@@ -138,7 +138,7 @@ async function waitForInhibitedAlerts(api: string, count: number): Promise<Label
   throw new Error("alerts do not arrive");
 }
 
-const folder = folderOfFile();
+const folder = tempDirForFile();
 
 /** Writes the files and runs promtool on those in `over`. Returns its output on failure, or an empty string. */
 function promtool(

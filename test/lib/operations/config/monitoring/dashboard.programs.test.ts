@@ -10,7 +10,7 @@ import {
 import {addLabelMatcher} from "../../../../../src/lib/text/promql.js";
 import {everyCase, fleetContextFor} from "../../../../fleet-context.js";
 import {operations} from "../../../../library.js";
-import {folderOfTest} from "../../../../temporary.js";
+import {tempDirForTest} from "../../../../temporary.js";
 
 describe("Grafana dashboard", () => {
   test("has eight panels in schema 39, with a data source variable", () => {
@@ -33,7 +33,7 @@ describe("Grafana dashboard", () => {
   });
 
   test("has queries that promtool parses when filtered to one management cluster", () => {
-    const folder = folderOfTest();
+    const folder = tempDirForTest();
     const context = fleetContextFor({clusters: 300});
     const queries = [
       ...context.tables.panels.map((panel) => buildPanelQuery(panel, context)),

@@ -14,7 +14,7 @@ import {generateRemoteWriteFiles} from "../../../../../src/lib/operations/config
 import {buildPromqlScript, parsePrometheusResults} from "../../../../../src/lib/operations/health-check/prometheus.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
 import {catalog, operations, verify} from "../../../../library.js";
-import {folderOfFile} from "../../../../temporary.js";
+import {tempDirForFile} from "../../../../temporary.js";
 import {alertCases} from "../alert-cases.js";
 
 interface Rule {
@@ -24,7 +24,7 @@ interface Rule {
 
 type Series = readonly [series: string, values: string];
 
-const folder = folderOfFile();
+const folder = tempDirForFile();
 const context = fleetContextFor(
   {clusters: 300, provider: "vsphere", platform: "argo-cd", centraliseMetrics: true, metricsFilter: "all"},
   {capi: "v1.14"}

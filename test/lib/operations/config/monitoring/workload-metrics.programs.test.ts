@@ -7,17 +7,17 @@ import {parse, parseAllDocuments} from "yaml";
 import {runInWorkspace} from "../../../../../lab/processes.js";
 import {generateRemoteWriteFiles} from "../../../../../src/lib/operations/config/monitoring/prometheus.js";
 import {fleetContextFor} from "../../../../fleet-context.js";
-import {authority, labelsFound, startMetrics} from "../../../../workload-metrics.js";
+import {createCertificateAuthority, queryLabels, startMetrics} from "../../../../workload-metrics.js";
 
 describe("workload cluster metrics", () => {
   test("reach Prometheus through nginx only under the sending cluster's own name", async () => {
     const context = fleetContextFor({clusters: 60, provider: "vsphere", centraliseMetrics: true});
     await runInWorkspace(5, async (workspace) => {
-      const {url, door} = await startMetrics(workspace, context, authority(workspace));
-      const found = () => labelsFound(url, 'up{cluster="first"}');
+      const {url, door} = await startMetrics(workspace, context, createCertificateAuthority(workspace));
+      const found = () => queryLabels(url, 'up{cluster="first"}');
       await expect.poll(found, {timeout: 120_000, interval: 1_000}).toMatchObject([{job: "own"}]);
       // The agent exposes its own Go runtime metrics, but no dashboard uses them, so they are dropped.
-      expect(await labelsFound(url, '{__name__=~"go_.*"}')).toEqual([]);
+      expect(await queryLabels(url, '{__name__=~"go_.*"}')).toEqual([]);
 
       // The first cluster's certificate cannot write as the second cluster.
       const [cert, key, ca] = ["tls.crt", "tls.key", "ca.crt"].map((file) =>

@@ -8,7 +8,7 @@ import {describe, expect, test} from "vitest";
 import {readConfigFolder, readFileIfPresent} from "../../../../../src/system/read-folder.js";
 import {writeFilesToDirectory} from "../../../../../src/system/write-files.js";
 import {commandLine} from "../../../../cli-files.js";
-import {folderOfTest} from "../../../../temporary.js";
+import {tempDirForTest} from "../../../../temporary.js";
 
 const SMALL = "--provider aws --platform argo-cd --clusters 20";
 const LARGER = "--provider aws --platform argo-cd --clusters 30";
@@ -39,7 +39,7 @@ const RELEASED_VARIABLES = [
 
 /** Writes a folder for the plan, and returns functions that use it as a user would. */
 async function createFolder(plan: string) {
-  const folder = join(folderOfTest(), "fleet");
+  const folder = join(tempDirForTest(), "fleet");
   const config = async (flags: string): Promise<string> => {
     const {output} = await commandLine(`config ${flags}`, undefined, {
       readFolder: readConfigFolder,

@@ -7,7 +7,7 @@ import {expect} from "vitest";
 const POLL_INTERVAL_MS = 600;
 
 /** Waits until nothing is computing and two consecutive polls find the same URL and HTML. */
-export async function untilStill(page: Page): Promise<void> {
+export async function waitUntilStable(page: Page): Promise<void> {
   const isStill = () =>
     page.evaluate(() => {
       const seen = window as unknown as {last?: string};
@@ -22,8 +22,8 @@ export async function untilStill(page: Page): Promise<void> {
 }
 
 /** Waits until no visible figure is dimmed, which means that every result from the workers is current. */
-export async function untilCurrent(page: Page): Promise<void> {
-  await frame(page);
+export async function waitForCurrentResults(page: Page): Promise<void> {
+  await waitForPaint(page);
   await page.waitForFunction(
     () => ![...document.querySelectorAll("[aria-busy=true]")].some((element) => element.checkVisibility()),
     undefined,
@@ -35,12 +35,12 @@ export async function untilCurrent(page: Page): Promise<void> {
 export async function pressEach(page: Page, keys: readonly string[]): Promise<void> {
   for (const key of keys) {
     await page.keyboard.press(key);
-    await frame(page);
+    await waitForPaint(page);
   }
 }
 
 /** Waits until the page has painted all pending changes. */
-export function frame(page: Page): Promise<void> {
+export function waitForPaint(page: Page): Promise<void> {
   return page.evaluate(
     () => new Promise<void>((painted) => requestAnimationFrame(() => requestAnimationFrame(() => painted())))
   );

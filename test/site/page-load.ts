@@ -43,7 +43,7 @@ function trackTraffic(page: Page): Traffic {
  * Waits until a page has loaded, stopped making requests and rendered. On pages with workers, the browser omits
  * "networkidle" in about one visit in ten, and sometimes never reports the end of a request.
  */
-export async function settled(page: Page): Promise<void> {
+export async function waitForPageLoad(page: Page): Promise<void> {
   const traffic = trackTraffic(page);
   await page.waitForLoadState("load");
   let isDone = false;
@@ -61,12 +61,12 @@ export async function settled(page: Page): Promise<void> {
 export async function open(page: Page, address: string): Promise<void> {
   trackTraffic(page);
   await page.goto(address);
-  await settled(page);
+  await waitForPageLoad(page);
 }
 
 /** Reloads a page and waits until it has settled. */
 export async function reload(page: Page): Promise<void> {
   trackTraffic(page);
   await page.reload();
-  await settled(page);
+  await waitForPageLoad(page);
 }

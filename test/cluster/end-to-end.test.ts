@@ -26,7 +26,7 @@ import {writeFilesToDirectory} from "../../src/system/write-files.js";
 import {fleetContextFor} from "../fleet-context.js";
 import {sampleCases} from "../tries.js";
 import {firingAlerts} from "./firing-alerts.js";
-import {valueFor} from "./generated-objects.js";
+import {sampleValueFor} from "./generated-objects.js";
 import {type ManagementCluster, startManagementCluster} from "./management-cluster.js";
 import {type ShippingProvider, writeReleases} from "./provider-releases.js";
 
@@ -77,7 +77,7 @@ function createFleet(name: string, input: ScenarioInput, wanted: string[] = []) 
   const filled = read("values.sh").replace(/^# (.*)\nexport (\w+)=.*:-\}"$/gm, (lines, about: string, id: string) => {
     if (about.includes(" Default: ")) return lines;
     if (about.includes("Secret:")) secrets[id] = id.endsWith("_URL") ? `https://example.com/${SECRET}` : SECRET;
-    const example = /.*, such as (.*?)\.(?: Find it with |$)/.exec(about)?.[1] ?? valueFor(id);
+    const example = /.*, such as (.*?)\.(?: Find it with |$)/.exec(about)?.[1] ?? sampleValueFor(id);
     return id in secrets || !needed.includes(id) ? lines : lines.replace(/\}"$/, () => `${example}}"`);
   });
   writeFileSync(`${folder}.filled`, filled);
@@ -418,7 +418,9 @@ describe.skipIf(inject("leftOut"))("end-to-end deployment", {retry: 0, timeout: 
         const [{spec}] = await cluster.items("-n", "capg-system", "deployments");
         const {volumes, containers} = spec.template.spec;
         const volumeAt = (path: string) => {
-          const mount = containers[0].volumeMounts.find(({mountPath}: KubernetesManifest) => mountPath === dirname(path));
+          const mount = containers[0].volumeMounts.find(
+            ({mountPath}: KubernetesManifest) => mountPath === dirname(path)
+          );
           return volumes.find((volume: KubernetesManifest) => volume.name === mount.name);
         };
         const file = containers[0].env.find(

@@ -6,7 +6,7 @@ import type {Page} from "playwright-core";
  * Keeps only two of any siblings with the same tags, classes and attributes. axe would take minutes to check them
  * all.
  */
-export function keepFewOfAKind(page: Page): Promise<void> {
+export function pruneRepeatedElements(page: Page): Promise<void> {
   return page.evaluate(() => {
     const prune = (element: Element): string => {
       const kinds = new Map<string, number>();

@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
+import {readGuideItems} from "./guide-items.js";
 import {catalog, operations, reference} from "./library.js";
-import {statements} from "./statements.js";
 
 /**
  * The actionable items in the source guides, each with the rows and corrections that cover it. A row is identified by
  * table and ID, and a correction by ID alone.
  */
-const lists = statements("guides-items");
+const lists = readGuideItems("guides-items");
 
 const {providerLimits, editions, metal3ScaleOut} = catalog;
 const {tools, reading, diagrams, nkpFeatures} = reference;

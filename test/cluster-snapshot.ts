@@ -20,13 +20,13 @@ export const lines = [
   "api-server 1.7e9 1000 4e9 5000 100000 0",
   "api-server 1.7e9 1020 4e9 5020 102000 0"
 ];
-export const written = (rows: readonly string[]): string => `${rows.join("\n")}\nend ${rows.length}\n`;
+export const formatSnapshot = (rows: readonly string[]): string => `${rows.join("\n")}\nend ${rows.length}\n`;
 
 /**
  * Returns a snapshot taken on `day`, with 22 machines and 5 MB of etcd data per cluster. `changes` are text
  * replacements.
  */
-export function lookOn(
+export function snapshotOn(
   day: string,
   clusters: number,
   ...changes: readonly (readonly [string | RegExp, string])[]
@@ -38,5 +38,5 @@ export function lookOn(
     .replaceAll(" 3100", ` ${22 * clusters}`)
     .replace("1.5e+09", String(5e6 * clusters))
     .replace("unread use", `objects secrets ${30 * clusters}`);
-  return written(changes.reduce((text, [from, to]) => text.replace(from, to), fleet).split("\n"));
+  return formatSnapshot(changes.reduce((text, [from, to]) => text.replace(from, to), fleet).split("\n"));
 }

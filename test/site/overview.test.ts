@@ -3,10 +3,10 @@
 import {sum} from "d3";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {lines, written} from "../own-cluster.js";
-import {downloadOf, headlineOf, narrow, openDrawer, resize, visit} from "./browser.js";
-import {clipped} from "./out-of-sight.js";
-import {untilCurrent} from "./still.js";
+import {formatSnapshot, lines} from "../cluster-snapshot.js";
+import {downloadText, openDrawer, phoneViewport, readHeadline, resize, visit} from "./browser.js";
+import {findClippedElements} from "./clipped-elements.js";
+import {waitForCurrentResults} from "./rendering.js";
 
 const amount = (text: string | null) => Number(text?.replace(/[^\d.]/g, ""));
 const textOf = async (page: Page, selector: string) =>
@@ -18,7 +18,7 @@ const focusedName = (page: Page) =>
 describe("the Overview", () => {
   test("shows the same capacity and date in the runway, chart, action plan and table", async () => {
     const {page, problems} = await visit("?clusters=60&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256");
-    await untilCurrent(page);
+    await waitForCurrentResults(page);
     const runway = await textOf(page, '.key-figures > :has(dt:text("Capacity runway"))');
     const [, capacity, month, year] = /Capacity: (\d+) clusters\s*Full in (\w+) (\d+)/.exec(runway) ?? [];
     const date = `${month}\\w* ${year}`;
@@ -34,7 +34,7 @@ describe("the Overview", () => {
   test("shows tier costs and a layout TCO that match the key figures", async () => {
     const {page} = await visit("?clusters=900&provider=metal3&etcdNodes=own&centraliseMetrics=true&currency=EUR:0.92");
     await page.locator(".layouts").waitFor();
-    await untilCurrent(page);
+    await waitForCurrentResults(page);
     const headings = await page.locator(".bom thead th").allTextContents();
     const columnSum = async (heading: string) => {
       const cells = page.locator(`.bom tbody tr > :nth-child(${headings.indexOf(heading) + 1})`);
@@ -61,7 +61,7 @@ describe("the Overview", () => {
     const before = amount(await keyFigure(page, "Monthly"));
     await thanos.press("Space");
     await expect.poll(() => thanos.isChecked()).toBe(false);
-    await untilCurrent(page);
+    await waitForCurrentResults(page);
     expect(await focusedName(page)).toBe("Thanos");
     const price = amount(await textOf(page, '.card.off:has([role="switch"]) small'));
     const saved = before - amount(await textOf(page, '.key-figures [data-explain^="cost.eachMonth"]'));
@@ -71,9 +71,9 @@ describe("the Overview", () => {
 
     await page.getByRole("group", {name: "Sizing method"}).getByRole("button", {name: "NKP guide"}).press("Enter");
     await expect
-      .poll(() => headlineOf(page))
+      .poll(() => readHeadline(page))
       .toMatch(/^The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters/);
-    await untilCurrent(page);
+    await waitForCurrentResults(page);
     expect(await focusedName(page)).toBe("NKP guide");
     expect(await thanos.isDisabled()).toBe(true);
     await page.getByRole("button", {name: "Show the calculated design"}).press("Enter");
@@ -100,16 +100,16 @@ describe("the Overview", () => {
     const counts = await page.locator(".region .card b").filter({hasText: "×"}).allTextContents();
     expect(sum(counts, amount)).toBe(200);
     expect((await page.locator(".architecture").boundingBox())?.height).toBeLessThan(700);
-    expect(await downloadOf(page, "Download SVG")).toMatch(/^<svg .*200 management clusters/);
+    expect(await downloadText(page, "Download SVG")).toMatch(/^<svg .*200 management clusters/);
 
-    await resize(page, narrow);
-    expect(await clipped(page)).toEqual([]);
+    await resize(page, phoneViewport);
+    expect(await findClippedElements(page)).toEqual([]);
     expect(problems).toEqual([]);
   });
 
   test("keeps results visible beside the drawer, which Escape closes after any dialog", async () => {
     const {page} = await visit("?clusters=60");
-    await untilCurrent(page);
+    await waitForCurrentResults(page);
     await openDrawer(page);
     const drawer = page.locator(".drawer");
     const figures = (await page.locator(".key-figures").boundingBox()) ?? {x: 0, width: Number.NaN};
@@ -130,9 +130,9 @@ describe("the Overview", () => {
         dataTransfer.items.add(new File([text], "headroom-cluster.txt"));
         document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
       },
-      written(lines).replace("nodes 4 worker", "nodes 3 worker")
+      formatSnapshot(lines).replace("nodes 4 worker", "nodes 3 worker")
     );
-    await expect.poll(() => headlineOf(page)).toMatch(/^140 clusters/);
+    await expect.poll(() => readHeadline(page)).toMatch(/^140 clusters/);
     await expect.poll(() => textOf(page, "#steps .verdict")).toMatch(/6 nodes/);
     expect(problems).toEqual([]);
   });

@@ -7,7 +7,7 @@ const MAX_SECONDS = 2;
 const MAX_HEAP_GB = 2;
 
 /** Describes how a parser failed on a text, or returns undefined if it parsed the text or rejected it cleanly. */
-export function faultOf({read}: Reader, text: string): string | undefined {
+export function findReaderFault({read}: Reader, text: string): string | undefined {
   const start = process.cpuUsage();
   try {
     read(text);

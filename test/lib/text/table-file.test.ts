@@ -103,7 +103,10 @@ describe("Excel workbook import", () => {
       xml.replace(/<c r="D4"[^>]*>.*?<\/c>/, '<c r="D4"><f>C4*20</f><v /></c>')
     );
     const {text} = await decodeTableFile(book, milestonesTableSpec);
-    expect(parseMilestonesTable(text)).toHaveProperty("problem", expect.stringContaining("open and save the file in Excel"));
+    expect(parseMilestonesTable(text)).toHaveProperty(
+      "problem",
+      expect.stringContaining("open and save the file in Excel")
+    );
   });
 
   test("reads serial dates in both the 1900 and 1904 date systems", async () => {
@@ -115,7 +118,8 @@ describe("Excel workbook import", () => {
           [serial, 300, 6_000]
         ]
       });
-    const importMilestones = async (bytes: Uint8Array) => parseMilestonesTable((await decodeTableFile(bytes, milestonesTableSpec)).text);
+    const importMilestones = async (bytes: Uint8Array) =>
+      parseMilestonesTable((await decodeTableFile(bytes, milestonesTableSpec)).text);
     expect(await importMilestones(await days(46_388))).toEqual({milestones: [milestones[0]]});
     const in1904 = editPart(await days(44_926), "xl/workbook.xml", (xml) =>
       xml.replace(/<workbookPr\b/, '<workbookPr date1904="1"')

@@ -4,9 +4,9 @@ import {setTimeout as sleep} from "node:timers/promises";
 import {afterAll, beforeAll, describe, expect, inject, test} from "vitest";
 import {type LabManagementCluster, startLabManagementCluster} from "../../lab/cluster-api.js";
 import {openWorkspace, waitUntil} from "../../lab/processes.js";
-import {readFleetAvailability, createWorkloadClusters, installClusterClass} from "../../lab/workload-clusters.js";
-import {parseClusterSnapshot, inferScenarioFromSnapshot} from "../../src/lib/operations/health-check/snapshot.js";
+import {createWorkloadClusters, installClusterClass, readFleetAvailability} from "../../lab/workload-clusters.js";
 import type {ClusterRemediation} from "../../src/lib/operations/cluster-assessment.js";
+import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../src/lib/operations/health-check/snapshot.js";
 import {findLargestClusterDemand, plan} from "../../src/lib/plan/plan.js";
 import {headroom} from "../headroom.js";
 import {catalog, verify} from "../library.js";
@@ -100,7 +100,9 @@ describe("the health check on a real management cluster", () => {
 
   test.skipIf(inject("leftOut"))("a plan built from the snapshot uses the measured API server memory", () => {
     const snapshot = parseClusterSnapshot(text);
-    const demand = findLargestClusterDemand(plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog));
+    const demand = findLargestClusterDemand(
+      plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog)
+    );
     const memory = snapshot.answers.get("api-memory");
     const measured = memory && "samples" in memory ? (memory.samples[0]?.value ?? 0) / 1e9 : 0;
     expect(measured).toBeGreaterThan(0.1);

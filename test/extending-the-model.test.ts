@@ -90,8 +90,14 @@ describe("extending the model", () => {
     expect(plan.limits.map(({id}) => id)).toContain("director-vms");
 
     const generateFiles = (fleetPlan: typeof plan) =>
-      model.filesFor(
-        {plan: fleetPlan, catalog, tables, operations, versions: model.versionsFor(fleetPlan.scenario, {}, tables)},
+      model.generateConfigFiles(
+        {
+          plan: fleetPlan,
+          catalog,
+          tables,
+          operations,
+          versions: model.resolveConfigVersions(fleetPlan.scenario, {}, tables)
+        },
         ["all"]
       );
     const files = generateFiles(plan);
@@ -104,16 +110,23 @@ describe("extending the model", () => {
     expect(generatedText.match(/.*(vsphere|capv).*/gi)).toBeNull();
 
     const deployment = "containers:\n- image: example.com/cluster-api-nimbus-controller:v1.16.1\n  args: [--none=1]";
-    const {findings} = model.checkText(deployment, model.versionsFor(plan.scenario, {}, tables), tables);
+    const {findings} = model.checkConfigText(
+      deployment,
+      model.resolveConfigVersions(plan.scenario, {}, tables),
+      tables
+    );
     expect(findings).toMatchObject([{component: "capn", name: "--none", problem: "unknown"}]);
   });
 
   test("loading a provider with a missing file fails with the file's name", async () => {
-    const without = (name: string) => (path: string) => readDataFile(path === `providers/gcp/${name}` ? "nothing" : path);
+    const without = (name: string) => (path: string) =>
+      readDataFile(path === `providers/gcp/${name}` ? "nothing" : path);
     const missing = (name: string) => `providers/gcp/${name}: file is missing but required for provider gcp`;
     expect(() => namesModule(without("provider.yaml"), ["gcp"])).toThrow(missing("provider.yaml"));
     await expect(loadCatalog(without("versions.csv"))).rejects.toThrow(missing("versions.csv"));
-    expect(() => loadConfigTables(without("template.yaml"), listDataTemplates, library)).toThrow(missing("template.yaml"));
+    expect(() => loadConfigTables(without("template.yaml"), listDataTemplates, library)).toThrow(
+      missing("template.yaml")
+    );
   });
 
   test("a fields.ts entry and a limits.csv row add a configurable limit", async () => {

@@ -6,7 +6,7 @@ import {readFileSync} from "node:fs";
 type Item = readonly [item: string, ...targets: string[]];
 
 /** Reads test/golden/NAME.txt, which has one list per line: "title | item > target target | item > target". */
-export function statements(name: string): [title: string, items: Item[]][] {
+export function readGuideItems(name: string): [title: string, items: Item[]][] {
   const lines = readFileSync(`test/golden/${name}.txt`, "utf8").trim().split("\n");
   return lines.map((line) => {
     const [title = "", ...items] = line.split(" | ");

@@ -3,8 +3,8 @@
 import type {Explanation} from "../src/lib/model/explanation.js";
 
 /** Returns the scenario inputs and table cells that an explanation depends on. */
-export function inputsOf(explanation: Explanation, seen = new Set<Explanation>()): Explanation[] {
+export function collectExplanationInputs(explanation: Explanation, seen = new Set<Explanation>()): Explanation[] {
   if (seen.has(explanation)) return [];
   seen.add(explanation);
-  return explanation.terms ? explanation.terms.flatMap((term) => inputsOf(term, seen)) : [explanation];
+  return explanation.terms ? explanation.terms.flatMap((term) => collectExplanationInputs(term, seen)) : [explanation];
 }

@@ -3,9 +3,9 @@
 import {readFileSync} from "node:fs";
 import type {Locator, Page} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
-import {chooseFromFileMenu, enter, headlineOf, narrow, settingsInAddress, visit} from "./browser.js";
-import {open, reload} from "./settled.js";
-import {pressEach, untilCurrent} from "./still.js";
+import {chooseFromFileMenu, enter, phoneViewport, readHeadline, settingsInAddress, visit} from "./browser.js";
+import {open, reload} from "./page-load.js";
+import {pressEach, waitForCurrentResults} from "./rendering.js";
 
 const box = (page: Page, name: string) => page.getByRole("textbox", {name, exact: true});
 const button = (page: Page, name: string) => page.getByRole("button", {name, exact: true});
@@ -17,7 +17,7 @@ const getSliderRange = async (slider: Locator) => [await slider.getAttribute("mi
 describe("the input bar", () => {
   test("updates results during a slider drag and dims those that are still computing", async () => {
     const {page, problems} = await visit("");
-    await untilCurrent(page);
+    await waitForCurrentResults(page);
     const monthly = figure(page, "Monthly (OpEx)").locator(".number");
     const before = await monthly.textContent();
     expect(await page.locator(".zones").first().locator("span").allTextContents()).toEqual([
@@ -38,7 +38,7 @@ describe("the input bar", () => {
     await moveTo(0.34);
     await page.mouse.down();
     await moveTo(0.8);
-    await expect.poll(() => headlineOf(page)).toMatch(/^3,\d+ clusters need 9 management clusters/);
+    await expect.poll(() => readHeadline(page)).toMatch(/^3,\d+ clusters need 9 management clusters/);
     expect(await monthly.textContent()).not.toBe(before);
     expect(await page.locator(".region:has(.tag) .card.new b").allTextContents()).toEqual(["mc3", "mc6", "mc9"]);
     expect(await figure(page, "Management clusters").locator(".delta").textContent()).toBe("+3");
@@ -47,7 +47,7 @@ describe("the input bar", () => {
 
     await moveTo(1);
     await page.mouse.up();
-    await untilCurrent(page);
+    await waitForCurrentResults(page);
     expect(await page.locator(".what-if").textContent()).toBe("What-if +1,800 clusters; +45,000 machines");
     expect(await figure(page, "3-year TCO").locator(".delta").textContent()).toMatch(/^\+\$/);
     expect(await getSliderRange(clusterSlider(page))).toEqual(["1800", "7200"]);
@@ -132,7 +132,7 @@ describe("the input bar", () => {
     await page.getByLabel("Scenario file").setInputFiles({name: "notes.json", mimeType: "", buffer: Buffer.from("{")});
     await page.getByText(/^notes\.json: .* No settings were changed/).waitFor();
     await page.getByLabel("Scenario file").setInputFiles(file);
-    await expect.poll(() => headlineOf(page)).toContain("1,200 clusters");
+    await expect.poll(() => readHeadline(page)).toContain("1,200 clusters");
     await chooseFromFileMenu(page, "Reset all settings");
     await inAddress(page).toEqual({});
     expect(problems).toEqual([]);
@@ -153,16 +153,16 @@ describe("the input bar", () => {
   });
 
   test("fits both sliders on a phone and limits the drawer to half the screen", async () => {
-    const {page} = await visit("?clusters=60", {viewport: narrow});
+    const {page} = await visit("?clusters=60", {viewport: phoneViewport});
     for (const slider of await page.getByRole("slider").all())
       expect((await slider.boundingBox())?.width).toBeGreaterThan(300);
     await enter(page, "Workload clusters", "80");
-    await expect.poll(() => headlineOf(page)).toMatch(/^80 clusters/);
+    await expect.poll(() => readHeadline(page)).toMatch(/^80 clusters/);
 
     await button(page, "Settings").click();
     await page.locator(".drawer .common").waitFor();
-    expect((await page.locator(".drawer").boundingBox())?.y).toBeGreaterThanOrEqual(narrow.height / 2);
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(narrow.width);
+    expect((await page.locator(".drawer").boundingBox())?.y).toBeGreaterThanOrEqual(phoneViewport.height / 2);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phoneViewport.width);
   });
 
   test("starts a new plan without the example's settings or deltas", async () => {

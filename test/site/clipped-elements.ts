@@ -3,7 +3,7 @@
 import type {Page} from "playwright-core";
 
 /** Returns the elements that extend past the right edge of the viewport and are not in a scrollable container. */
-export function clipped(page: Page): Promise<string[]> {
+export function findClippedElements(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const scrolls = (element: Element | null): boolean =>
       element !== null &&

@@ -9,7 +9,7 @@ import type {ApiServerProcess} from "../../lab/kubernetes.js";
 import {forEachConcurrently, openWorkspace, waitUntil} from "../../lab/processes.js";
 import type {ClusterReview} from "../../src/lib/operations/review.js";
 import {headroom} from "../headroom.js";
-import {commentServer} from "../site/comment-server.js";
+import {startCommentServer} from "../site/comment-server.js";
 import {actionSteps, git, runStep} from "../site/pipelines.js";
 import {startControlPlane} from "./control-plane.js";
 import {installDefinitions} from "./install-definitions.js";
@@ -183,7 +183,7 @@ describe("recurring cluster snapshots", () => {
     git(workspace.folder, "init", "--quiet", "--bare", "origin");
     git(workspace.folder, "clone", "--quiet", "origin", "repository");
     writeFileSync(join(repository, "fleet.json"), '{"clusters": 40}');
-    const {address, comments, close} = await commentServer();
+    const {address, comments, close} = await startCommentServer();
     workspace.atEnd(async () => close());
     const runAction = (snapshotIndex: number, failOn: string, request: string) => {
       const {run = "", env} =

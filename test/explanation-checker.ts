@@ -6,7 +6,9 @@ import {type Explanation, getExplanationFormula} from "../src/lib/model/explanat
  * Returns a predicate that checks that an explanation follows by its formulas from leaves that satisfy `isLeaf`.
  * Results are memoized, because a plan's values share most of their terms.
  */
-export function soundness(isLeaf: (leaf: Explanation) => boolean): (explanation: Explanation) => boolean {
+export function createExplanationChecker(
+  isLeaf: (leaf: Explanation) => boolean
+): (explanation: Explanation) => boolean {
   const known = new Map<Explanation, boolean>();
   const follows = (explanation: Explanation): boolean => {
     const found = known.get(explanation) ?? followsFrom(explanation);
@@ -31,7 +33,9 @@ function hasLeaf({terms}: Explanation): boolean {
 export function evaluate(explanation: Explanation, known = new Map<Explanation, number>()): number {
   const {terms = [], value} = explanation;
   const found =
-    known.get(explanation) ?? getExplanationFormula(explanation)?.apply(...terms.map((term) => evaluate(term, known))) ?? value;
+    known.get(explanation) ??
+    getExplanationFormula(explanation)?.apply(...terms.map((term) => evaluate(term, known))) ??
+    value;
   known.set(explanation, found);
   return found;
 }

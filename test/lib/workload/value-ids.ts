@@ -4,7 +4,7 @@ import {workloadFieldKeys} from "../../../src/lib/workload/fields.js";
 import {reference} from "../../library.js";
 
 /** Returns the ID of every field and calculated value, such as "field:nodes" or "figure:dns.replicas". */
-export function numbersOf(): string[] {
+export function listWorkloadValueIds(): string[] {
   const figures = reference.workloadFigures.map(({id}) => `figure:${id}`);
   return [...workloadFieldKeys.map((key) => `field:${key}`), ...figures];
 }

@@ -7,7 +7,7 @@ import {createStepValueResolver} from "../src/lib/operations/checklists/values.j
 import {computeEtcdFlags} from "../src/lib/operations/config/control-plane.js";
 import {formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
-import {type SizingAndCost, computeSizingAndCost} from "../src/lib/risk/simulate.js";
+import {computeSizingAndCost, type SizingAndCost} from "../src/lib/risk/simulate.js";
 import {layoutIds, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {completeScenario, scenarioPresets} from "../src/lib/scenario/scenario.js";
 import {restartMinutesFormula} from "../src/lib/sizing/demand/controllers.js";
@@ -161,7 +161,9 @@ describe("fleet growth", () => {
       fc.property(fleets, ({book: {priceBook, priced}, density, start, grows, steps, ...rest}) => {
         const planOf = (fleet: {clusters: number; machines: number}) =>
           monotonicValues(
-            evaluateAsNumbers(() => computeSizingAndCost(completeScenario({...rest, priceBook, ...fleet}, priced), priced))
+            evaluateAsNumbers(() =>
+              computeSizingAndCost(completeScenario({...rest, priceBook, ...fleet}, priced), priced)
+            )
           );
         let fleet = {clusters: start, machines: start * density};
         let previous = planOf(fleet);

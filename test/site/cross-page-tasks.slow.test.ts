@@ -2,9 +2,9 @@
 
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {lines, written} from "../own-cluster.js";
-import {downloadOf, enter, goTo, headlineOf, openAll, settingsInAddress, visit} from "./browser.js";
-import {untilCurrent} from "./still.js";
+import {formatSnapshot, lines} from "../cluster-snapshot.js";
+import {downloadText, enter, goTo, openAll, readHeadline, settingsInAddress, visit} from "./browser.js";
+import {waitForCurrentResults} from "./rendering.js";
 
 const inAddress = (page: Page) => expect.poll(() => settingsInAddress(page));
 const mainText = (page: Page) => page.locator("#observablehq-main").textContent();
@@ -13,7 +13,7 @@ const unfoldAll = (page: Page) => openAll(page, "#observablehq-main details:not(
 describe("tasks across pages", () => {
   test("the Overview, Cost and BOM pages agree on upfront and per-tier costs", async () => {
     const {page} = await visit("?clusters=1800&machines=45000&provider=metal3&etcdNodes=own&centraliseMetrics=true");
-    await untilCurrent(page);
+    await waitForCurrentResults(page);
     const upfront = (await page.locator('.key-figures > :has(dt:text("Upfront")) b').textContent()) ?? "";
     const etcd = () => page.locator('.bom tr:has-text("Dedicated etcd") [data-explain^="cost."]').allTextContents();
     const etcdCosts = await etcd();
@@ -44,8 +44,8 @@ describe("tasks across pages", () => {
 
     await goTo(page, "Limits");
     await unfoldAll(page);
-    await untilCurrent(page);
-    expect((await downloadOf(page, "Purchases (CSV)")).split("\r\n").length).toBeGreaterThan(2);
+    await waitForCurrentResults(page);
+    expect((await downloadText(page, "Purchases (CSV)")).split("\r\n").length).toBeGreaterThan(2);
     expect(problems).toEqual([]);
   });
 
@@ -77,7 +77,7 @@ describe("tasks across pages", () => {
       const dataTransfer = new DataTransfer();
       dataTransfer.items.add(new File([text], "headroom-cluster.txt"));
       document.body.dispatchEvent(new DragEvent("drop", {dataTransfer, bubbles: true, cancelable: true}));
-    }, written(lines));
+    }, formatSnapshot(lines));
     await inAddress(page).toHaveProperty("clusters", "140");
     await goTo(page, "Health check");
     await expect.poll(() => mainText(page)).toContain("Loaded: headroom-cluster.txt");
@@ -86,13 +86,13 @@ describe("tasks across pages", () => {
   test("the workload cluster size is saved in the URL and survives invalid input", async () => {
     const {page, problems} = await visit("pages/workload?clusters=140");
     await enter(page, "Nodes", "500");
-    await expect.poll(() => headlineOf(page)).toMatch(/500.node/);
+    await expect.poll(() => readHeadline(page)).toMatch(/500.node/);
     const parameters = new URL(page.url()).searchParams;
     expect([parameters.get("w.nodes"), parameters.get("clusters")]).toEqual(["500", "140"]);
 
     await enter(page, "Nodes", "many");
     await page.getByText(/^Nodes must be/).waitFor();
-    expect(await headlineOf(page)).toMatch(/500.node/);
+    expect(await readHeadline(page)).toMatch(/500.node/);
     expect(problems).toEqual([]);
   });
 

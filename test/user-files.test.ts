@@ -14,7 +14,8 @@ import {cliFiles} from "./cli-files.js";
 import {catalog} from "./library.js";
 
 const readFixture = (name: string) => readFileSync(`test/fixtures/brought/${name}`, "utf8");
-const headroom = (args: string, read = readFixture) => runCliCommand(parseArguments(args.split(" ")), catalog, cliFiles({read}));
+const headroom = (args: string, read = readFixture) =>
+  runCliCommand(parseArguments(args.split(" ")), catalog, cliFiles({read}));
 
 describe("config --check", () => {
   // According to the Kubernetes changelogs, --pod-eviction-timeout was removed in v1.27, the API server's
