@@ -4,9 +4,9 @@ import {describe, expect, test} from "vitest";
 import type {PriceBookId} from "../src/lib/catalog/price-books.js";
 import {comparePlansInFull, compareTotals} from "../src/lib/compare/compare.js";
 import {buildDecisionMemo} from "../src/lib/compare/memo.js";
-import {planText} from "../src/lib/export/explanation.js";
 import {formatForecastReport} from "../src/lib/export/growth.js";
 import {buildPlanFile, formatDetailedBomCsv} from "../src/lib/export/plan.js";
+import {formatPlanReport} from "../src/lib/export/plan-text.js";
 import {analyzeFailures} from "../src/lib/failure/failure.js";
 import {forecastGrowth} from "../src/lib/growth/forecast.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";
@@ -140,7 +140,7 @@ describe("consistency between outputs", () => {
         catalog,
         new Date(TODAY)
       );
-      const unwrapped = planText(planned, catalog).replaceAll("\n", " ");
+      const unwrapped = formatPlanReport(planned, catalog).replaceAll("\n", " ");
       expect(formatCostHeadline(planned, catalog)).toContain(`${usd}/month`);
       expect(unwrapped).toContain(`${usd}/month`);
       expect(unwrapped).toContain(formatPlanHeadline(planned, catalog));

@@ -85,7 +85,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
       .split("\r\n"),
     memo: {
       ...decided,
-      options: decided.options.map(({plan: _plan, catalog: _catalog, years: _years, ...summary}) => summary),
+      options: decided.options.map(({plan: _plan, catalog: _catalog, forecast: _years, ...summary}) => summary),
       dataVersion: undefined,
       recommendation: summarizeSelectedOption(decided.options, decided.fleet, priced)
     },

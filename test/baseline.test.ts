@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {getExitCode} from "../src/lib/cli/exit-codes.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
-import {planText} from "../src/lib/export/explanation.js";
+import {formatPlanReport} from "../src/lib/export/plan-text.js";
 import type {ConfigFile} from "../src/lib/operations/config/config-file.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {scenarioPresets} from "../src/lib/scenario/scenario.js";
@@ -22,7 +22,7 @@ describe("committed baselines", () => {
   // baseline` updates them.
   for (const {id, input} of scenarioPresets) {
     test(`prints the committed plan for the ${id} preset`, async () => {
-      const text = planText(plan(input, priced), priced, undefined, {details: true});
+      const text = formatPlanReport(plan(input, priced), priced, undefined, {details: true});
       await expect(text).toMatchFileSnapshot(`baseline/${id}.txt`);
     });
   }
@@ -100,7 +100,7 @@ async function headroom(args: readonly string[], files: Map<string, string>) {
       over,
       stream,
       exitCode: code = getExitCode("failed")
-    } = await runCliCommand(command, catalog, cliFiles({read, say, write, folder, readIfPresent}));
+    } = await runCliCommand(command, catalog, cliFiles({read, say, write, readFolder: folder, readIfPresent}));
     let rows = "";
     for await (const line of stream?.lines ?? []) rows += line;
     for (const note of stream?.notes() ?? []) say(note);

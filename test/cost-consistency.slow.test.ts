@@ -22,7 +22,9 @@ describe("monthly cost", () => {
       const planned = plan(input, catalog);
       const [option] = buildDecisionMemo([{letter: "a", name: "", plan: planned, catalog}], catalog, today).options;
       const total = csvParse(
-        formatOrderListCsv(planned, catalog, operations.orders, option?.years ?? expect.fail("is an option")).slice(1)
+        formatOrderListCsv(planned, catalog, operations.orders, option?.forecast ?? expect.fail("is an option")).slice(
+          1
+        )
       ).at(-1);
       const [line] = csvParse(formatDetailedBomCsv(planned, catalog, "").slice(1));
       const costs = {

@@ -29,7 +29,7 @@ function writtenBy(version: number): {defaults: Scenario; scenarios: ReleasedSce
 
 /** Returns the input as its original version interpreted it, whether that is the default or an offered alternative. */
 const originalInput = ({input, readings = []}: ReturnType<typeof parseLink>, version: number) =>
-  (version < 3 && readings.find(({written}) => written.startsWith('"version"'))?.input) || input;
+  (version < 3 && readings.find(({fileProperty: written}) => written.startsWith('"version"'))?.input) || input;
 
 describe("compatibility with released versions", () => {
   test.each([1, 2, 3])("opens version %i links and files with their original inputs", (version) => {

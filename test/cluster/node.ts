@@ -58,7 +58,7 @@ export async function startNode(laboratory: LabManagementCluster, quota: number)
     KUBECONFIG: kubernetes.apiServer.kubeconfig("admin")
   };
   const ended = new AbortController();
-  workspace.atEnd(async () => ended.abort());
+  workspace.onClose(async () => ended.abort());
   const options = {cwd: folder, env, maxBuffer: 2 ** 26, signal: ended.signal};
   const shell = (commands: string) =>
     promisify(execFile)("sh", ["-ec", commands.replaceAll("/etc/kubernetes", etc)], options);

@@ -184,7 +184,7 @@ describe("recurring cluster snapshots", () => {
     git(workspace.folder, "clone", "--quiet", "origin", "repository");
     writeFileSync(join(repository, "fleet.json"), '{"clusters": 40}');
     const {address, comments, close} = await startCommentServer();
-    workspace.atEnd(async () => close());
+    workspace.onClose(async () => close());
     const runAction = (snapshotIndex: number, failOn: string, request: string) => {
       const {run = "", env} =
         actionSteps({

@@ -81,7 +81,7 @@ const templates = new WeakMap<Formula, Map<number, string>>();
 function getTemplate(rule: Formula, count: number): string {
   const known = templates.get(rule) ?? new Map<number, string>();
   templates.set(rule, known);
-  const template = known.get(count) ?? rule.write(...Array.from({length: count}, (_, index) => openTerm(index)));
+  const template = known.get(count) ?? rule.format(...Array.from({length: count}, (_, index) => openTerm(index)));
   known.set(count, template);
   return template;
 }

@@ -15,14 +15,14 @@ import {buildRolloutValues} from "../../src/lib/rollout/rollout.js";
 import {type ScenarioInput, sizingMethodIds} from "../../src/lib/scenario/fields.js";
 import {scenarioPresets} from "../../src/lib/scenario/scenario.js";
 import {evaluateWorkloadCluster} from "../../src/lib/workload/workload.js";
-import {withPlaces} from "../lib/layout/region-coordinates.js";
+import {catalogWithCoordinates} from "../lib/layout/region-coordinates.js";
 import {catalog, priceBook, pricedCatalog, reference} from "../library.js";
 import {scenario} from "../scenarios.js";
 import {tries} from "../tries.js";
 import {workloadInput} from "../workload-input.js";
 import {emptyFindings, textChecker} from "./check-texts.js";
 import {extremeScenario} from "./extreme-scenario.js";
-import {declarationFinder, declaredRules, formulaSource} from "./inventory.js";
+import {declarationFinder, formulaSource, listDeclaredFormulas} from "./inventory.js";
 
 const {SEED = 20_261_201} = process.env;
 const seed = Number(SEED);
@@ -96,11 +96,11 @@ describe("explanation formulas", () => {
     const regions = ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}));
     for (const layout of ["multi", "regional", "hierarchical"] as const) {
       const planned = evaluateWithExplanations(() =>
-        buildPlan({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, withPlaces)
+        buildPlan({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, catalogWithCoordinates)
       );
-      check(evaluateWithExplanations(() => computeLayoutFigures(planned, withPlaces)));
-      for (const loss of evaluateWithExplanations(() => computeBlastRadii(planned, withPlaces)))
-        check(evaluateWithExplanations(() => analyzeSingleFailure(loss, planned, withPlaces)));
+      check(evaluateWithExplanations(() => computeLayoutFigures(planned, catalogWithCoordinates)));
+      for (const loss of evaluateWithExplanations(() => computeBlastRadii(planned, catalogWithCoordinates)))
+        check(evaluateWithExplanations(() => analyzeSingleFailure(loss, planned, catalogWithCoordinates)));
     }
     const losses: ScenarioInput[] = [
       {clusters: 900, priceBook: "aws", layout: "regional", regions},
@@ -148,39 +148,39 @@ describe("explanation formulas", () => {
       return found.mismatches;
     };
     const apply = (all: number, two: number) => all / two;
-    expect(findMismatches({write: (all, two) => `${all} / ${two}`, apply})).toEqual([]);
-    expect(findMismatches({write: (all, two) => `${all} × ${two}`, apply})).toEqual([
+    expect(findMismatches({format: (all, two) => `${all} / ${two}`, apply})).toEqual([]);
+    expect(findMismatches({format: (all, two) => `${all} × ${two}`, apply})).toEqual([
       expect.stringMatching(/^Half is 3.5, not 7 × 2: with exact terms it gives 1[34]\./)
     ]);
-    expect(findMismatches({write: (all, two) => `ceil(${all} / ${two})`, apply})).toHaveLength(1);
-    expect(findMismatches({write: (all, two) => `half of ${all}, not ${two}`, apply})).toHaveLength(1);
-    expect(findMismatches({write: (all, two) => `${all} / ${two}`, apply, prose: "searched"})).toEqual([
+    expect(findMismatches({format: (all, two) => `ceil(${all} / ${two})`, apply})).toHaveLength(1);
+    expect(findMismatches({format: (all, two) => `half of ${all}, not ${two}`, apply})).toHaveLength(1);
+    expect(findMismatches({format: (all, two) => `${all} / ${two}`, apply, prose: "searched"})).toEqual([
       expect.stringContaining("though it calls itself prose")
     ]);
   });
 
   test("are all exercised by the tests in this file", async () => {
-    const declared = await declaredRules();
+    const declared = await listDeclaredFormulas();
     const find = declarationFinder(declared);
     expect([...findings.rules].filter((rule) => !rule.calculation && !find(rule)).map(formulaSource)).toEqual([]);
     const exercised = new Set([...findings.rules].map((rule) => find(rule)?.name));
     expect(declared.map(({name}) => name).filter((name) => !exercised.has(name))).toEqual([]);
-    expect(exercised).toContain("model/sums.ts sum");
+    expect(exercised).toContain("engine/common-formulas.ts sumFormula");
   });
 
   test("are written as prose only for a known list of searches, fits and lookups", async () => {
-    const declared = await declaredRules();
+    const declared = await listDeclaredFormulas();
     const prose = declared.flatMap(({name, rule}) => (rule.prose ? [`${name}: ${rule.prose}`] : []));
     expect(prose.sort()).toEqual(
       [
-        "model/apportion.ts regionSeats: apportioned",
-        "cost/pricing.ts greatCircle: distance",
-        "sizing/management.ts raisedTo: searched",
-        "rollout/scale-out.ts linearPart: fitted",
-        "rollout/scale-out.ts quadraticPart: fitted",
-        "sizing/node-sizes.ts vcpuOfClass: looked-up",
-        "sizing/room-to-grow.ts carriedClusters: searched",
-        "workload/figures.ts paceByDefault: searched"
+        "engine/apportion.ts createWeightedShareFormula: apportioned",
+        "cost/pricing.ts greatCircleDistanceFormula: distance",
+        "sizing/placement/placement.ts createSolvedCountFormula: searched",
+        "rollout/scale-out.ts linearCoefficientFormula: fitted",
+        "rollout/scale-out.ts quadraticCoefficientFormula: fitted",
+        "sizing/nodes/node-sizes.ts createEtcdClassVcpuFormula: looked-up",
+        "sizing/fleet/management-headroom.ts createCapacityFormula: searched",
+        "workload/figures.ts hpaScalingMinutesFormula: searched"
       ].sort()
     );
   });

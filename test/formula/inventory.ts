@@ -16,51 +16,52 @@ export interface DeclaredFormula {
 const library = fileURLToPath(new URL("../../src/lib/", import.meta.url));
 
 /** Lists every formula that src/lib declares in code, directly or through a factory function. */
-export async function declaredRules(): Promise<DeclaredFormula[]> {
+export async function listDeclaredFormulas(): Promise<DeclaredFormula[]> {
   const files = readdirSync(library, {recursive: true, encoding: "utf8"}).filter(
-    (file) => file.endsWith(".ts") && file !== "model/formula.ts" // This module compiles formulas from text.
+    (file) => file.endsWith(".ts") && file !== "engine/formula.ts" // This module compiles formulas from text.
   );
-  const found = await Promise.all(files.sort().map(rulesIn));
+  const found = await Promise.all(files.sort().map(findFormulasInFile));
   return found.flat();
 }
 
 /** Patterns for the properties that every formula has, each on its own line. */
-const parts = [/^ +names(?:: |,$)/gm, /^ +write(?:: |,$)/gm, /^ +apply(?:: |,$)/gm];
+const parts = [/^ +names(?:: |,$)/gm, /^ +format(?:: |,$)/gm, /^ +apply(?:: |,$)/gm];
 
-async function rulesIn(file: string): Promise<DeclaredFormula[]> {
+async function findFormulasInFile(file: string): Promise<DeclaredFormula[]> {
   const source = readFileSync(`${library}${file}`, "utf8");
   const written = Math.min(...parts.map((part) => [...source.matchAll(part)].length));
-  const typed = [...source.matchAll(/: Rule (?:=|\{|=> )/g)].length;
-  if (written > typed) throw new Error(`${file}: ${written} rules are written, and ${typed} are said to be one`);
-  const names = [...source.matchAll(/^(?:export )?(const|function) (\w+)(?:: Rule =|\(.*\): Rule \{$)/gm)];
+  const typed = [...source.matchAll(/: Formula (?:=|\{|=> )/g)].length;
+  if (written > typed)
+    throw new Error(`${file}: ${written} formulas are defined, but only ${typed} have the type Formula`);
+  const names = [...source.matchAll(/^(?:export )?(const|function) (\w+)(?:: Formula =|\(.*\): Formula \{$)/gm)];
   if (!names.length) return [];
   const module: Record<string, unknown> = await import(`${library}${file}`);
   return names.map(([, kind = "", name = ""]) => {
-    const isMade = kind === "function";
-    return {name: `${file} ${name}`, rule: ruleFrom(module[name], `${file} ${name}`), isMade};
+    const isFromFactory = kind === "function";
+    return {name: `${file} ${name}`, rule: toFormula(module[name], `${file} ${name}`), isFromFactory};
   });
 }
 
-function ruleFrom(value: unknown, name: string): Formula {
+function toFormula(value: unknown, name: string): Formula {
   const made: unknown = typeof value === "function" ? value(1, 1, {above: 0, upTo: null}) : value;
-  if (isRule(made)) return made;
-  throw new Error(`${name}: is not exported, so that no test can know it`);
+  if (isFormula(made)) return made;
+  throw new Error(`${name}: must be exported, so that tests can exercise it`);
 }
 
-function isRule(value: unknown): value is Formula {
-  return typeof value === "object" && value !== null && "names" in value && "write" in value && "apply" in value;
+function isFormula(value: unknown): value is Formula {
+  return typeof value === "object" && value !== null && "names" in value && "format" in value && "apply" in value;
 }
 
 /** Returns a formula's source code, which is the same for all formulas from one factory. */
-export const formulaSource = ({write, apply}: Formula): string => `${write} ${apply}`;
+export const formulaSource = ({format, apply}: Formula): string => `${format} ${apply}`;
 
 /** Returns a function that finds the declaration of a formula. */
 export function declarationFinder(
   declared: readonly DeclaredFormula[]
 ): (rule: Formula) => DeclaredFormula | undefined {
-  const constants = new Map(declared.filter(({isFromFactory: isMade}) => !isMade).map((each) => [each.rule, each]));
+  const constants = new Map(declared.filter(({isFromFactory}) => !isFromFactory).map((each) => [each.rule, each]));
   const made = new Map(
-    declared.filter(({isFromFactory: isMade}) => isMade).map((each) => [formulaSource(each.rule), each])
+    declared.filter(({isFromFactory}) => isFromFactory).map((each) => [formulaSource(each.rule), each])
   );
   return (rule) => constants.get(rule) ?? made.get(formulaSource(rule));
 }

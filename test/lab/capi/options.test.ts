@@ -30,7 +30,7 @@ describe("the measurement run estimate", () => {
   });
 
   test("reports the duration and memory limit for a fleet that fits", () => {
-    expect(estimateCapiMeasurement(options("--copies 250,1000 --memory 20")).said).toMatch(
+    expect(estimateCapiMeasurement(options("--copies 250,1000 --memory 20")).summary).toMatch(
       /^3 fleets: about .+ It stops above 20.0 GiB/
     );
   });

@@ -37,7 +37,7 @@ const summarize = (inputs: readonly ScenarioInput[], selected = 0) => {
 
 describe("decision memo summary", () => {
   // On demand nothing is prepaid, so the TCO is the sum of the monthly costs.
-  const [cheaper = 0, costlier = 0] = buildMemo([inCloud, threeInCloud]).options.map(({years}) =>
+  const [cheaper = 0, costlier = 0] = buildMemo([inCloud, threeInCloud]).options.map(({forecast: years}) =>
     Math.round(sum(years.months.slice(0, -1), ({plan}) => plan.cost?.month.plan))
   );
 

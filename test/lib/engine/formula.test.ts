@@ -6,13 +6,13 @@ describe("formula definitions", () => {
     const hours = formula("{machines} × {seconds each} / 3600");
     expect(hours.names).toEqual(["machines", "seconds each"]);
     expect(hours.apply(60, 120)).toBe(2);
-    expect(hours.write("60", "120")).toBe("60 × 120 / 3600");
+    expect(hours.format("60", "120")).toBe("60 × 120 / 3600");
     expect(formula("{low} + {share} × ({high} − {low})", "share", "low", "high").apply(0.5, 4, 7)).toBe(5.5);
   });
 
   test("omits a bracketed section if its optional term is missing", () => {
     const memory = formula("({each} × {count}[ + {once}]) / 2");
-    expect([memory.write("a", "b"), memory.write("a", "b", "c")]).toEqual(["(a × b) / 2", "(a × b + c) / 2"]);
+    expect([memory.format("a", "b"), memory.format("a", "b", "c")]).toEqual(["(a × b) / 2", "(a × b + c) / 2"]);
     expect([memory.apply(3, 4), memory.apply(3, 4, 2)]).toEqual([6, 7]);
   });
 
@@ -21,7 +21,7 @@ describe("formula definitions", () => {
     const named = rule`
     {machines}${1} × {seconds each}${2}
     + {machines}`;
-    expect(named.write("5", "7")).toBe("5 × 7 + 5");
+    expect(named.format("5", "7")).toBe("5 × 7 + 5");
     expect(named.apply(5, 7)).toBe(40);
     const unnamed = rule`max(${1}, ${2})`;
     expect(unnamed.names).toEqual([]);

@@ -1,18 +1,19 @@
 import {describe, expect, test} from "vitest";
 import {checkExistingNodeCapacity, recommendNodeUpgrades} from "../../../src/lib/growth/existing-node-check.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {computeCurrentHeadroom, forecastHeadroom } from "../../../src/lib/growth/headroom/table.js";
+import {computeCurrentHeadroom, forecastHeadroom} from "../../../src/lib/growth/headroom/table.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
-import {inferScenarioFromSnapshot, 
-  inferScenarioFromSnapshot,parseClusterSnapshot, 
-  parseClusterSnapshot,summarizeExistingNodes, 
-  summarizeExistingNodes} from "../../../src/lib/operations/health-check/snapshot.js";
+import {
+  inferScenarioFromSnapshot,
+  parseClusterSnapshot,
+  summarizeExistingNodes
+} from "../../../src/lib/operations/health-check/snapshot.js";
 import {findRequiredNodeUpgrades} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {buildOverviewForecast} from "../../../src/lib/queries/overview.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../../src/lib/sizing/nodes/existing-nodes.js";
 import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
-import {formatSnapshot, lines } from "../../cluster-snapshot.js";
+import {formatSnapshot, lines} from "../../cluster-snapshot.js";
 import {catalog, verify} from "../../library.js";
 
 const fleet = (clusters: number) => plan({clusters, machines: 22 * clusters, provider: "aws"}, catalog);
@@ -73,7 +74,11 @@ describe("capacity check of a running cluster's nodes", () => {
 
   const planFromSnapshot = (line: string, by: string) =>
     plan(
-      inferScenarioFromSnapshot(parseClusterSnapshot(formatSnapshot(lines).replace(line, by)), verify().queries, catalog),
+      inferScenarioFromSnapshot(
+        parseClusterSnapshot(formatSnapshot(lines).replace(line, by)),
+        verify().queries,
+        catalog
+      ),
       catalog
     );
 

@@ -18,8 +18,8 @@ const prepaid = (units: number, kind = "m6a", rest: Partial<CommittedAsset> = {}
 });
 const month = (clusters: number, ...all: CommittedAsset[]): MonthlyAssetRequirement => ({
   fleet: {clusters, machines: 10 * clusters},
-  kept: all,
-  ahead: 1
+  assets: all,
+  monthsCovered: 1
 });
 
 describe("cost of prepaid capacity", () => {

@@ -4,11 +4,11 @@ import {describe, expect, test} from "vitest";
 import {buildDecisionMemo} from "../../../src/lib/compare/memo.js";
 import {roundPreservingTotal} from "../../../src/lib/cost/cost.js";
 import {formatCostCsv} from "../../../src/lib/export/cost.js";
-import {planText, planText} from "../../../src/lib/export/explanation.js";
 import {formatForecastReport, formatPaymentsCsv} from "../../../src/lib/export/growth.js";
 import {buildMemoCells} from "../../../src/lib/export/memo.js";
 import {formatOrderListCsv} from "../../../src/lib/export/order.js";
 import {formatDetailedBomCsv} from "../../../src/lib/export/plan.js";
+import {formatPlanReport} from "../../../src/lib/export/plan-text.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -97,7 +97,7 @@ describe("cost summary", () => {
         priced,
         new Date(TODAY)
       );
-      const forecast = decisionMemo.options[0]?.years ?? expect.fail("The memo has no option.");
+      const forecast = decisionMemo.options[0]?.forecast ?? expect.fail("The memo has no option.");
       const money = forecast.money ?? expect.fail("The plan has no prices.");
       const byMonths = sum(forecast.months.slice(0, -1), ({paid}) => sum(Object.values(paid ?? {}), inCents));
       const forLastDay = planned.scenario.priceBook === "onprem" ? inCents(forecast.months.at(-1)?.paid?.bought) : 0;
@@ -126,7 +126,7 @@ describe("cost summary", () => {
       expect(inMemo.map(([, usd]) => usd)).toEqual(headlineFigures);
       for (const text of [
         formatForecastReport(forecast, priced),
-        planText(planned, priced, forecast, {details: true})
+        formatPlanReport(planned, priced, forecast, {details: true})
       ]) {
         const [cashFlow = "", rows = ""] = /^PERIOD .*\n((?:.+\n?)+)/m.exec(text) ?? [];
         const costRows =

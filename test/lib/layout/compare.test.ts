@@ -13,7 +13,7 @@ import {evaluate} from "../../explanation-checker.js";
 import {collectExplanationInputs} from "../../explanation-inputs.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {numberedRegions} from "./fleets.js";
-import {withPlaces, withPlaces} from "./region-coordinates.js";
+import {catalogWithCoordinates} from "./region-coordinates.js";
 
 const regions = ["a", "b", "c", "d"].map((name) => ({name, share: 0.25}));
 
@@ -46,11 +46,11 @@ describe("layout comparison", () => {
 
   test("traces each RTT to scenario inputs and sourced data cells", () => {
     for (const input of inputs) {
-      for (const option of planAllLayouts(input, withPlaces)) {
+      for (const option of planAllLayouts(input, catalogWithCoordinates)) {
         const regionPaths = (option.plan.scenario.regions.length ?? 1) > 1 ? rttPaths : [];
         const fleetPaths = option.fleetRtt.length ? ["fleetRtt.0.rtt.ms.high"] : [];
         for (const path of [...regionPaths, ...fleetPaths]) {
-          const explanation = explainLayoutFigure(option, path, withPlaces);
+          const explanation = explainLayoutFigure(option, path, catalogWithCoordinates);
           expect(explanation.value, path).toBe(numberAt(option, path));
           expect(evaluate(explanation)).toBe(explanation.value);
           for (const leaf of collectExplanationInputs(explanation)) {
@@ -63,9 +63,9 @@ describe("layout comparison", () => {
   });
 
   test("shows the distance formula behind an estimated RTT", () => {
-    const [option] = planAllLayouts(inputs[2] ?? {}, withPlaces);
+    const [option] = planAllLayouts(inputs[2] ?? {}, catalogWithCoordinates);
     if (!option) throw new Error("no option");
-    const explanation = explainLayoutFigure(option, "rtt.0.ms.likely", withPlaces);
+    const explanation = explainLayoutFigure(option, "rtt.0.ms.likely", catalogWithCoordinates);
     expect(explanation.formula).toBe("2 × distance × path factor / km/ms + fixed delay");
     expect(explanation.terms?.[0]?.terms?.map(({cell}) => `${cell?.row} ${cell?.column}`)).toEqual([
       "aws/us-east-1 latitude",

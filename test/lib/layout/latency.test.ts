@@ -6,7 +6,7 @@ import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog, reference} from "../../library.js";
 import {numberedRegions} from "./fleets.js";
-import {withPlaces, withPlaces} from "./region-coordinates.js";
+import {catalogWithCoordinates} from "./region-coordinates.js";
 
 const findRtt = (input: ScenarioInput, from = catalog) =>
   evaluateAsNumbers(() =>
@@ -27,7 +27,7 @@ describe("RTT between regions", () => {
   });
 
   test("is estimated from coordinates, or unknown without them", () => {
-    const us = findRtt({regions: regionsAt("us-east-1", "us-west-2")}, withPlaces);
+    const us = findRtt({regions: regionsAt("us-east-1", "us-west-2")}, catalogWithCoordinates);
     expect(us.origin).toBe("estimated");
     expect(us.ms.likely).toBeGreaterThan(45);
     expect(us.ms.likely).toBeLessThan(75);
@@ -35,12 +35,12 @@ describe("RTT between regions", () => {
       origin: "unknown",
       ms: {likely: 80}
     });
-    expect(findRtt({regions: regionsAt("us-east-1", "us-east-1")}, withPlaces).origin).toBe("unknown");
-    expect(findRtt({regions: regionsAt("us-east-1", "mars-1")}, withPlaces).origin).toBe("unknown");
+    expect(findRtt({regions: regionsAt("us-east-1", "us-east-1")}, catalogWithCoordinates).origin).toBe("unknown");
+    expect(findRtt({regions: regionsAt("us-east-1", "mars-1")}, catalogWithCoordinates).origin).toBe("unknown");
   });
 
   test("stays below etcd's documented upper bounds for US and US-to-Japan links", () => {
-    const likely = (to: string) => findRtt({regions: regionsAt("us-east-1", to)}, withPlaces).ms.likely;
+    const likely = (to: string) => findRtt({regions: regionsAt("us-east-1", to)}, catalogWithCoordinates).ms.likely;
     expect(likely("us-west-2")).toBeLessThan(130);
     expect(likely("ap-northeast-1")).toBeLessThan(400);
     expect(likely("ap-northeast-1")).toBeGreaterThan(130);

@@ -18,7 +18,7 @@ const place = (region: string, latitude: number, longitude: number): PriceRegion
 });
 
 /** A catalog whose price book has the coordinates of three regions and no prices. */
-export const withPlaces: Catalog = {
+export const catalogWithCoordinates: Catalog = {
   ...catalog,
   prices: {
     id: "aws",

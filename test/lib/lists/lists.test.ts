@@ -12,7 +12,7 @@ import {catalog, operations, priceBook} from "../../library.js";
 async function importList(flag: string, source: string) {
   const messages: string[] = [];
   const bytes = source.includes("\n") ? Buffer.from(source) : readFileSync(`test/fixtures/lists/${source}`);
-  const files = cliFiles({table: (_, form) => decodeTableFile(bytes, form), say: (line) => messages.push(line)});
+  const files = cliFiles({readTable: (_, form) => decodeTableFile(bytes, form), say: (line) => messages.push(line)});
   const {input} = await resolveScenarioWithPrices(
     await createCommandContext(parseArguments(["plan", `--${flag}`, "list.txt"]), catalog, files)
   );

@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {listDataTemplates, readDataFile} from "../../../src/data/read-data.js";
 import {loadConfigTables} from "../../../src/lib/catalog/load.js";
-import {assessRunningCluster, assessRunningCluster} from "../../../src/lib/operations/cluster-assessment.js";
+import {assessRunningCluster} from "../../../src/lib/operations/cluster-assessment.js";
 import {isFlagSupported} from "../../../src/lib/operations/config/flags.js";
 import {runHealthCheck} from "../../../src/lib/operations/health-check/measurements.js";
-import {inferScenarioFromSnapshot, parseClusterSnapshot } from "../../../src/lib/operations/health-check/snapshot.js";
+import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../../src/lib/operations/health-check/snapshot.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {capiVersions} from "../../../src/lib/scenario/fields.js";
-import {formatSnapshot, lines } from "../../cluster-snapshot.js";
+import {formatSnapshot, lines} from "../../cluster-snapshot.js";
 import {catalog, library, verify} from "../../library.js";
 
 const tables = {...loadConfigTables(readDataFile, listDataTemplates, library), ...verify()};

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {planText} from "../../../src/lib/export/explanation.js";
+import {formatPlanReport} from "../../../src/lib/export/plan-text.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {buildTierRows, listOptionalTiers, quoteManagedControlPlane} from "../../../src/lib/plan/tiers.js";
 import {pricedCatalog} from "../../library.js";
@@ -69,7 +69,7 @@ describe("managed control plane suggestion", () => {
   });
 
   test("appears in the detailed terminal output", () => {
-    expect(planText(planned, azure, undefined, {details: true})).toContain(
+    expect(formatPlanReport(planned, azure, undefined, {details: true})).toContain(
       `Running the management cluster on AKS would cost $${Math.round(saved)}/month less`
     );
   });

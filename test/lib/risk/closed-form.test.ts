@@ -3,12 +3,20 @@ import type {Formula} from "../../../src/lib/engine/formula.js";
 import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type SampledValue, startColumnRun} from "../../../src/lib/risk/columns.js";
-import {computeConstantQuantiles, computePriceQuantiles, type PertDistribution } from "../../../src/lib/risk/distributions.js";
-import {listSimulationParameters, type SimulationParameter, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
-import {sampleParameters, simulatePlans } from "../../../src/lib/risk/simulate.js";
+import {
+  computeConstantQuantiles,
+  computePriceQuantiles,
+  type PertDistribution
+} from "../../../src/lib/risk/distributions.js";
+import {
+  listSimulationParameters,
+  type SimulationParameter,
+  selectParametersToSample
+} from "../../../src/lib/risk/parameters.js";
+import {sampleParameters, simulatePlans} from "../../../src/lib/risk/simulate.js";
 import {onprem as priced} from "../../priced.js";
 import {pertMoments} from "./pert-moments.js";
-import {drawnCatalog, drawnCatalog} from "./sampled-catalog.js";
+import {applySampledValues} from "./sampled-catalog.js";
 
 /** A simulated mean may differ from the closed form by this many standard errors. */
 const MAX_STANDARD_ERRORS = 4;
@@ -41,9 +49,9 @@ function simulate(apply: (...values: number[]) => number): Float64Array {
   const sample = sampleParameters(parameters, DRAWS, 1);
   let id = 0;
   const next = () => ({id: id++, values: new Float64Array(DRAWS)});
-  const {way} = startColumnRun(() => numberEvaluator, DRAWS, next);
-  const columns = parameters.map((_, index): SampledValue => ({...next(), values: sample.valuesOf(index)}));
-  const rule: Formula = {names: [], write: () => "", apply};
+  const {evaluator: way} = startColumnRun(() => numberEvaluator, DRAWS, next);
+  const columns = parameters.map((_, index): SampledValue => ({...next(), values: sample.getValues(index)}));
+  const rule: Formula = {names: [], format: () => "", apply};
   const result = withEvaluator(way, () => figure("", "", rule, ...columns));
   return typeof result === "number" ? new Float64Array(DRAWS).fill(result) : result.values;
 }
@@ -92,7 +100,7 @@ describe("simulation against closed-form results", () => {
       const constants = all.filter(({kind}) => kind === "constant");
       const sample = sampleParameters(constants, 4_000, 1);
       const plans = simulatePlans(input, priced, sample);
-      const means = drawnCatalog(input, priced, constants, (index) =>
+      const means = applySampledValues(input, priced, constants, (index) =>
         meanOf(constants[index]?.spread as PertDistribution)
       );
       const atMeans = plan(means.input, means.catalog);

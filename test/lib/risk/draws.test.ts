@@ -19,7 +19,7 @@ import {completeScenario, scenarioPresets} from "../../../src/lib/scenario/scena
 import {catalog, pricedCatalog} from "../../library.js";
 import {scenario, withServices} from "../../scenarios.js";
 import {tries} from "../../tries.js";
-import {drawnCatalog} from "./sampled-catalog.js";
+import {applySampledValues} from "./sampled-catalog.js";
 
 /**
  * Checks each simulation against plan() with the sampled values written into the catalog. Returns the number of
@@ -36,8 +36,8 @@ function expectPlans(
   const sample = sampleParameters(parameters, count, seed);
   const drawn = simulatePlans(input, priced, sample);
   for (let draw = 0; draw < count; draw++) {
-    const value = (parameter: number) => sample.valuesOf(parameter)[draw] as number;
-    const sampled = drawnCatalog(input, priced, parameters, value);
+    const value = (parameter: number) => sample.getValues(parameter)[draw] as number;
+    const sampled = applySampledValues(input, priced, parameters, value);
     const planned = plan(sampled.input, sampled.catalog);
     for (const key of simulatedResultKeys)
       expect.soft([key, drawn.results[key][draw]], JSON.stringify(input)).toEqual([key, readResult(planned, key)]);
@@ -125,7 +125,7 @@ describe("Latin hypercube sampling", () => {
     const all = sampleParameters(parameters, 100, 3);
     const fewer = sampleParameters(parameters.slice(1), 100, 3);
     parameters.slice(1).forEach((_, index) => {
-      expect(fewer.valuesOf(index)).toEqual(all.valuesOf(index + 1));
+      expect(fewer.getValues(index)).toEqual(all.getValues(index + 1));
     });
   });
 
@@ -133,7 +133,7 @@ describe("Latin hypercube sampling", () => {
     const planned = plan({clusters: 300}, catalog);
     const marks = {"input/clusters": {kind: "quantiles", p10: 1, p50: 2, p90: 90} as const};
     const parameters = listSimulationParameters(planned, catalog, marks).filter(({id}) => id === "input/clusters");
-    for (const value of sampleParameters(parameters, 500, 1).valuesOf(0)) {
+    for (const value of sampleParameters(parameters, 500, 1).getValues(0)) {
       expect(Number.isInteger(value)).toBe(true);
       expect(value).toBeGreaterThanOrEqual(1);
     }

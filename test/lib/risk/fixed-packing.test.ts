@@ -4,7 +4,7 @@ import {withFixedPacking} from "../../../src/lib/cost/hosts.js";
 import {withFixedServerModel} from "../../../src/lib/cost/servers.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {listSimulationParameters, selectParametersToSample} from "../../../src/lib/risk/parameters.js";
-import {sampleParameters, sampleParameters, simulatePlans, simulatePlans} from "../../../src/lib/risk/simulate.js";
+import {sampleParameters, simulatePlans} from "../../../src/lib/risk/simulate.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {onprem} from "../../priced.js";
 

@@ -12,7 +12,7 @@ import {
 import {computeProbability, computeValueProbabilities, summarizeSamples} from "../../../src/lib/risk/summary.js";
 import {catalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
-import {drawnCatalog} from "./sampled-catalog.js";
+import {applySampledValues} from "./sampled-catalog.js";
 
 describe("simulation statistics", () => {
   test("interpolates percentiles between samples", () => {
@@ -46,7 +46,7 @@ describe("risk()", () => {
       draws: 2_000
     });
     const clustersIndex = sample.parameters.findIndex(({id}) => id === "input/clusters");
-    expect(risk.otherTier).toBe(computeProbability(sample.valuesOf(clustersIndex), (value) => value > 100));
+    expect(risk.otherTier).toBe(computeProbability(sample.getValues(clustersIndex), (value) => value > 100));
     expect(risk.otherTier).toBeGreaterThan(0.5);
     expect(risk.tiers.map(({value}) => value)).toEqual(["large", "medium"]);
   });
@@ -81,7 +81,7 @@ describe("sensitivity analysis", () => {
           [bar.to, bar.atTo]
         ] as const) {
           const others = sample.parameters.map(({spread}) => (spread.kind === "pert" ? spread.likely : spread.p50));
-          const drawn = drawnCatalog(input, priced, sample.parameters, (index) =>
+          const drawn = applySampledValues(input, priced, sample.parameters, (index) =>
             sample.parameters[index] === parameter ? value : (others[index] as number)
           );
           const planned = plan(drawn.input, drawn.catalog);

@@ -5,7 +5,7 @@ import type {SimulationParameter} from "../../../src/lib/risk/parameters.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 
 /** Returns the scenario and catalog with one simulation's sampled values written into their fields and rows. */
-export function drawnCatalog(
+export function applySampledValues(
   input: ScenarioInput,
   catalog: Catalog,
   parameters: readonly SimulationParameter[],

@@ -85,7 +85,7 @@ describe("memory of operators that cache objects", () => {
   test("limit-memory.sh raises missing or low limits and never lowers a value", () => {
     const fleet = createFleetFolder(parent, operator(33_500, 8));
     const deployments = ["bare <none> <none>", "low 3Gi 4Gi", "high 1Gi 5Gi", "asks 6000Mi <none>", "odd <none> 9G"];
-    fleet.give(
+    fleet.setClusterState(
       "labelled-ours",
       deployments.map((deployment) => `operators ${deployment.replace(" ", " manager ")}`).join("\n")
     );

@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
-import {inferScenarioFromSnapshot, inferScenarioFromSnapshot, parseClusterSnapshot, parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
+import {inferScenarioFromSnapshot, parseClusterSnapshot} from "../../../../src/lib/operations/health-check/snapshot.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
-import {formatSnapshot, lines } from "../../../cluster-snapshot.js";
+import {formatSnapshot, lines} from "../../../cluster-snapshot.js";
 import {catalog, verify} from "../../../library.js";
 
 describe("cluster snapshots", () => {

@@ -17,7 +17,7 @@ import {plan} from "../../../../src/lib/plan/plan.js";
 import {catalog, reference, verify} from "../../../library.js";
 import {tempDirForTest} from "../../../temporary.js";
 import {sampleObjects, toKubectlList} from "./listed-objects.js";
-import {vectorResponse, vectorResponse} from "./prometheus-responses.js";
+import {vectorResponse} from "./prometheus-responses.js";
 
 /** Converts a kind in the model to the plural name used in etcd keys. */
 const plural = (type: string) => `${type.toLowerCase()}s`;
