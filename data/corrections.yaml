@@ -93,7 +93,8 @@
   stated: "About 4,000-7,500 vCPU in total."
   used: >-
     The guide's line items add up to 3,808-7,424 vCPU, shown for comparison. Headroom sizes each management cluster
-    separately, using the guide's XL sizes from 167 clusters or 3,333 machines (one-third of the XL minimum).
+    separately. It uses the guide's XL sizes for any that has at least 167 clusters or 3,333 machines (one-third of the
+    XL minimum).
   evidence: >-
     Low: 48 + 96 + 3,520 + 144 = 3,808. High: 48 + 96 + 7,040 + 240 = 7,424. The stated minimum is 5% higher than
     the sum of the guide's line items.

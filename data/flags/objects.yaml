@@ -397,7 +397,7 @@
     - ((if several)):
         level: note
         code: largest
-        message: "These files are sized for ((largest)), one of ((several)) management clusters. Cluster-specific files are sized for their own cluster. To size all files for another cluster, run headroom config --management-cluster NAME."
+        message: "Shared files are sized for ((largest)), one of ((several)) management clusters. Per-cluster files are sized individually. To size all files for another cluster, run headroom config --management-cluster NAME."
     - ((if hasPools)):
         level: note
         code: no-pool-templates

@@ -40,7 +40,7 @@
 - id: etcd-slow
   symptom: etcd is slow (WAL fsync p99 above 10 ms)
   cause: The disk is slow or shared with other workloads.
-  fix: Use a dedicated NVMe disk. The 25 ms threshold applies to backend commits, not to fsync.
+  fix: Use a dedicated NVMe disk.
   look: fsync-p99 etcd-request-p99
   source: S000
   section: Quick Troubleshooting Guide
@@ -117,7 +117,7 @@
   symptom: A controller exits at startup with "unknown flag"
   cause: >-
     The installed version does not support the flag. Examples are --cluster-concurrency on CABPK v1.13.0 and later,
-    and most of the CAPX flags in the scaling guides.
+    and most of the CAPX flags that unofficial scaling guides recommend.
   fix: Remove the flag. To find other unsupported flags, run headroom config --check on the manifest.
   look: ""
   source: S000

@@ -77,7 +77,7 @@ if [[ -n $namespace && $(id_of) != "$(id_of --kubeconfig "$kubeconfig")" ]]; the
   fi
 fi
 if [[ -z $(namespace_in --kubeconfig "$kubeconfig") ]]; then
-  echo "$cluster is not self-managed and was not found in the current context. Switch to the kind cluster that created it." >&2
+  echo "$cluster is not self-managed and was not found in the current kubectl context. Switch to the kind cluster that created it." >&2
   exit 1
 fi
 echo "$cluster is now self-managed, and you can delete the kind cluster. To use $cluster, run: export KUBECONFIG=$kubeconfig. Next: ./cluster.sh NAME"

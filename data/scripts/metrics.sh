@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sets up centralized metrics on the management cluster in the current context. The script is safe to rerun, and up.sh
+# Sets up centralized metrics on the management cluster in the current kubectl context. The script is safe to rerun, and up.sh
 # runs it for you. To issue the client certificate for one cluster, cluster.sh runs ./metrics.sh NAMESPACE CLUSTER.
 #
 set -euo pipefail

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sets up the management cluster in the current context. Usage: ./up.sh((if severalSites:  NAME)). Run it again after a
+# Sets up the management cluster in the current kubectl context. Usage: ./up.sh((if severalSites:  NAME)). Run it again after a
 # change or an interruption; it completes any missing steps.
 #
 # BARE=1 installs only what cluster creation requires: the providers with default settings, and the shared resources.

@@ -70,6 +70,8 @@ synonyms:
   - trust, accurate, accuracy, reliable, evidence, validated, benchmark
   - uncertain, uncertainty, risk, confidence, how sure
   - existing, running, already have, my own
+  - lead time buffer, additional hardware lead time
+  - worker group type, workers managed by
   - alert, alarm, paging
   - defragment, defrag, defragmentation, compaction
 

@@ -230,7 +230,7 @@
   unit: addresses
   formula: 2^(32 − {node prefix length}[set:nodeMask]) − {reserved addresses}[value:reserved-addresses]
 - id: addresses.fit
-  label: Pods per node (maximum)
+  label: Pods per node (maxPods and IP address limit)
   unit: pods
   formula: >-
     max(1, min({addresses}[addresses.perNode] − {gateway addresses}[value:gateway-addresses], {maxPods}[set:maxPods]))

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs Cluster API in the current context and tunes it with patch-controllers.sh. The installation includes
+# Installs Cluster API in the current kubectl context and tunes it with patch-controllers.sh. The installation includes
 # cert-manager, the providers, and the inventory that clusterctl needs for upgrades. clusterctl reads provider
 # variables, such as credentials, from the environment.
 #

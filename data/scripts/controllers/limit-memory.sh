@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Sets memory limits on memory-intensive platform components in the current context. The limits match the upper end of
+# Sets memory limits on memory-intensive platform components in the current kubectl context. The limits match the upper end of
 # the plan's memory estimate. Existing limits that are higher are kept. If Helm or Git manages a
 # Deployment, set the values there too, or the next upgrade reverts them.
 #
