@@ -209,7 +209,7 @@ const abbreviations: Labels = {
 };
 
 const units: Labels = {KB: "kB", MBps: "MB/s", Millicores: "millicores", Ms: "ms", Percent: "%", Seconds: "s"};
-const bounds: Labels = {Below: "less than", From: "minimum", High: "high", Low: "low", To: "maximum"};
+const bounds: Labels = {Below: "exclusive maximum", From: "minimum", High: "high", Low: "low", To: "maximum"};
 
 /** Matches a column name with an optional unit and bound, such as "memoryGiBLow". */
 const COLUMN_NAME = /^(.+?)(KB|MBps|[MG]i?B|TB|Millicores|Ms|Percent|Seconds)?(Below|From|High|Low|To)?$/;

@@ -36,7 +36,7 @@ export function layoutComparison({value: layouts, currency}: Background<LayoutFo
           title: "Compared with this plan"
         }),
       fault
-        ? el("small", "warning", `Not viable: ${fault}`)
+        ? el("small", "warning", `Cannot be used: ${fault}`)
         : meter([{share: (usd ?? 0) / highestUsd, color: isCurrent ? "var(--accent)" : "var(--tier-platform)"}]),
       el("small", "", [monthly, buy].filter(Boolean).join(" · "))
     ];

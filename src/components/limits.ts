@@ -6,7 +6,7 @@ import {formatList, formatPercent} from "../lib/text/format.js";
 import {chart, nameAxis, nameRows} from "./chart.js";
 
 export const limitTitle = ({label, of}: Pick<PlanLimit, "label" | "of">): string =>
-  of ? `${label}: ${formatLimitSubject(of)}` : label;
+  of ? `${label} (${formatLimitSubject(of)})` : label;
 
 type LimitBar = Pick<PlanLimit, "label" | "of" | "status" | "utilisation" | "low" | "high">;
 

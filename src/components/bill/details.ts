@@ -20,7 +20,7 @@ const categoryNames = {
   node: "Per-node overhead"
 } as const;
 
-const UNUSED = "Unused";
+const UNUSED = "Spare (includes N+1 and headroom)";
 
 export function resourceUse(plan: Plan): HTMLElement {
   return deferred(el("div", "two", el("div", "", vcpuChart(plan)), el("div", "", componentTable(plan))));

@@ -51,7 +51,7 @@ export function providerComparison(result: Background<readonly ProviderOption[]>
     "Monthly",
     "Amortized monthly",
     label,
-    "Amortized monthly per hardware thread"
+    "Amortized monthly cost per CPU thread"
   ];
 
   return el(
@@ -74,7 +74,7 @@ function describeAssumptions({plan: {scenario}, currency, value}: Background<rea
     });
   const notes = [
     "All rows assume the same fleet and growth. On-premises costs include hardware.",
-    "The last column counts the physical CPU threads that you pay for, which can differ from the vCPU count.",
+    "The last column divides the amortized monthly cost, without licenses or costs that you entered, by the physical CPU threads that you pay for. Threads can differ from vCPUs.",
     scenario.discountPercent > 0 && `Your ${formatNumber(scenario.discountPercent)}% discount applies to every cloud.`,
     ...residuals,
     value.some(({unpriced}) => unpriced) && "A plus sign (+) means that some items are not priced."

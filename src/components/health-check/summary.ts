@@ -21,7 +21,7 @@ const introduction = [
 export function headline(check: HealthCheck | undefined): {heading: HTMLElement; lead: HTMLElement} {
   const [first = "", ...rest] = check ? listResultSentences(check) : introduction;
   return {
-    heading: deferred(el("span", "", check?.isSample && "Sample: ", first.replace(/\.$/, ""))),
+    heading: deferred(el("span", "", check?.isSample && "Example: ", first.replace(/\.$/, ""))),
     lead: deferred(el("span", "", rest.join(" ")))
   };
 }

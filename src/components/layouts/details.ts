@@ -71,12 +71,12 @@ export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
     );
 
   const rows = stages.map(({who, managementClusters, from, days}) => ({
-    Stage: plan.scenario.regions.some(({name}) => name === who) ? `Region ${who}` : upperFirst(who),
+    Stage: plan.scenario.regions.some(({name}) => name === who) ? `Clusters in ${who}` : upperFirst(who),
     "Management clusters": formatTruncatedList(managementClusters),
     "Start day": from,
     "Duration (days)": days
   }));
-  const caption = "Let each stage run on the new version for the number of days shown before you start the next stage.";
+  const caption = "Run each stage on the new version for the duration shown before you start the next stage.";
   return deferred(table(caption, rows));
 }
 
@@ -108,7 +108,11 @@ export function latencyTable({input, catalog}: LivePlan): HTMLElement {
       Assessment: tooLong ? "Above the recommended maximum" : "Acceptable"
     }))
   );
-  return deferred(table("Round-trip time (RTT) for cross-region management", rows, {few: 6}));
+  return deferred(
+    table("Round-trip time (RTT) between regions, and the layouts that send management traffic between them", rows, {
+      few: 6
+    })
+  );
 }
 
 /** Explains why etcd is not stretched across the fleet's regions. */
@@ -133,7 +137,7 @@ export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
       "Closest limit": closest && formatLimitUsage(closest)
     };
   });
-  return deferred(table("Today's fleet in every layout, including layouts that are ruled out", rows));
+  return deferred(table("All layouts at today's fleet size, including any that cannot be used", rows));
 }
 
 function blastRadius({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {

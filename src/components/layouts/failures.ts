@@ -55,6 +55,6 @@ export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElemen
 
 /** @param names the failed management cluster, or a list of regions whose failures have the same impact */
 function failureName({scope, region}: FailureRow, names: string): string {
-  if (scope === "site") return `One zone in region ${region}`;
-  return scope === "region" ? `Region ${names.replace(" and ", " or ")}` : `Management cluster ${names}`;
+  if (scope === "site") return `Zone outage in ${region}`;
+  return scope === "region" ? `Region outage in ${names.replace(" and ", " or ")}` : `Management cluster ${names}`;
 }

@@ -10,12 +10,12 @@ import {el} from "../dom.js";
 import {limitTitle} from "../limits.js";
 import type {LivePlan} from "../live-plan.js";
 
-/** Returns, for example, "Closest limit: VMs per Prism Central (60% used)". */
+/** Returns, for example, "Closest limit: VMs per Prism Central, 60% used". */
 export function describeClosestLimit({plan, catalog}: LivePlan): string {
   const {nearest} = assessClosestLimit(plan.limits, catalog);
   if (!nearest) return "No limits apply";
   const subject = nearest.status === "over" ? "Limit exceeded" : "Closest limit";
-  return `${subject}: ${lowerFirst(limitTitle(nearest))} (${formatPercent(nearest.utilisation)} used)`;
+  return `${subject}: ${lowerFirst(limitTitle(nearest))}, ${formatPercent(nearest.utilisation)} used`;
 }
 
 export function limitsLead({plan, catalog}: LivePlan): HTMLElement {

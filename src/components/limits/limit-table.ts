@@ -46,7 +46,7 @@ function todayCells(limit: PlanLimit): Record<string, HTMLElement | string> {
     "Usable limit": explainableNumber(usable, at("usable"), formatRoundedNumber),
     Limit: explainableNumber(capacity, at("capacity"), formatRoundedNumber),
     Unit: unit,
-    "Management clusters required": explainableNumber(needs, at("needs"))
+    "Management clusters required by this limit": explainableNumber(needs, at("needs"))
   };
 }
 
@@ -71,8 +71,8 @@ const remedies: Readonly<Record<string, string>> = {
 
 function describeOutlook({nearFrom, overFrom, mend}: LimitCrossingDates): string {
   const remedy = remedies[mend] ?? "Change the fleet configuration";
-  if (overFrom) return `Over the limit from ${formatShortMonth(overFrom)}. ${remedy}.`;
-  return nearFrom ? `Near the limit from ${formatShortMonth(nearFrom)}` : "";
+  if (overFrom) return `Over the limit starting in ${formatShortMonth(overFrom)}. ${remedy}.`;
+  return nearFrom ? `Close to the limit starting in ${formatShortMonth(nearFrom)}` : "";
 }
 
 function describeColumns({plan: {limits, scenario}}: LivePlan): string[] {

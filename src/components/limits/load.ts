@@ -41,7 +41,7 @@ export function controllerTable({plan}: LivePlan): HTMLElement {
         "Planned QPS limit": explainableNumber(tunedQps, at("tunedQps")),
         "Memory (GiB)": explainableNumber(memoryGiB.likely, at("memoryGiB.likely"), formatRoundedNumber),
         "CPU (cores)": explainableNumber(cores.likely, at("cores.likely"), formatRoundedNumber),
-        "Restart time (min)": explainableNumber(
+        "Catch-up time after a restart (min)": explainableNumber(
           restartMinutes?.likely,
           at("restartMinutes.likely"),
           formatRoundedNumber

@@ -77,7 +77,7 @@ export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoSta
       "p",
       "footnote",
       "To add an option to this memo, edit the plan and choose File → Save for comparison.",
-      memo.options.length > 1 && " Every page shows the option that you select."
+      memo.options.length > 1 && " Selecting an option applies it throughout Headroom."
     )
   );
 }

@@ -54,7 +54,7 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
   const [reserved, ...reservedDetails] = reserve?.hardware.split(", ") ?? [];
   const reserveNow = reserve
     ? figure("Reserve now", reserved, `${reservedDetails.join(", ")} (covers growth to ${reserve.until})`.trim())
-    : figure("Reserve now", forecast ? "No extra capacity" : "…", "Same as required today");
+    : figure("Reserve now", forecast ? "Nothing extra" : "…", "Same as required today");
 
   const upfront = figure(
     "Upfront (CapEx)",

@@ -130,7 +130,7 @@ function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTM
     return [el("div", "storage tier-object-storage"), el("small", "", size)];
   };
 
-  const place = global.length > 0 && el("small", "", ` in region ${globalRegion}`);
+  const place = global.length > 0 && el("small", "", ` in ${globalRegion}`);
   const state = blastRadius?.losesGlobalTier && statusTag("down");
   const globalBefore = before.lines.filter(({region}) => region === GLOBAL_REGION);
   const totals = global.length > 0 && el("small", "", summary(global, globalBefore));
@@ -153,7 +153,7 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
   const linesBefore = before.lines.filter((line) => line.region === name);
   const newIds = managementClustersOf(lines).slice(managementClustersOf(linesBefore).length);
   const totals = state ? statusTag(state) : lines.length > 0 && el("small", "", summary(lines, linesBefore));
-  const remote = managedFrom !== name && el("div", "card off", el("small", "", `Managed from region ${managedFrom}`));
+  const remote = managedFrom !== name && el("div", "card off", el("small", "", `Managed from ${managedFrom}`));
   const fleet = `${formatCount(region.workloadClusters, "clusters")}, ${formatCount(region.machines, "machines")}`;
 
   const box = el(
@@ -273,7 +273,7 @@ function describeBlastRadius(blastRadius: BlastRadius | undefined): Child {
   if (!blastRadius) return el("small", "", "Click a region to see its blast radius.");
   const {region, down, unmanaged, share, losesGlobalTier} = blastRadius;
   return [
-    el("b", "", `If region ${region} fails: `),
+    el("b", "", `If ${region} fails: `),
     `${formatCount(down, "clusters")} down`,
     unmanaged > 0 && `, ${formatNumber(unmanaged)} running but unmanaged`,
     ` (${formatPercent(share)} of the fleet).`,

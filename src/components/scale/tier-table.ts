@@ -213,7 +213,7 @@ function describeDedicatedNodes(input: ScenarioInput): string {
 }
 
 function problemNote(tier: GuideTierRow, {problem}: ScaleTierRow): Child {
-  return [el("b", "", `The NKP guide's ${tier.label} design exceeds a limit. `), problem];
+  return [el("b", "", `NKP guide design (${tier.label}). `), problem];
 }
 
 function describeAssumptions(catalog: Catalog): string {

@@ -87,7 +87,7 @@ const controlPlaneType: SelectOptions = {
       const note = "Applies to cluster profiles with 0 control plane machines.";
       return {options: types, value: hostedControlPlanes, note};
     }
-    const options: FormOption[] = [["machines", "Machines in each cluster"], ...types];
+    const options: FormOption[] = [["machines", "Self-managed (control plane machines)"], ...types];
     return {options, value: controlPlaneMachines ? "machines" : hostedControlPlanes};
   },
   toChanges: (value): ScenarioChanges => ({

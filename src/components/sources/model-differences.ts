@@ -50,7 +50,7 @@ export function statedTotalTable(totals: ReturnType<typeof auditGuideTotals>): H
       "Sum of line items (high)": explainableNumber(total.high, `stated.${total.id}.high`)
     }));
   return table(
-    "Totals in the NKP guide that do not match its line items. The model uses the sum of the line items.",
+    "Totals in the NKP guide that do not match its line items. The model uses the sum of the line items, and reads GB of RAM as GiB.",
     rows,
     {
       few: 8
@@ -74,5 +74,5 @@ export function secondGuideTable({plan, catalog}: LivePlan): HTMLElement {
     row("RAM per API server (GiB)", apiServer.memoryGiB, "apiServer.memoryGiB")
   ];
   const title = catalog.sources.find(({id}) => id === source)?.title;
-  return table(`For reference: one management cluster as sized by “${title}”`, rows);
+  return table(`For reference: what “${title}” recommends for this plan's largest management cluster`, rows);
 }

@@ -15,7 +15,7 @@ export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
   const link = (count: number) => el("a", {href: "#constants"}, formatCount(count, "parameters"));
 
   if (exceeded) return el("span", "", "This plan is outside the tested range for ", link(exceeded), " of the model.");
-  const untested = ` that were tested at a known fleet size. The model's other ${ranges.length - tested} parameters have no such range.`;
+  const untested = ` that have one. The other ${ranges.length - tested} parameters were not measured across fleet sizes.`;
   return el("span", "", "This plan is within the tested range for all ", link(tested), untested);
 }
 
@@ -28,10 +28,16 @@ export function parameterTable({plan, catalog}: LivePlan): HTMLElement {
     High: formatExact(constant.high),
     Unit: constant.unit === "times" ? "×" : constant.unit,
     "Tested range": constant.measuredRange || "Not specified",
-    "This plan": here ? explainableNumber(here.value, here.path, formatRoundedNumber) : "–",
+    "This plan's scale": here ? explainableNumber(here.value, here.path, formatRoundedNumber) : "–",
     Status: here ? (beyond ? "Above range" : "Within range") : "–",
     Source: sourceLinks([constant.source], catalog)
   }));
   const ids = ranges.map(({constant}) => constant.id);
-  return deferred(table("Model parameters and the sizes at which they were measured", rows, {ids}));
+  return deferred(
+    table(
+      "Model parameters and the scale at which they were measured. Scale is a count of clusters, machines or series, or a database size in MB.",
+      rows,
+      {ids}
+    )
+  );
 }

@@ -30,7 +30,7 @@ export function workloadLimitTable({limits}: WorkloadAnalysis): HTMLElement {
     Limit: explainableNumber(capacity, `workload.limits.${id}.capacity`),
     Unit: unit
   }));
-  return table("Limits by utilization", rows, {few: FIRST_LIMITS});
+  return table("Limits, highest utilization first", rows, {few: FIRST_LIMITS});
 }
 
 /** The names of the categories, by the first part of a figure's id. */

@@ -96,7 +96,7 @@ export const cliFlagDefinitions = {
   format: {
     ...choiceFlag("FORMAT", formats)`Output format.`,
     helpByCommand: {
-      plan: `Output format. Use bom for a summary BOM, csv for a detailed BOM, or order for a purchase list. All three
+      plan: `Output format. Use bom for a summary BOM, csv for a detailed BOM, or order for an order list. All three
         are written as CSV.`
     }
   },
@@ -111,11 +111,11 @@ export const cliFlagDefinitions = {
       compare: "Exit with status 3 if the last scenario meets any of these comma-separated conditions. ((conditions))",
       grow: "Exit with status 3 if any month meets any of these comma-separated conditions. ((conditions))",
       verify:
-        "Comma-separated conditions that cause exit status 3. By default, any missed performance target does. ((conditions))"
+        "Exit with status 3 if any of these comma-separated conditions is met. Without this flag, the check fails if a performance target is missed. ((conditions))"
     }
   },
   today: defineFlag(readFullDate, "DATE", "plan compare grow config verify")`
-    Date to plan from, such as 2027-01-31. Orders due earlier are marked late. Default: the current date.`,
+    Date to plan from, such as 2027-01-31. Hardware orders due before this date are marked late. Default: the current date.`,
   neededBy: defineFlag(readFullDate, "DATE", "plan")`
     Date by which the hardware must be delivered. Implies --format order. Default: the earliest possible date.`,
   out: {
@@ -134,7 +134,7 @@ export const cliFlagDefinitions = {
   diff: textFlag(
     "DIR",
     "config"
-  )`Directory previously written by --out. Prints the lines that would change, and writes nothing.`,
+  )`Print the lines that would change in a directory created with --out. Nothing is written.`,
   check: textFlag("FILE", "config")`
     Validate the component flags in a manifest, flag list, patch, Helm values file, systemd unit, script, or kubeadm,
     RKE2 or k3s configuration (up to 64 MB). Exits with status 3 if a flag is invalid, or 4 if none is recognized.`,
@@ -142,8 +142,8 @@ export const cliFlagDefinitions = {
   kubernetesVersion: textFlag("VERSION", "config")`Kubernetes minor version, such as v1.33. Default: ((kubernetes)).`,
   fio: textFlag("FILE...", "verify")`JSON output of fio from one or more nodes. Repeat the flag for each file.`,
   prometheus: textFlag("FILE...", "verify")`
-    Query results from the "--print promql" script, or one result in a file named after its query ID, such as
-    etcd-size.json.`,
+    Output of the script from "--print promql". To supply the result of a single query, name the file after that
+    query in the script, such as etcd-size.json.`,
   objects: textFlag("FILE...", "verify")`Cluster API objects, as listed by kubectl or by the "--print kubectl" script.`,
   managementCluster: {
     ...textFlag("ID", "verify config")`Management cluster that was measured, such as mc2. Default: the largest.`,
@@ -158,7 +158,7 @@ export const cliFlagDefinitions = {
     readStep,
     "N",
     SINGLE_SCENARIO_COMMANDS
-  )`Alias for --purchase-months. Takes precedence if both are set.`,
+  )`Months of growth that each hardware purchase covers. Same as --purchase-months, which it overrides.`,
   uncertain: {
     ...defineFlag(
       readUncertainRanges,
@@ -174,8 +174,8 @@ export const cliFlagDefinitions = {
   draws: defineFlag(readDraws, "N", "risk grow")`Number of simulations. Default: ((draws)).`,
   seed: defineFlag(readSeed, "N", "risk grow")`Random seed. The same seed gives the same results. Default: ((seed)).`,
   outcome: defineFlag(readOutcome, "NAME", "risk")`
-    Result to run the sensitivity analysis on. Values: ((riskOutcomes)), or limit/ID such as limit/etcd-db. Default:
-    month (the amortized monthly cost).`,
+    Result to run the sensitivity analysis on. Use month for the amortized monthly cost, or limit/ID for the
+    utilization of a limit, such as limit/etcd-db. Values: ((riskOutcomes)), limit/ID. Default: month.`,
   regionsCount: textFlag("RANGE", "sweep")`Number of equally sized regions, such as 1..5.`,
   shard: defineFlag(parseSweepShard, "I/N", "sweep")`
     Run only shard I of N, counting from 1. Concatenate the shards in order to get the full sweep.`,

@@ -44,12 +44,17 @@ const commonFlags: Readonly<Record<string, readonly Key[]>> = {
 const commandLineNotes: Readonly<Partial<Record<FieldKey, string>>> = {
   clustersPercent:
     "Set the period with --per. For an annual rate, you can use --growth-percent instead, which takes precedence.",
-  ownHosts: "usedPercent is the utilization of memory, disk and CPU. Set cpuPercent if CPU utilization differs."
+  ownHosts: "The utilization applies to memory, disk and CPU, unless you set CPU separately with the cpuPercent key."
 };
 
 /** These descriptions replace the site's text for settings where that text does not apply to the CLI. */
 const commandLineHelp: Readonly<Partial<Record<FieldKey, string>>> = {
-  ownBook: "Name of a price book imported on the site. To load a price book in the CLI, use --price-file."
+  basis:
+    'Sizing method. Use demand to size for the expected load, guide for the sizes in the unofficial NKP scaling guide ("NKP guide"), or larger for the higher of the two on each BOM line.',
+  policyCap:
+    "Your policy limit on workload clusters per management cluster. Auto means no limit. With --basis guide, Auto means 500 clusters (600 for the guide's XL design).",
+  ownBook:
+    "Name of a price book that was imported in the web UI. This flag records only the name. To load the prices, use --price-file."
 };
 
 /** Flag descriptions start at this column. */
@@ -70,7 +75,7 @@ const placeholders = {
     "hard: the plan is infeasible or exceeds a hard limit.",
     "soft: the plan is infeasible or exceeds a hard or soft limit.",
     "policy: the plan is infeasible or exceeds a hard limit, a soft limit or --policy-cap.",
-    "quota: the plan exceeds --quota or a default provider quota. Quotas that cannot be checked are listed.",
+    "quota: the plan exceeds --quota or a default provider quota. Quotas that cannot be checked are reported but do not cause a failure.",
     '"cost>50000": the amortized monthly cost exceeds $50,000.'
   ].join("\n"),
   ranges: [
@@ -175,7 +180,7 @@ function fieldEntry(key: FieldKey): HelpEntry {
 
 function describeManagedServices(): string {
   const services = infrastructureOptions.flatMap(({id, input}) => (input.managedControlPlane ? id : []));
-  return `In addition to the values below, you can use ${formatList(services, "or")} to run both the workload and management clusters on managed Kubernetes. The in-memory provider is for testing.`;
+  return `You can also use ${formatList(services, "or")} to run both the workload and management clusters on managed Kubernetes. The in-memory provider is for testing.`;
 }
 
 /** Describes the values that a scenario field accepts, and its default. */
@@ -199,7 +204,7 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
     case "text":
       return entry("TEXT", `Up to ${field.most} characters.`);
     case "regions":
-      return entry("LIST", `Up to ${field.most} regions.`, byDefault(field.default[0]?.name));
+      return entry("LIST", `Up to ${field.most} regions.`, byDefault(`one region named ${field.default[0]?.name}`));
     case "environments":
       return entry("LIST", `Up to ${field.most} environments.`);
     case "names":
@@ -222,7 +227,7 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
       const lead = field.spoken ? "You can also enter key:number pairs with these keys" : "Keys";
       const accepted = keys ? `${lead}: ${keys.join(", ")}.` : `Up to ${field.most} entries.`;
       if (!field.sizes) return entry("KEY:N,...", accepted);
-      return entry("LIST|FILE", accepted, `Up to ${field.sizes} host sizes. FILE is a host list or an RVTools export.`);
+      return entry("LIST|FILE", accepted, `Up to ${field.sizes} host types. FILE is a host list or an RVTools export.`);
     }
   }
 }

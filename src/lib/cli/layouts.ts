@@ -76,7 +76,7 @@ export function formatLayoutsReport(input: ScenarioInput, catalog: Catalog, form
     row("METRIC", ({id, isCurrent}) => `${isCurrent ? "(this plan)\n" : ""}${layoutNames[id].toUpperCase()}`),
     [
       row("Management clusters", ({managementClusters}) => formatNumber(managementClusters)),
-      "Blast radius (workload control planes lost):",
+      "Workload clusters down:",
       row("Management cluster failure", ({apiServersLost}) => formatNumber(apiServersLost.managementCluster)),
       row("Region failure", ({apiServersLost}) => formatNumber(apiServersLost.region)),
       "Amortized monthly:",

@@ -94,7 +94,7 @@ function summarize(
   return [
     result,
     cause,
-    `The largest difference is in the "${largest.name}" row, where the guide has ${formatNumber(vcpuGap(largest))} more vCPU.`,
+    `The largest difference is in the ${largest.name} tier, where the guide has ${formatNumber(vcpuGap(largest))} more vCPU.`,
     `With every load estimate at the top of its range, the calculated sizing is ${formatNumber(highVcpu)} vCPU, ` +
       `which is ${relation} the guide's ${formatNumber(guide.totals.vcpu)}.`
   ];

@@ -163,15 +163,17 @@ function explainGlobalTier(
   const estimate = (text: string): DifferenceReason => ({kind: "estimate", text});
 
   if (tier === "fleet")
-    return estimate("Calculated sizing uses the smallest standard nodes. This is an estimate, with no benchmark.");
+    return estimate("Calculated sizing assumes the smallest standard nodes. This cluster has not been benchmarked.");
   if (tier === "thanos") {
     const hasPrometheus = guide?.lines.some(({role}) => role === "prometheus");
-    const scope = hasPrometheus ? "The guide's figure includes a Prometheus for each management cluster. " : "";
+    const scope = hasPrometheus ? "The guide's size includes a Prometheus instance for each management cluster. " : "";
     return estimate(`${scope}Calculated sizing is based on ${series}.`);
   }
   if (tier === "object-storage") {
-    const retention = `Calculated sizing retains ${series} for ${formatCount(scenario.objectRetentionDays, "days")}.`;
-    return estimate(guide ? `The guide's figure does not depend on series or retention. ${retention}` : retention);
+    const retention = `Calculated sizing assumes ${series}, retained for ${formatCount(scenario.objectRetentionDays, "days")}.`;
+    return estimate(
+      guide ? `The guide gives a fixed size, regardless of series count or retention period. ${retention}` : retention
+    );
   }
   return undefined;
 }

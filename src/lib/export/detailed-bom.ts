@@ -52,7 +52,7 @@ export function buildDetailedBomColumns(plan: Plan): ColumnDefinitions<DetailedB
     ),
     buy: defineColumn({title: "Specification"}, ({lines}) => describeBillLinePurchases(plan, lines).machines),
     disk_of_each: defineColumn({title: "Disk per VM"}, ({lines}) => describeBillLinePurchases(plan, lines).disks),
-    nodes: defineColumn({title: "Total Kubernetes nodes", path: totalPath("nodes")}, ({sum}) => sum.nodes),
+    nodes: defineColumn({title: "Total nodes", path: totalPath("nodes")}, ({sum}) => sum.nodes),
     instances: ({line}) => line.instances,
     vcpu_per_unit: perUnitColumn("vcpu", "vCPU per node"),
     memory_gib_per_unit: perUnitColumn("memoryGiB", "RAM per node (GiB)"),

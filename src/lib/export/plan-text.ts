@@ -177,10 +177,7 @@ function closestLimitsSection(forecast: ForecastWithBudget, withNotes = false): 
   const table = formatClosestLimitsTable(rows, forecast.months.at(-1)?.fleet.date);
   const hasSeveral = (forecast.months[0]?.plan.management.clusters ?? 1) > 1;
   const scope =
-    hasSeveral &&
-    wrapText(
-      "Node CPU and memory rows cover all management clusters. Object and VM limits apply to each management cluster."
-    );
+    hasSeveral && wrapText("Object and VM counts are per management cluster. Any CPU or memory figures are totals.");
   return formatTitledSection(CLOSEST_LIMITS_TITLE, table, withNotes ? formatClosestLimitsNotes(rows) : scope);
 }
 

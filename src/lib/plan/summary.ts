@@ -23,9 +23,7 @@ export function describeDesign({scenario, management}: Plan): string {
 /** Returns the reason why the plan cannot be built or exceeds a limit, or "" if there is none. */
 export function describeProblem(planned: Plan, catalog: Catalog): string {
   const exceeded = planned.limits.find(({status}) => status === "over");
-  return (
-    describeInfeasibility(planned, catalog) || (exceeded ? `A limit is exceeded: ${formatLimitUsage(exceeded)}.` : "")
-  );
+  return describeInfeasibility(planned, catalog) || (exceeded ? `Limit exceeded: ${formatLimitUsage(exceeded)}.` : "");
 }
 
 /** Describes the limit that sets the number of management clusters, or else the closest limit. */

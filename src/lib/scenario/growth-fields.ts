@@ -39,13 +39,13 @@ export const growthFields = {
     Each milestone has a date, a cluster count and an optional machine count. If you omit the machine count, the current average cluster size is used.`,
   start: defineField("Growth", "Start date", {type: "date"}, "auto")`
     Start date of the forecast. Auto uses the first day of next month. If the plan requires new servers, Auto uses the first day of the month after delivery.`,
-  startsOnDelivery: defineField("Growth", "Start after server delivery", switchFieldKind, true)`
+  startsOnDelivery: defineField("Growth", "Start the forecast after server delivery", switchFieldKind, true)`
     Start the forecast after new servers are delivered. Ignored if you set a target cluster count or milestones.`,
   horizon: defineField("Growth", "Planning horizon", integerFieldKind(1, 120, "months"), 36)`
     Number of months to plan for if no end date is set, up to 10 years.`,
   leadMonths: defineField("Growth", "Hardware lead time", integerFieldKind(0, 60, "months"), 3)`
     Calendar months from ordering hardware to using it, including racking and installation. Confirm the lead time with your vendor.`,
-  leadDays: defineField("Growth", "Additional hardware lead time", integerFieldKind(0, 365, "days"), 0)`
+  leadDays: defineField("Growth", "Lead time buffer", integerFieldKind(0, 365, "days"), 0)`
     Calendar days to add to the hardware lead time.`
 };
 

@@ -161,7 +161,7 @@ function findExistingHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): Fi
     if (used > 100) return `must have a utilization of at most 100%, got ${used}%`;
     const missingProperty = sizes.flatMap(Object.keys).find((name) => size[name] === undefined);
     return missingProperty
-      ? `must specify the same properties for every host size, but size ${index + 1} is missing ${missingProperty}`
+      ? `must specify the same properties for every host type, but type ${index + 1} is missing ${missingProperty}`
       : [];
   });
   return message ? {field: "ownHosts", message} : undefined;

@@ -76,7 +76,7 @@ export const workloadFields = {
     How long this cluster's Prometheus retains samples.`,
   traced: defineField("tracing", "Trace sampling rate", percent, 1)`
     Percentage of fast, successful requests that are traced.`,
-  errors: defineField("tracing", "Error rate", percent, 0.5)`
+  errors: defineField("tracing", "Failed requests", percent, 0.5)`
     Percentage of requests that fail. All failed requests are traced.`,
   slow: defineField("tracing", "Requests slower than 1 second", percent, 0.5)`
     Percentage of requests that take longer than one second. All slow requests are traced.`,
@@ -88,7 +88,12 @@ export const workloadFields = {
     Percentage of nodes whose workloads tolerate interruption.`,
   spotSaving: defineField("cost", "Spot discount", percent, 70)`
     Savings on a spot instance compared with a regular instance. An unofficial scaling guide cites 70%.`,
-  members: defineField("federation", "Federated clusters", integerFieldKind(1, 50_000, "clusters"), 100)`
+  members: defineField(
+    "federation",
+    "Clusters under multicluster management",
+    integerFieldKind(1, 50_000, "clusters"),
+    100
+  )`
     Number of clusters of this size that a multicluster tool, such as Karmada, manages together.`
 } satisfies Record<string, NumberField | SwitchField>;
 

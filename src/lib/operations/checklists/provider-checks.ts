@@ -87,7 +87,7 @@ function checkPrismSize(
   const row = sizes.find(({vmsTo}) => vmsTo === null || (demand?.value ?? 0) <= vmsTo);
   return {
     id: "prism-central/size",
-    limit: `Prism Central: ${row?.size}`,
+    limit: `Required Prism Central size: ${row?.size}`,
     capacity: formatMessage(catalog, "prism-vms", {from: row?.vmsFrom, to: row?.vmsTo}),
     demand,
     status: row?.vmsTo ? "ok" : "look",

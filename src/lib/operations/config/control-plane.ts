@@ -354,7 +354,7 @@ export function allocateApfSeats(context: ConfigContext): ApfSeatAllocation {
     whyShares:
       wanted >= minShares
         ? `${wanted} shares cover the controllers' request rate`
-        : `With ${minShares} shares, the controllers get more concurrency than in ${SHARED_LEVEL}, their default priority level. Their request rate alone requires only ${wanted}`,
+        : `By default, the controllers use ${SHARED_LEVEL} (${sharedLevelShares} shares). A dedicated level needs ${minShares} shares to give them more seats than that, although their request rate needs only ${wanted} shares`,
     own: computeNominalApfSeats(total, shares, defaultShares + shares),
     ownUnraised: computeNominalApfSeats(defaultInflight, shares, defaultShares + shares),
     shared: computeNominalApfSeats(total, sharedLevelShares, defaultShares + shares),

@@ -93,7 +93,7 @@ export function formatSettingsSummary(files: readonly ConfigFile[], versions: Co
   const overridden = values.filter(({isDefault}) => !isDefault).length;
   const unchanged = values.length - overridden;
   const unchangedNote = unchanged
-    ? ` Another ${formatNumber(unchanged)} ${unchanged === 1 ? "was checked and needs" : "were checked and need"} no change.`
+    ? ` Another ${formatNumber(unchanged)} ${unchanged === 1 ? "setting keeps its default" : "settings keep their defaults"}.`
     : "";
   return `The files override ${formatCount(overridden, "settings")}.${unchangedNote} The files target ${formatVersionList(versions, plan)}.`;
 }

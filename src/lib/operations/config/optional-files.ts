@@ -19,7 +19,7 @@ export const OPTIONAL_FILE_GROUPS = [
   {name: "scale-test", about: "Scale test that creates the planned number of workload clusters"},
   {
     name: "compare",
-    about: "Script that compares cluster objects before and after a restore (always included for larger fleets)"
+    about: "Script that compares cluster objects before and after a restore"
   },
   {name: "velero", about: "Velero backup schedule"},
   {name: "monitors", about: "Monitoring resources as separate files"},

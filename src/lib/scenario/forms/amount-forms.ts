@@ -147,7 +147,7 @@ export const amountForms: Readonly<Record<FixedAmountsKey | ListKey, SettingForm
     noun: "component",
     nameLabel: "Component",
     valueLabel: "Instances",
-    hint: "Per management cluster. Enter 0 to remove a component from the platform.",
+    hint: "Enter the number of instances per management cluster, or 0 to remove a component from the platform.",
     names: ({catalog}) =>
       catalog.components
         .map(({id, label}): FormOption => [id, id.startsWith("nkp-") && !/NKP/.test(label) ? `NKP: ${label}` : label])

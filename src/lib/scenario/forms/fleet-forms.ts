@@ -292,8 +292,9 @@ const hostColumns = [
 const hostsForm: SettingForm = {
   label: fields.ownHosts.label,
   layout: "cards",
-  hint: () => "The hosts in each region. Headroom checks whether the plan fits on them, and for how long.",
-  list: {noun: "host size", maxRows: fields.ownHosts.sizes, add: (rows) => [...rows, {}]},
+  hint: () =>
+    "Enter the hosts of one region. Headroom assumes the same hosts in every region, and checks whether the plan fits and for how long.",
+  list: {noun: "host type", maxRows: fields.ownHosts.sizes, add: (rows) => [...rows, {}]},
   columns: () => hostColumns.map(({name, label}) => ({name, label})),
   toRows: ({scenario}) =>
     splitAmountsByHostSize(scenario.ownHosts).map((size) =>

@@ -15,7 +15,7 @@ export function getGrowthModel({to, growthPercent, mode}: Scenario): GrowthModel
 export const growthModelNames: Readonly<Record<GrowthModel, string>> = {
   compound: "Percentage",
   target: "Target cluster count",
-  linear: "Fixed number",
+  linear: "Linear (clusters per period)",
   milestones: "Milestones"
 };
 

@@ -103,7 +103,7 @@ const nodeLimitIds: readonly string[] = ["api-memory", "api-cpu", "controller-me
 /** Returns the label suffix that names the node size a limit is measured against, or "" for other limits. */
 function formatNodeSizeSuffix({id}: ScalingLimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
   if (!nodeLimitIds.includes(id)) return "";
-  if (getSizingBasisTraits(scenario).nodesGrow) return " at the largest node size";
+  if (getSizingBasisTraits(scenario).nodesGrow) return " on the largest available nodes";
   return scenario.ownNodes.controlPlanes ? " on your nodes" : " at the planned node size";
 }
 

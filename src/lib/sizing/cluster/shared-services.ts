@@ -230,9 +230,9 @@ export function buildFleetControllerLines(
   const control = {...workers, nodes: rule("control-plane-nodes")};
   return [
     isGlobal
-      ? buildGlobalLine("federation-controller", "Federation controller", control)
-      : buildGlobalLine("fleet-control-plane", "Fleet controller control plane", control),
-    buildGlobalLine("fleet-workers", "Fleet controller workers", workers),
+      ? buildGlobalLine("federation-controller", "Fleet cluster control plane (Hierarchical)", control)
+      : buildGlobalLine("fleet-control-plane", "Fleet cluster control plane", control),
+    buildGlobalLine("fleet-workers", "Fleet cluster workers", workers),
     ...(isGlobal && scenario.centraliseMetrics ? buildHubLines(management, demand(), context) : [])
   ];
 }

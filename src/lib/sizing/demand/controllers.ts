@@ -329,7 +329,7 @@ function estimateRestartMinutes(
     constant("ms-per-call"),
     ...(qps === null ? [] : [qps])
   ];
-  return figure(`${name} restart time`, "min", restartMinutesFormula, ...terms);
+  return figure(`${name} catch-up time after a restart`, "min", restartMinutesFormula, ...terms);
 }
 
 export const tunedClientQpsFormula = formula(

@@ -250,7 +250,7 @@ export function raiseIopsTargetToDemand(
       ceil({disk writes per etcd write}${rule("etcd-ios-per-write")}
       × {peak writes/s}${demand.peakWritesPerSecond.likely}))`;
     const reason =
-      "The higher of two values: the largest officially published requirement for this fleet size, and etcd's estimated write load during a fleet upgrade";
+      "The highest requirement that an upstream project publishes for this fleet size. It is raised if etcd's estimated write load during a fleet upgrade is higher";
     return {...target, value, reason};
   });
 }

@@ -67,7 +67,7 @@ function buildAlertRule(row: AlertRow, context: FleetConfigContext): AlertRule {
   const planned = defaultThreshold === undefined ? undefined : thresholds[row.id]?.(context, defaultThreshold);
   const fallback = {
     value: defaultThreshold ?? "any match",
-    why: "The alert uses this threshold for every fleet size",
+    why: "Fixed threshold in the alert's expression. It does not depend on fleet size",
     source: row.source
   };
 
@@ -131,7 +131,7 @@ function quotaShare(context: FleetConfigContext): Threshold | undefined {
 function peerLatency(context: FleetConfigContext, defaultThreshold: number): Threshold {
   const {rttMs} = context.plan.scenario;
   const times = getConfigRuleValue(context, "peer-rtt-times");
-  const why = `In seconds: ${times} times the ${rttMs} ms RTT between etcd members, and at least ${defaultThreshold}`;
+  const why = `${defaultThreshold} s or ${times}× the RTT between etcd members (${rttMs} ms), whichever is higher`;
   return {value: Math.max(defaultThreshold, (times * rttMs) / 1_000), why, source: "S000", explain: "scenario.rttMs"};
 }
 
@@ -141,7 +141,7 @@ function queueDepth(context: FleetConfigContext, defaultThreshold: number): Thre
     Math.ceil(concurrency.likely)
   );
   const maxConcurrency = Math.max(...concurrencies);
-  const why = `The highest reconcile concurrency in the plan (${maxConcurrency}), and at least ${defaultThreshold}`;
+  const why = `The default of ${defaultThreshold} or the plan's highest reconcile concurrency (${maxConcurrency}), whichever is higher`;
   return {value: Math.max(defaultThreshold, maxConcurrency), why, source: "S001"};
 }
 
