@@ -27,7 +27,7 @@ export interface SearchEntry extends SearchDocument {
 export type SearchIndex = SearchVocabulary & {readonly entries: readonly SearchEntry[]};
 
 /** Pages and sections rank above table rows. Model parameters rank last, because users rarely search for them. */
-const weights = {section: 1.4, fault: 1.15, setting: 1, row: 0.85, constant: 0.6};
+const weights = {section: 2, fault: 1.3, setting: 1, row: 0.7, constant: 0.35};
 
 /** Builds the site's search index from the sections of each page's Markdown, the settings, and the table rows. */
 export function buildSearchIndex(library: CatalogBundle): SearchIndex {

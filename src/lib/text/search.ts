@@ -1,6 +1,6 @@
-// Implements the site search: a small BM25 index with stemming and synonyms.
+// Implements the site search with MiniSearch, adding stemming, synonyms and stop words.
 
-import {descending, mean, rollup, sum} from "d3-array";
+import MiniSearch from "minisearch";
 
 /** A document in the search index. */
 export interface SearchDocument {
@@ -29,19 +29,18 @@ const stemWord = (word: string) =>
 
 const splitIntoStems = (text: string) => (text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []).map(stemWord);
 
-const TITLE_WEIGHT = 3;
-const NOTE_WEIGHT = 1.5;
-const TEXT_WEIGHT = 1;
-/** The BM25 parameter k1 controls how quickly repeated occurrences of a term stop raising the score. */
-const BM25_K1 = 1.2;
-/** The BM25 parameter b controls how strongly long documents are penalized. */
-const BM25_B = 0.5;
+const FIELD_WEIGHTS = {title: 1.5, note: 1.5, text: 1};
+/**
+ * These BM25 parameters penalize long documents only slightly (`b`), because page sections are much longer than table
+ * rows. They give no minimum score (`d`) to a passing mention of a term.
+ */
+const BM25_PARAMETERS = {k: 1.2, b: 0.3, d: 0};
 /** A word with synonyms scores fully for its synonym group, and this much more if the word itself matches. */
 const EXACT_WORD_WEIGHT = 0.3;
 /** The score multiplier for an entry whose title is exactly the query. */
 const TITLE_MATCH_BOOST = 2;
 /** Results that score no more than this fraction of the best result are dropped. */
-const MIN_RELATIVE_SCORE = 0.4;
+const MIN_RELATIVE_SCORE = 0.2;
 
 /**
  * Indexes documents and returns a function that searches them, best match first by BM25. A result needs to match only
@@ -63,51 +62,30 @@ export function createSearchFunction<T extends SearchDocument>(
     );
     return [...stems.filter((stem) => !stopWords.has(stem)), ...synonymTerms];
   };
-  const weighTerms = (text: string, weight: number) => extractTerms(text).map((term) => ({term, weight}));
+  const hasSynonyms = (term: string) => synonymGroups.some((group) => group.includes(` ${term} `));
 
-  const indexed = documents.map((entry) => {
-    const terms = [
-      ...weighTerms(entry.title, TITLE_WEIGHT),
-      ...weighTerms(entry.note, NOTE_WEIGHT),
-      ...weighTerms(entry.text, TEXT_WEIGHT)
-    ];
-    const counts = rollup(
-      terms,
-      (occurrences) => sum(occurrences, ({weight}) => weight),
-      ({term}) => term
-    );
-    return {entry, counts, length: terms.length, title: splitIntoStems(entry.title).join(" ")};
-  });
-  const averageLength = mean(indexed, ({length}) => length) ?? 1;
-  const indexedTerms = [...new Set(indexed.flatMap(({counts}) => [...counts.keys()]))];
+  const index = new MiniSearch({fields: Object.keys(FIELD_WEIGHTS), tokenize: extractTerms});
+  index.addAll(documents.map(({title, note, text}, id) => ({id, title, note, text})));
+  const isIndexed = (term: string) => index.search(term, {tokenize: () => [term]}).length > 0;
+  const stemmedTitles = documents.map(({title}) => splitIntoStems(title).join(" "));
 
   return (query: string): T[] => {
-    const phrase = splitIntoStems(query).join(" ");
-    const lastStem = splitIntoStems(query).at(-1);
+    const stems = splitIntoStems(query);
+    const phrase = stems.join(" ");
 
-    // Find each query term's frequency in every document, and its inverse document frequency (IDF).
-    const queryTerms = [...new Set(extractTerms(query))].map((term) => {
-      const isPrefix = term === lastStem && !indexedTerms.includes(term);
-      const matches = isPrefix ? indexedTerms.filter((candidate) => candidate.startsWith(term)) : [term];
-      const frequencies = indexed.map(({counts}) => sum(matches, (match) => counts.get(match)));
-      const weight = synonymGroups.some((group) => group.includes(` ${term} `)) ? EXACT_WORD_WEIGHT : 1;
-      return {frequencies, idf: weight * Math.log(1 + documents.length / (1 + frequencies.filter(Boolean).length))};
+    const results = index.search(query, {
+      tokenize: (text) => [...new Set(extractTerms(text))],
+      prefix: (term) => term === stems.at(-1) && !isIndexed(term),
+      boost: FIELD_WEIGHTS,
+      bm25: BM25_PARAMETERS,
+      boostDocument: (id: number, term) => {
+        const titleBoost = stemmedTitles[id] === phrase ? TITLE_MATCH_BOOST : 1;
+        const termWeight = hasSynonyms(term) ? EXACT_WORD_WEIGHT : 1;
+        return (documents[id]?.weight ?? 1) * titleBoost * termWeight;
+      }
     });
 
-    // Score each document, favoring those that cover more of the query.
-    const results = indexed.map(({entry, length, title}, index) => {
-      const saturation = BM25_K1 * (1 - BM25_B + (BM25_B * length) / averageLength);
-      const bm25 = sum(queryTerms, ({frequencies, idf}) => {
-        const frequency = frequencies[index] ?? 0;
-        return (idf * frequency) / (frequency + saturation);
-      });
-      const coverage = sum(queryTerms, ({frequencies, idf}) => (frequencies[index] ? idf : 0));
-      const boost = title === phrase ? TITLE_MATCH_BOOST : 1;
-      return {entry, score: boost * entry.weight * bm25 * Math.sqrt(coverage)};
-    });
-
-    results.sort((a, b) => descending(a.score, b.score));
     const bestScore = results[0]?.score ?? 0;
-    return results.filter(({score}) => score > MIN_RELATIVE_SCORE * bestScore).map(({entry}) => entry);
+    return results.filter(({score}) => score > MIN_RELATIVE_SCORE * bestScore).flatMap(({id}) => documents[id] ?? []);
   };
 }
