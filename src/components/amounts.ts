@@ -1,3 +1,5 @@
+// Provides the inputs for custom prices, costs, quotas and uncertainty ranges, and imports custom price books.
+
 import {html} from "htl";
 import type {PriceBook} from "../lib/catalog/price-books.js";
 import type {PriceTableEntry} from "../lib/cost/custom-price-book.js";
@@ -18,11 +20,11 @@ import {deleteBook, saveBook} from "./storage.js";
 interface AmountOptions {
   readonly unit: string;
   readonly placeholder?: string;
-  /** Why a number is asked about before it counts; undefined where it may well be meant. */
+  /** Returns a question for the user to confirm if the value looks wrong, or `undefined` if it is plausible. */
   readonly doubt?: (value: number) => string | undefined;
 }
 
-/** A box for one amount of the scenario: a price, a cost of one's own, or a quota. An empty box takes it back. */
+/** Creates a text box for one price, custom cost or quota of the scenario. Emptying the box removes the override. */
 export function amountBox(
   input: ScenarioInput,
   key: "prices" | "licences" | "ownCosts" | "oneTimeCosts" | "quota",
@@ -30,92 +32,104 @@ export function amountBox(
   label: string,
   {unit, placeholder = "none", doubt}: AmountOptions
 ): HTMLElement {
-  const known: NamedAmounts = input[key] ?? {};
+  const amounts: NamedAmounts = input[key] ?? {};
   const message = html`<small class="message" role="alert"></small>`;
-  const box = html<HTMLInputElement>`<input type="text" inputmode="decimal" autocomplete="off" aria-label=${label} placeholder=${placeholder} value=${known[id] ?? ""}>`;
-  const use = (value: number | undefined) => {
-    const {[id]: _, ...others} = known;
+  const box = html<HTMLInputElement>`<input type="text" inputmode="decimal" autocomplete="off" aria-label=${label} placeholder=${placeholder} value=${amounts[id] ?? ""}>`;
+
+  const applyAmount = (value: number | undefined) => {
+    const {[id]: _, ...others} = amounts;
     const next: NamedAmounts = value === undefined ? others : {...others, [id]: value};
     const checked = validateFieldValue(fields[key], next);
     if ("problem" in checked) report(`${label} ${checked.problem}.`);
     else change({[key]: Object.keys(next).length ? next : undefined});
   };
-  const report = (...words: (string | HTMLElement)[]) => {
-    message.replaceChildren(...words);
-    box.ariaInvalid = String(words.length > 0);
+  const report = (...content: (string | HTMLElement)[]) => {
+    message.replaceChildren(...content);
+    box.ariaInvalid = String(content.length > 0);
   };
+
   box.addEventListener("change", () => {
     report();
-    if (box.value.trim() === "") return use(undefined);
+    if (box.value.trim() === "") return applyAmount(undefined);
     const {min, max, percent} = getAmountBounds(fields[key], id);
-    const read = parseLocalizedNumber(box.value, {min, max, percent, unit});
-    if ("problem" in read) return report(`${label} ${read.problem}.`);
-    const question = doubt?.(read.value);
-    if (!question) return use(read.value);
-    report(`${question}. `, html`<button type="button" onclick=${() => use(read.value)}>Use ${read.value}</button>`);
+    const parsed = parseLocalizedNumber(box.value, {min, max, percent, unit});
+    if ("problem" in parsed) return report(`${label} ${parsed.problem}.`);
+    const question = doubt?.(parsed.value);
+    if (!question) return applyAmount(parsed.value);
+    report(
+      `${question}. `,
+      html`<button type="button" onclick=${() => applyAmount(parsed.value)}>Use ${parsed.value}</button>`
+    );
   });
+
   return html`<span class="amount">${box}${message}</span>`;
 }
 
-/** A figure of the plan that is not sure, and between what it lies. */
-interface Unsure {
+/** An uncertain model parameter, with the lower and upper bounds of its default range. */
+interface UncertainParameter {
   readonly parameter: string;
   readonly label: string;
   readonly from: number;
   readonly to: number;
 }
 
-/** A box for how sure a figure is, written as in links: "0.9~1~1.2", or one number. An empty box takes it back. */
-export function spreadBox({parameter, label, from, to}: Unsure, used: () => void): HTMLElement {
+/**
+ * Creates a text box that overrides a parameter's uncertainty range in the URL. It accepts "low~likely~high" or a
+ * single number, and emptying it removes the override.
+ */
+export function spreadBox({parameter, label, from, to}: UncertainParameter, onChange: () => void): HTMLElement {
   const name = `u.${parameter}`;
-  const set = new URLSearchParams(location.search).get(name) ?? "";
-  const box = html<HTMLInputElement>`<input type="text" size="16" aria-label=${label} placeholder=${`${roundToThreeDigits(from)}~${roundToThreeDigits(to)}`} value=${set}>`;
+  const override = new URLSearchParams(location.search).get(name) ?? "";
+  const box = html<HTMLInputElement>`<input type="text" size="16" aria-label=${label} placeholder=${`${roundToThreeDigits(from)}~${roundToThreeDigits(to)}`} value=${override}>`;
   box.addEventListener("change", () => {
     const text = box.value.trim();
-    const read = text ? parseDistribution(text, parameter) : {};
-    box.setCustomValidity("problem" in read ? `${label} ${read.problem}.` : "");
+    const parsed = text ? parseDistribution(text, parameter) : {};
+    box.setCustomValidity("problem" in parsed ? `${label} ${parsed.problem}.` : "");
     if (!box.reportValidity()) return;
     setParameter(name, text);
-    used();
+    onChange();
   });
   return box;
 }
 
-/** The price book in use as a file, and one of one's own in its place, which stays in this browser. */
+/** Creates the buttons that download the current price book, and import or remove a custom one in browser storage. */
 export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook): HTMLElement {
-  const said = html`<div class="message" role="alert"></div>`;
+  const message = html`<div class="message" role="alert"></div>`;
   const report = (...lines: (string | HTMLElement)[]) =>
-    said.replaceChildren(...lines.map((line) => html`<p>${line}</p>`));
-  const take = async () => {
+    message.replaceChildren(...lines.map((line) => html`<p>${line}</p>`));
+
+  const downloadBook = async () => {
     const {formatPriceBook} = await import("../lib/cost/custom-price-book.js");
     save(fileName("prices", {name: book.own || book.id, clusters: 0}, "csv"), formatPriceBook(book), "text/csv");
   };
-  const forget = () => {
+  const removeBook = () => {
     deleteBook(ownBook ?? "");
     change({ownBook: undefined}, `Removed ${ownBook}.`);
   };
-  const offer = (name: string, quote: {lines: readonly string[]; prices: NamedAmounts}) => {
-    const offered = Object.entries(quote.prices).map(([id, amount]) => `${id}: ${formatExact(amount)}`);
-    const use = () =>
+
+  const offerQuote = (name: string, quote: {lines: readonly string[]; prices: NamedAmounts}) => {
+    const priceLines = Object.entries(quote.prices).map(([id, amount]) => `${id}: ${formatExact(amount)}`);
+    const applyQuote = () =>
       change({priceBook: "onprem", prices: {...prices, ...quote.prices}}, `Using the server from ${name}.`);
-    const button = html<HTMLElement>`<button type="button" onclick=${use}>Use this server</button>`;
+    const button = html<HTMLElement>`<button type="button" onclick=${applyQuote}>Use this server</button>`;
     report(
       `${name} ${quote.lines[0]}:`,
       ...quote.lines.slice(1),
-      ...offered,
+      ...priceLines,
       "No prices were changed.",
-      offered.length ? button : ""
+      priceLines.length ? button : ""
     );
   };
-  const open = async (chosen: File) => {
+
+  const importFile = async (file: File) => {
     try {
-      const name = chosen.name.replace(/\p{Cc}/gu, "").slice(0, fields.ownBook.most);
+      const name = file.name.replace(/\p{Cc}/gu, "").slice(0, fields.ownBook.most);
       const [
-        {loadCustomPriceBook: openPriceBook, findSuspiciousPrices: priceDoubts},
-        {priceBookTableFormat: priceBookForm},
-        {decodeTableFile: fileTable},
-        {parseVendorQuote: readQuote},
-        shipped
+        {loadCustomPriceBook, findSuspiciousPrices},
+        {priceBookTableFormat},
+        {decodeTableFile},
+        {parseVendorQuote},
+        builtInBook
       ] = await Promise.all([
         import("../lib/cost/custom-price-book.js"),
         import("../lib/cost/custom-price-rows.js"),
@@ -123,31 +137,37 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
         import("../lib/lists/quote.js"),
         priceBook(book.id)
       ]);
-      const {text, notes} = await fileTable(await readBytes(chosen), priceBookForm);
-      const quote = readQuote(text, shipped, await listTables());
-      if (quote) return offer(name, quote);
-      const {book: read, unread} = openPriceBook(text, shipped, {name});
-      const use = () => {
+
+      // The file is either a vendor's server quote or a price book.
+      const {text, notes} = await decodeTableFile(await readBytes(file), priceBookTableFormat);
+      const quote = parseVendorQuote(text, builtInBook, await listTables());
+      if (quote) return offerQuote(name, quote);
+
+      const {book: customBook, unread} = loadCustomPriceBook(text, builtInBook, {name});
+      const applyBook = () => {
         saveBook(name, text);
-        const left = unread.length ? [`ignored unknown columns: ${unread.join(", ")}`] : [];
-        change({ownBook: name}, `Using prices from ${[name, ...notes, ...left].join("; ")}.`);
+        const columnNotes = unread.length ? [`ignored unknown columns: ${unread.join(", ")}`] : [];
+        change({ownBook: name}, `Using prices from ${[name, ...notes, ...columnNotes].join("; ")}.`);
       };
-      const doubts = [...priceDoubts(read, {}, shipped).values()];
-      if (!doubts.length) return use();
-      const confirm = html<HTMLElement>`<button type="button" onclick=${use}>Use ${name}</button>`;
+
+      // Ask for confirmation if any price looks wrong.
+      const warnings = [...findSuspiciousPrices(customBook, {}, builtInBook).values()];
+      if (!warnings.length) return applyBook();
+      const confirm = html<HTMLElement>`<button type="button" onclick=${applyBook}>Use ${name}</button>`;
       report(
-        ...doubts.slice(0, 10).map((doubt) => `${doubt}.`),
+        ...warnings.slice(0, 10).map((warning) => `${warning}.`),
         "No prices were changed. If these values are correct, confirm to use them.",
         confirm
       );
     } catch (error) {
-      report(...`${chosen.name}: ${getErrorMessage(error)}`.split("\n"), "No prices were changed.");
+      report(...`${file.name}: ${getErrorMessage(error)}`.split("\n"), "No prices were changed.");
     }
   };
-  return html`<div><div class="row"><button type="button" onclick=${take}>Download price book (CSV)</button>
-    ${fileButton("Import a price book", "Price book file", open, TABLE_FILES)}
-    ${ownBook ? html`<button type="button" onclick=${forget}>Remove ${ownBook}</button>` : ""}</div>${said}</div>`;
+
+  return html`<div><div class="row"><button type="button" onclick=${downloadBook}>Download price book (CSV)</button>
+    ${fileButton("Import a price book", "Price book file", importFile, TABLE_FILES)}
+    ${ownBook ? html`<button type="button" onclick=${removeBook}>Remove ${ownBook}</button>` : ""}</div>${message}</div>`;
 }
 
-/** What a row of the price book is called. */
-export const priceName = ({what, where}: PriceTableEntry) => [what, where].filter(Boolean).join(", ");
+/** Formats the name of a price book entry as its item followed by its location, if it has one. */
+export const priceName = ({what, where}: PriceTableEntry): string => [what, where].filter(Boolean).join(", ");

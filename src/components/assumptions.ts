@@ -1,9 +1,9 @@
-/** The list of inputs and assumptions that ends the decision memo and every printout. */
+// The list of inputs and assumptions that ends the decision memo and every printout.
 
 import type {AssumptionGroup} from "../lib/compare/assumptions.js";
 import {el} from "./dom.js";
 
-/** @param notes sentences to add to the footnote */
+/** Renders a plan's inputs and assumptions by group, and appends `notes` to the footnote. */
 export function assumptionList(groups: readonly AssumptionGroup[], notes: readonly string[]): HTMLElement {
   const lists = groups.map(({name, assumptions}) => {
     const entries = assumptions.map(({label, value, isDefault}) =>
@@ -11,13 +11,14 @@ export function assumptionList(groups: readonly AssumptionGroup[], notes: readon
     );
     return el("div", "", el("h3", "", name), el("dl", "", entries));
   });
-  const key =
+
+  const legend =
     "Bold values were entered for this plan, and the rest are defaults. Settings that are not listed are unset, automatic or not applicable.";
   return el(
     "div",
     "",
     el("h2", "", "Inputs and assumptions"),
     el("div", "assumption-list", lists),
-    el("p", "footnote", [key, ...notes].join(" "))
+    el("p", "footnote", [legend, ...notes].join(" "))
   );
 }

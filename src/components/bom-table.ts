@@ -1,4 +1,4 @@
-/** The BOM table with its deltas from the baseline, and the button that exports it. The Overview and the BOM page share both. */
+// Renders the BOM table with its deltas from the baseline, and exports it. The Overview and the BOM page share it.
 
 import {ADDED_PURCHASE_ID, type Bom, type BomLine, type CostKey} from "../lib/bom/bom.js";
 import {diskPath} from "../lib/bom/explain.js";
@@ -27,29 +27,31 @@ import {type Background, bomOf, type LivePlan} from "./live-plan.js";
 import {patchChildren} from "./patch.js";
 import {explainableNumber, scrolling} from "./table.js";
 
+/** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
 export interface BomView {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
   readonly forecast?: Background<OverviewForecast> | undefined;
   readonly baselineForecast?: Background<OverviewForecast> | undefined;
-  /** Says what the total is, if it is not the hardware that is required today. */
+  /** This label describes the total row when the total is not the hardware required today. */
   readonly totalNote?: string;
 }
 
-/** Whether the first order may have more hardware than today's plan, which only the forecast can tell. */
+/** Returns whether the first order might include extra hardware for growth. Only the forecast can tell for sure. */
 export function mayAddPurchase({plan}: LivePlan): boolean {
   return Boolean(plan.cost?.hosts.length) || hasExistingHostInventory(plan.scenario);
 }
 
-/** Returns the BOM and the baseline's BOM as they are on screen. */
+/** Returns the current BOM and the baseline's BOM, each including any extra hardware in its first order. */
 export function bomsOf({live, baseline, forecast, baselineForecast}: BomView): {bom: Bom; before: Bom} {
-  const added = (plan: LivePlan, from?: Background<OverviewForecast>) =>
+  const getAddedPurchase = (plan: LivePlan, from?: Background<OverviewForecast>) =>
     mayAddPurchase(plan) ? from?.value.addedPurchase : undefined;
-  const bom = bomOf(live, live.currency, added(live, forecast));
+  const bom = bomOf(live, live.currency, getAddedPurchase(live, forecast));
   const isBaseline = baseline.input === live.input;
-  return {bom, before: isBaseline ? bom : bomOf(baseline, live.currency, added(baseline, baselineForecast))};
+  return {bom, before: isBaseline ? bom : bomOf(baseline, live.currency, getAddedPurchase(baseline, baselineForecast))};
 }
 
+/** Creates a button that downloads the BOM as a CSV file. */
 export function exportBomButton(live: LivePlan, text = "Export BOM (CSV)", className = "primary"): HTMLElement {
   return button(text, () => exportBom(live), className);
 }
@@ -60,6 +62,7 @@ export async function exportBom(live: LivePlan): Promise<void> {
   save(fileName("bom", live.plan.scenario, "csv"), bomCsv(bomOf(live, live.currency, added)), "text/csv");
 }
 
+/** Maps each way of grouping the BOM to its button label. */
 export const groupingNames: Readonly<Record<Grouping, string>> = {
   tier: "By tier",
   region: "By region",
@@ -94,20 +97,20 @@ export function bomSection(title: string, exportText: string): LiveSection<BomVi
 interface NumberColumn {
   readonly key: keyof BomTotals;
   readonly heading: string;
-  /** Hidden on a phone. */
+  /** Optional columns are hidden on phones. */
   readonly isOptional?: boolean;
   /** Returns the explanation path for the lines that meet a condition, or for all lines. */
   readonly path: (condition: string) => string;
 }
 
-const boughtPath = (key: string) => (condition: string) => `bought.${condition || "totals"}.${key}.plan`;
-const costPath = (ofLines: string, ofPlan: string) => (condition: string) =>
-  condition ? `cost.byLine.${condition}.${ofLines}.plan` : `cost.${ofPlan}.plan`;
+const createPurchasePath = (key: string) => (condition: string) => `bought.${condition || "totals"}.${key}.plan`;
+const createCostPath = (lineKey: string, planKey: string) => (condition: string) =>
+  condition ? `cost.byLine.${condition}.${lineKey}.plan` : `cost.${planKey}.plan`;
 
 const hardwareColumns: readonly NumberColumn[] = [
-  {key: "vms", heading: "VMs", path: boughtPath("instances")},
-  {key: "vcpu", heading: "vCPU", path: boughtPath("vcpu")},
-  {key: "memoryGiB", heading: "RAM (GiB)", isOptional: true, path: boughtPath("memoryGiB")},
+  {key: "vms", heading: "VMs", path: createPurchasePath("instances")},
+  {key: "vcpu", heading: "vCPU", path: createPurchasePath("vcpu")},
+  {key: "memoryGiB", heading: "RAM (GiB)", isOptional: true, path: createPurchasePath("memoryGiB")},
   {key: "diskGiB", heading: "Disk (GiB)", isOptional: true, path: diskPath},
   {
     key: "objectTB",
@@ -118,17 +121,20 @@ const hardwareColumns: readonly NumberColumn[] = [
 ];
 
 const costColumns: readonly (NumberColumn & {readonly key: CostKey})[] = [
-  {key: "upfront", heading: "Upfront", isOptional: true, path: costPath("atStart", "upfront")},
-  {key: "monthly", heading: "Monthly", path: costPath("eachMonth", "eachMonth")},
-  {key: "amortized", heading: "Amortized monthly", isOptional: true, path: costPath("month", "month")}
+  {key: "upfront", heading: "Upfront", isOptional: true, path: createCostPath("atStart", "upfront")},
+  {key: "monthly", heading: "Monthly", path: createCostPath("eachMonth", "eachMonth")},
+  {key: "amortized", heading: "Amortized monthly", isOptional: true, path: createCostPath("month", "month")}
 ];
 
 const noTotals = sumLines([]);
 
+/** Renders the BOM as a table grouped by tier, region or line item, with totals and deltas from the baseline. */
 export function bomTable(view: BomView, by: Grouping): HTMLElement {
   const {live, forecast} = view;
   const {bom, before} = bomsOf(view);
-  const [total, totalBefore] = [sumLines(bom.lines), sumLines(before.lines)];
+  const total = sumLines(bom.lines);
+  const totalBefore = sumLines(before.lines);
+
   const isUsed = ({key}: NumberColumn) => key === "monthly" || total[key] > 0 || totalBefore[key] > 0;
   // Line by line, the specification gives the size of the object storage, and the location needs the column's space.
   const hardware = hardwareColumns.filter((column) => isUsed(column) && !(by === "line" && column.key === "objectTB"));
@@ -137,12 +143,12 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
   const isForecastCurrent = forecast?.input === live.input;
   const awaitsForecast = "forecast" in view && mayAddPurchase(live);
 
-  /** @param condition selects the lines that explain the figures; `undefined` if nothing explains them */
-  const cells = (values: BomTotals, baseline: BomTotals, condition: string | undefined, targets: Child) => {
+  /** Renders a row's figures. `condition` selects the BOM lines that explain them, or is `undefined` if none do. */
+  const renderFigures = (values: BomTotals, baseline: BomTotals, condition: string | undefined, targets: Child) => {
     const cell = (column: NumberColumn, currency?: Currency) => {
       const isTotalUpfront = column.key === "upfront" && condition === "";
       const path = condition === undefined || (isTotalUpfront && hasAddedPurchase) ? "" : column.path(condition);
-      const element = numberCell(values[column.key], baseline[column.key], path, column, currency);
+      const element = renderNumberCell(values[column.key], baseline[column.key], path, column, currency);
       return isTotalUpfront && awaitsForecast ? deferred(element, isForecastCurrent) : element;
     };
     return [hardware.map((column) => cell(column)), targets, costs.map((column) => cell(column, bom.currency))];
@@ -151,19 +157,19 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
   const groups = groupBom(bom, by);
   const groupsBefore = new Map(groupBom(before, by).map((group) => [group.key, group]));
   const rows = groups.map((group) => {
-    const figures = cells(
+    const figures = renderFigures(
       group,
       groupsBefore.get(group.key) ?? noTotals,
       group.condition || undefined,
-      targetCells(group)
+      renderTargetCells(group)
     );
-    const row = el("tr", "", labelCells(group, by), figures);
+    const row = el("tr", "", renderLabelCells(group, by), figures);
     return group.key === ADDED_PURCHASE_ID ? deferred(row, isForecastCurrent) : row;
   });
   const removedRows = [...groupsBefore.values()].flatMap((group) => {
     if (groups.some(({key}) => key === group.key)) return [];
-    const labels = labelCells(group, by, ["Removed"]);
-    return el("tr", "removed", labels, cells(noTotals, group, undefined, emptyCells(2)));
+    const labels = renderLabelCells(group, by, ["Removed"]);
+    return el("tr", "removed", labels, renderFigures(noTotals, group, undefined, createEmptyCells(2)));
   });
 
   const heading = ({heading, isOptional}: NumberColumn) =>
@@ -171,7 +177,7 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
   const head = el(
     "tr",
     "",
-    labelHeadings(by),
+    renderLabelHeadings(by),
     hardware.map(heading),
     ["Min. IOPS", "p99 write latency"].map((text) => el("th", {scope: "col", class: "numeric optional"}, text)),
     costs.map(heading)
@@ -179,8 +185,8 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
   const totalLabel = el("th", {scope: "row"}, "Total");
   const note = view.totalNote ?? (hasAddedPurchase ? "First order" : "Required today");
   const totalNote = el("td", {class: "optional", colspan: by === "line" && "2"}, note);
-  const totalRow = el("tr", "", totalLabel, totalNote, cells(total, totalBefore, "", emptyCells(2)));
-  const reserve = forecast && reserveRow(forecast.value, head.cells.length);
+  const totalRow = el("tr", "", totalLabel, totalNote, renderFigures(total, totalBefore, "", createEmptyCells(2)));
+  const reserve = forecast && renderReserveRow(forecast.value, head.cells.length);
 
   const table = el(
     "table",
@@ -192,20 +198,20 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
   return scrolling(el("div", {class: `table bom by-${by}`, role: "region", "aria-label": "Bill of materials"}, table));
 }
 
-function numberCell(
+function renderNumberCell(
   value: number,
   baseline: number,
   path: string,
   column: NumberColumn,
   currency?: Currency
 ): HTMLElement {
-  const write = currency ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
-  const figure = value === 0 ? "–" : path ? explainableNumber(value, path, write) : write(value);
+  const format = currency ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
+  const figure = value === 0 ? "–" : path ? explainableNumber(value, path, format) : format(value);
   const change = currency ? moneyDelta(value, baseline, currency) : delta(value, baseline);
   return el("td", `figure${column.isOptional ? " optional" : ""}`, figure, change);
 }
 
-function labelHeadings(by: Grouping): HTMLElement[] {
+function renderLabelHeadings(by: Grouping): HTMLElement[] {
   const optional = {tier: ["Specification"], region: ["Contents"], line: ["Location", "Specification"]}[by];
   return [
     el("th", {scope: "col"}, by === "region" ? "Region" : "Tier"),
@@ -213,8 +219,8 @@ function labelHeadings(by: Grouping): HTMLElement[] {
   ];
 }
 
-/** On a phone, the location and the details move into the row heading. */
-function labelCells(group: BomGroup, by: Grouping, details = describeGroup(group, by)): HTMLElement[] {
+/** Renders the cells that name a BOM row. On a phone, the location and the details move into the row heading. */
+function renderLabelCells(group: BomGroup, by: Grouping, details = describeGroup(group, by)): HTMLElement[] {
   const [line] = group.lines;
   const location = by === "line" && line ? [describeLocation(line)] : [];
   const swatch = group.tier && el("i", `swatch tier-${group.tier}`);
@@ -239,35 +245,36 @@ function describeGroup({lines, condition}: BomGroup, by: Grouping): string[] {
   return [clusters ? `${clusters} management cluster${clusters === 1 ? "" : "s"}` : "Shared services"];
 }
 
-function targetCells({lines, iops, latencyMs}: BomGroup): HTMLElement[] {
-  const cell = (key: "iops" | "latencyMs", value: number | undefined, write: (value: number) => string) => {
+function renderTargetCells({lines, iops, latencyMs}: BomGroup): HTMLElement[] {
+  const cell = (key: "iops" | "latencyMs", value: number | undefined, format: (value: number) => string) => {
     const line = lines.find((candidate) => candidate[key] === value);
-    return el("td", "numeric optional", explainableNumber(value, `bill.${line?.id}.${key}`, write));
+    return el("td", "numeric optional", explainableNumber(value, `bill.${line?.id}.${key}`, format));
   };
   return [cell("iops", iops, formatNumber), cell("latencyMs", latencyMs, (ms) => `≤ ${formatNumber(ms)} ms`)];
 }
 
-function emptyCells(count: number): HTMLElement[] {
+function createEmptyCells(count: number): HTMLElement[] {
   return Array.from({length: count}, () => el("td", "optional"));
 }
 
-function reserveRow({reserve}: OverviewForecast, columns: number): HTMLElement | undefined {
+function renderReserveRow({reserve}: OverviewForecast, columns: number): HTMLElement | undefined {
   if (!reserve) return undefined;
   const text = `Reserve now (covers growth to ${reserve.until}): ${reserve.hardware}`;
   return el("tr", "reserve", el("td", {colspan: String(columns)}, text));
 }
 
+/** This footnote explains why identical rows of a cost table can show slightly different amounts. */
 export const COST_ROUNDING_NOTE =
   "Costs are rounded so that the rows add up to the total. As a result, identical rows can differ slightly.";
 
-/** @param namesServers whether to begin with the servers that are required today */
-export function bomFootnote({live: {plan, catalog}}: BomView, namesServers = true): HTMLElement {
+/** Renders the footnote below the BOM table. If `includeServers` is true, it starts with the servers required today. */
+export function bomFootnote({live: {plan, catalog}}: BomView, includeServers = true): HTMLElement {
   const {bought, cost} = plan;
   const servers = bought && cost && describeServerOrder(bought, cost, catalog);
   return el(
     "p",
     "footnote",
-    servers && namesServers && [el("b", "", servers), " "],
+    servers && includeServers && [el("b", "", servers), " "],
     servers && "Server cost is allocated to the rows by vCPU, memory and disk. ",
     "IOPS and latency are the strictest per-disk targets in each row. ",
     `Disk sizes are rounded up to a multiple of ${DISK_STEP_GIB} GiB. Costs use the unrounded size. `,

@@ -1,4 +1,4 @@
-/** The chart of the fleet's forecast against its capacity, and the action plan whose numbers are on its time axis. */
+// Charts the fleet's forecast against its capacity, and lists the actions that are numbered on the chart's time axis.
 
 import * as Plot from "@observablehq/plot";
 import {max, min} from "d3-array";
@@ -14,24 +14,30 @@ import {siteRoot} from "./explain.js";
 import {collapseAfter} from "./table.js";
 import {today} from "./today.js";
 
+/** The fields of the forecast that the capacity chart needs. */
 export type CapacityForecast = Pick<OverviewForecast, "enough" | "months" | "shortages" | "actions">;
 
 type Month = OverviewForecast["months"][number];
 
-/** The actions that are listed before the "Show all" button, and numbered on the chart. */
+/** This many actions are listed before the "Show all" button and numbered on the chart. */
 const FIRST_ACTIONS = 5;
-/** Capacity beyond this multiple of the fleet would flatten its line, and is given in words. */
+/**
+ * Capacity above this multiple of the fleet size is shown only as a label, because it would flatten the fleet's line.
+ */
 const MAX_CAPACITY_RATIO = 4;
 const margins = {marginLeft: 46, marginRight: 46, marginTop: 26, marginBottom: 48};
-/** The width of an action's number and of a capacity label, in pixels. */
-const [MARKER_WIDTH, LABEL_WIDTH] = [27, 44];
+const MARKER_WIDTH_PX = 27;
+const LABEL_WIDTH_PX = 44;
 
-const day = (date: string) => new Date(`${date}T00:00:00Z`);
+const parseUtcDate = (date: string) => new Date(`${date}T00:00:00Z`);
 
-/** @param baseline drawn as a dashed line if its forecast differs */
+/**
+ * Charts the forecast cluster count against capacity. The baseline's forecast appears as a dashed line if it differs.
+ */
 export function capacityChart(forecast: CapacityForecast, baseline?: Pick<OverviewForecast, "months">): HTMLElement {
   const {enough, months, shortages} = forecast;
-  const [first, last] = [months[0], months.at(-1)];
+  const first = months[0];
+  const last = months.at(-1);
   if (!first || !last) return el("div", {hidden: ""});
 
   const isSame = baseline?.months.every(({clusters}, index) => clusters === months[index]?.clusters) ?? true;
@@ -45,25 +51,30 @@ export function capacityChart(forecast: CapacityForecast, baseline?: Pick<Overvi
     )
   ];
 
-  const figure = chart("Capacity vs. forecast", (width) => plotOptions(forecast, before, width), description.join(" "));
-  const key = (name: string, className: string) => el("span", "", el("i", className), name);
+  const figure = chart(
+    "Capacity vs. forecast",
+    (width) => buildPlotOptions(forecast, before, width),
+    description.join(" ")
+  );
+  const legendEntry = (name: string, className: string) => el("span", "", el("i", className), name);
   const hasLeadTime = forecast.actions.some(({date, neededBy}) => neededBy > date && neededBy > first.date);
   figure.append(
     el(
       "p",
       "legend",
-      key("Capacity", "line capacity"),
-      key("Forecast", "line"),
-      before.length > 0 && key("Baseline forecast", "line dashed"),
-      hasLeadTime && key("Lead time", "lead-time")
+      legendEntry("Capacity", "line capacity"),
+      legendEntry("Forecast", "line"),
+      before.length > 0 && legendEntry("Baseline forecast", "line dashed"),
+      hasLeadTime && legendEntry("Lead time", "lead-time")
     )
   );
   return figure;
 }
 
-function plotOptions(forecast: CapacityForecast, baseline: readonly Month[], width: number): Plot.PlotOptions {
+function buildPlotOptions(forecast: CapacityForecast, baseline: readonly Month[], width: number): Plot.PlotOptions {
   const {enough, months, shortages, actions} = forecast;
-  const [first, last] = [months[0], months.at(-1)] as [Month, Month];
+  const first = months[0] as Month;
+  const last = months.at(-1) as Month;
 
   const fleets = [...months, ...baseline].map(({clusters}) => clusters);
   const largest = max(fleets) ?? 1;
@@ -78,15 +89,15 @@ function plotOptions(forecast: CapacityForecast, baseline: readonly Month[], wid
     return [before, room].map((level) => ({date, clusters, room: Math.min(top, level ?? top)}));
   });
 
-  const x = ({date}: {readonly date: string}) => day(date < first.date ? first.date : date);
+  const x = ({date}: {readonly date: string}) => parseUtcDate(date < first.date ? first.date : date);
   const span = width - margins.marginLeft - margins.marginRight;
-  const pixelOf = (item: {readonly date: string}) => (span * (+x(item) - +x(first))) / (+x(last) - +x(first) || 1);
+  const toPixel = (item: {readonly date: string}) => (span * (+x(item) - +x(first))) / (+x(last) - +x(first) || 1);
   const levels = months.filter(({room}, index) => room !== months[index - 1]?.room);
-  const labeledLevels = clusterByDistance(levels, pixelOf, LABEL_WIDTH).flatMap(([level]) => level ?? []);
+  const labeledLevels = clusterByDistance(levels, toPixel, LABEL_WIDTH_PX).flatMap(([level]) => level ?? []);
 
-  const shown = actions.slice(0, actions.length > FIRST_ACTIONS + 2 ? FIRST_ACTIONS : undefined);
-  const markers = clusterByDistance(shown, pixelOf, MARKER_WIDTH).map((group) => {
-    const ends = new Set([group[0], group.at(-1)].map((action) => shown.indexOf(action as GrowthAction) + 1));
+  const numberedActions = actions.slice(0, actions.length > FIRST_ACTIONS + 2 ? FIRST_ACTIONS : undefined);
+  const markers = clusterByDistance(numberedActions, toPixel, MARKER_WIDTH_PX).map((group) => {
+    const ends = new Set([group[0], group.at(-1)].map((action) => numberedActions.indexOf(action as GrowthAction) + 1));
     return {date: group[0]?.date ?? "", text: [...ends].join("–")};
   });
   const lane = {y: bottom, dy: 14};
@@ -136,7 +147,7 @@ function plotOptions(forecast: CapacityForecast, baseline: readonly Month[], wid
         fill: "var(--accent)",
         text: ({clusters}) => formatNumber(clusters)
       }),
-      Plot.ruleY(shown, {
+      Plot.ruleY(numberedActions, {
         ...lane,
         x1: x,
         x2: ({neededBy}) => x({date: neededBy}),
@@ -150,18 +161,18 @@ function plotOptions(forecast: CapacityForecast, baseline: readonly Month[], wid
   };
 }
 
-/** Splits items that are in time order into groups that lie within some pixels of their first item. */
-function clusterByDistance<Item>(items: readonly Item[], pixelOf: (item: Item) => number, pixels: number): Item[][] {
+/** Groups chronologically ordered items so that each lies within `pixels` of the first item in its group. */
+function clusterByDistance<Item>(items: readonly Item[], toPixel: (item: Item) => number, pixels: number): Item[][] {
   const groups: Item[][] = [];
   for (const item of items) {
     const [first] = groups.at(-1) ?? [];
-    if (first && pixelOf(item) - pixelOf(first) < pixels) groups.at(-1)?.push(item);
+    if (first && toPixel(item) - toPixel(first) < pixels) groups.at(-1)?.push(item);
     else groups.push([item]);
   }
   return groups;
 }
 
-/** The page with the details of each kind of action. */
+/** Maps each kind of action to the page that has its details. */
 const actionPages: Readonly<Record<GrowthAction["kind"], string>> = {
   order: "bill",
   reserve: "bill",
@@ -172,7 +183,7 @@ const actionPages: Readonly<Record<GrowthAction["kind"], string>> = {
   "management-clusters": "configuration"
 };
 
-/** Lists what to do and when, the next action first. */
+/** Renders the growth actions as a numbered list, each with its deadline and reason. */
 export function actionList(actions: readonly GrowthAction[], currency: Currency): HTMLElement {
   const items = actions.map((action) =>
     el(

@@ -1,64 +1,83 @@
+// Wraps Observable Plot in a responsive, accessible figure, and lays out the labels of horizontal bar charts.
+
 import * as Plot from "@observablehq/plot";
 import {html, svg} from "htl";
 import {save} from "./files.js";
 
-const widths = new Map<string, number>();
-const FIRST_WIDTH = 800;
-/** Names and bars have no room in less: a narrower place, as on paper, gets the drawing smaller. */
-const LEAST_WIDTH = 320;
+const lastWidthByTitle = new Map<string, number>();
+const INITIAL_WIDTH_PX = 800;
+/** Labels and bars need at least this width. In a narrower container, such as on paper, the chart is scaled down. */
+const MIN_WIDTH_PX = 320;
 
 /**
- * A chart by Observable Plot with its title, drawn anew when its place gets wider or narrower:
- * `chart("Used of each limit", (width) => ({width, marks: […]}))`. It is drawn at once, so that nothing shifts while a slider moves.
+ * Renders a Plot chart with a title and a download button, and redraws it when its container's width changes. The first
+ * draw is synchronous, so that the layout does not shift while a slider moves.
  *
- * @param title says what is shown and in which unit, to those who hear it as well
- * @param description what one sees in it, in a sentence or two of the same data, for those who hear it
+ * @param title states what the chart shows and in which unit, and is also its accessible name
+ * @param description summarizes the data in a sentence or two for screen readers
  */
 export function chart(title: string, options: (width: number) => Plot.PlotOptions, description = ""): HTMLElement {
-  const place = html`<div></div>`;
-  const take = async () => {
+  const container = html`<div></div>`;
+  const downloadSvg = async () => {
     const {svgFile} = await import("./svg-file.js");
-    const drawing = place.querySelector<SVGSVGElement>("svg:last-of-type");
+    const drawing = container.querySelector<SVGSVGElement>("svg:last-of-type");
     if (drawing) save(`${title.slice(0, 60)}.svg`, svgFile(drawing, title), "image/svg+xml");
   };
-  const button = html`<button type="button" class="quiet take" aria-label=${`Download SVG: ${title}`} onclick=${take}>Download SVG</button>`;
-  const root = html`<figure class="chart"><figcaption>${title} ${button}</figcaption>${place}</figure>`;
+  const button = html`<button type="button" class="quiet take" aria-label=${`Download SVG: ${title}`} onclick=${downloadSvg}>Download SVG</button>`;
+  const root = html`<figure class="chart"><figcaption>${title} ${button}</figcaption>${container}</figure>`;
+
   const draw = (width: number) => {
-    const drawn = Plot.plot(options(Math.max(LEAST_WIDTH, width)));
-    const picture = drawn.matches("svg") ? drawn : drawn.querySelector(":scope > svg"); // with a legend it is a figure
-    for (const part of drawn.querySelectorAll("[aria-label]")) part.removeAttribute("aria-label"); // the drawing has a name
+    const plot = Plot.plot(options(Math.max(MIN_WIDTH_PX, width)));
+    // A chart with a legend is a figure that contains the SVG.
+    const picture = plot.matches("svg") ? plot : plot.querySelector(":scope > svg");
+    // The chart has one accessible name, so its marks need none.
+    for (const mark of plot.querySelectorAll("[aria-label]")) mark.removeAttribute("aria-label");
     picture?.setAttribute("role", "img");
     picture?.setAttribute("aria-label", title);
     if (description) picture?.prepend(svg`<desc>${description}</desc>`);
-    place.replaceChildren(drawn);
+    container.replaceChildren(plot);
   };
-  draw(widths.get(title) ?? FIRST_WIDTH);
+
+  draw(lastWidthByTitle.get(title) ?? INITIAL_WIDTH_PX);
   const observer = new ResizeObserver(([entry]) => {
     const width = Math.round(entry?.contentRect.width ?? 0);
     if (!root.isConnected) observer.disconnect();
-    else if (width && width !== widths.get(title)) draw(width);
-    if (width) widths.set(title, width);
+    else if (width && width !== lastWidthByTitle.get(title)) draw(width);
+    if (width) lastWidthByTitle.set(title, width);
   });
-  observer.observe(place);
+  observer.observe(container);
   return root;
 }
 
-/** How wide a character is in short names, which hold less white, and in long ones. */
-const [WIDE, USUAL] = [7, 6];
-const LINE = 12;
-const TICK = 14;
+/** Characters are wider on average in short labels, which contain fewer spaces. */
+const WIDE_CHARACTER_PX = 7;
+const AVERAGE_CHARACTER_PX = 6;
+const LINE_HEIGHT_PX = 12;
+const TICK_PX = 14;
 
-/** How wide long names at the left of a chart may be: half of it at most, so that bars have room on a phone. */
-export const nameWidth = (width: number) => Math.min(370, width / 2);
+/** Returns the maximum width of y-axis labels in pixels. It is at most half the chart, so that bars fit on a phone. */
+export const nameWidth = (width: number): number => Math.min(370, width / 2);
 
-/** The names at the left, in as many lines as they take. */
-export const nameAxis = (width: number) => Plot.axisY({label: null, lineWidth: (nameWidth(width) - TICK) / (LINE + 1)});
+/** Creates a y-axis whose labels wrap to fit a chart of the given width. */
+export const nameAxis = (width: number): Plot.CompoundMark =>
+  Plot.axisY({label: null, lineWidth: (nameWidth(width) - TICK_PX) / (LINE_HEIGHT_PX + 1)});
 
-/** Room for the names at the left of a chart, and a row for each that is as high as its longest name. */
-export function nameRows(width: number, names: readonly string[], row = 26) {
+/** The Plot options that size a horizontal bar chart to fit its labels. Lengths are in pixels. */
+export interface BarChartLayout {
+  readonly width: number;
+  readonly height: number;
+  readonly marginLeft: number;
+  readonly marginRight: number;
+  readonly y: {readonly label: null; readonly domain: readonly string[]};
+}
+
+/** Computes the size and margins of a horizontal bar chart, with one row per label that fits the longest label. */
+export function nameRows(width: number, names: readonly string[], minRowHeight = 26): BarChartLayout {
   const longest = Math.max(...names.map(({length}) => length));
-  const room = Math.min(WIDE * longest, nameWidth(width) - TICK);
-  const lines = USUAL * longest <= room ? 1 : Math.ceil((WIDE * longest) / room); // a line ends with a whole word
-  const height = 50 + names.length * Math.max(row, LINE * lines + 4);
-  return {width, height, marginLeft: room + TICK, marginRight: 60, y: {label: null, domain: names}};
+  const labelWidth = Math.min(WIDE_CHARACTER_PX * longest, nameWidth(width) - TICK_PX);
+  // Wrapped labels use the wider estimate, because lines break only between words.
+  const lines =
+    AVERAGE_CHARACTER_PX * longest <= labelWidth ? 1 : Math.ceil((WIDE_CHARACTER_PX * longest) / labelWidth);
+  const height = 50 + names.length * Math.max(minRowHeight, LINE_HEIGHT_PX * lines + 4);
+  return {width, height, marginLeft: labelWidth + TICK_PX, marginRight: 60, y: {label: null, domain: names}};
 }

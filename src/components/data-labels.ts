@@ -1,4 +1,4 @@
-/** Provides readable names for the data tables and their columns, which the Sources page lists. */
+// Provides readable names for the data tables and their columns, which the Sources page lists.
 
 import {upperFirst} from "../lib/text/format.js";
 
@@ -100,7 +100,7 @@ const tableLabels: Labels = {
   workloadPractices: "Workload cluster: recommendations"
 };
 
-/** Labels for columns whose names are unclear when split into words. */
+/** These columns have explicit labels, because their names are unclear when split into words. */
 const columnLabels: Labels = {
   acmOtherCores: "Other ACM cores",
   acmOtherMemoryGB: "Other ACM memory (GB)",
@@ -190,7 +190,7 @@ const columnLabels: Labels = {
   writesPerObjectHour: "Hourly writes per object"
 };
 
-/** The standard spelling of the abbreviations in column names. */
+/** Maps each abbreviation in a column name to its standard spelling. */
 const abbreviations: Labels = {
   api: "API",
   capi: "CAPI",

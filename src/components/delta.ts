@@ -1,4 +1,4 @@
-/** Shows how a figure differs from the baseline. Deltas have one neutral color, because more hardware is not an error. */
+// Shows how a figure differs from the baseline. Deltas have one neutral color, because more hardware is not an error.
 
 import {type Currency, formatCurrencyAmount} from "../lib/text/currency.js";
 import {formatDelta} from "../lib/text/format.js";

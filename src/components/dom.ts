@@ -1,5 +1,7 @@
-/** Small DOM builders. `el` is several times faster than an htl template, which matters for what is rebuilt on every frame. */
+// Provides small DOM builders. `el` is several times faster than an htl template, which matters for elements that are
+// rebuilt on every frame.
 
+/** Content that can be appended to an element. Arrays are flattened, and `false` and `undefined` are skipped. */
 export type Child = Node | string | false | undefined | readonly Child[];
 
 /** A part of a page that stays in the document and is updated in place. */
@@ -36,7 +38,7 @@ export function button(text: Child, onClick: () => void, className = ""): HTMLBu
   return element;
 }
 
-/** Creates a row of buttons of which one is pressed. */
+/** Creates a row of toggle buttons in which only the selected option is pressed. */
 export function segmentedControl<Id extends string>(
   label: string,
   options: Readonly<Partial<Record<Id, string>>>,

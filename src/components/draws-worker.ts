@@ -1,11 +1,11 @@
-/** The worker that answers questions about a scenario. Its first message says where the tables are. */
+// Runs planner queries in a web worker. The first message that it receives holds the URLs of the data tables.
 
 import type {Catalog} from "../lib/catalog/tables.js";
 import type {PlannerQuery, QueryContext} from "../lib/queries/protocol.js";
 import type {PlannerQueryService} from "../lib/queries/service.js";
 import type {WorkerReply} from "./worker-queue.js";
 
-type Request =
+type WorkerRequest =
   | {readonly catalog: string; readonly books: Readonly<Record<string, string>>}
   | {readonly setting: QueryContext; readonly question: PlannerQuery};
 
@@ -14,14 +14,15 @@ let service: Promise<PlannerQueryService> | undefined;
 const reply = (message: WorkerReply) => postMessage(message);
 
 // The model is imported late, so that it loads in parallel with the tables.
-addEventListener("message", async ({data}: MessageEvent<Request>) => {
+addEventListener("message", async ({data}: MessageEvent<WorkerRequest>) => {
   if ("catalog" in data) {
-    const tables = load<Catalog>(data.catalog);
-    service = import("../lib/queries/service.js").then(({createPlannerQueryService: riskService}) =>
-      riskService({catalog: () => tables, book: (id) => load(data.books[id] ?? "")})
+    const tables = fetchJson<Catalog>(data.catalog);
+    service = import("../lib/queries/service.js").then(({createPlannerQueryService}) =>
+      createPlannerQueryService({catalog: () => tables, book: (id) => fetchJson(data.books[id] ?? "")})
     );
     return;
   }
+
   try {
     if (!service) throw new Error("the worker was not told where its tables are");
     reply({answer: await (await service).answer(data.setting, data.question)});
@@ -30,9 +31,9 @@ addEventListener("message", async ({data}: MessageEvent<Request>) => {
   }
 });
 
-/** @throws Error if the file cannot be loaded */
-async function load<Tables>(address: string): Promise<Tables> {
-  const response = await fetch(address);
-  if (!response.ok) throw new Error(`Could not load ${address}`);
+/** Fetches and parses a JSON file. Throws if the file cannot be loaded. */
+async function fetchJson<Tables>(url: string): Promise<Tables> {
+  const response = await fetch(url);
+  if (!response.ok) throw new Error(`Could not load ${url}`);
   return response.json();
 }

@@ -1,4 +1,4 @@
-/** Asks the workers for everything that takes many plans: forecasts, layout comparisons and simulations. */
+// Sends web workers the queries that need many plans: forecasts, layout comparisons and simulations.
 
 import {FileAttachment, Generators} from "observablehq:stdlib";
 import type {SliderKind} from "../lib/plan/design-zones.js";
@@ -11,16 +11,16 @@ import {savedBook} from "./storage.js";
 import {today} from "./today.js";
 import {WorkerQueue} from "./worker-queue.js";
 
-const addresses = {
+const dataUrls = {
   catalog: FileAttachment("../data/catalog.json").href,
   books: Object.fromEntries(Object.entries(priceFiles).map(([id, {href}]) => [id, href]))
 };
 
-/** Starts a worker that answers the questions of src/lib/queries/protocol.ts. */
+/** Creates a queue whose worker runs the queries in src/lib/queries/protocol.ts. The worker starts on first use. */
 export function createWorkerQueue(): WorkerQueue {
   return new WorkerQueue(() => {
     const worker = new Worker(import.meta.resolve("./draws-worker.js"), {type: "module"});
-    worker.postMessage(addresses);
+    worker.postMessage(dataUrls);
     return worker;
   });
 }
@@ -31,12 +31,15 @@ const comparer = createWorkerQueue();
 const simulator = createWorkerQueue();
 
 /**
- * The workers that the scale map divides its plans between. It shares them with the sliders' zones, because each new worker has
- * to load and compile the model again.
+ * The scale map divides its plans between these workers. It reuses the page's workers, because each new worker has to
+ * load and compile the model again.
  */
 export const mapWorkers = [forecaster, comparer] as const;
 
-/** Asks one question. A later question on the same channel replaces one that has not started, whose promise never settles. */
+/**
+ * Sends a query to a worker and resolves to its result. A later query on the same channel replaces one that has not
+ * started, and the replaced query's promise never settles.
+ */
 export function ask<S extends PlannerQueryKind>(
   queue: WorkerQueue,
   channel: string,
@@ -44,32 +47,41 @@ export function ask<S extends PlannerQueryKind>(
   question: PlannerQuery & {readonly about: S},
   uncertainty = ""
 ): Promise<PlannerQueryResults[S]> {
-  return queue.request(channel, {question, setting: settingOf(input, uncertainty)}) as Promise<PlannerQueryResults[S]>;
+  return queue.request(channel, {question, setting: buildQueryContext(input, uncertainty)}) as Promise<
+    PlannerQueryResults[S]
+  >;
 }
 
+/** Requests the growth forecast of the current scenario from a worker. */
 export const forecastOf = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   ask(forecaster, "forecast", input, {about: "forecast", today: today()});
 
+/** Requests the baseline's growth forecast on a separate channel, so that it never replaces the current forecast. */
 export const baselineForecastOf = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   ask(forecaster, "baseline", input, {about: "forecast", today: today()});
 
-/** An export has its own channel, so that it never replaces the forecast that the page is waiting for. */
+/**
+ * Requests a forecast for an export on a separate channel, so that it never replaces the one the page is waiting for.
+ */
 export const exportForecastOf = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   ask(forecaster, "export", input, {about: "forecast", today: today()});
 
-/** Requests the forecast first, so that the key figures and the chart never queue behind these slower details. */
+/** Requests the Overview's details. It queues the forecast first, so that the key figures and the chart never wait. */
 export async function overviewDetailsOf(input: ScenarioInput): Promise<PlannerQueryResults["overview"]> {
   const forecast = forecastOf(input);
   const details = ask(forecaster, "overview", input, {about: "overview", today: today()});
   return (await Promise.all([details, forecast]))[0];
 }
 
+/** Requests the scenario's payments over the planning horizon from a worker. */
 export const paymentsOf = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
   ask(forecaster, "money", input, {about: "money", today: today()});
 
+/** Requests the cost and blast radius of each regional layout from a worker. */
 export const layoutsOf = (input: ScenarioInput): Promise<PlannerQueryResults["layouts"]> =>
   ask(comparer, "layouts", input, {about: "layouts", today: today()});
 
+/** Requests the intervals of a slider's range within which the number of management clusters stays the same. */
 export const designZones = (
   input: ScenarioInput,
   kind: SliderKind,
@@ -77,25 +89,26 @@ export const designZones = (
 ): Promise<PlannerQueryResults["zones"]> =>
   ask(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
 
-/** Returns the P90 budget in USD, with the input ranges that the page's address sets. */
+/** Requests the P90 budget in USD, using the uncertainty ranges in the page's URL. */
 export const budgetOf = (input: ScenarioInput): Promise<PlannerQueryResults["budget"]> =>
-  ask(simulator, "budget", input, {about: "budget", today: today()}, uncertaintyParameters());
+  ask(simulator, "budget", input, {about: "budget", today: today()}, readUncertaintyParameters());
 
-/** Returns how each uncertain parameter moves the amortized monthly cost. */
+/** Requests a simulation of how much each uncertain parameter affects the amortized monthly cost. */
 export const sensitivityOf = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>
-  ask(simulator, "outcome", input, {about: "outcome", outcome: "month"}, uncertaintyParameters());
+  ask(simulator, "outcome", input, {about: "outcome", outcome: "month"}, readUncertaintyParameters());
 
+/** Requests a simulation of the fleet's growth, using the uncertainty ranges in the page's URL. */
 export const growthRiskOf = (input: ScenarioInput): Promise<PlannerQueryResults["growth"]> =>
-  ask(simulator, "growth", input, {about: "growth", today: today()}, uncertaintyParameters());
+  ask(simulator, "growth", input, {about: "growth", today: today()}, readUncertaintyParameters());
 
-function uncertaintyParameters(): string {
+function readUncertaintyParameters(): string {
   const parameters = location.search.slice(1).split("&");
   return parameters.filter((parameter) => parameter.startsWith("u.")).join("&");
 }
 
 const SIMULATION_DELAY_MS = 200;
 
-/** Yields `undefined` and then the result of a simulation: `const risk = draws(input, {about: "risk"})`. */
+/** Yields `undefined` at once, and then the result of a simulation query, which starts after a short debounce delay. */
 export function watchSimulation<S extends PlannerQueryKind>(
   input: ScenarioInput,
   question: PlannerQuery & {readonly about: S},
@@ -111,8 +124,8 @@ export function watchSimulation<S extends PlannerQueryKind>(
   });
 }
 
-function settingOf(input: ScenarioInput, uncertainty: string): QueryContext {
+function buildQueryContext(input: ScenarioInput, uncertainty: string): QueryContext {
   const text = input.ownBook ? savedBook(input.ownBook) : "";
-  const own = text && input.ownBook ? {own: {name: input.ownBook, text}} : {};
-  return {input, uncertainty, book: {id: resolvePriceBookId(input), ...own}};
+  const customBook = text && input.ownBook ? {own: {name: input.ownBook, text}} : {};
+  return {input, uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};
 }

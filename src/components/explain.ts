@@ -1,3 +1,5 @@
+// Opens the panel that explains how a clicked number was calculated, and creates download buttons for the page's plan.
+
 import {groups} from "d3-array";
 import {html} from "htl";
 import type {Catalog} from "../lib/catalog/tables.js";
@@ -11,53 +13,54 @@ import {formatExact, formatQuantity, upperFirst} from "../lib/text/format.js";
 import {getErrorMessage} from "../lib/text/parse.js";
 import {fileName, save} from "./files.js";
 
-/** Plans with what explains a path of theirs: pages that show more than a plan have numbers of their own. */
-const shown = new Map<string, {plan: Plan; catalog: Catalog; explain: typeof explain}>();
+/** Holds the page's plans by name, each with the function that explains its numbers. The main plan's name is "". */
+const registeredPlans = new Map<string, {plan: Plan; catalog: Catalog; explain: typeof explain}>();
 
 /**
- * Has the numbers of a page explain themselves by this plan, and its files made of it. Where a page shows several plans, those
- * with a name explain what stands in an element with `data-plan` of that name.
+ * Registers the plan that the page's explanations and downloads use, and returns it. On a page with several plans, a
+ * named plan explains the numbers inside the element whose `data-plan` attribute has that name.
  */
-export function show(plan: Plan, catalog: Catalog, name = "", explained = explain): Plan {
-  shown.set(name, {plan, catalog, explain: explained});
+export function show(plan: Plan, catalog: Catalog, name = "", explainPath = explain): Plan {
+  registeredPlans.set(name, {plan, catalog, explain: explainPath});
   if (panel.open) render();
   return plan;
 }
 
-/** A button that makes a file of the plan of the page when it is pressed: `download("Bill (CSV)", "bill", "csv", …)`. */
+/** Creates a button that builds a file from the page's registered plan and downloads it, or shows why that failed. */
 export function download(
   title: string,
-  what: string,
-  ending: string,
-  make: (plan: Plan, catalog: Catalog, link: string) => BlobPart | Promise<BlobPart>
+  fileKind: string,
+  extension: string,
+  buildContent: (plan: Plan, catalog: Catalog, link: string) => BlobPart | Promise<BlobPart>
 ): HTMLElement {
-  const said = html`<span role="alert" class="message"></span>`;
-  const press = async () => {
-    const {plan, catalog} = shown.get("") ?? {};
+  const message = html`<span role="alert" class="message"></span>`;
+  const onClick = async () => {
+    const {plan, catalog} = registeredPlans.get("") ?? {};
     if (!plan || !catalog) return;
     try {
       const query = withPageParameters(formatLink(plan.scenario, catalog), extractPageParameters(location.search));
       const link = location.origin + location.pathname + query;
-      save(fileName(what, plan.scenario, ending), await make(plan, catalog, link));
-      said.textContent = "";
+      save(fileName(fileKind, plan.scenario, extension), await buildContent(plan, catalog, link));
+      message.textContent = "";
     } catch (error) {
-      said.textContent = `Download failed: ${getErrorMessage(error)}.`;
+      message.textContent = `Download failed: ${getErrorMessage(error)}.`;
     }
   };
-  return html`<span class="download"><button type="button" onclick=${press}>${title}</button>${said}</span>`;
+  return html`<span class="download"><button type="button" onclick=${onClick}>${title}</button>${message}</span>`;
 }
 
 const title = html`<h2 id="explain-title"></h2>`;
 const tree = html`<div class="tree"></div>`;
 const close = html`<button type="button" class="quiet" aria-label="Close explanation" onclick=${() => panel.close()}>×</button>`;
 const panel: HTMLDialogElement = html<HTMLDialogElement>`<dialog class="explain" aria-labelledby="explain-title"><header>${title}${close}</header>${tree}</dialog>`;
-let [path, name] = ["", ""];
+let activePath = "";
+let activePlanName = "";
 
 document.addEventListener("click", ({target}) => {
   const number = target instanceof Element && target.closest<HTMLElement>("[data-explain]");
   if (!number) return;
-  path = number.dataset.explain ?? "";
-  name = number.closest<HTMLElement>("[data-plan]")?.dataset.plan ?? "";
+  activePath = number.dataset.explain ?? "";
+  activePlanName = number.closest<HTMLElement>("[data-plan]")?.dataset.plan ?? "";
   document.getElementById("observablehq-main")?.append(panel);
   render();
   if (!panel.open) panel.show();
@@ -68,8 +71,10 @@ document.addEventListener("keydown", ({key}) => {
   if (key === "Escape" && panel.open) panel.close();
 });
 panel.addEventListener("close", () => {
-  const inPlan = name && `[data-plan="${CSS.escape(name)}"] `;
-  document.querySelector<HTMLElement>(`${inPlan}[data-explain="${CSS.escape(path)}"]`)?.focus({preventScroll: true});
+  const planSelector = activePlanName && `[data-plan="${CSS.escape(activePlanName)}"] `;
+  document
+    .querySelector<HTMLElement>(`${planSelector}[data-explain="${CSS.escape(activePath)}"]`)
+    ?.focus({preventScroll: true});
 });
 
 const PANEL_GAP = 8;
@@ -85,61 +90,68 @@ function anchorPanel({left, top, bottom}: DOMRect): void {
 }
 
 function render(): void {
-  const by = shown.get(name);
-  if (!by) return;
+  const registered = registeredPlans.get(activePlanName);
+  if (!registered) return;
+
   try {
-    const found = by.explain(by.plan, by.catalog, path);
-    const currency = getDisplayCurrency(by.plan.scenario);
-    const inUsd = formatQuantity(found.value, found.unit);
+    const explanation = registered.explain(registered.plan, registered.catalog, activePath);
+    const currency = getDisplayCurrency(registered.plan.scenario);
+    const inUsd = formatQuantity(explanation.value, explanation.unit);
     const converted = convertDollarAmountsInText(inUsd, currency);
     const conversion = `Prices are in USD: ${inUsd} at ${formatExact(currency.rate)} ${currency.code} per USD.`;
+
     title.textContent = `Why ${converted}?`;
     tree.replaceChildren(
       converted === inUsd ? "" : html`<p class="aside">${conversion}</p>`,
-      html`<ul>${entry(found, by.catalog, 0)}</ul>`,
-      restsOn(found, by.catalog),
-      html`<details class="aside"><summary>Path for <code>headroom explain</code></summary><code>${path}</code></details>`
+      html`<ul>${renderEntry(explanation, registered.catalog, 0)}</ul>`,
+      renderUnderlyingParameters(explanation, registered.catalog),
+      html`<details class="aside"><summary>Path for <code>headroom explain</code></summary><code>${activePath}</code></details>`
     );
   } catch {
-    title.textContent = "This value is no longer in the plan"; // the number was there before the inputs moved
+    title.textContent = "This value is no longer in the plan"; // The inputs changed after the number was clicked.
     tree.replaceChildren();
   }
 }
 
 const OPEN_LEVELS = 2;
-const NEAREST = 6;
+const MAX_LISTED_PARAMETERS = 6;
 
-/** The figures of tables that are nearest to a number, among those that lie folded away. */
-function restsOn(found: Explanation, catalog: Catalog): HTMLElement | string {
-  const levels = new Map([[found, 0]]); // grows while it is read, level by level
+/** Lists the data table parameters that are closest to the explained number but hidden in collapsed levels. */
+function renderUnderlyingParameters(explanation: Explanation, catalog: Catalog): HTMLElement | string {
+  // This is a breadth-first search: the map grows while it is being iterated.
+  const levels = new Map([[explanation, 0]]);
   for (const [{terms = []}, level] of levels) for (const term of terms) levels.set(term, levels.get(term) ?? level + 1);
+
   const cells = [...levels].flatMap(([term, level]) => (term.cell && level > OPEN_LEVELS ? term : []));
-  const nearest = alike(cells).slice(0, NEAREST);
+  const nearest = groupIdenticalTerms(cells).slice(0, MAX_LISTED_PARAMETERS);
   if (!nearest.length) return "";
-  return html`<div><h3>Underlying parameters</h3><ul>${nearest.map(([cell]) => entry(cell, catalog, 1))}</ul></div>`;
+  return html`<div><h3>Underlying parameters</h3><ul>${nearest.map(([cell]) => renderEntry(cell, catalog, 1))}</ul></div>`;
 }
 
-function entry(explanation: Explanation, catalog: Catalog, level: number, count = 1): HTMLElement {
+function renderEntry(explanation: Explanation, catalog: Catalog, level: number, count = 1): HTMLElement {
   const {place, label, value, unit, terms, substituted, formula} = explanation;
-  const [only] = /^[\d.]+$/.test(substituted ?? "") ? (terms ?? []) : [];
-  if (only?.terms) return entry(only, catalog, level, count); // a sum of one says nothing, and folds its formula away
-  const where = place ? `${place}${count > 1 ? ` and ${count - 1} more` : ""}: ` : "";
-  const head = html`<span>${where}${label} <b>${formatQuantity(value, unit)}</b></span>`;
-  if (!terms) return html`<li>${head} ${originOf(explanation, catalog)}</li>`;
+  const [onlyTerm] = /^[\d.]+$/.test(substituted ?? "") ? (terms ?? []) : [];
+  // Skip a sum of one term, which adds no information and would hide that term's formula.
+  if (onlyTerm?.terms) return renderEntry(onlyTerm, catalog, level, count);
+
+  const locationPrefix = place ? `${place}${count > 1 ? ` and ${count - 1} more` : ""}: ` : "";
+  const head = html`<span>${locationPrefix}${label} <b>${formatQuantity(value, unit)}</b></span>`;
+  if (!terms) return html`<li>${head} ${renderOrigin(explanation, catalog)}</li>`;
+
   const list = html`<ul></ul>`;
-  const unfold = () => {
+  const renderTerms = () => {
     if (!list.childElementCount)
-      list.append(...alike(terms).map(([term, times]) => entry(term, catalog, level + 1, times)));
+      list.append(...groupIdenticalTerms(terms).map(([term, times]) => renderEntry(term, catalog, level + 1, times)));
   };
-  const names =
+  const formulaLine =
     formula && new Set(terms.map((term) => term.label)).size === terms.length
       ? html`<span class="formula">${formula}</span>`
       : "";
-  return html`<li><details open=${level < OPEN_LEVELS} ontoggle=${unfold}><summary>${head}</summary>${names}<span class="formula">= ${substituted}</span>${list}</details></li>`;
+  return html`<li><details open=${level < OPEN_LEVELS} ontoggle=${renderTerms}><summary>${head}</summary>${formulaLine}<span class="formula">= ${substituted}</span>${list}</details></li>`;
 }
 
-/** Terms that read the same, as one with its count: thirty management clusters of one size are one entry. */
-function alike(terms: readonly Explanation[]): [Explanation, number][] {
+/** Merges identical terms and counts them, so that 30 management clusters of the same size become one entry. */
+function groupIdenticalTerms(terms: readonly Explanation[]): [Explanation, number][] {
   const same = groups(terms, ({label, value, substituted}) => `${label}|${value}|${substituted}`);
   return same.map(([, all]) => [all[0] as Explanation, all.length]);
 }
@@ -152,7 +164,7 @@ const kindNames: Readonly<Record<string, string>> = {
 };
 
 /** Describes where a value comes from: a setting, or a source with its date, evidence and table cell. */
-function originOf({field, source = "", section, cell, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
+function renderOrigin({field, source = "", section, cell, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
   if (field) {
     const key = findFieldKey(field);
     return html`<span class="origin">Setting: ${key ? fields[key].label : field}</span>`;
@@ -173,5 +185,5 @@ function originOf({field, source = "", section, cell, ...facts}: Explanation, {s
     <small>${details.filter(Boolean).join(" · ")}</small></span>`;
 }
 
-/** The way from this page to the first one, which holds below any path. */
-export const siteRoot = () => (location.pathname.includes("/pages/") ? "../" : "./");
+/** Returns the relative URL of the site's root, which works wherever the site is hosted. */
+export const siteRoot = (): string => (location.pathname.includes("/pages/") ? "../" : "./");

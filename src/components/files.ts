@@ -1,16 +1,19 @@
+// Handles files in the browser: downloads, file pickers, reading uploads and copying to the clipboard.
+
 import {html} from "htl";
 import type {Scenario} from "../lib/scenario/fields.js";
 import {decodeTextFile, findFileSizeProblem, isGzip, MAX_FILE_BYTES} from "../lib/text/files.js";
 
 const REVOKE_MS = 10_000;
 
+/** Downloads content as a file with the given name and MIME type. */
 export function save(name: string, content: BlobPart, type = ""): void {
   const url = URL.createObjectURL(new Blob([content], {type}));
   html`<a href=${url} download=${name}></a>`.click();
   setTimeout(() => URL.revokeObjectURL(url), REVOKE_MS);
 }
 
-/** Creates a Download menu: `downloads(download("BOM (CSV)", …), download("Plan (JSON)", …))`. */
+/** Creates a Download menu that contains the given download buttons. */
 export const downloads = (...files: readonly HTMLElement[]): HTMLElement => menu("Download", ...files);
 
 /** Creates a button that opens a list of commands. Escape or a click elsewhere closes it. */
@@ -29,67 +32,79 @@ export function menu(title: string, ...commands: readonly HTMLElement[]): HTMLDe
   return menu;
 }
 
-/** A button that asks for a file; the same one may be chosen again. */
-export function fileButton(text: string, name: string, use: (file: File) => void, accept = ""): HTMLElement {
+/** Creates a button that opens a file picker. Choosing the same file again also calls `onChoose`. */
+export function fileButton(text: string, name: string, onChoose: (file: File) => void, accept = ""): HTMLElement {
   const input = html<HTMLInputElement>`<input type="file" accept=${accept || false} hidden aria-label=${name}>`;
   input.addEventListener("change", () => {
-    const [chosen] = input.files ?? [];
+    const [file] = input.files ?? [];
     input.value = "";
-    if (chosen) use(chosen);
+    if (file) onChoose(file);
   });
   return html`<span><button type="button" onclick=${() => input.click()}>${text}</button>${input}</span>`;
 }
 
+/** This is the `accept` attribute for file pickers that import a table. */
 export const TABLE_FILES = ".csv,.tsv,.txt,.xlsx,text/csv";
 
-/** "headroom-bill-300-clusters.csv". */
-export function fileName(what: string, {name, clusters}: Pick<Scenario, "name" | "clusters">, ending: string): string {
-  const of = (name || `${clusters} clusters`)
+/** Formats a download's file name from the scenario's name or size, such as "headroom-bom-300-clusters.csv". */
+export function fileName(
+  fileKind: string,
+  {name, clusters}: Pick<Scenario, "name" | "clusters">,
+  extension: string
+): string {
+  const slug = (name || `${clusters} clusters`)
     .toLowerCase()
     .normalize("NFC")
     .replace(/[^\p{L}\p{M}\p{N}]+/gu, "-")
     .replace(/^-|-$/g, "");
-  return `headroom-${what}${of && `-${of}`}.${ending}`;
+  return `headroom-${fileKind}${slug && `-${slug}`}.${extension}`;
 }
 
-/** @throws Error that says which size a file may have; a small file can hold a large one */
-export async function readBytes(file: File, most = MAX_FILE_BYTES): Promise<Uint8Array> {
-  refuse(file.size, most);
+/**
+ * Reads a file and decompresses it if it is gzipped. Throws if it exceeds `maxBytes`, before or after decompression.
+ */
+export async function readBytes(file: File, maxBytes = MAX_FILE_BYTES): Promise<Uint8Array> {
+  assertFileSize(file.size, maxBytes);
   const bytes = new Uint8Array(await file.arrayBuffer());
   if (!isGzip(bytes)) return bytes;
-  const parts: Uint8Array<ArrayBuffer>[] = [];
+
+  const chunks: Uint8Array<ArrayBuffer>[] = [];
   let size = 0;
   const reader = file.stream().pipeThrough(new DecompressionStream("gzip")).getReader();
-  for (let part = await reader.read(); !part.done; part = await reader.read()) {
-    size += part.value.length;
-    if (size > most) refuse(Number.POSITIVE_INFINITY, most);
-    parts.push(part.value);
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    size += chunk.value.length;
+    if (size > maxBytes) assertFileSize(Number.POSITIVE_INFINITY, maxBytes);
+    chunks.push(chunk.value);
   }
-  return new Uint8Array(await new Blob(parts).arrayBuffer());
+  return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
 
-export const readText = async (file: File, most?: number) => decodeTextFile(await readBytes(file, most));
+/** Reads a file as text and decompresses it if it is gzipped. Throws if it exceeds `maxBytes`. */
+export const readText = async (file: File, maxBytes?: number): Promise<string> =>
+  decodeTextFile(await readBytes(file, maxBytes));
 
-function refuse(bytes: number, most: number): void {
-  const problem = findFileSizeProblem(bytes, most);
+function assertFileSize(bytes: number, maxBytes: number): void {
+  const problem = findFileSizeProblem(bytes, maxBytes);
   if (problem) throw new Error(problem);
 }
 
-/** Copies a text, and says so or what to do where the browser refuses. */
-export async function copy(text: string, what: string): Promise<string> {
+/** Copies text to the clipboard. Returns a confirmation message, or instructions if the browser blocks access. */
+export async function copy(text: string, subject: string): Promise<string> {
   try {
     await navigator.clipboard.writeText(text);
-    return `${what} copied.`;
+    return `${subject} copied.`;
   } catch {
-    return "Your browser blocked clipboard access. Select the text and copy it manually."; // refused, or a page over plain http
+    // The user denied access, or the page is served over plain HTTP.
+    return "Your browser blocked clipboard access. Select the text and copy it manually.";
   }
 }
 
+/** Renders a code block with a Copy button. `name` is the block's accessible name. */
 export function copyable(code: string, name: string): HTMLElement {
-  const said = html`<span role="status"></span>`;
-  const press = async () => {
-    said.textContent = await copy(code, "Text");
+  const status = html`<span role="status"></span>`;
+  const onClick = async () => {
+    status.textContent = await copy(code, "Text");
   };
   return html`<div class="copyable"><pre tabindex="0" role="group" aria-label=${name}><code>${code}</code></pre>
-    <span class="row"><button type="button" aria-label=${`Copy: ${name}`} onclick=${press}>Copy</button>${said}</span></div>`;
+    <span class="row"><button type="button" aria-label=${`Copy: ${name}`} onclick=${onClick}>Copy</button>${status}</span></div>`;
 }

@@ -1,4 +1,4 @@
-/** Lets a folded section wait with its work until the user opens it. */
+// Delays the calculations of a collapsed section until the user opens it.
 
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {deferred, el} from "./dom.js";
@@ -6,13 +6,13 @@ import {type Background, followInBackground} from "./live-plan.js";
 import {isCurrent} from "./scenario.js";
 
 /**
- * Works like `followInBackground`, but only while the `details` element with this id is open. Without `compute`, it yields the
- * settled plan.
+ * Yields a background result after each scenario change, but only while the `details` element with this ID is open.
+ * Without `compute`, each result holds only the plan.
  */
 export function followWhileOpen<Value>(
   id: string,
   compute?: (input: ScenarioInput) => Promise<Value>
-): ReturnType<typeof followInBackground<Value | undefined>> {
+): AsyncGenerator<Background<Value | undefined> | undefined | Promise<never>> {
   return followInBackground(async (input) => {
     await whenOpen(document.getElementById(id) as HTMLDetailsElement);
     return isCurrent(input) ? compute?.(input) : undefined;

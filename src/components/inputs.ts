@@ -1,4 +1,4 @@
-/** Controls for settings that hold a single value: a checkbox, a select or a text box. */
+// Creates the controls for settings that hold a single value: a checkbox, a select or a text box.
 
 import {
   type FieldDefinition,
@@ -20,7 +20,7 @@ import {listProviderVersionOptions} from "../lib/scenario/scenario.js";
 import {upperFirst} from "../lib/text/format.js";
 import {type Child, el} from "./dom.js";
 
-/** The input of one setting, with its label. */
+/** A labeled control for one setting. Calling `show` updates it to match the scenario. */
 export interface FieldInput extends HTMLElement {
   show(context: FormContext): void;
 }
@@ -31,12 +31,13 @@ export type ApplyChanges = (changes: ScenarioChanges) => string;
 /** Typed text is applied after this long without a keystroke. */
 export const TYPING_PAUSE_MS = 500;
 
+/** Creates a checkbox, select or text box for a scenario field, depending on the field's type. */
 export function fieldInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const field: FieldDefinition = fields[key];
-  if (field.type === "switch") return checkboxInput(key, apply);
+  if (field.type === "switch") return createCheckboxInput(key, apply);
 
   const isChoice = field.type === "choice" || key === "providerVersion" || (field.type === "number" && field.among);
-  return isChoice ? choiceInput(key, apply) : textInput(key, apply);
+  return isChoice ? createChoiceInput(key, apply) : createTextInput(key, apply);
 }
 
 /** Lays out a control with its label and its description. */
@@ -47,6 +48,7 @@ export function labeledField(label: string, help: string, control: HTMLElement, 
   return el("div", {class: "field", title: help}, el("label", {for: control.id}, label), control, description, below);
 }
 
+/** Creates an empty element for a validation error, which screen readers announce when it gets text. */
 export const errorMessage = (): HTMLElement => el("small", {class: "message", role: "alert"});
 
 const shownOptions = new WeakMap<Element, string>();
@@ -59,13 +61,15 @@ export function setOptions(list: HTMLSelectElement | HTMLDataListElement, option
   list.replaceChildren(...options.map(([value, text]) => el("option", {value}, text)));
 }
 
+/** The options and the selected value that a select currently shows. */
 export interface SelectState {
   readonly options: readonly FormOption[];
   readonly value: string;
-  /** A remark below the select. */
+  /** This note appears below the select. */
   readonly note?: string;
 }
 
+/** Defines a select: its label, how it reads the scenario, and which changes each option makes. */
 export interface SelectOptions {
   readonly label: string;
   readonly help: string;
@@ -94,18 +98,18 @@ export function selectInput({label, help, state, toChanges}: SelectOptions, appl
   return Object.assign(labeledField(label, help, select, remark, message), {show});
 }
 
-function choiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
+function createChoiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const field: FieldDefinition = fields[key];
   const state = (context: FormContext): SelectState => {
     const value = context.input[key] ?? (field.default === "auto" ? "auto" : context.scenario[key]);
-    return {options: choicesOf(key, context), value: String(value)};
+    return {options: listChoices(key, context), value: String(value)};
   };
   const toChanges = (value: string): ScenarioChanges => ({[key]: /^\d+$/.test(value) ? Number(value) : value});
   return selectInput({label: formatFieldLabelWithUnit(field), help: field.help, state, toChanges}, apply);
 }
 
 /** Lists the choices of a field. While "Auto" is selected, it names what it resolves to. */
-function choicesOf(key: FieldKey, {scenario, input}: FormContext): FormOption[] {
+function listChoices(key: FieldKey, {scenario, input}: FormContext): FormOption[] {
   const field: FieldDefinition = fields[key];
   if (field.type === "number") {
     const auto: FormOption[] = getFieldKeyword(field) ? [["auto", "Auto"]] : [];
@@ -124,7 +128,7 @@ function choicesOf(key: FieldKey, {scenario, input}: FormContext): FormOption[] 
   ]);
 }
 
-function checkboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
+function createCheckboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const {label, help} = fields[key];
   const checkbox = el("input", {type: "checkbox"});
   checkbox.addEventListener("change", () => apply({[key]: checkbox.checked}));
@@ -134,7 +138,7 @@ function checkboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   return Object.assign(labeledField(label, help, checkbox), {show});
 }
 
-function textInput(key: FieldKey, apply: ApplyChanges): FieldInput {
+function createTextInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const field: FieldDefinition = fields[key];
   const {control, message, write} = typedBox(field, (value) => apply({[key]: value}));
   const show = ({scenario}: FormContext) => {
@@ -145,6 +149,7 @@ function textInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   return Object.assign(labeledField(formatFieldLabelWithUnit(field), field.help, control, message), {show});
 }
 
+/** A text box that validates and applies its value as the user types, with the element that shows its errors. */
 export interface TypedBox {
   readonly control: HTMLInputElement;
   readonly message: HTMLElement;
@@ -153,8 +158,8 @@ export interface TypedBox {
 }
 
 /**
- * Creates a text box for a field. Its text is applied when the user pauses or leaves the box, and an empty box means the
- * default. Invalid text stays in the box with an error, while the plan keeps the previous value.
+ * Creates a text box for a field. Its text is applied when the user pauses or leaves the box, and an empty box
+ * means the default. Invalid text stays in the box with an error, while the plan keeps the previous value.
  *
  * @param apply returns why the value was rejected, or ""
  */
@@ -164,10 +169,10 @@ export function typedBox(field: FieldDefinition, apply: (value: unknown) => stri
     type: "text",
     autocomplete: "off",
     inputmode: isCount && "numeric",
-    placeholder: placeholderOf(field)
+    placeholder: getPlaceholder(field)
   });
   const message = errorMessage();
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  let timer: NodeJS.Timeout | undefined;
   let isTyping = false;
   let current = "";
 
@@ -216,7 +221,7 @@ export function typedBox(field: FieldDefinition, apply: (value: unknown) => stri
   return {control, message, write};
 }
 
-function placeholderOf(field: FieldDefinition): string {
+function getPlaceholder(field: FieldDefinition): string {
   if (field.default === "auto") return field.type === "date" ? "Auto, or YYYY-MM" : "Auto";
   if (field.type === "date") return "YYYY-MM";
   return field.default === "none" ? "Not set" : "";

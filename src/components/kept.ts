@@ -1,43 +1,49 @@
+// Stores page-specific parameters in the URL, next to the scenario's parameters.
+
 type Input = HTMLElement & {value: unknown};
 
-let prepareAddress = (): unknown => undefined;
+let prepareUrl = (): unknown => undefined;
 
-/** Sets what runs before a page parameter is written, so that an address without a query first gets its scenario. */
+/** Registers a callback that runs before a page parameter is written, so that an empty URL first gets its scenario. */
 export function beforeAddressChange(prepare: () => unknown): void {
-  prepareAddress = prepare;
+  prepareUrl = prepare;
 }
 
-/** Puts parameters of a page into the address, in place of those that begin so: `setParameters("w.", "w.nodes=500")`. */
-export function setParameters(beginning: string, parameters: string): void {
-  if (parameters) prepareAddress();
+/** Replaces all URL parameters that start with `prefix` with a query string, such as "w.nodes=500" for "w.". */
+export function setParameters(prefix: string, parameters: string): void {
+  if (parameters) prepareUrl();
   const others = location.search
     .slice(1)
     .split("&")
-    .filter((part) => part && !part.startsWith(beginning));
+    .filter((parameter) => parameter && !parameter.startsWith(prefix));
   const query = [...others, parameters].filter(Boolean).join("&");
   history.replaceState(null, "", `${location.pathname}${query && `?${query}`}${location.hash}`);
 }
 
-/** Puts one parameter there, or takes it out where it is empty. */
+/** Sets one URL parameter, or removes it if the value is empty. */
 export function setParameter(name: string, value: string): void {
   setParameters(`${name}=`, value && `${name}=${encodeURIComponent(value)}`);
 }
 
 /**
- * Keeps what a page's own input is set to in the address: `view(kept("b.rate", Inputs.range(…)))`. The name begins with a letter
- * and a dot, as no field of the scenario does (`c.`, `d.`, `g.`, `p.`, `u.` and `w.` are taken); pages with the same name share what is set.
+ * Initializes an input from a URL parameter and writes its changes back. Pages that use the same name share the value.
+ * The name must start with a letter and a dot, such as "b.rate", so that it cannot clash with a scenario field. The
+ * prefixes `c.`, `d.`, `g.`, `p.`, `u.` and `w.` are already in use.
  */
-export function syncWithUrl<Kept extends Input>(name: string, input: Kept): Kept {
+export function syncWithUrl<Control extends Input>(name: string, input: Control): Control {
   const initial = input.value;
-  const given = new URLSearchParams(location.search).get(name);
-  if (given !== null) input.value = typed(given, initial);
+  const urlValue = new URLSearchParams(location.search).get(name);
+  if (urlValue !== null) input.value = parseLikeInitialValue(urlValue, initial);
+
+  // Observable Inputs labels only the number box, not the slider next to it.
   for (const range of input.querySelectorAll("[type=range]"))
-    range.ariaLabel = input.querySelector("label")?.textContent ?? name; // Inputs names the box beside it alone
+    range.ariaLabel = input.querySelector("label")?.textContent ?? name;
+
   input.addEventListener("change", () => setParameter(name, input.value === initial ? "" : String(input.value)));
   return input;
 }
 
-function typed(text: string, initial: unknown): unknown {
+function parseLikeInitialValue(text: string, initial: unknown): unknown {
   if (typeof initial === "number") return Number(text);
   return typeof initial === "boolean" ? text === "true" : text;
 }

@@ -1,4 +1,4 @@
-/** The comparison of regional layouts: one row per layout, with bars for its TCO and its blast radius. */
+// Compares the regional layouts in a table, with bars for each layout's TCO and blast radius.
 
 import {max} from "d3-array";
 import {formatTcoLabel} from "../lib/cost/cost.js";
@@ -13,11 +13,12 @@ import {meter} from "./meter.js";
 import {changeButton} from "./scenario.js";
 import {scrolling} from "./table.js";
 
-/** A layout's icon has room for this many regions, and for this many management clusters in each. */
-const MOST_DRAWN = {regions: 4, clusters: 6};
+/** A layout's icon shows at most this many regions, and this many management clusters in each. */
+const ICON_LIMITS = {regions: 4, clusters: 6};
 
 const failureColors = {down: "var(--warm)", unmanaged: "var(--tier-fleet)"};
 
+/** Renders one table row per layout, with its TCO, its blast radius and a button that switches to it. */
 export function layoutComparison({value: layouts, currency}: Background<LayoutForecasts>): HTMLElement {
   const {columns, otherSizing, caption, faults, clusters, months} = layouts;
   const all = [...columns, otherSizing];
@@ -25,7 +26,7 @@ export function layoutComparison({value: layouts, currency}: Background<LayoutFo
   const highestUsd = max(all, ({usd, fault, isCurrent}) => (fault && !isCurrent ? undefined : usd)) ?? 1;
   const headings = [formatTcoLabel(months), "If a management cluster fails", "If a region fails"];
 
-  const cost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutColumn): Child => {
+  const renderCost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutColumn): Child => {
     const isCompared = !isCurrent && usd !== undefined && currentUsd !== undefined;
     const monthly = monthlyUsd === undefined ? "" : `${formatMoney(monthlyUsd, currency)}/month`;
     return [
@@ -42,27 +43,27 @@ export function layoutComparison({value: layouts, currency}: Background<LayoutFo
     ];
   };
 
-  const row = (layout: LayoutColumn) => {
+  const renderRow = (layout: LayoutColumn) => {
     const cells = [
-      cost(layout),
-      blastRadius(layout.clusterFailure, clusters),
-      blastRadius(layout.regionFailure, clusters)
+      renderCost(layout),
+      renderBlastRadius(layout.clusterFailure, clusters),
+      renderBlastRadius(layout.regionFailure, clusters)
     ];
     const name = el("span", "", el("b", "", layout.name), el("small", "", upperFirst(layout.what)));
     return el(
       "tr",
       layout.isCurrent ? "chosen" : "",
-      el("th", {scope: "row"}, el("div", "", icon(layout), name)),
+      el("th", {scope: "row"}, el("div", "", renderIcon(layout), name)),
       cells.map((cell, index) => el("td", {"data-label": headings[index]}, cell)),
-      el("td", "", selection(layout, layout === otherSizing))
+      el("td", "", renderSelection(layout, layout === otherSizing))
     );
   };
 
   const head = ["Layout", ...headings, el("span", "visually-hidden", "Selection")].map((text) =>
     el("th", {scope: "col"}, text)
   );
-  const table = el("table", "", el("thead", "", el("tr", "", head)), el("tbody", "", all.map(row)));
-  const key = (name: string, color: string) => el("span", "", el("i", {style: `background: ${color}`}), name);
+  const table = el("table", "", el("thead", "", el("tr", "", head)), el("tbody", "", all.map(renderRow)));
+  const legendEntry = (name: string, color: string) => el("span", "", el("i", {style: `background: ${color}`}), name);
   return deferred(
     el(
       "div",
@@ -70,8 +71,8 @@ export function layoutComparison({value: layouts, currency}: Background<LayoutFo
       el(
         "p",
         "legend",
-        key("Clusters down", failureColors.down),
-        key("Running but unmanaged", failureColors.unmanaged)
+        legendEntry("Clusters down", failureColors.down),
+        legendEntry("Running but unmanaged", failureColors.unmanaged)
       ),
       scrolling(el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)),
       el("p", "footnote", `${caption} Blast radius is for today's fleet. ${faults}`)
@@ -79,7 +80,10 @@ export function layoutComparison({value: layouts, currency}: Background<LayoutFo
   );
 }
 
-/** Offers a canary management cluster with its price. It is empty if the plan has one or the user chose an upgrade strategy. */
+/**
+ * Creates a button that adds a canary management cluster and shows its price. Returns "" if the plan already has a
+ * canary or the user chose an upgrade strategy.
+ */
 export function canaryButton({value: {canary}, currency}: Background<OverviewDetails>): HTMLElement | string {
   if (!canary) return "";
   return deferred(
@@ -87,7 +91,7 @@ export function canaryButton({value: {canary}, currency}: Background<OverviewDet
   );
 }
 
-function blastRadius({down, unmanaged, recoveryMinutes}: FailureSummary, clusters: number): Child {
+function renderBlastRadius({down, unmanaged, recoveryMinutes}: FailureSummary, clusters: number): Child {
   const counts = [down > 0 && `${formatNumber(down)} down`, unmanaged > 0 && `${formatNumber(unmanaged)} unmanaged`];
   const recovery = recoveryMinutes > 0 && ` · RTO about ${formatDuration(recoveryMinutes)}`;
   return [
@@ -100,17 +104,17 @@ function blastRadius({down, unmanaged, recoveryMinutes}: FailureSummary, cluster
   ];
 }
 
-function icon({regions}: LayoutColumn): HTMLElement {
+function renderIcon({regions}: LayoutColumn): HTMLElement {
   const region = (count: number) =>
     el(
       "span",
       "",
-      Array.from({length: Math.min(count, MOST_DRAWN.clusters)}, () => el("i", ""))
+      Array.from({length: Math.min(count, ICON_LIMITS.clusters)}, () => el("i", ""))
     );
-  return el("span", {class: "picture", "aria-hidden": "true"}, regions.slice(0, MOST_DRAWN.regions).map(region));
+  return el("span", {class: "picture", "aria-hidden": "true"}, regions.slice(0, ICON_LIMITS.regions).map(region));
 }
 
-function selection({isCurrent, name, changes}: LayoutColumn, isOtherSizing: boolean): HTMLElement {
+function renderSelection({isCurrent, name, changes}: LayoutColumn, isOtherSizing: boolean): HTMLElement {
   if (isCurrent) return el("span", "tag", "This plan");
   const text = isOtherSizing ? "Show design" : "Use layout";
   return Object.assign(changeButton(text, changes, `Switched to: ${name}.`), {ariaLabel: `${text}: ${name}`});

@@ -1,10 +1,5 @@
-/**
- * Gives a page's cells the current plan, the baseline plan and the results of the workers.
- *
- *     const live = planLive(tables, input);          // on every frame
- *     const baseline = followBaseline();             // when the baseline changes
- *     const forecast = followInBackground(forecastOf); // undefined at first, then after each change
- */
+// Gives a page's cells the current plan, the baseline plan and the results of the workers. The current plan updates on
+// every frame, and worker results arrive after the scenario stops changing.
 
 import {type AddedPurchase, type Bom, buildBom} from "../lib/bom/bom.js";
 import type {Catalog} from "../lib/catalog/tables.js";
@@ -15,14 +10,16 @@ import {type Currency, getDisplayCurrency} from "../lib/text/currency.js";
 import {withPrices} from "./prices.js";
 import {observeScenario} from "./scenario.js";
 
+/** A plan, together with the input, catalog and display currency that a page needs to render it. */
 export interface LivePlan {
   readonly input: ScenarioInput;
   readonly plan: Plan;
-  /** The tables with the scenario's price book. */
+  /** The catalog includes the scenario's price book. */
   readonly catalog: Catalog;
   readonly currency: Currency;
 }
 
+/** Loads the scenario's price book and computes its plan. Results are memoized. */
 export const planLive = memoize(async (tables: Catalog, input: ScenarioInput): Promise<LivePlan> => {
   const catalog = await withPrices(tables, input);
   return {input, plan: plan(input, catalog), catalog, currency: getDisplayCurrency(input)};
@@ -35,6 +32,7 @@ export const bomOf = memoize(
   (live, {code, rate}, addedPurchase) => [live, code, rate, addedPurchase]
 );
 
+/** Yields the baseline's plan at once, and again whenever the baseline changes. */
 export function followBaseline(): AsyncGenerator<Promise<LivePlan>> {
   return observeScenario((store, notify) => {
     const update = () => notify(planLive(store.catalog, store.baseline));
@@ -43,14 +41,16 @@ export function followBaseline(): AsyncGenerator<Promise<LivePlan>> {
   });
 }
 
-/** A result from a worker, with the plan that it is for. It is current if its `input` is the page's `input`. */
+/**
+ * A worker's result, together with the plan it was computed for. It is current if its `input` is the page's `input`.
+ */
 export interface Background<Value> extends LivePlan {
   readonly value: Value;
 }
 
 /**
- * Yields `undefined`, and then a result each time the scenario (or its baseline) has settled and the result is in. Unlike a
- * promise, it never holds up the cells that also show live figures. A result that is already outdated is dropped.
+ * Yields `undefined`, and then the result of `compute` each time the scenario (or its baseline) stops changing. Unlike
+ * a promise, it never blocks cells that also show live figures. Outdated results are dropped.
  */
 export function followInBackground<Value>(
   compute: (input: ScenarioInput) => Promise<Value>,

@@ -1,14 +1,17 @@
+// Draws the small stacked bars that appear in table cells.
+
 import {el} from "./dom.js";
 
+/** One colored segment of a stacked bar. */
 export interface MeterPart {
-  /** The length as a share of the whole meter. */
+  /** The segment's length is this fraction of the whole bar, from 0 to 1. */
   readonly share: number;
   readonly color: string;
 }
 
-/** Draws a small horizontal bar for a table cell, with its parts stacked from the left. The cell's text states the value. */
-export function meter(parts: readonly MeterPart[]): HTMLElement {
-  const bars = parts.map(({share, color}) =>
+/** Renders a small horizontal stacked bar. Screen readers skip it, so the cell's text must state the value. */
+export function meter(segments: readonly MeterPart[]): HTMLElement {
+  const bars = segments.map(({share, color}) =>
     el("i", {style: `width: ${100 * Math.min(1, Math.max(0, share))}%; background: ${color}`})
   );
   return el("span", {class: "bar-meter", "aria-hidden": "true"}, bars);

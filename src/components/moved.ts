@@ -1,6 +1,8 @@
+// Redirects links to pages and sections that have moved, so that old URLs keep working.
+
 import {pageAt} from "./site-pages.js";
 
-/** Pages of before, below pages/, with the page and the section that took them over. */
+/** Maps each former page under pages/ to the section that replaced it. */
 export const movedPages: Readonly<Record<string, string>> = {
   growth: "limits#forecast",
   uncertainty: "cost#uncertainty",
@@ -11,7 +13,10 @@ export const movedPages: Readonly<Record<string, string>> = {
   rollout: "configuration#upgrade"
 };
 
-/** Sections with those that they took over, each by its page; home has none. A hyphen at the end stands for all rows that begin so. */
+/**
+ * Maps each section to the space-separated sections that it replaced, written as "page#id". The Overview's page name is
+ * empty, and a trailing hyphen matches every ID with that prefix.
+ */
 const movedSections: Readonly<Record<string, string>> = {
   "#bill": "#where #beside",
   "#notices": "#missing bill#notices cost#notices growth#notices layouts#notices limits#notices",
@@ -47,22 +52,25 @@ const movedSections: Readonly<Record<string, string>> = {
   "workload#limits": "workload#full"
 };
 
-/** The section that took over another, both as "cost#books"; the same one where none did. */
+/** Returns the current location of a section such as "cost#books", or the same value if the section has not moved. */
 export function sectionNow(section: string): string {
-  const found = Object.entries(movedSections).find(([, before]) =>
-    before.split(" ").some((one) => names(one, section))
+  const found = Object.entries(movedSections).find(([, formerSections]) =>
+    formerSections.split(" ").some((pattern) => matchesSection(pattern, section))
   );
   return found?.[0] ?? section;
 }
 
-const names = (one: string, section: string) => (one.endsWith("-") ? section.startsWith(one) : section === one);
+const matchesSection = (pattern: string, section: string) =>
+  pattern.endsWith("-") ? section.startsWith(pattern) : section === pattern;
 
-/** What only some plans have, with the section in its place for the others. */
-const standIns = {"file-": "files"};
+/** Maps the ID prefixes of elements that only some plans have to the section to show when the element is missing. */
+const fallbackSections = {"file-": "files"};
 
-export const standInFor = (id: string) => Object.entries(standIns).find(([one]) => names(one, id))?.[1] ?? "";
+/** Returns the section to show when the plan has no element with this ID, or "" if there is no fallback. */
+export const standInFor = (id: string): string =>
+  Object.entries(fallbackSections).find(([pattern]) => matchesSection(pattern, id))?.[1] ?? "";
 
-/** Returns the section that took over a moved page, or the part of it that `hash` names. */
+/** Returns the section that replaced a former page, or that replaced the part of the page named by `hash`. */
 export function sectionOfMovedPage(page: string, hash: string): string {
   const target = movedPages[page] ?? "";
   if (!hash) return target;
@@ -70,17 +78,19 @@ export function sectionOfMovedPage(page: string, hash: string): string {
   return moved === page + hash ? sectionNow(target.replace(/#.*/, "") + hash) : moved;
 }
 
-/** Returns the address of a section with the current scenario. `root` is the relative path to the Overview. */
+/** Returns the URL of a section, including the current scenario. `root` is the relative path to the Overview. */
 export function addressOf(section: string, root: string): string {
   const [page = "", id] = section.split("#");
   return `${root}${page && `pages/${page}.html`}${location.search}#${id}`;
 }
 
+/** Redirects the browser if the section in the current URL has moved. */
 export function followSection(): void {
   const page = pageAt(location.pathname).path.replace("pages/", "");
-  const asked = page + location.hash;
-  const now = sectionNow(asked);
-  if (now === asked) return;
-  const [next, section] = now.split("#");
-  location.replace(next === page ? `#${section}` : addressOf(now, page ? "../" : "./"));
+  const requested = page + location.hash;
+  const current = sectionNow(requested);
+  if (current === requested) return;
+
+  const [targetPage, section] = current.split("#");
+  location.replace(targetPage === page ? `#${section}` : addressOf(current, page ? "../" : "./"));
 }

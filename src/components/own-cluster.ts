@@ -1,8 +1,14 @@
+// Loads snapshots and measurements of a running management cluster, and updates the scenario to match them.
+
 import {sort} from "d3-array";
 import {html} from "htl";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {detectScenarioFromFiles} from "../lib/operations/detected-scenario.js";
-import {detectMeasurementFileKind, parseMeasurementFiles} from "../lib/operations/health-check/measurements.js";
+import {
+  detectMeasurementFileKind,
+  type LoadedFiles,
+  parseMeasurementFiles
+} from "../lib/operations/health-check/measurements.js";
 import {MAX_OBJECT_LIST_BYTES} from "../lib/operations/health-check/objects.js";
 import type {NamedTextFile} from "../lib/operations/health-check/snapshot-history.js";
 import type {HealthCheckData} from "../lib/operations/health-check/tables.js";
@@ -17,77 +23,95 @@ import {readText} from "./files.js";
 import {type Changes, change, openScenario} from "./scenario.js";
 import {remember, remembered} from "./storage.js";
 
-const KEPT = "measured";
-/** A list of objects can be larger than what a browser keeps for its pages. */
-const MOST_KEPT = 1_000_000;
+const STORAGE_KEY = "measured";
+/**
+ * Files with more characters than this are not stored, because an object list can exceed the browser's storage quota.
+ */
+const MAX_STORED_CHARACTERS = 1_000_000;
 
-/** What is of one cluster alone: of the next one it may not be known. */
-const ofCluster = {
-  ...{machines: undefined, workersIn: undefined, machineDeployments: undefined},
-  ...{classes: undefined, measured: undefined, ownNodes: undefined},
-  ...{platform: undefined, capiVersion: undefined, providerVersion: undefined}
+/** These settings describe one specific cluster. They are reset because the next snapshot might not include them. */
+const clusterSpecificResets = {
+  machines: undefined,
+  workersIn: undefined,
+  machineDeployments: undefined,
+  classes: undefined,
+  measured: undefined,
+  ownNodes: undefined,
+  platform: undefined,
+  capiVersion: undefined,
+  providerVersion: undefined
 };
 
-/**
- * A box for what was measured of a running management cluster, as an input for `view`: files of headroom-cluster.sh, fio,
- * Prometheus and kubectl, chosen or dropped anywhere on the page. The scenario becomes that of the cluster, also where a page
- * is opened without one and the same tab has read the files before.
- */
-export function ownCluster(tables: HealthCheckData, catalog: Catalog) {
-  let files: readonly NamedTextFile[] = JSON.parse(remembered(KEPT, "sessionStorage") || "[]");
-  const input = html<HTMLInputElement>`<input type="file" multiple id="own-files">`;
-  const said = html`<p role="status"></p>`;
-  const forget = html<HTMLButtonElement>`<button type="button" onclick=${() => put([])}>Clear files</button>`;
-  const again = html<HTMLButtonElement>`<button type="button" onclick=${() => planFor()}>Plan for this cluster</button>`;
-  const root = html`<div class="drop"><label for="own-files">Drop files or a directory here, or choose files</label> ${input} ${again} ${forget}${said}</div>`;
-  const whole = Object.assign(root, {value: parseMeasurementFiles(files, tables), read});
+/** An Observable input whose value holds the parsed snapshots and measurements of a running management cluster. */
+export interface SnapshotInput extends HTMLElement {
+  value: LoadedFiles;
+  /** Adds files as if the user had chosen them. */
+  readonly read: (files: ArrayLike<File> | Promise<File[]> | undefined | null) => Promise<void>;
+}
 
-  function put(next: readonly NamedTextFile[]): void {
+/**
+ * Creates an input for the output of headroom-cluster.sh, fio, Prometheus and kubectl. Users choose files or drop them
+ * anywhere on the page, and the scenario changes to match the cluster. If the URL has no plan, files that were loaded
+ * earlier in the same tab set the scenario.
+ */
+export function ownCluster(tables: HealthCheckData, catalog: Catalog): SnapshotInput {
+  let files: readonly NamedTextFile[] = JSON.parse(remembered(STORAGE_KEY, "sessionStorage") || "[]");
+  const input = html<HTMLInputElement>`<input type="file" multiple id="own-files">`;
+  const status = html`<p role="status"></p>`;
+  const clearButton = html<HTMLButtonElement>`<button type="button" onclick=${() => setFiles([])}>Clear files</button>`;
+  const planButton = html<HTMLButtonElement>`<button type="button" onclick=${() => applyDetectedScenario()}>Plan for this cluster</button>`;
+  const root = html`<div class="drop"><label for="own-files">Drop files or a directory here, or choose files</label> ${input} ${planButton} ${clearButton}${status}</div>`;
+  const snapshotInput = Object.assign(root, {value: parseMeasurementFiles(files, tables), read});
+
+  function setFiles(next: readonly NamedTextFile[]): void {
     files = next;
     const text = JSON.stringify(files);
-    remember(KEPT, files.length && text.length < MOST_KEPT ? text : undefined, "sessionStorage");
-    whole.value = parseMeasurementFiles(files, tables);
-    say();
-    planFor();
-    whole.dispatchEvent(new Event("input", {bubbles: true}));
+    remember(STORAGE_KEY, files.length && text.length < MAX_STORED_CHARACTERS ? text : undefined, "sessionStorage");
+    snapshotInput.value = parseMeasurementFiles(files, tables);
+    showStatus();
+    applyDetectedScenario();
+    snapshotInput.dispatchEvent(new Event("input", {bubbles: true}));
   }
 
-  function planFor(): void {
-    const found = detectScenarioFromFiles(whole.value, tables, catalog);
-    const {clusters, machines} = found;
+  function applyDetectedScenario(): void {
+    const detected = detectScenarioFromFiles(snapshotInput.value, tables, catalog);
+    const {clusters, machines} = detected;
     if (!clusters) return;
 
     const size = [formatCount(clusters, "clusters"), machines && formatCount(machines, "machines")].filter(Boolean);
     const message = `The plan now matches your fleet: ${size.join(", ")}.`;
     const linked = readLinkedPlan(catalog);
     if (!linked) {
-      openScenario(found, message);
+      openScenario(detected, message);
       return;
     }
-    const replaced = whole.value.own && {...ofCluster, ...inOneRegion(linked)};
-    change({...replaced, ...found, ...(found.mode && {to: undefined, growthPercent: undefined})}, message);
+    const resets = snapshotInput.value.own && {...clusterSpecificResets, ...reduceToFirstRegion(linked)};
+    change({...resets, ...detected, ...(detected.mode && {to: undefined, growthPercent: undefined})}, message);
   }
 
-  function say(): void {
-    const {problems, own, answers} = whole.value;
-    const unread = own?.unread.length ? `Missing from the snapshot: ${formatList(own.unread)}.` : "";
+  function showStatus(): void {
+    const {problems, own: snapshot, answers} = snapshotInput.value;
+    const unread = snapshot?.unread.length ? `Missing from the snapshot: ${formatList(snapshot.unread)}.` : "";
     const names = files.length ? `Loaded: ${formatTruncatedList([...new Set(files.map(({name}) => name))])}.` : "";
-    said.textContent = [...problems.map((problem) => `${problem}.`), names, unread].filter(Boolean).join(" ");
-    forget.hidden = !files.length;
-    again.hidden = !own && !answers;
+    status.textContent = [...problems.map((problem) => `${problem}.`), names, unread].filter(Boolean).join(" ");
+    clearButton.hidden = !files.length;
+    planButton.hidden = !snapshot && !answers;
   }
 
   async function read(chosen: ArrayLike<File> | Promise<File[]> | undefined | null): Promise<void> {
     try {
-      const opened = async (file: File) => ({name: file.name, text: await readText(file, MAX_OBJECT_LIST_BYTES)});
-      const added = await Promise.all(Array.from((await chosen) ?? [], opened));
+      const readNamedFile = async (file: File) => ({
+        name: file.name,
+        text: await readText(file, MAX_OBJECT_LIST_BYTES)
+      });
+      const added = await Promise.all(Array.from((await chosen) ?? [], readNamedFile));
       const isReplaced = (old: NamedTextFile) =>
-        added.some((file) => file.name === old.name && takenOf(file) === takenOf(old));
-      const kept = files.filter((old) => !isReplaced(old));
+        added.some((file) => file.name === old.name && readSnapshotTime(file) === readSnapshotTime(old));
+      const retained = files.filter((old) => !isReplaced(old));
       const isFirst = !files.length && added.some((file) => detectMeasurementFileKind(file) === "looks");
-      if (added.length) put([...(isFirst ? openPlan(catalog) : []), ...kept, ...added]);
+      if (added.length) setFiles([...(isFirst ? exportLinkedPlan(catalog) : []), ...retained, ...added]);
     } catch (error) {
-      said.textContent = `${getErrorMessage(error)}. Previously loaded files are still in use.`;
+      status.textContent = `${getErrorMessage(error)}. Previously loaded files are still in use.`;
     }
     input.value = "";
   }
@@ -97,41 +121,50 @@ export function ownCluster(tables: HealthCheckData, catalog: Catalog) {
   addEventListener("dragover", (event) => event.preventDefault());
   addEventListener("drop", (event) => {
     event.preventDefault();
-    read(filesIn(event.dataTransfer));
+    read(listDroppedFiles(event.dataTransfer));
   });
-  say();
-  if (!readLinkedPlan(catalog)) planFor();
-  return whole;
+
+  showStatus();
+  if (!readLinkedPlan(catalog)) applyDetectedScenario();
+  return snapshotInput;
 }
 
-/** The files that are dropped, and those right in a folder that is, as `--cluster` takes them. */
-async function filesIn(dropped: DataTransfer | null): Promise<File[]> {
-  const each = Array.from(dropped?.items ?? [], async (item) => {
+/** Lists the dropped files, including those directly inside a dropped directory, in the same way as `--cluster`. */
+async function listDroppedFiles(dropped: DataTransfer | null): Promise<File[]> {
+  const filesPerItem = Array.from(dropped?.items ?? [], async (item) => {
     const entry = item.webkitGetAsEntry();
     if (!entry?.isDirectory) return item.getAsFile() ?? [];
+
     const reader = (entry as FileSystemDirectoryEntry).createReader();
-    const rest = async (): Promise<FileSystemEntry[]> => {
-      const some = await new Promise<FileSystemEntry[]>((done, fail) => reader.readEntries(done, fail));
-      return some.length ? [...some, ...(await rest())] : []; // a browser hands out a hundred at a time
+    const readRemainingEntries = async (): Promise<FileSystemEntry[]> => {
+      const batch = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));
+      return batch.length ? [...batch, ...(await readRemainingEntries())] : []; // Browsers return at most 100 entries per call.
     };
-    const inside = (await rest()).filter(({isFile, name}) => isFile && !name.startsWith("."));
-    const sorted = sort(inside as FileSystemFileEntry[], ({name}) => name);
-    return Promise.all(sorted.map((one) => new Promise<File>((done, fail) => one.file(done, fail))));
+    const fileEntries = (await readRemainingEntries()).filter(({isFile, name}) => isFile && !name.startsWith("."));
+    const sorted = sort(fileEntries as FileSystemFileEntry[], ({name}) => name);
+    return Promise.all(
+      sorted.map((fileEntry) => new Promise<File>((resolve, reject) => fileEntry.file(resolve, reject)))
+    );
   });
-  return (await Promise.all(each)).flat();
+  return (await Promise.all(filesPerItem)).flat();
 }
 
-/** The file of next month has the same name, and takes the place of none. */
-const takenOf = ({text}: NamedTextFile) => /^taken (\d+)/m.exec(text)?.[1];
+/** Returns when a snapshot was taken, so that a later snapshot with the same file name does not replace it. */
+const readSnapshotTime = ({text}: NamedTextFile) => /^taken (\d+)/m.exec(text)?.[1];
 
-/** The plan that the page was opened with, as by the link in the README of its configuration, unless it is a running cluster. */
-function openPlan(catalog: Catalog): NamedTextFile[] {
+/**
+ * Returns the plan in the URL as a scenario file, such as the plan that a generated README links to. The list is empty
+ * if there is no plan, or if it already describes a running cluster.
+ */
+function exportLinkedPlan(catalog: Catalog): NamedTextFile[] {
   const input = readLinkedPlan(catalog) ?? {};
   const isPlan = Object.keys(input).some((key) => key !== "basis") && !input.ownNodes && !input.measured;
   return isPlan ? [{name: "the open plan", text: formatScenarioFile(input)}] : [];
 }
 
-/** Returns the user's plan from the page's address, or `undefined` if the address has no query or only an example fleet. */
+/**
+ * Returns the user's plan from the page's address, or `undefined` if the address has no query or only an example fleet.
+ */
 function readLinkedPlan(catalog: Catalog): ScenarioInput | undefined {
   if (!location.search) return undefined;
   const {input} = parseLink(location.search, catalog);
@@ -139,8 +172,8 @@ function readLinkedPlan(catalog: Catalog): ScenarioInput | undefined {
   return scaleTierPresets.some((preset) => formatLink(preset.input, catalog) === link) ? undefined : input;
 }
 
-/** A snapshot covers one management cluster, so its fleet must not be split across the regions of an earlier plan. */
-function inOneRegion({regions = []}: ScenarioInput): Changes {
+/** Returns the changes that reduce a plan to its first region, because a snapshot covers one management cluster. */
+function reduceToFirstRegion({regions = []}: ScenarioInput): Changes {
   const [first] = regions;
   if (!first || regions.length === 1) return {};
   return {regions: [{...first, share: 1}], layout: undefined, managementClusters: undefined, residency: undefined};

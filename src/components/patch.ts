@@ -1,11 +1,10 @@
-/**
- * Updates elements in place to match newly built ones. The browser then restyles and lays out only what changed, which costs
- * much less than replacing a table or a diagram on every frame of a drag.
- *
- * It copies attributes, text and `onclick`. Use it only for trees that have no other listeners or state.
- */
+// Updates elements in place to match newly built ones, which is much cheaper than replacing a table or a diagram on
+// every frame. It copies only attributes, text and `onclick`, so use it for trees without other listeners or state.
 
-/** Makes the children of `parent` equal to `next`. It reuses existing nodes where it can, and takes the rest from `next`. */
+/**
+ * Makes the children of `parent` equal to `next`. It reuses existing nodes where it can, and takes the rest from
+ * `next`.
+ */
 export function patchChildren(parent: Element, next: readonly Node[]): void {
   let current = parent.firstChild;
   for (const node of next) {
@@ -23,7 +22,9 @@ export function patchChildren(parent: Element, next: readonly Node[]): void {
   }
 }
 
-/** A button may have the focus, so it never turns into a button with another purpose. */
+/**
+ * Returns whether a node can be patched to match another. A button might have the focus, so it must keep its purpose.
+ */
 function canReuse(current: Node, next: Node): boolean {
   if (current.nodeName !== next.nodeName) return false;
   return current.nodeName !== "BUTTON" || controlName(current as HTMLElement) === controlName(next as HTMLElement);
@@ -38,11 +39,11 @@ function patchNode(current: Node, next: Node): void {
   if (current instanceof HTMLElement && next instanceof HTMLElement) {
     patchAttributes(current, next);
     if (current.onclick !== next.onclick) current.onclick = next.onclick;
-    patchChildren(current, childrenOf(next));
+    patchChildren(current, listChildren(next));
   } else if (current.nodeValue !== next.nodeValue) current.nodeValue = next.nodeValue;
 }
 
-/** Keeps `tabindex`, which `scrolling()` sets after layout. */
+/** Copies attributes from `next`, but keeps `tabindex`, which `scrolling()` sets after layout. */
 function patchAttributes(current: Element, next: Element): void {
   for (const name of current.getAttributeNames())
     if (name !== "tabindex" && !next.hasAttribute(name)) current.removeAttribute(name);
@@ -53,8 +54,8 @@ function patchAttributes(current: Element, next: Element): void {
   }
 }
 
-/** Walks the siblings, which is several times faster than iterating over `childNodes`. */
-function childrenOf(parent: Node): Node[] {
+/** Lists a node's children by walking the siblings, which is several times faster than iterating over `childNodes`. */
+function listChildren(parent: Node): Node[] {
   const children = [];
   for (let child = parent.firstChild; child; child = child.nextSibling) children.push(child);
   return children;

@@ -1,3 +1,5 @@
+// Loads price books in the browser on demand.
+
 import {FileAttachment} from "observablehq:stdlib";
 import type {PriceBook, PriceBookId} from "../lib/catalog/price-books.js";
 import type {Catalog} from "../lib/catalog/tables.js";
@@ -6,6 +8,7 @@ import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../lib/scenario/scenario.js";
 import {savedBook} from "./storage.js";
 
+/** Maps each built-in price book to its JSON file. */
 export const priceFiles = {
   onprem: FileAttachment("../data/prices/onprem.json"),
   aws: FileAttachment("../data/prices/aws.json"),
@@ -15,17 +18,22 @@ export const priceFiles = {
   oci: FileAttachment("../data/prices/oci.json")
 };
 
+/** Fetches a built-in price book, at most once per page. */
 export const priceBook = memoize((id: PriceBookId): Promise<PriceBook> => priceFiles[id].json());
 
-/** The tables with the price book of a scenario, shipped or one's own; the same object until the book changes. */
+/**
+ * Returns the catalog with the scenario's built-in or custom price book. It is the same object until the book changes.
+ */
 export function withPrices(tables: Catalog, input: ScenarioInput): Promise<Catalog> {
   const text = input.ownBook ? savedBook(input.ownBook) : "";
-  return load(tables, resolvePriceBookId(input), text && (input.ownBook ?? ""), text);
+  return loadPricedCatalog(tables, resolvePriceBookId(input), text && (input.ownBook ?? ""), text);
 }
 
-const load = memoize(async (tables: Catalog, id: PriceBookId, name: string, text: string): Promise<Catalog> => {
-  const book = await priceBook(id);
-  if (!text) return {...tables, prices: book};
-  const {applyCustomPriceBookIfValid: withOwnBook} = await import("../lib/cost/custom-price-book.js");
-  return {...tables, prices: withOwnBook(text, book, name)};
-});
+const loadPricedCatalog = memoize(
+  async (tables: Catalog, id: PriceBookId, name: string, text: string): Promise<Catalog> => {
+    const book = await priceBook(id);
+    if (!text) return {...tables, prices: book};
+    const {applyCustomPriceBookIfValid} = await import("../lib/cost/custom-price-book.js");
+    return {...tables, prices: applyCustomPriceBookIfValid(text, book, name)};
+  }
+);

@@ -1,4 +1,4 @@
-/** The table of resources that run out, with current and forecast use. */
+// Renders the table of resources that run out first, with their current and forecast usage.
 
 import {html} from "htl";
 import {formatForecastDate} from "../lib/growth/dates.js";
@@ -6,36 +6,41 @@ import {formatHeadroomCells, type HeadroomRow} from "../lib/growth/headroom/tabl
 import type {Plan} from "../lib/plan/plan.js";
 import {explainableNumber, table} from "./table.js";
 
-/** How far a meter goes, as a multiple of what is full. */
-const METER = 1.7;
+/** A usage bar ends at this multiple of the usable capacity. */
+const METER_MAX = 1.7;
 
 /**
- * What runs out first. The rows are `aheadOf(scenario, catalog, today).room.rows` for a fleet that grows until a day, and
- * `roomNow(scenario, catalog).rows` for one as it is. Those that are `limits` of the page's plan explain themselves.
+ * Renders each resource's usage and the fleet size at which it runs out. Pass the rows of `forecastHeadroom()` with
+ * their end date as `until`, or the rows of `computeCurrentHeadroom()`. Rows that match `limits` link to explanations.
  */
 export function roomTable(rows: readonly HeadroomRow[], until?: string, limits: Plan["limits"] = []): HTMLElement {
-  const part = (used: number, capacity: number) => `${(100 * Math.min(METER, used / capacity || 0)) / METER}%`;
+  const toBarWidth = (used: number, capacity: number) =>
+    `${(100 * Math.min(METER_MAX, used / capacity || 0)) / METER_MAX}%`;
   const cells = rows.map((row) => {
-    const {now, later, enough, until: ends} = formatHeadroomCells(row);
-    const full = part(1, 1);
+    const {now, later, enough, until: runsOutDate} = formatHeadroomCells(row);
+    const capacityPosition = toBarWidth(1, 1);
     const [used = "", capacity = ""] = now.split(" of ");
     const isExplained =
       capacity !== "" &&
-      limits.some((one) => one.id === row.id && one.demand === row.used && one.usable === row.capacity);
+      limits.some((limit) => limit.id === row.id && limit.demand === row.used && limit.usable === row.capacity);
+
     return {
       Resource: html`${row.name} <small>${row.note}</small>`,
-      " ": html`<span class="meter" aria-hidden="true" style=${{"--full": full}}><i class="later" style=${{width: part(row.later ?? 0, row.capacity)}}></i><i style=${{width: part(row.used, row.capacity)}}></i></span>`,
+      " ": html`<span class="meter" aria-hidden="true" style=${{"--full": capacityPosition}}><i class="later" style=${{width: toBarWidth(row.later ?? 0, row.capacity)}}></i><i style=${{width: toBarWidth(row.used, row.capacity)}}></i></span>`,
       "Current usage": isExplained
         ? html`<span>${explainableNumber(row.used, `limits.${row.id}.demand`, () => used)} of ${explainableNumber(row.capacity, `limits.${row.id}.usable`, () => capacity)}</span>`
         : now,
       ...(until && {[formatForecastDate(until)]: html`<span>${later}</span>`}),
-      "Runs out at": html`<b class=${ends && "soon"}>${enough}</b> <small>${ends}</small>`
+      "Runs out at": html`<b class=${runsOutDate && "soon"}>${enough}</b> <small>${runsOutDate}</small>`
     };
   });
-  const bars = until
+
+  const legend = until
     ? `Dark bars show current usage and light bars show the forecast for ${formatForecastDate(until)}`
     : "Bars show current usage";
-  const made = table(`Assumes no capacity is added later. ${bars}. The line marks usable capacity.`, cells, {few: 4});
-  made.classList.add("runs-out");
-  return made;
+  const element = table(`Assumes no capacity is added later. ${legend}. The line marks usable capacity.`, cells, {
+    few: 4
+  });
+  element.classList.add("runs-out");
+  return element;
 }

@@ -1,4 +1,4 @@
-/** Connects a page to its scenario: assembles the inputs, and lets cells read and change what the user has set. */
+// Connects a page to its scenario: assembles the inputs, and lets cells read and change what the user has set.
 
 import {Generators} from "observablehq:stdlib";
 import type {Catalog} from "../lib/catalog/tables.js";
@@ -33,9 +33,9 @@ const pageReady = new Promise<Page>((resolve) => {
 });
 
 /**
- * Creates the page's input bar, as an input for `view`. Its value holds the settings that the user has set. A page has one.
+ * Creates the page's only input bar, as an Observable input whose value holds the settings that the user has set.
  *
- * @param fallback the scenario of an address without a query
+ * @param fallback the scenario to use if the URL has no query
  */
 export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTMLElement & {value: ScenarioInput} {
   const opened = readAddress(catalog, fallback);
@@ -56,10 +56,10 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
     report(next);
   }
 
-  /** Shows what could not be read from a link or file, and offers its other readings. */
+  /** Shows the problems in a link or file, with a button for each alternative interpretation. */
   function report({problems, readings = []}: ParsedScenarioLink): void {
-    const offers = readings.map(({input, note, buttonLabel: take}) => {
-      const accept = button(take, () => load({input, problems}, "Plan updated."));
+    const offers = readings.map(({input, note, buttonLabel}) => {
+      const accept = button(buttonLabel, () => load({input, problems}, "Plan updated."));
       return el("p", "", `${note}. `, accept);
     });
     linkProblems.replaceChildren(...problems.map((problem) => el("p", "", `${problem}.`)), ...offers);
@@ -71,21 +71,23 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
     root.dispatchEvent(new Event("input", {bubbles: true}));
   });
   root.addEventListener("input", (event) => event.target !== root && event.stopImmediatePropagation());
-  keepInAddress(store, fallback);
+  syncStoreWithUrl(store, fallback);
   listenForUndo(store);
   report(opened);
 
   document.querySelector(".site .tools")?.append(fileMenu(store, load), shareButton(store));
   document.querySelector("main")?.classList.add("has-scenario");
   document.querySelector("main")?.after(drawer.element);
-  document.querySelector("main")?.append(toast(store), spokenHeading(), printedInputs(store), printedLink(store));
+  document
+    .querySelector("main")
+    ?.append(createToast(store), createHeadingAnnouncer(), createPrintedInputs(store), createPrintedLink(store));
 
   page = {store, edit: drawer.edit};
   announcePage(page);
   return Object.defineProperty(root, "value", {get: () => store.value}) as typeof root & {value: ScenarioInput};
 }
 
-/** Changes settings as the page's own inputs do. A message is shown with an Undo button. */
+/** Applies changes to the page's scenario. If there is a message, it is shown with an Undo button. */
 export function change(changes: Changes, message = ""): void {
   page?.store.set(changes, message);
 }
@@ -96,11 +98,12 @@ export function openScenario(input: Changes, message: string): void {
   page?.store.setBaseline(page.store.value);
 }
 
+/** Creates a button that applies changes to the page's scenario. */
 export function changeButton(text: string, changes: Changes, message = ""): HTMLButtonElement {
   return button(text, () => change(changes, message));
 }
 
-/** Whether a scenario is the one that the page's inputs hold now. */
+/** Returns whether `input` is the scenario that the page currently holds. */
 export function isCurrent(input: ScenarioInput): boolean {
   return input === page?.store.value;
 }
@@ -112,8 +115,8 @@ export function editField(key: FieldKey): boolean {
 }
 
 /**
- * Resolves to the same value once the scenario has settled: `const fleet = debounced(input)`. Cells that are too slow for
- * every frame depend on it, and wrap their output in `deferred` so that it is dimmed in the meantime.
+ * Resolves to `value` once the scenario has stopped changing. Cells that are too slow to run on every frame depend on
+ * the result, and wrap their output in `deferred()` so that it is dimmed in the meantime.
  */
 export async function debounced<Value>(value: Value): Promise<Value> {
   const {store} = await pageReady;
@@ -136,7 +139,7 @@ export function observeScenario<Value>(
   });
 }
 
-function keepInAddress(store: ScenarioStore, fallback: ScenarioInput): void {
+function syncStoreWithUrl(store: ScenarioStore, fallback: ScenarioInput): void {
   const write = () => writeAddress(store);
   store.on("settle", () => {
     write();
@@ -168,7 +171,7 @@ function listenForUndo(store: ScenarioStore): void {
   });
 }
 
-function toast(store: ScenarioStore): HTMLElement {
+function createToast(store: ScenarioStore): HTMLElement {
   const element = el("p", {class: "toast", role: "status"});
   const undo = Object.assign(
     button("Undo", () => store.undo()),
@@ -188,10 +191,10 @@ function toast(store: ScenarioStore): HTMLElement {
 const SPEAK_AFTER_MS = 600;
 
 /** Announces the page's heading to screen readers once it has stopped changing. */
-function spokenHeading(): HTMLElement {
+function createHeadingAnnouncer(): HTMLElement {
   const element = el("p", {class: "visually-hidden", role: "status"});
   const heading = document.querySelector("h1");
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  let timer: NodeJS.Timeout | undefined;
   const observer = new MutationObserver(() => {
     clearTimeout(timer);
     timer = setTimeout(() => {
@@ -202,8 +205,8 @@ function spokenHeading(): HTMLElement {
   return element;
 }
 
-/** Lists the inputs on paper, where the input bar is hidden. */
-function printedInputs(store: ScenarioStore): HTMLElement {
+/** Creates a list of the inputs that appears only in print, where the input bar is hidden. */
+function createPrintedInputs(store: ScenarioStore): HTMLElement {
   const element = el("div", "printed-inputs print-only");
   addEventListener("beforeprint", () => {
     const assumptions = listAssumptions(completeScenario(store.value, store.catalog), store.catalog, today());
@@ -213,7 +216,7 @@ function printedInputs(store: ScenarioStore): HTMLElement {
 }
 
 /** Ends a printout with its date and a link to the plan. */
-function printedLink(store: ScenarioStore): HTMLElement {
+function createPrintedLink(store: ScenarioStore): HTMLElement {
   const element = el("p", "permalink print-only");
   const show = () => {
     const address = formatSharedAddress(store);

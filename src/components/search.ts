@@ -1,3 +1,5 @@
+// Shows the site's search dialog. This module and the search index load only when the user opens the search.
+
 import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
 import type {SearchEntry, SearchIndex} from "../data/search-index.js";
@@ -5,9 +7,9 @@ import {createSearchFunction} from "../lib/text/search.js";
 import {siteRoot} from "./explain.js";
 import {editField} from "./scenario.js";
 
-const MOST = 8;
+const MAX_RESULTS = 8;
 
-const input = html<HTMLInputElement>`<input type="search" aria-label="Search by keyword or question" placeholder="Why is etcd full? Which instance type?" oninput=${find}>`;
+const input = html<HTMLInputElement>`<input type="search" aria-label="Search by keyword or question" placeholder="Why is etcd full? Which instance type?" oninput=${showResults}>`;
 const list = html`<ul class="results"></ul>`;
 const dialog = html<HTMLDialogElement>`<dialog class="search-dialog" aria-label="Search">${input}${list}</dialog>`;
 let search: ((query: string) => readonly SearchEntry[]) | undefined;
@@ -16,29 +18,30 @@ dialog.addEventListener("click", ({target}) => target === dialog && dialog.close
 dialog.addEventListener("keydown", (event) => {
   const step = {ArrowDown: 1, ArrowUp: -1}[event.key];
   if (event.key === "Enter" && event.target === input) list.querySelector("a")?.click();
-  if (event.key === "Escape") dialog.close(); // a box with words in it would only empty itself
+  if (event.key === "Escape") dialog.close(); // By default, Escape only clears a search box that contains text.
   if (!step) return;
   event.preventDefault();
-  const stops: Element[] = [input, ...list.querySelectorAll("a")];
-  const next = stops[stops.indexOf(document.activeElement ?? input) + step];
+  const focusTargets: Element[] = [input, ...list.querySelectorAll("a")];
+  const next = focusTargets[focusTargets.indexOf(document.activeElement ?? input) + step];
   if (next instanceof HTMLElement) next.focus();
 });
 
+/** Opens the search dialog and loads the search index. */
 export async function openSearch(): Promise<void> {
   document.getElementById("observablehq-main")?.append(dialog);
   dialog.showModal();
   const {entries, ...vocabulary}: SearchIndex = await FileAttachment("../data/search.json").json();
   search ??= createSearchFunction(entries, vocabulary);
-  find();
+  showResults();
 }
 
-function find(): void {
-  const found = search?.(input.value).slice(0, MOST).map(item) ?? [];
-  const isAsked = search && input.value.trim();
-  list.replaceChildren(...(found.length || !isAsked ? found : [html`<li>No results found.</li>`]));
+function showResults(): void {
+  const results = search?.(input.value).slice(0, MAX_RESULTS).map(renderResult) ?? [];
+  const hasQuery = search && input.value.trim();
+  list.replaceChildren(...(results.length || !hasQuery ? results : [html`<li>No results found.</li>`]));
 }
 
-function item({title, note, place, address, field}: SearchEntry): HTMLElement {
+function renderResult({title, note, place, address, field}: SearchEntry): HTMLElement {
   const open = (event: Event) => {
     if (field && !editField(field)) return;
     if (field) event.preventDefault();

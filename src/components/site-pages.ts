@@ -1,13 +1,16 @@
+// Lists the site's pages, which the menu, the search index and the build share.
+
+/** A page of the site, with its title and the question that it answers. */
 export interface SitePage {
-  /** Below the root of the site, without its ending; "" is home. */
+  /** The path is relative to the site's root and has no extension. It is "" for the Overview. */
   readonly path: string;
-  /** Its name in the menu, which it may share with another page. */
+  /** The page belongs to this menu entry. Pages that share an entry appear as tabs. */
   readonly menu?: string;
   readonly title: string;
   readonly question: string;
 }
 
-/** Every page of the site, in menu order. Tests and the benchmark walk through this list. */
+/** Lists every page of the site in menu order. Tests and the benchmark iterate over this list. */
 export const sitePages: readonly SitePage[] = [
   {path: "", menu: "Overview", title: "Overview", question: "What does this fleet need, and when?"},
   {
@@ -58,7 +61,7 @@ export const sitePages: readonly SitePage[] = [
   {path: "pages/memo", title: "Decision memo", question: "How do the options compare?"}
 ];
 
-/** The page at an address, such as "/headroom/pages/limits.html"; home where there is none. */
+/** Returns the page at a URL path such as "/headroom/pages/limits.html", or the Overview if no page matches. */
 export function pageAt(address: string): SitePage {
   const [home, ...others] = sitePages;
   const found = others.find(({path}) => new RegExp(`/${path}(\\.html)?$`).test(address)) ?? home;

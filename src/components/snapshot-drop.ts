@@ -1,17 +1,18 @@
-/** Lets users drop a health check snapshot on the Overview. The code that reads it loads with the first drop. */
+// Lets users drop a health check snapshot on the Overview. The code that reads it loads with the first drop.
 
 import {FileAttachment} from "observablehq:stdlib";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {el} from "./dom.js";
 
+/** Listens for files dropped anywhere on the page, and returns the element in which the snapshot input then appears. */
 export function snapshotDropArea(catalog: Catalog): HTMLElement {
   const root = el("div", "");
 
   async function onDrop(event: DragEvent): Promise<void> {
-    const files = [...(event.dataTransfer?.files ?? [])]; // they are gone once the event is over
+    const files = [...(event.dataTransfer?.files ?? [])]; // The files are available only during the event.
     if (!files.length) return;
     event.preventDefault();
-    removeEventListener("drop", onDrop); // the box listens for later drops itself
+    removeEventListener("drop", onDrop); // The snapshot input handles later drops.
 
     const tables = FileAttachment("../data/verify.json").json();
     const {ownCluster} = await import("./own-cluster.js");

@@ -1,3 +1,5 @@
+// Keeps saved scenarios, custom price books and other text in browser storage.
+
 import type {Catalog} from "../lib/catalog/tables.js";
 import {formatScenarioName} from "../lib/compare/comparison.js";
 import {plan} from "../lib/plan/plan.js";
@@ -10,32 +12,37 @@ import {
 } from "../lib/scenario/file.js";
 import {formatLink} from "../lib/scenario/link.js";
 
-type Storage = "localStorage" | "sessionStorage";
+type StorageKind = "localStorage" | "sessionStorage";
 
-/** A text kept in this browser, or in this tab; empty where nothing is kept or the browser keeps nothing. */
-export function remembered(key: string, storage: Storage = "localStorage"): string {
+/** Reads text from local or session storage. Returns "" if the key is missing or storage is unavailable. */
+export function remembered(key: string, storage: StorageKind = "localStorage"): string {
   try {
     return window[storage].getItem(`headroom.${key}`) ?? "";
   } catch {
-    return ""; // private windows of some browsers refuse access
+    return ""; // Some browsers block storage in private windows.
   }
 }
 
-/** Keeps a text, or forgets it where it is undefined, and says whether the browser did so. */
-export function remember(key: string, text: string | undefined, storage: Storage = "localStorage"): boolean {
+/**
+ * Writes text to local or session storage, or removes the key if `text` is `undefined`. Returns whether it succeeded.
+ */
+export function remember(key: string, text: string | undefined, storage: StorageKind = "localStorage"): boolean {
   try {
     if (text === undefined) window[storage].removeItem(`headroom.${key}`);
     else window[storage].setItem(`headroom.${key}`, text);
     return true;
   } catch {
-    return false; // refused, or full: the page works, and forgets
+    return false; // Storage is blocked or full. The page still works without it.
   }
 }
 
-export const savedBook = (name: string) => remembered(`book.${name}`);
-export const deleteBook = (name: string) => remember(`book.${name}`, undefined);
+/** Returns the text of a custom price book in browser storage, or "" if there is none with that name. */
+export const savedBook = (name: string): string => remembered(`book.${name}`);
 
-/** @throws Error where the browser keeps nothing, or has no room */
+/** Removes a custom price book from browser storage, and returns whether it succeeded. */
+export const deleteBook = (name: string): boolean => remember(`book.${name}`, undefined);
+
+/** Saves a custom price book in browser storage. Throws if storage is blocked or full. */
 export function saveBook(name: string, text: string): void {
   if (!remember(`book.${name}`, text))
     throw new Error(
@@ -44,17 +51,18 @@ export function saveBook(name: string, text: string): void {
 }
 
 const SCENARIOS_KEY = "saved";
-/** Where a text that is no list is put before a list is written in its place. */
-const ASIDE = "saved.unread";
+/** An unreadable list of scenarios is backed up under this key before it is overwritten. */
+const BACKUP_KEY = "saved.unread";
 
+/** Reads the list of saved scenarios from browser storage. */
 export function savedScenarios(): SavedScenarios {
   return parseSavedScenarios(remembered(SCENARIOS_KEY));
 }
 
-/** @throws Error where the browser keeps nothing, or has no room */
+/** Replaces the list of saved scenarios in browser storage. Throws if storage is blocked or full. */
 export function saveScenarios(saved: SavedScenarios): void {
   const before = remembered(SCENARIOS_KEY);
-  const isSafe = !parseSavedScenarios(before).problem || remember(ASIDE, before);
+  const isSafe = !parseSavedScenarios(before).problem || remember(BACKUP_KEY, before);
   if (!isSafe || !remember(SCENARIOS_KEY, serializeSavedScenarios(saved)))
     throw new Error(
       "browser storage is full or blocked. Allow this site to store data, or save the scenario as a file"
@@ -62,9 +70,9 @@ export function saveScenarios(saved: SavedScenarios): void {
 }
 
 /**
- * Keeps one more scenario under its name, or under its size and layout, and says how it is called.
+ * Adds a scenario to the saved list and returns its name. An unnamed scenario is named after its size and layout.
  *
- * @throws Error as above, or where there are as many as are kept
+ * @throws Error if storage is blocked or full, or if the list already has the maximum number of scenarios
  */
 export function saveScenario(input: ScenarioInput, catalog: Catalog): string {
   const name = formatScenarioName(plan(input, catalog));

@@ -1,13 +1,18 @@
+// Renders accessible tables, and the clickable numbers that open an explanation.
+
 import {html} from "htl";
 import type {Range} from "../lib/engine/estimates.js";
 import {type ColumnDefinitions, isRangeCell, keyColumnsByTitle, toPlannedCell} from "../lib/text/columns.js";
 import {formatNumber} from "../lib/text/format.js";
 
-/** A number that explains itself on a click; `path` names it in the plan: "totals.vcpu.plan". */
+/**
+ * Renders a number as a button that opens its explanation, or "–" if there is no value. `path` is the number's location
+ * in the plan, such as "totals.vcpu.plan".
+ */
 export function explainableNumber(
   value: number | null | undefined,
   path: string,
-  write = formatNumber
+  format = formatNumber
 ): HTMLElement | string {
   if (value == null) return "–";
   const button = document.createElement("button");
@@ -15,21 +20,30 @@ export function explainableNumber(
   button.className = "number";
   button.dataset.explain = path;
   button.ariaHasPopup = "dialog";
-  button.textContent = write(value);
+  button.textContent = format(value);
   return button;
 }
 
-/** The planned figure of a range; `path` names the range: "totals.vcpu". */
-export const explainableRange = (range: Range | undefined, path: string, write?: (value: number) => string) =>
-  explainableNumber(range?.plan, `${path}.plan`, write);
+/**
+ * Renders a range's planned value as a button that opens its explanation. `path` locates the range, as in
+ * "totals.vcpu".
+ */
+export const explainableRange = (
+  range: Range | undefined,
+  path: string,
+  format?: (value: number) => string
+): HTMLElement | string => explainableNumber(range?.plan, `${path}.plan`, format);
 
-export const wholeUsd = (usd: number) => formatNumber(Math.round(usd));
+/** Formats a USD amount rounded to whole dollars, without a currency symbol. */
+export const wholeUsd = (usd: number): string => formatNumber(Math.round(usd));
 
 type Cell = Node | string | number | undefined;
 type Row = Readonly<Record<string, Cell>>;
 
-/** A row of `table()` by the list of columns that its files are made of too; a range of nothing is a dash. */
-export function cellsOf<Of>(columns: ColumnDefinitions<Of>, row: Of): Row {
+/**
+ * Builds a table row from the column definitions that the exports also use. An explainable range of zero shows a dash.
+ */
+export function cellsOf<Item>(columns: ColumnDefinitions<Item>, row: Item): Row {
   const cells = Object.entries(keyColumnsByTitle(columns, "title")).map(([title, column]) => {
     const {path, write = formatNumber} = column;
     const value = column(row);
@@ -43,17 +57,17 @@ export function cellsOf<Of>(columns: ColumnDefinitions<Of>, row: Of): Row {
 
 interface TableOptions {
   readonly total?: Row | readonly Row[];
-  /** How many rows are shown at first; a button shows the others. */
+  /** This many rows are visible at first, and a button reveals the rest. */
   readonly few?: number;
   readonly id?: string;
   readonly ids?: readonly string[];
-  /** Keeps the caption for those who hear it, where a heading above says the same. */
+  /** Shows the caption only to screen readers. Use it if a heading above the table says the same. */
   readonly hideCaption?: boolean;
 }
 
 /**
- * A table of objects, whose keys are its columns. Columns of numbers stand to the right, and those in which no row has anything are
- * left out; so is a table without rows.
+ * Renders objects as a table with one column per key. Numeric columns are right-aligned and empty columns are omitted.
+ * If there are no rows, it returns a hidden element.
  */
 export function table(
   caption: string,
@@ -61,18 +75,21 @@ export function table(
   {total, few = 12, id, ids, hideCaption = false}: TableOptions = {}
 ): HTMLElement {
   if (!rows.length) return html`<div hidden></div>`;
+
   const totals = [total ?? []].flat();
-  const named = new Set([...rows, ...totals].flatMap((row) => Object.keys(row)));
-  const columns = [...named].filter((name) => rows.some((row) => !isEmpty(row[name])));
-  const filled = (name: string) => rows.map((row) => row[name]).filter((cell) => !isEmpty(cell));
-  const numeric = new Set(columns.filter((name) => filled(name).every(isNumber)));
-  const made = document.createElement("table");
-  made.createCaption().append(caption);
-  made.caption?.classList.toggle("visually-hidden", hideCaption);
-  const line = (row: Row, tag: "th" | "td" = "td") => {
+  const allKeys = new Set([...rows, ...totals].flatMap((row) => Object.keys(row)));
+  const columns = [...allKeys].filter((name) => rows.some((row) => !isEmpty(row[name])));
+  const listNonEmptyCells = (name: string) => rows.map((row) => row[name]).filter((cell) => !isEmpty(cell));
+  const numeric = new Set(columns.filter((name) => listNonEmptyCells(name).every(isNumber)));
+
+  const element = document.createElement("table");
+  element.createCaption().append(caption);
+  element.caption?.classList.toggle("visually-hidden", hideCaption);
+
+  const renderRow = (row: Row, tag: "th" | "td" = "td") => {
     const tr = document.createElement("tr");
-    const at = ids?.[rows.indexOf(row)];
-    if (at) tr.id = at;
+    const rowId = ids?.[rows.indexOf(row)];
+    if (rowId) tr.id = rowId;
     for (const [index, name] of columns.entries()) {
       const cell = document.createElement(name.trim() ? (index === 0 ? "th" : tag) : "td");
       if (cell.tagName === "TH") cell.setAttribute("scope", tag === "th" ? "col" : "row");
@@ -85,41 +102,47 @@ export function table(
     }
     return tr;
   };
-  made.createTHead().append(line(Object.fromEntries(columns.map((name) => [name, name])), "th"));
-  const lines = rows.map((row) => line(row));
-  made.createTBody().append(...lines);
-  if (total) made.createTFoot().append(...totals.map((row) => line(row)));
-  made.style.setProperty("--columns", String(columns.length));
+
+  element.createTHead().append(renderRow(Object.fromEntries(columns.map((name) => [name, name])), "th"));
+  const bodyRows = rows.map((row) => renderRow(row));
+  element.createTBody().append(...bodyRows);
+  if (total) element.createTFoot().append(...totals.map((row) => renderRow(row)));
+  element.style.setProperty("--columns", String(columns.length));
+
   return scrolling(
-    html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${made}${collapseAfter(lines, few)}</div>`
+    html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${element}${collapseAfter(bodyRows, few)}</div>`
   );
 }
 
-const overflow = new ResizeObserver((entries) => {
+const overflowObserver = new ResizeObserver((entries) => {
   for (const {target} of entries)
-    if (!target.isConnected) overflow.unobserve(target);
+    if (!target.isConnected) overflowObserver.unobserve(target);
     else if (target.scrollWidth > target.clientWidth) target.setAttribute("tabindex", "0");
     else target.removeAttribute("tabindex");
 });
 
-/** Has a box take the focus only while there is something to scroll in it. */
+/** Makes a container focusable only while it overflows horizontally, so that keyboard users can scroll it. */
 export function scrolling(box: HTMLElement): HTMLElement {
-  overflow.unobserve(box); // so that calling this again checks the box again
-  overflow.observe(box);
+  overflowObserver.unobserve(box); // Observing the container again forces a new check.
+  overflowObserver.observe(box);
   return box;
 }
 
-/** Hides all but the first few of many, until somebody presses the button that it returns, or an address names one. */
-export function collapseAfter(items: readonly HTMLElement[], few: number): HTMLElement | string {
-  const later = items.length > few + 2 ? items.slice(few) : [];
-  if (!later.length) return "";
-  const press = () => {
-    rest.remove();
-    for (const item of later) item.hidden = false;
+/**
+ * Hides the items after the first `visibleCount`, and returns a "Show all" button that reveals them. It hides nothing
+ * and returns "" if there are at most two more items.
+ */
+export function collapseAfter(items: readonly HTMLElement[], visibleCount: number): HTMLElement | string {
+  const hiddenItems = items.length > visibleCount + 2 ? items.slice(visibleCount) : [];
+  if (!hiddenItems.length) return "";
+
+  const showAll = () => {
+    control.remove();
+    for (const item of hiddenItems) item.hidden = false;
   };
-  const rest = html`<div class="show-all"><button type="button" onclick=${press}>Show all ${items.length}</button><small class="print-only">Showing the first ${few} of ${items.length}</small></div>`;
-  for (const item of later) item.hidden = true;
-  return rest;
+  const control = html`<div class="show-all"><button type="button" onclick=${showAll}>Show all ${items.length}</button><small class="print-only">Showing the first ${visibleCount} of ${items.length}</small></div>`;
+  for (const item of hiddenItems) item.hidden = true;
+  return control;
 }
 
 const isEmpty = (cell: Cell): boolean => cell === undefined || cell === "" || cell === "–";

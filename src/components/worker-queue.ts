@@ -1,4 +1,4 @@
-/** Sends requests to a worker one at a time. It drops requests that were overtaken, and remembers recent answers. */
+// Sends requests to a worker one at a time. It drops superseded requests and caches recent results.
 
 interface Job {
   readonly channel: string;
@@ -9,26 +9,30 @@ interface Job {
   readonly reject: (error: Error) => void;
 }
 
+/** A worker's response to a request: either the result or an error message. */
 export type WorkerReply = {readonly answer: unknown} | {readonly problem: string};
 
 const MAX_CACHED_ANSWERS = 30;
 
-/** A worker that is this long into an overtaken request is restarted. A shorter wait is cheaper than a cold start. */
+/** A worker restarts if it is still running a superseded request after this long. A shorter wait beats a cold start. */
 const ABANDON_AFTER_MS = 1_500;
 
+/** Queues requests for one web worker, keeping only the latest request on each channel. */
 export class WorkerQueue {
   readonly #start: () => Worker;
   readonly #waiting = new Map<string, Job>();
   readonly #answers = new Map<string, unknown>();
   #worker: Worker | undefined;
   #running: Job | undefined;
-  #abandonTimer: ReturnType<typeof setTimeout> | undefined;
+  #abandonTimer: NodeJS.Timeout | undefined;
 
   constructor(start: () => Worker) {
     this.#start = start;
   }
 
-  /** Queues a request in place of the one that is waiting on the same channel. A replaced request's promise never settles. */
+  /**
+   * Queues a request, replacing any that is waiting on the same channel. A replaced request's promise never settles.
+   */
   request(channel: string, message: object): Promise<unknown> {
     const key = JSON.stringify(message);
     const waiting = this.#waiting.get(channel);

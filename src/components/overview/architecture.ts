@@ -1,4 +1,4 @@
-/** The architecture diagram, which is also the control panel for the optional tiers and the sizing method. */
+// Renders the architecture diagram, which also holds the controls for the optional tiers and the sizing method.
 
 import {
   type Architecture,
@@ -24,6 +24,7 @@ import {type Background, bomOf, type LivePlan} from "../live-plan.js";
 import {patchChildren} from "../patch.js";
 import {change} from "../scenario.js";
 
+/** The plans that the architecture diagram compares, and the background result that prices its optional tiers. */
 export interface ArchitectureState {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
@@ -42,7 +43,7 @@ interface Diagram {
 /** A pool with more VMs than this is drawn as a bar with a count. */
 const MAX_SQUARES = 24;
 
-/** More regions than this wrap, and a connector would seem to join a region to the one above it. */
+/** With more regions than this, the row wraps, and a connector would seem to join a region to the one above it. */
 const MAX_CONNECTED_REGIONS = 3;
 
 const clusterTiers: readonly TierId[] = [
@@ -54,9 +55,10 @@ const clusterTiers: readonly TierId[] = [
   "hosted-control-planes"
 ];
 
+/** Creates the Overview's architecture diagram. Clicking a region shows the blast radius of its failure. */
 export function architectureSection(): LiveSection<ArchitectureState> {
   const element = el("div", "architecture");
-  /** The region whose failure is shown. */
+  /** The diagram shows the failure of this region, if one is selected. */
   let failedRegion: string | undefined;
 
   function show(state: ArchitectureState): void {
@@ -71,16 +73,16 @@ export function architectureSection(): LiveSection<ArchitectureState> {
     };
 
     const diagram = {live, bom, before, details, blastRadius, onSelectRegion};
-    const regions = architecture.regions.map((region) => regionBox(region, diagram));
+    const regions = architecture.regions.map((region) => renderRegion(region, diagram));
     const isConnected = architecture.global.length > 0 && regions.length <= MAX_CONNECTED_REGIONS;
-    const legend = clusterTiers.map((tier) => poolLegend(tier, diagram));
+    const legend = clusterTiers.map((tier) => renderPoolLegend(tier, diagram));
     patchChildren(element, [
-      heading(live, architecture),
+      renderHeading(live, architecture),
       el("p", {class: "blast-radius", role: "status"}, el("span", "", describeBlastRadius(blastRadius))),
       el(
         "div",
         "",
-        globalTier(architecture, diagram),
+        renderGlobalTier(architecture, diagram),
         el("div", isConnected ? "regions connected" : "regions", regions)
       ),
       el("div", "pools", legend)
@@ -90,13 +92,13 @@ export function architectureSection(): LiveSection<ArchitectureState> {
   return {element, show};
 }
 
-function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
+function renderHeading({plan}: LivePlan, architecture: Architecture): HTMLElement {
   const {basis} = plan.scenario;
   const methods = {demand: "Calculated", guide: "NKP guide", ...(basis === "larger" && {larger: "Larger of the two"})};
   const sizeBy = segmentedControl("Sizing method", methods, basis, (next) => change({basis: next}));
   const download = async () => {
-    const {renderArchitectureSvg: architectureSvg} = await import("../../lib/export/architecture-svg.js");
-    save(fileName("architecture", plan.scenario, "svg"), architectureSvg(architecture, plan), "image/svg+xml");
+    const {renderArchitectureSvg} = await import("../../lib/export/architecture-svg.js");
+    save(fileName("architecture", plan.scenario, "svg"), renderArchitectureSvg(architecture, plan), "image/svg+xml");
   };
   const svg = Object.assign(button("Download SVG", download), {ariaLabel: "Download SVG: architecture"});
   const compare = el("small", "", el("a", {href: `${siteRoot()}pages/measurements.html#guides`}, "Compare methods"));
@@ -104,24 +106,24 @@ function heading({plan}: LivePlan, architecture: Architecture): HTMLElement {
   return el("div", "section-head", el("h2", "", "Architecture"), el("small", "", "One square is one VM"), actions);
 }
 
-function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTMLElement {
+function renderGlobalTier({global, globalRegion}: Architecture, diagram: Diagram): HTMLElement {
   const {before, live, blastRadius} = diagram;
-  const linesOf = (tier: TierId) => diagram.bom.lines.filter((line) => line.tier === tier);
+  const listTierLines = (tier: TierId) => diagram.bom.lines.filter((line) => line.tier === tier);
 
   const card = (tier: TierId, contents: (lines: readonly BomLine[]) => Child) => {
-    const lines = linesOf(tier);
-    const title = el("p", "", el("b", "", tierName(tier)), isOptional(tier) && tierSwitch(tier, diagram));
+    const lines = listTierLines(tier);
+    const title = el("p", "", el("b", "", tierName(tier)), isOptional(tier) && createTierSwitch(tier, diagram));
     return el(
       "div",
       `card${lines.length ? "" : " off"}`,
       title,
       lines.length > 0 && contents(lines),
-      priceNote(tier, diagram)
+      renderPriceNote(tier, diagram)
     );
   };
   const vms = (lines: readonly BomLine[]) => {
     const linesBefore = before.lines.filter(({tier}) => tier === lines[0]?.tier);
-    return [squares(lines), el("small", "", summary(lines, linesBefore))];
+    return [renderVmSquares(lines), el("small", "", renderTotals(lines, linesBefore))];
   };
   const storage = (lines: readonly BomLine[]) => {
     const {objectTB} = sumLines(lines);
@@ -130,19 +132,19 @@ function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTM
     return [el("div", "storage tier-object-storage"), el("small", "", size)];
   };
 
-  const place = global.length > 0 && el("small", "", ` in region ${globalRegion}`);
-  const state = blastRadius?.losesGlobalTier && statusTag("down");
+  const regionNote = global.length > 0 && el("small", "", ` in region ${globalRegion}`);
+  const state = blastRadius?.losesGlobalTier && renderStatusTag("down");
   const globalBefore = before.lines.filter(({region}) => region === GLOBAL_REGION);
-  const totals = global.length > 0 && el("small", "", summary(global, globalBefore));
+  const totals = global.length > 0 && el("small", "", renderTotals(global, globalBefore));
   return el(
     "div",
     `zone global${state ? " down" : ""}`,
-    el("p", "", el("span", "", el("b", "", "Global tier"), place), state || totals),
+    el("p", "", el("span", "", el("b", "", "Global tier"), regionNote), state || totals),
     el("div", "cards", card("fleet", vms), card("thanos", vms), card("object-storage", storage))
   );
 }
 
-function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
+function renderRegion(region: RegionBox, diagram: Diagram): HTMLElement {
   const {name, cards, shared, lines, managedFrom} = region;
   const {blastRadius, before, onSelectRegion} = diagram;
   const isDown = blastRadius?.region === name;
@@ -151,8 +153,8 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
   const title = el("button", {type: "button", class: "region-name", "aria-pressed": String(isDown)}, name);
   title.ariaLabel = `${name}: show blast radius`;
   const linesBefore = before.lines.filter((line) => line.region === name);
-  const newIds = managementClustersOf(lines).slice(managementClustersOf(linesBefore).length);
-  const totals = state ? statusTag(state) : lines.length > 0 && el("small", "", summary(lines, linesBefore));
+  const newIds = listManagementClusterIds(lines).slice(listManagementClusterIds(linesBefore).length);
+  const totals = state ? renderStatusTag(state) : lines.length > 0 && el("small", "", renderTotals(lines, linesBefore));
   const remote = managedFrom !== name && el("div", "card off", el("small", "", `Managed from region ${managedFrom}`));
   const fleet = `${formatCount(region.workloadClusters, "clusters")}, ${formatCount(region.machines, "machines")}`;
 
@@ -160,8 +162,8 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
     "div",
     `zone region ${state ?? ""}`,
     el("p", "", title, totals),
-    cards.map((card) => clusterCard(card, newIds)),
-    shared.length > 0 && el("div", "card", el("p", "", el("b", "", "Regional services")), squares(shared)),
+    cards.map((card) => renderClusterCard(card, newIds)),
+    shared.length > 0 && el("div", "card", el("p", "", el("b", "", "Regional services")), renderVmSquares(shared)),
     remote,
     el("small", "fleet", fleet)
   );
@@ -169,12 +171,15 @@ function regionBox(region: RegionBox, diagram: Diagram): HTMLElement {
   return box;
 }
 
-function managementClustersOf(lines: readonly BomLine[]): string[] {
+function listManagementClusterIds(lines: readonly BomLine[]): string[] {
   return [...new Set(lines.map(({managementCluster}) => managementCluster))].filter(Boolean);
 }
 
-/** @param newIds the region's management clusters beyond its number in the baseline; the ids themselves shift as regions grow */
-function clusterCard(card: ClusterCard, newIds: readonly string[]): HTMLElement {
+/**
+ * Renders the card of a management cluster, or of several identical ones. `newIds` lists the region's clusters beyond
+ * its count in the baseline, because the IDs themselves shift as regions grow.
+ */
+function renderClusterCard(card: ClusterCard, newIds: readonly string[]): HTMLElement {
   const {ids, pools, environment, workloadClusters} = card;
   const added = ids.filter((id) => newIds.includes(id)).length;
   const isGroup = ids.length > 1;
@@ -187,10 +192,10 @@ function clusterCard(card: ClusterCard, newIds: readonly string[]): HTMLElement 
     el("small", "", environment && `${environment}: `, formatCount(workloadClusters, "clusters"), isGroup && " each")
   );
   const managed = pools.some(({item}) => item === "Managed service") && el("small", "", "Managed control plane");
-  return el("div", `card${added ? " new" : ""}`, title, squares(pools), managed);
+  return el("div", `card${added ? " new" : ""}`, title, renderVmSquares(pools), managed);
 }
 
-function squares(lines: readonly BomLine[]): HTMLElement {
+function renderVmSquares(lines: readonly BomLine[]): HTMLElement {
   const pools = lines.map((line) => {
     if (!line.quantity) return undefined;
     const label = `${line.component}: ${describeSizes([line]).join()}`;
@@ -203,7 +208,7 @@ function squares(lines: readonly BomLine[]): HTMLElement {
   return el("div", "squares", pools);
 }
 
-function summary(lines: readonly BomLine[], linesBefore: readonly BomLine[]): Child {
+function renderTotals(lines: readonly BomLine[], linesBefore: readonly BomLine[]): Child {
   const {vms, vcpu} = sumLines(lines);
   const before = sumLines(linesBefore);
   return [
@@ -214,7 +219,7 @@ function summary(lines: readonly BomLine[], linesBefore: readonly BomLine[]): Ch
   ];
 }
 
-function poolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefined {
+function renderPoolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefined {
   const lines = diagram.bom.lines.filter((line) => line.tier === tier);
   const [first] = lines;
   if (!first && !isOptional(tier)) return undefined;
@@ -224,16 +229,16 @@ function poolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefined {
     "",
     el("i", `swatch tier-${tier}`),
     tierName(tier),
-    isOptional(tier) && tierSwitch(tier, diagram)
+    isOptional(tier) && createTierSwitch(tier, diagram)
   );
   const sizes = [...new Set(lines.flatMap((line) => describeSizes([line])))];
   const size = sizes.length > 1 ? `${sizes[0]} and others` : sizes[0];
-  return el("div", first ? "" : "off", title, size && el("small", "", size), priceNote(tier, diagram));
+  return el("div", first ? "" : "off", title, size && el("small", "", size), renderPriceNote(tier, diagram));
 }
 
 const isOptional = (tier: TierId): tier is OptionalTierId => optionalTierIds.some((id) => id === tier);
 
-function tierSwitch(tier: OptionalTierId, {live, bom}: Diagram): HTMLElement {
+function createTierSwitch(tier: OptionalTierId, {live, bom}: Diagram): HTMLElement {
   const {isOn, changes, lockedBecause} = describeSwitch(tier, live.plan, bom);
   const element = button("", () => change(changes), "switch");
   return Object.assign(element, {
@@ -246,14 +251,14 @@ function tierSwitch(tier: OptionalTierId, {live, bom}: Diagram): HTMLElement {
 }
 
 /** Shows what a tier costs if it is on, and what it would add if it is off. */
-function priceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
+function renderPriceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
   const lines = bom.lines.filter((line) => line.tier === tier);
   if (lines.length) {
     const {monthly, upfront, vms} = sumLines(lines);
     // The legend gives the size of one management cluster's pool, but the price covers all of them.
     const scope = clusterTiers.includes(tier) && lines.length > 1 && vms > 0 && `All ${formatCount(vms, "VMs")}: `;
-    const once = upfront ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
-    return el("small", "", scope, `${formatCurrencyAmount(monthly, bom.currency)}/month${once}`);
+    const upfrontText = upfront ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
+    return el("small", "", scope, `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`);
   }
   if (!isOptional(tier)) return el("small", "", "Needed only if you enable Thanos");
 
@@ -265,7 +270,7 @@ function priceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
   return deferred(note, details?.input === live.input);
 }
 
-function statusTag(state: "down" | "unmanaged"): HTMLElement {
+function renderStatusTag(state: "down" | "unmanaged"): HTMLElement {
   return el("span", `tag ${state}`, state === "down" ? "Down" : "Unmanaged");
 }
 

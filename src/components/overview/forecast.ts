@@ -1,4 +1,4 @@
-/** The Overview's forecast section: the capacity chart with the action plan below it. */
+// Renders the Overview's forecast section.
 
 import {hasExistingHostInventory} from "../../lib/cost/existing-hosts.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
@@ -8,6 +8,7 @@ import {deferred, el} from "../dom.js";
 import type {Background} from "../live-plan.js";
 import {isCurrent} from "../scenario.js";
 
+/** Renders the capacity chart with the action plan below it, or a placeholder until the forecast is available. */
 export function forecastSection(
   current?: Background<OverviewForecast>,
   baseline?: Background<OverviewForecast>
@@ -15,13 +16,13 @@ export function forecastSection(
   if (!current) return el("p", "aside", "Calculating the forecast…");
 
   const {plan, currency, input, value: forecast} = current;
-  const describesOwnHardware =
+  const hasExistingHardware =
     hasExistingHostInventory(plan.scenario) || listExistingNodeGroups(plan.scenario).length > 0;
   return deferred(
     el(
       "div",
       "forecast",
-      describesOwnHardware && el("p", "verdict", forecast.verdict),
+      hasExistingHardware && el("p", "verdict", forecast.verdict),
       capacityChart(forecast, baseline?.value),
       el("div", {id: "purchases"}, actionList(forecast.actions, currency))
     ),

@@ -1,4 +1,4 @@
-/** The sentence below the Overview's heading: what sets the design, and how the other sizing method compares. */
+// Renders the paragraph below the Overview's heading.
 
 import {describeConstraint, describeOtherSizing, describeProblem} from "../../lib/plan/summary.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
@@ -6,6 +6,9 @@ import {button, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {change} from "../scenario.js";
 
+/**
+ * Renders a sentence on what constrains the design. For NKP, it also compares the design with the other sizing method.
+ */
 export function leadParagraph({plan, catalog}: LivePlan): HTMLElement {
   const isGuide = plan.scenario.basis === "guide";
   const problem = describeProblem(plan, catalog);

@@ -1,4 +1,4 @@
-/** The Overview's key figures. Those from one plan are live; the runway and the TCO come from the forecast. */
+// Renders the Overview's key figures. Most update on every frame, but the runway and the TCO wait for the forecast.
 
 import {sumLines} from "../../lib/bom/groups.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
@@ -15,6 +15,7 @@ import {siteRoot} from "../explain.js";
 import type {Background} from "../live-plan.js";
 import {explainableNumber} from "../table.js";
 
+/** Renders the management cluster count, compute, capacity runway and costs, each with its delta from the baseline. */
 export function keyFigures(view: BomView, budget?: Background<number | undefined>): HTMLElement {
   const {live, baseline, forecast} = view;
   const {plan, currency} = live;
@@ -25,12 +26,12 @@ export function keyFigures(view: BomView, budget?: Background<number | undefined
   const isCurrent = forecast?.input === live.input;
 
   const count = plan.management.clusters;
-  const managementClusters = figure(
+  const managementClusters = renderFigure(
     "Management clusters",
     [explainableNumber(count, "management.clusters"), delta(count, baseline.plan.management.clusters)],
     describePlacement(plan)
   );
-  const compute = figure(
+  const compute = renderFigure(
     "Compute required today",
     [explainableNumber(total.vcpu, "bought.totals.vcpu.plan"), unit("vCPU"), delta(total.vcpu, totalBefore.vcpu)],
     `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
@@ -39,12 +40,12 @@ export function keyFigures(view: BomView, budget?: Background<number | undefined
   const added = mayAddPurchase(live) ? forecast?.value.addedPurchase : undefined;
   const upfrontValue =
     added || !total.upfront ? money(total.upfront) : explainableNumber(total.upfront, "cost.upfront.plan", money);
-  const upfront = figure(
+  const upfront = renderFigure(
     "Upfront (CapEx)",
     [upfrontValue, moneyDelta(total.upfront, totalBefore.upfront, currency)],
     describeUpfront(plan, added?.name)
   );
-  const monthly = figure(
+  const monthly = renderFigure(
     "Monthly (OpEx)",
     [
       explainableNumber(total.monthly, "cost.eachMonth.plan", money),
@@ -59,14 +60,14 @@ export function keyFigures(view: BomView, budget?: Background<number | undefined
     "key-figures",
     managementClusters,
     compute,
-    deferred(runwayFigure(view), isCurrent),
+    deferred(renderRunwayFigure(view), isCurrent),
     mayAddPurchase(live) ? deferred(upfront, isCurrent) : upfront,
     monthly,
-    deferred(tcoFigure(view, budget), isCurrent)
+    deferred(renderTcoFigure(view, budget), isCurrent)
   );
 }
 
-function figure(name: string, value: Child, ...notes: Child[]): HTMLElement {
+function renderFigure(name: string, value: Child, ...notes: Child[]): HTMLElement {
   const details = notes.map((note) => note && el("small", "", note));
   return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), details));
 }
@@ -91,33 +92,36 @@ function describeUpfront({cost, scenario, bought}: Plan, addedPurchase: string |
   return cost?.upfront.plan ? "Prepayments and one-time costs" : "No prepayment";
 }
 
-/** Returns the months until the fleet outgrows its first hardware, or `undefined` if that is beyond the planning horizon. */
-function runwayMonths({months: [first], shortages: [shortage]}: OverviewForecast): number | undefined {
+/**
+ * Returns the months until the fleet outgrows its initial hardware, or `undefined` if that is past the planning
+ * horizon.
+ */
+function computeRunwayMonths({months: [first], shortages: [shortage]}: OverviewForecast): number | undefined {
   return first && shortage && monthsUntil(shortage.date, first.date);
 }
 
-function runwayFigure({live, baseline, forecast, baselineForecast}: BomView): HTMLElement {
+function renderRunwayFigure({live, baseline, forecast, baselineForecast}: BomView): HTMLElement {
   const name = "Capacity runway";
-  if (!forecast) return figure(name, "…");
+  if (!forecast) return renderFigure(name, "…");
 
   const {months, shortages, enough} = forecast.value;
-  const runway = runwayMonths(forecast.value);
+  const runway = computeRunwayMonths(forecast.value);
   const horizon = months.length - 1;
   const before = baselineForecast?.input === baseline.input && baseline.input !== live.input && baselineForecast.value;
-  const change = before && delta(runway ?? horizon, runwayMonths(before) ?? before.months.length - 1, " mo");
+  const change = before && delta(runway ?? horizon, computeRunwayMonths(before) ?? before.months.length - 1, " mo");
   const capacity = enough === null ? "No capacity limit" : `Capacity: ${formatCount(enough, "clusters")}`;
 
   const [shortage] = shortages;
   const value = runway === undefined ? `${horizon}+` : String(runway);
   const end = runway === 0 ? "Over capacity now" : shortage && `Full in ${formatShortMonth(shortage.date)}`;
-  return figure(name, [value, unit(value === "1" ? "month" : "months"), change], capacity, end);
+  return renderFigure(name, [value, unit(value === "1" ? "month" : "months"), change], capacity, end);
 }
 
-function tcoFigure(view: BomView, budget: Background<number | undefined> | undefined): HTMLElement {
+function renderTcoFigure(view: BomView, budget: Background<number | undefined> | undefined): HTMLElement {
   const {live, baseline, forecast, baselineForecast} = view;
   const {currency} = live;
   const money = forecast?.value.money;
-  if (!money) return figure("TCO", "…");
+  if (!money) return renderFigure("TCO", "…");
 
   const before =
     baselineForecast?.input === baseline.input && baseline.input !== live.input && baselineForecast.value.money;
@@ -126,7 +130,7 @@ function tcoFigure(view: BomView, budget: Background<number | undefined> | undef
   const depreciation = roundDepreciation(money);
   const includes = depreciation ? `Includes ${formatMoney(depreciation, currency)} in depreciation` : "Includes growth";
   const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatMoney(budget.value, currency)}`;
-  return figure(
+  return renderFigure(
     formatTcoLabel(money.months),
     [value, change],
     includes,

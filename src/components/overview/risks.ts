@@ -1,4 +1,4 @@
-/** The Overview's list of risks and assumptions. Each entry leads with its first sentence. */
+// Renders the Overview's list of risks and assumptions.
 
 import {noticeCodesCoveredByActions} from "../../lib/plan/notices.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
@@ -10,14 +10,15 @@ import {changeButton, editField} from "../scenario.js";
 import {collapseAfter} from "../table.js";
 
 /** The list shows at least this many entries, and every warning, before its "Show all" button. */
-const LEAST_SHOWN = 5;
+const MIN_VISIBLE_ENTRIES = 5;
 
-/** The heading and its lead already say these. */
-const saidByHeadline: readonly string[] = ["raised-by-limit", "guide-above-demand"];
+/** The list omits these notices, because the heading and its lead paragraph already cover them. */
+const noticeCodesCoveredByHeadline: readonly string[] = ["raised-by-limit", "guide-above-demand"];
 
+/** Renders the plan's warnings, followed by its assumptions and notices. Each entry's first sentence is its title. */
 export function riskList({plan, currency, value}: Background<OverviewDetails>): HTMLElement {
   const {platform, resilience, managed} = value;
-  const entry = (message: string, level = "info", code?: string, action?: Child) => {
+  const renderEntry = (message: string, level = "info", code?: string, action?: Child) => {
     const [title = "", ...details] = splitSentences(convertDollarAmountsInText(message, currency));
     return el(
       "li",
@@ -28,11 +29,11 @@ export function riskList({plan, currency, value}: Background<OverviewDetails>): 
   };
 
   const notices = plan.notices.filter(
-    ({code}) => !noticeCodesCoveredByActions.includes(code) && !saidByHeadline.includes(code)
+    ({code}) => !noticeCodesCoveredByActions.includes(code) && !noticeCodesCoveredByHeadline.includes(code)
   );
-  const entriesOf = (level: string) =>
-    notices.flatMap((notice) => (notice.level === level ? entry(notice.message, level, notice.code) : []));
-  const warnings = entriesOf("warning");
+  const renderNotices = (level: string) =>
+    notices.flatMap((notice) => (notice.level === level ? renderEntry(notice.message, level, notice.code) : []));
+  const warnings = renderNotices("warning");
 
   const choosePlatform = button("Choose a platform", () => editField("platform"), "text-link");
   const useManaged =
@@ -41,11 +42,11 @@ export function riskList({plan, currency, value}: Background<OverviewDetails>): 
 
   const items = [
     ...warnings,
-    entry(resilience),
-    ...(platform ? [entry(platform, "info", "platform-assumed", choosePlatform)] : []),
+    renderEntry(resilience),
+    ...(platform ? [renderEntry(platform, "info", "platform-assumed", choosePlatform)] : []),
     ...(managed
       ? [
-          entry(
+          renderEntry(
             `The management cluster could run on ${managed.name}. Cost change: ${managed.price}.`,
             "info",
             "managed-offer",
@@ -53,9 +54,9 @@ export function riskList({plan, currency, value}: Background<OverviewDetails>): 
           )
         ]
       : []),
-    ...entriesOf("info")
+    ...renderNotices("info")
   ];
   return deferred(
-    el("div", "", el("ul", "risks", items), collapseAfter(items, Math.max(LEAST_SHOWN, warnings.length + 1)))
+    el("div", "", el("ul", "risks", items), collapseAfter(items, Math.max(MIN_VISIBLE_ENTRIES, warnings.length + 1)))
   );
 }

@@ -1,4 +1,4 @@
-/** The Overview's table of the resources that reach their capacity first. */
+// Renders the Overview's table of the resources that reach their capacity first.
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
 import {formatHeadroomCells} from "../../lib/growth/headroom/table.js";
@@ -9,6 +9,7 @@ import type {Background} from "../live-plan.js";
 import {meter} from "../meter.js";
 import {table} from "../table.js";
 
+/** Renders each resource's current utilization, and the fleet size and date at which it runs out. */
 export function utilizationTable({value}: Background<OverviewDetails>): HTMLElement {
   const cells = value.utilization.map((row) => {
     const {now, enough} = formatHeadroomCells(row);
@@ -26,6 +27,7 @@ export function utilizationTable({value}: Background<OverviewDetails>): HTMLElem
       "Runs out at": el("span", "", enough, date ? el("small", "", date) : undefined)
     };
   });
+
   const element = table(
     "Current usage as a percentage of usable capacity, which excludes headroom. Dates assume that no hardware is added.",
     cells,

@@ -1,4 +1,4 @@
-/** Reads the scenario and its baseline from the page's address, and writes them back. */
+// Reads the scenario and its baseline from the page's URL, and writes them back.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {formatComparison, parseComparison} from "../../lib/compare/link.js";
@@ -14,25 +14,29 @@ import {
 import {today} from "../today.js";
 import type {ScenarioStore} from "./store.js";
 
-const BASELINE = "p.baseline";
+const BASELINE_PARAMETER = "p.baseline";
 
+/** The scenario and baseline in the page's URL, with any problems found while parsing them. */
 export interface OpenedAddress extends ParsedScenarioLink {
   readonly baseline: ScenarioInput;
 }
 
-/** @param fallback the scenario of an address without a query */
+/** Parses the scenario and its baseline from the page's URL. Both are `fallback` if the URL has no query. */
 export function readAddress(catalog: Catalog, fallback: ScenarioInput): OpenedAddress {
   if (!location.search) return {input: fallback, problems: [], baseline: fallback};
 
-  const opened = readScenario(catalog);
-  const query = new URLSearchParams(location.search).get(BASELINE);
-  if (!query) return {...opened, baseline: opened.input};
+  const parsed = readScenario(catalog);
+  const query = new URLSearchParams(location.search).get(BASELINE_PARAMETER);
+  if (!query) return {...parsed, baseline: parsed.input};
 
   const {input: baseline, problems} = parseLink(query, catalog);
-  return {...opened, baseline, problems: [...opened.problems, ...problems.map((problem) => `Baseline: ${problem}`)]};
+  return {...parsed, baseline, problems: [...parsed.problems, ...problems.map((problem) => `Baseline: ${problem}`)]};
 }
 
-/** A comparison link opens its selected plan. Its first plan is the baseline, and the decision memo shows all in the link's order. */
+/**
+ * Parses the scenario in the URL. A comparison link is rewritten to open its selected plan, with its first plan as the
+ * baseline. The decision memo then shows all of the plans in the link's order.
+ */
 function readScenario(catalog: Catalog): ParsedScenarioLink {
   const {comparison, problems, readings} = parseComparison(location.search, catalog);
   if (!comparison.scenarios.length) return parseLink(location.search, catalog);
@@ -42,18 +46,19 @@ function readScenario(catalog: Catalog): ParsedScenarioLink {
   const parameters = [
     reason && `d.reason=${encodeURIComponent(reason)}`,
     others && `d.with=${encodeURIComponent(others)}`,
-    pick > 0 && `${BASELINE}=${encodeURIComponent(formatLink(scenarios[0] ?? {}, catalog).slice(1))}`
+    pick > 0 && `${BASELINE_PARAMETER}=${encodeURIComponent(formatLink(scenarios[0] ?? {}, catalog).slice(1))}`
   ];
   const query = withPageParameters(formatLink(scenarios[pick] ?? {}, catalog), parameters.filter(Boolean).join("&"));
   replaceQuery(query);
   return {...parseLink(query, catalog), problems, readings: readings[pick] ?? []};
 }
 
+/** Writes the store's scenario to the page's URL, along with the baseline if it differs. */
 export function writeAddress(store: ScenarioStore): void {
   replaceQuery(formatQuery(store, (input) => input));
 }
 
-/** Returns the address to share. It names the start month, so that its deadlines stay the same whenever it is opened. */
+/** Returns the URL to share. It includes the start month, so that deadlines stay the same whenever it is opened. */
 export function formatSharedAddress(store: ScenarioStore): string {
   const query = formatQuery(store, (input) => pinStartDate(input, store.catalog, today()));
   return location.origin + location.pathname + query + location.hash;
@@ -63,9 +68,9 @@ function formatQuery(store: ScenarioStore, prepare: (input: ScenarioInput) => Sc
   const link = (input: ScenarioInput) => formatLink(prepare(input), store.catalog);
   const others = extractPageParameters(location.search)
     .split("&")
-    .filter((parameter) => parameter && !parameter.startsWith(`${BASELINE}=`));
+    .filter((parameter) => parameter && !parameter.startsWith(`${BASELINE_PARAMETER}=`));
   const baseline = store.differsFromBaseline
-    ? [`${BASELINE}=${encodeURIComponent(link(store.baseline).slice(1))}`]
+    ? [`${BASELINE_PARAMETER}=${encodeURIComponent(link(store.baseline).slice(1))}`]
     : [];
   return withPageParameters(link(store.value), [...others, ...baseline].join("&"));
 }

@@ -1,8 +1,8 @@
-/** Keeps the scenarios that the decision memo compares in the page's address, so that they follow links and are shared. */
+// Keeps the scenarios that the decision memo compares in the page's URL, so that links carry them along.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
-import {formatComparison, parseComparison} from "../../lib/compare/link.js";
+import {formatComparison, type ParsedComparison, parseComparison} from "../../lib/compare/link.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatLink} from "../../lib/scenario/link.js";
 import {setParameter} from "../kept.js";
@@ -11,13 +11,15 @@ import {remember, remembered} from "../storage.js";
 const PARAMETER = "d.with";
 const listeners = new Set<() => void>();
 
-/** Reads the alternatives of the address. Only an address without a query falls back on the browser's last comparison. */
-export function readAlternatives(catalog: Catalog): ReturnType<typeof parseComparison> {
+/**
+ * Reads the scenarios to compare from the URL. If the URL has no query, it uses the last comparison in browser storage.
+ */
+export function readAlternatives(catalog: Catalog): ParsedComparison {
   const query = location.search ? new URLSearchParams(location.search).get(PARAMETER) : remembered("comparison");
   return parseComparison(query ?? "", catalog);
 }
 
-/** Replaces the alternatives. If there are more than a comparison can hold, the newest are kept. */
+/** Replaces the scenarios that the decision memo compares. If there are too many, it keeps the newest. */
 export function setAlternatives(inputs: readonly ScenarioInput[], catalog: Catalog): void {
   const distinct = new Map(inputs.map((input) => [formatLink(input, catalog), input]));
   const query = formatComparison(
@@ -29,11 +31,13 @@ export function setAlternatives(inputs: readonly ScenarioInput[], catalog: Catal
   for (const listener of listeners) listener();
 }
 
+/** Adds a scenario to the decision memo's comparison. */
 export function addAlternative(input: ScenarioInput, catalog: Catalog): void {
   const linked = location.search ? readAlternatives(catalog).comparison.scenarios : [];
   setAlternatives([...linked, input], catalog);
 }
 
+/** Registers a listener that runs whenever the compared scenarios change. */
 export function onAlternativesChange(listener: () => void): void {
   listeners.add(listener);
 }

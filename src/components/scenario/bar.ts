@@ -1,4 +1,4 @@
-/** The input bar on top of every page: scale tier presets, the two fleet sliders and shortcuts into the settings. */
+// Builds the input bar at the top of every page: scale tier presets, two fleet sliders and shortcuts to the settings.
 
 import type {SliderKind} from "../../lib/plan/design-zones.js";
 import {type FieldKey, fields, type Scenario} from "../../lib/scenario/fields.js";
@@ -15,14 +15,17 @@ import {designZones} from "../draws.js";
 import {type FleetSlider, fleetSlider} from "./slider.js";
 import type {ScenarioStore} from "./store.js";
 
+/**
+ * Creates the input bar and keeps it in sync with the store. `settings` is the button that opens the Settings drawer.
+ */
 export function inputBar(store: ScenarioStore, editField: (key: FieldKey) => void, settings: HTMLElement): HTMLElement {
-  const sliders = fleetSliders(store, editField);
-  const presets = presetButtons(store, sliders.recenter);
-  const shortcuts = settingShortcuts(editField);
+  const sliders = createFleetSliders(store, editField);
+  const presets = createPresetButtons(store, sliders.recenter);
+  const shortcuts = createSettingShortcuts(editField);
 
   const show = () => {
     const scenario = completeScenario(store.value, store.catalog);
-    for (const part of [sliders, presets, shortcuts]) part.show(scenario);
+    for (const control of [sliders, presets, shortcuts]) control.show(scenario);
   };
   store.on("change", show);
   store.on("baseline", show);
@@ -38,7 +41,7 @@ export function inputBar(store: ScenarioStore, editField: (key: FieldKey) => voi
   );
 }
 
-function presetButtons(store: ScenarioStore, onApply: () => void) {
+function createPresetButtons(store: ScenarioStore, onApply: () => void) {
   const labels = Object.fromEntries(scaleTierPresets.map(({id, label}) => [id, label]));
   const element = segmentedControl("Scale tier", labels, undefined, (id) => {
     const preset = scaleTierPresets.find((candidate) => candidate.id === id);
@@ -52,11 +55,11 @@ function presetButtons(store: ScenarioStore, onApply: () => void) {
   return {element, show};
 }
 
-function settingShortcuts(editField: (key: FieldKey) => void) {
+function createSettingShortcuts(editField: (key: FieldKey) => void) {
   const describe: Partial<Record<FieldKey, (scenario: Scenario) => string>> = {
     regions: ({regions}) => formatCount(regions.length, "regions"),
     mode: describeGrowth,
-    provider: (scenario) => `${getInfrastructureOption(scenario).name}, ${shortPlatformName(scenario)}`
+    provider: (scenario) => `${getInfrastructureOption(scenario).name}, ${formatShortPlatformName(scenario)}`
   };
   const keys = Object.keys(describe) as FieldKey[];
   const elements = keys.map((key) => button("", () => editField(key), "shortcut"));
@@ -69,15 +72,17 @@ function settingShortcuts(editField: (key: FieldKey) => void) {
   return {elements, show};
 }
 
-function shortPlatformName(scenario: Scenario): string {
+function formatShortPlatformName(scenario: Scenario): string {
   return getOptionLabel(fields.platform, resolvePlatformId(scenario)).replace(/^GitOps with | Pro or Ultimate$/, "");
 }
 
-/** The cluster and machine sliders. While they are linked, changing the clusters keeps the machines per cluster. */
-function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) {
+/**
+ * Creates the cluster and machine sliders. While they are linked, the number of machines per cluster stays constant.
+ */
+function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) {
   const {catalog} = store;
   let isLinked = true;
-  /** The last fleet that the cluster slider did not produce. Scaling from it avoids rounding drift. */
+  /** The anchor is the last fleet that the cluster slider did not produce. Scaling from it avoids rounding drift. */
   let anchor = completeScenario(store.value, catalog);
   let isScaling = false;
 
@@ -94,7 +99,7 @@ function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) 
     return problem;
   }
 
-  /** Settling also updates the zones, which a slider clears when it gets a new range. */
+  /** Refreshes the zones, which a slider clears when it gets a new range. Settling the store also refreshes them. */
   function onRelease(): void {
     if (store.isSettled) updateZones();
     else store.settle();
@@ -117,8 +122,8 @@ function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) 
     if (!isScaling) anchor = scenario;
     const baseline = completeScenario(store.baseline, catalog);
     const isDisabled = scenario.classes.length > 0; // the fleet is the sum of its profiles
-    clusters.show({value: scenario.clusters, baseline: baseline.clusters, least: 1, isDisabled});
-    machines.show({value: scenario.machines, baseline: baseline.machines, least: scenario.clusters, isDisabled});
+    clusters.show({value: scenario.clusters, baseline: baseline.clusters, minValue: 1, isDisabled});
+    machines.show({value: scenario.machines, baseline: baseline.machines, minValue: scenario.clusters, isDisabled});
 
     link.hidden = isDisabled;
     profiles.hidden = !isDisabled;
@@ -150,7 +155,9 @@ function fleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) 
   };
   for (const {element} of [clusters, machines]) element.addEventListener("input", pinDraft, {capture: true});
 
-  /** Pinning redraws the slider at its old position, so the dragged position is restored afterward. */
+  /**
+   * Pins the baseline and then restores the dragged position, because pinning redraws the slider at its old position.
+   */
   function pinBeforeDrag(slider: HTMLInputElement): void {
     const dragged = slider.value;
     store.setBaseline(store.value);

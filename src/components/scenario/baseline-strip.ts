@@ -1,4 +1,4 @@
-/** The strip below the input bar, which names the baseline and lists the settings that differ from it. */
+// Builds the strip below the input bar, which names the baseline and lists the settings that differ from it.
 
 import {describeScenarioChanges} from "../../lib/scenario/describe-changes.js";
 import {withoutExampleSettings} from "../../lib/scenario/scale-tiers.js";
@@ -14,6 +14,7 @@ const HINTS = {
 };
 const TITLES = {example: "XL example", draft: "New plan", baseline: "Baseline"};
 
+/** Creates the strip that summarizes changes from the baseline, with buttons to reset to it or pin a new one. */
 export function baselineStrip(store: ScenarioStore): HTMLElement {
   const title = el("b", "");
   const fleet = el("span", "");

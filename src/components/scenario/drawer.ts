@@ -1,4 +1,4 @@
-/** The Settings drawer, which opens beside the results. Its contents load when it first opens. */
+// Builds the Settings drawer, which opens next to the results. Its contents load when it first opens.
 
 import {getFieldElementId} from "../../lib/scenario/field-kinds.js";
 import {type FieldKey, fields} from "../../lib/scenario/fields.js";
@@ -6,6 +6,7 @@ import {button, el} from "../dom.js";
 import type {SettingsPanel} from "../settings/panel.js";
 import type {ScenarioStore} from "./store.js";
 
+/** The Settings drawer's element, together with the button that opens and closes it. */
 export interface Drawer {
   readonly element: HTMLElement;
   readonly toggle: HTMLButtonElement;
@@ -13,6 +14,7 @@ export interface Drawer {
   readonly edit: (key: FieldKey) => void;
 }
 
+/** Creates the Settings drawer in its closed state. */
 export function settingsDrawer(store: ScenarioStore): Drawer {
   const toggle = button("Settings", () => (element.hidden ? open() : close()));
   const closeButton = Object.assign(button("×", close, "quiet"), {ariaLabel: "Close settings"});

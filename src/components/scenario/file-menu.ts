@@ -1,4 +1,4 @@
-/** The File menu and the Share button in the site header. */
+// Builds the File menu and the Share button in the site header.
 
 import {pinStartDate} from "../../lib/growth/fleet.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
@@ -14,17 +14,17 @@ import {formatSharedAddress} from "./address.js";
 import {addAlternative} from "./alternatives.js";
 import type {ScenarioStore} from "./store.js";
 
-/** @param load opens a scenario as the new baseline and reports what could not be read */
+/** Creates the File menu. It calls `load` to open a scenario as the new baseline and report any parsing problems. */
 export function fileMenu(
   store: ScenarioStore,
   load: (opened: ParsedScenarioLink, message: string) => void
 ): HTMLElement {
   const {catalog} = store;
-  const pinned = (): ScenarioInput => pinStartDate(store.value, catalog, today());
+  const getPinnedScenario = (): ScenarioInput => pinStartDate(store.value, catalog, today());
 
   function saveFile(): void {
     const name = fileName("scenario", completeScenario(store.value, catalog), "json");
-    save(name, formatScenarioFile(pickNonDefaultFields(pinned(), catalog)), "application/json");
+    save(name, formatScenarioFile(pickNonDefaultFields(getPinnedScenario(), catalog)), "application/json");
     store.notify(`Saved as ${name}.`);
   }
 
@@ -38,21 +38,23 @@ export function fileMenu(
 
   function saveForComparison(): void {
     try {
-      store.notify(`Saved as "${saveScenario(pinned(), catalog)}". It is now an option in the decision memo.`);
-      addAlternative(pinned(), catalog);
+      store.notify(
+        `Saved as "${saveScenario(getPinnedScenario(), catalog)}". It is now an option in the decision memo.`
+      );
+      addAlternative(getPinnedScenario(), catalog);
     } catch (error) {
       store.notify(`Could not save: ${getErrorMessage(error)}.`);
     }
   }
 
-  const last = remembered("last");
-  const restoreLast = () => load(parseStoredLink(last, catalog), "Restored your last plan.");
+  const lastLink = remembered("last");
+  const restoreLast = () => load(parseStoredLink(lastLink, catalog), "Restored your last plan.");
   const element = menu(
     "File",
     button("Save to file", saveFile),
     fileButton("Open file", "Scenario file", openFile),
     button("Save for comparison", saveForComparison),
-    ...(last ? [button("Restore last plan", restoreLast)] : []),
+    ...(lastLink ? [button("Restore last plan", restoreLast)] : []),
     button("Print or save as PDF", () => print()),
     button("Undo", () => store.undo()),
     button("Redo", () => store.redo()),
@@ -66,6 +68,7 @@ export function fileMenu(
   return element;
 }
 
+/** Creates a button that copies a link to the current scenario and its baseline. */
 export function shareButton(store: ScenarioStore): HTMLElement {
   return button("Share", async () => {
     store.settle();

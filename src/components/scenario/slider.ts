@@ -1,4 +1,4 @@
-/** A fleet slider: a number box, a range around the fleet, the baseline's position and the design changes along the track. */
+// Builds a fleet slider: a number box and a track that marks the baseline and the sizes at which the design changes.
 
 import type {DesignZone} from "../../lib/plan/design-zones.js";
 import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/scenario/field-kinds.js";
@@ -8,14 +8,16 @@ import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/
 import {type Child, deferred, el} from "../dom.js";
 import {typedBox} from "../inputs.js";
 
+/** The values that a fleet slider displays. */
 export interface SliderState {
   readonly value: number;
   readonly baseline: number;
-  /** The smallest value that is valid with the other settings. */
-  readonly least: number;
+  /** This is the smallest value that is valid with the other settings. */
+  readonly minValue: number;
   readonly isDisabled: boolean;
 }
 
+/** A slider for the number of clusters or machines, with the methods that update it. */
 export interface FleetSlider {
   readonly element: HTMLElement;
   readonly range: () => SliderRange;
@@ -30,16 +32,17 @@ interface SliderOptions {
   /** Receives each new value; `undefined` means the default. Returns why the value was rejected, or "". */
   readonly onInput: (value: number | undefined) => string;
   readonly onRelease: () => void;
-  /** Shown at the end of the label row. */
+  /** This content appears at the end of the label row. */
   readonly extra?: Child;
 }
 
-/** The share of the track that a zone must cover for each form of its label. Only the widest zone names the unit. */
+/** A zone must cover this fraction of the track to get each form of label. Only the widest zone names the unit. */
 const LABEL_SHARE = {full: 0.45, short: 0.28, number: 0.06};
 
+/** Creates a slider and a number box for the fleet's cluster count or machine count. */
 export function fleetSlider(key: "clusters" | "machines", options: SliderOptions): FleetSlider {
   const field = fields[key];
-  let state: SliderState = {value: 0, baseline: 0, least: field.min, isDisabled: false};
+  let state: SliderState = {value: 0, baseline: 0, minValue: field.min, isDisabled: false};
   let range: SliderRange = {min: 1, max: 0, step: 1};
 
   const box = typedBox(field, (value) => {
@@ -58,14 +61,14 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
     "aria-label": formatFieldLabelWithUnit(field),
     "aria-description": field.help
   });
-  input.addEventListener("input", () => options.onInput(Math.max(state.least, input.valueAsNumber)));
+  input.addEventListener("input", () => options.onInput(Math.max(state.minValue, input.valueAsNumber)));
   input.addEventListener("change", () => {
     if (input.valueAsNumber === range.min || input.valueAsNumber === range.max) recenter();
     options.onRelease();
   });
 
   function recenter(): void {
-    range = computeSliderRange(state.value, state.least, field.max);
+    range = computeSliderRange(state.value, state.minValue, field.max);
     Object.assign(input, range);
     zones.replaceChildren();
     render();
@@ -92,20 +95,20 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
     pin.style.setProperty("--position", String(position));
   }
 
-  function showZones(found: readonly DesignZone[]): void {
-    const shares = found.map(
-      ({from}, index) => ((found[index + 1]?.from ?? range.max) - from) / (range.max - range.min)
+  function showZones(newZones: readonly DesignZone[]): void {
+    const shares = newZones.map(
+      ({from}, index) => ((newZones[index + 1]?.from ?? range.max) - from) / (range.max - range.min)
     );
     const widest = shares.indexOf(Math.max(...shares));
-    const segments = found.map(({managementClusters}, index) => {
+    const segments = newZones.map(({managementClusters}, index) => {
       const share = shares[index] ?? 0;
-      return el("span", {style: `flex-grow: ${share}`}, zoneLabel(managementClusters, share, index === widest));
+      return el("span", {style: `flex-grow: ${share}`}, formatZoneLabel(managementClusters, share, index === widest));
     });
     zones.replaceChildren(...segments);
     zones.ariaBusy = null;
 
-    const marks = found.map(({from, managementClusters}) => `${managementClusters} from ${formatNumber(from)}`);
-    input.title = found.length ? `Management clusters: ${marks.join("; ")} ${key}` : "";
+    const marks = newZones.map(({from, managementClusters}) => `${managementClusters} from ${formatNumber(from)}`);
+    input.title = newZones.length ? `Management clusters: ${marks.join("; ")} ${key}` : "";
   }
 
   const label = el("label", {for: box.control.id}, options.label);
@@ -118,7 +121,7 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
   return {element, range: () => range, show, recenter, showZones};
 }
 
-function zoneLabel(managementClusters: number, share: number, isWidest: boolean): string {
+function formatZoneLabel(managementClusters: number, share: number, isWidest: boolean): string {
   if (isWidest && share >= LABEL_SHARE.full) return formatCount(managementClusters, "management clusters");
   if (isWidest && share >= LABEL_SHARE.short) return formatCount(managementClusters, "mgmt clusters");
   return share >= LABEL_SHARE.number ? String(managementClusters) : "";

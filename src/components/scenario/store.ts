@@ -1,4 +1,4 @@
-/** Holds the scenario of a page and its baseline, with undo history. The inputs write to it and the page's cells read from it. */
+// Holds a page's scenario and baseline, with undo history. The inputs write to it, and the page's cells read from it.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
@@ -22,14 +22,15 @@ interface StoreEvents {
 const SETTLE_MS = 300;
 const MAX_UNDO_STEPS = 200;
 
+/** Stores the scenario, its baseline and the undo history, and notifies listeners when they change. */
 export class ScenarioStore {
   readonly catalog: Catalog;
   #value: ScenarioInput;
   #settledValue: ScenarioInput;
   #baseline: ScenarioInput;
-  /** While a new plan is being entered, the scenario and baseline that Undo returns to. */
+  /** While a new plan is being entered, this holds the scenario and baseline that Undo returns to. */
   #beforeDraft: {readonly value: ScenarioInput; readonly baseline: ScenarioInput} | undefined;
-  #timer: ReturnType<typeof setTimeout> | undefined;
+  #timer: NodeJS.Timeout | undefined;
   readonly #past: ScenarioInput[] = [];
   readonly #future: ScenarioInput[] = [];
   readonly #listeners = new Map<keyof StoreEvents, Set<unknown>>();
@@ -57,12 +58,15 @@ export class ScenarioStore {
     return this.#differ(this.#value, this.#baseline);
   }
 
-  /** Whether the user is still entering a new plan. The baseline then follows the scenario, so no deltas are shown. */
+  /**
+   * Returns whether the user is still entering a new plan. The baseline then follows the scenario, so there are no
+   * deltas.
+   */
   get isDraft(): boolean {
     return this.#beforeDraft !== undefined;
   }
 
-  /** Whether the baseline is the example fleet that the site opens with. */
+  /** Returns whether the baseline is the example fleet that the site opens with. */
   get isExample(): boolean {
     return !this.isDraft && !this.#differ(this.#baseline, openingScenario);
   }
@@ -79,14 +83,16 @@ export class ScenarioStore {
     this.replace({...this.#value, ...changes}, message);
   }
 
-  /** Changes some settings like `set`, but returns the reason for a rejection instead of announcing it. It returns "" on success. */
+  /** Changes some settings without showing a message. Returns why they were rejected, or "" on success. */
   trySet(changes: ScenarioChanges): string {
     const {problem} = this.#check({...this.#value, ...changes});
     if (!problem) this.set(changes);
     return problem;
   }
 
-  /** Replaces the whole scenario. With a message, the change is one undo step, which the message offers to take back. */
+  /**
+   * Replaces the whole scenario. If there is a message, the change is one undo step and the message offers to undo it.
+   */
   replace(next: ScenarioChanges, message = ""): void {
     const {input, problem} = this.#check(next);
     if (problem) {

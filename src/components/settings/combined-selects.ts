@@ -1,4 +1,4 @@
-/** Selects that ask one question and set several fields: provider, platform, control plane type and growth model. */
+// Defines the selects that set several fields at once: provider, platform, control plane type and growth model.
 
 import {hostedFlavours, platformIds} from "../../lib/catalog/vocabulary.js";
 import {fields, type Scenario} from "../../lib/scenario/fields.js";
@@ -10,7 +10,7 @@ import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {upperFirst} from "../../lib/text/format.js";
 import type {SelectOptions} from "../inputs.js";
 
-/** Offers each provider, and each cloud with its managed Kubernetes. Leaving a managed service resets everything that it set. */
+/** This select lists each provider and managed Kubernetes service. Switching resets what the previous option set. */
 const provider: SelectOptions = {
   label: fields.provider.label,
   help: "The Cluster API provider that creates the machines.",
@@ -33,7 +33,7 @@ interface PlatformChoice {
   readonly edition?: Scenario["edition"];
 }
 
-/** Each NKP edition is a platform of its own, so that the edition is asked only once. */
+/** Each NKP edition is listed as a separate platform, so that the edition needs no select. */
 const platformChoices = platformIds.flatMap((id): PlatformChoice[] => {
   const name = getOptionLabel(fields.platform, id);
   if (id !== "nkp") return [{id, name, platform: id, ...(id === "nkp-starter" && {edition: "starter"})}];
@@ -48,7 +48,7 @@ function findPlatformChoice(scenario: Scenario): PlatformChoice | undefined {
   return platformChoices.find(({platform, edition}) => platform === id && edition === scenario.edition);
 }
 
-/** Whether a link or a file has set an NKP edition that the platform select cannot show. */
+/** Returns whether a link or a file has set an NKP edition that the platform select cannot show. */
 export const hasSeparateEdition = (scenario: Scenario): boolean =>
   scenario.edition !== "none" && !findPlatformChoice(scenario);
 
@@ -75,7 +75,7 @@ const platform: SelectOptions = {
   }
 };
 
-/** Without cluster profiles, this also decides whether workload clusters have control plane machines. */
+/** Without cluster profiles, this select also decides whether workload clusters have control plane machines. */
 const controlPlaneType: SelectOptions = {
   label: fields.hostedControlPlanes.label,
   help: "Where the workload clusters' control planes run: on their own machines, in a cloud service, or as pods on the management cluster.",
@@ -110,4 +110,5 @@ const growthModel: SelectOptions = {
   }
 };
 
+/** Maps a scenario field to the select that edits it together with its related fields. */
 export const combinedSelects = {provider, platform, hostedControlPlanes: controlPlaneType, mode: growthModel};

@@ -1,4 +1,4 @@
-/** Renders one cell of a form: a text box, a select or a group of checkboxes, with its caption. */
+// Renders one cell of a form: a text box, a select or a group of checkboxes, with its caption.
 
 import {
   type FormColumn,
@@ -9,9 +9,10 @@ import {
 import {el} from "../dom.js";
 import {setOptions} from "../inputs.js";
 
+/** One input of a settings form, with its caption and the methods that read and update it. */
 export interface FormCell {
   readonly element: HTMLElement;
-  /** The element that receives the focus and is marked if it is invalid. */
+  /** This element receives the focus, and is marked when its value is invalid. */
   readonly control: HTMLElement;
   readonly read: () => string;
   /** Updates the cell in place, so that it keeps the focus. */
@@ -23,8 +24,10 @@ type Control = Pick<FormCell, "control" | "read"> & {
   readonly extra?: HTMLElement;
 };
 
+/** Creates the text box, select or checkbox group that a form column specifies. */
 export function formCell({control: kind}: FormColumn): FormCell {
-  const {control, read, write, extra} = kind === "select" ? select() : kind === "checkboxes" ? checkboxes() : textBox();
+  const {control, read, write, extra} =
+    kind === "select" ? createSelect() : kind === "checkboxes" ? createCheckboxes() : createTextBox();
   const caption = el("span", "caption");
   const element = el(kind === "checkboxes" ? "div" : "label", "cell", caption, control, extra);
 
@@ -41,7 +44,7 @@ export function formCell({control: kind}: FormColumn): FormCell {
 
 let datalistCount = 0;
 
-function textBox(): Control {
+function createTextBox(): Control {
   const control = el("input", {type: "text", autocomplete: "off", spellcheck: "false"});
   const suggestions = el("datalist", {id: `suggestions-${++datalistCount}`});
   const write = ({options = [], placeholder = ""}: FormColumn, text: string) => {
@@ -54,8 +57,8 @@ function textBox(): Control {
   return {control, read: () => control.value, write, extra: suggestions};
 }
 
-/** A value that is not among the options, such as another provider's quota, is listed under its own name. */
-function select(): Control {
+/** Creates a select. A value that is not among the options, such as another provider's quota, is added to the list. */
+function createSelect(): Control {
   const control = el("select", "");
   const write = ({options = []}: FormColumn, text: string) => {
     const unlisted: FormOption[] = options.some(([value]) => value === text) ? [] : [[text, text]];
@@ -66,17 +69,17 @@ function select(): Control {
   return {control, read: () => control.value, write};
 }
 
-function checkboxes(): Control {
+function createCheckboxes(): Control {
   const control = el("div", {class: "checkboxes", role: "group"});
   const boxes = () => [...control.querySelectorAll("input")];
-  const valuesOf = (inputs: readonly HTMLInputElement[]) => joinCheckedValues(inputs.map(({value}) => value));
+  const joinValues = (inputs: readonly HTMLInputElement[]) => joinCheckedValues(inputs.map(({value}) => value));
 
   const write = ({options = []}: FormColumn, text: string) => {
-    if (valuesOf(boxes()) !== joinCheckedValues(options.map(([value]) => value))) {
+    if (joinValues(boxes()) !== joinCheckedValues(options.map(([value]) => value))) {
       const labels = options.map(([value, name]) => el("label", "", el("input", {type: "checkbox", value}), name));
       control.replaceChildren(...labels);
     }
     for (const box of boxes()) box.checked = splitCheckedValues(text).includes(box.value);
   };
-  return {control, read: () => valuesOf(boxes().filter(({checked}) => checked)), write};
+  return {control, read: () => joinValues(boxes().filter(({checked}) => checked)), write};
 }

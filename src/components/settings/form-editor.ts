@@ -1,4 +1,4 @@
-/** Renders the form of a structured setting. Invalid rows stay as they were typed, and the plan keeps the last valid value. */
+// Renders the form of a structured setting. Invalid rows stay as typed, and the plan keeps the last valid value.
 
 import {
   type FormCellAddress,
@@ -12,6 +12,7 @@ import {button, el} from "../dom.js";
 import {type ApplyChanges, errorMessage, type FieldInput, TYPING_PAUSE_MS} from "../inputs.js";
 import {type FormCell, formCell} from "./form-cell.js";
 
+/** Creates the editor for a setting with several values, such as the list of regions, and applies valid edits. */
 export function formEditor(form: SettingForm, help: string, apply: ApplyChanges): FieldInput {
   const {label, layout, list} = form;
   const body = el("div", "form-rows");
@@ -22,10 +23,10 @@ export function formEditor(form: SettingForm, help: string, apply: ApplyChanges)
   let context: FormContext;
   let rows: readonly FormRow[] = [];
   const cells: FormCell[][] = [];
-  /** The rows of the scenario when it was last shown. The form is reloaded only if something else changes them. */
+  /** This is the JSON of the scenario's rows when last shown. The form reloads only if something else changes them. */
   let savedRows = "";
   let isApplying = false;
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  let timer: NodeJS.Timeout | undefined;
 
   /** Applies the rows to the scenario, and returns the error if they are invalid. */
   function applyRows(): FormError | undefined {
@@ -162,8 +163,8 @@ export function formEditor(form: SettingForm, help: string, apply: ApplyChanges)
   }
 
   const title = el("span", "form-title", label);
-  const parts = layout === "inline" ? [title, body, hint] : [title, hint, body, add];
-  const element = el("div", {class: `form as-${layout}`, role: "group", "aria-label": label}, parts, message);
+  const children = layout === "inline" ? [title, body, hint] : [title, hint, body, add];
+  const element = el("div", {class: `form as-${layout}`, role: "group", "aria-label": label}, children, message);
   element.addEventListener("paste", pasteTable);
   if (!form.hint) element.title = help;
   return Object.assign(element, {show});

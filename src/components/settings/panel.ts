@@ -1,4 +1,4 @@
-/** The contents of the Settings drawer: the common inputs first, and the rest in folded groups. */
+// Builds the contents of the Settings drawer: the common inputs first, and the rest in collapsed groups.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {describeSettingValue} from "../../lib/scenario/describe-changes.js";
@@ -17,7 +17,7 @@ import type {ScenarioStore} from "../scenario/store.js";
 import {combinedSelects, hasSeparateEdition} from "./combined-selects.js";
 import {formEditor} from "./form-editor.js";
 
-/** The inputs at the top of the drawer, in blocks of related settings. */
+/** These inputs appear at the top of the drawer, in blocks of related settings. */
 const commonBlocks: readonly (readonly FieldKey[])[] = [
   ["provider", "platform", "edition", "hostedControlPlanes", "basis", "headroomPercent"],
   ["mode", "growthPercent", "to", "clustersNumber", "milestones", "by"],
@@ -27,14 +27,17 @@ const commonBlocks: readonly (readonly FieldKey[])[] = [
   ["currency"]
 ];
 
-/** Fields that are edited through the input of another field. */
+/** Maps each field that has no input to the field whose input also edits it. */
 const editedWith: Partial<Record<FieldKey, FieldKey>> = {clustersPercent: "growthPercent", per: "mode"};
 const inInputBar: readonly FieldKey[] = ["clusters", "machines"];
 
 const forms: Partial<Record<FieldKey, SettingForm>> = {...amountForms, ...fleetForms, ...unitForms};
 const selects: Partial<Record<FieldKey, SelectOptions>> = combinedSelects;
 
-/** Descriptions for forms without a hint. The help of these fields describes the syntax of flags and links. */
+/**
+ * These descriptions replace the help of some fields, which describes the syntax of flags and links instead of the
+ * form.
+ */
 const formHelp: Partial<Record<FieldKey, string>> = {
   regions: "Each region's share of the fleet. The first region also hosts any fleet-wide services, such as Thanos.",
   growthPercent: "Growth in workload clusters. Use a negative rate for a shrinking fleet.",
@@ -48,11 +51,12 @@ const importButtons = {
   milestones: "Import spreadsheet"
 };
 
+/** The contents of the Settings drawer, with the methods that update and focus its inputs. */
 export interface SettingsPanel {
   readonly element: HTMLElement;
   /** Brings the inputs up to date with the scenario. */
   readonly show: () => void;
-  /** Unfolds the input of a field and focuses it. */
+  /** Expands the group that contains a field's input, and focuses the input. */
   readonly focus: (key: FieldKey) => void;
 }
 
@@ -62,9 +66,10 @@ interface Setting {
   readonly note: HTMLElement;
 }
 
+/** Creates the inputs for all scenario settings. By default, it hides those that have no effect on the current plan. */
 export function settingsPanel(store: ScenarioStore): SettingsPanel {
   const settings = new Map<FieldKey, Setting>();
-  /** The settings that a link or a search has asked for. They stay visible even if they have no effect. */
+  /** A link or a search result has opened these settings, so they stay visible even if they have no effect. */
   const requested = new Set<FieldKey>();
   const changed = el("ul", {class: "changes", "aria-label": "Changed settings"});
   const changedTitle = el("summary", "");
@@ -80,7 +85,7 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
     return element;
   }
 
-  function foldedGroup(group: FieldGroup): HTMLElement {
+  function createCollapsedGroup(group: FieldGroup): HTMLElement {
     const keys = listFieldsInGroup(group).filter(
       (key) => !settings.has(key) && !editedWith[key] && !inInputBar.includes(key)
     );
@@ -92,19 +97,19 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
     const scenario = completeScenario(input, store.catalog);
     const hasBook = catalog.prices?.id === scenario.priceBook;
     const context: FormContext = {scenario, input, catalog: hasBook ? catalog : store.catalog};
-    const set = pickNonDefaultFields(input, store.catalog);
+    const nonDefaultFields = pickNonDefaultFields(input, store.catalog);
 
     for (const [key, setting] of settings) {
       const reason = explainWhySettingHasNoEffect(key, context);
-      const isWanted = showsAll.checked || (key in set && key in input) || requested.has(key);
+      const isWanted = showsAll.checked || (key in nonDefaultFields && key in input) || requested.has(key);
       setting.input.show(context);
       setting.note.textContent = reason && `No effect on this plan. ${reason}`;
       setting.element.hidden = key === "edition" ? !hasSeparateEdition(scenario) : Boolean(reason) && !isWanted;
     }
-    for (const part of element.querySelectorAll<HTMLElement>(":scope > details:has(.setting), .block"))
-      part.hidden = !part.querySelector(".setting:not([hidden])");
+    for (const section of element.querySelectorAll<HTMLElement>(":scope > details:has(.setting), .block"))
+      section.hidden = !section.querySelector(".setting:not([hidden])");
 
-    showChanged(Object.keys(set) as FieldKey[], context);
+    showChanged(Object.keys(nonDefaultFields) as FieldKey[], context);
     if (!hasBook) loadPrices();
   }
 
@@ -130,8 +135,8 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
     changed.replaceChildren(...items);
   }
 
-  function focus(wanted: FieldKey): void {
-    const key = wanted === "edition" ? "platform" : (editedWith[wanted] ?? wanted);
+  function focus(requestedKey: FieldKey): void {
+    const key = requestedKey === "edition" ? "platform" : (editedWith[requestedKey] ?? requestedKey);
     requested.add(key);
     show();
 
@@ -146,7 +151,7 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
     "div",
     "settings",
     el("div", "common", blocks),
-    fieldGroupNames.map(foldedGroup),
+    fieldGroupNames.map(createCollapsedGroup),
     el("details", "", changedTitle, changed),
     el(
       "p",
