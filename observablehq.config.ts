@@ -1,3 +1,5 @@
+// Configures Observable Framework: the site's pages, header, footer and heading layout.
+
 import {type RewriteStep, replaceRequired} from "./scripts/rewrite.js";
 import {movedPages} from "./src/components/moved.js";
 import {pageAt, type SitePage, sitePages} from "./src/components/site-pages.js";
@@ -21,28 +23,28 @@ export default {
   sidebar: false,
   toc: false,
   pager: false,
-  preserveExtension: true, // links work on any web server, also one that does not add .html
+  preserveExtension: true, // Links then work on any web server, including one that does not add .html.
   globalStylesheets: [],
-  head: ({path}: {path: string}) => `<title>${titleOf(pageAt(path))}</title>
+  head: ({path}: {path: string}) => `<title>${formatDocumentTitle(pageAt(path))}</title>
 <link rel="icon" href="${icon}">
 <script>document.documentElement.lang = "en"; document.querySelector("meta[name=viewport]").content = "width=device-width, initial-scale=1";</script>
 <script type="module" src="/components/site.js"></script>`,
-  header: ({path}: {path: string}) => headerOf(pageAt(path)),
-  markdownIt: withAnswer,
+  header: ({path}: {path: string}) => renderHeader(pageAt(path)),
+  markdownIt: groupPageHeading,
   footer: `<a href="/pages/measurements">Sources and methodology</a>. Headroom is an independent project, not affiliated with or endorsed by Nutanix, Inc. Nutanix, NKP, Prism and AHV are trademarks of Nutanix, Inc., used only to identify its products. NKP edition limits come from an unofficial guide. Confirm them with Nutanix.`
 };
 
-function titleOf({path, title}: SitePage): string {
+function formatDocumentTitle({path, title}: SitePage): string {
   return path ? `${title} | Headroom` : "Headroom";
 }
 
-const linkTo = ({path, question}: SitePage, name: string, isCurrent: boolean) =>
+const renderPageLink = ({path, question}: SitePage, name: string, isCurrent: boolean) =>
   `<a href="/${path}" title="${question}"${isCurrent ? ' aria-current="page"' : ""}>${name}</a>`;
 
-/** The menu: each name leads to the first of its pages. */
-function headerOf({menu, path}: SitePage): string {
-  const first = sitePages.filter((page, index) => page.menu && page.menu !== sitePages[index - 1]?.menu);
-  const links = first.map((page) => linkTo(page, page.menu ?? "", page.menu === menu));
+/** Renders the site header. Each menu entry links to the first of its pages. */
+function renderHeader({menu, path}: SitePage): string {
+  const menuPages = sitePages.filter((page, index) => page.menu && page.menu !== sitePages[index - 1]?.menu);
+  const links = menuPages.map((page) => renderPageLink(page, page.menu ?? "", page.menu === menu));
   return `<a class="skip" href="#observablehq-main">Skip to content</a>
 <nav class="site" aria-label="Pages"><a class="brand" href="/" aria-label="Headroom"><svg width="16" height="16" viewBox="0 0 16 16" fill="currentColor" aria-hidden="true"><path d="M1 15V9h4v6zM6 15V5h4v10zM11 15V1h4v14z"/></svg> <span>Headroom</span></a>
 <span class="pages">${links.join("")}</span>
@@ -63,21 +65,21 @@ interface MarkdownIt {
 }
 
 /**
- * Puts the heading of a page and its first sentences into one part, with the pages below them that share its name in the menu. Until
- * the answer is there, the heading says so.
+ * Extends the Markdown renderer to group each page's heading with its lead paragraph and with tabs for the pages in the
+ * same menu entry. A computed heading reads "Calculating…" until it has a value.
  */
-function withAnswer<Markdown extends MarkdownIt>(markdown: Markdown): Markdown {
+function groupPageHeading<Markdown extends MarkdownIt>(markdown: Markdown): Markdown {
   const {renderer} = markdown;
   const render = renderer.render.bind(renderer);
   renderer.render = (tokens, options, page) => {
     const current = pageAt(page.path);
     const pages = sitePages.filter(({menu}) => menu && menu === current.menu);
-    const links = pages.map((one) => linkTo(one, one.title, one === current));
+    const links = pages.map((sibling) => renderPageLink(sibling, sibling.title, sibling === current));
     const tabs = links.length > 1 ? `<nav class="tabs" aria-label="${current.menu}">${links.join("")}</nav>` : "";
-    return replaceRequired(pageHeading, render(tokens, options, page), (answer) => {
-      const labeled = answer.includes(CELL_MARKER)
-        ? replaceRequired(headingPlaceholder, answer, (tag) => `${tag}Calculating…`)
-        : answer;
+    return replaceRequired(pageHeading, render(tokens, options, page), (headingHtml) => {
+      const labeled = headingHtml.includes(CELL_MARKER)
+        ? replaceRequired(headingPlaceholder, headingHtml, (tag) => `${tag}Calculating…`)
+        : headingHtml;
       return `<div class="answer">${labeled}${tabs}</div>\n`;
     });
   };

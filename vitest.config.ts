@@ -1,3 +1,5 @@
+// Configures the Vitest projects, one or more for each test suite.
+
 import {freemem} from "node:os";
 import {fileURLToPath} from "node:url";
 import {defineConfig} from "vitest/config";
@@ -9,8 +11,8 @@ const siteTests = "test/site/**";
 const clusterTests = "test/cluster/**";
 
 /**
- * Has Node load the model itself. Vitest's module runner turns every imported name into a getter, which slows numeric code.
- * Watch mode needs that runner to see changes.
+ * These options let Node load the model directly. Vitest's module runner turns every imported name into a getter, which
+ * slows numeric code. Watch mode still needs that runner to detect changes.
  */
 const nativeModel = process.argv.includes("run") && {
   execArgv: ["--import", fileURLToPath(new URL("scripts/register-typescript.js", import.meta.url))],

@@ -35,7 +35,7 @@ for (const [name, measure] of Object.entries(suites)) {
 }
 process.exit();
 
-/** Checks out a commit in a temporary directory, which shares our packages and is removed when the process exits. */
+/** Checks out a commit in a temporary directory, which shares node_modules and is removed when the process exits. */
 function checkOut(commit: string): string {
   const root = join(mkdtempSync(join(tmpdir(), "headroom-")), "tree");
   execFileSync("git", ["worktree", "add", "--detach", root, commit], {stdio: "ignore"});

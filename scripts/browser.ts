@@ -1,4 +1,4 @@
-// Starts an installed Chrome or Chromium, and serves the built site to it: for tests of the site, bench.ts and screenshot.ts.
+// Launches an installed Chrome or Chromium and serves the built site, for the site tests, benchmarks and screenshots.
 
 import {once} from "node:events";
 import {existsSync} from "node:fs";
@@ -7,10 +7,10 @@ import type {AddressInfo} from "node:net";
 import {type Browser, chromium} from "playwright-core";
 import sirv from "sirv";
 
-const shell = "/usr/bin/chromium-headless-shell";
-const places = [
+const HEADLESS_SHELL_PATH = "/usr/bin/chromium-headless-shell";
+const candidatePaths = [
   process.env.CHROME_PATH,
-  shell,
+  HEADLESS_SHELL_PATH,
   "/usr/bin/chromium",
   "/usr/bin/chromium-browser",
   "/usr/bin/google-chrome",
@@ -20,7 +20,7 @@ const places = [
   "/Applications/Chromium.app/Contents/MacOS/Chromium"
 ];
 
-/** It opens pages of our own alone, and asks no host for anything. */
+/** These flags turn off background network traffic, because the browser only opens local pages. */
 const args = [
   "--disable-gpu",
   "--disable-quic",
@@ -31,27 +31,27 @@ const args = [
 ];
 
 /**
- * The path of an installed Chrome or Chromium; CHROME_PATH wins, then Debian's Chromium without windows, which opens a page
- * with less than half of the processor time.
+ * Returns the path of an installed Chrome or Chromium, or `undefined` if there is none. It prefers CHROME_PATH, and
+ * then Debian's headless shell, which opens a page in less than half the CPU time.
  */
 export function findBrowser(): string | undefined {
-  return places.find((place) => place && existsSync(place));
+  return candidatePaths.find((path) => path && existsSync(path));
 }
 
-/** Whether a browser is there that the tests run quickly with. */
+/** Returns whether CHROME_PATH is set or the fast Chromium headless shell is installed. */
 export function hasQuickBrowser(): boolean {
-  return Boolean(process.env.CHROME_PATH) || existsSync(shell);
+  return Boolean(process.env.CHROME_PATH) || existsSync(HEADLESS_SHELL_PATH);
 }
 
-/** Starts an installed browser in its sandbox; only for root, whom Chromium refuses one, without it. */
+/** Launches an installed browser. The sandbox is on except for the root user, for whom Chromium does not support it. */
 export async function launchBrowser(): Promise<Browser> {
   const executablePath = findBrowser();
   if (!executablePath) throw new Error("no browser found: install Chrome or Chromium, or set CHROME_PATH to one");
-  const env = {...process.env, PATH: `${process.env.PATH}:/usr/bin:/bin`}; // Debian starts it by a script
+  const env = {...process.env, PATH: `${process.env.PATH}:/usr/bin:/bin`}; // Debian's launcher is a shell script.
   return chromium.launch({executablePath, args, env, chromiumSandbox: process.getuid?.() !== 0});
 }
 
-/** Serves dist/ on 127.0.0.1 until this process ends; gives the address. */
+/** Serves dist/ on 127.0.0.1 until this process exits, and returns its URL. */
 export async function serveSite(): Promise<string> {
   const serve = sirv("dist", {extensions: ["html"]});
   const server = createServer((request, response) => serve(request, response)).listen(0, "127.0.0.1");

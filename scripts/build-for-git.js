@@ -1,13 +1,10 @@
-// Builds the package where npm installs this repository by its Git address: npm runs it after each install.
+// Builds the package when npm installs this repository from its Git URL. npm runs this script after every install.
 
 import {spawnSync} from "node:child_process";
 
-/**
- * npm runs this after it has installed the packages of this folder. Where it does so in a clone of its own, to install
- * Headroom from its Git address, it names that clone in a variable, and packs what is there: so it is built. Anybody else
- * builds what they need when they need it. As a script called `prepare` it would do the same, and have npm warn whoever
- * installs the finished package of a script that never runs.
- */
+// For a Git install, npm clones the repository, sets this variable and packs the clone, so the clone must be built.
+// Other installs skip the build. This is a `postprepare` script, because `prepare` would make npm warn users of the
+// published package about a script that never runs.
 if (process.env._PACOTE_NO_PREPARE_)
   process.exitCode =
     spawnSync(process.execPath, [process.env.npm_execpath ?? "", "run", "prepack"], {stdio: "inherit"}).status ?? 1;

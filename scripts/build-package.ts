@@ -1,5 +1,5 @@
-// Builds what the package carries beside the site, the command and the library: `npm pack`. Given a folder, it compiles the
-// command into it: bin/headroom.js keeps one for the sources as they are.
+// Builds the CLI, the library and its type declarations for `npm pack`. Given a directory, it compiles only the CLI
+// into that directory, which bin/headroom.js uses as a cache.
 
 import {mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
@@ -8,7 +8,7 @@ import {bundleLibrary, compileCommand, thirdPartyNotices} from "./bundle.js";
 import {declarations} from "./library-types.js";
 
 const out = "build";
-const DAY = 86_400_000;
+const DAY_MS = 86_400_000;
 
 const [folder] = process.argv.slice(2);
 if (folder) await compileInto(folder);
@@ -17,25 +17,29 @@ else await buildPackage();
 async function buildPackage(): Promise<void> {
   rmSync(out, {recursive: true, force: true});
   mkdirSync(`${out}/command`, {recursive: true});
-  const command = await compileCommand(`${out}/command`, {minify: true});
+
+  const cliPackages = await compileCommand(`${out}/command`, {minify: true});
   await build({entryPoints: ["src/comment.ts"], outdir: out, format: "esm", minify: true});
-  const library = await bundleLibrary(`${out}/index.js`);
+  const libraryPackages = await bundleLibrary(`${out}/index.js`);
+
   writeFileSync(`${out}/index.d.ts`, `${declarations()}\n`);
-  writeFileSync(`${out}/third-party-notices.txt`, thirdPartyNotices("package", [...command, ...library]));
+  writeFileSync(`${out}/third-party-notices.txt`, thirdPartyNotices("package", [...cliPackages, ...libraryPackages]));
 }
 
-/** Compiles the command into a folder that has its name once it is whole, and takes away those of days before. */
+/** Compiles the CLI into a temporary directory and renames it when complete. It removes builds over a day old. */
 async function compileInto(folder: string): Promise<void> {
   const partial = `${folder}.${process.pid}`;
   mkdirSync(partial, {recursive: true});
+
   for (const name of readdirSync(dirname(folder))) {
     const path = join(dirname(folder), name);
-    if (Date.now() - statSync(path).mtimeMs > DAY) rmSync(path, {recursive: true, force: true});
+    if (Date.now() - statSync(path).mtimeMs > DAY_MS) rmSync(path, {recursive: true, force: true});
   }
+
   await compileCommand(partial);
   try {
     renameSync(partial, folder);
   } catch {
-    rmSync(partial, {recursive: true}); // another start was faster
+    rmSync(partial, {recursive: true}); // Another process finished the same build first.
   }
 }

@@ -1,5 +1,5 @@
-// `npm run build` builds the site into dist/, without network and the same to the byte each time. `npm run dev` serves the pages
-// while they, the model or the tables of data/ are edited.
+// `npm run build` builds the site into dist/, offline and reproducibly. `npm run dev` serves the site and reloads it
+// when a page, the model or a data table changes.
 
 import {spawn, spawnSync} from "node:child_process";
 import {createHash} from "node:crypto";
@@ -11,8 +11,8 @@ import {type RewriteStep, requireMatch} from "./rewrite.js";
 import {findStaleData, summarizeStaleData} from "./stale-data.js";
 
 const out = "dist";
-/** What Framework puts into every site, beside what the pages import. */
-const ofFramework = ["@observablehq/framework", "@observablehq/runtime", "@observablehq/inspector"];
+/** Framework includes these packages in every site, in addition to those that the pages import. */
+const frameworkPackages = ["@observablehq/framework", "@observablehq/runtime", "@observablehq/inspector"];
 const env = {...process.env, OBSERVABLE_TELEMETRY_DISABLE: "1"};
 
 const timestamps: RewriteStep = {purpose: "remove the data loader timestamps", pattern: /"lastModified":\d+(\.\d+)?,/g};
@@ -32,19 +32,24 @@ if (process.argv.includes("--watch")) {
     console.error(stdout + stderr);
     process.exit(status ?? 1);
   }
-  const carried = await joinModules(out);
-  const pages = withoutTimes();
-  writeFileSync(join(out, ".nojekyll"), ""); // or GitHub Pages drops folders that start with an underscore
+
+  const bundledPackages = await joinModules(out);
+  const pages = removeTimestamps();
+  writeFileSync(join(out, ".nojekyll"), ""); // Otherwise GitHub Pages drops directories that start with an underscore.
   copyFileSync("data/verify/headroom-cluster.sh", join(out, "headroom-cluster.sh"));
-  writeFileSync(join(out, "third-party-notices.txt"), thirdPartyNotices("site", [...ofFramework, ...carried]));
-  writeFileSync(join(out, "content-security-policy.txt"), `${contentSecurityPolicy(pages)}\n`);
+  writeFileSync(
+    join(out, "third-party-notices.txt"),
+    thirdPartyNotices("site", [...frameworkPackages, ...bundledPackages])
+  );
+  writeFileSync(join(out, "content-security-policy.txt"), `${buildContentSecurityPolicy(pages)}\n`);
+
   const staleData = summarizeStaleData(await findStaleData());
   if (staleData) console.warn(staleData);
   console.log("Built the site in dist/.");
 }
 
-/** Takes out the time at which a data loader ran, which Framework writes wherever a file is named; gives the pages. */
-function withoutTimes(): string[] {
+/** Removes the data loader timestamps that Framework writes into the built files, and returns each page's HTML. */
+function removeTimestamps(): string[] {
   const files = readdirSync(out, {recursive: true, encoding: "utf8"});
   const sources = new Map(
     files
@@ -61,15 +66,15 @@ function withoutTimes(): string[] {
 }
 
 /**
- * The policy that a server can send along (docs/hosting.md): scripts from the site itself and those written into the pages,
- * each by its hash; nothing from elsewhere. Charts set styles, which hashes cannot name.
+ * Builds a content security policy that a server can send with the site (see docs/hosting.md). It allows only the
+ * site's scripts, including inline scripts by hash. Inline styles are allowed because charts set them dynamically.
  */
-function contentSecurityPolicy(pages: readonly string[]): string {
+function buildContentSecurityPolicy(pages: readonly string[]): string {
   requireMatch(inlineScripts, pages);
   const inline = pages.flatMap((html) => [...html.matchAll(inlineScripts.pattern)]);
-  const scripts = new Set(inline.map(([, script = ""]) => hashOf(script)));
-  // htl, and so every input of Observable, writes `onclick=${press}` as onclick="::1" for a moment, before it sets the function.
-  const placeholders = Array.from({length: 40}, (_, index) => hashOf(`::${index}`));
+  const scripts = new Set(inline.map(([, script = ""]) => formatScriptHash(script)));
+  // htl, which Observable Inputs also uses, briefly sets a placeholder such as onclick="::1" before adding a handler.
+  const placeholders = Array.from({length: 40}, (_, index) => formatScriptHash(`::${index}`));
   return [
     "default-src 'self'",
     `script-src 'self' ${[...scripts].sort().join(" ")}`,
@@ -83,6 +88,6 @@ function contentSecurityPolicy(pages: readonly string[]): string {
   ].join("; ");
 }
 
-function hashOf(script: string): string {
+function formatScriptHash(script: string): string {
   return `'sha256-${createHash("sha256").update(script).digest("base64")}'`;
 }

@@ -1,4 +1,4 @@
-// Bundles what is shipped with esbuild: the site's modules for build.ts, the command line and the library for build-package.ts.
+// Bundles the shipped code with esbuild: the site's modules for build.ts, and the CLI and library for build-package.ts.
 
 import {createHash} from "node:crypto";
 import {appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync} from "node:fs";
@@ -15,7 +15,7 @@ import {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {memoize} from "../src/lib/engine/memoize.js";
 import {type RewriteStep, replaceRequired, requireMatch} from "./rewrite.js";
 
-/** The parts of Framework's output that `joinModules` relies on. */
+/** These patterns match the parts of Framework's output that `joinModules()` relies on. */
 const steps = {
   cellImports: {
     purpose: "join the imports of each cell",
@@ -36,19 +36,21 @@ const steps = {
 } as const satisfies Record<string, RewriteStep>;
 
 /**
- * Framework serves each module by itself and each package whole: some 150 requests a page. This joins the modules of a built site
- * behind the names by which its pages ask for them, and leaves out what no page uses. Modules that are shared lie beside the
- * components, so that the addresses of files in these stay right.
+ * Bundles the modules of a built site in place and drops unused code. Framework serves each module separately, which
+ * takes about 150 requests per page. Entry points keep their file names, and shared chunks go next to the components,
+ * so that their relative file URLs stay valid.
  *
- * @returns the packages whose code the site carries
+ * @returns the names of the bundled packages
  */
 export async function joinModules(out: string): Promise<string[]> {
   const files = readdirSync(out, {recursive: true, encoding: "utf8"}).map((file) => join(out, file));
-  const modules = files.filter((file) => isOwn(file) && file.endsWith(".js"));
+  const modules = files.filter((file) => isBundledModule(file) && file.endsWith(".js"));
   const pages = files.filter((file) => file.endsWith(".html"));
   const read = (file: string) => readFileSync(file, "utf8");
   const pageTexts = pages.map(read);
   const moduleTexts = modules.map(read);
+
+  // Fail early if Framework's output has changed.
   for (const step of [steps.cellImports, steps.pageModules, steps.preloads]) requireMatch(step, pageTexts);
   for (const step of [steps.workers, steps.dynamicImports, steps.staticImports, steps.frameworkPaths])
     requireMatch(step, moduleTexts);
@@ -57,19 +59,22 @@ export async function joinModules(out: string): Promise<string[]> {
     modules.map((file) => file.replaceAll("\\", "/"))
   );
 
+  // Find the entry points.
   for (const page of pages) joinImports(page, out);
-  const named = pages.flatMap((file) => askedFor(file, steps.pageModules.pattern));
-  const workers = modules.flatMap((file) => askedFor(file, steps.workers.pattern));
-  const entryPoints = [...new Set([...named, ...workers])];
-  const late = modules.flatMap((file) => askedFor(file, steps.dynamicImports.pattern));
-  keepModelWhole([...entryPoints, ...late], modules);
+  const pageEntries = pages.flatMap((file) => findReferencedModules(file, steps.pageModules.pattern));
+  const workers = modules.flatMap((file) => findReferencedModules(file, steps.workers.pattern));
+  const entryPoints = [...new Set([...pageEntries, ...workers])];
+  const lazyModules = modules.flatMap((file) => findReferencedModules(file, steps.dynamicImports.pattern));
+  keepModelInOneChunk([...entryPoints, ...lazyModules], modules);
+
+  // Bundle, and then replace the original modules and their preloads.
   const {metafile} = await build({
     entryPoints,
     outbase: out,
     outdir: out,
     allowOverwrite: true,
     chunkNames: "_import/components/[name]-[hash]",
-    plugins: [framework, packages],
+    plugins: [externalFrameworkPlugin, sideEffectFreePlugin],
     bundle: true,
     splitting: true,
     format: "esm",
@@ -78,49 +83,52 @@ export async function joinModules(out: string): Promise<string[]> {
     metafile: true
   });
   for (const file of modules) if (!metafile.outputs[file]) rmSync(file);
-  for (const file of pages) writeFileSync(file, withPreloads(file, metafile));
+  for (const file of pages) writeFileSync(file, rewritePreloads(file, metafile));
   requireMatch(steps.packageNames, Object.keys(metafile.inputs));
-  return packagesIn(metafile);
+  return listBundledPackages(metafile);
 }
 
 /**
- * Has whatever imports some of the model import all that the first answer takes. The bundler makes a file of each part that other
- * entries share, and the answer would wait for twenty of them.
+ * Makes each entry point that imports part of the model import everything that the first result needs. Otherwise
+ * esbuild splits the model into about 20 shared chunks, and the first result waits for all of them.
  */
-function keepModelWhole(entries: readonly string[], modules: readonly string[]): void {
-  const [part, whole] = ["lib/engine/value", "lib/queries/overview"].map((name) => {
+function keepModelInOneChunk(entries: readonly string[], modules: readonly string[]): void {
+  const [engineModule, overviewModule] = ["lib/engine/value", "lib/queries/overview"].map((name) => {
     const found = modules.find((file) => file.includes(join("_import", `${name}.`)));
     if (!found) throw new Error(`the site has no module ${name}`);
     return found;
   }) as [string, string];
-  const importsOf = memoize((file: string) => askedFor(file, steps.staticImports.pattern));
-  const reachedFrom = (file: string) => {
+
+  const listImports = memoize((file: string) => findReferencedModules(file, steps.staticImports.pattern));
+  const collectReachableModules = (file: string) => {
     const reached = new Set([file]);
-    for (const one of reached) for (const other of importsOf(one)) reached.add(other);
+    for (const importer of reached) for (const imported of listImports(importer)) reached.add(imported);
     return reached;
   };
-  const inside = reachedFrom(whole);
+
+  const modelModules = collectReachableModules(overviewModule);
   for (const entry of new Set(entries))
-    if (!inside.has(entry) && reachedFrom(entry).has(part))
-      appendFileSync(entry, `\nimport "./${relative(dirname(entry), whole).replaceAll("\\", "/")}";`);
+    if (!modelModules.has(entry) && collectReachableModules(entry).has(engineModule))
+      appendFileSync(entry, `\nimport "./${relative(dirname(entry), overviewModule).replaceAll("\\", "/")}";`);
 }
 
 /**
- * Has a page ask for one module in place of the twenty that a cell imports at once: what pages share is then in fewer files. It
- * exports the names that the page uses, so that the bundler can leave out the others, such as most of Plot.
+ * Replaces the imports in a page's cells with one generated module, so that shared code ends up in fewer chunks. The
+ * module exports only the names that the page uses, which lets esbuild drop the rest, such as most of Plot.
  */
 function joinImports(page: string, out: string): void {
   const exported: string[] = [];
   const folder = join(out, "_import/pages");
   const source = readFileSync(page, "utf8");
-  const namesIn = (binding: string) =>
+  const findUsedNames = (binding: string) =>
     binding.startsWith("{")
       ? binding.matchAll(/[{,] ?(\w+)/g)
       : source.matchAll(new RegExp(`\\b${binding}\\.(\\w+)`, "g"));
+
   const html = source.replace(steps.cellImports.pattern, (imports, list: string) => {
-    const files = askedFor(page, steps.dynamicImports.pattern, imports);
+    const files = findReferencedModules(page, steps.dynamicImports.pattern, imports);
     const members = Array.from(list.matchAll(/\{[^}]*\}|\w+/g), ([binding], index) => {
-      const names = [...new Set(Array.from(namesIn(binding), ([, name]) => name))];
+      const names = [...new Set(Array.from(findUsedNames(binding), ([, name]) => name))];
       const module = `m${exported.length}`;
       const from = `"./${relative(folder, files[index] ?? "")}"`;
       exported.push(
@@ -131,6 +139,7 @@ function joinImports(page: string, out: string): void {
     return `const [${list}] = await import("PAGE").then((page) => [${members}])`;
   });
   if (!exported.length) return;
+
   const text = exported.join("");
   const name = `${basename(page, ".html")}.${createHash("sha256").update(text).digest("hex").slice(0, 8)}.js`;
   mkdirSync(folder, {recursive: true});
@@ -138,20 +147,20 @@ function joinImports(page: string, out: string): void {
   writeFileSync(page, html.replaceAll('import("PAGE")', `import("./${relative(dirname(page), join(folder, name))}")`));
 }
 
-/** The site's own modules that a file names so. */
-function askedFor(file: string, pattern: RegExp, text = readFileSync(file, "utf8")): string[] {
+/** Returns the paths of the site and package modules that a file references with the given pattern. */
+function findReferencedModules(file: string, pattern: RegExp, text = readFileSync(file, "utf8")): string[] {
   const addresses = text.matchAll(pattern);
-  return Array.from(addresses, ([, address = ""]) => join(dirname(file), address)).filter(isOwn);
+  return Array.from(addresses, ([, address = ""]) => join(dirname(file), address)).filter(isBundledModule);
 }
 
-/** Modules of the site and of packages; those of Framework stay as they are. */
-const isOwn = (file: string) => /[\\/]_(import|node)[\\/]/.test(file);
+/** Returns whether a file is a site or package module. Framework's modules are not bundled. */
+const isBundledModule = (file: string) => /[\\/]_(import|node)[\\/]/.test(file);
 
 /**
- * Leaves the paths of Framework's modules as they are. They are relative to src/components, where the bundles end up, so an
- * import from a subdirectory would break a site that is hosted below a path.
+ * Leaves the paths of Framework's modules as they are. They are relative to src/components, where the bundles end up,
+ * so an import from a subdirectory would break a site that is hosted below a path.
  */
-const framework: Plugin = {
+const externalFrameworkPlugin: Plugin = {
   name: "framework",
   setup: ({onResolve}) =>
     onResolve({filter: steps.frameworkPaths.pattern}, ({path, importer}) => {
@@ -160,8 +169,8 @@ const framework: Plugin = {
     })
 };
 
-/** Framework's copies of packages do not say that they do nothing by being loaded, so that what nobody uses would stay. */
-const packages: Plugin = {
+/** Marks Framework's copies of packages as free of side effects, so that esbuild can drop their unused code. */
+const sideEffectFreePlugin: Plugin = {
   name: "packages",
   setup: ({onResolve}) =>
     onResolve({filter: steps.packagePaths.pattern}, ({path, resolveDir}) => ({
@@ -170,34 +179,41 @@ const packages: Plugin = {
     }))
 };
 
-/** A page that has the browser load at once what it imports at once, and not what it imports when it is asked to. */
-function withPreloads(page: string, {outputs}: Metafile): string {
+/** Returns a page's HTML with preload links for its static imports, but not for modules that load on demand. */
+function rewritePreloads(page: string, {outputs}: Metafile): string {
   const preload = steps.preloads.pattern;
   const needed = new Set<string>();
-  const need = (module: string) => {
+  const addWithImports = (module: string) => {
     if (needed.has(module) || !outputs[module]) return;
     needed.add(module);
-    for (const {path, kind} of outputs[module].imports) if (kind === "import-statement") need(path);
+    for (const {path, kind} of outputs[module].imports) if (kind === "import-statement") addWithImports(path);
   };
-  for (const module of [...askedFor(page, preload), ...askedFor(page, /import\("([^"]+\/_import\/pages\/[^"]+)"\)/g)])
-    need(module);
+
+  for (const module of [
+    ...findReferencedModules(page, preload),
+    ...findReferencedModules(page, /import\("([^"]+\/_import\/pages\/[^"]+)"\)/g)
+  ])
+    addWithImports(module);
+
   const links = [...needed].map((path) => `<link rel="modulepreload" href="${relative(dirname(page), path)}">\n`);
-  const html = readFileSync(page, "utf8").replace(preload, (link, to) => (isOwn(join(dirname(page), to)) ? "" : link));
+  const html = readFileSync(page, "utf8").replace(preload, (link, to) =>
+    isBundledModule(join(dirname(page), to)) ? "" : link
+  );
   return replaceRequired(steps.headEnd, html, (end) => links.join("") + end);
 }
 
-/** Reads the tables from JSON, where the sources read and check data/. */
-const compiledTables: Plugin = {
+/** Replaces the module that reads and validates data/ with one that reads precompiled JSON. */
+const compiledTablesPlugin: Plugin = {
   name: "compiled-tables",
   setup: ({onResolve}) =>
     onResolve({filter: /\/data\/tables\.js$/}, () => ({path: resolve("src/data/compiled-tables.ts")}))
 };
 
 /**
- * Compiles the command line into a folder, with the tables it reads as JSON beside it; `start.js` starts it. It is divided
- * into files, of which each command loads what it needs. They are CommonJS, whose compiled code Node lets us keep.
+ * Bundles the CLI into a directory, with its data tables as JSON and `start.js` as the entry point. The code is split
+ * so that each command loads only what it needs. The output is CommonJS, because Node can cache its compiled code.
  *
- * @returns the packages whose code it carries
+ * @returns the names of the bundled packages
  */
 export async function compileCommand(folder: string, {minify = false} = {}): Promise<string[]> {
   const {metafile, outputFiles} = await build({
@@ -206,7 +222,7 @@ export async function compileCommand(folder: string, {minify = false} = {}): Pro
     bundle: true,
     splitting: true,
     format: "esm",
-    platform: "neutral", // takes the packages' modules, of which only what is used is kept
+    platform: "neutral", // This selects each package's ES modules, which can be tree-shaken.
     mainFields: ["module", "main"],
     external: ["node:*", "@duckdb/node-api"],
     minify,
@@ -214,12 +230,14 @@ export async function compileCommand(folder: string, {minify = false} = {}): Pro
     legalComments: "none",
     metafile: true,
     write: false,
-    plugins: [compiledTables]
+    plugins: [compiledTablesPlugin]
   });
+
   const write = (name: string, text: string) => writeFileSync(join(folder, name), text);
-  for (const {path, text} of outputFiles) write(basename(path), await asCommonJs(text, minify));
-  write("start.js", await asCommonJs(readFileSync("src/start.ts", "utf8"), minify));
+  for (const {path, text} of outputFiles) write(basename(path), await convertToCommonJs(text, minify));
+  write("start.js", await convertToCommonJs(readFileSync("src/start.ts", "utf8"), minify));
   write("package.json", JSON.stringify({type: "commonjs"}));
+
   const {catalog, ...others} = await loadBuiltInTables();
   const tables = {
     catalog,
@@ -230,10 +248,10 @@ export async function compileCommand(folder: string, {minify = false} = {}): Pro
   for (const [name, table] of Object.entries(tables)) write(`${name}.json`, JSON.stringify(table));
   write("help.json", JSON.stringify(readHelpTemplate()));
   for (const id of priceBookIds) write(`${id}.json`, JSON.stringify(await loadBuiltInPriceBook(id)));
-  return packagesIn(metafile);
+  return listBundledPackages(metafile);
 }
 
-async function asCommonJs(module: string, minify: boolean): Promise<string> {
+async function convertToCommonJs(module: string, minify: boolean): Promise<string> {
   const {code} = await transform(module, {
     loader: "ts",
     format: "cjs",
@@ -243,16 +261,16 @@ async function asCommonJs(module: string, minify: boolean): Promise<string> {
     banner: module.includes("import.meta.url")
       ? 'const ownUrl = require("node:url").pathToFileURL(__filename).href;'
       : "",
-    supported: {"dynamic-import": false} // it becomes a require that is late
+    supported: {"dynamic-import": false} // A dynamic import becomes a lazy require.
   });
   return code;
 }
 
 /**
- * Bundles the library into one module that needs neither Node nor a browser, with the tables in place of the file that reads
- * them: as text, which is read faster than code.
+ * Bundles the library into one module that depends on neither Node nor a browser. The data tables are embedded as JSON
+ * strings, which parse faster than object literals.
  *
- * @returns the packages whose code it carries
+ * @returns the names of the bundled packages
  */
 export async function bundleLibrary(outfile: string): Promise<string[]> {
   const tables = await import("../src/data/embedded-tables.js");
@@ -263,6 +281,7 @@ export async function bundleLibrary(outfile: string): Promise<string[]> {
     name: "embedded-tables",
     setup: ({onLoad}) => onLoad({filter: /embedded-tables\.ts$/}, () => ({contents: exported.join("\n")}))
   };
+
   const {metafile} = await build({
     entryPoints: ["src/library.ts"],
     outfile,
@@ -276,25 +295,25 @@ export async function bundleLibrary(outfile: string): Promise<string[]> {
     metafile: true,
     plugins: [embeddedTables]
   });
-  return packagesIn(metafile);
+  return listBundledPackages(metafile);
 }
 
-/** The packages of a bundle, which Framework keeps in a folder of its own with their versions. */
-function packagesIn({inputs}: Metafile): string[] {
+/** Lists the packages in a bundle, whether they come from node_modules or from Framework's versioned copies. */
+function listBundledPackages({inputs}: Metafile): string[] {
   return Object.keys(inputs).flatMap((file) => steps.packageNames.pattern.exec(file)?.[1] ?? []);
 }
 
 /**
- * Names the packages whose code something carries, each with its version, licence and notice, as their licences ask for.
+ * Formats the name, version and license text of each bundled package, as their licenses require.
  *
- * @throws Error that names a package without a licence file
+ * @throws Error if a package has no license file
  */
-export function thirdPartyNotices(what: string, packages: readonly string[]): string {
-  const notices = [...new Set(packages)].sort().map(noticeOf);
-  return `This ${what} carries code of these packages.\n\n${notices.join("\n")}`;
+export function thirdPartyNotices(artifact: string, packages: readonly string[]): string {
+  const notices = [...new Set(packages)].sort().map(formatLicenseNotice);
+  return `This ${artifact} carries code of these packages.\n\n${notices.join("\n")}`;
 }
 
-function noticeOf(name: string): string {
+function formatLicenseNotice(name: string): string {
   const folder = join("node_modules", name);
   const {version, license} = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
   const file = readdirSync(folder).find((entry) => /^(licen[cs]e|copying)/i.test(entry));

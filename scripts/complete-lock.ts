@@ -1,4 +1,4 @@
-// Writes package-lock.json anew after a change of package.json, with the checksums of every platform: `npm run lock`.
+// `npm run lock` regenerates package-lock.json after a change to package.json, with checksums for every platform.
 
 import {execFileSync} from "node:child_process";
 import {readFileSync, writeFileSync} from "node:fs";
@@ -9,9 +9,10 @@ execFileSync("npm", ["install"], {stdio: "inherit"});
 const lock = JSON.parse(readFileSync(file, "utf8")) as {
   packages: Record<string, {integrity?: string; inBundle?: boolean}>;
 };
-/** npm copies an entry that lacks its checksum as it is; it asks the registry for one that is not there. */
-const isWhole = ([path, {integrity, inBundle}]: [string, (typeof lock.packages)[string]]) =>
+
+// Remove entries without a checksum. npm would keep them as they are, but it fetches missing entries from the registry.
+const isComplete = ([path, {integrity, inBundle}]: [string, (typeof lock.packages)[string]]) =>
   path === "" || inBundle || integrity;
-lock.packages = Object.fromEntries(Object.entries(lock.packages).filter(isWhole));
+lock.packages = Object.fromEntries(Object.entries(lock.packages).filter(isComplete));
 writeFileSync(file, JSON.stringify(lock));
 execFileSync("npm", ["install", "--package-lock-only", "--ignore-scripts"], {stdio: "inherit"});

@@ -1,4 +1,4 @@
-// Gives every reader of links and files so many changed texts: `npm run fuzz -- 100000 42`, the number and the seed.
+// Fuzzes every link and file parser with mutated text. `npm run fuzz -- 100000 42` sets the input count and the seed.
 
 import fc from "fast-check";
 import {faultOf} from "../test/fuzz/fault-of.js";

@@ -1,70 +1,70 @@
-// Writes the types of the library from its comments and the published schemas: for build-package.ts.
+// Generates the library's type declarations from its source comments and the published JSON Schemas.
 
 import {readFileSync} from "node:fs";
 import {limitClasses} from "../src/lib/catalog/vocabulary.js";
 
-/** Files whose interfaces the library gives back as they are. */
-const shared: Readonly<Record<string, readonly string[]>> = {
+/** Lists, per source file, the internal interfaces that the library returns unchanged. */
+const reexportedInterfaces: Readonly<Record<string, readonly string[]>> = {
   "src/lib/engine/value.ts": ["Explanation"],
   "src/lib/risk/summary.ts": ["Summary", "Chance"],
   "src/lib/risk/risk.ts": ["LimitRisk"]
 };
 
-/** The types of the library, without a package that a user would have to install. */
+/** Generates the text of the library's index.d.ts, which imports no other package. */
 export function declarations(): string {
   const classes = limitClasses.map((name) => JSON.stringify(name)).join(" | ");
-  const others = Object.entries(shared).flatMap(([file, names]) =>
+  const others = Object.entries(reexportedInterfaces).flatMap(([file, names]) =>
     documentedIn(readFileSync(file, "utf8")).filter(({name}) => names.includes(name))
   );
   const exported = [...documentedIn(readFileSync("src/library.ts", "utf8")), ...others];
   return [
-    `/** What differs from the defaults. */\nexport interface ScenarioInput ${typeOf(schemaOf("scenario"))}`,
-    `/** A plan; its JSON Schema is headroom.plan/2. */\nexport interface PlanFile ${typeOf(schemaOf("plan"))}`,
+    `/** What differs from the defaults. */\nexport interface ScenarioInput ${typeOf(readPublishedSchema("scenario"))}`,
+    `/** A plan; its JSON Schema is headroom.plan/2. */\nexport interface PlanFile ${typeOf(readPublishedSchema("plan"))}`,
     `/** hard: it fails when passed; advice: a published maximum; policy: a cap of one's own. */\nexport type LimitClass = ${classes};`,
     ...exported.map(({comment, code, isFunction}) => `${comment}\nexport ${isFunction ? "declare " : ""}${code}`)
   ].join("\n\n");
 }
 
-/** The published schema of what the library takes or gives; the version of a file is none of a scenario's fields. */
-function schemaOf(what: "scenario" | "plan"): JsonSchema {
-  const schema: JsonSchema = JSON.parse(readFileSync(`schema/headroom.${what}.2.json`, "utf8"));
-  if (what === "plan") return schema;
+/** Reads the published schema of a scenario or plan. It omits a scenario's `schema` property, which only files have. */
+function readPublishedSchema(kind: "scenario" | "plan"): JsonSchema {
+  const schema: JsonSchema = JSON.parse(readFileSync(`schema/headroom.${kind}.2.json`, "utf8"));
+  if (kind === "plan") return schema;
   const {schema: _, ...properties} = schema.properties ?? {};
   return {...schema, properties};
 }
 
-/** An exported function or interface of a source file, with what its comment says. */
-interface Documented {
+/** An exported function or interface in a source file, with its doc comment. */
+interface DocumentedExport {
   readonly name: string;
   readonly isFunction: boolean;
-  /** The comment as it stands. */
+  /** The doc comment is verbatim, including its delimiters. */
   readonly comment: string;
-  /** The declaration without body and default values. */
+  /** The declaration has no function body or default values. */
   readonly code: string;
 }
 
 const declaration = /(\/\*\*(?:(?!\*\/).)*\*\/)\nexport ((?:function|interface) (\w+).*?\n\}\n)/gs;
 
-/** The exported functions and interfaces of a source file that have a comment. */
-export function documentedIn(source: string): Documented[] {
+/** Extracts the exported functions and interfaces that have a doc comment from TypeScript source text. */
+export function documentedIn(source: string): DocumentedExport[] {
   return [...source.matchAll(declaration)].map(([, comment = "", text = "", name = ""]) => {
     const isFunction = text.startsWith("function");
-    return {name, isFunction, comment, code: isFunction ? signatureOf(text) : text.trimEnd()};
+    return {name, isFunction, comment, code: isFunction ? extractSignature(text) : text.trimEnd()};
   });
 }
 
-/** A parameter with a default is one that may be missing. */
-function signatureOf(text: string): string {
+/** Returns a function's signature, in which each parameter that defaults to `{}` becomes optional. */
+function extractSignature(text: string): string {
   const [signature = ""] = text.split(" {\n", 1);
   return `${signature.replace(/(\w+): (\w+) = \{\}/g, "$1?: $2")};`;
 }
 
-/** The part of JSON Schema that Headroom's own schemas use. */
+/** The subset of JSON Schema that Headroom's schemas use. */
 interface JsonSchema {
   readonly type?: string | readonly string[];
   readonly description?: string;
   readonly $comment?: string;
-  /** Read in what was stored, and never written. */
+  /** A deprecated form is accepted in stored files, but is never written. */
   readonly deprecated?: boolean;
   readonly const?: unknown;
   readonly enum?: readonly unknown[];
@@ -75,7 +75,7 @@ interface JsonSchema {
   readonly additionalProperties?: JsonSchema | boolean;
 }
 
-const plain: Readonly<Record<string, string>> = {
+const primitiveTypes: Readonly<Record<string, string>> = {
   integer: "number",
   number: "number",
   string: "string",
@@ -83,40 +83,41 @@ const plain: Readonly<Record<string, string>> = {
   null: "null"
 };
 
-/** The comment of what stored plans may lack, and the library always gives. */
+/** This `$comment` marks a schema property that older stored plans can lack, but that the library always returns. */
 export const WRITTEN_TODAY = "Plans that were stored before this field came lack it.";
 
 /**
- * The type of TypeScript that a JSON Schema describes, with its descriptions as comments.
+ * Converts a JSON Schema to the source text of a TypeScript type, with its descriptions as doc comments.
  *
- * @throws Error where the schema says something that is not known here
+ * @throws Error if the schema has an unsupported type
  */
 export function typeOf(schema: JsonSchema, indent = ""): string {
   if ("const" in schema) return JSON.stringify(schema.const);
   if (schema.enum) return schema.enum.map((value) => JSON.stringify(value)).join(" | ");
   if (schema.anyOf) {
-    const written = schema.anyOf.filter(({deprecated}) => !deprecated);
-    return [...new Set(written.map((one) => typeOf(one, indent)))].join(" | ");
+    const currentForms = schema.anyOf.filter(({deprecated}) => !deprecated);
+    return [...new Set(currentForms.map((form) => typeOf(form, indent)))].join(" | ");
   }
   if (schema.type === "array") return `readonly (${typeOf(schema.items ?? {}, indent)})[]`;
-  if (schema.type === "object") return objectType(schema, indent);
-  if (typeof schema.type === "string" && Object.hasOwn(plain, schema.type)) return plain[schema.type] ?? "";
+  if (schema.type === "object") return convertObjectSchema(schema, indent);
+  if (typeof schema.type === "string" && Object.hasOwn(primitiveTypes, schema.type))
+    return primitiveTypes[schema.type] ?? "";
   if (typeof schema.type === "object") return schema.type.map((type) => typeOf({...schema, type}, indent)).join(" | ");
   throw new Error(`no type for ${JSON.stringify(schema)}`);
 }
 
-function objectType({properties, required = [], additionalProperties}: JsonSchema, indent: string): string {
+function convertObjectSchema({properties, required = [], additionalProperties}: JsonSchema, indent: string): string {
   if (!properties && typeof additionalProperties === "object")
     return `Readonly<Record<string, ${typeOf(additionalProperties, indent)}>>`;
   const inner = `${indent}  `;
   const lines = Object.entries(properties ?? {}).map(([key, schema]) => {
     const comment = schema.description ? `${inner}/** ${schema.description.replaceAll("*/", "* /")} */\n` : "";
-    const isThere = required.includes(key) || schema.$comment === WRITTEN_TODAY;
-    return `${comment}${inner}readonly ${nameOf(key)}${isThere ? "" : "?"}: ${typeOf(schema, inner)};\n`;
+    const isRequired = required.includes(key) || schema.$comment === WRITTEN_TODAY;
+    return `${comment}${inner}readonly ${formatPropertyName(key)}${isRequired ? "" : "?"}: ${typeOf(schema, inner)};\n`;
   });
   return `{\n${lines.join("")}${indent}}`;
 }
 
-function nameOf(key: string): string {
+function formatPropertyName(key: string): string {
   return /^[A-Za-z_$][\w$]*$/.test(key) ? key : JSON.stringify(key);
 }

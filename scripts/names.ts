@@ -1,4 +1,4 @@
-// Writes the names of data/ that fields and types are made of: `npm run names`.
+// `npm run names` generates a module with the IDs in data/ from which scenario fields and types are derived.
 
 import {readdirSync, writeFileSync} from "node:fs";
 import {fileURLToPath} from "node:url";
@@ -10,18 +10,20 @@ import {readDataFile} from "../src/data/read-data.js";
 import {providerFileSchema} from "../src/lib/catalog/provider-schema.js";
 import {type DataFileReader, readProviderFile} from "../src/lib/catalog/read-table.js";
 
+/** The generated module is written to this path, relative to the repository root. */
 export const NAMES = "src/lib/catalog/names.ts";
 
+/** Lists the directory names in data/providers, which are the provider IDs. */
 export function providerFolders(): string[] {
   const entries = readdirSync(new URL("../data/providers", import.meta.url), {withFileTypes: true});
   return entries.filter((entry) => entry.isDirectory()).map(({name}) => name);
 }
 
-/** @throws Error that names the file of a provider that is missing or wrong */
+/** Generates the source of the module that lists the IDs in data/. Throws if a provider file is missing or invalid. */
 export function namesModule(read: DataFileReader, folders: readonly string[]): string {
   const column = (file: string, name: string) => [...new Set(csvParse(read(file)).map((row) => row[name]))];
   const providers = sort(
-    folders.map((id) => [id, factsOf(id, read)] as const),
+    folders.map((id) => [id, readProviderFacts(id, read)] as const),
     ([, {rank}]) => rank,
     ([id]) => id
   );
@@ -32,6 +34,7 @@ export function namesModule(read: DataFileReader, folders: readonly string[]): s
     tenantIds: column("demand/tenants.csv", "id"),
     hostedFlavours: column("demand/hosted-control-planes.csv", "flavour")
   };
+
   return [
     "// Written from data/ by `npm run names`.",
     ...Object.entries(lists).map(([name, list]) => `export const ${name} = ${JSON.stringify(list)} as const;`),
@@ -41,10 +44,11 @@ export function namesModule(read: DataFileReader, folders: readonly string[]): s
   ].join("\n");
 }
 
-function factsOf(id: string, read: DataFileReader) {
+function readProviderFacts(id: string, read: DataFileReader) {
   const open = (name: string) => readProviderFile(id, name, read, true) ?? "";
   const {data, error} = providerFileSchema.safeParse(parse(open("provider.yaml")));
   if (!data) throw new Error(`providers/${id}/provider.yaml: ${z.prettifyError(error)}`);
+
   const rows = (name: string) => (data.manager ? csvParse(open(name)) : []);
   return {
     ...data,

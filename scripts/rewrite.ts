@@ -1,15 +1,14 @@
-/**
- * Guards the build steps that rewrite Observable Framework's output. They rely on text that Framework does not promise to
- * keep, so a pattern that stops matching must fail the build instead of shipping a site without that step.
- */
+// Guards the build steps that rewrite Observable Framework's output. They rely on undocumented text, so a pattern that
+// stops matching must fail the build instead of shipping a site without that step.
 
+/** A build step that finds or rewrites text in Framework's output. */
 export interface RewriteStep {
-  /** What the step does, as a verb phrase: "remove the data loader timestamps". */
+  /** The purpose is a verb phrase for error messages, such as "remove the data loader timestamps". */
   readonly purpose: string;
   readonly pattern: RegExp;
 }
 
-/** @throws Error if none of the texts matches the step's pattern */
+/** Throws an error if none of the texts matches the step's pattern. */
 export function requireMatch({purpose, pattern}: RewriteStep, texts: readonly string[]): void {
   if (texts.some((text) => text.search(pattern) >= 0)) return;
   throw new Error(

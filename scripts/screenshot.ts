@@ -1,4 +1,4 @@
-/** Takes the screenshots for the README and the user guide. Run it with `npm run screenshot`, which builds the site first. */
+// Takes the screenshots for the README and the user guide. `npm run screenshot` builds the site and then runs this.
 
 import {launchBrowser, serveSite} from "./browser.js";
 

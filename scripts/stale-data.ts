@@ -6,13 +6,15 @@ import {findRowsDueForReview} from "../src/lib/catalog/load.js";
 import {findStalePrices, type PriceBookId, priceBookIds} from "../src/lib/catalog/price-books.js";
 import {formatCount} from "../src/lib/text/format.js";
 
+/** The prices and data rows that are due for review. */
 export interface StaleData {
-  /** The number of prices that are over a year old, per price book and date. `asOf` is "" for undated prices. */
+  /** Each entry counts the prices over a year old for one price book and date. `asOf` is "" for undated prices. */
   readonly prices: readonly {readonly book: PriceBookId; readonly asOf: string; readonly count: number}[];
-  /** One description per data row that is past its review date. */
+  /** Each entry describes a data row that is past its review date. */
   readonly rows: readonly string[];
 }
 
+/** Finds the built-in prices and data rows that are due for review as of an ISO date. */
 export async function findStaleData(today = new Date().toISOString().slice(0, 10)): Promise<StaleData> {
   const prices = await Promise.all(
     priceBookIds.map(async (book) => {
@@ -27,7 +29,7 @@ export async function findStaleData(today = new Date().toISOString().slice(0, 10
   return {prices: prices.flat(), rows: findRowsDueForReview(await loadBuiltInTables(), today)};
 }
 
-/** Returns a one-line summary, or undefined if nothing is stale. */
+/** Summarizes the stale prices and data rows in one line. Returns `undefined` if nothing is stale. */
 export function summarizeStaleData({prices, rows}: StaleData): string | undefined {
   const priceCount = sum(prices, ({count}) => count);
   const findings = [
@@ -37,7 +39,7 @@ export function summarizeStaleData({prices, rows}: StaleData): string | undefine
   return findings.length ? `Note: ${findings.join(", ")}. Run "npm run stale" for details.` : undefined;
 }
 
-/** Returns one line per price book and date, and one line per data row. */
+/** Lists the stale data, with one line per price book and date, and one line per data row. */
 export function listStaleData({prices, rows}: StaleData): string[] {
   return [
     ...prices.map(

@@ -1,4 +1,5 @@
-// Node module hooks that compile TypeScript with esbuild. Unlike tsx, they add no wrapper to each function, which slows the model.
+// Provides Node module hooks that compile TypeScript with esbuild. Unlike tsx, they do not wrap each function, which
+// would slow the model.
 
 import {existsSync} from "node:fs";
 import {readFile} from "node:fs/promises";
@@ -14,6 +15,7 @@ export function resolve(specifier, context, nextResolve) {
   return nextResolve(specifier, context);
 }
 
+/** Compiles a TypeScript module to JavaScript with an inline source map, and leaves other modules to Node. */
 export async function load(url, context, nextLoad) {
   if (!url.endsWith(".ts")) return nextLoad(url, context);
   const sourcefile = fileURLToPath(url);

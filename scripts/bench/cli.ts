@@ -1,4 +1,4 @@
-/** Measures the CPU time of `headroom plan` as it is packaged, on all threads and including startup. */
+// Measures the CPU time of `headroom plan` as it is packaged, on all threads and including startup.
 
 import {execFileSync, spawnSync} from "node:child_process";
 import {sum} from "d3";
@@ -31,18 +31,19 @@ const cases = [
   }
 ];
 
+/** Builds the CLI in each checkout, and yields the CPU time of `headroom plan` for each benchmark case. */
 export async function* measureCli(roots: readonly string[]): AsyncIterable<Measurement> {
   for (const cwd of roots) {
     execFileSync("npm", ["run", "build"], {cwd});
     execFileSync(process.execPath, ["--import", "tsx", "scripts/build-package.ts"], {cwd});
   }
   for (const {name, flags, budget, rounds} of cases) {
-    const runs = roots.map((root) => () => cpuMsOfPlan(root, flags));
+    const runs = roots.map((root) => () => measurePlanCpuMs(root, flags));
     yield {name: `headroom plan, ${name}, CPU`, unit: "ms", budget, ...compareRuns(runs, rounds)};
   }
 }
 
-function cpuMsOfPlan(cwd: string, flags: string): number {
+function measurePlanCpuMs(cwd: string, flags: string): number {
   const timed = 'TIMEFORMAT="%U %S"; time "$@" > /dev/null';
   const command = [process.execPath, "build/command/start.js", "plan", ...flags.split(" ")];
   const {status, stderr} = spawnSync("bash", ["-c", timed, "bash", ...command], {cwd, encoding: "utf8"});

@@ -1,17 +1,19 @@
-/** Defines one line of the benchmark's report, and how repeated runs are combined into it. */
+// Defines one line of the benchmark's report, and how repeated runs are combined into it.
 
 import {median} from "d3";
 import {formatNumber} from "../../src/lib/text/format.js";
 
+/** One line of the benchmark report: a measured time or size, with its budget if it has one. */
 export interface Measurement {
   readonly name: string;
   readonly value: number;
   readonly unit: "ms" | "kB";
   readonly budget?: number;
-  /** The same measurement at the commit that is being compared. */
+  /** This is the value measured at the commit given with `--against`. */
   readonly other?: number;
 }
 
+/** Formats a benchmark result as one line, with its budget and its ratio to the other commit. */
 export function formatMeasurement({name, value, unit, budget, other}: Measurement, otherCommit?: string): string {
   const amount = (number: number) => `${formatNumber(Math.round(number))} ${unit}`;
   const verdict = budget === undefined ? "" : `${value <= budget ? "within" : "OVER"} ${amount(budget)}`;
@@ -20,8 +22,8 @@ export function formatMeasurement({name, value, unit, budget, other}: Measuremen
 }
 
 /**
- * Returns the median time of our run and, if there is one, of the other commit's. They take turns, so that a noisy machine
- * affects both alike.
+ * Returns the median time of the current checkout's run and, if there is one, of the other commit's run. The runs
+ * alternate, so that machine noise affects both equally.
  */
 export function compareRuns(runs: readonly (() => number)[], rounds: number): Pick<Measurement, "value" | "other"> {
   const times = Array.from({length: rounds}, () => runs.map((run) => run()));

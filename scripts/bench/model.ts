@@ -1,4 +1,4 @@
-/** Measures the CPU time of the model, bundled as the site bundles it. */
+// Measures the CPU time of the model, bundled as the site bundles it.
 
 import {resolve} from "node:path";
 import {build} from "esbuild";
@@ -8,7 +8,7 @@ import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import type {risk} from "../../src/library.js";
 import {compareRuns, type Measurement} from "./measurement.js";
 
-/** A drag asks for this many batches of plans within seconds, so the median is that of optimized code. */
+/** A slider drag computes this many batches of plans within seconds, so the median reflects JIT-optimized code. */
 const PLAN_ROUNDS = 90;
 const SIMULATION_ROUNDS = 9;
 
@@ -17,6 +17,7 @@ interface Model extends Pick<typeof tables, "books" | "catalog"> {
   readonly risk: typeof risk;
 }
 
+/** Bundles the model in each checkout, and yields the CPU time of planning and of a simulation. */
 export async function* measureModel(roots: readonly string[]): AsyncIterable<Measurement> {
   const models = await Promise.all(roots.map(bundleModel));
   const regions = Array.from({length: 10}, (_, index) => ({name: `region-${index + 1}`, share: 0.1}));
@@ -32,7 +33,7 @@ export async function* measureModel(roots: readonly string[]): AsyncIterable<Mea
 
   let seed = 0;
   const simulations = models.map(
-    (model) => () => cpuMs(() => model.risk({clusters: 60}, {draws: 5_000, seed: ++seed}))
+    (model) => () => measureCpuMs(() => model.risk({clusters: 60}, {draws: 5_000, seed: ++seed}))
   );
   yield {name: "risk() with 5,000 draws, CPU", unit: "ms", ...compareRuns(simulations, SIMULATION_ROUNDS)};
 }
@@ -40,12 +41,12 @@ export async function* measureModel(roots: readonly string[]): AsyncIterable<Mea
 function timeTenPlans({plan, books, catalog}: Model, fleet: ScenarioInput & {readonly clusters: number}): () => number {
   const priced = {...catalog, prices: books.onprem};
   return () =>
-    cpuMs(() => {
+    measureCpuMs(() => {
       for (let step = 0; step < 10; step++) plan({...fleet, clusters: fleet.clusters + step}, priced);
     });
 }
 
-function cpuMs(work: () => unknown): number {
+function measureCpuMs(work: () => unknown): number {
   const start = process.cpuUsage();
   work();
   const {user, system} = process.cpuUsage(start);

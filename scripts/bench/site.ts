@@ -1,4 +1,4 @@
-/** Measures the built site in Chromium. Every time ends when the new value has been painted. */
+// Measures the built site in Chromium. Every time ends when the new value has been painted.
 
 import {execFileSync} from "node:child_process";
 import {gzipSync} from "node:zlib";
@@ -33,8 +33,8 @@ const conditions = {
 type Condition = keyof typeof conditions;
 
 /**
- * Gives the page `paintedWhen(test)`, which resolves to the time at which the first frame that passes the test was painted.
- * A message that is posted during a frame is delivered after that frame has been painted.
+ * Gives the page `paintedWhen(test)`, which resolves to the time at which the first frame that passes the test was
+ * painted. A message that is posted during a frame is delivered after that frame has been painted.
  */
 const pageScript = `
   window.paintedWhen = (test) => new Promise((resolve) => {
@@ -44,6 +44,7 @@ const pageScript = `
     wait();
   });`;
 
+/** Builds the site, and yields its load times, slider response times and script sizes in Chromium. */
 export async function* measureSite(): AsyncIterable<Measurement> {
   execFileSync("npm", ["run", "build"]);
   const site = await serveSite();
@@ -51,16 +52,16 @@ export async function* measureSite(): AsyncIterable<Measurement> {
 
   for (const [name, plan] of Object.entries(plans)) {
     const query = `?${formatLink(plan, catalog)}`;
-    const time = (what: string, value: number | undefined, budget: number): Measurement => ({
-      name: `${what}, ${name}`,
+    const time = (label: string, value: number | undefined, budget: number): Measurement => ({
+      name: `${label}, ${name}`,
       value: value ?? Number.NaN,
       unit: "ms",
       budget
     });
 
-    const [headline, whole] = await timeFirstVisit(browser, site + query, ["headline", "current"]);
+    const [headline, wholePage] = await timeFirstVisit(browser, site + query, ["headline", "current"]);
     yield time("First visit until the headline and key figures", headline, 1_000);
-    yield time("First visit until the whole page", whole, 2_000);
+    yield time("First visit until the whole page", wholePage, 2_000);
 
     const drags = await timeDrags(browser, site + query, 1);
     yield time("Slider step until the new cost is painted, p95", quantile(drags.steps, 0.95), 50);
@@ -77,7 +78,7 @@ export async function* measureSite(): AsyncIterable<Measurement> {
   }
 
   for (const {path, title} of sitePages) {
-    const value = (await scriptBytes(browser, site + path)) / 1_000;
+    const value = (await measureScriptBytes(browser, site + path)) / 1_000;
     yield {name: `JavaScript, gzipped, ${title}`, value, unit: "kB", budget: 350};
   }
   await browser.close();
@@ -103,22 +104,22 @@ async function timeFirstVisit(browser: Browser, address: string, names: readonly
   return names.map((_, index) => median(rounds, (times) => times[index]) ?? Number.NaN);
 }
 
-interface Drags {
-  /** From each input event until the key figures for that value are painted. */
+interface DragTimes {
+  /** Each value is the time in milliseconds from an input event until the key figures are painted. */
   readonly steps: number[];
-  /** From each release until nothing on the page is stale. */
+  /** Each value is the time in milliseconds from a slider release until nothing on the page is stale. */
   readonly releases: number[];
 }
 
 /** Drags the cluster slider back and forth, ending each drag on a new fleet. `slowdown` applies to the main thread. */
-async function timeDrags(browser: Browser, address: string, slowdown: number): Promise<Drags> {
+async function timeDrags(browser: Browser, address: string, slowdown: number): Promise<DragTimes> {
   const page = await newPage(browser);
   await page.goto(address);
   await page.evaluate(`paintedWhen(() => ${conditions.current})`);
   const session = await page.context().newCDPSession(page);
   await session.send("Emulation.setCPUThrottlingRate", {rate: slowdown});
 
-  const drags = await page.evaluate<Drags & {costs: number}>(`(async () => {
+  const drags = await page.evaluate<DragTimes & {costs: number}>(`(async () => {
     const slider = document.querySelector("input[type=range]");
     const [steps, releases, costs] = [[], [], new Set()];
     for (let round = 0; round < ${ROUNDS}; round++) {
@@ -141,7 +142,7 @@ async function timeDrags(browser: Browser, address: string, slowdown: number): P
   return drags;
 }
 
-async function scriptBytes(browser: Browser, address: string): Promise<number> {
+async function measureScriptBytes(browser: Browser, address: string): Promise<number> {
   const page = await newPage(browser);
   // A module that both the page and a worker import is downloaded once.
   const sizes = new Map<string, Promise<number>>();
