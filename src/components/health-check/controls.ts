@@ -1,16 +1,27 @@
-/** The buttons of the Health check page: the sample and the collection scripts. */
+// Creates the Health check page's controls: the scenario bar, the sample toggle and the script download buttons.
 
+import type {Catalog} from "../../lib/catalog/tables.js";
 import type {LoadedFiles} from "../../lib/operations/detected-scenario.js";
 import {buildPromqlScript} from "../../lib/operations/health-check/prometheus.js";
 import type {HealthCheckData} from "../../lib/operations/health-check/tables.js";
 import {button, el} from "../dom.js";
 import {save} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
+import {scenarioInput} from "../scenario.js";
+import type {HealthCheck} from "./health-check.js";
+
+/** Creates a scenario bar that starts hidden and has no example fleet, because the user's snapshot defines the plan. */
+export function hiddenScenarioInput(catalog: Catalog): HTMLElement {
+  return Object.assign(scenarioInput(catalog, {}), {hidden: true});
+}
+
+/** Shows the scenario bar if there is a health check of the user's own files, and hides it otherwise. */
+export function updateScenarioBarVisibility(scenarioBar: HTMLElement, check: HealthCheck | undefined): void {
+  scenarioBar.hidden = !check || check.isSample;
+}
 
 /**
- * Creates an input that shows and closes the sample.
- *
- * @param fileInput the box for the user's files; loading or clearing files closes the sample
+ * Creates the button that shows or closes the sample health check. Any change to `fileInput` also closes the sample.
  */
 export function sampleInput(fileInput: HTMLElement & {value: LoadedFiles}): HTMLElement & {value: boolean} {
   const note = el("span", "");
@@ -35,8 +46,8 @@ export function sampleInput(fileInput: HTMLElement & {value: LoadedFiles}): HTML
   return root;
 }
 
-function scriptButton(text: string, name: string, write: () => string): HTMLElement {
-  return button(text, () => save(name, write(), "text/x-shellscript"));
+function scriptButton(text: string, name: string, buildScript: () => string): HTMLElement {
+  return button(text, () => save(name, buildScript(), "text/x-shellscript"));
 }
 
 export function snapshotScriptButton({clusterScript}: HealthCheckData): HTMLElement {

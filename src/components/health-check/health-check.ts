@@ -1,4 +1,4 @@
-/** Runs a health check on the user's files or on the sample. The code for a snapshot loads with the first snapshot. */
+// Runs a health check on the user's files or on the sample. The snapshot review code loads with the first snapshot.
 
 import type {Catalog, ConfigTables} from "../../lib/catalog/tables.js";
 import {detectScenarioFromFiles, type LoadedFiles} from "../../lib/operations/detected-scenario.js";
@@ -23,17 +23,27 @@ export interface HealthCheck extends LivePlan {
   readonly isSample: boolean;
   readonly files: LoadedFiles;
   readonly results: HealthCheckResults;
-  /** Whether the measurements meet their targets and limits, in a sentence or two. */
+  /** The verdict states in a sentence or two whether the measurements meet their targets and limits. */
   readonly verdict: string;
-  /** `undefined` without a snapshot. */
+  /** The review of the running cluster, or `undefined` if the user's files include no snapshot. */
   readonly review: ClusterReview | undefined;
-  /** The settings that the files show. */
+  /** The scenario settings that were detected in the user's files, such as the cluster count and provider. */
   readonly detected: ScenarioInput;
   readonly assumptions: readonly string[];
 }
 
-/** Compares files with a scenario. Returns `undefined` if the files contain no measurements. */
-export async function checkHealth(
+/** Runs the health check on the sample if `showsSample` is true, and on the user's files and scenario otherwise. */
+export function checkFilesOrSample(
+  showsSample: boolean,
+  files: LoadedFiles,
+  input: ScenarioInput,
+  tables: HealthCheckTables
+): Promise<HealthCheck | undefined> {
+  return showsSample ? checkSample(tables) : checkFiles(files, input, tables);
+}
+
+/** Compares the measurements in the loaded files with a scenario's plan. Returns `undefined` if there are none. */
+async function checkFiles(
   files: LoadedFiles,
   input: ScenarioInput,
   tables: HealthCheckTables
@@ -65,10 +75,10 @@ export async function checkHealth(
   };
 }
 
-/** Checks the sample against its own scenario. It neither reads nor changes the user's plan and files. */
-export async function checkSample(tables: HealthCheckTables): Promise<HealthCheck | undefined> {
+/** Runs the health check on the sample snapshots. It neither reads nor changes the user's plan and files. */
+async function checkSample(tables: HealthCheckTables): Promise<HealthCheck | undefined> {
   const files = parseMeasurementFiles(createSampleSnapshots(today()), tables.verify);
-  const check = await checkHealth(files, detectScenarioFromFiles(files, tables.verify, tables.catalog), tables);
+  const check = await checkFiles(files, detectScenarioFromFiles(files, tables.verify, tables.catalog), tables);
   return check && {...check, isSample: true};
 }
 
@@ -78,9 +88,9 @@ async function reviewSnapshots(
   results: HealthCheckResults,
   tables: HealthCheckTables
 ): Promise<ClusterReview> {
-  const {reviewRunningCluster: review} = await import("../../lib/operations/review.js");
+  const {reviewRunningCluster} = await import("../../lib/operations/review.js");
   const original = files.madeBy && (await planLive(tables.catalog, files.madeBy));
-  return review(files.looks, plan, {
+  return reviewRunningCluster(files.looks, plan, {
     catalog,
     tables: {...tables.flags, ...tables.verify},
     today: today(),
