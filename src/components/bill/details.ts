@@ -1,4 +1,5 @@
-/** The folded sections of the BOM page. They describe today's plan, and are rebuilt once the scenario has settled. */
+// Renders the collapsed sections of the BOM page. They describe today's plan, and are rebuilt once the scenario has
+// stopped changing.
 
 import * as Plot from "@observablehq/plot";
 import {sum} from "d3-array";

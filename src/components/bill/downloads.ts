@@ -1,4 +1,4 @@
-/** The BOM page's export button, and the menu of its other files. The code for those files is loaded on demand. */
+// Renders the BOM page's export button and the menu of its other files. The code for those files is loaded on demand.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {bomCsv} from "../../lib/export/bom.js";
@@ -19,7 +19,7 @@ export function exportButton({scope, today: live}: ShownBom): HTMLElement {
   return button("Export BOM (CSV)", () => (scope === "reserve" ? exportReservedBom(live) : exportBom(live)), "primary");
 }
 
-/** Asks for the forecast again, because the one on screen may be for an earlier scenario. */
+/** Downloads the "Reserve now" BOM as CSV. It requests a new forecast, because the one on screen may be outdated. */
 async function exportReservedBom(live: LivePlan): Promise<void> {
   const forecast = await exportForecastOf(live.input);
   if (!forecast.reserve) return exportBom(live);
@@ -34,44 +34,46 @@ export function otherDownloads(): HTMLElement {
   return menu(
     "Other downloads",
     download("Order list (Excel): items, prices and order dates", "order", "xlsx", async (plan, catalog, link) => {
-      const {buildOrderWorkbook: orderXlsx} = await import("../../lib/export/workbooks.js");
-      return orderXlsx(
+      const {buildOrderWorkbook} = await import("../../lib/export/workbooks.js");
+      return buildOrderWorkbook(
         link,
         buildDetailedBomColumns(plan),
         ...(await prepareOrder(plan, catalog, await budgetOf(plan.scenario)))
       );
     }),
     download("Order list (CSV): the same list as one table", "order", "csv", async (plan, catalog) => {
-      const {formatOrderListCsv: orderCsv} = await import("../../lib/export/order.js");
-      return orderCsv(...(await prepareOrder(plan, catalog, await budgetOf(plan.scenario))));
+      const {formatOrderListCsv} = await import("../../lib/export/order.js");
+      return formatOrderListCsv(...(await prepareOrder(plan, catalog, await budgetOf(plan.scenario))));
     }),
     download("Request for quote (Excel): for vendors, without prices", "quote", "xlsx", async (plan, catalog) => {
-      const {buildQuoteRequestWorkbook: quoteXlsx} = await import("../../lib/export/workbooks.js");
-      return quoteXlsx(...(await prepareOrder(plan, catalog)));
+      const {buildQuoteRequestWorkbook} = await import("../../lib/export/workbooks.js");
+      return buildQuoteRequestWorkbook(...(await prepareOrder(plan, catalog)));
     }),
     download("Detailed BOM (CSV): all columns, with ranges and sources", "bill", "csv", async (plan, catalog, link) => {
-      const {formatDetailedBomCsv: billCsv} = await import("../../lib/export/plan.js");
-      return billCsv(plan, catalog, link, await simulateCost(plan, catalog));
+      const {formatDetailedBomCsv} = await import("../../lib/export/plan.js");
+      return formatDetailedBomCsv(plan, catalog, link, await simulateCost(plan, catalog));
     }),
     download("Plan (JSON): all results, for scripts", "plan", "json", async (plan, catalog) => {
-      const {formatPlanJson: planFileText} = await import("../../lib/export/plan.js");
-      return planFileText(plan, catalog, await simulateCost(plan, catalog), today());
+      const {formatPlanJson} = await import("../../lib/export/plan.js");
+      return formatPlanJson(plan, catalog, await simulateCost(plan, catalog), today());
     })
   );
 }
 
 type OrderArguments = Parameters<typeof import("../../lib/export/order.js").buildOrderListRows>;
 
-/** Returns the arguments of the functions that write an order list. */
+/** Returns the plan, catalog, texts and growth forecast that the order list exporters take as their arguments. */
 export async function prepareOrder(plan: Plan, catalog: Catalog, budget?: number): Promise<OrderArguments> {
-  const {forecastGrowth: growthOf} = await import("../../lib/growth/forecast.js");
+  const {forecastGrowth} = await import("../../lib/growth/forecast.js");
   const texts = await loadOrderTexts();
-  return [plan, catalog, texts, Object.assign(growthOf(plan.scenario, catalog, today()), {budget})];
+  return [plan, catalog, texts, Object.assign(forecastGrowth(plan.scenario, catalog, today()), {budget})];
 }
 
-/** Returns the P10 to P90 range of the amortized monthly cost, with the input ranges that the page's address sets. */
+/**
+ * Returns the P10 to P90 range of the amortized monthly cost, simulated with the parameter ranges in the page's URL.
+ */
 async function simulateCost(plan: Plan, catalog: Catalog): Promise<PercentileRange | undefined> {
-  const {simulateCostPercentiles: costInterval} = await import("../../lib/risk/risk.js");
+  const {simulateCostPercentiles} = await import("../../lib/risk/risk.js");
   const {parseUncertainty} = await import("../../lib/risk/link.js");
-  return costInterval(plan, catalog, parseUncertainty(location.search).uncertainty);
+  return simulateCostPercentiles(plan, catalog, parseUncertainty(location.search).uncertainty);
 }

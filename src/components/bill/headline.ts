@@ -1,4 +1,4 @@
-/** The BOM page's heading and lead, which state the totals of the table below them. */
+// Renders the BOM page's heading and lead paragraph, which state the totals of the table below them.
 
 import {sumLines} from "../../lib/bom/groups.js";
 import {getPlannedHardware} from "../../lib/plan/plan.js";
@@ -24,12 +24,14 @@ export function bomLead(shown: ShownBom): HTMLElement {
   const {live, forecast} = shown.view;
   const {plan, catalog, currency} = live;
   const {upfront, monthly, amortized, objectTB} = sumLines(bomsOf(shown.view).bom.lines);
-  const money = (amount: number) => el("b", "", formatCurrencyAmount(amount, currency));
+  const boldAmount = (amount: number) => el("b", "", formatCurrencyAmount(amount, currency));
 
   const problem = describeProblem(plan, catalog);
   const fleet = `${formatCount(plan.scenario.clusters, "clusters")} and ${formatCount(plan.scenario.machines, "machines")}`;
   const objectStorage = objectTB ? `, with ${formatNumber(objectTB)} TB of object storage` : "";
-  const upfrontValue = mayAddPurchase(live) ? deferred(money(upfront), forecast?.input === live.input) : money(upfront);
+  const upfrontValue = mayAddPurchase(live)
+    ? deferred(boldAmount(upfront), forecast?.input === live.input)
+    : boldAmount(upfront);
   const lead = el(
     "span",
     "",
@@ -37,8 +39,8 @@ export function bomLead(shown: ShownBom): HTMLElement {
     `Sized for ${fleet}${objectStorage}. `,
     describeServers(shown),
     ["Upfront (CapEx): ", upfrontValue, ". "],
-    ["Monthly (OpEx): ", money(monthly), ". "],
-    ["Amortized monthly: ", money(amortized), "."]
+    ["Monthly (OpEx): ", boldAmount(monthly), ". "],
+    ["Amortized monthly: ", boldAmount(amortized), "."]
   );
   return dimUntilCurrent(lead, shown);
 }

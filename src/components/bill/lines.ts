@@ -1,4 +1,4 @@
-/** The BOM page's table, with the controls that choose what it shows. */
+// Renders the BOM page's table and the controls that select its scope and grouping.
 
 import {explainWithBom} from "../../lib/bom/explain.js";
 import {checkExistingHostFit, describeExistingHostFit} from "../../lib/cost/existing-hosts.js";

@@ -1,4 +1,5 @@
-/** Holds what the BOM page shows: the hardware required today or the hardware to reserve now, and how its rows are grouped. */
+// Holds what the BOM page shows: the hardware required today or the hardware to reserve now, and how its rows are
+// grouped.
 
 import type {Grouping} from "../../lib/bom/groups.js";
 import {withFixedServerModel} from "../../lib/cost/servers.js";
@@ -9,8 +10,10 @@ import type {BomView} from "../bom-table.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {observeScenario} from "../scenario.js";
 
+/** Selects the hardware that the BOM page shows: what the fleet requires today, or what to reserve now for growth. */
 export type Scope = "today" | "reserve";
 
+/** The user's choices on the BOM page. */
 export interface Selection {
   readonly scope: Scope;
   readonly grouping: Grouping;
@@ -19,6 +22,7 @@ export interface Selection {
 let selection: Selection = {scope: "today", grouping: "line"};
 let notifyPage: ((selection: Selection) => void) | undefined;
 
+/** Yields the BOM page's current scope and grouping, and yields them again whenever the user changes either. */
 export function followSelection(): AsyncGenerator<Selection> {
   return observeScenario((_, notify) => {
     notifyPage = notify;
@@ -31,16 +35,18 @@ export function select(change: Partial<Selection>): void {
   notifyPage?.(selection);
 }
 
-/** The BOM on screen. */
+/** The BOM that the page displays for the user's selection, with its labels. */
 export interface ShownBom extends Selection {
-  /** The page's scenario, whichever scope is shown. */
+  /** The plan for today's fleet, even while the page shows the reserved hardware. */
   readonly today: LivePlan;
   readonly view: BomView;
-  /** "Required today" or "Reserve now (covers growth to July 2028)". */
+  /** The name of the displayed scope, such as "Required today" or "Reserve now (covers growth to July 2028)". */
   readonly label: string;
-  /** The label of the other choice too; `undefined` if nothing is reserved for growth, as in a cloud. */
+  /**
+   * The label of the "Reserve now" option. It is `undefined` if the plan reserves nothing for growth, as in a cloud.
+   */
   readonly reserveLabel: string | undefined;
-  /** Whether the figures are for the page's scenario. The reserved hardware lags behind, because it needs the forecast. */
+  /** Whether the figures match the current scenario. The reserved hardware is outdated until its forecast arrives. */
   readonly isCurrent: boolean;
 }
 
@@ -49,25 +55,31 @@ export function selectBom(view: BomView, {scope, grouping}: Selection): ShownBom
   const {live, baseline, forecast, baselineForecast} = view;
   const reserve = forecast?.value.reserve;
   const reserveLabel = reserve && `Reserve now (covers growth to ${reserve.until})`;
-  const shown = {grouping, today: live, reserveLabel};
+  const common = {grouping, today: live, reserveLabel};
   if (scope === "today" || !forecast || !reserveLabel)
-    return {...shown, scope: "today", view, label: "Required today", isCurrent: true};
+    return {...common, scope: "today", view, label: "Required today", isCurrent: true};
 
   const reserved = planReserved(forecast);
   const hasBaseline = baseline.input !== forecast.input && baselineForecast?.input === baseline.input;
-  const before = hasBaseline ? planReserved(baselineForecast) : reserved;
+  const reservedBaseline = hasBaseline ? planReserved(baselineForecast) : reserved;
   return {
-    ...shown,
+    ...common,
     scope,
-    view: {live: reserved, baseline: before, forecast: reserved, baselineForecast: before, totalNote: "Reserve now"},
+    view: {
+      live: reserved,
+      baseline: reservedBaseline,
+      forecast: reserved,
+      baselineForecast: reservedBaseline,
+      totalNote: "Reserve now"
+    },
     label: reserveLabel,
     isCurrent: forecast.input === live.input
   };
 }
 
 /**
- * Plans the fleet that the first order covers. The result keeps the forecast, with an added purchase for any servers of
- * the first order that this fleet does not use, so that the upfront cost is the same in both scopes.
+ * Plans the future fleet that the first hardware order is sized for. Any ordered servers that this fleet does not use
+ * are listed as an added purchase, so that "Required today" and "Reserve now" show the same upfront cost.
  */
 export const planReserved = memoize((forecast: Background<OverviewForecast>): Background<OverviewForecast> => {
   const {reservedFor, money} = forecast.value;

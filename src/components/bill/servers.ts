@@ -1,4 +1,4 @@
-/** Lists the servers and the networking of the first order, for a plan that buys its hardware. */
+// Lists the servers and the networking of the first order, for a plan that buys its hardware.
 
 import {formatMoney} from "../../lib/text/currency.js";
 import {deferred, el} from "../dom.js";
@@ -7,15 +7,15 @@ import {table} from "../table.js";
 import {prepareOrder} from "./downloads.js";
 
 export async function serversToOrder({plan, catalog, currency}: LivePlan): Promise<HTMLElement> {
-  const regions = plan.cost?.hosts.length;
-  if (!regions) return el("div", "");
+  const regionCount = plan.cost?.hosts.length;
+  if (!regionCount) return el("div", "");
 
-  const {buildOrderListRows: orderRows} = await import("../../lib/export/order.js");
-  const ordered = orderRows(...(await prepareOrder(plan, catalog))).filter(({list}) => list === "order");
-  const rows = ordered.map(({item, specification, place, quantity, upfront}) => ({
+  const {buildOrderListRows} = await import("../../lib/export/order.js");
+  const orderItems = buildOrderListRows(...(await prepareOrder(plan, catalog))).filter(({list}) => list === "order");
+  const rows = orderItems.map(({item, specification, place, quantity, upfront}) => ({
     Item: item,
     Specification: specification,
-    Region: regions > 1 ? place : "",
+    Region: regionCount > 1 ? place : "",
     Quantity: quantity,
     Upfront: upfront ? el("span", "number", formatMoney(upfront, currency)) : ""
   }));

@@ -1,4 +1,4 @@
-/** The Storage targets page: what each disk requires, next to the guide's targets, and the etcd settings. */
+// Renders the Storage targets page: the requirements of each disk next to the guide's targets, and the etcd settings.
 
 import {findGuideDiskTargets, type GuideDiskTargets, listDiskTargets} from "../../lib/bom/disk-targets.js";
 import {diskSizePath, guideTargetPath} from "../../lib/bom/explain.js";
@@ -16,7 +16,7 @@ import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {explainableNumber, table} from "../table.js";
 
-const atMost = (ms: number) => `≤ ${formatNumber(ms)} ms`;
+const formatMaxLatency = (ms: number) => `≤ ${formatNumber(ms)} ms`;
 
 export function storageHeading({targets, scenario}: Plan): string {
   if (scenario.managedControlPlane) return "The cloud provider manages etcd and its disks";
@@ -27,7 +27,10 @@ export function storageHeading({targets, scenario}: Plan): string {
   return `etcd requires ${isNvme ? "NVMe SSDs" : "SSDs"} with at least ${iops} IOPS and p99 fsync latency of ${ms} ms or less`;
 }
 
-/** Returns the sentences that qualify the heading: why the plan is infeasible, and the IOPS of disks that etcd shares. */
+/**
+ * Renders the caveats below the storage heading: why the plan is infeasible, and the IOPS that a shared etcd disk
+ * needs.
+ */
 export function storageCaveats({plan, catalog}: LivePlan): HTMLElement {
   const problem = describeInfeasibility(plan, catalog);
   const etcdIops = findNumericTarget(plan.targets, "iops") ?? 0;
@@ -44,8 +47,8 @@ export function storageCaveats({plan, catalog}: LivePlan): HTMLElement {
 
 export function diskTable({plan, catalog}: LivePlan): HTMLElement {
   const guide = findGuideDiskTargets(plan.tier.id, catalog);
-  const scaleTier = scaleTierName(plan.tier.id, catalog);
-  const guideTier = scaleTierName(guide.scaleTier, catalog);
+  const scaleTier = getScaleTierLabel(plan.tier.id, catalog);
+  const guideTier = getScaleTierLabel(guide.scaleTier, catalog);
   const disks = listDiskTargets(plan);
   const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
@@ -53,7 +56,7 @@ export function diskTable({plan, catalog}: LivePlan): HTMLElement {
     "Size (GiB)": explainableNumber(sizeGiB, diskSizePath(line.id)),
     Type: line.storageClass || "Any",
     "Min. IOPS": explainableNumber(line.iops, `bill.${line.id}.iops`),
-    "p99 write latency": explainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, atMost),
+    "p99 write latency": explainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, formatMaxLatency),
     [`NKP scaling guide (${guideTier})`]: line.hostsEtcd ? guideCell(guide) : "–"
   }));
 
@@ -69,7 +72,7 @@ export function diskTable({plan, catalog}: LivePlan): HTMLElement {
   );
 }
 
-function scaleTierName(tier: GuideTierId, {tiers}: Catalog): string {
+function getScaleTierLabel(tier: GuideTierId, {tiers}: Catalog): string {
   return tiers.find(({id}) => id === tier)?.label ?? tier;
 }
 
@@ -79,7 +82,7 @@ function guideCell({iops, latency}: GuideDiskTargets): HTMLElement {
     "",
     explainableNumber(iops?.value, guideTargetPath("iops"), (value) => `${formatNumber(value)} IOPS`),
     ", ",
-    explainableNumber(latency?.value, guideTargetPath("latency"), atMost)
+    explainableNumber(latency?.value, guideTargetPath("latency"), formatMaxLatency)
   );
 }
 
@@ -101,7 +104,7 @@ export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
   return deferred(table("etcd settings and performance targets", rows, {hideCaption: true}));
 }
 
-/** Lists the published values. The unofficial guides are left out. */
+/** Lists the values that sources publish for a performance target, excluding those from the unofficial guides. */
 function listSources({alternatives}: PerformanceTarget, {sources}: Catalog): HTMLElement {
   const published = alternatives.filter(({kind, source}) => kind !== "guide" || source === "headroom");
   const title = (source: string) => sources.find(({id}) => id === source)?.title;

@@ -1,4 +1,5 @@
-/** A table of amounts. Unlike `table`, it keeps its columns on a phone, because amounts are compared across them. */
+// Renders tables of monetary amounts. Unlike `table`, they keep their columns on a phone, because users compare amounts
+// across columns.
 
 import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {type Child, el} from "../dom.js";
@@ -7,29 +8,32 @@ import {collapseAfter, scrolling} from "../table.js";
 export interface AmountRow {
   readonly label: Child;
   readonly cells: readonly Child[];
-  /** A total is bold, a memo line is muted, and the selected option is shaded. */
+  /** The row's style: "total" is bold, "memo" (an informational row) is muted, and "selected" is shaded. */
   readonly kind?: "total" | "memo" | "selected" | undefined;
 }
 
-const FIRST_ROWS = 10;
+const INITIAL_ROW_COUNT = 10;
 
-/** @param headings the first is for the row labels, and "" marks a column of bars or buttons */
+/**
+ * Renders a table of monetary amounts. The first heading belongs to the row labels, and an empty heading marks a column
+ * of bars or buttons.
+ */
 export function amountTable(
   name: string,
   headings: readonly string[],
   rows: readonly AmountRow[],
   footer: readonly AmountRow[] = []
 ): HTMLElement {
-  const classOf = (column: number) => column > 0 && (headings[column] ? "numeric" : "extra");
+  const getColumnClass = (column: number) => column > 0 && (headings[column] ? "numeric" : "extra");
   const head = headings.map((text, column) =>
-    text ? el("th", {scope: "col", class: classOf(column)}, text) : el("td", "extra")
+    text ? el("th", {scope: "col", class: getColumnClass(column)}, text) : el("td", "extra")
   );
   const render = ({label, cells, kind}: AmountRow) =>
     el(
       "tr",
       {class: kind},
       el("th", {scope: "row"}, label),
-      cells.map((cell, index) => el("td", {class: classOf(index + 1)}, cell))
+      cells.map((cell, index) => el("td", {class: getColumnClass(index + 1)}, cell))
     );
 
   const body = rows.map(render);
@@ -41,10 +45,10 @@ export function amountTable(
     footer.length > 0 && el("tfoot", "", footer.map(render))
   );
   const attributes = {class: "table amount-table", role: "region", "aria-label": name};
-  return scrolling(el("div", attributes, table, collapseAfter(body, FIRST_ROWS)));
+  return scrolling(el("div", attributes, table, collapseAfter(body, INITIAL_ROW_COUNT)));
 }
 
-/** Formats an amount that is already in the currency, or a dash if it rounds to zero. */
+/** Formats an amount that is already converted to the display currency. Returns a dash if the amount rounds to zero. */
 export function amountOrDash(amount: number, currency: Currency): string {
   return Math.round(amount) ? formatCurrencyAmount(amount, currency) : "–";
 }

@@ -1,4 +1,5 @@
-/** Today's cost by tier, and by region, management cluster or cost type. It follows a slider live. */
+// Breaks down today's cost by tier, and by region, management cluster or cost type. The tables update during a slider
+// drag.
 
 import {max} from "d3-array";
 import {ADDED_PURCHASE_ID, type CostKey, costKeys} from "../../lib/bom/bom.js";
@@ -22,13 +23,14 @@ import {type CostView, costedBoms} from "./view.js";
 const groupingNames = {region: "Region", cluster: "Management cluster", kind: "Cost type"} as const;
 type Grouping = keyof typeof groupingNames;
 
-/** The choice outlives the table, which is rebuilt on every change. */
+/** The selected grouping is module state, so that it persists when the table is rebuilt after a scenario change. */
 let grouping: Grouping = "region";
 
-const columns: Readonly<Record<CostKey, {heading: string; ofLines: string; ofPlan: string}>> = {
-  upfront: {heading: "Upfront", ofLines: "atStart", ofPlan: "upfront"},
-  monthly: {heading: "Monthly", ofLines: "eachMonth", ofPlan: "eachMonth"},
-  amortized: {heading: "Amortized monthly", ofLines: "month", ofPlan: "month"}
+/** Gives each cost column its heading, and the explanation path fields for a group of lines and for the whole plan. */
+const columns: Readonly<Record<CostKey, {heading: string; lineField: string; planField: string}>> = {
+  upfront: {heading: "Upfront", lineField: "atStart", planField: "upfront"},
+  monthly: {heading: "Monthly", lineField: "eachMonth", planField: "eachMonth"},
+  amortized: {heading: "Amortized monthly", lineField: "month", planField: "month"}
 };
 
 export function costByTier(view: CostView): HTMLElement {
@@ -53,16 +55,16 @@ export function costByGrouping(view: CostView): HTMLElement {
   return root;
 }
 
-/** Explains how shared hardware is charged to the rows. A cloud plan needs no note. */
+/** Renders a footnote on how shared hardware cost is allocated to the rows. Returns "" for a cloud plan. */
 export function allocationNote({plan, catalog, currency}: LivePlan): HTMLElement | "" {
   const {cost, scenario} = plan;
   if (cost?.priceBook !== "onprem") return "";
 
-  const ownHosts = checkExistingHostFit(plan, catalog);
+  const existingHostFit = checkExistingHostFit(plan, catalog);
   const notes = [
     formatMessage(catalog, "cost-shares"),
     describeHostSharingCost(cost, scenario, catalog),
-    ownHosts && describeExistingHostFit(ownHosts, catalog)
+    existingHostFit && describeExistingHostFit(existingHostFit, catalog)
   ];
   return el("p", "footnote", convertDollarAmountsInText(notes.filter(Boolean).join(" "), currency));
 }
@@ -78,29 +80,31 @@ function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
 
   const isShown = {upfront: total.upfront > 0, monthly: true, amortized: total.amortized !== total.monthly};
   const keys = costKeys.filter((key) => isShown[key]);
-  const write = (amount: number) => formatCurrencyAmount(amount, currency);
-  const cells = (values: BomTotals, baseline: BomTotals | undefined, pathOf: (key: CostKey) => string): Child[] =>
+  const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
+  const cells = (values: BomTotals, baseline: BomTotals | undefined, getPath: (key: CostKey) => string): Child[] =>
     keys.map((key) => {
-      const path = pathOf(key);
-      const text = path ? explainableNumber(values[key], path, write) : write(values[key]);
+      const path = getPath(key);
+      const text = path ? explainableNumber(values[key], path, formatAmount) : formatAmount(values[key]);
       const cell = [values[key] ? text : "–", moneyDelta(values[key], baseline?.[key] ?? 0, currency)];
       const needsForecast = key === "upfront" && (!path || values === total) && mayAddPurchase(live);
       return needsForecast ? deferred(el("span", "", cell), forecast?.input === live.input) : cell;
     });
 
   const toRow = (group: BomGroup): AmountRow => {
-    const pathOf = (key: CostKey) => group.condition && `cost.byLine.${group.condition}.${columns[key].ofLines}.plan`;
+    const getPath = (key: CostKey) =>
+      group.condition && `cost.byLine.${group.condition}.${columns[key].lineField}.plan`;
     const color = group.tier ? `var(--tier-${group.tier})` : "var(--edge)";
     return {
       label: group.name,
       cells: [
         ...shareCells(group.amortized, largest, total.amortized, by === "region" ? "var(--accent)" : color),
-        ...cells(group, groupsBefore.get(group.key), pathOf)
+        ...cells(group, groupsBefore.get(group.key), getPath)
       ]
     };
   };
   const hasAddedPurchase = bom.lines.some(({id}) => id === ADDED_PURCHASE_ID);
-  const totalPath = (key: CostKey) => (key === "upfront" && hasAddedPurchase ? "" : `cost.${columns[key].ofPlan}.plan`);
+  const totalPath = (key: CostKey) =>
+    key === "upfront" && hasAddedPurchase ? "" : `cost.${columns[key].planField}.plan`;
 
   return amountTable(
     `Cost by ${by}`,
@@ -110,12 +114,14 @@ function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
   );
 }
 
-/** The plan splits only the amortized cost by management cluster and by cost type. */
+/**
+ * Renders the cost by management cluster or by cost type. The plan provides only amortized cost for these groupings.
+ */
 function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | "kind"): HTMLElement {
   if (!cost) return el("div", "");
 
   const field = by === "cluster" ? "byManagementCluster" : "byKind";
-  const named =
+  const allCategories =
     by === "cluster"
       ? cost.byManagementCluster.map(({id, month}) => ({
           id,
@@ -123,28 +129,28 @@ function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | 
           name: id === FLEET_WIDE_COST_ID ? "Shared by the fleet" : id
         }))
       : cost.byKind.map(({id, month}) => ({id, month, name: upperFirst(getCostKindLabel(id))}));
-  const parts = named.filter(({month}) => month.plan > 0);
+  const categories = allCategories.filter(({month}) => month.plan > 0);
   const total = Math.round(cost.month.plan * currency.rate);
   const amounts = roundPreservingTotal(
-    parts.map(({month}) => month.plan * currency.rate),
+    categories.map(({month}) => month.plan * currency.rate),
     total
   );
 
-  const write = (amount: number) => formatCurrencyAmount(amount, currency);
-  const rows = parts.map(({id, name}, index): AmountRow => {
+  const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
+  const rows = categories.map(({id, name}, index): AmountRow => {
     const amount = amounts[index] ?? 0;
-    const figure = explainableNumber(amount, `cost.${field}.${escapePathSegment(id)}.month.plan`, write);
+    const figure = explainableNumber(amount, `cost.${field}.${escapePathSegment(id)}.month.plan`, formatAmount);
     return {label: name, cells: [...shareCells(amount, max(amounts) ?? 0, total, "var(--accent)"), figure]};
   });
   return amountTable(
     `Cost by ${groupingNames[by].toLowerCase()}`,
     [groupingNames[by], "", "Share", columns.amortized.heading],
     rows,
-    [{label: "Total", cells: ["", "", explainableNumber(total, "cost.month.plan", write)], kind: "total"}]
+    [{label: "Total", cells: ["", "", explainableNumber(total, "cost.month.plan", formatAmount)], kind: "total"}]
   );
 }
 
-/** Returns a bar that is scaled to the largest row, and the share of the total. */
+/** Returns two table cells for an amount: a bar scaled to the largest row, and its percentage of the total. */
 function shareCells(amount: number, largest: number, total: number, color: string): Child[] {
   return amount ? [meter([{share: amount / largest, color}]), formatPercent(amount / total)] : ["", "–"];
 }

@@ -1,4 +1,4 @@
-/** Compares on-demand prices with each commitment, per year and over the planning horizon. */
+// Compares on-demand prices with each commitment, per year and over the planning horizon.
 
 import {commitmentLabels, priceBookNames} from "../../lib/catalog/price-books.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
@@ -23,13 +23,13 @@ export function commitmentComparison(result: Background<readonly CommitmentOptio
   const lines = options.map((option) => {
     const {commitment, money} = option;
     const {tco} = roundAnnualCosts(option, currency);
-    const first = [money.atStart, money.eachMonth, money.amortizedMonthly].map((usd) =>
+    const initialAmounts = [money.atStart, money.eachMonth, money.amortizedMonthly].map((usd) =>
       Math.round(usd * currency.rate)
     );
     return {
       commitment,
       name: upperFirst(commitmentLabels[commitment]),
-      amounts: [...first, ...tco.years, tco.total],
+      amounts: [...initialAmounts, ...tco.years, tco.total],
       savings: onDemandTco - tco.total
     };
   });
@@ -58,7 +58,7 @@ export function commitmentComparison(result: Background<readonly CommitmentOptio
     formatTcoLabel(onDemand.money.months),
     "Savings"
   ];
-  const exported = lines.map(({name, amounts, savings}) => [name, ...amounts, savings]);
+  const csvRows = lines.map(({name, amounts, savings}) => [name, ...amounts, savings]);
   return el(
     "div",
     "",
@@ -67,7 +67,7 @@ export function commitmentComparison(result: Background<readonly CommitmentOptio
       "section-head",
       el("h2", "", "On demand vs. commitments"),
       el("small", "", describeCommitmentKind(result)),
-      el("span", "actions", exportButton(result, "commitments", headings, exported))
+      el("span", "actions", exportButton(result, "commitments", headings, csvRows))
     ),
     amountTable("On demand vs. commitments", [...headings, ""], rows),
     el("p", "footnote", "Commitments cover only instances. ", describePrepayments(result))

@@ -1,4 +1,4 @@
-/** The Cost page's Download menu. These files have released columns, which are in USD. */
+// Renders the Cost page's Download menu. The columns of these files are a released interface, so they stay in USD.
 
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {budgetOf} from "../draws.js";
@@ -9,16 +9,17 @@ import {today} from "../today.js";
 export function costDownloads(input: ScenarioInput): HTMLElement {
   return downloads(
     download("Line items in USD (CSV)", "cost", "csv", async (plan, catalog, link) => {
-      const {formatCostCsv: costCsv} = await import("../../lib/export/cost.js");
-      return costCsv(plan, catalog, link);
+      const {formatCostCsv} = await import("../../lib/export/cost.js");
+      return formatCostCsv(plan, catalog, link);
     }),
     download("Cost workbook in USD (Excel)", "cost", "xlsx", async (plan, catalog, link) => {
-      const [{buildCostWorkbook: costXlsx}, {forecastWithBudget: budgeted}, budget] = await Promise.all([
+      const [{buildCostWorkbook}, {forecastWithBudget}, budget] = await Promise.all([
         import("../../lib/export/workbooks.js"),
         import("../../lib/risk/budget.js"),
         budgetOf(input)
       ]);
-      return costXlsx(plan, catalog, link, budgeted(plan.scenario, catalog, today(), location.search, budget));
+      const forecast = forecastWithBudget(plan.scenario, catalog, today(), location.search, budget);
+      return buildCostWorkbook(plan, catalog, link, forecast);
     })
   );
 }

@@ -1,4 +1,4 @@
-/** The forms for costs that no price book has. Amounts are entered in USD. */
+// Renders the forms for costs that no price book covers. The user enters these amounts in USD.
 
 import {sort} from "d3-array";
 import {formatMessage} from "../../lib/model/messages.js";
@@ -13,7 +13,7 @@ const recurringIds: readonly string[] = recurringCostItems;
 const oneTimeIds: readonly string[] = oneTimeCostItems;
 
 export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLElement {
-  const boxFor = (id: string, item: string) => {
+  const createAmountInput = (id: string, item: string) => {
     if (oneTimeIds.includes(id))
       return amountBox(input, "oneTimeCosts", id, `${item} (one-time cost in USD)`, {
         unit: "USD",
@@ -22,9 +22,9 @@ export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLE
     if (!recurringIds.includes(id)) return "";
     return amountBox(input, "ownCosts", id, `${item} (USD/month)`, {unit: "USD/month", placeholder: "USD/month"});
   };
-  const excluded = sort(plan.cost?.notIncluded ?? [], ({id}) => rank(id)).map(({id, item, why}) => ({
+  const excluded = sort(plan.cost?.notIncluded ?? [], ({id}) => getSortRank(id)).map(({id, item, why}) => ({
     Item: el("span", "", item, el("small", "", convertDollarAmountsInText(why, currency))),
-    "Your cost (USD)": boxFor(id, item)
+    "Your cost (USD)": createAmountInput(id, item)
   }));
 
   const licenses = licenseUnits.map((id) => {
@@ -43,7 +43,9 @@ export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLE
   );
 }
 
-/** Licenses come first because they are often the largest cost. Items that take no amount come last. */
-function rank(id: string): number {
+/**
+ * Returns an excluded cost's sort rank. Licenses are first, as often the largest cost; items with no input are last.
+ */
+function getSortRank(id: string): number {
   return [id === "licences", oneTimeIds.includes(id), recurringIds.includes(id), true].indexOf(true);
 }

@@ -1,11 +1,11 @@
-/** Exports a table of amounts as it is on screen, in the display currency. */
+// Exports a table of amounts as it is on screen, in the display currency.
 
 import {type CsvCell, formatCsv} from "../../lib/text/format.js";
 import {button} from "../dom.js";
 import {fileName, save} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
 
-/** @param rows the cells of each row, in the order of `headings` */
+/** Creates a button that downloads a table as CSV. Each row lists its cells in the order of `headings`. */
 export function exportButton(
   {plan, currency}: LivePlan,
   title: string,

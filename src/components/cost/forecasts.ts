@@ -1,4 +1,4 @@
-/** Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers. */
+// Asks the workers for the cost of the same fleet under other terms: list prices, commitments and other providers.
 
 import {type PriceBookId, priceBookIds} from "../../lib/catalog/price-books.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
@@ -14,29 +14,34 @@ import {isCurrent} from "../scenario.js";
 import {today} from "../today.js";
 import type {WorkerQueue} from "../worker-queue.js";
 
-// The comparisons take a forecast per row, so the plan's own figures have a separate worker.
-const ownQueue = createWorkerQueue();
+// The comparisons require one forecast per row, so the current plan has a separate worker and never waits for them.
+const currentPlanQueue = createWorkerQueue();
 const comparisonQueue = createWorkerQueue();
 
-function askForCost(queue: WorkerQueue, channel: string, input: ScenarioInput): Promise<CostForecast | undefined> {
+function requestCostForecast(
+  queue: WorkerQueue,
+  channel: string,
+  input: ScenarioInput
+): Promise<CostForecast | undefined> {
   return ask(queue, channel, input, {about: "cost", today: today()});
 }
 
 export function costForecastOf(input: ScenarioInput): Promise<CostForecast | undefined> {
-  return askForCost(ownQueue, "cost", input);
+  return requestCostForecast(currentPlanQueue, "cost", input);
 }
 
 export function baselineCostForecastOf(input: ScenarioInput): Promise<CostForecast | undefined> {
-  return askForCost(ownQueue, "baseline", input);
+  return requestCostForecast(currentPlanQueue, "baseline", input);
 }
 
 export function marginalCostOf(input: ScenarioInput): Promise<MarginalCost | undefined> {
-  return ask(ownQueue, "marginal", input, {about: "marginal"});
+  return ask(currentPlanQueue, "marginal", input, {about: "marginal"});
 }
 
+/** Holds a plan's cost forecast at the discounted prices that the user pays (`net`) and at list prices (`list`). */
 export interface DiscountedForecast {
   readonly net: CostForecast | undefined;
-  /** `undefined` if no discount applies. */
+  /** The cost forecast at list prices, or `undefined` if no discount applies. */
   readonly list: CostForecast | undefined;
 }
 
@@ -44,7 +49,7 @@ export async function discountedForecastOf(input: ScenarioInput): Promise<Discou
   const hasDiscount = Boolean(input.discountPercent) && resolvePriceBookId(input) !== "onprem";
   const [net, list] = await Promise.all([
     costForecastOf(input),
-    hasDiscount ? askForCost(ownQueue, "list", {...input, discountPercent: 0}) : undefined
+    hasDiscount ? requestCostForecast(currentPlanQueue, "list", {...input, discountPercent: 0}) : undefined
   ]);
   return {net, list};
 }
@@ -53,16 +58,20 @@ export interface CommitmentOption extends CostForecast {
   readonly commitment: Commitment;
 }
 
-/** Returns one forecast per purchase option, on demand first. The list is empty if the price book has no commitments. */
+/**
+ * Returns one forecast per purchase option, on demand first. The list is empty if the price book has no commitments.
+ */
 export async function commitmentOptionsOf(tables: Catalog, input: ScenarioInput): Promise<CommitmentOption[]> {
   const {prices} = await withPrices(tables, input);
-  const offered = commitmentTerms.filter((commitment) => prices?.instances.some(({term}) => term === commitment));
-  if (offered.length < 2 || !isCurrent(input)) return [];
+  const availableTerms = commitmentTerms.filter((commitment) =>
+    prices?.instances.some(({term}) => term === commitment)
+  );
+  if (availableTerms.length < 2 || !isCurrent(input)) return [];
 
-  const options = offered.map(async (commitment) => {
+  const options = availableTerms.map(async (commitment) => {
     const forecast = await (commitment === (input.commitment ?? "on-demand")
       ? costForecastOf(input)
-      : askForCost(comparisonQueue, commitment, {...input, commitment}));
+      : requestCostForecast(comparisonQueue, commitment, {...input, commitment}));
     return forecast ? [{...forecast, commitment}] : [];
   });
   return (await Promise.all(options)).flat();
@@ -74,15 +83,19 @@ export interface ProviderOption extends CostForecast {
   readonly commitment: Commitment;
   /** The amortized monthly cost of one CPU thread in USD. */
   readonly perThread: number;
-  /** The number of BOM lines without a price. */
+  /** The number of BOM lines that this provider's price book has no price for. */
   readonly unpriced: number;
 }
 
-/** Returns the forecast of the same fleet in every price book. */
+/**
+ * Forecasts the cost of the scenario's fleet on-premises and in each cloud. Returns no options if `input` is outdated.
+ */
 export async function providerOptionsOf(tables: Catalog, input: ScenarioInput): Promise<ProviderOption[]> {
-  const ownBook = resolvePriceBookId(input);
-  const own = await withPrices(tables, input);
-  const books = await Promise.all(priceBookIds.map((id) => (id === ownBook && own.prices) || priceBook(id)));
+  const currentBook = resolvePriceBookId(input);
+  const currentCatalog = await withPrices(tables, input);
+  const books = await Promise.all(
+    priceBookIds.map((id) => (id === currentBook && currentCatalog.prices) || priceBook(id))
+  );
   if (!isCurrent(input)) return [];
 
   const catalogs = Object.fromEntries(books.map((prices) => [prices.id, {...tables, prices}]));
@@ -90,9 +103,9 @@ export async function providerOptionsOf(tables: Catalog, input: ScenarioInput): 
     const prices = books[priceBookIds.indexOf(book)];
     if (!prices) return [];
 
-    const forecast = await (book === ownBook
+    const forecast = await (book === currentBook
       ? costForecastOf(input)
-      : askForCost(comparisonQueue, book, moveToPriceBook(input, prices, books)));
+      : requestCostForecast(comparisonQueue, book, moveToPriceBook(input, prices, books)));
     const commitment = prices.instances.find(({term}) => term === input.commitment)?.term ?? "on-demand";
     return forecast ? [{...forecast, book, commitment, perThread, unpriced}] : [];
   });

@@ -1,4 +1,4 @@
-/** The Cost page's heading, and the lead that says what the figures leave out. */
+// Renders the Cost page's heading, and the lead paragraph that states what the figures exclude.
 
 import {getProviderPriceBookId, priceBookNames} from "../../lib/catalog/price-books.js";
 import {estimateWorkloadFees} from "../../lib/cost/workload-fees.js";
@@ -9,14 +9,16 @@ import {formatCount, formatExact, splitSentences} from "../../lib/text/format.js
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 
-/** Returns, for example, "The management plane costs $7,673/month on-premises, including hardware". */
+/**
+ * Formats the Cost page's heading, such as "The management plane costs $7,673/month on-premises, including hardware".
+ */
 export function describeCost({plan: {cost, scenario}, currency}: LivePlan): string {
   const isOnPremises = scenario.priceBook === "onprem";
-  const place = isOnPremises ? "on-premises" : `on ${priceBookNames[scenario.priceBook]}`;
-  if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan has no prices ${place}`;
+  const hosting = isOnPremises ? "on-premises" : `on ${priceBookNames[scenario.priceBook]}`;
+  if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan has no prices ${hosting}`;
 
   const included = hasAmortizedCost(cost) ? `, including ${isOnPremises ? "hardware" : "prepayments"}` : "";
-  return `The management plane costs ${formatMoney(cost.month.plan, currency)}/month ${place}${included}`;
+  return `The management plane costs ${formatMoney(cost.month.plan, currency)}/month ${hosting}${included}`;
 }
 
 export function costLead(live: LivePlan): HTMLElement {

@@ -1,4 +1,5 @@
-/** The five standard money figures. The first three are live, and the TCO and the P90 budget come from workers. */
+// Renders the five key cost figures. Upfront, monthly and amortized cost update immediately, while the TCO and the P90
+// budget come from workers.
 
 import type {CostKey} from "../../lib/bom/bom.js";
 import {sumLines} from "../../lib/bom/groups.js";
@@ -22,15 +23,15 @@ export function costFigures(view: CostView, budget?: Background<number | undefin
   const totalBefore = sumLines(before.lines);
   const isCurrent = forecast?.input === live.input;
 
-  const write = (amount: number) => formatCurrencyAmount(amount, currency);
+  const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const amount = (key: CostKey, path: string | undefined) => [
-    path && total[key] ? explainableNumber(total[key], path, write) : write(total[key]),
+    path && total[key] ? explainableNumber(total[key], path, formatAmount) : formatAmount(total[key]),
     moneyDelta(total[key], totalBefore[key], currency)
   ];
 
   // No single plan explains an upfront payment that includes servers for growth.
   const added = mayAddPurchase(live) ? forecast?.value?.addedPurchase : undefined;
-  const upfront = figure(
+  const upfront = keyFigure(
     "Upfront (CapEx)",
     amount("upfront", added ? undefined : "cost.upfront.plan"),
     describeUpfront(live, added?.name)
@@ -40,8 +41,8 @@ export function costFigures(view: CostView, budget?: Background<number | undefin
     "dl",
     "key-figures",
     mayAddPurchase(live) ? deferred(upfront, isCurrent) : upfront,
-    figure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthly(live)),
-    figure(
+    keyFigure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthly(live)),
+    keyFigure(
       "Amortized monthly",
       amount("amortized", "cost.month.plan"),
       describeAmortized(live, total.amortized - total.monthly)
@@ -51,7 +52,7 @@ export function costFigures(view: CostView, budget?: Background<number | undefin
   );
 }
 
-function figure(name: string, value: Child, ...notes: Child[]): HTMLElement {
+function keyFigure(name: string, value: Child, ...notes: Child[]): HTMLElement {
   const details = notes.map((note) => note && el("small", "", note));
   return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), details));
 }
@@ -60,13 +61,13 @@ function describeUpfront({plan: {cost, bought, scenario}}: LivePlan, addedPurcha
   const servers = bought?.orders.find(({id}) => id === "host")?.count.plan;
   const oneTime = cost ? sumOneTimeCosts(cost) : 0;
   const isCloud = scenario.priceBook !== "onprem";
-  const parts = [
+  const items = [
     servers ? formatCount(servers, "new servers") : "",
     addedPurchase?.toLowerCase() ?? "",
     isCloud && cost && cost.upfront.plan > oneTime ? "prepaid commitments" : "",
     oneTime ? "one-time costs" : ""
   ];
-  return upperFirst(formatList(parts.filter(Boolean))) || (isCloud ? "No prepayment" : "Runs on existing hosts");
+  return upperFirst(formatList(items.filter(Boolean))) || (isCloud ? "No prepayment" : "Runs on existing hosts");
 }
 
 function describeMonthly({plan: {cost, scenario}}: LivePlan): string {
@@ -76,17 +77,17 @@ function describeMonthly({plan: {cost, scenario}}: LivePlan): string {
   return hasOwnCosts ? `${charges}, plus costs that you entered` : charges;
 }
 
-function describeAmortized({plan: {scenario}, catalog: {prices}, currency}: LivePlan, spread: number): string {
-  if (!spread || !prices) return "Same as OpEx, because nothing is prepaid";
-  const what = scenario.priceBook === "onprem" ? "hardware depreciation" : "prepayments";
+function describeAmortized({plan: {scenario}, catalog: {prices}, currency}: LivePlan, amortizedExtra: number): string {
+  if (!amortizedExtra || !prices) return "Same as OpEx, because nothing is prepaid";
+  const costName = scenario.priceBook === "onprem" ? "hardware depreciation" : "prepayments";
   const term = formatCount(getPrepaidTermMonths(scenario, prices), "months");
-  return `OpEx plus ${formatCurrencyAmount(spread, currency)}/month in ${what} (over ${term})`;
+  return `OpEx plus ${formatCurrencyAmount(amortizedExtra, currency)}/month in ${costName} (over ${term})`;
 }
 
 function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTMLElement {
   const {currency} = live;
   const money = forecast?.value?.money;
-  if (!money) return figure("TCO", "…");
+  if (!money) return keyFigure("TCO", "…");
 
   const hasBaseline = baselineForecast?.input === baseline.input && baseline.input !== live.input;
   const before = hasBaseline && baselineForecast.value?.money;
@@ -96,7 +97,7 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTML
   const until = formatForecastDate(money.until);
   const growth = money.toClusters && `Assumes ${formatCount(money.toClusters, "clusters")} by ${until}`;
   const depreciation = roundDepreciation(money);
-  return figure(
+  return keyFigure(
     formatTcoLabel(money.months),
     [value, change],
     growth || `Through ${until}, with no growth`,
@@ -107,5 +108,5 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTML
 function budgetFigure({currency}: LivePlan, budget: Background<number | undefined> | undefined): HTMLElement {
   const usd = budget?.value;
   const value = usd === undefined ? "…" : el("a", {href: "#uncertainty"}, formatMoney(usd, currency));
-  return figure("P90 budget", value, "90% chance that the TCO stays below this amount");
+  return keyFigure("P90 budget", value, "90% chance that the TCO stays below this amount");
 }

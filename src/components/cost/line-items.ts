@@ -1,4 +1,4 @@
-/** Lists every priced line as quantity × unit price, in the display currency. */
+// Lists every priced line as quantity × unit price, in the display currency.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {getRoleDisplayName} from "../../lib/catalog/vocabulary.js";
@@ -19,32 +19,32 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
   const {cost, scenario} = plan;
   if (!cost) return el("div", "");
 
-  const folded = groupIdenticalCostLines(cost.lines).filter(({month}) => month.plan);
+  const lineGroups = groupIdenticalCostLines(cost.lines).filter(({month}) => month.plan);
   const total = Math.round(cost.month.plan * currency.rate);
   const amounts = roundPreservingTotal(
-    folded.map(({month}) => month.plan * currency.rate),
+    lineGroups.map(({month}) => month.plan * currency.rate),
     total
   );
   const columns = buildCostTableColumns(plan, catalog);
-  const writeAmount = (amount: number) => formatCurrencyAmount(amount, currency);
-  const writePrice = (price: number) =>
+  const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
+  const formatLinePrice = (price: number) =>
     formatFractionalAmount(price, currency, price < SMALL_PRICE ? formatUnitPrice : formatPrice);
 
-  const rows = folded.map((alike, index) => {
-    const {line, path, month} = alike;
-    const cells = cellsOf(columns, {line, alike, month: month.plan});
+  const rows = lineGroups.map((group, index) => {
+    const {line, path, month} = group;
+    const cells = cellsOf(columns, {line, alike: group, month: month.plan});
     return {
-      Component: nameComponent(line, alike.count),
+      Component: formatComponentName(line, group.count),
       Region: cells.Region,
-      Item: nameItem(String(cells.Item), line, catalog),
+      Item: formatItemName(String(cells.Item), line, catalog),
       Quantity: cells.Quantity,
       Unit: cells.Unit,
       "Unit price": explainableNumber(
         line.unitPrice.plan * currency.rate,
         `${path.replace("like=", "")}.unitPrice.plan`,
-        writePrice
+        formatLinePrice
       ),
-      "Amortized monthly": explainableNumber(amounts[index], `${path}.month.plan`, writeAmount),
+      "Amortized monthly": explainableNumber(amounts[index], `${path}.month.plan`, formatAmount),
       "As of": cells["As of"],
       Source: priceSourceLink(line.source, catalog)
     };
@@ -58,20 +58,20 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
     `Amortized monthly cost is quantity × unit price, rounded so that the rows add up to the total.${discount}`,
     rows,
     {
-      total: {Component: "Total", "Amortized monthly": explainableNumber(total, "cost.month.plan", writeAmount)}
+      total: {Component: "Total", "Amortized monthly": explainableNumber(total, "cost.month.plan", formatAmount)}
     }
   );
 }
 
-/** Returns, for example, "Control plane (mc1)", or "Control plane (6 management clusters)" for lines that share a row. */
-function nameComponent({role, kind, managementCluster}: CostLine, count: number): string {
+/** Formats a cost line's component name, such as "Control plane (mc1)" or "Control plane (6 management clusters)". */
+function formatComponentName({role, kind, managementCluster}: CostLine, count: number): string {
   const name = upperFirst(role ? getRoleDisplayName(role) : getCostKindLabel(kind));
   if (!role || !managementCluster) return name;
   return `${name} (${count > 1 ? formatCount(count, "management clusters") : managementCluster})`;
 }
 
-/** Replaces the price key in an item's description. The exported columns write the key "gp3/capacity" as "gp3, capacity". */
-function nameItem(description: string, {item}: CostLine, {prices}: Catalog): string {
+/** Replaces the price key in a line item's description, such as "gp3, capacity", with the price's display name. */
+function formatItemName(description: string, {item}: CostLine, {prices}: Catalog): string {
   if (!prices || !item.includes("/")) return description;
   return description.replace(item.replace("/", ", "), namePriceItem(item, prices));
 }

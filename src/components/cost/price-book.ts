@@ -1,4 +1,4 @@
-/** The price book with a field to override each price. It stays in USD, the currency of its sources. */
+// Renders the price book with a field to override each price. It stays in USD, the currency of its sources.
 
 import {commitmentLabels, type PriceBook} from "../../lib/catalog/price-books.js";
 import type {PriceRow} from "../../lib/catalog/price-schemas.js";
@@ -25,7 +25,7 @@ export interface PriceQuery {
 
 const MAX_ROWS = 200;
 
-/** Creates the filter and the search box, as an input for `view`. */
+/** Creates the price table's filter menu and search box as one input for Observable's `view`. */
 export function priceQueryInput(): HTMLElement & {readonly value: PriceQuery} {
   const options = Object.entries(priceFilterLabels).map(([value, text]) => el("option", {value}, text));
   const filter = Object.assign(el("select", "", options), {value: "used"});
@@ -86,7 +86,7 @@ function listNamedPrices(book: PriceBook): PriceTableEntry[] {
   });
 }
 
-/** Returns, for example, "Calculated as 1.11× the us-east-1 price", or "" if the price is not derived from another. */
+/** Describes how a price is derived, such as "Calculated as 1.11× the us-east-1 price". Returns "" for other prices. */
 function describeDerivation(row: PriceRow, base: PriceRow | undefined, book: PriceBook): string {
   if (row.ratio === null || !base) return "";
 

@@ -1,4 +1,4 @@
-/** Provides readable names for the keys and sources of a price book, which the Cost page shows in their place. */
+// Provides readable names for the keys and sources of a price book, which the Cost page shows in their place.
 
 import type {PriceBook} from "../../lib/catalog/price-books.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
@@ -36,7 +36,7 @@ const objectStorageNames: Names = {
   "object-coldline": "Cloud Storage Coldline"
 };
 
-/** What a storage price is charged for. A price per disk needs no qualifier. */
+/** Maps the second segment of a storage price key to the name of the charge. Per-disk prices need no such qualifier. */
 const chargeNames: Names = {
   capacity: "capacity",
   iops: "provisioned IOPS",
@@ -48,8 +48,8 @@ const chargeNames: Names = {
 };
 
 /**
- * Returns the name of a price's item. For example, "gp3/capacity" becomes "EBS gp3 (capacity)". An instance type, or an item
- * that only an imported price book has, keeps its key.
+ * Returns the display name for a price key. For example, "gp3/capacity" becomes "EBS gp3 (capacity)". Instance types
+ * and keys that exist only in an imported price book are returned unchanged.
  */
 export function namePriceItem(item: string, book: PriceBook): string {
   const service = serviceNames[item];
@@ -62,7 +62,7 @@ export function namePriceItem(item: string, book: PriceBook): string {
   return `${storage} (${chargeNames[charge] ?? charge})`;
 }
 
-/** Links to a price's source on the Sources page. A source that only an imported price book names is plain text. */
+/** Links to a price's source on the Sources page. Returns plain text if the source is not in the catalog. */
 export function priceSourceLink(id: string, {sources}: Catalog): HTMLElement | string {
   if (id === "scenario" || id === "own") return "Entered by you";
 

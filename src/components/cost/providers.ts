@@ -1,4 +1,4 @@
-/** Compares the TCO of the same management plane on-premises and in each cloud. */
+// Compares the TCO of the same management plane on-premises and in each cloud.
 
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
@@ -23,8 +23,8 @@ import {partColors, partLabel} from "./tco-parts.js";
 
 export function providerComparison(result: Background<readonly ProviderOption[]>): HTMLElement {
   const {plan, currency, value} = result;
-  const own = value.find(({book}) => book === plan.scenario.priceBook);
-  if (!own) return el("div", "");
+  const current = value.find(({book}) => book === plan.scenario.priceBook);
+  if (!current) return el("div", "");
 
   // A provider with missing prices only looks cheap, so it comes last.
   const options = sort(
@@ -32,17 +32,17 @@ export function providerComparison(result: Background<readonly ProviderOption[]>
     ({unpriced}) => Number(unpriced > 0),
     ({money}) => money.tco
   );
-  const label = formatTcoLabel(own.money.months);
+  const label = formatTcoLabel(current.money.months);
   const rows = options.map((option): AmountRow => {
     const {money, perThread} = option;
     const amounts = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco];
     return {
-      label: [providerName(option), el("small", "", describeTerms(option, own))],
+      label: [getProviderName(option), el("small", "", describeTerms(option, current))],
       cells: [
         ...amounts.map((usd) => amountOrDash(usd * currency.rate, currency)),
         formatFractionalAmount(perThread * currency.rate, currency)
       ],
-      kind: option === own ? "selected" : undefined
+      kind: option === current ? "selected" : undefined
     };
   });
   const headings = [
@@ -82,15 +82,15 @@ function describeAssumptions({plan: {scenario}, currency, value}: Background<rea
   return notes.filter(Boolean).join(" ");
 }
 
-const providerName = ({book}: ProviderOption): string => upperFirst(priceBookNames[book]);
+const getProviderName = ({book}: ProviderOption): string => upperFirst(priceBookNames[book]);
 
-function describeTerms(option: ProviderOption, own: ProviderOption): string {
+function describeTerms(option: ProviderOption, current: ProviderOption): string {
   const {book, commitment, unpriced, money} = option;
   const hosts = money.depreciation > 0 ? "existing hosts" : "new servers";
   const terms = [
-    option === own && "this plan",
+    option === current && "this plan",
     book === "onprem" ? hosts : commitmentLabels[commitment],
-    money.months !== own.money.months && formatTcoLabel(money.months),
+    money.months !== current.money.months && formatTcoLabel(money.months),
     unpriced > 0 && `${formatCount(unpriced, "items")} not priced`
   ];
   return upperFirst(terms.filter(Boolean).join(", "));
@@ -99,7 +99,7 @@ function describeTerms(option: ProviderOption, own: ProviderOption): string {
 function tcoChart(label: string, options: readonly ProviderOption[], currency: Currency): HTMLElement {
   const segments = options.flatMap((option) => {
     const costs = roundAnnualCosts(option, currency);
-    return tcoParts.map((part) => ({provider: providerName(option), part, amount: costs[part].total}));
+    return tcoParts.map((part) => ({provider: getProviderName(option), part, amount: costs[part].total}));
   });
   const describeTco = ({money, unpriced}: ProviderOption) => formatMoney(money.tco, currency) + (unpriced ? "+" : "");
 
@@ -109,13 +109,13 @@ function tcoChart(label: string, options: readonly ProviderOption[], currency: C
     marginLeft: 90,
     marginRight: 90,
     x: {axis: null},
-    y: {label: null, tickSize: 0, domain: options.map(providerName), padding: 0.35},
+    y: {label: null, tickSize: 0, domain: options.map(getProviderName), padding: 0.35},
     color: {domain: tcoParts, range: tcoParts.map((part) => partColors[part])},
     marks: [
       Plot.barX(segments, {x: "amount", y: "provider", fill: "part", order: [...tcoParts]}),
       Plot.text(options, {
         x: ({money}) => money.tco * currency.rate,
-        y: providerName,
+        y: getProviderName,
         text: describeTco,
         textAnchor: "start",
         dx: 6,
@@ -124,22 +124,22 @@ function tcoChart(label: string, options: readonly ProviderOption[], currency: C
     ]
   });
 
-  const description = formatList(options.map((option) => `${providerName(option)} ${describeTco(option)}`));
+  const description = formatList(options.map((option) => `${getProviderName(option)} ${describeTco(option)}`));
   const figure = chart(`${label} by provider`, plotOptions, `${description}.`);
   const usedParts = tcoParts.filter((part) => segments.some((segment) => segment.part === part && segment.amount));
   figure.append(el("p", "legend", usedParts.map(partLabel)));
   return figure;
 }
 
-/** Offers the cloud's managed Prometheus, and warns about control plane fees that can rise. */
+/** Renders a button that switches to or from the cloud's managed Prometheus, and any control plane fee warnings. */
 function managedServiceNotes({plan, catalog, currency}: LivePlan): HTMLElement[] {
   const {managedMetrics} = plan.scenario;
   const comparison = describeMetricsCostOptions(plan, catalog);
-  const place = managedMetrics ? "on the management cluster" : "in the managed service";
+  const destination = managedMetrics ? "on the management cluster" : "in the managed service";
   const switchMetrics = changeButton(
-    `Store metrics ${place}`,
+    `Store metrics ${destination}`,
     {managedMetrics: !managedMetrics, centraliseMetrics: managedMetrics},
-    `Metrics are now stored ${place}.`
+    `Metrics are now stored ${destination}.`
   );
 
   const fees = plan.notices.filter(({code}) => code.startsWith("control-plane-"));

@@ -1,4 +1,4 @@
-/** Shows which parameters move the cost most, with a form for their ranges. */
+// Shows which parameters move the cost most, with a form for their ranges.
 
 import * as Plot from "@observablehq/plot";
 import type {OutcomeSensitivity} from "../../lib/risk/sensitivity.js";
@@ -47,7 +47,7 @@ export function sensitivityAnalysis({value, currency}: Background<OutcomeSensiti
   });
   const title = "Amortized monthly cost as each parameter varies from low to high";
 
-  // Ranges are in the page's address and not in the scenario, so an empty change starts the simulations again.
+  // Ranges are stored in the URL and not in the scenario, so an empty change is needed to restart the simulations.
   const ranges = bars.map((bar) => ({Parameter: bar.label, Range: spreadBox(bar, () => change({})), Unit: bar.unit}));
   return el(
     "div",

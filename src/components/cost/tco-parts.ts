@@ -1,4 +1,4 @@
-/** The names and colors of the parts of the TCO, which the tables and charts of the Cost page share. */
+// Defines the names and colors of the TCO components, which the Cost page's tables and charts share.
 
 import type {TcoPart} from "../../lib/growth/annual-cost.js";
 import {el} from "../dom.js";

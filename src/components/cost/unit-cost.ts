@@ -1,4 +1,4 @@
-/** The cost per workload cluster and per machine, and the marginal cost of the next clusters. */
+// Renders the average cost per workload cluster and per machine, and the marginal cost of adding clusters.
 
 import {hasAmortizedCost} from "../../lib/plan/headline.js";
 import {formatCurrencyAmount, formatFractionalAmount} from "../../lib/text/currency.js";
@@ -14,34 +14,41 @@ export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | u
   const {cost, scenario} = plan;
   if (!cost) return el("div", "");
 
-  const inCents = (usd: number) => formatFractionalAmount(usd * currency.rate, currency);
+  const formatWithCents = (usd: number) => formatFractionalAmount(usd * currency.rate, currency);
   const average = (label: string, count: number, field: "perCluster" | "perMachine"): AmountRow => ({
     label,
-    cells: [inCents(cost.eachMonth.plan / count), explainableNumber(cost[field].plan, `cost.${field}.plan`, inCents)]
+    cells: [
+      formatWithCents(cost.eachMonth.plan / count),
+      explainableNumber(cost[field].plan, `cost.${field}.plan`, formatWithCents)
+    ]
   });
   const rows = [
     average("Average per workload cluster", scenario.clusters, "perCluster"),
     average("Average per machine", scenario.machines, "perMachine")
   ];
 
-  const next = marginal?.value;
-  const whenCurrent = (text: string) => deferred(el("span", "", text), marginal?.input === live.input);
-  if (next) {
-    const amounts = [next.monthly, next.amortized];
-    const signed = (usd: number) =>
+  const marginalCost = marginal?.value;
+  const dimWhileStale = (text: string) => deferred(el("span", "", text), marginal?.input === live.input);
+  if (marginalCost) {
+    const amounts = [marginalCost.monthly, marginalCost.amortized];
+    const formatSigned = (usd: number) =>
       (Math.round(usd) > 0 ? "+" : "") + formatCurrencyAmount(usd * currency.rate, currency);
     rows.push(
       {
-        label: `Marginal cost of the next ${formatCount(next.clusters, "clusters")}`,
-        cells: amounts.map((usd) => whenCurrent(signed(usd)))
+        label: `Marginal cost of the next ${formatCount(marginalCost.clusters, "clusters")}`,
+        cells: amounts.map((usd) => dimWhileStale(formatSigned(usd)))
       },
-      {label: "Marginal cost per cluster", cells: amounts.map((usd) => whenCurrent(inCents(usd / next.clusters)))}
+      {
+        label: "Marginal cost per cluster",
+        cells: amounts.map((usd) => dimWhileStale(formatWithCents(usd / marginalCost.clusters)))
+      }
     );
   }
 
-  const upfront = next && next.upfront >= 1 && formatCurrencyAmount(next.upfront * currency.rate, currency);
+  const upfront =
+    marginalCost && marginalCost.upfront >= 1 && formatCurrencyAmount(marginalCost.upfront * currency.rate, currency);
   const notes = [
-    next && describeMarginalCost(next),
+    marginalCost && describeMarginalCost(marginalCost),
     upfront && `The upfront cost increases by ${upfront}.`,
     !hasAmortizedCost(cost) && "The two columns are equal, because nothing is prepaid."
   ];
@@ -49,12 +56,12 @@ export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | u
     "div",
     "",
     amountTable("Cost per workload cluster", ["Management plane cost", "Monthly", "Amortized monthly"], rows),
-    el("p", next?.exceededLimit ? "warning" : "", whenCurrent(notes.filter(Boolean).join(" ")))
+    el("p", marginalCost?.exceededLimit ? "warning" : "", dimWhileStale(notes.filter(Boolean).join(" ")))
   );
 }
 
-function describeMarginalCost(next: MarginalCost): string {
-  const {clusters, amortized, addedManagementClusters, threshold, exceededLimit} = next;
+function describeMarginalCost(marginalCost: MarginalCost): string {
+  const {clusters, amortized, addedManagementClusters, threshold, exceededLimit} = marginalCost;
   const subject = `Adding ${formatCount(clusters, "clusters")}`;
   if (exceededLimit) return `${subject} exceeds a limit: ${exceededLimit}.`;
   if (threshold) {

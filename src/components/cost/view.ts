@@ -1,10 +1,11 @@
-/** The data behind the live parts of the Cost page. */
+// Defines the data behind the Cost page's figures that update during a slider drag.
 
 import type {Bom} from "../../lib/bom/bom.js";
 import type {CostForecast} from "../../lib/growth/annual-cost.js";
 import {mayAddPurchase} from "../bom-table.js";
 import {type Background, bomOf, type LivePlan} from "../live-plan.js";
 
+/** Holds the current plan and its baseline. Each cost forecast is `undefined` until a worker has calculated it. */
 export interface CostView {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
@@ -12,7 +13,7 @@ export interface CostView {
   readonly baselineForecast?: Background<CostForecast | undefined> | undefined;
 }
 
-/** Returns the BOM of the plan and of its baseline, with the same amounts as on the Overview. */
+/** Builds the priced BOMs of the current plan (`bom`) and its baseline (`before`), with the Overview page's amounts. */
 export function costedBoms({live, baseline, forecast, baselineForecast}: CostView): {bom: Bom; before: Bom} {
   const build = (plan: LivePlan, result: CostView["forecast"]) =>
     bomOf(plan, live.currency, mayAddPurchase(plan) ? result?.value?.addedPurchase : undefined);

@@ -1,4 +1,4 @@
-/** The cost of each calendar year, with the cloud discount on its own line. */
+// Renders the cost of each calendar year, with the cloud discount in a separate row.
 
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {
@@ -20,7 +20,7 @@ import {exportButton} from "./export-button.js";
 import type {DiscountedForecast} from "./forecasts.js";
 import {partLabel, partNames} from "./tco-parts.js";
 
-interface Line extends AnnualAmounts {
+interface AnnualCostRow extends AnnualAmounts {
   readonly name: string;
   readonly part?: TcoPart;
   readonly kind?: AmountRow["kind"];
@@ -32,21 +32,21 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
   if (!net) return el("div", "");
 
   const costs = roundAnnualCosts(net, currency);
-  const parts = tcoParts.flatMap((part): Line[] =>
+  const componentRows = tcoParts.flatMap((part): AnnualCostRow[] =>
     costs[part].total ? [{...costs[part], name: partNames[part], part}] : []
   );
-  const totals: Line[] = [{...costs.tco, name: "Total", kind: "total"}];
+  const totals: AnnualCostRow[] = [{...costs.tco, name: "Total", kind: "total"}];
   if (list) {
-    const listed = roundAnnualCosts(list, currency).tco;
+    const tcoAtListPrices = roundAnnualCosts(list, currency).tco;
     const discount = `Cloud discount (${formatNumber(plan.scenario.discountPercent)}%), included in the total`;
     totals.push(
-      {...listed, name: "Total at list prices", kind: "memo"},
-      {...subtractAnnualAmounts(costs.tco, listed), name: discount, kind: "memo"}
+      {...tcoAtListPrices, name: "Total at list prices", kind: "memo"},
+      {...subtractAnnualAmounts(costs.tco, tcoAtListPrices), name: discount, kind: "memo"}
     );
   }
 
   const headings = ["Annual totals", ...net.years.map(({name}) => name), formatTcoLabel(net.money.months)];
-  const toRow = ({name, part, kind, years, total}: Line): AmountRow => ({
+  const toRow = ({name, part, kind, years, total}: AnnualCostRow): AmountRow => ({
     label: part ? partLabel(part) : name,
     cells: [...years, total].map((amount) => amountOrDash(amount, currency)),
     kind
@@ -56,7 +56,7 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
     cells: [...net.years.map(({clusters}) => formatNumber(clusters)), ""],
     kind: "memo"
   };
-  const exported = [...parts, ...totals].map(({name, years, total}) => [name, ...years, total]);
+  const csvRows = [...componentRows, ...totals].map(({name, years, total}) => [name, ...years, total]);
 
   return el(
     "div",
@@ -65,9 +65,9 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
       "div",
       "section-head",
       el("h2", "", "Cost by year"),
-      el("span", "actions", exportButton(result, "cost by year", headings, exported))
+      el("span", "actions", exportButton(result, "cost by year", headings, csvRows))
     ),
-    amountTable("Cost by year", headings, parts.map(toRow), [...totals.map(toRow), fleet]),
+    amountTable("Cost by year", headings, componentRows.map(toRow), [...totals.map(toRow), fleet]),
     el("p", "footnote", describeForecast(net, costs, currency))
   );
 }

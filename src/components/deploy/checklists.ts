@@ -1,4 +1,4 @@
-/** Shows the rollout plan and the checklists. The browser remembers the completed steps of each scenario by its name. */
+// Renders the rollout plan and the checklists. The browser stores the completed steps under each scenario's name.
 
 import {
   type ChecklistGroup,
@@ -15,7 +15,7 @@ import {explainableNumber} from "../table.js";
 
 type Step = ChecklistGroup["steps"][number];
 
-/** The titles of the groups that the user has unfolded. They outlive a checklist, which is rebuilt on every change. */
+/** Holds the titles of the checklist groups that the user has expanded, so that they stay open after a rebuild. */
 const openGroups = new Set<string>();
 
 /** Lays out the phases of a rollout side by side, in order. */
@@ -33,9 +33,9 @@ export function rolloutPhases(groups: readonly ChecklistGroup[], plan: Plan): HT
   return deferred(el("div", "phases", phases));
 }
 
-/** Lists groups of steps, each folded under its title and progress. */
+/** Renders a checklist as collapsible groups of steps. Each group's summary shows its title and progress. */
 export function foldedChecklist(groups: readonly ChecklistGroup[], plan: Plan): HTMLElement {
-  const folded = groups.map((group) => {
+  const sections = groups.map((group) => {
     const {title, when} = group;
     const {list, progress} = stepList(group, plan);
     const summary = el("summary", "", el("b", "", title), when && ` (${when})`, " ", progress);
@@ -43,7 +43,7 @@ export function foldedChecklist(groups: readonly ChecklistGroup[], plan: Plan): 
     details.addEventListener("toggle", () => (details.open ? openGroups.add(title) : openGroups.delete(title)));
     return details;
   });
-  return deferred(el("div", "checklist", folded));
+  return deferred(el("div", "checklist", sections));
 }
 
 function stepList({steps}: ChecklistGroup, plan: Plan): {list: HTMLElement; progress: HTMLElement} {

@@ -1,4 +1,4 @@
-/** The inputs that select which configuration files are generated. */
+// Creates the inputs that select which configuration files are generated.
 
 import type {ConfigTables} from "../../lib/catalog/tables.js";
 import {OPTIONAL_FILE_GROUPS} from "../../lib/operations/config/optional-files.js";
@@ -14,25 +14,27 @@ import {syncWithUrl} from "../kept.js";
 
 export interface FileTarget {
   readonly versions: SelectedComponentVersions;
-  /** The management cluster that the files are sized for. */
+  /** The id of the management cluster that the generated configuration files are sized for. */
   readonly managementCluster: string;
 }
 
 type Input<Value> = HTMLElement & {value: Value};
 
-/** Creates an input for `view` that selects versions and a management cluster. The page's address keeps the choices. */
+/**
+ * Creates the input that selects the Kubernetes and etcd versions and a management cluster. The URL stores the choices.
+ */
 export function fileTargetInput(plan: Plan, tables: ConfigTables): Input<FileTarget> {
   const versionSelect = (component: VersionSelectableComponent, label: string) => {
     const initial = getDefaultComponentVersion(tables, component, {}, plan.scenario.capiVersion);
     return syncWithUrl(
       `c.${component}`,
-      select(label, listSelectableVersions(tables, component).toReversed(), initial)
+      labeledSelect(label, listSelectableVersions(tables, component).toReversed(), initial)
     );
   };
   const kubernetes = versionSelect("kubernetes", "Kubernetes");
   const etcd = versionSelect("etcd", "etcd");
   const ids = listAllClusterDemands(plan).map(({id}) => id);
-  const sizedFor = syncWithUrl("c.for", select("Sized for", ids, plan.ladder.largestManagementCluster));
+  const sizedFor = syncWithUrl("c.for", labeledSelect("Sized for", ids, plan.ladder.largestManagementCluster));
 
   const root = el("div", "row file-target", kubernetes, etcd, ids.length > 1 && sizedFor);
   const get = (): FileTarget => ({
@@ -42,8 +44,8 @@ export function fileTargetInput(plan: Plan, tables: ConfigTables): Input<FileTar
   return Object.defineProperty(root, "value", {get}) as typeof root & Input<FileTarget>;
 }
 
-/** Creates a labeled menu that ignores a value that is not among its options. */
-function select(label: string, values: readonly string[], initial: string): Input<string> {
+/** Creates a labeled drop-down menu. Setting its `value` to anything other than one of its options has no effect. */
+function labeledSelect(label: string, values: readonly string[], initial: string): Input<string> {
   const options = values.map((value) => new Option(value, value, false, value === initial));
   const menu = el("select", {"aria-label": label}, options);
   const root = el("label", "", `${label} `, menu);
@@ -55,7 +57,7 @@ function select(label: string, values: readonly string[], initial: string): Inpu
   }) as typeof root & Input<string>;
 }
 
-/** Creates an input for `view` whose value lists the optional parts that are checked. */
+/** Creates a checkbox for each optional file group. The input's value lists the names of the checked groups. */
 export function optionalFilesInput(): Input<string[]> {
   const labels = OPTIONAL_FILE_GROUPS.map(({name, about}) =>
     el("label", "", el("input", {type: "checkbox", value: name}), about)

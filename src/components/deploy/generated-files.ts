@@ -1,4 +1,4 @@
-/** Shows the generated configuration files, their notices and the settings that they change. */
+// Shows the generated configuration files, their notices and the settings that they change.
 
 import {sort} from "d3-array";
 import type {ConfigFile, ConfigSetting} from "../../lib/operations/config/config-file.js";
@@ -23,12 +23,12 @@ const FILES_SHOWN_FIRST = 10;
 export function generateConfiguration(
   {plan, ...data}: Omit<FleetConfigContext, "versions">,
   target: FileTarget,
-  optionalParts: readonly string[]
+  optionalGroups: readonly string[]
 ): Configuration {
   const versions = resolveConfigVersions(plan.scenario, target.versions, data.tables);
-  const sized = target.managementCluster ? withReferenceCluster(plan, target.managementCluster) : plan;
-  const context = {...data, plan: sized, versions};
-  return {context, files: generateConfigFiles(context, optionalParts)};
+  const targetPlan = target.managementCluster ? withReferenceCluster(plan, target.managementCluster) : plan;
+  const context = {...data, plan: targetPlan, versions};
+  return {context, files: generateConfigFiles(context, optionalGroups)};
 }
 
 export function downloadFilesButton({context, files}: Configuration, className = ""): HTMLElement {
@@ -73,7 +73,7 @@ export function nonDefaultSettings({files}: Configuration): HTMLElement {
   return deferred(table("Non-default settings", rows, {hideCaption: true, few: 8}));
 }
 
-/** A long name may wrap after any of its dots. */
+/** Renders a setting's name and its component. A long name can wrap after any dot. */
 function settingName({name, component, of}: ConfigSetting): HTMLElement {
   const segments = name.split(/(?<=\.)/).map((segment) => [segment, el("wbr", "")]);
   return el("span", "", el("code", "", segments), " ", el("small", "", of ?? component));

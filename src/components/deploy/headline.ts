@@ -1,4 +1,4 @@
-/** The heading and lead of the Deploy page. */
+// Renders the Deploy page's heading and lead paragraph.
 
 import type {Catalog, OperationsTables} from "../../lib/catalog/tables.js";
 import {getRowById} from "../../lib/model/catalog-lookup.js";
@@ -7,7 +7,7 @@ import type {Plan} from "../../lib/plan/plan.js";
 import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 
-/** Returns, for example, "Roll out 6 management clusters in 12 weeks". */
+/** Formats the Deploy page's heading, such as "Roll out 6 management clusters in 12 weeks". */
 export function describeRollout({management, tier}: Plan, {stepLists}: OperationsTables): string {
   const {title} = getRowById(stepLists, tier.id, "operations/lists.csv");
   const [, duration] = /\((.+)\)$/.exec(title) ?? [];

@@ -1,4 +1,4 @@
-/** Checks the flags in a manifest that the user pastes. */
+// Checks the flags in a manifest that the user pastes.
 
 import {checkConfigText, type FlagFinding, formatCheckCoverage} from "../../lib/operations/config/check/check.js";
 import type {ConfigContext} from "../../lib/operations/config/context.js";

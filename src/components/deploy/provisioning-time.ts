@@ -1,4 +1,4 @@
-/** Shows how long it takes to create and to upgrade all workload clusters. */
+// Shows how long it takes to create and to upgrade all workload clusters.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import type {Plan} from "../../lib/plan/plan.js";

@@ -1,4 +1,4 @@
-/** Lists common symptoms and known issues, with their fixes. */
+// Lists common symptoms and known issues, with their fixes.
 
 import type {OperationsTables} from "../../lib/catalog/tables.js";
 import {table} from "../table.js";

@@ -1,4 +1,4 @@
-/** Compares what was measured with the model's load and the plan's targets. */
+// Compares what was measured with the model's load and the plan's targets.
 
 import type {MetricComparison, ObjectKindComparison} from "../../lib/operations/health-check/compare.js";
 import type {TargetCheck} from "../../lib/operations/health-check/limits.js";
@@ -18,7 +18,7 @@ export async function measurementTables(check: HealthCheck): Promise<Child> {
   ];
 }
 
-/** A snapshot has its bottleneck table instead of this chart. */
+/** Charts the measured limit utilization. Returns `undefined` for a snapshot, which gets a bottleneck table instead. */
 async function utilizationChart({results, review, plan, catalog}: HealthCheck): Promise<Child> {
   if (review || !results.measured?.limits.length) return undefined;
   const {limitsChart} = await import("../limits.js");

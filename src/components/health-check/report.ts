@@ -1,4 +1,4 @@
-/** The body of a health check: what to do, what runs out, what changed and what was measured. */
+// Renders the body of a health check: bottlenecks, recommended actions, recent changes and measurements.
 
 import type {HeadroomRow} from "../../lib/growth/headroom/table.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
@@ -24,24 +24,24 @@ export async function healthReport(check: HealthCheck | undefined): Promise<HTML
 }
 
 async function reviewSections(review: ClusterReview, check: HealthCheck): Promise<Child> {
-  const [{formatStepReason: formatReason, formatTrendRow: trendCells}, {roomTable}] = await Promise.all([
+  const [{formatStepReason, formatTrendRow}, {roomTable}] = await Promise.all([
     import("../../lib/operations/review.js"),
     import("../room.js")
   ]);
   const {room, steps, since, changes, pace, differences} = review;
-  const inCurrency = (text: string) => convertDollarAmountsInText(text, check.currency);
+  const convertAmounts = (text: string) => convertDollarAmountsInText(text, check.currency);
 
   const bottlenecks = room.map((row) => markAssumptions(row, check));
   const method =
     "Current usage is estimated from your cluster and machine counts, then calibrated against the snapshot's etcd and API server metrics.";
   const actions = steps.map(({when, problem, why, command}) => {
-    const [summary = "", ...instructions] = splitSentences(`${inCurrency(problem)}.`);
+    const [summary = "", ...instructions] = splitSentences(`${convertAmounts(problem)}.`);
     return el(
       "li",
       "",
       el("b", "", `${when}: ${summary}`),
       ` ${instructions.join(" ")}`,
-      why && el("small", "", formatReason(inCurrency(why))),
+      why && el("small", "", formatStepReason(convertAmounts(why))),
       command && copyable(command, `Command: ${problem}`)
     );
   });
@@ -50,20 +50,21 @@ async function reviewSections(review: ClusterReview, check: HealthCheck): Promis
   return [
     room.length > 0 && section("room", "Bottlenecks", el("p", "", method), roomTable(bottlenecks, review.end)),
     steps.length > 0 && section("actions", "Recommended actions, in order", el("ol", "steps", actions)),
-    since && section("changes", since, list(changes)),
-    since && section("pace", "Growth rate", table(trendCaption, pace.trends.map(trendCells)), list(pace.notes)),
-    differences.length > 0 && section("differences", "Differences from the original plan", list(differences))
+    since && section("changes", since, bulletList(changes)),
+    since &&
+      section("pace", "Growth rate", table(trendCaption, pace.trends.map(formatTrendRow)), bulletList(pace.notes)),
+    differences.length > 0 && section("differences", "Differences from the original plan", bulletList(differences))
   ];
 }
 
-/** The resources whose use is the machine count itself, or a share of it. */
-const machineCounts = ["prism-vms", "nodes-per-workload-cluster"];
+/** Lists the ids of the limits whose usage depends directly on the fleet's machine count. */
+const machineCountLimitIds = ["prism-vms", "nodes-per-workload-cluster"];
 
 function markAssumptions(row: HeadroomRow, check: HealthCheck): HeadroomRow {
   const limit = check.catalog.limits.find(({id}) => id === row.id);
   const isProviderLimit = limit && "provider" in limit && Boolean(limit.provider);
   if (isProviderLimit && isAssumed("provider", check)) return {...row, name: `${row.name} (assumed provider)`};
-  if (machineCounts.includes(row.id) && isAssumed("machines", check))
+  if (machineCountLimitIds.includes(row.id) && isAssumed("machines", check))
     return {...row, name: `${row.name} (assumed count)`};
   return row;
 }
@@ -72,7 +73,7 @@ function section(id: string, title: string, ...contents: Child[]): HTMLElement {
   return el("section", {id, class: "review"}, el("h2", "", title), contents);
 }
 
-function list(texts: readonly string[]): Child {
+function bulletList(texts: readonly string[]): Child {
   const items = texts.map((text) => el("li", "", text));
   return items.length > 0 && el("ul", "notices", items);
 }

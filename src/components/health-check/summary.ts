@@ -1,4 +1,4 @@
-/** The top of a health check: its heading, what the snapshot contains, and what had to be assumed. */
+// Renders the top of a health check: its heading, the snapshot's key figures and the assumptions behind the result.
 
 import {sum} from "d3-array";
 import {getProviderFacts} from "../../lib/catalog/vocabulary.js";
@@ -17,7 +17,10 @@ const introduction = [
   "Load snapshots from several months to forecast from actual growth."
 ];
 
-/** Makes the first sentence of the result the heading, and the rest the lead. */
+/**
+ * Splits the health check result into a heading (its first sentence) and a lead. Without a result, it introduces the
+ * page.
+ */
 export function headline(check: HealthCheck | undefined): {heading: HTMLElement; lead: HTMLElement} {
   const [first = "", ...rest] = check ? listResultSentences(check) : introduction;
   return {
@@ -32,7 +35,9 @@ function listResultSentences({review, verdict, currency}: HealthCheck): string[]
   );
 }
 
-/** Whether neither the files nor the user supplied a setting, so that the plan uses its default. */
+/**
+ * Returns whether the plan uses a setting's default, because neither the loaded files nor the user supplied a value.
+ */
 export function isAssumed(key: "machines" | "provider", {detected, input}: HealthCheck): boolean {
   if (key === "machines" && input.classes?.length) return false;
   return detected[key] === undefined && input[key] === undefined;
@@ -50,7 +55,7 @@ function snapshotFigures(check: HealthCheck): Child {
 
   const {scenario} = plan;
   const fromSnapshot = isSample ? "Synthetic" : "From the snapshot";
-  const originOf = (key: "clusters" | "machines" | "provider"): Child => {
+  const describeOrigin = (key: "clusters" | "machines" | "provider"): Child => {
     if (key !== "clusters" && isAssumed(key, check)) return el("span", "tag assumed", "Assumed");
     return scenario[key] === detected[key] ? fromSnapshot : "From your settings";
   };
@@ -63,9 +68,9 @@ function snapshotFigures(check: HealthCheck): Child {
   return el(
     "dl",
     "key-figures",
-    figure("Workload clusters", formatNumber(scenario.clusters), originOf("clusters")),
-    figure("Machines", formatNumber(scenario.machines), originOf("machines")),
-    figure("Provider", getProviderFacts(scenario.provider).name, originOf("provider")),
+    figure("Workload clusters", formatNumber(scenario.clusters), describeOrigin("clusters")),
+    figure("Machines", formatNumber(scenario.machines), describeOrigin("machines")),
+    figure("Provider", getProviderFacts(scenario.provider).name, describeOrigin("provider")),
     snapshot.pools.count > 0 && figure("MachinePools", formatNumber(snapshot.pools.count), fromSnapshot),
     nodes > 0 && figure("Management cluster nodes", formatNumber(nodes), fromSnapshot),
     snapshot.taken && figure("Snapshot date", formatLongDate(snapshot.taken.slice(0, 10)), series)

@@ -1,4 +1,5 @@
-/** The folded tables of the Layouts page: cost differences, upgrade order, cross-region latency and the figures of every layout. */
+// Renders the collapsed tables of the Layouts page: cost differences, upgrade order, cross-region latency and the
+// figures of every layout.
 
 import {groups} from "d3-array";
 import {memoize} from "../../lib/engine/memoize.js";
@@ -20,16 +21,20 @@ import {explainableNumber, explainableRange, table} from "../table.js";
 
 const plansByLayout = memoize(planAllLayouts);
 
-/** Lists the parts of the amortized monthly cost that differ between the viable layouts, the current layout first. */
+/** Renders the amortized monthly cost items that differ between the viable layouts, with the current layout first. */
 export function costDifferenceTable({input, catalog, currency, value}: Background<LayoutForecasts>): HTMLElement {
-  const all = plansByLayout(input, catalog);
-  const options = value.columns.flatMap((column) => all.filter(({id}) => id === column.id));
-  const parts = buildLayoutCostTable(options, catalog);
-  const write = (amount: number) => formatCurrencyAmount(amount, currency);
+  const allLayouts = plansByLayout(input, catalog);
+  const options = value.columns.flatMap((column) => allLayouts.filter(({id}) => id === column.id));
+  const costItems = buildLayoutCostTable(options, catalog);
+  const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
+  const amountCell = (amount: number | undefined, path: string) => {
+    if (path) return explainableNumber(amount, path, formatAmount);
+    return amount ? plainNumber(formatAmount(amount)) : "–";
+  };
 
   const columns = options.map(({id, plan}, index) => {
     const totalUsd = plan.cost?.month.plan ?? 0;
-    const cells = parts.map((part) => part.cells[index] ?? {usd: 0, path: ""});
+    const cells = costItems.map((item) => item.cells[index] ?? {usd: 0, path: ""});
     const amounts = roundCostColumn(
       cells.map(({usd}) => usd),
       totalUsd,
@@ -37,14 +42,12 @@ export function costDifferenceTable({input, catalog, currency, value}: Backgroun
     );
     return {
       name: getLayoutLabel(plan, catalog).name,
-      cells: cells.map(({path}, row) =>
-        path ? explainableNumber(amounts[row], path, write) : amounts[row] ? plainNumber(write(amounts[row])) : "–"
-      ),
+      cells: cells.map(({path}, row) => amountCell(amounts[row], path)),
       total: explainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) => formatMoney(usd, currency))
     };
   });
 
-  const rows = parts.map(({name}, row) => ({
+  const rows = costItems.map(({name}, row) => ({
     Item: name,
     ...Object.fromEntries(columns.map((column) => [column.name, column.cells[row]]))
   }));
@@ -99,10 +102,10 @@ export function latencyTable({input, catalog}: LivePlan): HTMLElement {
       )
     );
 
-  const rows = groups(links, ({from, to}) => `${from} and ${to}`).flatMap(([regions, alike]) =>
-    alike.slice(0, 1).map(({rtt, tooLong, path}) => ({
+  const rows = groups(links, ({from, to}) => `${from} and ${to}`).flatMap(([regions, pairLinks]) =>
+    pairLinks.slice(0, 1).map(({rtt, tooLong, path}) => ({
       Regions: regions,
-      Layouts: formatList([...new Set(alike.map(({layout}) => layout))]),
+      Layouts: formatList([...new Set(pairLinks.map(({layout}) => layout))]),
       "RTT (ms)": explainableNumber(rtt.ms.likely, path),
       Source: rttOrigins[rtt.origin],
       Assessment: tooLong ? "Above the recommended maximum" : "Acceptable"
@@ -126,17 +129,17 @@ export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
       Layout: getLayoutLabel(plan, catalog).name,
       "Management clusters": explainableNumber(plan.management.clusters, `layouts.${id}.management.clusters`),
       vCPU: explainableRange(hardware.vcpu, `layouts.${id}.${hardware.paths.vcpu}`),
-      "Fleet affected if a management cluster fails": blastRadius(option, "management-cluster"),
-      "Fleet affected if a region fails": blastRadius(option, "region"),
-      "Clusters down if a management cluster fails": clustersDown(option, "management-cluster"),
-      "Clusters down if a region fails": clustersDown(option, "region"),
+      "Fleet affected if a management cluster fails": blastRadiusCell(option, "management-cluster"),
+      "Fleet affected if a region fails": blastRadiusCell(option, "region"),
+      "Clusters down if a management cluster fails": clustersDownCell(option, "management-cluster"),
+      "Clusters down if a region fails": clustersDownCell(option, "region"),
       "Closest limit": closest && formatLimitUsage(closest)
     };
   });
   return deferred(table("Today's fleet in every layout, including layouts that are ruled out", rows));
 }
 
-function blastRadius({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
+function blastRadiusCell({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
   const loss = findLargestBlastRadius(losses, scope);
   return explainableNumber(
     loss.clusterShare,
@@ -145,7 +148,7 @@ function blastRadius({id, losses}: LayoutOption, scope: FailureScope): HTMLEleme
   );
 }
 
-function clustersDown({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
+function clustersDownCell({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
   const down = countMaxClustersDown(losses, scope);
   const index = losses.findIndex((loss) => loss.scope === scope && loss.down.clusters === down);
   return explainableNumber(down, `layouts.${id}.failure.rows.${index}.down.clusters`);

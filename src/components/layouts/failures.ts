@@ -1,4 +1,4 @@
-/** The failure analysis: the impact of a zone, management cluster or region failure, and what recovery requires. */
+// Renders the failure analysis: the impact of a zone, management cluster or region failure, and what recovery requires.
 
 import {analyzeFailures} from "../../lib/failure/failure.js";
 import {describeFailureTolerance, describeRedundancyGap, type FailureRow} from "../../lib/failure/messages.js";
@@ -14,12 +14,12 @@ export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElemen
   const gap = describeRedundancyGap(failure, catalog);
 
   const rows = groupEqualFailures(failure.rows).map(({name, first: row, index}) => {
-    const figure = (value: number, path: string, write?: (value: number) => string) =>
-      explainableNumber(value || null, `failure.rows.${index}.${path}`, write);
+    const figure = (value: number, path: string, format?: (value: number) => string) =>
+      explainableNumber(value || null, `failure.rows.${index}.${path}`, format);
     const sideEffects = row.stops.slice(1).join(" ");
-    const limits = row.exceeds.map((words) => el("small", "warning", `Over a limit after failover: ${words}.`));
+    const limits = row.exceeds.map((limit) => el("small", "warning", `Over a limit after failover: ${limit}.`));
     return {
-      Failure: failureName(row, name),
+      Failure: formatFailureName(row, name),
       "Clusters down": figure(row.down.clusters, "down.clusters"),
       "Clusters unmanaged": figure(row.unmanaged.clusters, "unmanaged.clusters"),
       RTO: figure(row.recoveryMinutes.likely, "recoveryMinutes.likely", formatDuration),
@@ -53,8 +53,10 @@ export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElemen
   );
 }
 
-/** @param names the failed management cluster, or a list of regions whose failures have the same impact */
-function failureName({scope, region}: FailureRow, names: string): string {
+/**
+ * Formats a failure's row label. `names` is the failed management cluster, or the regions that fail with equal impact.
+ */
+function formatFailureName({scope, region}: FailureRow, names: string): string {
   if (scope === "site") return `One zone in region ${region}`;
   return scope === "region" ? `Region ${names.replace(" and ", " or ")}` : `Management cluster ${names}`;
 }

@@ -1,4 +1,4 @@
-/** The sentences below the heading of the Layouts page. */
+// Renders the lead paragraph below the heading of the Layouts page.
 
 import {evaluateAsNumbers} from "../../lib/engine/value.js";
 import {computeBlastRadii} from "../../lib/failure/losses.js";
@@ -8,7 +8,9 @@ import type {LayoutForecasts} from "../../lib/queries/layout-forecast.js";
 import {deferred, el} from "../dom.js";
 import type {Background, LivePlan} from "../live-plan.js";
 
-/** The blast radius is live. The comparison of costs follows from the worker. */
+/**
+ * Renders the Layouts page's lead: the worst region failure immediately, and the cost comparison once it is calculated.
+ */
 export function layoutLead({plan, catalog, input}: LivePlan, layouts?: Background<LayoutForecasts>): HTMLElement {
   const losses = evaluateAsNumbers(() => computeBlastRadii(plan, catalog));
   return el(

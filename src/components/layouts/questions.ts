@@ -1,4 +1,4 @@
-/** The questions that lead to a layout. Those whose answers would not change the plan are folded away. */
+// Renders the requirement questions that determine the layout. Questions that cannot change the plan are collapsed.
 
 import {analyzeFailures} from "../../lib/failure/failure.js";
 import {findWorstFailure} from "../../lib/failure/messages.js";
@@ -50,8 +50,12 @@ export function requirementQuestions(live: LivePlan): HTMLElement {
           "For today's fleet, none of the questions below changes the number of management clusters or the cost."
         ),
     others.length > 0 &&
-      fold("unchanged-questions", `Questions that do not change this plan (${others.length})`, list(others)),
-    fold(
+      collapsibleSection(
+        "unchanged-questions",
+        `Questions that do not change this plan (${others.length})`,
+        list(others)
+      ),
+    collapsibleSection(
       "rule",
       "What determines the number of management clusters",
       el("p", "", convert(`${advice.rule} ${advice.fleetController}`))
@@ -89,7 +93,10 @@ function answerItem({answer, instead}: Question["answers"][number], currency: Cu
   return el("li", "", changeButton(answer, instead.changes, `Selected: ${answer}.`), el("small", "", outcome));
 }
 
-/** The RTO question is about one management cluster for the whole fleet. This relates its figure to the RTO in the tables. */
+/**
+ * Returns a sentence with the RTO of the planned management clusters, because the RTO question assumes a single one for
+ * the whole fleet. Returns "" if the plan has only one.
+ */
 function describePlannedRto({plan, catalog}: LivePlan): string {
   const {clusters} = plan.management;
   if (clusters === 1) return "";
@@ -100,14 +107,14 @@ function describePlannedRto({plan, catalog}: LivePlan): string {
   });
 }
 
-/** Creates a folded part that stays open if the part that it replaces was open. */
-function fold(id: string, summary: string, content: HTMLElement): HTMLElement {
+/** Creates a collapsible section that starts open if the element that it replaces, which has the same id, is open. */
+function collapsibleSection(id: string, summary: string, content: HTMLElement): HTMLElement {
   const details = el("details", {id}, el("summary", "", summary), content);
   details.open = document.querySelector<HTMLDetailsElement>(`#${id}`)?.open ?? false;
   return details;
 }
 
-/** A selected answer is no longer a button, so the focus moves to its question once the new list is on the page. */
+/** Moves the focus to the question that was just answered, because the selected answer is no longer a button. */
 function keepFocusOnQuestion(root: HTMLElement): void {
   const id = document.activeElement?.closest(".questions > li")?.id;
   if (id) requestAnimationFrame(() => root.querySelector<HTMLElement>(`#${id}`)?.focus({preventScroll: true}));

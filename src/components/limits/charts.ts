@@ -1,4 +1,4 @@
-/** The Limits page's charts: utilization today, over the forecast, and by fleet size. */
+// Renders the Limits page's charts: utilization today, over the forecast, and by fleet size.
 
 import * as Plot from "@observablehq/plot";
 import {max, range, sort} from "d3-array";
@@ -16,10 +16,10 @@ import type {Background, LivePlan} from "../live-plan.js";
 
 const MAX_BARS = 7;
 
-/** Orange is missing because it marks the thresholds. */
+/** The line colors exclude orange, which the charts reserve for the threshold lines. */
 const lineColors = ["var(--accent)", "var(--tier-observability)", "var(--tier-thanos)", "var(--tier-platform)"];
 
-interface Point {
+interface UtilizationPoint {
   readonly x: Date | number;
   readonly limit: string;
   readonly utilization: number | undefined;
@@ -33,11 +33,13 @@ export function utilizationChart({plan: {limits, scenario}, catalog}: LivePlan):
 
 export function forecastChart(result: Background<LimitsPageForecast>): HTMLElement {
   const {months, limits} = result.value;
-  const peakOf = (id: string) => max(months, ({utilization}) => utilization[id]) ?? 0;
-  const highest = sort(limits, ({id}) => -peakOf(id)).slice(0, lineColors.length);
+  const findPeakUtilization = (id: string) => max(months, ({utilization}) => utilization[id]) ?? 0;
+  const highest = sort(limits, ({id}) => -findPeakUtilization(id)).slice(0, lineColors.length);
   const closest = sort(highest, ({id}) => -(months[0]?.utilization[id] ?? 0));
   const points = closest.flatMap(({id, label}) =>
-    months.map(({date, utilization}): Point => ({x: new Date(date), limit: label, utilization: utilization[id]}))
+    months.map(
+      ({date, utilization}): UtilizationPoint => ({x: new Date(date), limit: label, utilization: utilization[id]})
+    )
   );
   const additions = months.filter(
     ({managementClusters}, index) => managementClusters > (months[index - 1]?.managementClusters ?? Infinity)
@@ -55,7 +57,9 @@ export function forecastChart(result: Background<LimitsPageForecast>): HTMLEleme
 
 const SWEEP_STEPS = 10;
 
-/** Plans fleets from one cluster to three times the current size. */
+/**
+ * Charts limit utilization for fleets from one cluster up to three times the current size, or at least 1,000 clusters.
+ */
 export function fleetSizeChart(live: LivePlan): HTMLElement {
   const {scenario, limits} = live.plan;
   const closest = limits.slice(0, lineColors.length);
@@ -63,9 +67,9 @@ export function fleetSizeChart(live: LivePlan): HTMLElement {
   const steps = range(SWEEP_STEPS + 1).map((step) => Math.max(1, Math.round((largest * step) / SWEEP_STEPS)));
 
   const points = sort(new Set([scenario.clusters, ...steps])).flatMap((clusters) => {
-    const planned = plan(scaleScenario(scenario, clusters), live.catalog).limits;
-    return closest.map((limit): Point => {
-      const utilization = planned.find(({id}) => id === limit.id)?.utilisation;
+    const plannedLimits = plan(scaleScenario(scenario, clusters), live.catalog).limits;
+    return closest.map((limit): UtilizationPoint => {
+      const utilization = plannedLimits.find(({id}) => id === limit.id)?.utilisation;
       return {x: clusters, limit: limitTitle(limit), utilization};
     });
   });
@@ -82,15 +86,15 @@ export function fleetSizeChart(live: LivePlan): HTMLElement {
   });
 }
 
-interface Lines {
-  readonly points: readonly Point[];
+interface LineChartData {
+  readonly points: readonly UtilizationPoint[];
   readonly x: Plot.ScaleOptions;
-  /** Positions on the x axis that get a vertical rule. */
-  readonly markers: readonly Point["x"][];
+  /** The dates or fleet sizes at which the chart draws a dashed vertical line. */
+  readonly markers: readonly UtilizationPoint["x"][];
   readonly markerName: string;
 }
 
-function lineChart(title: string, description: string, {plan, catalog}: LivePlan, lines: Lines): HTMLElement {
+function lineChart(title: string, description: string, {plan, catalog}: LivePlan, lines: LineChartData): HTMLElement {
   const {points, x, markers, markerName} = lines;
   const names = [...new Set(points.map(({limit}) => limit))];
   const thresholds = [

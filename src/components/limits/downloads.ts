@@ -1,4 +1,4 @@
-/** The Limits page's Download menu. These files have released columns, which are in USD. */
+// Renders the Limits page's Download menu. The columns of these files are a released interface, so they stay in USD.
 
 import {limitTableColumns} from "../../lib/export/limits.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
@@ -14,8 +14,8 @@ export function limitsDownloads(input: ScenarioInput): HTMLElement {
   return downloads(
     download("All limits (CSV)", "limits", "csv", ({limits}) => renderCsv(limitTableColumns, limits)),
     download("Monthly forecast (CSV)", "growth", "csv", async (plan, catalog, link) => {
-      const [{formatForecastCsv: growthCsv}, {bands}] = await Promise.all([loadExports(), growthRiskOf(input)]);
-      return growthCsv(planAllMonths(plan, catalog), catalog, link, bands);
+      const [{formatForecastCsv}, {bands}] = await Promise.all([loadExports(), growthRiskOf(input)]);
+      return formatForecastCsv(planAllMonths(plan, catalog), catalog, link, bands);
     }),
     download("Purchases (CSV)", "purchases", "csv", async (plan, catalog, link) =>
       (await loadExports()).formatPurchasesCsv(planAllMonths(plan, catalog), catalog, link)

@@ -1,4 +1,4 @@
-/** Answers how many workload clusters the nodes of an existing management cluster support. */
+// Answers how many workload clusters the nodes of an existing management cluster support.
 
 import {checkExistingNodeCapacity} from "../../lib/growth/existing-node-check.js";
 import {plan} from "../../lib/plan/plan.js";
@@ -18,11 +18,13 @@ const nodeFields = {
 type NodeSizes = Readonly<Record<string, number>>;
 type NodesInput = HTMLElement & {readonly value: NodeSizes | null};
 
-/** Creates the form, as an input for `view`. Its value is `null` while a field is invalid. */
-export function existingNodesInput(known: NodeSizes = {}): NodesInput {
+/**
+ * Creates the form for the node counts and sizes of an existing cluster. Its value is `null` while a field is invalid.
+ */
+export function existingNodesInput(initialSizes: NodeSizes = {}): NodesInput {
   const fields = Object.entries(nodeFields).map(([key, {label, initial, max}]) => {
     const attributes = {type: "number", required: "", min: "1", max: String(max), step: "any"};
-    const box = el("input", {...attributes, value: String(known[key] ?? initial)});
+    const box = el("input", {...attributes, value: String(initialSizes[key] ?? initial)});
     box.addEventListener("input", () => box.setAttribute("aria-invalid", String(!box.validity.valid)));
     return {key, box, element: el("label", "field", label, box)};
   });

@@ -1,4 +1,4 @@
-/** Gives the Limits page its forecast: a summary from a worker, and the whole forecast for explanations and files. */
+// Gives the Limits page its forecast: a summary from a worker, and the whole forecast for explanations and files.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {memoize} from "../../lib/engine/memoize.js";
@@ -16,12 +16,12 @@ export function limitsForecastOf(input: ScenarioInput): Promise<LimitsPageForeca
   return ask(queue, "limits", input, {about: "limits", today: today()});
 }
 
-/** Plans every month on the page's own thread, so it runs only in response to a click. */
+/** Plans every month of the growth forecast. It blocks the main thread, so call it only in response to a click. */
 export const planAllMonths = memoize(
   (plan: Plan, catalog: Catalog): GrowthForecast => forecastGrowth(plan.scenario, catalog, today())
 );
 
-/** Explains a figure of today's plan, or one of a later month if its path starts with "growth". */
+/** Explains a figure of today's plan, or a figure of a forecast month if `path` starts with "growth.". */
 export function explainWithForecast(plan: Plan, catalog: Catalog, path: string): Explanation {
   const months = path.startsWith("growth.") ? planAllMonths(plan, catalog).months : [];
   return explainForecastValue(months, plan, catalog, path);

@@ -1,4 +1,4 @@
-/** The Limits page's heading and lead. */
+// Renders the Limits page's heading and lead paragraph.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {buildQuotaTableRows} from "../../lib/plan/open-quotas.js";
@@ -10,7 +10,7 @@ import {el} from "../dom.js";
 import {limitTitle} from "../limits.js";
 import type {LivePlan} from "../live-plan.js";
 
-/** Returns, for example, "Closest limit: VMs per Prism Central (60% used)". */
+/** Formats the Limits page's heading, such as "Closest limit: VMs per Prism Central (60% used)". */
 export function describeClosestLimit({plan, catalog}: LivePlan): string {
   const {nearest} = assessClosestLimit(plan.limits, catalog);
   if (!nearest) return "No limits apply";

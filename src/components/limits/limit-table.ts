@@ -1,4 +1,4 @@
-/** The table of all limits. Today's figures are live, and the two forecast columns come from a worker. */
+// Renders the table of all limits. Today's figures update immediately, and the two forecast columns come from a worker.
 
 import {limitClassLabels} from "../../lib/catalog/vocabulary.js";
 import {formatShortMonth} from "../../lib/growth/dates.js";
@@ -10,7 +10,7 @@ import {limitTitle} from "../limits.js";
 import type {Background, LivePlan} from "../live-plan.js";
 import {explainableNumber, table} from "../table.js";
 
-const FIRST_ROWS = 7;
+const INITIAL_ROW_COUNT = 7;
 
 export function limitTable(live: LivePlan, forecast?: Background<LimitsPageForecast>): HTMLElement {
   const {limits} = live.plan;
@@ -19,7 +19,7 @@ export function limitTable(live: LivePlan, forecast?: Background<LimitsPageForec
     ...(forecast && forecastCells(limit, forecast.value, forecast.input === live.input))
   }));
   const ids = limits.map(({id}) => id);
-  const element = table("Limits of the busiest management cluster", rows, {few: FIRST_ROWS, ids});
+  const element = table("Limits of the busiest management cluster", rows, {few: INITIAL_ROW_COUNT, ids});
   element.classList.add("limit-table");
   return el(
     "div",
@@ -31,22 +31,22 @@ export function limitTable(live: LivePlan, forecast?: Background<LimitsPageForec
 
 function todayCells(limit: PlanLimit): Record<string, HTMLElement | string> {
   const {id, demand, usable, capacity, unit, utilisation, withoutFlags, needs} = limit;
-  const at = (field: string) => `limits.${id}.${field}`;
+  const getPath = (field: string) => `limits.${id}.${field}`;
   const source = `${upperFirst(limitClassLabels[limit.class])}: ${limit.by.replace(/^policy limit$/, "your setting")}`;
   const hasOtherDefault = withoutFlags && withoutFlags.utilisation !== utilisation;
   return {
     Resource: el("span", "", limitTitle(limit), el("small", "", source)),
-    Utilization: explainableNumber(utilisation, at("utilisation"), formatPercent),
+    Utilization: explainableNumber(utilisation, getPath("utilisation"), formatPercent),
     "Utilization with default controller flags": explainableNumber(
       hasOtherDefault ? withoutFlags.utilisation : undefined,
-      at("withoutFlags.utilisation"),
+      getPath("withoutFlags.utilisation"),
       formatPercent
     ),
-    Current: explainableNumber(demand, at("demand"), formatRoundedNumber),
-    "Usable limit": explainableNumber(usable, at("usable"), formatRoundedNumber),
-    Limit: explainableNumber(capacity, at("capacity"), formatRoundedNumber),
+    Current: explainableNumber(demand, getPath("demand"), formatRoundedNumber),
+    "Usable limit": explainableNumber(usable, getPath("usable"), formatRoundedNumber),
+    Limit: explainableNumber(capacity, getPath("capacity"), formatRoundedNumber),
     Unit: unit,
-    "Management clusters required": explainableNumber(needs, at("needs"))
+    "Management clusters required": explainableNumber(needs, getPath("needs"))
   };
 }
 
@@ -54,12 +54,12 @@ function forecastCells({id}: PlanLimit, forecast: LimitsPageForecast, isCurrent:
   const {months, limits, resources} = forecast;
   const cell = (value: Child, note: Child) => deferred(el("span", "", value, el("small", "", note)), isCurrent);
   const {clusters, runsOut} = resources.find((row) => row.id === id) ?? {};
-  const ahead = limits.find((limit) => limit.id === id);
+  const outlook = limits.find((limit) => limit.id === id);
   return {
     "Runs out at": cell(clusters ? formatCount(clusters, "clusters") : "–", runsOut ? formatShortMonth(runsOut) : ""),
     [`Utilization in ${formatShortMonth(months.at(-1)?.date ?? "")}`]: cell(
-      ahead ? formatPercent(ahead.last) : "–",
-      ahead && describeOutlook(ahead)
+      outlook ? formatPercent(outlook.last) : "–",
+      outlook && describeOutlook(outlook)
     )
   };
 }
@@ -69,8 +69,8 @@ const remedies: Readonly<Record<string, string>> = {
   clusters: "Add a management cluster"
 };
 
-function describeOutlook({nearFrom, overFrom, mend}: LimitCrossingDates): string {
-  const remedy = remedies[mend] ?? "Change the fleet configuration";
+function describeOutlook({nearFrom, overFrom, mend: remedyId}: LimitCrossingDates): string {
+  const remedy = remedies[remedyId] ?? "Change the fleet configuration";
   if (overFrom) return `Over the limit from ${formatShortMonth(overFrom)}. ${remedy}.`;
   return nearFrom ? `Near the limit from ${formatShortMonth(nearFrom)}` : "";
 }

@@ -1,4 +1,4 @@
-/** The estimated load on the largest management cluster, and on each of its controllers. */
+// Renders the estimated load on the largest management cluster and on each of its controllers.
 
 import {type ControllerManagerId, demandFigureKeys, demandFigures} from "../../lib/catalog/vocabulary.js";
 import {findLargestClusterDemand} from "../../lib/plan/plan.js";
@@ -33,17 +33,17 @@ export function controllerTable({plan}: LivePlan): HTMLElement {
 
   const rows = cluster.controllers.map(
     ({id, callsPerSecond, defaultQps, tunedQps, memoryGiB, cores, restartMinutes}) => {
-      const at = (field: string) => `demand.managementClusters.${cluster.id}.controllers.${id}.${field}`;
+      const getPath = (field: string) => `demand.managementClusters.${cluster.id}.controllers.${id}.${field}`;
       return {
         Controller: controllerNames[id],
-        "API calls/s": explainableNumber(callsPerSecond.likely, at("callsPerSecond.likely")),
-        "Default QPS limit": explainableNumber(defaultQps, at("defaultQps")),
-        "Planned QPS limit": explainableNumber(tunedQps, at("tunedQps")),
-        "Memory (GiB)": explainableNumber(memoryGiB.likely, at("memoryGiB.likely"), formatRoundedNumber),
-        "CPU (cores)": explainableNumber(cores.likely, at("cores.likely"), formatRoundedNumber),
+        "API calls/s": explainableNumber(callsPerSecond.likely, getPath("callsPerSecond.likely")),
+        "Default QPS limit": explainableNumber(defaultQps, getPath("defaultQps")),
+        "Planned QPS limit": explainableNumber(tunedQps, getPath("tunedQps")),
+        "Memory (GiB)": explainableNumber(memoryGiB.likely, getPath("memoryGiB.likely"), formatRoundedNumber),
+        "CPU (cores)": explainableNumber(cores.likely, getPath("cores.likely"), formatRoundedNumber),
         "Restart time (min)": explainableNumber(
           restartMinutes?.likely,
-          at("restartMinutes.likely"),
+          getPath("restartMinutes.likely"),
           formatRoundedNumber
         )
       };

@@ -1,6 +1,8 @@
-/** The provider's account quotas, with a field for the real value of each, and its other limits. */
+// Renders the provider's account quotas, each with a field for the user's actual quota, and the provider's other
+// limits.
 
 import {sort} from "d3-array";
+import type {OperationsPageTables} from "../../lib/catalog/tables.js";
 import {quotaTableColumns} from "../../lib/export/limits.js";
 import {checkProviderLimits} from "../../lib/operations/checklists/provider-checks.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../../lib/plan/open-quotas.js";
@@ -15,20 +17,20 @@ import {cellsOf, explainableNumber, table} from "../table.js";
 export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
   const {scenario} = plan;
   const defaults = catalog.providerLimits.filter(({id}) => id.startsWith(`${scenario.provider}/`));
-  const indexOf = ({id}: QuotaTableRow) => defaults.findIndex((row) => row.id === id);
+  const findDefaultIndex = ({id}: QuotaTableRow) => defaults.findIndex((row) => row.id === id);
   // The order of the data table keeps a row in place when the user enters its quota.
-  const quotas = sort(buildQuotaTableRows(plan, catalog), indexOf);
+  const quotas = sort(buildQuotaTableRows(plan, catalog), findDefaultIndex);
   if (!quotas.length) return el("p", "", "Account quotas are not tracked for this provider.");
 
   const rows = quotas.map((quota) => {
     const {id, label, region, demand, isEntered, status, toDo} = quota;
     const {Required, Allowed} = cellsOf(quotaTableColumns, quota);
-    const {value, advice} = defaults[indexOf(quota)] ?? {};
+    const {value, advice} = defaults[findDefaultIndex(quota)] ?? {};
     const key = `${id}@${region}` in scenario.quota ? `${id}@${region}` : id;
-    const place = scenario.regions.length > 1 && region && el("small", "", `Highest utilization: ${region}`);
+    const regionNote = scenario.regions.length > 1 && region && el("small", "", `Highest utilization: ${region}`);
     const box = amountBox(scenario, "quota", key, `Your quota: ${label}`, {unit: "", placeholder: ""});
     return {
-      Quota: el("span", "", label, place),
+      Quota: el("span", "", label, regionNote),
       Required,
       Default: isEntered ? (value ?? "–") : Allowed,
       "Your quota": demand === null ? "" : box,
@@ -36,8 +38,8 @@ export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
     };
   });
 
-  const file = download("Quotas (CSV)", "quotas", "csv", (shown) =>
-    renderCsv(quotaTableColumns, buildQuotaTableRows(shown, catalog))
+  const file = download("Quotas (CSV)", "quotas", "csv", (currentPlan) =>
+    renderCsv(quotaTableColumns, buildQuotaTableRows(currentPlan, catalog))
   );
   const countsVcpu = defaults.some(({against}) => against.startsWith("vcpu"));
   const editSizes = countsVcpu && button("Enter workload cluster machine sizes", () => editField("machineSizes"));
@@ -46,7 +48,7 @@ export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
 
 export function otherProviderLimits(
   {plan, catalog}: LivePlan,
-  operations: Parameters<typeof checkProviderLimits>[1]
+  operations: Pick<OperationsPageTables, "prismSizes">
 ): HTMLElement {
   const rows = checkProviderLimits(plan, operations, catalog).map(({limit, capacity, demand, advice}) => ({
     "Limit or requirement": limit,

@@ -1,4 +1,4 @@
-/** States how likely the growing fleet is to exceed a limit. */
+// States how likely the growing fleet is to exceed a limit.
 
 import type {GrowthRisk} from "../../lib/risk/growth-risk.js";
 import {describeLikeliestLimitBreach} from "../../lib/risk/summary.js";

@@ -1,4 +1,4 @@
-/** The forecast as tables: what to order when, the fleet month by month, and capacity without expansion. */
+// Renders the forecast as tables: the order schedule, the fleet by month, and the capacity without expansion.
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
 import type {LimitsPageForecast, LimitsPageMonth} from "../../lib/growth/limits-forecast.js";
@@ -28,7 +28,7 @@ export function orderSchedule({value: {orders, months}, currency}: Background<Li
 const intervalNames = {12: "Yearly", 6: "Every 6 months", 1: "Monthly"} as const;
 type Interval = `${keyof typeof intervalNames}`;
 
-/** The choice outlives the table, which is rebuilt on every change. */
+/** The selected forecast interval is module state, so that it persists when the table is rebuilt. */
 let interval: Interval = "6";
 
 export function monthByMonth({value: {months, growth}, currency}: Background<LimitsPageForecast>): HTMLElement {
@@ -48,14 +48,14 @@ export function monthByMonth({value: {months, growth}, currency}: Background<Lim
     render();
   };
   const render = () => {
-    const shown = months.filter(({month}) => month % Number(interval) === 0 || month === months.length - 1);
+    const visibleMonths = months.filter(({month}) => month % Number(interval) === 0 || month === months.length - 1);
     const controls = [
       segmentedControl<Interval>("Forecast interval", intervalNames, interval, select),
       button("Edit growth and lead times", () => editField("mode"))
     ];
     const head = el("div", "section-head", el("h2", "", "Forecast by month"), el("span", "actions", controls));
     const caption = `${growth} Each row shows the hardware required in that month.`;
-    const body = table(caption, shown.map(toRow), {few: shown.length});
+    const body = table(caption, visibleMonths.map(toRow), {few: visibleMonths.length});
     // Months are compared down the columns, so the table scrolls on a phone instead of stacking its cells.
     body.classList.remove("stacks");
     root.replaceChildren(head, body);

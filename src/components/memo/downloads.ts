@@ -1,4 +1,4 @@
-/** The buttons that print and download the decision memo. */
+// Renders the buttons that print and download the decision memo.
 
 import {buildMemoCells, formatMemoCsv} from "../../lib/export/memo.js";
 import {button, el} from "../dom.js";

@@ -1,4 +1,4 @@
-/** Rebuilds the decision memo whenever the scenario settles, the baseline changes or the alternatives change. */
+// Rebuilds the decision memo whenever the scenario settles, the baseline changes or the alternatives change.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {shortlistLayouts} from "../../lib/compare/compare.js";
@@ -18,14 +18,14 @@ import {today} from "../today.js";
 
 export interface MemoState {
   readonly memo: DecisionMemo;
-  /** The settings of each option. */
+  /** The scenario input of each memo option, in the same order as the memo's options. */
   readonly inputs: readonly ScenarioInput[];
   readonly selected: MemoOption;
-  /** The forecast of the selected option. The memo is current if its `input` is the page's `input`. */
+  /** The forecast of the selected option. The memo is up to date if this forecast's `input` is the page's `input`. */
   readonly forecast: Background<OverviewForecast>;
-  /** The number of alternatives that did not fit. */
+  /** The number of alternative scenarios that were left out because the memo compares a limited number of options. */
   readonly omitted: number;
-  /** Whether other layouts are on offer, because the user has no scenario of their own to compare. */
+  /** Whether the memo can compare other layouts, which it offers only if the user has no second scenario to compare. */
   readonly canCompareLayouts: boolean;
 }
 
@@ -34,7 +34,9 @@ const MAX_CACHED_PLANS = 20;
 
 let rebuild = (): unknown => undefined;
 
-/** Yields `undefined` until the first memo is ready, so that the cells with live figures never wait for it. */
+/**
+ * Yields the decision memo after each rebuild. It yields `undefined` first, so that the page never waits for the memo.
+ */
 export function followMemo(): AsyncGenerator<MemoState | undefined | Promise<never>> {
   return observeScenario((store, notify) => {
     let latestRun = 0;
@@ -68,7 +70,10 @@ export function setComparesLayouts(isOn: boolean): void {
   rebuild();
 }
 
-/** Makes an option the page's scenario, in the same display currency. All options are kept as alternatives first, so that none is lost or moves. */
+/**
+ * Makes a memo option the page's scenario, keeping the display currency. It first saves all options as alternatives, so
+ * that none is lost or reordered.
+ */
 export function selectOption({memo: {options}, inputs, forecast}: MemoState, index: number): void {
   const {catalog} = forecast;
   setAlternatives(
@@ -83,12 +88,14 @@ export function selectOption({memo: {options}, inputs, forecast}: MemoState, ind
   );
 }
 
-/** Lets the browser show the live figures before the forecasts occupy it. */
+/** Resolves after the next paint, so that the browser shows the updated figures before the forecasts block it. */
 function afterNextPaint(): Promise<void> {
   return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }
 
-/** The alternatives are parsed from the address on every run, so their plans are cached by value. */
+/**
+ * Plans an alternative scenario. Plans are cached by value, because alternatives are parsed from the URL on every run.
+ */
 const planAlternative = memoize(
   (tables: Catalog, input: ScenarioInput) => planLive(tables, input),
   (tables, input) => [tables, JSON.stringify(input)],
@@ -102,22 +109,24 @@ async function buildState({catalog: tables, value: current, baseline}: ScenarioS
   const layouts = arranged.inputs.length === 1 ? shortlistLayouts(current, live.catalog) : [];
   const inputs = layouts.length && comparesLayouts() ? layouts : arranged.inputs;
 
-  const planned = await Promise.all(inputs.map((input) => (input === current ? live : planAlternative(tables, input))));
+  const livePlans = await Promise.all(
+    inputs.map((input) => (input === current ? live : planAlternative(tables, input)))
+  );
   const names = nameMemoOptions(
-    planned.map(({plan}) => plan),
+    livePlans.map(({plan}) => plan),
     tables
   );
-  const options = planned.map(({plan, catalog}, index) => ({
+  const options = livePlans.map(({plan, catalog}, index) => ({
     letter: comparisonLetters[index] ?? "",
     name: names[index] ?? "",
     plan,
     catalog
   }));
 
-  const built = buildDecisionMemo(options, tables, new Date(), arranged.selected);
-  const selected = built.options[built.selected] as MemoOption;
+  const memo = buildDecisionMemo(options, tables, new Date(), arranged.selected);
+  const selected = memo.options[memo.selected] as MemoOption;
   return {
-    memo: built,
+    memo,
     inputs,
     selected,
     forecast: {...live, value: buildOverviewForecast(selected.forecast)},

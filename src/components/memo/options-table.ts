@@ -1,4 +1,4 @@
-/** The tables that compare the options of the decision memo, with signed deltas from the baseline. */
+// Renders the tables that compare the options of the decision memo, with signed deltas from the baseline.
 
 import {explainWithBom} from "../../lib/bom/explain.js";
 import {formatDeltaWithPercent} from "../../lib/compare/compare.js";
@@ -16,7 +16,9 @@ import {isCurrent} from "../scenario.js";
 import {explainableNumber, scrolling} from "../table.js";
 import {type MemoState, selectOption} from "./follow-memo.js";
 
-/** Compares the options. With one option there is nothing to compare, so the section only states its failure impact. */
+/**
+ * Renders the memo's comparison of options. If there is only one option, it shows that option's failure impact instead.
+ */
 export function optionsSection(state: MemoState): HTMLElement {
   const {memo, forecast} = state;
   const content =
@@ -56,7 +58,7 @@ function optionsTable(state: MemoState): HTMLElement {
   return comparisonTable("Options", state, bodies, selection);
 }
 
-/** Shows which BOM tiers cause the differences in cost. */
+/** Renders each memo option's amortized monthly cost by BOM tier, to show which tiers cause the cost differences. */
 export function tierComparison(state: MemoState): HTMLElement {
   const {memo, forecast} = state;
   if (memo.options.length === 1)
@@ -103,11 +105,11 @@ function cellContent({values, isMoney, path}: MemoOptionRow, index: number, curr
   const value = values[index];
   if (typeof value !== "number") return value;
 
-  const write = isMoney ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
+  const format = isMoney ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
   const baseline = Number(values[0]);
-  const change = formatDeltaWithPercent(value - baseline, baseline, write);
+  const change = formatDeltaWithPercent(value - baseline, baseline, format);
   return [
-    path && value ? explainableNumber(value, path, write) : write(value),
+    path && value ? explainableNumber(value, path, format) : format(value),
     change && [" ", el("span", {class: "delta", title: "Change from the baseline"}, change)]
   ];
 }

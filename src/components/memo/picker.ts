@@ -1,4 +1,4 @@
-/** The controls that choose which scenarios the decision memo compares with the baseline. */
+// Renders the controls that choose which scenarios the decision memo compares with the baseline.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
@@ -14,41 +14,41 @@ import {remember, remembered, savedScenarios, saveScenarios} from "../storage.js
 import {today} from "../today.js";
 import {comparesLayouts, type MemoState, setComparesLayouts} from "./follow-memo.js";
 
-/** A scenario that can be compared. */
-interface Entry {
+/** A saved or linked scenario that the user can add to the memo's comparison. */
+interface ComparableScenario {
   readonly name: string;
   readonly input: ScenarioInput;
-  /** The other ways to read a scenario from an old version. */
+  /** The alternative interpretations of a scenario that an older version saved in an ambiguous form. */
   readonly readings: readonly ScenarioInterpretation[];
-  /** `undefined` for a scenario that only the link has. */
+  /** The scenario's entry in browser storage, or `undefined` if the scenario exists only in the URL. */
   readonly saved?: SavedScenario;
 }
 
-/** An earlier version kept one baseline in the browser under this key. */
+/** Earlier versions stored a single baseline scenario in browser storage under this key. */
 const OLD_BASELINE_KEY = "today";
 
 export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoState, catalog: Catalog): HTMLElement {
   const compared = readAlternatives(catalog).comparison.scenarios;
-  const linkOf = (input: ScenarioInput) => formatLink(input, catalog);
-  const pinned = (input: ScenarioInput) => pinStartDate(input, catalog, today());
-  const without = (input: ScenarioInput) => compared.filter((other) => linkOf(other) !== linkOf(input));
+  const toLink = (input: ScenarioInput) => formatLink(input, catalog);
+  const withStartDate = (input: ScenarioInput) => pinStartDate(input, catalog, today());
+  const listOtherScenarios = (input: ScenarioInput) => compared.filter((other) => toLink(other) !== toLink(input));
 
-  const entryRow = ({name, input, readings, saved}: Entry): HTMLElement => {
-    const others = without(input);
+  const entryRow = ({name, input, readings, saved}: ComparableScenario): HTMLElement => {
+    const others = listOtherScenarios(input);
     const isCompared = others.length < compared.length;
     const toggle = (isOn: boolean) => setAlternatives(isOn ? [...compared, input] : others, catalog);
-    const changes = describeScenarioChanges(pinned(inputs[0] ?? {}), pinned(input), catalog).join("; ");
+    const changes = describeScenarioChanges(withStartDate(inputs[0] ?? {}), withStartDate(input), catalog).join("; ");
 
     const remove = () => {
       if (saved) replaceSaved(saved, undefined);
       toggle(false);
     };
-    const offers = readings.map(({input: meant, note, buttonLabel: take}) => {
+    const offers = readings.map(({input: reinterpreted, note, buttonLabel}) => {
       const accept = () => {
-        if (saved) replaceSaved(saved, linkOf(meant));
-        setAlternatives([...others, meant], catalog);
+        if (saved) replaceSaved(saved, toLink(reinterpreted));
+        setAlternatives([...others, reinterpreted], catalog);
       };
-      return el("small", "", `${note}. `, button(take, accept));
+      return el("small", "", `${note}. `, button(buttonLabel, accept));
     });
 
     return el(
@@ -88,28 +88,28 @@ function checkbox(name: string, isChecked: boolean, onChange: (isChecked: boolea
   return el("label", "", box, " ", name);
 }
 
-/** Returns the scenarios that this browser has saved, followed by those that only the link has. */
-function listEntries(catalog: Catalog): Entry[] {
+/** Returns the scenarios that are saved in this browser, followed by the scenarios that exist only in the URL. */
+function listEntries(catalog: Catalog): ComparableScenario[] {
   const oldBaseline = remembered(OLD_BASELINE_KEY);
   const stored = [
     ...(oldBaseline ? [{name: "Earlier baseline", query: oldBaseline}] : []),
     ...savedScenarios().scenarios
   ];
-  const saved = stored.map((scenario): Entry => {
+  const saved = stored.map((scenario): ComparableScenario => {
     const {input, readings = []} = parseStoredLink(scenario.query, catalog);
     return {name: scenario.name, input, readings, saved: scenario};
   });
 
   const savedLinks = new Set(saved.map(({input}) => formatLink(input, catalog)));
   const {comparison, readings} = readAlternatives(catalog);
-  const linked = comparison.scenarios.flatMap((input, index): Entry[] => {
+  const linked = comparison.scenarios.flatMap((input, index): ComparableScenario[] => {
     if (savedLinks.has(formatLink(input, catalog))) return [];
     return [{name: input.name || `Alternative ${index + 1}`, input, readings: readings[index] ?? []}];
   });
   return [...saved, ...linked];
 }
 
-/** Gives a saved scenario another query, or deletes it if `query` is `undefined`. */
+/** Replaces the URL query string of a saved scenario, or deletes the scenario if `query` is `undefined`. */
 function replaceSaved(old: SavedScenario, query: string | undefined): void {
   if (old.query === remembered(OLD_BASELINE_KEY)) remember(OLD_BASELINE_KEY, query);
 

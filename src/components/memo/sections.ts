@@ -1,4 +1,4 @@
-/** The sections of the decision memo that describe the selected option: diagram, BOM, action plan, open issues and assumptions. */
+// Renders the memo sections that describe the selected option: diagram, BOM, action plan, open issues and assumptions.
 
 import {buildArchitecture} from "../../lib/bom/architecture.js";
 import {renderArchitectureSvg} from "../../lib/export/architecture-svg.js";
@@ -21,7 +21,7 @@ export function memoDiagram(live: LivePlan): HTMLElement {
   return scrolling(el("div", {class: "memo-diagram", role: "region", "aria-label": "Architecture diagram"}, svg));
 }
 
-/** The BOM has no deltas here, because the options table has them. */
+/** Renders the memo's BOM by tier. It omits changes from the baseline, because the options table already shows them. */
 export function memoBom(live: LivePlan, state?: MemoState): HTMLElement {
   const {bought, cost} = live.plan;
   const servers = bought && cost && describeServerOrder(bought, cost, live.catalog);
@@ -40,7 +40,7 @@ export function memoBom(live: LivePlan, state?: MemoState): HTMLElement {
   );
 }
 
-/** Lists every action with its date. */
+/** Renders the memo's action plan, with the deadline and the reason for each action. */
 export function memoActions(state: MemoState): HTMLElement {
   const {currency, value} = state.forecast;
   const items = value.actions.map((action) => {
@@ -53,7 +53,7 @@ export function memoActions(state: MemoState): HTMLElement {
       el("small", "", convertDollarAmountsInText(reason, currency))
     );
   });
-  return whenCurrent(
+  return dimWhileStale(
     state,
     items.length ? el("ol", "", items) : el("p", "", "No action is due within the planning horizon.")
   );
@@ -63,15 +63,17 @@ export function memoIssues(state: MemoState): HTMLElement {
   const items = state.memo.openIssues.map((text) =>
     el("li", "", convertDollarAmountsInText(text, state.forecast.currency))
   );
-  return whenCurrent(state, el("ul", "", items));
+  return dimWhileStale(state, el("ul", "", items));
 }
 
-/** Prices and costs that the user entered stay in USD, as they were entered. */
+/**
+ * Renders the memo's assumptions. Prices and costs that the user entered stay in USD, whatever the display currency.
+ */
 export function memoAssumptions(state: MemoState): HTMLElement {
   const {assumptions, prices, dataVersion} = state.memo;
-  return whenCurrent(state, assumptionList(assumptions, [...prices, `Data version: ${dataVersion}.`]));
+  return dimWhileStale(state, assumptionList(assumptions, [...prices, `Data version: ${dataVersion}.`]));
 }
 
-function whenCurrent({forecast}: MemoState, content: Child): HTMLElement {
+function dimWhileStale({forecast}: MemoState, content: Child): HTMLElement {
   return deferred(el("div", "", content), isCurrent(forecast.input));
 }

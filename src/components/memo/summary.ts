@@ -1,4 +1,4 @@
-/** The top of the decision memo: its title, its summary, the key figures and the rationale. */
+// Renders the top of the decision memo: its title, summary, key figures and rationale.
 
 import {sumLines} from "../../lib/bom/groups.js";
 import {MAX_REASON_LENGTH} from "../../lib/compare/comparison.js";
@@ -28,7 +28,7 @@ export function documentTitle({plan, catalog}: LivePlan): HTMLElement {
   );
 }
 
-/** States the warnings first, then the selected option and how the others compare. */
+/** Renders the memo's summary: any warnings first, then the selected option and how the other options compare. */
 export function memoSummary({memo, selected, forecast}: MemoState): HTMLElement {
   const {catalog, currency, input} = forecast;
   const warnings = memo.warnings.map((text) => el("p", "finding", convertDollarAmountsInText(text, currency)));
@@ -36,31 +36,31 @@ export function memoSummary({memo, selected, forecast}: MemoState): HTMLElement 
   return deferred(el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)), isCurrent(input));
 }
 
-/** Shows the two hardware figures and the standard costs. Those that one plan provides are live. */
+/** Renders the memo's key hardware and cost figures. Figures that need a forecast are dimmed until it is up to date. */
 export function memoFigures(live: LivePlan, state?: MemoState, budget?: Background<number | undefined>): HTMLElement {
   const {currency, input, plan} = live;
   const forecast = state?.forecast;
   const {money, reserve, addedPurchase} = forecast?.value ?? {};
   const isForecastCurrent = forecast?.input === input;
   const total = sumLines(bomsOf({live, baseline: live, forecast}).bom.lines);
-  const write = (amount: number) => formatCurrencyAmount(amount, currency);
-  const convert = (usd: number | undefined) => (usd === undefined ? "…" : formatMoney(usd, currency));
+  const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
+  const formatUsd = (usd: number | undefined) => (usd === undefined ? "…" : formatMoney(usd, currency));
 
-  const required = figure(
+  const required = keyFigure(
     "Required today",
     [explainableNumber(total.vcpu, "bought.totals.vcpu.plan"), " vCPU"],
     `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
   const [reserved, ...reservedDetails] = reserve?.hardware.split(", ") ?? [];
   const reserveNow = reserve
-    ? figure("Reserve now", reserved, `${reservedDetails.join(", ")} (covers growth to ${reserve.until})`.trim())
-    : figure("Reserve now", forecast ? "No extra capacity" : "…", "Same as required today");
+    ? keyFigure("Reserve now", reserved, `${reservedDetails.join(", ")} (covers growth to ${reserve.until})`.trim())
+    : keyFigure("Reserve now", forecast ? "No extra capacity" : "…", "Same as required today");
 
-  const upfront = figure(
+  const upfront = keyFigure(
     "Upfront (CapEx)",
     addedPurchase || !total.upfront
-      ? write(total.upfront)
-      : explainableNumber(total.upfront, "cost.upfront.plan", write),
+      ? formatAmount(total.upfront)
+      : explainableNumber(total.upfront, "cost.upfront.plan", formatAmount),
     total.upfront ? "Paid before go-live" : "No purchase or prepayment"
   );
   const monthlyNote = plan.scenario.priceBook === "onprem" ? "Power, rack space and support" : "Cloud charges";
@@ -70,32 +70,34 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
     required,
     deferred(reserveNow, isForecastCurrent),
     mayAddPurchase(live) ? deferred(upfront, isForecastCurrent) : upfront,
-    figure("Monthly (OpEx)", explainableNumber(total.monthly, "cost.eachMonth.plan", write), monthlyNote),
-    figure(
+    keyFigure("Monthly (OpEx)", explainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount), monthlyNote),
+    keyFigure(
       "Amortized monthly",
-      explainableNumber(total.amortized, "cost.month.plan", write),
+      explainableNumber(total.amortized, "cost.month.plan", formatAmount),
       "Includes depreciation and prepayments"
     ),
     deferred(
-      figure(
+      keyFigure(
         money ? formatTcoLabel(money.months) : "TCO",
-        convert(money?.tco),
+        formatUsd(money?.tco),
         money && `Includes growth to ${formatForecastDate(money.until)}`
       ),
       isForecastCurrent
     ),
     deferred(
-      figure("P90 budget", convert(budget?.value), "90% chance that the TCO stays below this amount"),
+      keyFigure("P90 budget", formatUsd(budget?.value), "90% chance that the TCO stays below this amount"),
       budget?.input === input
     )
   );
 }
 
-function figure(name: string, value: Child, note: Child): HTMLElement {
+function keyFigure(name: string, value: Child, note: Child): HTMLElement {
   return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), el("small", "", note)));
 }
 
-/** A text box for the rationale, which is kept in the address. On paper it is a paragraph, or nothing if it is empty. */
+/**
+ * Creates the text box for the decision's rationale, which the URL stores. It prints as a paragraph unless it is empty.
+ */
 export function rationaleBox(): HTMLElement & {readonly value: string} {
   const attributes = {
     id: "rationale",

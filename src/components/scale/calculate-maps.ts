@@ -1,4 +1,4 @@
-/** Calculates the whole map and its close-up, coarse first and then with more detail in each step. */
+// Calculates the whole map and its close-up, coarse first and then with more detail in each step.
 
 import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
 import type {FleetPoint, FleetSummary} from "../../lib/sweep/fleet-summary.js";
@@ -29,12 +29,12 @@ export interface AreaMap {
 export interface CalculatedMaps {
   readonly whole: AreaMap;
   readonly closeUp: AreaMap;
-  /** The fleets whose plans the two maps are based on. */
+  /** The fleet sizes that were planned to color the two maps. */
   readonly fleets: readonly FleetPoint[];
   readonly isComplete: boolean;
 }
 
-/** Returns the axes of both maps, without any cells. */
+/** Returns placeholders for the full scale map and its close-up, with axes but no cells. */
 export function emptyMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedMaps {
   const path = projectMonthlyFleets(plan.scenario, today());
   return {
@@ -45,7 +45,9 @@ export function emptyMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedMap
   };
 }
 
-/** Yields both maps after each step, until they are complete or the signal aborts. */
+/**
+ * Yields the full scale map and its close-up after each refinement step, until both are complete or the signal aborts.
+ */
 export async function* calculateMaps(
   live: LivePlan,
   baseline: FleetPoint,
@@ -56,10 +58,10 @@ export async function* calculateMaps(
   const planner = plannerFor(live);
   const options = {channel: "map", isPriced: mode === "cost", signal};
 
-  const used = new Map<string, FleetPoint>();
+  const usedFleets = new Map<string, FleetPoint>();
   const lookUp = (fleet: FleetPoint) => {
     const summary = planner.lookUp(fleet, options.isPriced);
-    if (summary) used.set(getFleetSizeKey(fleet), fleet);
+    if (summary) usedFleets.set(getFleetSizeKey(fleet), fleet);
     return summary;
   };
 
@@ -67,20 +69,20 @@ export async function* calculateMaps(
   const coarse = listCoarseGridFleets(whole.axes);
   await planner.plan(coarse, options);
   const samples = coarse.flatMap((fleet) => lookUp(fleet) ?? []);
-  const areas = areasFor(mode, samples, live);
+  const areas = createAreaClassifiers(mode, samples, live);
 
   while (!signal.aborted) {
     const wholeStep = fillAreas(whole.axes, lookUp, areas.whole, mode);
     const closeUpStep = fillAreas(closeUp.axes, lookUp, areas.closeUp, mode);
     const missing = [...closeUpStep.missing, ...wholeStep.missing];
 
-    yield {whole: wholeStep, closeUp: closeUpStep, fleets: [...used.values()], isComplete: !missing.length};
+    yield {whole: wholeStep, closeUp: closeUpStep, fleets: [...usedFleets.values()], isComplete: !missing.length};
     if (!missing.length) return;
     await planner.plan(missing, options);
   }
 }
 
-function areasFor(
+function createAreaClassifiers(
   mode: MapColorMode,
   samples: readonly FleetSummary[],
   {plan, currency}: LivePlan
@@ -89,24 +91,29 @@ function areasFor(
   if (mode === "count")
     return {whole: createClusterCountClassifier(regions, true), closeUp: createClusterCountClassifier(regions, false)};
 
-  const areaOf = mode === "limit" ? createClosestLimitClassifier() : createCostBandClassifier(samples, currency);
-  return {whole: areaOf, closeUp: areaOf};
+  const classifyArea = mode === "limit" ? createClosestLimitClassifier() : createCostBandClassifier(samples, currency);
+  return {whole: classifyArea, closeUp: classifyArea};
 }
 
 function fillAreas(
   axes: MapAxes,
   lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
-  areaOf: MapAreaClassifier,
+  classifyArea: MapAreaClassifier,
   mode: MapColorMode
 ): AreaMap & {readonly missing: readonly FleetPoint[]} {
-  const classify = (summary: FleetSummary) => `${areaOf(summary).label}/${Boolean(summary.problem)}`;
+  const classify = (summary: FleetSummary) => `${classifyArea(summary).label}/${Boolean(summary.problem)}`;
 
-  // Counts and costs rise with the fleet, so a block whose corners agree is uniform. The closest limit can change and change back
+  // Counts and costs rise with the fleet, so a block whose corners agree is uniform. The closest limit can change and
+  // change back
   // within a block, so every cell is planned.
   const {cells, missing} = fillMapGrid(axes, lookUp, mode === "limit" ? getFleetSizeKey : classify);
   return {
     axes,
     missing,
-    cells: cells.map(({sample, ...cell}) => ({...cell, area: areaOf(sample), isOverLimit: Boolean(sample.problem)}))
+    cells: cells.map(({sample, ...cell}) => ({
+      ...cell,
+      area: classifyArea(sample),
+      isOverLimit: Boolean(sample.problem)
+    }))
   };
 }

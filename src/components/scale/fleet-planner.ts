@@ -1,4 +1,4 @@
-/** Plans many fleet sizes in two workers, and remembers the results for as long as the other settings stay the same. */
+// Plans many fleet sizes in two workers, and remembers the results for as long as the other settings stay the same.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {memoize} from "../../lib/engine/memoize.js";
@@ -16,12 +16,13 @@ const BATCH_SIZE = 12;
 const REMEMBERED_SETTINGS = 8;
 
 interface PlanOptions {
-  /** A later request on the same channel replaces this one. */
+  /** The name of the worker channel. A later request on the same channel replaces an earlier one. */
   readonly channel: string;
   readonly isPriced: boolean;
   readonly signal?: AbortSignal;
 }
 
+/** Plans fleets of different sizes with otherwise identical settings, and caches a summary of each plan. */
 export class FleetPlanner {
   readonly #settings: ScenarioInput;
   readonly #summaries = new Map<string, FleetSummary>();
@@ -30,13 +31,13 @@ export class FleetPlanner {
     this.#settings = settings;
   }
 
-  /** Returns the result for a fleet, or `undefined` if it has not been planned yet. */
+  /** Returns a fleet's cached summary, or `undefined` if it has not been planned, or lacks prices that are required. */
   lookUp(fleet: FleetPoint, isPriced: boolean): FleetSummary | undefined {
     const summary = this.#summaries.get(getFleetSizeKey(fleet));
     return isPriced && !summary?.bom ? undefined : summary;
   }
 
-  /** Plans the fleets that are not known yet. It stops early if the signal aborts. */
+  /** Plans the fleets that are not cached yet. It stops early if the signal aborts. */
   async plan(fleets: readonly FleetPoint[], {channel, isPriced, signal}: PlanOptions): Promise<void> {
     const waiting = fleets.filter((fleet) => !this.lookUp(fleet, isPriced));
     const running = mapWorkers.map(async (worker) => {
@@ -51,7 +52,9 @@ export class FleetPlanner {
   }
 }
 
-/** Returns the same planner for all scenarios that differ only in fleet size. */
+/**
+ * Returns the fleet planner for a scenario. Scenarios that differ only in fleet size share one planner and its cache.
+ */
 export const plannerFor: (live: LivePlan) => FleetPlanner = memoize(
   ({input}: LivePlan) => new FleetPlanner(withoutFleetSize(input)),
   ({input, catalog}) => [catalog, JSON.stringify(withoutFleetSize(input))],

@@ -1,4 +1,4 @@
-/** The page's heading and the list of changes along the growth path. */
+// Renders the Scale map page's heading and the list of changes along the growth path.
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
 import {
@@ -23,11 +23,12 @@ export interface LetteredEvent extends GrowthEvent {
 
 const LETTERS = "ABCDEF";
 
-/** Returns the first events of a path and its last one, as many as there are letters. */
+/** Labels up to six growth events with the letters A to F. If there are more, it keeps the first five and the last. */
 export function letteredEvents(months: readonly PlannedMonth[]): LetteredEvent[] {
   const events = findGrowthEvents(months);
-  const shown = events.length > LETTERS.length ? [...events.slice(0, LETTERS.length - 1), ...events.slice(-1)] : events;
-  return shown.map((event, index) => ({...event, letter: LETTERS.charAt(index)}));
+  const listedEvents =
+    events.length > LETTERS.length ? [...events.slice(0, LETTERS.length - 1), ...events.slice(-1)] : events;
+  return listedEvents.map((event, index) => ({...event, letter: LETTERS.charAt(index)}));
 }
 
 export function scaleHeadline({plan, input}: LivePlan, path: PlannedPath | undefined): HTMLElement {

@@ -1,10 +1,10 @@
-/** Assigns a color to each area of the maps, and lists the colors in a legend. */
+// Assigns a color to each area of the maps, and lists the colors in a legend.
 
 import {group, sort} from "d3-array";
 import {el} from "../dom.js";
 import type {AreaCell} from "./calculate-maps.js";
 
-/** The CSS color of each legend entry, in legend order. */
+/** Maps each legend entry of the scale map to its CSS color, in legend order. */
 export type Palette = ReadonlyMap<string, string>;
 
 const CATEGORY_COLORS = 8;

@@ -1,4 +1,4 @@
-/** Converts between fleets, cells and pixels for one map at one width. */
+// Converts between fleets, cells and pixels for one map at one width.
 
 import * as Plot from "@observablehq/plot";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
@@ -7,12 +7,13 @@ import type {MapCellPosition} from "../../lib/sweep/map-grid.js";
 
 export type MapKind = "whole" | "close-up";
 
+/** A position on a scale map, in pixels from its top left corner. */
 export interface Point {
   readonly x: number;
   readonly y: number;
 }
 
-/** A rectangle in pixels. */
+/** A rectangle on a scale map, with its edges in pixels from the map's top left corner. */
 export interface Box {
   readonly left: number;
   readonly top: number;
@@ -20,12 +21,13 @@ export interface Box {
   readonly bottom: number;
 }
 
+/** Holds the pixel dimensions and the axis scales of one scale map at one width. */
 export interface MapFrame {
   readonly kind: MapKind;
   readonly axes: MapAxes;
   readonly width: number;
   readonly height: number;
-  /** The area inside the axes. */
+  /** The plot area inside the axes, in pixels. */
   readonly bounds: Box;
   readonly x: Plot.Scale;
   readonly y: Plot.Scale;
@@ -44,9 +46,9 @@ export function createFrame(kind: MapKind, axes: MapAxes, width: number): MapFra
   const bounds = {left: margins.left, top: margins.top, right: width - margins.right, bottom: height - margins.bottom};
 
   const type = kind === "whole" ? "log" : "linear";
-  const domainOf = (stops: readonly number[]) => [stops[0], stops.at(-1)];
-  const x = Plot.scale({x: {type, domain: domainOf(axes.clusters), range: [bounds.left, bounds.right]}});
-  const y = Plot.scale({y: {type, domain: domainOf(axes.machines), range: [bounds.bottom, bounds.top]}});
+  const getDomain = (stops: readonly number[]) => [stops[0], stops.at(-1)];
+  const x = Plot.scale({x: {type, domain: getDomain(axes.clusters), range: [bounds.left, bounds.right]}});
+  const y = Plot.scale({y: {type, domain: getDomain(axes.machines), range: [bounds.bottom, bounds.top]}});
   return {kind, axes, width, height, bounds, x, y};
 }
 
@@ -54,7 +56,7 @@ export function pointOf({x, y}: MapFrame, {clusters, machines}: FleetPoint): Poi
   return {x: x.apply(clusters), y: y.apply(machines)};
 }
 
-/** Returns the fleet size at a pixel, which is not rounded. */
+/** Converts a pixel position on the map to cluster and machine counts, without rounding them. */
 export function fleetAtPoint({x, y}: MapFrame, point: Point): FleetPoint {
   return {clusters: x.invert?.(point.x), machines: y.invert?.(point.y)};
 }

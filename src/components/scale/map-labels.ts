@@ -1,4 +1,4 @@
-/** Places the names of the scale tiers and the labels of the areas on a map, clear of each other and of the growth path. */
+// Places the names of the scale tiers and the labels of the areas on a map, clear of each other and of the growth path.
 
 import {groups, mean, sort} from "d3-array";
 import type {GuideTierRow} from "../../lib/catalog/schemas.js";
@@ -19,21 +19,21 @@ import {
 export interface MapLabel extends FleetPoint {
   readonly text: string;
   readonly isTier: boolean;
-  /** Whether the label lies on the darkest color of the scale. */
+  /** Whether the label lies on the darkest color of the scale, and so needs white text. */
   readonly isOnDark: boolean;
 }
 
-/** The estimated size of a label, in pixels. */
+// These constants estimate the size of a label, in pixels.
 const CHARACTER_WIDTH = 6.4;
 const LABEL_HEIGHT = 13;
 const LABEL_PADDING = 6;
-/** Area labels line up at this share of the map's width if they can. */
+/** Area labels are centered at this fraction of the map's width where possible, so that they line up. */
 const PREFERRED_POSITION = {whole: 0.48, "close-up": 0.8};
 const DARKEST_LEVEL = 5;
 
-const widthOf = (text: string) => CHARACTER_WIDTH * text.length + 2 * LABEL_PADDING;
+const estimateLabelWidth = (text: string) => CHARACTER_WIDTH * text.length + 2 * LABEL_PADDING;
 
-/** @param covered the parts of the map that labels must avoid */
+/** Positions the scale tier names and area labels on a map, clear of each other and of the `covered` rectangles. */
 export function placeLabels(
   frame: MapFrame,
   cells: readonly AreaCell[],
@@ -41,40 +41,42 @@ export function placeLabels(
   covered: readonly Box[]
 ): MapLabel[] {
   const labels: MapLabel[] = [];
-  const taken = [...tierBoundaries(frame, tiers), ...covered];
+  const occupied = [...listTierBoundaryBoxes(frame, tiers), ...covered];
   const byPosition = new Map(cells.map((cell) => [`${cell.column}/${cell.row}`, cell]));
 
-  function cellAt(point: Point): AreaCell | undefined {
+  function findCellAt(point: Point): AreaCell | undefined {
     const fleet = fleetAtPoint(frame, point);
     const position = fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
     return position && byPosition.get(`${position.column}/${position.row}`);
   }
 
-  /** Adds a label at the free candidate that is closest to a target. Returns false if there is none. */
-  function place(text: string, candidates: readonly Point[], target: Point, owner?: string): boolean {
+  /**
+   * Adds a label at the unobstructed candidate position closest to `target`. Returns false if the label fits nowhere.
+   */
+  function place(text: string, candidates: readonly Point[], target: Point, areaLabel?: string): boolean {
     const fits = (center: Point) => {
-      const box = boxAround(center, widthOf(text), LABEL_HEIGHT);
-      const isInside = outlineOf(box).every((point) => {
-        const cell = contains(frame.bounds, point) ? cellAt(point) : undefined;
-        return cell && (owner === undefined || (cell.area.label === owner && !cell.isOverLimit));
+      const box = boxAround(center, estimateLabelWidth(text), LABEL_HEIGHT);
+      const isInside = listOutlinePoints(box).every((point) => {
+        const cell = contains(frame.bounds, point) ? findCellAt(point) : undefined;
+        return cell && (areaLabel === undefined || (cell.area.label === areaLabel && !cell.isOverLimit));
       });
-      return isInside && !taken.some((other) => overlaps(box, other));
+      return isInside && !occupied.some((other) => overlaps(box, other));
     };
     const center = sort(candidates, ({x, y}) => Math.hypot(x - target.x, y - target.y)).find(fits);
     if (!center) return false;
 
-    const isOnDark = cellAt(center)?.area.level === DARKEST_LEVEL;
-    labels.push({...fleetAtPoint(frame, center), text, isTier: owner === undefined, isOnDark});
-    taken.push(boxAround(center, widthOf(text), LABEL_HEIGHT));
+    const isOnDark = findCellAt(center)?.area.level === DARKEST_LEVEL;
+    labels.push({...fleetAtPoint(frame, center), text, isTier: areaLabel === undefined, isOnDark});
+    occupied.push(boxAround(center, estimateLabelWidth(text), LABEL_HEIGHT));
     return true;
   }
 
   // A tier's name goes as close to its upper right corner as it can. On a phone, only its initial may fit.
-  const anchors = cells.flatMap((cell) => anchorsOf(frame, cell));
+  const anchors = cells.flatMap((cell) => listLabelAnchors(frame, cell));
   for (const [index, tier] of tiers.entries()) {
-    const corner = cornerOf(frame, tier);
+    const corner = getTierCorner(frame, tier);
     const smaller = tiers[index - 1];
-    const inner = smaller && cornerOf(frame, smaller);
+    const inner = smaller && getTierCorner(frame, smaller);
     const candidates = anchors.filter(
       ({x, y}) => x < corner.x && y > corner.y && (!inner || x > inner.x || y < inner.y)
     );
@@ -82,26 +84,26 @@ export function placeLabels(
   }
 
   const {left, right} = frame.bounds;
-  for (const [label, own] of groups(cells, ({area}) => area.label)) {
-    const candidates = own.flatMap((cell) => anchorsOf(frame, cell));
+  for (const [label, areaCells] of groups(cells, ({area}) => area.label)) {
+    const candidates = areaCells.flatMap((cell) => listLabelAnchors(frame, cell));
     const target = {x: left + PREFERRED_POSITION[frame.kind] * (right - left), y: mean(candidates, ({y}) => y) ?? 0};
-    const shortLabel = own[0]?.area.shortLabel;
+    const shortLabel = areaCells[0]?.area.shortLabel;
     if (!place(label, candidates, target, label) && shortLabel) place(shortLabel, candidates, target, label);
   }
   return labels;
 }
 
 /** Returns the upper right corner of a tier in pixels. The largest tier ends where the map ends. */
-function cornerOf({x, y, bounds}: MapFrame, {clustersTo, machinesTo}: GuideTierRow): Point {
+function getTierCorner({x, y, bounds}: MapFrame, {clustersTo, machinesTo}: GuideTierRow): Point {
   return {
     x: clustersTo === null ? bounds.right : x.apply(clustersTo),
     y: machinesTo === null ? bounds.top : y.apply(machinesTo)
   };
 }
 
-function tierBoundaries(frame: MapFrame, tiers: readonly GuideTierRow[]): Box[] {
+function listTierBoundaryBoxes(frame: MapFrame, tiers: readonly GuideTierRow[]): Box[] {
   return tiers.flatMap((tier) => {
-    const {x, y} = cornerOf(frame, tier);
+    const {x, y} = getTierCorner(frame, tier);
     return [
       {left: 0, top: y - 1, right: x, bottom: y + 1},
       {left: x - 1, top: y, right: x + 1, bottom: frame.height}
@@ -109,13 +111,13 @@ function tierBoundaries(frame: MapFrame, tiers: readonly GuideTierRow[]): Box[] 
   });
 }
 
-/** Returns the points of a cell on which a label may be centered. */
-function anchorsOf(frame: MapFrame, cell: AreaCell): Point[] {
+/** Returns the pixel positions in a map cell at which a label can be centered. */
+function listLabelAnchors(frame: MapFrame, cell: AreaCell): Point[] {
   const {left, top, right, bottom} = boxOfCell(frame, cell);
   return [top, (top + bottom) / 2].map((y) => ({x: (left + right) / 2, y}));
 }
 
 /** Returns the corners of a box and the middle of its upper and lower edge. */
-function outlineOf({left, top, right, bottom}: Box): Point[] {
+function listOutlinePoints({left, top, right, bottom}: Box): Point[] {
   return [left, (left + right) / 2, right].flatMap((x) => [top, bottom].map((y) => ({x, y})));
 }

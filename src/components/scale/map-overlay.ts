@@ -1,4 +1,5 @@
-/** Draws what moves over a map: the fleet, its growth path, the baseline and the cursor. It is redrawn on every frame of a drag. */
+// Draws what moves over a map: the fleet, its growth path, the baseline and the cursor. It is redrawn on every frame of
+// a drag.
 
 import {pairs} from "d3-array";
 import {svg} from "htl";
@@ -8,12 +9,12 @@ import {getFleetAtGridPoint, getFleetSizeKey, type MapCellPosition} from "../../
 import {type Box, boxAround, boxOfCell, contains, type MapFrame, type Point, pointOf} from "./map-frame.js";
 
 export interface MapOverlay {
-  /** The fleet of each month, starting with today's. */
+  /** The fleet size in each month of the growth forecast, starting with today. */
   readonly path: readonly FleetPoint[];
   readonly baseline: FleetPoint;
-  /** The lettered points on the path. */
+  /** The growth events to mark on the path, each with the letter that identifies it in the event list. */
   readonly events?: readonly (FleetPoint & {readonly letter: string})[];
-  /** The part of the map that the close-up shows. */
+  /** The axes of the close-up map, whose extent is outlined on the full map. */
   readonly closeUp?: MapAxes;
 }
 
@@ -24,16 +25,18 @@ export function overlayMarks(frame: MapFrame, {path, baseline, events = [], clos
   const [fleet = baseline] = path;
   const isVisible = (point: Point) => contains(frame.bounds, point);
   const points = path.map((month) => pointOf(frame, month)).filter(isVisible);
-  const here = pointOf(frame, fleet);
-  const before = pointOf(frame, baseline);
+  const fleetPoint = pointOf(frame, fleet);
+  const baselinePoint = pointOf(frame, baseline);
 
   const marks = [
     closeUp && outline(closeUpBox(frame, closeUp)),
     pathLine(points),
-    getFleetSizeKey(baseline) !== getFleetSizeKey(fleet) && isVisible(before) && baselineRing(before, frame),
-    frame.kind === "whole" && isVisible(here) && fleetTag(here, frame),
-    isVisible(here) &&
-      svg`<circle class="fleet-dot" cx=${here.x} cy=${here.y} r="6" stroke="var(--bg)" stroke-width="2" />`,
+    getFleetSizeKey(baseline) !== getFleetSizeKey(fleet) &&
+      isVisible(baselinePoint) &&
+      baselineRing(baselinePoint, frame),
+    frame.kind === "whole" && isVisible(fleetPoint) && fleetTag(fleetPoint, frame),
+    isVisible(fleetPoint) &&
+      svg`<circle class="fleet-dot" cx=${fleetPoint.x} cy=${fleetPoint.y} r="6" stroke="var(--bg)" stroke-width="2" />`,
     ...eventMarkers(frame, events)
   ];
   return marks.filter((mark) => mark instanceof SVGElement);
@@ -58,7 +61,7 @@ export function coveredBoxes(frame: MapFrame, {path, baseline, closeUp}: MapOver
   ];
 }
 
-/** Outlines a cell, with a dot on the fleet that it stands for. */
+/** Draws the map's cursor: an outline of the cell, with a dot at the fleet size that the cell represents. */
 export function cursorMark(frame: MapFrame, cell: MapCellPosition): SVGElement {
   const {left, top, right, bottom} = boxOfCell(frame, cell);
   const {x, y} = pointOf(frame, getFleetAtGridPoint(frame.axes, cell));
@@ -89,7 +92,7 @@ function baselineRing(point: Point, {kind}: MapFrame): SVGElement {
   </g>`;
 }
 
-/** The tag sits below and to the right of the dot, where a growth path does not go, but always inside the map. */
+/** Positions the "Your fleet" tag below and to the right of its dot, away from the growth path but inside the map. */
 function tagCenter({x, y}: Point, {bounds}: MapFrame): Point {
   return {
     x: Math.min(x + TAG.distance, bounds.right - TAG.width / 2),
@@ -106,7 +109,7 @@ function fleetTag(point: Point, frame: MapFrame): SVGElement {
   </g>`;
 }
 
-/** Draws the events' letters, except those that would cover the one before them. */
+/** Draws a lettered marker for each growth event, skipping any marker that would overlap the previous one. */
 function eventMarkers(frame: MapFrame, events: NonNullable<MapOverlay["events"]>): SVGElement[] {
   const markers: (Point & {readonly letter: string})[] = [];
   for (const event of events) {

@@ -1,4 +1,4 @@
-/** Describes the Plot of one map: its colored cells, the scale tiers, labels and axes. */
+// Describes the Plot of one map: its colored cells, the scale tiers, labels and axes.
 
 import * as Plot from "@observablehq/plot";
 import {svg} from "htl";
@@ -17,10 +17,12 @@ export interface MapContent {
   readonly covered: readonly Box[];
 }
 
-/** The page dims the marks of this class while they are stale. */
+/** The page dims the map marks that have this CSS class while they are outdated. */
 const className = "calculated";
 
-/** @param overlay is drawn on top, and can be updated without drawing the map again */
+/**
+ * Builds the Plot options for one scale map. The `overlay` is drawn on top, and can change without a redraw of the map.
+ */
 export function mapPlot(frame: MapFrame, content: MapContent, overlay: SVGElement): Plot.PlotOptions {
   const {kind, axes, width, height, bounds} = frame;
   const {cells, palette, tiers, covered} = content;
@@ -62,8 +64,8 @@ export function mapPlot(frame: MapFrame, content: MapContent, overlay: SVGElemen
       () => hatchPattern(hatchId),
       Plot.rect(cells, {...cell, fill: ({area}: AreaCell) => palette.get(area.legend)}),
       Plot.rect(overLimit, {...cell, fill: `url(#${hatchId})`}),
-      Plot.ruleY(cellsBeforeDivider(cells, 0, 1), {...divider, x1: edges.x1, x2: edges.x2, y: edges.y2}),
-      Plot.ruleX(cellsBeforeDivider(cells, 1, 0), {...divider, y1: edges.y1, y2: edges.y2, x: edges.x2}),
+      Plot.ruleY(findDividerCells(cells, 0, 1), {...divider, x1: edges.x1, x2: edges.x2, y: edges.y2}),
+      Plot.ruleX(findDividerCells(cells, 1, 0), {...divider, y1: edges.y1, y2: edges.y2, x: edges.x2}),
       tiers.map((tier) => Plot.line(tierBoundary(tier, frame), {strokeWidth: 1, strokeDasharray: "4 3", clip: true})),
       () => invalidCorner(frame),
       Plot.frame({anchor: "left", stroke: "var(--edge)"}),
@@ -83,23 +85,25 @@ function formatThousands(value: number): string {
 const NARROW_WIDTH = 600;
 const PIXELS_PER_LINEAR_TICK = {x: 90, y: 50};
 
-/** Returns the grid lines that start with some digits, such as 20 and 200 for "2". */
-function stopsStartingWith(stops: readonly number[], digits: readonly string[]): number[] {
+/** Returns the axis values that equal one of `digits` followed only by zeros, such as 2, 20 and 200 for "2". */
+function filterStopsByDigits(stops: readonly number[], digits: readonly string[]): number[] {
   return stops.filter((stop) => digits.includes(String(stop).replace(/0+$/, "")));
 }
 
 function clusterTicks({kind, axes, width}: MapFrame): number[] | number {
   if (kind === "close-up") return Math.min(width / PIXELS_PER_LINEAR_TICK.x, axes.clusters.length - 1);
-  return stopsStartingWith(axes.clusters, width < NARROW_WIDTH ? ["1"] : ["1", "2", "5"]);
+  return filterStopsByDigits(axes.clusters, width < NARROW_WIDTH ? ["1"] : ["1", "2", "5"]);
 }
 
 function machineTicks({kind, axes, height}: MapFrame): number[] | number {
   if (kind === "close-up") return Math.min(height / PIXELS_PER_LINEAR_TICK.y, axes.machines.length - 1);
-  return stopsStartingWith(axes.machines, ["1", "25", "5"]);
+  return filterStopsByDigits(axes.machines, ["1", "25", "5"]);
 }
 
-/** Returns the cells whose neighbor in one direction has the same color but belongs to another area. */
-function cellsBeforeDivider(cells: readonly AreaCell[], columns: number, rows: number): AreaCell[] {
+/**
+ * Returns the cells that need a divider, because the neighbor at the given offset has the same color but another label.
+ */
+function findDividerCells(cells: readonly AreaCell[], columns: number, rows: number): AreaCell[] {
   const areas = new Map(cells.map(({column, row, area}) => [`${column}/${row}`, area]));
   return cells.filter(({column, row, area}) => {
     const neighbor = areas.get(`${column + columns}/${row + rows}`);
@@ -107,7 +111,10 @@ function cellsBeforeDivider(cells: readonly AreaCell[], columns: number, rows: n
   });
 }
 
-/** Returns the upper and right edge of a tier. The tiers are nested, because a fleet takes the higher of its two tiers. */
+/**
+ * Returns the line along a scale tier's top and right edges. Tiers nest, because the higher of a fleet's two tiers
+ * applies.
+ */
 function tierBoundary({clustersTo, machinesTo}: GuideTierRow, {axes}: MapFrame): [number, number][] {
   const [left = 1] = axes.clusters;
   const [bottom = 1] = axes.machines;
@@ -125,7 +132,7 @@ function hatchPattern(id: string): SVGElement {
   </pattern></defs>`;
 }
 
-/** The space that the note in the invalid corner requires along the bottom edge, in pixels. */
+/** The note "Fewer machines than clusters" needs this many pixels along the map's bottom edge. */
 const NOTE_WIDTH = 150;
 
 /** Covers the part of the map below the diagonal, where a fleet would have fewer machines than clusters. */

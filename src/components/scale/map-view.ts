@@ -1,4 +1,5 @@
-/** One interactive map. The pointer or the arrow keys move a cursor over its cells, and a click or Enter selects a fleet. */
+// Creates one interactive map. The pointer or the arrow keys move a cursor over its cells, and a click or Enter selects
+// a fleet.
 
 import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
@@ -26,7 +27,7 @@ export interface MapDrawing extends AreaMap, Pick<MapContent, "palette" | "tiers
 export interface MapView {
   readonly element: HTMLElement;
   readonly draw: (drawing: MapDrawing) => void;
-  /** Moves the fleet and its path without drawing the cells again. */
+  /** Redraws the fleet marker and its growth path without redrawing the map's cells. */
   readonly showOverlay: (overlay: MapOverlay) => void;
 }
 
@@ -84,14 +85,14 @@ export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapVie
     moveCursor(undefined);
   }
 
-  function cellUnder({clientX, clientY}: MouseEvent): MapCellPosition | undefined {
+  function findCellUnderPointer({clientX, clientY}: MouseEvent): MapCellPosition | undefined {
     const matrix = layers.getScreenCTM();
     if (!frame || !matrix) return undefined;
     const fleet = fleetAtPoint(frame, new DOMPoint(clientX, clientY).matrixTransform(matrix.inverse()));
     return fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
   }
 
-  /** Moves the cursor by one cell. It starts from the cell of the current fleet. */
+  /** Moves the cursor by one cell. If there is no cursor yet, it starts from the cell of the current fleet. */
   function step({column, row}: MapCellPosition): void {
     const [fleet] = overlay?.path ?? [];
     const from = cursor ?? (frame && fleet && findMapCell(frame.axes, fleet));
@@ -100,10 +101,10 @@ export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapVie
     moveCursor(isValidMapCell(frame.axes, next) ? next : from);
   }
 
-  element.addEventListener("pointermove", (event) => moveCursor(cellUnder(event)));
+  element.addEventListener("pointermove", (event) => moveCursor(findCellUnderPointer(event)));
   element.addEventListener("pointerleave", () => moveCursor(undefined));
   element.addEventListener("blur", () => moveCursor(undefined));
-  element.addEventListener("click", (event) => select(cellUnder(event)));
+  element.addEventListener("click", (event) => select(findCellUnderPointer(event)));
   element.addEventListener("keydown", (event) => {
     if (event.target !== element || event.altKey || event.ctrlKey || event.metaKey) return;
     const direction = arrowKeys[event.key];

@@ -1,7 +1,5 @@
-/**
- * Ties the two maps, their legend and the readout together. The elements last as long as the page, so that a slider drag only
- * moves the fleet across them. The cells are calculated again once the scenario has settled.
- */
+// Coordinates the two maps, their legend and the readout. The elements last as long as the page, so a slider drag only
+// moves the fleet across them. The cells are recalculated once the scenario has stopped changing.
 
 import {formatScaleMapCsv} from "../../lib/export/scale-map.js";
 import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
@@ -27,10 +25,10 @@ export interface ScaleState {
   readonly path: PlannedPath | undefined;
 }
 
-interface DrawnMaps {
+interface RenderedMaps {
   readonly maps: CalculatedMaps;
   readonly mode: MapColorMode;
-  /** The planner whose settings the maps are for; `undefined` while they have no cells. */
+  /** The planner that calculated the maps' cells, or `undefined` while the maps have no cells. */
   readonly planner: FleetPlanner | undefined;
 }
 
@@ -60,9 +58,9 @@ export class ScaleMaps {
   #mode: MapColorMode = "count";
   #pointed: FleetPoint | undefined;
   #calculation = new AbortController();
-  #drawn: DrawnMaps | undefined;
+  #drawn: RenderedMaps | undefined;
 
-  /** Shows the page's current state. It is fast enough to run on every frame. */
+  /** Updates the maps for the page's current state. It is fast enough to run on every frame. */
   show(state: ScaleState): void {
     const {live, baseline} = state;
     const hasChanged = live !== this.#state?.live || baseline !== this.#state.baseline;
@@ -123,7 +121,7 @@ export class ScaleMaps {
     this.closeUp.showOverlay({...overlay, events: path?.input === live.input ? letteredEvents(path.value) : []});
   }
 
-  /** A stale map is for other settings, and is dimmed. A waiting map is correct, but is about to gain detail or move. */
+  /** Shows the calculation status. A "stale" map is outdated and dimmed; a "waiting" map is correct but not final. */
   #showProgress(progress: "stale" | "waiting" | "complete", text?: string): void {
     for (const element of [this.whole.element, this.closeUp.element, this.legend]) {
       element.classList.toggle("stale", progress === "stale");
@@ -153,7 +151,7 @@ export class ScaleMaps {
     change({...fleet, classes: undefined}, message);
   }
 
-  /** Downloads every plan behind the maps. They are priced first, which only the cost map has done already. */
+  /** Downloads a CSV file of every plan behind the maps, after pricing the plans that have no prices yet. */
   async #export(): Promise<void> {
     const {maps, planner} = this.#drawn ?? {};
     if (!this.#state || !maps || !planner || this.exportButton.ariaBusy) return;

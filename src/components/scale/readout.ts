@@ -1,4 +1,5 @@
-/** The figures of the current fleet, or of the fleet under the map's cursor. They always come from that fleet's own plan. */
+// Renders the figures of the current fleet, or of the fleet under the map's cursor. They always come from an exact plan
+// for that fleet.
 
 import {plan} from "../../lib/plan/plan.js";
 import {type FleetPoint, summarizePlanForScaleMap, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
@@ -13,22 +14,24 @@ export function describeFleet({clusters, machines}: FleetPoint): string {
   return `${formatCount(clusters, "clusters")}, ${formatCount(machines, "machines")}`;
 }
 
-/** @param pointed the fleet to compare with the current one */
-export function fleetReadout(live: LivePlan, pointed: FleetPoint | undefined): HTMLElement {
+/**
+ * Renders the current fleet's key figures, or those of `hoveredFleet` with their differences from the current fleet.
+ */
+export function fleetReadout(live: LivePlan, hoveredFleet: FleetPoint | undefined): HTMLElement {
   const {catalog, currency} = live;
-  const own = summarizePlanForScaleMap(live.plan, catalog, true);
-  const shown = pointed
-    ? summarizePlanForScaleMap(plan({...withoutFleetSize(live.input), ...pointed}, catalog), catalog, true)
-    : own;
+  const current = summarizePlanForScaleMap(live.plan, catalog, true);
+  const displayed = hoveredFleet
+    ? summarizePlanForScaleMap(plan({...withoutFleetSize(live.input), ...hoveredFleet}, catalog), catalog, true)
+    : current;
 
   // Only the current fleet's figures have an explanation. A figure under the cursor has a delta instead.
-  const count = (value: number, ownValue: number, path: string): Child =>
-    pointed ? [formatNumber(value), " ", delta(value, ownValue)] : explainableNumber(value, path);
+  const count = (value: number, currentValue: number, path: string): Child =>
+    hoveredFleet ? [formatNumber(value), " ", delta(value, currentValue)] : explainableNumber(value, path);
   const money = (key: "monthly" | "amortized", path: string): Child => {
-    const amount = shown.bom?.[key] ?? 0;
+    const amount = displayed.bom?.[key] ?? 0;
     const format = (value: number) => formatCurrencyAmount(value, currency);
-    return pointed
-      ? [format(amount), " ", moneyDelta(amount, own.bom?.[key] ?? 0, currency)]
+    return hoveredFleet
+      ? [format(amount), " ", moneyDelta(amount, current.bom?.[key] ?? 0, currency)]
       : explainableNumber(amount, path, format);
   };
   const figure = (name: string, value: Child) => el("div", "", el("dt", "", name), el("dd", "", value));
@@ -39,19 +42,26 @@ export function fleetReadout(live: LivePlan, pointed: FleetPoint | undefined): H
     el(
       "p",
       "readout-title",
-      el("span", "", el("b", "", describeFleet(shown)), ` · ${formatScaleTierName(shown.tier)}`),
-      el("small", "", pointed ? "Compared with your fleet" : "Your fleet")
+      el("span", "", el("b", "", describeFleet(displayed)), ` · ${formatScaleTierName(displayed.tier)}`),
+      el("small", "", hoveredFleet ? "Compared with your fleet" : "Your fleet")
     ),
     el(
       "dl",
       "",
-      figure("Management clusters", count(shown.managementClusters, own.managementClusters, "management.clusters")),
-      figure("vCPU", count(shown.bom?.vcpu ?? 0, own.bom?.vcpu ?? 0, "bought.totals.vcpu.plan")),
+      figure(
+        "Management clusters",
+        count(displayed.managementClusters, current.managementClusters, "management.clusters")
+      ),
+      figure("vCPU", count(displayed.bom?.vcpu ?? 0, current.bom?.vcpu ?? 0, "bought.totals.vcpu.plan")),
       figure("Monthly", money("monthly", "cost.eachMonth.plan")),
       figure("Amortized monthly", money("amortized", "cost.month.plan"))
     ),
-    shown.problem
-      ? el("p", "warning", convertDollarAmountsInText(shown.problem, currency))
-      : el("p", "", `Closest limit: ${lowerFirst(shown.closestLimit)} (${formatPercent(shown.utilization)} used)`)
+    displayed.problem
+      ? el("p", "warning", convertDollarAmountsInText(displayed.problem, currency))
+      : el(
+          "p",
+          "",
+          `Closest limit: ${lowerFirst(displayed.closestLimit)} (${formatPercent(displayed.utilization)} used)`
+        )
   );
 }

@@ -1,4 +1,5 @@
-/** The five scale tiers side by side, each with calculated sizing and the guide's. The figures come from a data loader. */
+// Renders the five scale tiers side by side, each with the calculated sizing and the guide's. The figures come from a
+// data loader.
 
 import type {ScaleTierRow} from "../../data/scale-tier-table.js";
 import {diskPath, explainWithBom} from "../../lib/bom/explain.js";
@@ -27,15 +28,15 @@ interface TierColumn {
   readonly guide: ScaleTierRow;
 }
 
-type Figure = {[Key in keyof ScaleTierRow]: ScaleTierRow[Key] extends number ? Key : never}[keyof ScaleTierRow];
+type NumericField = {[Key in keyof ScaleTierRow]: ScaleTierRow[Key] extends number ? Key : never}[keyof ScaleTierRow];
 
 export interface TierTable {
   readonly element: HTMLElement;
-  /** Marks the current fleet's tier. The table is built again only when that tier or the currency changes. */
+  /** Highlights the current fleet's scale tier. The table is rebuilt only if that tier or the currency has changed. */
   readonly show: (live: LivePlan) => void;
 }
 
-/** @param catalog the tables with the price book that the loader used */
+/** Creates the table of the five scale tiers. `catalog` must include the price book that `rows` were priced with. */
 export function tierTable(rows: readonly ScaleTierRow[], catalog: Catalog): TierTable {
   const element = el("div", "");
   let shownKey = "";
@@ -58,9 +59,9 @@ export function tierTable(rows: readonly ScaleTierRow[], catalog: Catalog): Tier
 function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: LivePlan): HTMLElement {
   const {currency} = live;
   const columns = scaleTierPresets.flatMap((preset): TierColumn[] => {
-    const rowOf = (method: string) => rows.find((row) => row.tier === preset.id && row.method === method);
-    const calculated = rowOf("demand");
-    const guide = rowOf("guide");
+    const findRow = (method: string) => rows.find((row) => row.tier === preset.id && row.method === method);
+    const calculated = findRow("demand");
+    const guide = findRow("guide");
     return calculated && guide ? [{preset, tier: getScaleTierRow(preset.id, catalog), calculated, guide}] : [];
   });
   const isCurrent = ({tier}: TierColumn) => tier.id === live.plan.tier.id;
@@ -72,9 +73,11 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
       el("th", {scope: "row"}, heading),
       columns.map((column) => el("td", isCurrent(column) ? "current" : "", content(column)))
     );
-  const figureRow = (heading: string, key: Figure, path: string, format = formatNumber) =>
-    row(heading, (column) => pair(column, (sized) => explained(sized, column, key, path, format, catalog)));
-  const moneyRow = (heading: string, key: Figure, path: string) =>
+  const figureRow = (heading: string, key: NumericField, path: string, format = formatNumber) =>
+    row(heading, (column) =>
+      methodPair(column, (sizing) => explainableFigure(sizing, column, key, path, format, catalog))
+    );
+  const moneyRow = (heading: string, key: NumericField, path: string) =>
     figureRow(heading, key, path, (usd) => formatMoney(usd, currency));
 
   const headings = columns.map((column) =>
@@ -90,21 +93,21 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
     row("Dedicated nodes", ({preset}) => describeDedicatedNodes(preset.input)),
     row(
       "Sizing method",
-      (column) => pair(column, ({method}) => (method === "guide" ? "NKP guide" : "Calculated")),
+      (column) => methodPair(column, ({method}) => (method === "guide" ? "NKP guide" : "Calculated")),
       "methods"
     ),
-    row("Management clusters", (column) => managementClusters(column, catalog)),
+    row("Management clusters", (column) => managementClusterCell(column, catalog)),
     figureRow("VMs", "vms", "bought.totals.instances.plan"),
-    row("vCPU", (column) => pair(column, (sized) => vcpuWithBar(sized, column, catalog))),
+    row("vCPU", (column) => methodPair(column, (sizing) => vcpuWithBar(sizing, column, catalog))),
     figureRow("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
     figureRow("Disk (GiB)", "diskGiB", diskPath()),
     figureRow("Object storage (TB)", "objectTB", "totals.objectTB.plan"),
-    row("etcd disk IOPS", (column) => pair(column, ({etcdIops}) => formatNumber(etcdIops))),
-    row("etcd p99 latency", (column) => pair(column, ({etcdLatencyMs}) => `≤ ${formatNumber(etcdLatencyMs)} ms`)),
+    row("etcd disk IOPS", (column) => methodPair(column, ({etcdIops}) => formatNumber(etcdIops))),
+    row("etcd p99 latency", (column) => methodPair(column, ({etcdLatencyMs}) => `≤ ${formatNumber(etcdLatencyMs)} ms`)),
     rows.some(({upfront}) => upfront > 0) && moneyRow("Upfront (CapEx)", "upfront", "cost.upfront.plan"),
     moneyRow("Monthly (OpEx)", "monthly", "cost.eachMonth.plan"),
     moneyRow("Amortized monthly", "amortized", "cost.month.plan"),
-    row("Open the plan", (column) => pair(column, (sized) => openButton(sized, column, currency)), "open-plan")
+    row("Open the plan", (column) => methodPair(column, (sizing) => openButton(sizing, column, currency)), "open-plan")
   ];
 
   const name = "The five scale tiers";
@@ -124,42 +127,42 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
   );
 }
 
-/** Shows the calculated figure and the guide's next to each other. */
-function pair({calculated, guide}: TierColumn, content: (sized: ScaleTierRow) => Child): HTMLElement {
+/** Renders a table cell's content twice, side by side: for the calculated sizing and for the guide's sizing. */
+function methodPair({calculated, guide}: TierColumn, content: (sizing: ScaleTierRow) => Child): HTMLElement {
   const guideLabel = el("span", "visually-hidden", "; guide: ");
   return el("div", "methods-pair", el("span", "", content(calculated)), el("span", "", guideLabel, content(guide)));
 }
 
-/** Returns a number that explains itself. Its plan is made only when the number is clicked. */
-function explained(
-  sized: ScaleTierRow,
+/** Renders a figure that shows its derivation when clicked. The plan behind it is calculated only on that click. */
+function explainableFigure(
+  sizing: ScaleTierRow,
   {preset}: TierColumn,
-  key: Figure,
+  key: NumericField,
   path: string,
   format: (value: number) => string,
   catalog: Catalog
 ): Child {
-  if (!sized[key]) return "–";
-  const name = `${sized.tier}-${sized.method}`;
-  const element = el("span", {"data-plan": name}, explainableNumber(sized[key], path, format));
+  if (!sizing[key]) return "–";
+  const name = `${sizing.tier}-${sizing.method}`;
+  const element = el("span", {"data-plan": name}, explainableNumber(sizing[key], path, format));
   element.addEventListener("click", () =>
-    show(plan({...preset.input, basis: sized.method}, catalog), catalog, name, explainWithBom)
+    show(plan({...preset.input, basis: sizing.method}, catalog), catalog, name, explainWithBom)
   );
   return element;
 }
 
-function managementClusters(column: TierColumn, catalog: Catalog): HTMLElement {
-  return pair(column, (sized) => [
-    explained(sized, column, "managementClusters", "management.clusters", formatNumber, catalog),
-    sized.problem && el("small", "warning", "Over a limit")
+function managementClusterCell(column: TierColumn, catalog: Catalog): HTMLElement {
+  return methodPair(column, (sizing) => [
+    explainableFigure(sizing, column, "managementClusters", "management.clusters", formatNumber, catalog),
+    sizing.problem && el("small", "warning", "Over a limit")
   ]);
 }
 
-/** The bar is relative to the larger of the tier's two figures. */
-function vcpuWithBar(sized: ScaleTierRow, column: TierColumn, catalog: Catalog): Child {
-  const share = sized.vcpu / Math.max(column.calculated.vcpu, column.guide.vcpu);
+/** Renders a vCPU count with a bar that is scaled to the larger of the calculated figure and the guide's figure. */
+function vcpuWithBar(sizing: ScaleTierRow, column: TierColumn, catalog: Catalog): Child {
+  const share = sizing.vcpu / Math.max(column.calculated.vcpu, column.guide.vcpu);
   return [
-    explained(sized, column, "vcpu", "bought.totals.vcpu.plan", formatNumber, catalog),
+    explainableFigure(sizing, column, "vcpu", "bought.totals.vcpu.plan", formatNumber, catalog),
     el("i", {class: "share", style: `width: ${Math.round(100 * share)}%`})
   ];
 }
@@ -177,7 +180,7 @@ function openButton({method}: ScaleTierRow, {preset}: TierColumn, {code, rate}: 
 }
 
 function tierHeading(tier: GuideTierRow, isCurrent: boolean, {tiers}: Catalog): Child {
-  const span = (from: number, to: number | null, isFromExcluded: boolean) => {
+  const formatRange = (from: number, to: number | null, isFromExcluded: boolean) => {
     if (to === null) return `Over ${formatNumber(from)}`;
     if (!from) return `Under ${formatNumber(to)}`;
     return `${formatNumber(isFromExcluded ? from + 1 : from)}–${formatNumber(to)}`;
@@ -188,8 +191,8 @@ function tierHeading(tier: GuideTierRow, isCurrent: boolean, {tiers}: Catalog): 
   return [
     el("b", "", tier.label),
     isCurrent && [" ", el("span", "tag", "Your tier")],
-    el("small", "", `${span(tier.clustersFrom, tier.clustersTo, lower !== undefined)} clusters`),
-    el("small", "", `${span(tier.machinesFrom, tier.machinesTo, lower?.machinesBelow === null)} machines`),
+    el("small", "", `${formatRange(tier.clustersFrom, tier.clustersTo, lower !== undefined)} clusters`),
+    el("small", "", `${formatRange(tier.machinesFrom, tier.machinesTo, lower?.machinesBelow === null)} machines`),
     isCurrent && el("small", "", "Figures are for the example fleet, not yours")
   ];
 }

@@ -1,4 +1,4 @@
-/** Shows how closely the model's predictions match measurements of real systems. */
+// Shows how closely the model's predictions match measurements of real systems.
 
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
@@ -20,14 +20,14 @@ const rangeNames = {
   none: "No predicted range"
 } as const;
 
-const ratioOf = ({likely, measured}: MeasuredEvidence) => likely / measured;
-const metricOf = ({what, system}: MeasuredEvidence) => `${what} (${system})`;
-const rangeNameOf = ({within}: MeasuredEvidence) =>
+const getPredictionRatio = ({likely, measured}: MeasuredEvidence) => likely / measured;
+const formatMetricName = ({what, system}: MeasuredEvidence) => `${what} (${system})`;
+const getRangeStatus = ({within}: MeasuredEvidence) =>
   rangeNames[within === null ? "none" : within ? "within" : "outside"];
 const sortByError = (evidence: readonly MeasuredEvidence[]) =>
-  sort(evidence, (row) => -Math.abs(Math.log(ratioOf(row))));
+  sort(evidence, (row) => -Math.abs(Math.log(getPredictionRatio(row))));
 
-/** Returns the page's heading, and the sentences that account for the measurements that it leaves out. */
+/** Returns the Sources page's heading on model accuracy, and details on the measurements that the heading excludes. */
 export function describeAccuracy(
   evidence: readonly MeasuredEvidence[],
   catalog: Catalog
@@ -38,24 +38,26 @@ export function describeAccuracy(
 
 /** Charts the least accurate metrics, with a checkbox that shows all of them. */
 export function accuracyChart(evidence: readonly MeasuredEvidence[]): HTMLElement {
-  const metrics = [...new Set(sortByError(evidence).map(metricOf))];
+  const metrics = [...new Set(sortByError(evidence).map(formatMetricName))];
   const showAll = el("input", {type: "checkbox"});
-  const place = el("div", "");
+  const chartContainer = el("div", "");
 
   function render(): void {
-    const shown = showAll.checked ? metrics : metrics.slice(0, METRICS_SHOWN_FIRST);
+    const visibleMetrics = showAll.checked ? metrics : metrics.slice(0, METRICS_SHOWN_FIRST);
     const scope = showAll.checked ? "all metrics" : `${METRICS_SHOWN_FIRST} least accurate metrics`;
-    const rows = evidence.filter((row) => shown.includes(metricOf(row)));
-    place.replaceChildren(ratioChart(`Ratio of predicted to measured value (1 is exact): ${scope}`, shown, rows));
+    const rows = evidence.filter((row) => visibleMetrics.includes(formatMetricName(row)));
+    chartContainer.replaceChildren(
+      ratioChart(`Ratio of predicted to measured value (1 is exact): ${scope}`, visibleMetrics, rows)
+    );
   }
 
   showAll.addEventListener("change", render);
   render();
-  return el("div", "", place, el("form", "", el("label", "", showAll, `Show all ${metrics.length} metrics`)));
+  return el("div", "", chartContainer, el("form", "", el("label", "", showAll, `Show all ${metrics.length} metrics`)));
 }
 
 function ratioChart(title: string, metrics: readonly string[], rows: readonly MeasuredEvidence[]): HTMLElement {
-  const dot = {x: ratioOf, y: metricOf, r: 4};
+  const dot = {x: getPredictionRatio, y: formatMetricName, r: 4};
   const describe = ({what, at, system, measured, likely, unit}: MeasuredEvidence) =>
     `${what}, ${system}, ${at}\nMeasured ${formatRoundedNumber(measured)} ${unit}, predicted ${formatRoundedNumber(likely)}`;
   const validations = rows.filter(({checks}) => checks === "checked");
@@ -67,14 +69,14 @@ function ratioChart(title: string, metrics: readonly string[], rows: readonly Me
     marks: [
       nameAxis(width),
       Plot.ruleX([1], {stroke: "currentColor"}),
-      Plot.dot(rows, {...dot, stroke: rangeNameOf, fill: "var(--bg)", title: describe, tip: true}),
-      Plot.dot(validations, {...dot, fill: rangeNameOf})
+      Plot.dot(rows, {...dot, stroke: getRangeStatus, fill: "var(--bg)", title: describe, tip: true}),
+      Plot.dot(validations, {...dot, fill: getRangeStatus})
     ]
   });
 
-  const byRatio = sort(rows, ratioOf);
+  const byRatio = sort(rows, getPredictionRatio);
   const extremes = [...byRatio.slice(0, 1), ...byRatio.slice(-1)].map(
-    (row) => `${formatRoundedNumber(ratioOf(row))}× the measured value for "${metricOf(row)}"`
+    (row) => `${formatRoundedNumber(getPredictionRatio(row))}× the measured value for "${formatMetricName(row)}"`
   );
   return chart(title, options, `Predictions range from ${extremes.join(" to ")}. The table below lists all values.`);
 }

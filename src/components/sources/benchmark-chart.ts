@@ -1,4 +1,4 @@
-/** Charts the measured memory of Cluster API's components against the model's prediction. */
+// Charts the measured memory of Cluster API's components against the model's prediction.
 
 import * as Plot from "@observablehq/plot";
 import {greatest, ticks} from "d3-array";
@@ -32,7 +32,7 @@ interface Measurement {
   readonly isValidation: boolean;
 }
 
-/** Memory in GB. Only the API server has the two optional values. */
+/** Holds a component's predicted memory use in GB at one fleet size. Only the API server has the optional values. */
 interface Prediction {
   readonly component: string;
   readonly clusters: number;

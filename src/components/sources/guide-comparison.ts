@@ -1,4 +1,4 @@
-/** Shows the guide's design next to the calculated sizing, with the cost of each and the reasons for the gap. */
+// Shows the guide's design next to the calculated sizing, with the cost of each and the reasons for the gap.
 
 import {buildBom} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, describeSizes, sumLines} from "../../lib/bom/groups.js";
@@ -52,20 +52,25 @@ export function guideComparison(
 
 function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Forecasts): HTMLElement {
   const {currency} = live;
-  const money = (amount: number) => formatCurrencyAmount(amount, currency);
+  const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const figure = (name: string, render: (method: SizingMethod) => Child) => {
     const values = sizingMethods.map((method) =>
-      el("dd", {"data-plan": method}, el("small", "", methodName(method, comparison)), el("b", "", render(method)))
+      el(
+        "dd",
+        {"data-plan": method},
+        el("small", "", formatMethodName(method, comparison)),
+        el("b", "", render(method))
+      )
     );
     return el("div", "", el("dt", "", name), values);
   };
-  const total = (key: keyof BomTotals, path: string, format?: typeof money) => (method: SizingMethod) =>
+  const total = (key: keyof BomTotals, path: string, format?: typeof formatAmount) => (method: SizingMethod) =>
     explainableNumber(comparison[method].totals[key], path, format);
 
   // Only the forecast knows the servers that the first order adds for growth.
   const upfront = figure("Upfront (CapEx)", (method) => {
     const {addedPurchase} = forecasts?.value[method] ?? {};
-    return money(sumLines(buildBom(comparison[method].plan, {currency, addedPurchase}).lines).upfront);
+    return formatAmount(sumLines(buildBom(comparison[method].plan, {currency, addedPurchase}).lines).upfront);
   });
   const months = forecasts?.value.calculated.money?.months;
   const tco = figure(months ? formatTcoLabel(months) : "TCO", (method) => {
@@ -79,13 +84,13 @@ function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Fore
     "key-figures",
     figure("vCPU required today", total("vcpu", "bought.totals.vcpu.plan")),
     deferred(upfront, isCurrent),
-    figure("Monthly (OpEx)", total("monthly", "cost.eachMonth.plan", money)),
-    figure("Amortized monthly", total("amortized", "cost.month.plan", money)),
+    figure("Monthly (OpEx)", total("monthly", "cost.eachMonth.plan", formatAmount)),
+    figure("Amortized monthly", total("amortized", "cost.month.plan", formatAmount)),
     deferred(tco, isCurrent)
   );
 }
 
-function methodName(method: SizingMethod, {scaleTier}: GuideComparison): string {
+function formatMethodName(method: SizingMethod, {scaleTier}: GuideComparison): string {
   return method === "guide" ? `NKP guide (${scaleTier})` : "Calculated";
 }
 
@@ -116,7 +121,7 @@ function matchButton(changes: ScenarioInput): Child {
 }
 
 function comparisonTable(comparison: GuideComparison): HTMLElement {
-  const names = sizingMethods.map((method) => methodName(method, comparison));
+  const names = sizingMethods.map((method) => formatMethodName(method, comparison));
   const head = el(
     "tr",
     "",
@@ -148,7 +153,7 @@ interface RowContents {
 
 function tableRow({name, sizing, cost, reasons}: RowContents, comparison: GuideComparison): HTMLElement {
   const sizingCells = sizingMethods.map((method) =>
-    el("td", {"data-plan": method, "data-label": methodName(method, comparison)}, sizing(method))
+    el("td", {"data-plan": method, "data-label": formatMethodName(method, comparison)}, sizing(method))
   );
   const costCells = sizingMethods.map((method) => el("td", {class: "numeric", "data-plan": method}, cost(method)));
   const why = reasons.map(({text, evidenceId}) =>
@@ -160,8 +165,8 @@ function tableRow({name, sizing, cost, reasons}: RowContents, comparison: GuideC
 function clusterCountRow(comparison: GuideComparison): HTMLElement {
   const sizing = (method: SizingMethod) => {
     const {management, demand} = comparison[method].plan;
-    const each = Math.max(...demand.managementClusters.map(({clusters}) => clusters));
-    const load = management.clusters > 1 && el("small", "", `Up to ${formatCount(each, "clusters")} each`);
+    const maxClustersEach = Math.max(...demand.managementClusters.map(({clusters}) => clusters));
+    const load = management.clusters > 1 && el("small", "", `Up to ${formatCount(maxClustersEach, "clusters")} each`);
     return [explainableNumber(management.clusters, "management.clusters"), load];
   };
   const reasons = comparison.clusterCountReasons;
@@ -169,7 +174,7 @@ function clusterCountRow(comparison: GuideComparison): HTMLElement {
 }
 
 function tierRow(row: GuideComparisonRow, comparison: GuideComparison): HTMLElement {
-  const money = (amount: number) => formatCurrencyAmount(amount, comparison.guide.bom.currency);
+  const formatAmount = (amount: number) => formatCurrencyAmount(amount, comparison.guide.bom.currency);
   const sizing = (method: SizingMethod) => {
     const group = row[method];
     return row.tier && (group ? describeHardware(group) : el("span", "absent", "None"));
@@ -178,8 +183,8 @@ function tierRow(row: GuideComparisonRow, comparison: GuideComparison): HTMLElem
     const group = row[method];
     if (!group) return "";
     return group.condition
-      ? explainableNumber(group.monthly, `cost.byLine.${group.condition}.eachMonth.plan`, money)
-      : money(group.monthly);
+      ? explainableNumber(group.monthly, `cost.byLine.${group.condition}.eachMonth.plan`, formatAmount)
+      : formatAmount(group.monthly);
   };
   const name = [row.tier && el("i", `swatch tier-${row.tier}`), row.name];
   return tableRow({name, sizing, cost, reasons: row.reasons}, comparison);
@@ -188,10 +193,10 @@ function tierRow(row: GuideComparisonRow, comparison: GuideComparison): HTMLElem
 function describeHardware({vcpu, memoryGiB, lines, condition}: BomGroup): Child {
   const sizes = describeSizes(lines);
   if (!vcpu) return sizes.join(", ");
-  return [compute({vcpu, memoryGiB}, condition), sizes.map((size) => el("small", "", size))];
+  return [vcpuAndMemory({vcpu, memoryGiB}, condition), sizes.map((size) => el("small", "", size))];
 }
 
-function compute({vcpu, memoryGiB}: Pick<BomTotals, "vcpu" | "memoryGiB">, condition: string): Child {
+function vcpuAndMemory({vcpu, memoryGiB}: Pick<BomTotals, "vcpu" | "memoryGiB">, condition: string): Child {
   return [
     explainableNumber(vcpu, `bought.${condition}.vcpu.plan`),
     " vCPU, ",
@@ -201,12 +206,12 @@ function compute({vcpu, memoryGiB}: Pick<BomTotals, "vcpu" | "memoryGiB">, condi
 }
 
 function totalRow(comparison: GuideComparison): HTMLElement {
-  const money = (amount: number) => formatCurrencyAmount(amount, comparison.guide.bom.currency);
+  const formatAmount = (amount: number) => formatCurrencyAmount(amount, comparison.guide.bom.currency);
   const sizing = (method: SizingMethod) => {
     const {totals} = comparison[method];
-    return [compute(totals, "totals"), el("small", "", `${formatNumber(totals.vms)} VMs`)];
+    return [vcpuAndMemory(totals, "totals"), el("small", "", `${formatNumber(totals.vms)} VMs`)];
   };
   const cost = (method: SizingMethod) =>
-    explainableNumber(comparison[method].totals.monthly, "cost.eachMonth.plan", money);
+    explainableNumber(comparison[method].totals.monthly, "cost.eachMonth.plan", formatAmount);
   return tableRow({name: "Required today", sizing, cost, reasons: []}, comparison);
 }

@@ -1,12 +1,22 @@
-/** Lists where the model departs from its source documents, and the sizing of the guide that it does not use. */
+// Lists where the model departs from its source documents, and the sizing of the guide that it does not use.
 
-import type {auditGuideTotals} from "../../lib/catalog/stated-totals.js";
 import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
 import {formatScaleTierName} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {explainableNumber, table} from "../table.js";
 import {sourceLinks} from "./source-list.js";
+
+/** Compares a total that the NKP guide states with the sum of the guide's own line items. */
+interface GuideTotalComparison {
+  readonly id: string;
+  readonly table: string;
+  readonly quantity: string;
+  readonly printed: string;
+  readonly low: number;
+  readonly high: number;
+  readonly differs: boolean;
+}
 
 const resourceNames: Readonly<Record<string, string>> = {
   nodes: "Nodes",
@@ -39,7 +49,7 @@ function linkRelatedEntries(text: string): HTMLElement {
   return el("span", "", parts);
 }
 
-export function statedTotalTable(totals: ReturnType<typeof auditGuideTotals>): HTMLElement {
+export function statedTotalTable(totals: readonly GuideTotalComparison[]): HTMLElement {
   const rows = totals
     .filter(({differs}) => differs)
     .map((total) => ({

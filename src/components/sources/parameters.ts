@@ -1,4 +1,4 @@
-/** Shows the model's parameters, and whether a plan stays within the sizes at which they were measured. */
+// Shows the model's parameters, and whether a plan stays within the sizes at which they were measured.
 
 import {sort} from "d3-array";
 import {compareWithMeasuredRanges} from "../../lib/sizing/demand/demand.js";

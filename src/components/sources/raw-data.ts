@@ -1,4 +1,4 @@
-/** Lets the user browse every data table of the model. */
+// Lets the user browse every data table of the model.
 
 import {sort} from "d3-array";
 import type {Catalog, OperationsPageTables, ReferenceTables} from "../../lib/catalog/tables.js";
@@ -23,16 +23,18 @@ export function rawDataBrowser(
   const names = sort(tables.keys(), (name) => labelTable(name).toLowerCase());
   const options = names.map((name) => new Option(labelTable(name), name, false, name === FIRST_TABLE));
   const select = el("select", "", options);
-  const place = el("div", "");
+  const tableContainer = el("div", "");
 
   function render(): void {
     const rows = (tables.get(select.value) ?? []).map((row) => formatRow(row, catalog));
-    place.replaceChildren(table(`${labelTable(select.value)} (${formatCount(rows.length, "rows")})`, rows, {few: 30}));
+    tableContainer.replaceChildren(
+      table(`${labelTable(select.value)} (${formatCount(rows.length, "rows")})`, rows, {few: 30})
+    );
   }
 
   select.addEventListener("change", render);
   render();
-  return el("div", "", el("p", "", el("label", "row", "Table", select)), place);
+  return el("div", "", el("p", "", el("label", "row", "Table", select)), tableContainer);
 }
 
 function formatRow(row: object, catalog: Catalog): Record<string, Node | string> {

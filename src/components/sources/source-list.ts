@@ -1,4 +1,4 @@
-/** Lists the source documents, and links to them by title. */
+// Lists the source documents, and links to them by title.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {el} from "../dom.js";

@@ -1,4 +1,4 @@
-/** Sizes the selected workload cluster, and makes its figures explain themselves. */
+// Sizes the selected workload cluster, and registers the explanations of its figures.
 
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {splitSentences} from "../../lib/text/format.js";
@@ -28,7 +28,7 @@ export function analyzeWorkload(
 ): WorkloadAnalysis {
   const tables = {catalog, reference};
   const settings = applyProfile(selection.settings, findProfile(plan.scenario.classes, selection.profile));
-  show(plan, catalog, "", (shown, _, path) => explainWorkload(shown, settings, tables, path));
+  show(plan, catalog, "", (currentPlan, _, path) => explainWorkload(currentPlan, settings, tables, path));
 
   const cluster = sizeWorkloadCluster(plan, settings, tables);
   const [heading = "", ...rest] = splitSentences(

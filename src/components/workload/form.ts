@@ -1,4 +1,4 @@
-/** The settings of one workload cluster. The page's address keeps them beside the scenario. */
+// Creates the form for the settings of one workload cluster. The URL stores them next to the scenario.
 
 import {
   type FieldDefinition,
@@ -32,17 +32,17 @@ export interface WorkloadForm extends HTMLElement {
   selectProfile(name: string): void;
 }
 
-/** Creates the form, as an input for `view`. */
+/** Creates the workload cluster settings form as an input for Observable's `view`, with initial values from the URL. */
 export function workloadForm(): WorkloadForm {
   const {input, problems} = parseWorkloadParameters(location.search);
-  const fieldFor = (key: WorkloadFieldKey) => workloadField(key, input[key], (value) => update({[key]: value}));
+  const createField = (key: WorkloadFieldKey) => workloadField(key, input[key], (value) => update({[key]: value}));
   const isBasic = (key: WorkloadFieldKey) => workloadFields[key].group === "cluster";
 
-  const advanced = el("div", "fields", workloadFieldKeys.filter((key) => !isBasic(key)).map(fieldFor));
+  const advanced = el("div", "fields", workloadFieldKeys.filter((key) => !isBasic(key)).map(createField));
   const element = el(
     "div",
     "",
-    el("div", "fields", workloadFieldKeys.filter(isBasic).map(fieldFor)),
+    el("div", "fields", workloadFieldKeys.filter(isBasic).map(createField)),
     el("details", "", el("summary", "", "Advanced settings"), advanced),
     problems.map((problem) => el("p", {role: "alert"}, `${problem}.`))
   );
@@ -68,7 +68,7 @@ export function workloadForm(): WorkloadForm {
   return form;
 }
 
-/** @param onChange receives a valid value, or `undefined` if the field was cleared */
+/** Renders one workload setting. `onChange` receives each valid value, or `undefined` if the user clears the field. */
 function workloadField(key: WorkloadFieldKey, initial: unknown, onChange: (value: unknown) => void): HTMLElement {
   const field: FieldDefinition = workloadFields[key];
   const isSwitch = field.type === "switch";

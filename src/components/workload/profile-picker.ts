@@ -1,4 +1,4 @@
-/** Lets the user choose which cluster profile the page describes. */
+// Lets the user choose which cluster profile the page describes.
 
 import type {Scenario} from "../../lib/scenario/fields.js";
 import {formatCount} from "../../lib/text/format.js";
@@ -19,7 +19,10 @@ export function profilePicker(
     );
 
   const options = Object.fromEntries([
-    ...profiles.map((each) => [each.name, `${each.name} (${formatCount(countProfileNodes(each), "nodes")})`]),
+    ...profiles.map((candidate) => [
+      candidate.name,
+      `${candidate.name} (${formatCount(countProfileNodes(candidate), "nodes")})`
+    ]),
     [FLEET_AVERAGE, "Fleet average"]
   ]);
   const selected = hasExplicitNodeCount(settings) ? undefined : (findProfile(profiles, profile)?.name ?? FLEET_AVERAGE);

@@ -1,4 +1,4 @@
-/** The chart and tables of the Workload cluster page. */
+// Renders the chart and the tables of the Workload cluster page.
 
 import {formatPercent} from "../../lib/text/format.js";
 import type {WorkloadTables} from "../../lib/workload/figures.js";
@@ -33,7 +33,7 @@ export function workloadLimitTable({limits}: WorkloadAnalysis): HTMLElement {
   return table("Limits by utilization", rows, {few: FIRST_LIMITS});
 }
 
-/** The names of the categories, by the first part of a figure's id. */
+/** Maps the first segment of a workload figure's id to the name of its category. */
 const categories = {
   controlPlane: "API servers and etcd",
   scheduler: "Scheduler",
@@ -49,7 +49,9 @@ const categories = {
   federation: "Federation"
 } as const;
 
-/** This table is too long to rebuild on every frame, so the page passes a debounced analysis. */
+/**
+ * Renders a workload cluster's estimated load and requirements. It is too slow for every frame, so debounce its input.
+ */
 export function requirementTable({figures, input}: WorkloadAnalysis): HTMLElement {
   const rows = Object.entries(categories).flatMap(([prefix, category]) =>
     Object.entries(figures)
