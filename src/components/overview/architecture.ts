@@ -278,7 +278,7 @@ function describeBlastRadius(blastRadius: BlastRadius | undefined): Child {
   if (!blastRadius) return el("small", "", "Click a region to see its blast radius.");
   const {region, down, unmanaged, share, losesGlobalTier} = blastRadius;
   return [
-    el("b", "", `If region ${region} fails: `),
+    el("b", "", `If ${region} fails: `),
     `${formatCount(down, "clusters")} down`,
     unmanaged > 0 && `, ${formatNumber(unmanaged)} running but unmanaged`,
     ` (${formatPercent(share)} of the fleet).`,
