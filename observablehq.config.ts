@@ -1,8 +1,8 @@
 // Configures Observable Framework: the site's pages, header, footer and heading layout.
 
-import {type RewriteStep, replaceRequired} from "./scripts/rewrite.js";
+import {type RewriteStep, replaceOrThrow} from "./scripts/rewrite.js";
 import {movedPages} from "./src/components/moved.js";
-import {pageAt, type SitePage, sitePages} from "./src/components/site-pages.js";
+import {findPageByUrl, type SitePage, sitePages} from "./src/components/site-pages.js";
 
 const icon =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Cpath d='M1 15V9h4v6zM6 15V5h4v10zM11 15V1h4v14z' fill='%233b5bdb'/%3E%3C/svg%3E";
@@ -25,11 +25,11 @@ export default {
   pager: false,
   preserveExtension: true, // Links then work on any web server, including one that does not add .html.
   globalStylesheets: [],
-  head: ({path}: {path: string}) => `<title>${formatDocumentTitle(pageAt(path))}</title>
+  head: ({path}: {path: string}) => `<title>${formatDocumentTitle(findPageByUrl(path))}</title>
 <link rel="icon" href="${icon}">
 <script>document.documentElement.lang = "en"; document.querySelector("meta[name=viewport]").content = "width=device-width, initial-scale=1";</script>
 <script type="module" src="/components/site.js"></script>`,
-  header: ({path}: {path: string}) => renderHeader(pageAt(path)),
+  header: ({path}: {path: string}) => renderHeader(findPageByUrl(path)),
   markdownIt: groupPageHeading,
   footer: `<a href="/pages/measurements">Sources and methodology</a>. Headroom is an independent project, not affiliated with or endorsed by Nutanix, Inc. Nutanix, NKP, Prism and AHV are trademarks of Nutanix, Inc., used only to identify its products. NKP edition limits come from an unofficial guide. Confirm them with Nutanix.`
 };
@@ -72,13 +72,13 @@ function groupPageHeading<Markdown extends MarkdownIt>(markdown: Markdown): Mark
   const {renderer} = markdown;
   const render = renderer.render.bind(renderer);
   renderer.render = (tokens, options, page) => {
-    const current = pageAt(page.path);
+    const current = findPageByUrl(page.path);
     const pages = sitePages.filter(({menu}) => menu && menu === current.menu);
     const links = pages.map((sibling) => renderPageLink(sibling, sibling.title, sibling === current));
     const tabs = links.length > 1 ? `<nav class="tabs" aria-label="${current.menu}">${links.join("")}</nav>` : "";
-    return replaceRequired(pageHeading, render(tokens, options, page), (headingHtml) => {
+    return replaceOrThrow(pageHeading, render(tokens, options, page), (headingHtml) => {
       const labeled = headingHtml.includes(CELL_MARKER)
-        ? replaceRequired(headingPlaceholder, headingHtml, (tag) => `${tag}Calculating…`)
+        ? replaceOrThrow(headingPlaceholder, headingHtml, (tag) => `${tag}Calculating…`)
         : headingHtml;
       return `<div class="answer">${labeled}${tabs}</div>\n`;
     });

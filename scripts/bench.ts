@@ -6,17 +6,17 @@ import {mkdtempSync, symlinkSync} from "node:fs";
 import {tmpdir} from "node:os";
 import {join, resolve} from "node:path";
 import {parseArgs} from "node:util";
-import {measureCli} from "./bench/cli.js";
-import {formatMeasurement, type Measurement} from "./bench/measurement.js";
-import {measureModel} from "./bench/model.js";
-import {measureSite} from "./bench/site.js";
+import {benchmarkCli} from "./bench/cli.js";
+import {formatBenchmarkResult, type BenchmarkResult} from "./bench/measurement.js";
+import {benchmarkModel} from "./bench/model.js";
+import {benchmarkSite} from "./bench/site.js";
 
 const TIME_LIMIT_MINUTES = 15;
 
-const suites: Readonly<Record<string, (roots: readonly string[]) => AsyncIterable<Measurement>>> = {
-  model: measureModel,
-  cli: measureCli,
-  site: measureSite
+const suites: Readonly<Record<string, (roots: readonly string[]) => AsyncIterable<BenchmarkResult>>> = {
+  model: benchmarkModel,
+  cli: benchmarkCli,
+  site: benchmarkSite
 };
 
 const {values, positionals} = parseArgs({options: {against: {type: "string"}}, allowPositionals: true});
@@ -31,7 +31,7 @@ setTimeout(() => {
 const roots = [".", ...(values.against ? [checkOut(values.against)] : [])];
 for (const [name, measure] of Object.entries(suites)) {
   if (positionals.length && !positionals.includes(name)) continue;
-  for await (const measurement of measure(roots)) console.log(formatMeasurement(measurement, values.against));
+  for await (const measurement of measure(roots)) console.log(formatBenchmarkResult(measurement, values.against));
 }
 process.exit();
 

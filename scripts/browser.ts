@@ -34,18 +34,18 @@ const args = [
  * Returns the path of an installed Chrome or Chromium, or `undefined` if there is none. It prefers CHROME_PATH, and
  * then Debian's headless shell, which opens a page in less than half the CPU time.
  */
-export function findBrowser(): string | undefined {
+export function findBrowserExecutable(): string | undefined {
   return candidatePaths.find((path) => path && existsSync(path));
 }
 
 /** Returns whether CHROME_PATH is set or the fast Chromium headless shell is installed. */
-export function hasQuickBrowser(): boolean {
+export function hasPreferredBrowser(): boolean {
   return Boolean(process.env.CHROME_PATH) || existsSync(HEADLESS_SHELL_PATH);
 }
 
 /** Launches an installed browser. The sandbox is on except for the root user, for whom Chromium does not support it. */
 export async function launchBrowser(): Promise<Browser> {
-  const executablePath = findBrowser();
+  const executablePath = findBrowserExecutable();
   if (!executablePath) throw new Error("no browser found: install Chrome or Chromium, or set CHROME_PATH to one");
   const env = {...process.env, PATH: `${process.env.PATH}:/usr/bin:/bin`}; // Debian's launcher is a shell script.
   return chromium.launch({executablePath, args, env, chromiumSandbox: process.getuid?.() !== 0});

@@ -4,8 +4,8 @@
 import {mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {build} from "esbuild";
-import {bundleLibrary, compileCommand, thirdPartyNotices} from "./bundle.js";
-import {declarations} from "./library-types.js";
+import {bundleLibrary, bundleCli, formatThirdPartyNotices} from "./bundle.js";
+import {generateLibraryDeclarations} from "./library-types.js";
 
 const out = "build";
 const DAY_MS = 86_400_000;
@@ -18,12 +18,12 @@ async function buildPackage(): Promise<void> {
   rmSync(out, {recursive: true, force: true});
   mkdirSync(`${out}/command`, {recursive: true});
 
-  const cliPackages = await compileCommand(`${out}/command`, {minify: true});
+  const cliPackages = await bundleCli(`${out}/command`, {minify: true});
   await build({entryPoints: ["src/comment.ts"], outdir: out, format: "esm", minify: true});
   const libraryPackages = await bundleLibrary(`${out}/index.js`);
 
-  writeFileSync(`${out}/index.d.ts`, `${declarations()}\n`);
-  writeFileSync(`${out}/third-party-notices.txt`, thirdPartyNotices("package", [...cliPackages, ...libraryPackages]));
+  writeFileSync(`${out}/index.d.ts`, `${generateLibraryDeclarations()}\n`);
+  writeFileSync(`${out}/third-party-notices.txt`, formatThirdPartyNotices("package", [...cliPackages, ...libraryPackages]));
 }
 
 /** Compiles the CLI into a temporary directory and renames it when complete. It removes builds over a day old. */
@@ -36,7 +36,7 @@ async function compileInto(folder: string): Promise<void> {
     if (Date.now() - statSync(path).mtimeMs > DAY_MS) rmSync(path, {recursive: true, force: true});
   }
 
-  await compileCommand(partial);
+  await bundleCli(partial);
   try {
     renameSync(partial, folder);
   } catch {

@@ -5,9 +5,9 @@ import {spawn, spawnSync} from "node:child_process";
 import {createHash} from "node:crypto";
 import {copyFileSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
-import {joinModules, thirdPartyNotices} from "./bundle.js";
-import {prepareCache, runLoaders, watchData} from "./framework.js";
-import {type RewriteStep, requireMatch} from "./rewrite.js";
+import {bundleSiteModules, formatThirdPartyNotices} from "./bundle.js";
+import {prepareFrameworkCache, runDataLoaders, watchDataTables} from "./framework.js";
+import {type RewriteStep, assertPatternMatches} from "./rewrite.js";
 import {findStaleData, summarizeStaleData} from "./stale-data.js";
 
 const out = "dist";
@@ -21,25 +21,25 @@ const inlineScripts: RewriteStep = {
   pattern: /<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g
 };
 
-prepareCache();
+prepareFrameworkCache();
 if (process.argv.includes("--watch")) {
-  watchData(["data", "src/lib/catalog"], "src/data");
+  watchDataTables(["data", "src/lib/catalog"], "src/data");
   spawn("observable", ["preview"], {stdio: "inherit", env}).on("exit", (code) => process.exit(code ?? 0));
 } else {
-  await runLoaders();
+  await runDataLoaders();
   const {status, stdout, stderr} = spawnSync("observable", ["build"], {encoding: "utf8", env});
   if (status !== 0) {
     console.error(stdout + stderr);
     process.exit(status ?? 1);
   }
 
-  const bundledPackages = await joinModules(out);
+  const bundledPackages = await bundleSiteModules(out);
   const pages = removeTimestamps();
   writeFileSync(join(out, ".nojekyll"), ""); // Otherwise GitHub Pages drops directories that start with an underscore.
   copyFileSync("data/verify/headroom-cluster.sh", join(out, "headroom-cluster.sh"));
   writeFileSync(
     join(out, "third-party-notices.txt"),
-    thirdPartyNotices("site", [...frameworkPackages, ...bundledPackages])
+    formatThirdPartyNotices("site", [...frameworkPackages, ...bundledPackages])
   );
   writeFileSync(join(out, "content-security-policy.txt"), `${buildContentSecurityPolicy(pages)}\n`);
 
@@ -56,7 +56,7 @@ function removeTimestamps(): string[] {
       .filter((file) => /\.html$|^_import\/.*\.js$/.test(file))
       .map((file) => [file, readFileSync(join(out, file), "utf8")])
   );
-  requireMatch(timestamps, [...sources.values()]);
+  assertPatternMatches(timestamps, [...sources.values()]);
 
   return [...sources].flatMap(([file, source]) => {
     const text = source.replace(timestamps.pattern, "");
@@ -70,7 +70,7 @@ function removeTimestamps(): string[] {
  * site's scripts, including inline scripts by hash. Inline styles are allowed because charts set them dynamically.
  */
 function buildContentSecurityPolicy(pages: readonly string[]): string {
-  requireMatch(inlineScripts, pages);
+  assertPatternMatches(inlineScripts, pages);
   const inline = pages.flatMap((html) => [...html.matchAll(inlineScripts.pattern)]);
   const scripts = new Set(inline.map(([, script = ""]) => formatScriptHash(script)));
   // htl, which Observable Inputs also uses, briefly sets a placeholder such as onclick="::1" before adding a handler.

@@ -13,9 +13,9 @@ import {
 } from "../src/data/tables.js";
 import {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {memoize} from "../src/lib/engine/memoize.js";
-import {type RewriteStep, replaceRequired, requireMatch} from "./rewrite.js";
+import {type RewriteStep, replaceOrThrow, assertPatternMatches} from "./rewrite.js";
 
-/** These patterns match the parts of Framework's output that `joinModules()` relies on. */
+/** These patterns match the parts of Framework's output that `bundleSiteModules()` relies on. */
 const steps = {
   cellImports: {
     purpose: "join the imports of each cell",
@@ -42,7 +42,7 @@ const steps = {
  *
  * @returns the names of the bundled packages
  */
-export async function joinModules(out: string): Promise<string[]> {
+export async function bundleSiteModules(out: string): Promise<string[]> {
   const files = readdirSync(out, {recursive: true, encoding: "utf8"}).map((file) => join(out, file));
   const modules = files.filter((file) => isBundledModule(file) && file.endsWith(".js"));
   const pages = files.filter((file) => file.endsWith(".html"));
@@ -51,10 +51,10 @@ export async function joinModules(out: string): Promise<string[]> {
   const moduleTexts = modules.map(read);
 
   // Fail early if Framework's output has changed.
-  for (const step of [steps.cellImports, steps.pageModules, steps.preloads]) requireMatch(step, pageTexts);
+  for (const step of [steps.cellImports, steps.pageModules, steps.preloads]) assertPatternMatches(step, pageTexts);
   for (const step of [steps.workers, steps.dynamicImports, steps.staticImports, steps.frameworkPaths])
-    requireMatch(step, moduleTexts);
-  requireMatch(
+    assertPatternMatches(step, moduleTexts);
+  assertPatternMatches(
     steps.packagePaths,
     modules.map((file) => file.replaceAll("\\", "/"))
   );
@@ -84,7 +84,7 @@ export async function joinModules(out: string): Promise<string[]> {
   });
   for (const file of modules) if (!metafile.outputs[file]) rmSync(file);
   for (const file of pages) writeFileSync(file, rewritePreloads(file, metafile));
-  requireMatch(steps.packageNames, Object.keys(metafile.inputs));
+  assertPatternMatches(steps.packageNames, Object.keys(metafile.inputs));
   return listBundledPackages(metafile);
 }
 
@@ -199,7 +199,7 @@ function rewritePreloads(page: string, {outputs}: Metafile): string {
   const html = readFileSync(page, "utf8").replace(preload, (link, to) =>
     isBundledModule(join(dirname(page), to)) ? "" : link
   );
-  return replaceRequired(steps.headEnd, html, (end) => links.join("") + end);
+  return replaceOrThrow(steps.headEnd, html, (end) => links.join("") + end);
 }
 
 /** Replaces the module that reads and validates data/ with one that reads precompiled JSON. */
@@ -215,7 +215,7 @@ const compiledTablesPlugin: Plugin = {
  *
  * @returns the names of the bundled packages
  */
-export async function compileCommand(folder: string, {minify = false} = {}): Promise<string[]> {
+export async function bundleCli(folder: string, {minify = false} = {}): Promise<string[]> {
   const {metafile, outputFiles} = await build({
     entryPoints: {cli: "src/cli.ts", "sweep-worker": "src/system/sweep-worker.ts"},
     outdir: folder,
@@ -308,7 +308,7 @@ function listBundledPackages({inputs}: Metafile): string[] {
  *
  * @throws Error if a package has no license file
  */
-export function thirdPartyNotices(artifact: string, packages: readonly string[]): string {
+export function formatThirdPartyNotices(artifact: string, packages: readonly string[]): string {
   const notices = [...new Set(packages)].sort().map(formatLicenseNotice);
   return `This ${artifact} carries code of these packages.\n\n${notices.join("\n")}`;
 }

@@ -3,7 +3,7 @@
 
 import {spawnSync} from "node:child_process";
 import {existsSync} from "node:fs";
-import {findBrowser, hasQuickBrowser} from "./browser.js";
+import {findBrowserExecutable, hasPreferredBrowser} from "./browser.js";
 
 /** Lists each program that the tests run, with the Debian and Ubuntu package that provides it. */
 const programs: readonly (readonly [program: string, packageName: string])[] = [
@@ -19,9 +19,9 @@ const programs: readonly (readonly [program: string, packageName: string])[] = [
 ];
 
 if (process.argv[2] === "browser") {
-  if (!hasQuickBrowser()) aptInstall("chromium-headless-shell");
-  if (!findBrowser()) aptInstall("chromium");
-  if (!findBrowser()) reportFailure("The tests need a browser: install Chrome or Chromium, or set CHROME_PATH to one.");
+  if (!hasPreferredBrowser()) aptInstall("chromium-headless-shell");
+  if (!findBrowserExecutable()) aptInstall("chromium");
+  if (!findBrowserExecutable()) reportFailure("The tests need a browser: install Chrome or Chromium, or set CHROME_PATH to one.");
 } else {
   const findMissingPrograms = () =>
     programs.filter(([program]) => spawnSync(program, ["--version"]).error !== undefined);

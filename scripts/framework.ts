@@ -18,7 +18,7 @@ const optionalLibraries = [
  * Clears old data loader output from Framework's cache, and adds an empty directory for each optional library.
  * Framework asks the registry for the latest version of each one, used or not, unless a versioned directory exists.
  */
-export function prepareCache(): void {
+export function prepareFrameworkCache(): void {
   for (const folder of ["data", "schema", "pages", "_observablehq", "_import"]) {
     rmSync(`${cache}/${folder}`, {recursive: true, force: true});
   }
@@ -32,7 +32,7 @@ const FIXED_MODIFIED_TIME = new Date("2000-01-01T00:00:00Z");
  * Runs all data loaders in this process and writes their output to Framework's cache. Framework would start a process
  * per loader, each recompiling the sources and revalidating the tables. [book].json.ts runs once per price book.
  */
-export async function runLoaders(): Promise<void> {
+export async function runDataLoaders(): Promise<void> {
   for (const loader of [...findDataLoaders("src/data"), ...findDataLoaders("src/schema")])
     for (const book of loader.includes("[book]") ? priceBookIds : [""]) {
       const output = loader.replace("src", cache).replace("[book]", book).slice(0, -".ts".length);
@@ -74,7 +74,7 @@ async function captureLoaderOutput(loader: string, args: readonly string[]): Pro
  * Touches the data loaders whenever a table changes, because Framework reruns a loader only if it is newer than its
  * output. Each directory is watched separately, because Node's recursive watch loses files that an editor replaces.
  */
-export function watchData(tables: readonly string[], loaders: string): readonly FSWatcher[] {
+export function watchDataTables(tables: readonly string[], loaders: string): readonly FSWatcher[] {
   const folders = tables.flatMap((folder) => {
     const entries = readdirSync(folder, {recursive: true, withFileTypes: true});
     const subdirectories = entries.filter((entry) => entry.isDirectory());

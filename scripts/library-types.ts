@@ -11,15 +11,15 @@ const reexportedInterfaces: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Generates the text of the library's index.d.ts, which imports no other package. */
-export function declarations(): string {
+export function generateLibraryDeclarations(): string {
   const classes = limitClasses.map((name) => JSON.stringify(name)).join(" | ");
   const others = Object.entries(reexportedInterfaces).flatMap(([file, names]) =>
-    documentedIn(readFileSync(file, "utf8")).filter(({name}) => names.includes(name))
+    extractDocumentedExports(readFileSync(file, "utf8")).filter(({name}) => names.includes(name))
   );
-  const exported = [...documentedIn(readFileSync("src/library.ts", "utf8")), ...others];
+  const exported = [...extractDocumentedExports(readFileSync("src/library.ts", "utf8")), ...others];
   return [
-    `/** What differs from the defaults. */\nexport interface ScenarioInput ${typeOf(readPublishedSchema("scenario"))}`,
-    `/** A plan; its JSON Schema is headroom.plan/2. */\nexport interface PlanFile ${typeOf(readPublishedSchema("plan"))}`,
+    `/** What differs from the defaults. */\nexport interface ScenarioInput ${convertJsonSchemaToType(readPublishedSchema("scenario"))}`,
+    `/** A plan; its JSON Schema is headroom.plan/2. */\nexport interface PlanFile ${convertJsonSchemaToType(readPublishedSchema("plan"))}`,
     `/** hard: it fails when passed; advice: a published maximum; policy: a cap of one's own. */\nexport type LimitClass = ${classes};`,
     ...exported.map(({comment, code, isFunction}) => `${comment}\nexport ${isFunction ? "declare " : ""}${code}`)
   ].join("\n\n");
@@ -46,7 +46,7 @@ interface DocumentedExport {
 const declaration = /(\/\*\*(?:(?!\*\/).)*\*\/)\nexport ((?:function|interface) (\w+).*?\n\}\n)/gs;
 
 /** Extracts the exported functions and interfaces that have a doc comment from TypeScript source text. */
-export function documentedIn(source: string): DocumentedExport[] {
+export function extractDocumentedExports(source: string): DocumentedExport[] {
   return [...source.matchAll(declaration)].map(([, comment = "", text = "", name = ""]) => {
     const isFunction = text.startsWith("function");
     return {name, isFunction, comment, code: isFunction ? extractSignature(text) : text.trimEnd()};
@@ -84,36 +84,36 @@ const primitiveTypes: Readonly<Record<string, string>> = {
 };
 
 /** This `$comment` marks a schema property that older stored plans can lack, but that the library always returns. */
-export const WRITTEN_TODAY = "Plans that were stored before this field came lack it.";
+export const ADDED_FIELD_SCHEMA_COMMENT = "Plans that were stored before this field came lack it.";
 
 /**
  * Converts a JSON Schema to the source text of a TypeScript type, with its descriptions as doc comments.
  *
  * @throws Error if the schema has an unsupported type
  */
-export function typeOf(schema: JsonSchema, indent = ""): string {
+export function convertJsonSchemaToType(schema: JsonSchema, indent = ""): string {
   if ("const" in schema) return JSON.stringify(schema.const);
   if (schema.enum) return schema.enum.map((value) => JSON.stringify(value)).join(" | ");
   if (schema.anyOf) {
     const currentForms = schema.anyOf.filter(({deprecated}) => !deprecated);
-    return [...new Set(currentForms.map((form) => typeOf(form, indent)))].join(" | ");
+    return [...new Set(currentForms.map((form) => convertJsonSchemaToType(form, indent)))].join(" | ");
   }
-  if (schema.type === "array") return `readonly (${typeOf(schema.items ?? {}, indent)})[]`;
+  if (schema.type === "array") return `readonly (${convertJsonSchemaToType(schema.items ?? {}, indent)})[]`;
   if (schema.type === "object") return convertObjectSchema(schema, indent);
   if (typeof schema.type === "string" && Object.hasOwn(primitiveTypes, schema.type))
     return primitiveTypes[schema.type] ?? "";
-  if (typeof schema.type === "object") return schema.type.map((type) => typeOf({...schema, type}, indent)).join(" | ");
+  if (typeof schema.type === "object") return schema.type.map((type) => convertJsonSchemaToType({...schema, type}, indent)).join(" | ");
   throw new Error(`no type for ${JSON.stringify(schema)}`);
 }
 
 function convertObjectSchema({properties, required = [], additionalProperties}: JsonSchema, indent: string): string {
   if (!properties && typeof additionalProperties === "object")
-    return `Readonly<Record<string, ${typeOf(additionalProperties, indent)}>>`;
+    return `Readonly<Record<string, ${convertJsonSchemaToType(additionalProperties, indent)}>>`;
   const inner = `${indent}  `;
   const lines = Object.entries(properties ?? {}).map(([key, schema]) => {
     const comment = schema.description ? `${inner}/** ${schema.description.replaceAll("*/", "* /")} */\n` : "";
-    const isRequired = required.includes(key) || schema.$comment === WRITTEN_TODAY;
-    return `${comment}${inner}readonly ${formatPropertyName(key)}${isRequired ? "" : "?"}: ${typeOf(schema, inner)};\n`;
+    const isRequired = required.includes(key) || schema.$comment === ADDED_FIELD_SCHEMA_COMMENT;
+    return `${comment}${inner}readonly ${formatPropertyName(key)}${isRequired ? "" : "?"}: ${convertJsonSchemaToType(schema, inner)};\n`;
   });
   return `{\n${lines.join("")}${indent}}`;
 }

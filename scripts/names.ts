@@ -11,16 +11,16 @@ import {providerFileSchema} from "../src/lib/catalog/provider-schema.js";
 import {type DataFileReader, readProviderFile} from "../src/lib/catalog/read-table.js";
 
 /** The generated module is written to this path, relative to the repository root. */
-export const NAMES = "src/lib/catalog/names.ts";
+export const NAMES_MODULE_PATH = "src/lib/catalog/names.ts";
 
 /** Lists the directory names in data/providers, which are the provider IDs. */
-export function providerFolders(): string[] {
+export function listProviderDirectories(): string[] {
   const entries = readdirSync(new URL("../data/providers", import.meta.url), {withFileTypes: true});
   return entries.filter((entry) => entry.isDirectory()).map(({name}) => name);
 }
 
 /** Generates the source of the module that lists the IDs in data/. Throws if a provider file is missing or invalid. */
-export function namesModule(read: DataFileReader, folders: readonly string[]): string {
+export function generateNamesModule(read: DataFileReader, folders: readonly string[]): string {
   const column = (file: string, name: string) => [...new Set(csvParse(read(file)).map((row) => row[name]))];
   const providers = sort(
     folders.map((id) => [id, readProviderFacts(id, read)] as const),
@@ -59,4 +59,4 @@ function readProviderFacts(id: string, read: DataFileReader) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url))
-  writeFileSync(NAMES, namesModule(readDataFile, providerFolders()));
+  writeFileSync(NAMES_MODULE_PATH, generateNamesModule(readDataFile, listProviderDirectories()));

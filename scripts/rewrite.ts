@@ -9,7 +9,7 @@ export interface RewriteStep {
 }
 
 /** Throws an error if none of the texts matches the step's pattern. */
-export function requireMatch({purpose, pattern}: RewriteStep, texts: readonly string[]): void {
+export function assertPatternMatches({purpose, pattern}: RewriteStep, texts: readonly string[]): void {
   if (texts.some((text) => text.search(pattern) >= 0)) return;
   throw new Error(
     `Cannot ${purpose}: nothing in Observable Framework's output matches ${pattern}. ` +
@@ -22,7 +22,7 @@ export function requireMatch({purpose, pattern}: RewriteStep, texts: readonly st
  *
  * @throws Error if the pattern matches nothing
  */
-export function replaceRequired(step: RewriteStep, text: string, replace: (match: string) => string): string {
-  requireMatch(step, [text]);
+export function replaceOrThrow(step: RewriteStep, text: string, replace: (match: string) => string): string {
+  assertPatternMatches(step, [text]);
   return text.replace(step.pattern, replace);
 }

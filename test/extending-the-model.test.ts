@@ -4,7 +4,7 @@ import {readFileSync, rmSync} from "node:fs";
 import {resolve} from "node:path";
 import {build, type Plugin} from "esbuild";
 import {describe, expect, test} from "vitest";
-import {NAMES, namesModule, providerFolders} from "../scripts/names.js";
+import {NAMES_MODULE_PATH, generateNamesModule, listProviderDirectories} from "../scripts/names.js";
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
 import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
 import type {PriceBookId} from "../src/lib/catalog/price-books.js";
@@ -45,7 +45,7 @@ async function modelWith(file: string, edit: (text: string) => string): Promise<
 
 describe("generated names", () => {
   test("names.ts matches what `npm run names` generates from data/", () => {
-    expect(readFileSync(NAMES, "utf8")).toBe(namesModule(readDataFile, providerFolders()));
+    expect(readFileSync(NAMES_MODULE_PATH, "utf8")).toBe(generateNamesModule(readDataFile, listProviderDirectories()));
   });
 });
 
@@ -72,7 +72,7 @@ const withNimbus: DataFileReader = (path) => {
 
 describe("extending the model", () => {
   test("one data folder adds a provider that can be planned, priced and configured", async () => {
-    const model = await modelWith(NAMES, () => namesModule(withNimbus, [...providerFolders(), "nimbus"]));
+    const model = await modelWith(NAMES_MODULE_PATH, () => generateNamesModule(withNimbus, [...listProviderDirectories(), "nimbus"]));
     const {catalog: unpriced, reference, operations} = await model.loadCatalog(withNimbus);
     const catalog = {...unpriced, prices: await model.loadPriceBook("onprem", withNimbus)};
     const tables = model.loadConfigTables(withNimbus, listDataTemplates, {catalog, reference});
@@ -122,7 +122,7 @@ describe("extending the model", () => {
     const without = (name: string) => (path: string) =>
       readDataFile(path === `providers/gcp/${name}` ? "nothing" : path);
     const missing = (name: string) => `providers/gcp/${name}: file is missing but required for provider gcp`;
-    expect(() => namesModule(without("provider.yaml"), ["gcp"])).toThrow(missing("provider.yaml"));
+    expect(() => generateNamesModule(without("provider.yaml"), ["gcp"])).toThrow(missing("provider.yaml"));
     await expect(loadCatalog(without("versions.csv"))).rejects.toThrow(missing("versions.csv"));
     expect(() => loadConfigTables(without("template.yaml"), listDataTemplates, library)).toThrow(
       missing("template.yaml")
@@ -131,7 +131,7 @@ describe("extending the model", () => {
 
   test("a fields.ts entry and a limits.csv row add a configurable limit", async () => {
     const entry =
-      'seats: field("Limits", "Seats", {...wholeFrom(1, 9_999, "clusters"), caps: "clusters"}, "none")`Seats.`,';
+      'seats: defineField("Limits", "Seats", {...integerFieldKind(1, 9_999, "clusters"), caps: "clusters"}, "none")`Seats.`,';
     const model = await modelWith("scenario/fields.ts", (text) => text.replace("  ...priceFields", `${entry}$&`));
     const row = /^ip-addresses,.*\n/m
       .exec(readDataFile("limits.csv"))?.[0]

@@ -213,7 +213,7 @@ describe("safeguards against publicly reported problems", () => {
   test("warns against restoring with Velero (Cluster API#3770 and #5957)", () => {
     const fleet = {clusters: 2, machines: 12, provider: "metal3", platform: "cluster-api"} as const;
     expect(analyzeFailures(plan(fleet, catalog), catalog).note).toContain(
-      "Velero restores have caused machines to be replaced"
+      "a Velero restore can trigger machine replacement"
     );
     const readme = generateConfigFiles(fleetContextFor(fleet), ["velero"]).find(
       ({path}) => path === "backup/README.md"

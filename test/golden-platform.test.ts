@@ -234,7 +234,7 @@ describe("platform sizing", () => {
       );
     expect(codes({clusters: 60})).toEqual([]);
     expect(codes({clusters: 400})[0]).toMatch(
-      /^Resource usage for NKP Pro or Ultimate is estimated\. The vendor publishes no scaling data/
+      /^The platform's resource usage is an estimate\. The vendor publishes no scaling data for NKP Pro or Ultimate/
     );
     expect(codes({clusters: 600, machines: 600, platform: "rancher"})[0]).toMatch(
       /up to 500 clusters and 5,000 machines\. The largest management cluster has 600 clusters and 600 machines/

@@ -115,7 +115,7 @@ describe("plan() consistency", () => {
       needs: 2
     });
     expect(formatPlanHeadline(plan({clusters: 140, policyCap: 100, layout: "single"}, catalog), catalog)).toContain(
-      "140 clusters per management cluster vs. a maximum of 100"
+      "140 clusters per management cluster vs. a configured maximum of 100"
     );
   });
 });

@@ -29,7 +29,7 @@ function writtenBy(version: number): {defaults: Scenario; scenarios: ReleasedSce
 
 /** Returns the input as its original version interpreted it, whether that is the default or an offered alternative. */
 const originalInput = ({input, readings = []}: ReturnType<typeof parseLink>, version: number) =>
-  (version < 3 && readings.find(({fileProperty: written}) => written.startsWith('"version"'))?.input) || input;
+  (version < 3 && readings.find(({fileProperty}) => fileProperty.startsWith('"version"'))?.input) || input;
 
 describe("compatibility with released versions", () => {
   test.each([1, 2, 3])("opens version %i links and files with their original inputs", (version) => {
@@ -74,7 +74,7 @@ describe("compatibility with released versions", () => {
       );
       for (const {input, readings = []} of [parseLink(link, catalog), parseStoredLink(link, catalog), ...files]) {
         expect(completeScenario(input, catalog).priceBook).toBe(provider);
-        expect(readings[0]).toMatchObject({input: {...file, priceBook: "onprem"}, take: "Use on-premises prices"});
+        expect(readings[0]).toMatchObject({input: {...file, priceBook: "onprem"}, buttonLabel: "Use on-premises prices"});
       }
     }
   });

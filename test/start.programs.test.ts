@@ -2,13 +2,13 @@ import {spawnSync} from "node:child_process";
 import {readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test} from "vitest";
-import {compileCommand} from "../scripts/bundle.js";
+import {bundleCli} from "../scripts/bundle.js";
 import {tempDirForTest} from "./temporary.js";
 
 describe("CLI startup", () => {
   test("caches compiled code and rebuilds a corrupt cache", async () => {
     const folder = tempDirForTest();
-    await compileCommand(folder);
+    await bundleCli(folder);
     const start = () => spawnSync(process.execPath, [join(folder, "start.js"), "plan", "--clusters", "300"]);
     const listCacheFiles = () => readdirSync(folder).filter((name) => name.endsWith(process.version));
     const first = start();

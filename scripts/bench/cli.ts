@@ -2,7 +2,7 @@
 
 import {execFileSync, spawnSync} from "node:child_process";
 import {sum} from "d3";
-import {compareRuns, type Measurement} from "./measurement.js";
+import {measureMedianTimes, type BenchmarkResult} from "./measurement.js";
 
 const TYPICAL = {budget: 350, rounds: 9};
 const DEMANDING = {budget: 3_000, rounds: 1};
@@ -32,14 +32,14 @@ const cases = [
 ];
 
 /** Builds the CLI in each checkout, and yields the CPU time of `headroom plan` for each benchmark case. */
-export async function* measureCli(roots: readonly string[]): AsyncIterable<Measurement> {
+export async function* benchmarkCli(roots: readonly string[]): AsyncIterable<BenchmarkResult> {
   for (const cwd of roots) {
     execFileSync("npm", ["run", "build"], {cwd});
     execFileSync(process.execPath, ["--import", "tsx", "scripts/build-package.ts"], {cwd});
   }
   for (const {name, flags, budget, rounds} of cases) {
     const runs = roots.map((root) => () => measurePlanCpuMs(root, flags));
-    yield {name: `headroom plan, ${name}, CPU`, unit: "ms", budget, ...compareRuns(runs, rounds)};
+    yield {name: `headroom plan, ${name}, CPU`, unit: "ms", budget, ...measureMedianTimes(runs, rounds)};
   }
 }
 

@@ -4,7 +4,7 @@ import {median} from "d3";
 import {formatNumber} from "../../src/lib/text/format.js";
 
 /** One line of the benchmark report: a measured time or size, with its budget if it has one. */
-export interface Measurement {
+export interface BenchmarkResult {
   readonly name: string;
   readonly value: number;
   readonly unit: "ms" | "kB";
@@ -14,7 +14,7 @@ export interface Measurement {
 }
 
 /** Formats a benchmark result as one line, with its budget and its ratio to the other commit. */
-export function formatMeasurement({name, value, unit, budget, other}: Measurement, otherCommit?: string): string {
+export function formatBenchmarkResult({name, value, unit, budget, other}: BenchmarkResult, otherCommit?: string): string {
   const amount = (number: number) => `${formatNumber(Math.round(number))} ${unit}`;
   const verdict = budget === undefined ? "" : `${value <= budget ? "within" : "OVER"} ${amount(budget)}`;
   const ratio = other === undefined ? "" : ` (${(value / other).toFixed(2)}× ${otherCommit})`;
@@ -25,7 +25,7 @@ export function formatMeasurement({name, value, unit, budget, other}: Measuremen
  * Returns the median time of the current checkout's run and, if there is one, of the other commit's run. The runs
  * alternate, so that machine noise affects both equally.
  */
-export function compareRuns(runs: readonly (() => number)[], rounds: number): Pick<Measurement, "value" | "other"> {
+export function measureMedianTimes(runs: readonly (() => number)[], rounds: number): Pick<BenchmarkResult, "value" | "other"> {
   const times = Array.from({length: rounds}, () => runs.map((run) => run()));
   const [value = Number.NaN, other] = runs.map((_, index) => median(times, (round) => round[index]));
   return {value, ...(other !== undefined && {other})};

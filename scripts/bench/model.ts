@@ -6,7 +6,7 @@ import type * as tables from "../../src/data/embedded-tables.js";
 import type {plan} from "../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import type {risk} from "../../src/library.js";
-import {compareRuns, type Measurement} from "./measurement.js";
+import {measureMedianTimes, type BenchmarkResult} from "./measurement.js";
 
 /** A slider drag computes this many batches of plans within seconds, so the median reflects JIT-optimized code. */
 const PLAN_ROUNDS = 90;
@@ -18,7 +18,7 @@ interface Model extends Pick<typeof tables, "books" | "catalog"> {
 }
 
 /** Bundles the model in each checkout, and yields the CPU time of planning and of a simulation. */
-export async function* measureModel(roots: readonly string[]): AsyncIterable<Measurement> {
+export async function* benchmarkModel(roots: readonly string[]): AsyncIterable<BenchmarkResult> {
   const models = await Promise.all(roots.map(bundleModel));
   const regions = Array.from({length: 10}, (_, index) => ({name: `region-${index + 1}`, share: 0.1}));
   const fleets = {
@@ -28,14 +28,14 @@ export async function* measureModel(roots: readonly string[]): AsyncIterable<Mea
 
   for (const [name, fleet] of Object.entries(fleets)) {
     const runs = models.map((model) => timeTenPlans(model, fleet));
-    yield {name: `Ten plans, ${name}, CPU`, unit: "ms", ...compareRuns(runs, PLAN_ROUNDS)};
+    yield {name: `Ten plans, ${name}, CPU`, unit: "ms", ...measureMedianTimes(runs, PLAN_ROUNDS)};
   }
 
   let seed = 0;
   const simulations = models.map(
     (model) => () => measureCpuMs(() => model.risk({clusters: 60}, {draws: 5_000, seed: ++seed}))
   );
-  yield {name: "risk() with 5,000 draws, CPU", unit: "ms", ...compareRuns(simulations, SIMULATION_ROUNDS)};
+  yield {name: "risk() with 5,000 draws, CPU", unit: "ms", ...measureMedianTimes(simulations, SIMULATION_ROUNDS)};
 }
 
 function timeTenPlans({plan, books, catalog}: Model, fleet: ScenarioInput & {readonly clusters: number}): () => number {

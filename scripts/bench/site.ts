@@ -9,7 +9,7 @@ import {catalog} from "../../src/data/embedded-tables.js";
 import {formatLink} from "../../src/lib/scenario/link.js";
 import {openingScenario} from "../../src/lib/scenario/scale-tiers.js";
 import {launchBrowser, serveSite} from "../browser.js";
-import type {Measurement} from "./measurement.js";
+import type {BenchmarkResult} from "./measurement.js";
 
 const ROUNDS = 5;
 const STEPS_PER_DRAG = 20;
@@ -45,14 +45,14 @@ const pageScript = `
   });`;
 
 /** Builds the site, and yields its load times, slider response times and script sizes in Chromium. */
-export async function* measureSite(): AsyncIterable<Measurement> {
+export async function* benchmarkSite(): AsyncIterable<BenchmarkResult> {
   execFileSync("npm", ["run", "build"]);
   const site = await serveSite();
   const browser = await launchBrowser();
 
   for (const [name, plan] of Object.entries(plans)) {
     const query = `?${formatLink(plan, catalog)}`;
-    const time = (label: string, value: number | undefined, budget: number): Measurement => ({
+    const time = (label: string, value: number | undefined, budget: number): BenchmarkResult => ({
       name: `${label}, ${name}`,
       value: value ?? Number.NaN,
       unit: "ms",

@@ -10,12 +10,12 @@ import {getAmountBounds, validateFieldValue} from "../lib/scenario/parse.js";
 import {formatExact, roundToThreeDigits} from "../lib/text/format.js";
 import {parseLocalizedNumber} from "../lib/text/numbers.js";
 import {getErrorMessage} from "../lib/text/parse.js";
-import {fileButton, fileName, readBytes, save, TABLE_FILES} from "./files.js";
-import {setParameter} from "./kept.js";
-import {listTables} from "./lists.js";
-import {priceBook} from "./prices.js";
-import {change} from "./scenario.js";
-import {deleteBook, saveBook} from "./storage.js";
+import {createFilePickerButton, formatDownloadFileName, readUploadedBytes, downloadFile, TABLE_FILE_TYPES} from "./files.js";
+import {setUrlParameter} from "./kept.js";
+import {loadListImportTables} from "./lists.js";
+import {fetchPriceBook} from "./prices.js";
+import {changeScenario} from "./scenario.js";
+import {deleteSavedPriceBook, savePriceBook} from "./storage.js";
 
 interface AmountOptions {
   readonly unit: string;
@@ -41,7 +41,7 @@ export function amountBox(
     const next: NamedAmounts = value === undefined ? others : {...others, [id]: value};
     const checked = validateFieldValue(fields[key], next);
     if ("problem" in checked) report(`${label} ${checked.problem}.`);
-    else change({[key]: Object.keys(next).length ? next : undefined});
+    else changeScenario({[key]: Object.keys(next).length ? next : undefined});
   };
   const report = (...content: (string | HTMLElement)[]) => {
     message.replaceChildren(...content);
@@ -77,7 +77,7 @@ interface UncertainParameter {
  * Creates a text box that overrides a parameter's uncertainty range in the URL. It accepts "low~likely~high" or a
  * single number, and emptying it removes the override.
  */
-export function spreadBox({parameter, label, from, to}: UncertainParameter, onChange: () => void): HTMLElement {
+export function createUncertaintyRangeInput({parameter, label, from, to}: UncertainParameter, onChange: () => void): HTMLElement {
   const name = `u.${parameter}`;
   const override = new URLSearchParams(location.search).get(name) ?? "";
   const box = html<HTMLInputElement>`<input type="text" size="16" aria-label=${label} placeholder=${`${roundToThreeDigits(from)}~${roundToThreeDigits(to)}`} value=${override}>`;
@@ -86,31 +86,31 @@ export function spreadBox({parameter, label, from, to}: UncertainParameter, onCh
     const parsed = text ? parseDistribution(text, parameter) : {};
     box.setCustomValidity("problem" in parsed ? `${label} ${parsed.problem}.` : "");
     if (!box.reportValidity()) return;
-    setParameter(name, text);
+    setUrlParameter(name, text);
     onChange();
   });
   return box;
 }
 
 /** Creates the buttons that download the current price book, and import or remove a custom one in browser storage. */
-export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook): HTMLElement {
+export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: PriceBook): HTMLElement {
   const message = html`<div class="message" role="alert"></div>`;
   const report = (...lines: (string | HTMLElement)[]) =>
     message.replaceChildren(...lines.map((line) => html`<p>${line}</p>`));
 
   const downloadBook = async () => {
     const {formatPriceBook} = await import("../lib/cost/custom-price-book.js");
-    save(fileName("prices", {name: book.own || book.id, clusters: 0}, "csv"), formatPriceBook(book), "text/csv");
+    downloadFile(formatDownloadFileName("prices", {name: book.own || book.id, clusters: 0}, "csv"), formatPriceBook(book), "text/csv");
   };
   const removeBook = () => {
-    deleteBook(ownBook ?? "");
-    change({ownBook: undefined}, `Removed ${ownBook}.`);
+    deleteSavedPriceBook(ownBook ?? "");
+    changeScenario({ownBook: undefined}, `Removed ${ownBook}.`);
   };
 
   const offerQuote = (name: string, quote: {lines: readonly string[]; prices: NamedAmounts}) => {
     const priceLines = Object.entries(quote.prices).map(([id, amount]) => `${id}: ${formatExact(amount)}`);
     const applyQuote = () =>
-      change({priceBook: "onprem", prices: {...prices, ...quote.prices}}, `Using the server from ${name}.`);
+      changeScenario({priceBook: "onprem", prices: {...prices, ...quote.prices}}, `Using the server from ${name}.`);
     const button = html<HTMLElement>`<button type="button" onclick=${applyQuote}>Use this server</button>`;
     report(
       `${name} ${quote.lines[0]}:`,
@@ -135,19 +135,19 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
         import("../lib/cost/custom-price-rows.js"),
         import("../lib/text/table-file.js"),
         import("../lib/lists/quote.js"),
-        priceBook(book.id)
+        fetchPriceBook(book.id)
       ]);
 
       // The file is either a vendor's server quote or a price book.
-      const {text, notes} = await decodeTableFile(await readBytes(file), priceBookTableFormat);
-      const quote = parseVendorQuote(text, builtInBook, await listTables());
+      const {text, notes} = await decodeTableFile(await readUploadedBytes(file), priceBookTableFormat);
+      const quote = parseVendorQuote(text, builtInBook, await loadListImportTables());
       if (quote) return offerQuote(name, quote);
 
       const {book: customBook, unread} = loadCustomPriceBook(text, builtInBook, {name});
       const applyBook = () => {
-        saveBook(name, text);
+        savePriceBook(name, text);
         const columnNotes = unread.length ? [`ignored unknown columns: ${unread.join(", ")}`] : [];
-        change({ownBook: name}, `Using prices from ${[name, ...notes, ...columnNotes].join("; ")}.`);
+        changeScenario({ownBook: name}, `Using prices from ${[name, ...notes, ...columnNotes].join("; ")}.`);
       };
 
       // Ask for confirmation if any price looks wrong.
@@ -165,9 +165,9 @@ export function ownPriceBook({ownBook, prices}: ScenarioInput, book: PriceBook):
   };
 
   return html`<div><div class="row"><button type="button" onclick=${downloadBook}>Download price book (CSV)</button>
-    ${fileButton("Import a price book", "Price book file", importFile, TABLE_FILES)}
+    ${createFilePickerButton("Import a price book", "Price book file", importFile, TABLE_FILE_TYPES)}
     ${ownBook ? html`<button type="button" onclick=${removeBook}>Remove ${ownBook}</button>` : ""}</div>${message}</div>`;
 }
 
 /** Formats the name of a price book entry as its item followed by its location, if it has one. */
-export const priceName = ({what, where}: PriceTableEntry): string => [what, where].filter(Boolean).join(", ");
+export const formatPriceEntryName = ({what, where}: PriceTableEntry): string => [what, where].filter(Boolean).join(", ");

@@ -4,7 +4,7 @@ import type {AssumptionGroup} from "../lib/compare/assumptions.js";
 import {el} from "./dom.js";
 
 /** Renders a plan's inputs and assumptions by group, and appends `notes` to the footnote. */
-export function assumptionList(groups: readonly AssumptionGroup[], notes: readonly string[]): HTMLElement {
+export function renderAssumptionList(groups: readonly AssumptionGroup[], notes: readonly string[]): HTMLElement {
   const lists = groups.map(({name, assumptions}) => {
     const entries = assumptions.map(({label, value, isDefault}) =>
       el("div", isDefault ? "" : "changed", el("dt", "", label), el("dd", "", value))

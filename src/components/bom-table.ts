@@ -19,76 +19,76 @@ import type {OverviewForecast} from "../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../lib/scenario/parse.js";
 import {type Currency, formatCurrencyAmount} from "../lib/text/currency.js";
 import {formatNumber} from "../lib/text/format.js";
-import {delta, moneyDelta} from "./delta.js";
-import {button, type Child, deferred, el, type LiveSection, segmentedControl} from "./dom.js";
-import {exportForecastOf} from "./draws.js";
-import {fileName, save} from "./files.js";
-import {type Background, bomOf, type LivePlan} from "./live-plan.js";
+import {renderDelta, renderMoneyDelta} from "./delta.js";
+import {createButton, type ElementChild, deferred, el, type LiveSection, createSegmentedControl} from "./dom.js";
+import {requestForecastForExport} from "./draws.js";
+import {formatDownloadFileName, downloadFile} from "./files.js";
+import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "./live-plan.js";
 import {patchChildren} from "./patch.js";
-import {explainableNumber, scrolling} from "./table.js";
+import {renderExplainableNumber, makeFocusableWhenScrollable} from "./table.js";
 
 /** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
-export interface BomView {
+export interface BomTableState {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
-  readonly forecast?: Background<OverviewForecast> | undefined;
-  readonly baselineForecast?: Background<OverviewForecast> | undefined;
+  readonly forecast?: BackgroundResult<OverviewForecast> | undefined;
+  readonly baselineForecast?: BackgroundResult<OverviewForecast> | undefined;
   /** This label describes the total row when the total is not the hardware required today. */
   readonly totalNote?: string;
 }
 
 /** Returns whether the first order might include extra hardware for growth. Only the forecast can tell for sure. */
-export function mayAddPurchase({plan}: LivePlan): boolean {
+export function mayOrderExtraHardware({plan}: LivePlan): boolean {
   return Boolean(plan.cost?.hosts.length) || hasExistingHostInventory(plan.scenario);
 }
 
 /** Returns the current BOM and the baseline's BOM, each including any extra hardware in its first order. */
-export function bomsOf({live, baseline, forecast, baselineForecast}: BomView): {bom: Bom; before: Bom} {
-  const getAddedPurchase = (plan: LivePlan, from?: Background<OverviewForecast>) =>
-    mayAddPurchase(plan) ? from?.value.addedPurchase : undefined;
-  const bom = bomOf(live, live.currency, getAddedPurchase(live, forecast));
+export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineForecast}: BomTableState): {bom: Bom; before: Bom} {
+  const getAddedPurchase = (plan: LivePlan, from?: BackgroundResult<OverviewForecast>) =>
+    mayOrderExtraHardware(plan) ? from?.value.addedPurchase : undefined;
+  const bom = buildLivePlanBom(live, live.currency, getAddedPurchase(live, forecast));
   const isBaseline = baseline.input === live.input;
-  return {bom, before: isBaseline ? bom : bomOf(baseline, live.currency, getAddedPurchase(baseline, baselineForecast))};
+  return {bom, before: isBaseline ? bom : buildLivePlanBom(baseline, live.currency, getAddedPurchase(baseline, baselineForecast))};
 }
 
 /** Creates a button that downloads the BOM as a CSV file. */
-export function exportBomButton(live: LivePlan, text = "Export BOM (CSV)", className = "primary"): HTMLElement {
-  return button(text, () => exportBom(live), className);
+export function createBomExportButton(live: LivePlan, text = "Export BOM (CSV)", className = "primary"): HTMLElement {
+  return createButton(text, () => downloadBomCsv(live), className);
 }
 
 /** Downloads the BOM that is required today. It waits for the forecast if the first order may have more hardware. */
-export async function exportBom(live: LivePlan): Promise<void> {
-  const added = mayAddPurchase(live) ? (await exportForecastOf(live.input)).addedPurchase : undefined;
-  save(fileName("bom", live.plan.scenario, "csv"), bomCsv(bomOf(live, live.currency, added)), "text/csv");
+export async function downloadBomCsv(live: LivePlan): Promise<void> {
+  const added = mayOrderExtraHardware(live) ? (await requestForecastForExport(live.input)).addedPurchase : undefined;
+  downloadFile(formatDownloadFileName("bom", live.plan.scenario, "csv"), bomCsv(buildLivePlanBom(live, live.currency, added)), "text/csv");
 }
 
 /** Maps each way of grouping the BOM to its button label. */
-export const groupingNames: Readonly<Record<Grouping, string>> = {
+export const bomGroupingLabels: Readonly<Record<Grouping, string>> = {
   tier: "By tier",
   region: "By region",
   line: "All line items"
 };
 
 /** Creates the Overview's BOM section, with its heading, grouping control and export button. */
-export function bomSection(title: string, exportText: string): LiveSection<BomView> {
+export function createBomSection(title: string, exportText: string): LiveSection<BomTableState> {
   const element = el("div", "");
   let grouping: Grouping = "tier";
 
-  function show(view: BomView): void {
+  function show(view: BomTableState): void {
     const select = (next: Grouping) => {
       grouping = next;
       show(view);
     };
-    const groupBy = segmentedControl("Group the BOM", groupingNames, grouping, select);
-    const controls = el("span", "actions", groupBy, exportBomButton(view.live, exportText, ""));
+    const groupBy = createSegmentedControl("Group the BOM", bomGroupingLabels, grouping, select);
+    const controls = el("span", "actions", groupBy, createBomExportButton(view.live, exportText, ""));
     patchChildren(element, [
       el("div", "section-head", el("h2", "", title), controls),
-      bomTable(view, grouping),
-      bomFootnote(view)
+      renderBomTable(view, grouping),
+      renderBomFootnote(view)
     ]);
 
     // The table may have outgrown the box that it was patched into.
-    for (const box of element.querySelectorAll<HTMLElement>(".table")) scrolling(box);
+    for (const box of element.querySelectorAll<HTMLElement>(".table")) makeFocusableWhenScrollable(box);
   }
 
   return {element, show};
@@ -129,9 +129,9 @@ const costColumns: readonly (NumberColumn & {readonly key: CostKey})[] = [
 const noTotals = sumLines([]);
 
 /** Renders the BOM as a table grouped by tier, region or line item, with totals and deltas from the baseline. */
-export function bomTable(view: BomView, by: Grouping): HTMLElement {
+export function renderBomTable(view: BomTableState, by: Grouping): HTMLElement {
   const {live, forecast} = view;
-  const {bom, before} = bomsOf(view);
+  const {bom, before} = buildCurrentAndBaselineBoms(view);
   const total = sumLines(bom.lines);
   const totalBefore = sumLines(before.lines);
 
@@ -141,10 +141,10 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
   const costs = costColumns.filter(isUsed);
   const hasAddedPurchase = bom.lines.some(({id}) => id === ADDED_PURCHASE_ID);
   const isForecastCurrent = forecast?.input === live.input;
-  const awaitsForecast = "forecast" in view && mayAddPurchase(live);
+  const awaitsForecast = "forecast" in view && mayOrderExtraHardware(live);
 
   /** Renders a row's figures. `condition` selects the BOM lines that explain them, or is `undefined` if none do. */
-  const renderFigures = (values: BomTotals, baseline: BomTotals, condition: string | undefined, targets: Child) => {
+  const renderFigures = (values: BomTotals, baseline: BomTotals, condition: string | undefined, targets: ElementChild) => {
     const cell = (column: NumberColumn, currency?: Currency) => {
       const isTotalUpfront = column.key === "upfront" && condition === "";
       const path = condition === undefined || (isTotalUpfront && hasAddedPurchase) ? "" : column.path(condition);
@@ -195,7 +195,7 @@ export function bomTable(view: BomView, by: Grouping): HTMLElement {
     el("tbody", "", rows, removedRows),
     el("tfoot", "", totalRow, reserve && deferred(reserve, isForecastCurrent))
   );
-  return scrolling(el("div", {class: `table bom by-${by}`, role: "region", "aria-label": "Bill of materials"}, table));
+  return makeFocusableWhenScrollable(el("div", {class: `table bom by-${by}`, role: "region", "aria-label": "Bill of materials"}, table));
 }
 
 function renderNumberCell(
@@ -206,8 +206,8 @@ function renderNumberCell(
   currency?: Currency
 ): HTMLElement {
   const format = currency ? (amount: number) => formatCurrencyAmount(amount, currency) : formatNumber;
-  const figure = value === 0 ? "–" : path ? explainableNumber(value, path, format) : format(value);
-  const change = currency ? moneyDelta(value, baseline, currency) : delta(value, baseline);
+  const figure = value === 0 ? "–" : path ? renderExplainableNumber(value, path, format) : format(value);
+  const change = currency ? renderMoneyDelta(value, baseline, currency) : renderDelta(value, baseline);
   return el("td", `figure${column.isOptional ? " optional" : ""}`, figure, change);
 }
 
@@ -248,7 +248,7 @@ function describeGroup({lines, condition}: BomGroup, by: Grouping): string[] {
 function renderTargetCells({lines, iops, latencyMs}: BomGroup): HTMLElement[] {
   const cell = (key: "iops" | "latencyMs", value: number | undefined, format: (value: number) => string) => {
     const line = lines.find((candidate) => candidate[key] === value);
-    return el("td", "numeric optional", explainableNumber(value, `bill.${line?.id}.${key}`, format));
+    return el("td", "numeric optional", renderExplainableNumber(value, `bill.${line?.id}.${key}`, format));
   };
   return [cell("iops", iops, formatNumber), cell("latencyMs", latencyMs, (ms) => `≤ ${formatNumber(ms)} ms`)];
 }
@@ -268,7 +268,7 @@ export const COST_ROUNDING_NOTE =
   "Costs are rounded so that the rows add up to the total. As a result, identical rows can differ slightly.";
 
 /** Renders the footnote below the BOM table. If `includeServers` is true, it starts with the servers required today. */
-export function bomFootnote({live: {plan, catalog}}: BomView, includeServers = true): HTMLElement {
+export function renderBomFootnote({live: {plan, catalog}}: BomTableState, includeServers = true): HTMLElement {
   const {bought, cost} = plan;
   const servers = bought && cost && describeServerOrder(bought, cost, catalog);
   return el(

@@ -8,11 +8,11 @@ import type {OverviewForecast} from "../lib/queries/overview.js";
 import {type Currency, convertDollarAmountsInText} from "../lib/text/currency.js";
 import {formatCount, formatNumber} from "../lib/text/format.js";
 import {toSentenceCase} from "../lib/text/sentence-case.js";
-import {chart} from "./chart.js";
+import {renderChart} from "./chart.js";
 import {el} from "./dom.js";
-import {siteRoot} from "./explain.js";
-import {collapseAfter} from "./table.js";
-import {today} from "./today.js";
+import {getSiteRootUrl} from "./explain.js";
+import {collapseWithShowAllButton} from "./table.js";
+import {getTodayIsoDate} from "./today.js";
 
 /** The fields of the forecast that the capacity chart needs. */
 export type CapacityForecast = Pick<OverviewForecast, "enough" | "months" | "shortages" | "actions">;
@@ -34,7 +34,7 @@ const parseUtcDate = (date: string) => new Date(`${date}T00:00:00Z`);
 /**
  * Charts the forecast cluster count against capacity. The baseline's forecast appears as a dashed line if it differs.
  */
-export function capacityChart(forecast: CapacityForecast, baseline?: Pick<OverviewForecast, "months">): HTMLElement {
+export function renderCapacityChart(forecast: CapacityForecast, baseline?: Pick<OverviewForecast, "months">): HTMLElement {
   const {enough, months, shortages} = forecast;
   const first = months[0];
   const last = months.at(-1);
@@ -51,7 +51,7 @@ export function capacityChart(forecast: CapacityForecast, baseline?: Pick<Overvi
     )
   ];
 
-  const figure = chart(
+  const figure = renderChart(
     "Capacity vs. forecast",
     (width) => buildPlotOptions(forecast, before, width),
     description.join(" ")
@@ -184,15 +184,15 @@ const actionPages: Readonly<Record<GrowthAction["kind"], string>> = {
 };
 
 /** Renders the growth actions as a numbered list, each with its deadline and reason. */
-export function actionList(actions: readonly GrowthAction[], currency: Currency): HTMLElement {
+export function renderGrowthActionList(actions: readonly GrowthAction[], currency: Currency): HTMLElement {
   const items = actions.map((action) =>
     el(
       "li",
       "",
-      el("b", "", `${formatActionDeadline(action, today())}: `),
+      el("b", "", `${formatActionDeadline(action, getTodayIsoDate())}: `),
       el(
         "a",
-        {href: `${siteRoot()}pages/${actionPages[action.kind]}.html`},
+        {href: `${getSiteRootUrl()}pages/${actionPages[action.kind]}.html`},
         convertDollarAmountsInText(action.what, currency)
       ),
       el("small", "", convertDollarAmountsInText(toSentenceCase(action.why).replace(/\.?$/, "."), currency))
@@ -202,6 +202,6 @@ export function actionList(actions: readonly GrowthAction[], currency: Currency)
     "div",
     "",
     el("ol", {class: "do", "aria-label": "Action plan"}, items),
-    collapseAfter(items, FIRST_ACTIONS)
+    collapseWithShowAllButton(items, FIRST_ACTIONS)
   );
 }

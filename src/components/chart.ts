@@ -2,7 +2,7 @@
 
 import * as Plot from "@observablehq/plot";
 import {html, svg} from "htl";
-import {save} from "./files.js";
+import {downloadFile} from "./files.js";
 
 const lastWidthByTitle = new Map<string, number>();
 const INITIAL_WIDTH_PX = 800;
@@ -16,12 +16,12 @@ const MIN_WIDTH_PX = 320;
  * @param title states what the chart shows and in which unit, and is also its accessible name
  * @param description summarizes the data in a sentence or two for screen readers
  */
-export function chart(title: string, options: (width: number) => Plot.PlotOptions, description = ""): HTMLElement {
+export function renderChart(title: string, options: (width: number) => Plot.PlotOptions, description = ""): HTMLElement {
   const container = html`<div></div>`;
   const downloadSvg = async () => {
-    const {svgFile} = await import("./svg-file.js");
+    const {serializeChartAsSvg: svgFile} = await import("./svg-file.js");
     const drawing = container.querySelector<SVGSVGElement>("svg:last-of-type");
-    if (drawing) save(`${title.slice(0, 60)}.svg`, svgFile(drawing, title), "image/svg+xml");
+    if (drawing) downloadFile(`${title.slice(0, 60)}.svg`, svgFile(drawing, title), "image/svg+xml");
   };
   const button = html`<button type="button" class="quiet take" aria-label=${`Download SVG: ${title}`} onclick=${downloadSvg}>Download SVG</button>`;
   const root = html`<figure class="chart"><figcaption>${title} ${button}</figcaption>${container}</figure>`;
@@ -56,11 +56,11 @@ const LINE_HEIGHT_PX = 12;
 const TICK_PX = 14;
 
 /** Returns the maximum width of y-axis labels in pixels. It is at most half the chart, so that bars fit on a phone. */
-export const nameWidth = (width: number): number => Math.min(370, width / 2);
+export const getMaxAxisLabelWidth = (width: number): number => Math.min(370, width / 2);
 
 /** Creates a y-axis whose labels wrap to fit a chart of the given width. */
-export const nameAxis = (width: number): Plot.CompoundMark =>
-  Plot.axisY({label: null, lineWidth: (nameWidth(width) - TICK_PX) / (LINE_HEIGHT_PX + 1)});
+export const createWrappingYAxis = (width: number): Plot.CompoundMark =>
+  Plot.axisY({label: null, lineWidth: (getMaxAxisLabelWidth(width) - TICK_PX) / (LINE_HEIGHT_PX + 1)});
 
 /** The Plot options that size a horizontal bar chart to fit its labels. Lengths are in pixels. */
 export interface BarChartLayout {
@@ -72,9 +72,9 @@ export interface BarChartLayout {
 }
 
 /** Computes the size and margins of a horizontal bar chart, with one row per label that fits the longest label. */
-export function nameRows(width: number, names: readonly string[], minRowHeight = 26): BarChartLayout {
+export function computeBarChartLayout(width: number, names: readonly string[], minRowHeight = 26): BarChartLayout {
   const longest = Math.max(...names.map(({length}) => length));
-  const labelWidth = Math.min(WIDE_CHARACTER_PX * longest, nameWidth(width) - TICK_PX);
+  const labelWidth = Math.min(WIDE_CHARACTER_PX * longest, getMaxAxisLabelWidth(width) - TICK_PX);
   // Wrapped labels use the wider estimate, because lines break only between words.
   const lines =
     AVERAGE_CHARACTER_PX * longest <= labelWidth ? 1 : Math.ceil((WIDE_CHARACTER_PX * longest) / labelWidth);

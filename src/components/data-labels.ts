@@ -215,12 +215,12 @@ const bounds: Labels = {Below: "exclusive maximum", From: "minimum", High: "high
 const COLUMN_NAME = /^(.+?)(KB|MBps|[MG]i?B|TB|Millicores|Ms|Percent|Seconds)?(Below|From|High|Low|To)?$/;
 
 /** Returns the label of a data table. A table without a label gets its name in separate words. */
-export function labelTable(table: string): string {
+export function getDataTableLabel(table: string): string {
   return tableLabels[table] ?? splitWords(table);
 }
 
 /** Returns the label of a column. For example, "memoryGiBLow" becomes "Memory, low (GiB)". */
-export function labelColumn(column: string): string {
+export function getDataColumnLabel(column: string): string {
   const label = columnLabels[column];
   if (label) return label;
 

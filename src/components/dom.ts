@@ -2,7 +2,7 @@
 // rebuilt on every frame.
 
 /** Content that can be appended to an element. Arrays are flattened, and `false` and `undefined` are skipped. */
-export type Child = Node | string | false | undefined | readonly Child[];
+export type ElementChild = Node | string | false | undefined | readonly ElementChild[];
 
 /** A part of a page that stays in the document and is updated in place. */
 export interface LiveSection<State> {
@@ -14,7 +14,7 @@ export interface LiveSection<State> {
 export function el<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   attributes: string | Readonly<Record<string, string | false | undefined>>,
-  ...children: readonly Child[]
+  ...children: readonly ElementChild[]
 ): HTMLElementTagNameMap[Tag] {
   const element = document.createElement(tag);
   if (typeof attributes !== "string") {
@@ -25,21 +25,21 @@ export function el<Tag extends keyof HTMLElementTagNameMap>(
   return element;
 }
 
-function appendChildren(parent: Element, children: readonly Child[]): void {
+function appendChildren(parent: Element, children: readonly ElementChild[]): void {
   for (const child of children) {
     if (Array.isArray(child)) appendChildren(parent, child);
     else if (child) parent.append(child as Node | string);
   }
 }
 
-export function button(text: Child, onClick: () => void, className = ""): HTMLButtonElement {
+export function createButton(text: ElementChild, onClick: () => void, className = ""): HTMLButtonElement {
   const element = el("button", {type: "button", class: className || undefined}, text);
   element.onclick = () => void onClick(); // a property, so that `patchChildren` can copy it
   return element;
 }
 
 /** Creates a row of toggle buttons in which only the selected option is pressed. */
-export function segmentedControl<Id extends string>(
+export function createSegmentedControl<Id extends string>(
   label: string,
   options: Readonly<Partial<Record<Id, string>>>,
   selected: string | undefined,
@@ -47,7 +47,7 @@ export function segmentedControl<Id extends string>(
 ): HTMLElement {
   const buttons = (Object.entries(options) as [Id, string][]).map(([id, text]) =>
     Object.assign(
-      button(text, () => onSelect(id)),
+      createButton(text, () => onSelect(id)),
       {ariaPressed: String(id === selected), value: id}
     )
   );
@@ -62,6 +62,6 @@ export function deferred<Marked extends Element>(element: Marked, isCurrent = tr
 }
 
 /** Dims every deferred element, because the scenario has changed. */
-export function markDeferredStale(): void {
+export function markBackgroundResultsStale(): void {
   for (const element of document.querySelectorAll("[data-deferred]:not([aria-busy=true])")) element.ariaBusy = "true";
 }

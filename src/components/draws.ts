@@ -6,14 +6,14 @@ import type {PlannerQuery, PlannerQueryKind, PlannerQueryResults, QueryContext} 
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../lib/scenario/scenario.js";
 import type {SliderRange} from "../lib/scenario/slider-range.js";
-import {priceFiles} from "./prices.js";
-import {savedBook} from "./storage.js";
-import {today} from "./today.js";
+import {priceBookAttachments} from "./prices.js";
+import {readSavedPriceBook} from "./storage.js";
+import {getTodayIsoDate} from "./today.js";
 import {WorkerQueue} from "./worker-queue.js";
 
 const dataUrls = {
   catalog: FileAttachment("../data/catalog.json").href,
-  books: Object.fromEntries(Object.entries(priceFiles).map(([id, {href}]) => [id, href]))
+  books: Object.fromEntries(Object.entries(priceBookAttachments).map(([id, {href}]) => [id, href]))
 };
 
 /** Creates a queue whose worker runs the queries in src/lib/queries/protocol.ts. The worker starts on first use. */
@@ -34,13 +34,13 @@ const simulator = createWorkerQueue();
  * The scale map divides its plans between these workers. It reuses the page's workers, because each new worker has to
  * load and compile the model again.
  */
-export const mapWorkers = [forecaster, comparer] as const;
+export const scaleMapWorkers = [forecaster, comparer] as const;
 
 /**
  * Sends a query to a worker and resolves to its result. A later query on the same channel replaces one that has not
  * started, and the replaced query's promise never settles.
  */
-export function ask<S extends PlannerQueryKind>(
+export function queryWorker<S extends PlannerQueryKind>(
   queue: WorkerQueue,
   channel: string,
   input: ScenarioInput,
@@ -53,53 +53,53 @@ export function ask<S extends PlannerQueryKind>(
 }
 
 /** Requests the growth forecast of the current scenario from a worker. */
-export const forecastOf = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
-  ask(forecaster, "forecast", input, {about: "forecast", today: today()});
+export const requestForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
+  queryWorker(forecaster, "forecast", input, {about: "forecast", today: getTodayIsoDate()});
 
 /** Requests the baseline's growth forecast on a separate channel, so that it never replaces the current forecast. */
-export const baselineForecastOf = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
-  ask(forecaster, "baseline", input, {about: "forecast", today: today()});
+export const requestBaselineForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
+  queryWorker(forecaster, "baseline", input, {about: "forecast", today: getTodayIsoDate()});
 
 /**
  * Requests a forecast for an export on a separate channel, so that it never replaces the one the page is waiting for.
  */
-export const exportForecastOf = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
-  ask(forecaster, "export", input, {about: "forecast", today: today()});
+export const requestForecastForExport = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
+  queryWorker(forecaster, "export", input, {about: "forecast", today: getTodayIsoDate()});
 
 /** Requests the Overview's details. It queues the forecast first, so that the key figures and the chart never wait. */
-export async function overviewDetailsOf(input: ScenarioInput): Promise<PlannerQueryResults["overview"]> {
-  const forecast = forecastOf(input);
-  const details = ask(forecaster, "overview", input, {about: "overview", today: today()});
+export async function requestOverviewDetails(input: ScenarioInput): Promise<PlannerQueryResults["overview"]> {
+  const forecast = requestForecast(input);
+  const details = queryWorker(forecaster, "overview", input, {about: "overview", today: getTodayIsoDate()});
   return (await Promise.all([details, forecast]))[0];
 }
 
 /** Requests the scenario's payments over the planning horizon from a worker. */
-export const paymentsOf = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
-  ask(forecaster, "money", input, {about: "money", today: today()});
+export const requestPayments = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
+  queryWorker(forecaster, "money", input, {about: "money", today: getTodayIsoDate()});
 
 /** Requests the cost and blast radius of each regional layout from a worker. */
-export const layoutsOf = (input: ScenarioInput): Promise<PlannerQueryResults["layouts"]> =>
-  ask(comparer, "layouts", input, {about: "layouts", today: today()});
+export const requestLayoutComparison = (input: ScenarioInput): Promise<PlannerQueryResults["layouts"]> =>
+  queryWorker(comparer, "layouts", input, {about: "layouts", today: getTodayIsoDate()});
 
 /** Requests the intervals of a slider's range within which the number of management clusters stays the same. */
-export const designZones = (
+export const requestDesignZones = (
   input: ScenarioInput,
   kind: SliderKind,
   range: SliderRange
 ): Promise<PlannerQueryResults["zones"]> =>
-  ask(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
+  queryWorker(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
 
 /** Requests the P90 budget in USD, using the uncertainty ranges in the page's URL. */
-export const budgetOf = (input: ScenarioInput): Promise<PlannerQueryResults["budget"]> =>
-  ask(simulator, "budget", input, {about: "budget", today: today()}, readUncertaintyParameters());
+export const requestP90Budget = (input: ScenarioInput): Promise<PlannerQueryResults["budget"]> =>
+  queryWorker(simulator, "budget", input, {about: "budget", today: getTodayIsoDate()}, readUncertaintyParameters());
 
 /** Requests a simulation of how much each uncertain parameter affects the amortized monthly cost. */
-export const sensitivityOf = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>
-  ask(simulator, "outcome", input, {about: "outcome", outcome: "month"}, readUncertaintyParameters());
+export const requestCostSensitivity = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>
+  queryWorker(simulator, "outcome", input, {about: "outcome", outcome: "month"}, readUncertaintyParameters());
 
 /** Requests a simulation of the fleet's growth, using the uncertainty ranges in the page's URL. */
-export const growthRiskOf = (input: ScenarioInput): Promise<PlannerQueryResults["growth"]> =>
-  ask(simulator, "growth", input, {about: "growth", today: today()}, readUncertaintyParameters());
+export const requestGrowthRisk = (input: ScenarioInput): Promise<PlannerQueryResults["growth"]> =>
+  queryWorker(simulator, "growth", input, {about: "growth", today: getTodayIsoDate()}, readUncertaintyParameters());
 
 function readUncertaintyParameters(): string {
   const parameters = location.search.slice(1).split("&");
@@ -117,7 +117,7 @@ export function watchSimulation<S extends PlannerQueryKind>(
   return Generators.observe((notify) => {
     notify(undefined);
     const timer = setTimeout(
-      async () => notify(await ask<S>(simulator, question.about, input, question, uncertainty)),
+      async () => notify(await queryWorker<S>(simulator, question.about, input, question, uncertainty)),
       SIMULATION_DELAY_MS
     );
     return () => clearTimeout(timer);
@@ -125,7 +125,7 @@ export function watchSimulation<S extends PlannerQueryKind>(
 }
 
 function buildQueryContext(input: ScenarioInput, uncertainty: string): QueryContext {
-  const text = input.ownBook ? savedBook(input.ownBook) : "";
+  const text = input.ownBook ? readSavedPriceBook(input.ownBook) : "";
   const customBook = text && input.ownBook ? {own: {name: input.ownBook, text}} : {};
   return {input, uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};
 }

@@ -11,7 +11,7 @@ import {extractPageParameters, formatLink, withPageParameters} from "../lib/scen
 import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/text/currency.js";
 import {formatExact, formatQuantity, upperFirst} from "../lib/text/format.js";
 import {getErrorMessage} from "../lib/text/parse.js";
-import {fileName, save} from "./files.js";
+import {formatDownloadFileName, downloadFile} from "./files.js";
 
 /** Holds the page's plans by name, each with the function that explains its numbers. The main plan's name is "". */
 const registeredPlans = new Map<string, {plan: Plan; catalog: Catalog; explain: typeof explain}>();
@@ -20,14 +20,14 @@ const registeredPlans = new Map<string, {plan: Plan; catalog: Catalog; explain: 
  * Registers the plan that the page's explanations and downloads use, and returns it. On a page with several plans, a
  * named plan explains the numbers inside the element whose `data-plan` attribute has that name.
  */
-export function show(plan: Plan, catalog: Catalog, name = "", explainPath = explain): Plan {
+export function registerPagePlan(plan: Plan, catalog: Catalog, name = "", explainPath = explain): Plan {
   registeredPlans.set(name, {plan, catalog, explain: explainPath});
   if (panel.open) render();
   return plan;
 }
 
 /** Creates a button that builds a file from the page's registered plan and downloads it, or shows why that failed. */
-export function download(
+export function createPlanDownloadButton(
   title: string,
   fileKind: string,
   extension: string,
@@ -40,7 +40,7 @@ export function download(
     try {
       const query = withPageParameters(formatLink(plan.scenario, catalog), extractPageParameters(location.search));
       const link = location.origin + location.pathname + query;
-      save(fileName(fileKind, plan.scenario, extension), await buildContent(plan, catalog, link));
+      downloadFile(formatDownloadFileName(fileKind, plan.scenario, extension), await buildContent(plan, catalog, link));
       message.textContent = "";
     } catch (error) {
       message.textContent = `Download failed: ${getErrorMessage(error)}.`;
@@ -172,7 +172,7 @@ function renderOrigin({field, source = "", section, cell, ...facts}: Explanation
 
   const {kind, measuredRange, asOf, confidence, why} = facts;
   const row = sources.find(({id}) => id === source);
-  const link = html`<a href=${`${siteRoot()}pages/measurements.html#${source}`}>${row?.title ?? source}</a>`;
+  const link = html`<a href=${`${getSiteRootUrl()}pages/measurements.html#${source}`}>${row?.title ?? source}</a>`;
   const reason = why ? `. ${upperFirst(why).replace(/\.?$/, ".")}` : "";
   const details = [
     kind && (kindNames[kind] ?? kind),
@@ -186,4 +186,4 @@ function renderOrigin({field, source = "", section, cell, ...facts}: Explanation
 }
 
 /** Returns the relative URL of the site's root, which works wherever the site is hosted. */
-export const siteRoot = (): string => (location.pathname.includes("/pages/") ? "../" : "./");
+export const getSiteRootUrl = (): string => (location.pathname.includes("/pages/") ? "../" : "./");

@@ -7,17 +7,17 @@ import {decodeTextFile, findFileSizeProblem, isGzip, MAX_FILE_BYTES} from "../li
 const REVOKE_MS = 10_000;
 
 /** Downloads content as a file with the given name and MIME type. */
-export function save(name: string, content: BlobPart, type = ""): void {
+export function downloadFile(name: string, content: BlobPart, type = ""): void {
   const url = URL.createObjectURL(new Blob([content], {type}));
   html`<a href=${url} download=${name}></a>`.click();
   setTimeout(() => URL.revokeObjectURL(url), REVOKE_MS);
 }
 
 /** Creates a Download menu that contains the given download buttons. */
-export const downloads = (...files: readonly HTMLElement[]): HTMLElement => menu("Download", ...files);
+export const createDownloadMenu = (...files: readonly HTMLElement[]): HTMLElement => createDropdownMenu("Download", ...files);
 
 /** Creates a button that opens a list of commands. Escape or a click elsewhere closes it. */
-export function menu(title: string, ...commands: readonly HTMLElement[]): HTMLDetailsElement {
+export function createDropdownMenu(title: string, ...commands: readonly HTMLElement[]): HTMLDetailsElement {
   const menu = html<HTMLDetailsElement>`<details class="downloads"><summary>${title}</summary><div>${commands}</div></details>`;
   const close = (event: Event) => {
     const isEscape = event instanceof KeyboardEvent && event.key === "Escape";
@@ -33,7 +33,7 @@ export function menu(title: string, ...commands: readonly HTMLElement[]): HTMLDe
 }
 
 /** Creates a button that opens a file picker. Choosing the same file again also calls `onChoose`. */
-export function fileButton(text: string, name: string, onChoose: (file: File) => void, accept = ""): HTMLElement {
+export function createFilePickerButton(text: string, name: string, onChoose: (file: File) => void, accept = ""): HTMLElement {
   const input = html<HTMLInputElement>`<input type="file" accept=${accept || false} hidden aria-label=${name}>`;
   input.addEventListener("change", () => {
     const [file] = input.files ?? [];
@@ -44,10 +44,10 @@ export function fileButton(text: string, name: string, onChoose: (file: File) =>
 }
 
 /** This is the `accept` attribute for file pickers that import a table. */
-export const TABLE_FILES = ".csv,.tsv,.txt,.xlsx,text/csv";
+export const TABLE_FILE_TYPES = ".csv,.tsv,.txt,.xlsx,text/csv";
 
 /** Formats a download's file name from the scenario's name or size, such as "headroom-bom-300-clusters.csv". */
-export function fileName(
+export function formatDownloadFileName(
   fileKind: string,
   {name, clusters}: Pick<Scenario, "name" | "clusters">,
   extension: string
@@ -63,7 +63,7 @@ export function fileName(
 /**
  * Reads a file and decompresses it if it is gzipped. Throws if it exceeds `maxBytes`, before or after decompression.
  */
-export async function readBytes(file: File, maxBytes = MAX_FILE_BYTES): Promise<Uint8Array> {
+export async function readUploadedBytes(file: File, maxBytes = MAX_FILE_BYTES): Promise<Uint8Array> {
   assertFileSize(file.size, maxBytes);
   const bytes = new Uint8Array(await file.arrayBuffer());
   if (!isGzip(bytes)) return bytes;
@@ -80,8 +80,8 @@ export async function readBytes(file: File, maxBytes = MAX_FILE_BYTES): Promise<
 }
 
 /** Reads a file as text and decompresses it if it is gzipped. Throws if it exceeds `maxBytes`. */
-export const readText = async (file: File, maxBytes?: number): Promise<string> =>
-  decodeTextFile(await readBytes(file, maxBytes));
+export const readUploadedText = async (file: File, maxBytes?: number): Promise<string> =>
+  decodeTextFile(await readUploadedBytes(file, maxBytes));
 
 function assertFileSize(bytes: number, maxBytes: number): void {
   const problem = findFileSizeProblem(bytes, maxBytes);
@@ -89,7 +89,7 @@ function assertFileSize(bytes: number, maxBytes: number): void {
 }
 
 /** Copies text to the clipboard. Returns a confirmation message, or instructions if the browser blocks access. */
-export async function copy(text: string, subject: string): Promise<string> {
+export async function copyToClipboard(text: string, subject: string): Promise<string> {
   try {
     await navigator.clipboard.writeText(text);
     return `${subject} copied.`;
@@ -100,10 +100,10 @@ export async function copy(text: string, subject: string): Promise<string> {
 }
 
 /** Renders a code block with a Copy button. `name` is the block's accessible name. */
-export function copyable(code: string, name: string): HTMLElement {
+export function renderCopyableCode(code: string, name: string): HTMLElement {
   const status = html`<span role="status"></span>`;
   const onClick = async () => {
-    status.textContent = await copy(code, "Text");
+    status.textContent = await copyToClipboard(code, "Text");
   };
   return html`<div class="copyable"><pre tabindex="0" role="group" aria-label=${name}><code>${code}</code></pre>
     <span class="row"><button type="button" aria-label=${`Copy: ${name}`} onclick=${onClick}>Copy</button>${status}</span></div>`;

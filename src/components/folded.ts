@@ -2,20 +2,20 @@
 
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {deferred, el} from "./dom.js";
-import {type Background, followInBackground} from "./live-plan.js";
-import {isCurrent} from "./scenario.js";
+import {type BackgroundResult, watchBackgroundResult} from "./live-plan.js";
+import {isCurrentScenario} from "./scenario.js";
 
 /**
  * Yields a background result after each scenario change, but only while the `details` element with this ID is open.
  * Without `compute`, each result holds only the plan.
  */
-export function followWhileOpen<Value>(
+export function watchWhileSectionOpen<Value>(
   id: string,
   compute?: (input: ScenarioInput) => Promise<Value>
-): AsyncGenerator<Background<Value | undefined> | undefined | Promise<never>> {
-  return followInBackground(async (input) => {
+): AsyncGenerator<BackgroundResult<Value | undefined> | undefined | Promise<never>> {
+  return watchBackgroundResult(async (input) => {
     await whenOpen(document.getElementById(id) as HTMLDetailsElement);
-    return isCurrent(input) ? compute?.(input) : undefined;
+    return isCurrentScenario(input) ? compute?.(input) : undefined;
   });
 }
 
@@ -25,10 +25,10 @@ function whenOpen(details: HTMLDetailsElement): Promise<unknown> {
 }
 
 /** Renders a background result, dimmed while it is outdated, or a placeholder until there is one. */
-export function whenReady<Value>(
-  result: Background<Value> | undefined,
-  render: (result: Background<Value>) => HTMLElement
+export function renderWhenReady<Value>(
+  result: BackgroundResult<Value> | undefined,
+  render: (result: BackgroundResult<Value>) => HTMLElement
 ): HTMLElement {
   if (!result) return el("p", {class: "aside", "aria-busy": "true"}, "Calculating…");
-  return deferred(render(result), isCurrent(result.input));
+  return deferred(render(result), isCurrentScenario(result.input));
 }

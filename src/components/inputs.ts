@@ -18,7 +18,7 @@ import {formatFieldForInput, getOptionLabel} from "../lib/scenario/link.js";
 import {describeAllowedValues, parseFieldText} from "../lib/scenario/parse.js";
 import {listProviderVersionOptions} from "../lib/scenario/scenario.js";
 import {upperFirst} from "../lib/text/format.js";
-import {type Child, el} from "./dom.js";
+import {type ElementChild, el} from "./dom.js";
 
 /** A labeled control for one setting. Calling `show` updates it to match the scenario. */
 export interface FieldInput extends HTMLElement {
@@ -32,7 +32,7 @@ export type ApplyChanges = (changes: ScenarioChanges) => string;
 export const TYPING_PAUSE_MS = 500;
 
 /** Creates a checkbox, select or text box for a scenario field, depending on the field's type. */
-export function fieldInput(key: FieldKey, apply: ApplyChanges): FieldInput {
+export function createFieldInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const field: FieldDefinition = fields[key];
   if (field.type === "switch") return createCheckboxInput(key, apply);
 
@@ -41,7 +41,7 @@ export function fieldInput(key: FieldKey, apply: ApplyChanges): FieldInput {
 }
 
 /** Lays out a control with its label and its description. */
-export function labeledField(label: string, help: string, control: HTMLElement, ...below: Child[]): HTMLElement {
+export function renderLabeledField(label: string, help: string, control: HTMLElement, ...below: ElementChild[]): HTMLElement {
   control.id = getFieldElementId({label});
   control.setAttribute("aria-describedby", `${control.id}-help`);
   const description = el("small", {class: "help", id: `${control.id}-help`}, help);
@@ -49,12 +49,12 @@ export function labeledField(label: string, help: string, control: HTMLElement, 
 }
 
 /** Creates an empty element for a validation error, which screen readers announce when it gets text. */
-export const errorMessage = (): HTMLElement => el("small", {class: "message", role: "alert"});
+export const createErrorMessageElement = (): HTMLElement => el("small", {class: "message", role: "alert"});
 
 const shownOptions = new WeakMap<Element, string>();
 
 /** Fills a select or a datalist, unless it already has these options. */
-export function setOptions(list: HTMLSelectElement | HTMLDataListElement, options: readonly FormOption[]): void {
+export function setSelectOptions(list: HTMLSelectElement | HTMLDataListElement, options: readonly FormOption[]): void {
   const signature = JSON.stringify(options);
   if (shownOptions.get(list) === signature) return;
   shownOptions.set(list, signature);
@@ -70,7 +70,7 @@ export interface SelectState {
 }
 
 /** Defines a select: its label, how it reads the scenario, and which changes each option makes. */
-export interface SelectOptions {
+export interface SelectDefinition {
   readonly label: string;
   readonly help: string;
   readonly state: (context: FormContext) => SelectState;
@@ -78,10 +78,10 @@ export interface SelectOptions {
 }
 
 /** Creates a select that can set several fields at once. */
-export function selectInput({label, help, state, toChanges}: SelectOptions, apply: ApplyChanges): FieldInput {
+export function createSelectInput({label, help, state, toChanges}: SelectDefinition, apply: ApplyChanges): FieldInput {
   const select = el("select", "");
   const remark = el("small", "note");
-  const message = errorMessage();
+  const message = createErrorMessageElement();
   let current: FormContext | undefined;
 
   select.addEventListener("change", () => {
@@ -90,12 +90,12 @@ export function selectInput({label, help, state, toChanges}: SelectOptions, appl
   const show = (context: FormContext) => {
     const {options, value, note = ""} = state(context);
     current = context;
-    setOptions(select, options);
+    setSelectOptions(select, options);
     select.value = value;
     remark.textContent = note;
     message.textContent = "";
   };
-  return Object.assign(labeledField(label, help, select, remark, message), {show});
+  return Object.assign(renderLabeledField(label, help, select, remark, message), {show});
 }
 
 function createChoiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
@@ -105,7 +105,7 @@ function createChoiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
     return {options: listChoices(key, context), value: String(value)};
   };
   const toChanges = (value: string): ScenarioChanges => ({[key]: /^\d+$/.test(value) ? Number(value) : value});
-  return selectInput({label: formatFieldLabelWithUnit(field), help: field.help, state, toChanges}, apply);
+  return createSelectInput({label: formatFieldLabelWithUnit(field), help: field.help, state, toChanges}, apply);
 }
 
 /** Lists the choices of a field. While "Auto" is selected, it names what it resolves to. */
@@ -135,22 +135,22 @@ function createCheckboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const show = ({scenario}: FormContext) => {
     checkbox.checked = Boolean(scenario[key]);
   };
-  return Object.assign(labeledField(label, help, checkbox), {show});
+  return Object.assign(renderLabeledField(label, help, checkbox), {show});
 }
 
 function createTextInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const field: FieldDefinition = fields[key];
-  const {control, message, write} = typedBox(field, (value) => apply({[key]: value}));
+  const {control, message, write} = createValidatedTextBox(field, (value) => apply({[key]: value}));
   const show = ({scenario}: FormContext) => {
     const value = scenario[key];
     const isUnset = value === field.default && (value === "auto" || value === "none");
     write(isUnset ? "" : typeof value === "number" ? formatNumberCell(value) : formatFieldForInput(key, scenario));
   };
-  return Object.assign(labeledField(formatFieldLabelWithUnit(field), field.help, control, message), {show});
+  return Object.assign(renderLabeledField(formatFieldLabelWithUnit(field), field.help, control, message), {show});
 }
 
 /** A text box that validates and applies its value as the user types, with the element that shows its errors. */
-export interface TypedBox {
+export interface ValidatedTextBox {
   readonly control: HTMLInputElement;
   readonly message: HTMLElement;
   /** Shows a value, unless the user is typing or has yet to correct an error. */
@@ -163,7 +163,7 @@ export interface TypedBox {
  *
  * @param apply returns why the value was rejected, or ""
  */
-export function typedBox(field: FieldDefinition, apply: (value: unknown) => string): TypedBox {
+export function createValidatedTextBox(field: FieldDefinition, apply: (value: unknown) => string): ValidatedTextBox {
   const isCount = field.type === "number" && field.whole && field.min >= 0;
   const control = el("input", {
     type: "text",
@@ -171,7 +171,7 @@ export function typedBox(field: FieldDefinition, apply: (value: unknown) => stri
     inputmode: isCount && "numeric",
     placeholder: getPlaceholder(field)
   });
-  const message = errorMessage();
+  const message = createErrorMessageElement();
   let timer: NodeJS.Timeout | undefined;
   let isTyping = false;
   let current = "";

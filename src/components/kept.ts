@@ -5,12 +5,12 @@ type Input = HTMLElement & {value: unknown};
 let prepareUrl = (): unknown => undefined;
 
 /** Registers a callback that runs before a page parameter is written, so that an empty URL first gets its scenario. */
-export function beforeAddressChange(prepare: () => unknown): void {
+export function onBeforeUrlChange(prepare: () => unknown): void {
   prepareUrl = prepare;
 }
 
 /** Replaces all URL parameters that start with `prefix` with a query string, such as "w.nodes=500" for "w.". */
-export function setParameters(prefix: string, parameters: string): void {
+export function replaceUrlParameters(prefix: string, parameters: string): void {
   if (parameters) prepareUrl();
   const others = location.search
     .slice(1)
@@ -21,8 +21,8 @@ export function setParameters(prefix: string, parameters: string): void {
 }
 
 /** Sets one URL parameter, or removes it if the value is empty. */
-export function setParameter(name: string, value: string): void {
-  setParameters(`${name}=`, value && `${name}=${encodeURIComponent(value)}`);
+export function setUrlParameter(name: string, value: string): void {
+  replaceUrlParameters(`${name}=`, value && `${name}=${encodeURIComponent(value)}`);
 }
 
 /**
@@ -30,7 +30,7 @@ export function setParameter(name: string, value: string): void {
  * The name must start with a letter and a dot, such as "b.rate", so that it cannot clash with a scenario field. The
  * prefixes `c.`, `d.`, `g.`, `p.`, `u.` and `w.` are already in use.
  */
-export function syncWithUrl<Control extends Input>(name: string, input: Control): Control {
+export function syncInputWithUrl<Control extends Input>(name: string, input: Control): Control {
   const initial = input.value;
   const urlValue = new URLSearchParams(location.search).get(name);
   if (urlValue !== null) input.value = parseLikeInitialValue(urlValue, initial);
@@ -39,7 +39,7 @@ export function syncWithUrl<Control extends Input>(name: string, input: Control)
   for (const range of input.querySelectorAll("[type=range]"))
     range.ariaLabel = input.querySelector("label")?.textContent ?? name;
 
-  input.addEventListener("change", () => setParameter(name, input.value === initial ? "" : String(input.value)));
+  input.addEventListener("change", () => setUrlParameter(name, input.value === initial ? "" : String(input.value)));
   return input;
 }
 

@@ -6,12 +6,12 @@ import type {FailureSummary, LayoutColumn, LayoutForecasts} from "../lib/queries
 import type {OverviewDetails} from "../lib/queries/overview.js";
 import {convertDollarAmountsInText, formatMoney} from "../lib/text/currency.js";
 import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
-import {moneyDelta} from "./delta.js";
-import {type Child, deferred, el} from "./dom.js";
-import type {Background} from "./live-plan.js";
-import {meter} from "./meter.js";
-import {changeButton} from "./scenario.js";
-import {scrolling} from "./table.js";
+import {renderMoneyDelta} from "./delta.js";
+import {type ElementChild, deferred, el} from "./dom.js";
+import type {BackgroundResult} from "./live-plan.js";
+import {renderMeter} from "./meter.js";
+import {createScenarioChangeButton} from "./scenario.js";
+import {makeFocusableWhenScrollable} from "./table.js";
 
 /** A layout's icon shows at most this many regions, and this many management clusters in each. */
 const ICON_LIMITS = {regions: 4, clusters: 6};
@@ -19,26 +19,26 @@ const ICON_LIMITS = {regions: 4, clusters: 6};
 const failureColors = {down: "var(--warm)", unmanaged: "var(--tier-fleet)"};
 
 /** Renders one table row per layout, with its TCO, its blast radius and a button that switches to it. */
-export function layoutComparison({value: layouts, currency}: Background<LayoutForecasts>): HTMLElement {
+export function renderLayoutComparison({value: layouts, currency}: BackgroundResult<LayoutForecasts>): HTMLElement {
   const {columns, otherSizing, caption, faults, clusters, months} = layouts;
   const all = [...columns, otherSizing];
   const currentUsd = columns.find(({isCurrent}) => isCurrent)?.usd;
   const highestUsd = max(all, ({usd, fault, isCurrent}) => (fault && !isCurrent ? undefined : usd)) ?? 1;
   const headings = [formatTcoLabel(months), "If a management cluster fails", "If a region fails"];
 
-  const renderCost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutColumn): Child => {
+  const renderCost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutColumn): ElementChild => {
     const isCompared = !isCurrent && usd !== undefined && currentUsd !== undefined;
     const monthly = monthlyUsd === undefined ? "" : `${formatMoney(monthlyUsd, currency)}/month`;
     return [
       el("b", "", usd === undefined ? "–" : formatMoney(usd, currency)),
       " ",
       isCompared &&
-        Object.assign(moneyDelta(usd * currency.rate, currentUsd * currency.rate, currency), {
+        Object.assign(renderMoneyDelta(usd * currency.rate, currentUsd * currency.rate, currency), {
           title: "Compared with this plan"
         }),
       fault
         ? el("small", "warning", `Cannot be used: ${fault}`)
-        : meter([{share: (usd ?? 0) / highestUsd, color: isCurrent ? "var(--accent)" : "var(--tier-platform)"}]),
+        : renderMeter([{share: (usd ?? 0) / highestUsd, color: isCurrent ? "var(--accent)" : "var(--tier-platform)"}]),
       el("small", "", [monthly, buy].filter(Boolean).join(" · "))
     ];
   };
@@ -74,7 +74,7 @@ export function layoutComparison({value: layouts, currency}: Background<LayoutFo
         legendEntry("Clusters down", failureColors.down),
         legendEntry("Running but unmanaged", failureColors.unmanaged)
       ),
-      scrolling(el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)),
+      makeFocusableWhenScrollable(el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)),
       el("p", "footnote", `${caption} Blast radius is for today's fleet. ${faults}`)
     )
   );
@@ -84,19 +84,19 @@ export function layoutComparison({value: layouts, currency}: Background<LayoutFo
  * Creates a button that adds a canary management cluster and shows its price. Returns "" if the plan already has a
  * canary or the user chose an upgrade strategy.
  */
-export function canaryButton({value: {canary}, currency}: Background<OverviewDetails>): HTMLElement | string {
+export function createAddCanaryButton({value: {canary}, currency}: BackgroundResult<OverviewDetails>): HTMLElement | string {
   if (!canary) return "";
   return deferred(
-    changeButton(convertDollarAmountsInText(canary.text, currency), canary.input, "Added a canary management cluster.")
+    createScenarioChangeButton(convertDollarAmountsInText(canary.text, currency), canary.input, "Added a canary management cluster.")
   );
 }
 
-function renderBlastRadius({down, unmanaged, recoveryMinutes}: FailureSummary, clusters: number): Child {
+function renderBlastRadius({down, unmanaged, recoveryMinutes}: FailureSummary, clusters: number): ElementChild {
   const counts = [down > 0 && `${formatNumber(down)} down`, unmanaged > 0 && `${formatNumber(unmanaged)} unmanaged`];
   const recovery = recoveryMinutes > 0 && ` · RTO about ${formatDuration(recoveryMinutes)}`;
   return [
     counts.filter(Boolean).join(", ") || "No impact",
-    meter([
+    renderMeter([
       {share: down / clusters, color: failureColors.down},
       {share: unmanaged / clusters, color: failureColors.unmanaged}
     ]),
@@ -117,5 +117,5 @@ function renderIcon({regions}: LayoutColumn): HTMLElement {
 function renderSelection({isCurrent, name, changes}: LayoutColumn, isOtherSizing: boolean): HTMLElement {
   if (isCurrent) return el("span", "tag", "This plan");
   const text = isOtherSizing ? "Show design" : "Use layout";
-  return Object.assign(changeButton(text, changes, `Switched to: ${name}.`), {ariaLabel: `${text}: ${name}`});
+  return Object.assign(createScenarioChangeButton(text, changes, `Switched to: ${name}.`), {ariaLabel: `${text}: ${name}`});
 }

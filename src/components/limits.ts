@@ -5,10 +5,10 @@ import {html} from "htl";
 import {formatLimitSubject} from "../lib/catalog/vocabulary.js";
 import type {PlanLimit} from "../lib/sizing/base/limits.js";
 import {formatList, formatPercent} from "../lib/text/format.js";
-import {chart, nameAxis, nameRows} from "./chart.js";
+import {renderChart, createWrappingYAxis, computeBarChartLayout} from "./chart.js";
 
 /** Formats a limit's label, followed by the component that it applies to if there is one. */
-export const limitTitle = ({label, of}: Pick<PlanLimit, "label" | "of">): string =>
+export const formatLimitChartLabel = ({label, of}: Pick<PlanLimit, "label" | "of">): string =>
   of ? `${label} (${formatLimitSubject(of)})` : label;
 
 type LimitBar = Pick<PlanLimit, "label" | "of" | "status" | "utilisation" | "low" | "high">;
@@ -22,21 +22,21 @@ const NARROW_WIDTH_PX = 600;
  * Charts each limit's utilization as a bar, with a line for its uncertainty range. A dashed rule labeled
  * `thresholdLabel` marks `threshold`, the utilization (0 to 1) at which to act.
  */
-export function limitsChart(
+export function renderLimitUtilizationChart(
   title: string,
   limits: readonly LimitBar[],
   threshold = 1,
   thresholdLabel = ""
 ): HTMLElement {
-  const formatBarLabel = (limit: LimitBar) => `${limitTitle(limit)}, ${formatPercent(limit.utilisation)}`;
+  const formatBarLabel = (limit: LimitBar) => `${formatLimitChartLabel(limit)}, ${formatPercent(limit.utilisation)}`;
   const ruleLabel = {frameAnchor: "top", dy: -14, fill: "var(--warm)"} as const;
   const options = (width: number): Plot.PlotOptions => ({
-    ...nameRows(width, limits.map(formatBarLabel), width < NARROW_WIDTH_PX ? 42 : 26),
+    ...computeBarChartLayout(width, limits.map(formatBarLabel), width < NARROW_WIDTH_PX ? 42 : 26),
     marginTop: 20,
     marginRight: 16,
     x: {label: null, domain: [0, 100 * AXIS_MAX], clamp: true, percent: true, grid: true},
     marks: [
-      nameAxis(width),
+      createWrappingYAxis(width),
       Plot.barX(limits, {
         x: "utilisation",
         y: formatBarLabel,
@@ -51,7 +51,7 @@ export function limitsChart(
 
   const clippedRanges = limits
     .filter(({high}) => high > AXIS_MAX)
-    .map((limit) => `${limitTitle(limit)} (up to ${formatPercent(limit.high)})`);
-  const figure = chart(title, options, `Highest utilization first: ${limits.map(formatBarLabel).join("; ")}.`);
+    .map((limit) => `${formatLimitChartLabel(limit)} (up to ${formatPercent(limit.high)})`);
+  const figure = renderChart(title, options, `Highest utilization first: ${limits.map(formatBarLabel).join("; ")}.`);
   return html`<div>${figure}${clippedRanges.length ? html`<p class="aside">Ranges that extend past the chart: ${formatList(clippedRanges)}.</p>` : ""}</div>`;
 }

@@ -7,17 +7,17 @@ import type {ImportableFieldKey} from "../lib/lists/lists.js";
 import {fields} from "../lib/scenario/fields.js";
 import {upperFirst} from "../lib/text/format.js";
 import {getErrorMessage} from "../lib/text/parse.js";
-import {fileButton, readBytes, TABLE_FILES} from "./files.js";
+import {createFilePickerButton, readUploadedBytes, TABLE_FILE_TYPES} from "./files.js";
 import type {ApplyChanges, FieldInput} from "./inputs.js";
 
 /** Loads the column headings, patterns and messages that the list importers need. */
-export const listTables = (): Promise<ListImportTables> => FileAttachment("../data/lists.json").json();
+export const loadListImportTables = (): Promise<ListImportTables> => FileAttachment("../data/lists.json").json();
 
 /**
  * Adds a button to a field's input that imports its value from a file. The import message stays until the field
  * changes.
  */
-export function withListFile(
+export function addFileImportButton(
   key: ImportableFieldKey,
   text: string,
   input: FieldInput,
@@ -34,8 +34,8 @@ export function withListFile(
       ]);
       const imported = await importScenarioField(
         key,
-        async (format) => decodeTableFile(await readBytes(file), format),
-        await listTables()
+        async (format) => decodeTableFile(await readUploadedBytes(file), format),
+        await loadListImportTables()
       );
       const problem = apply(imported.input);
       if (problem) throw new Error(problem.replace(/\.$/, ""));
@@ -56,6 +56,6 @@ export function withListFile(
     input.show(context);
   };
 
-  const importButton = fileButton(text, `${fields[key].label} file`, importFile, TABLE_FILES);
+  const importButton = createFilePickerButton(text, `${fields[key].label} file`, importFile, TABLE_FILE_TYPES);
   return Object.assign(html`<div class="listed">${input}${importButton}${message}</div>`, {show});
 }

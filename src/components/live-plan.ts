@@ -7,7 +7,7 @@ import {memoize} from "../lib/engine/memoize.js";
 import {type Plan, plan} from "../lib/plan/plan.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {type Currency, getDisplayCurrency} from "../lib/text/currency.js";
-import {withPrices} from "./prices.js";
+import {loadCatalogWithPrices} from "./prices.js";
 import {observeScenario} from "./scenario.js";
 
 /** A plan, together with the input, catalog and display currency that a page needs to render it. */
@@ -20,22 +20,22 @@ export interface LivePlan {
 }
 
 /** Loads the scenario's price book and computes its plan. Results are memoized. */
-export const planLive = memoize(async (tables: Catalog, input: ScenarioInput): Promise<LivePlan> => {
-  const catalog = await withPrices(tables, input);
+export const computeLivePlan = memoize(async (tables: Catalog, input: ScenarioInput): Promise<LivePlan> => {
+  const catalog = await loadCatalogWithPrices(tables, input);
   return {input, plan: plan(input, catalog), catalog, currency: getDisplayCurrency(input)};
 });
 
 /** Returns the BOM of a plan. Pass the current plan's currency for a baseline, so that the two can be compared. */
-export const bomOf = memoize(
+export const buildLivePlanBom = memoize(
   (live: LivePlan, currency: Currency, addedPurchase?: AddedPurchase): Bom =>
     buildBom(live.plan, {currency, addedPurchase}),
   (live, {code, rate}, addedPurchase) => [live, code, rate, addedPurchase]
 );
 
 /** Yields the baseline's plan at once, and again whenever the baseline changes. */
-export function followBaseline(): AsyncGenerator<Promise<LivePlan>> {
+export function watchBaselinePlan(): AsyncGenerator<Promise<LivePlan>> {
   return observeScenario((store, notify) => {
-    const update = () => notify(planLive(store.catalog, store.baseline));
+    const update = () => notify(computeLivePlan(store.catalog, store.baseline));
     store.on("baseline", update);
     update();
   });
@@ -44,7 +44,7 @@ export function followBaseline(): AsyncGenerator<Promise<LivePlan>> {
 /**
  * A worker's result, together with the plan it was computed for. It is current if its `input` is the page's `input`.
  */
-export interface Background<Value> extends LivePlan {
+export interface BackgroundResult<Value> extends LivePlan {
   readonly value: Value;
 }
 
@@ -52,15 +52,15 @@ export interface Background<Value> extends LivePlan {
  * Yields `undefined`, and then the result of `compute` each time the scenario (or its baseline) stops changing. Unlike
  * a promise, it never blocks cells that also show live figures. Outdated results are dropped.
  */
-export function followInBackground<Value>(
+export function watchBackgroundResult<Value>(
   compute: (input: ScenarioInput) => Promise<Value>,
   source: "value" | "baseline" = "value"
-): AsyncGenerator<Background<Value> | undefined | Promise<never>> {
+): AsyncGenerator<BackgroundResult<Value> | undefined | Promise<never>> {
   return observeScenario((store, notify) => {
     const update = async () => {
       const input = store[source];
       try {
-        const [value, live] = await Promise.all([compute(input), planLive(store.catalog, input)]);
+        const [value, live] = await Promise.all([compute(input), computeLivePlan(store.catalog, input)]);
         if (input === store[source]) notify({...live, value});
       } catch (error) {
         if (input === store[source]) notify(Promise.reject(error));

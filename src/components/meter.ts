@@ -3,14 +3,14 @@
 import {el} from "./dom.js";
 
 /** One colored segment of a stacked bar. */
-export interface MeterPart {
+export interface MeterSegment {
   /** The segment's length is this fraction of the whole bar, from 0 to 1. */
   readonly share: number;
   readonly color: string;
 }
 
 /** Renders a small horizontal stacked bar. Screen readers skip it, so the cell's text must state the value. */
-export function meter(segments: readonly MeterPart[]): HTMLElement {
+export function renderMeter(segments: readonly MeterSegment[]): HTMLElement {
   const bars = segments.map(({share, color}) =>
     el("i", {style: `width: ${100 * Math.min(1, Math.max(0, share))}%; background: ${color}`})
   );

@@ -1,6 +1,6 @@
 // Redirects links to pages and sections that have moved, so that old URLs keep working.
 
-import {pageAt} from "./site-pages.js";
+import {findPageByUrl} from "./site-pages.js";
 
 /** Maps each former page under pages/ to the section that replaced it. */
 export const movedPages: Readonly<Record<string, string>> = {
@@ -53,7 +53,7 @@ const movedSections: Readonly<Record<string, string>> = {
 };
 
 /** Returns the current location of a section such as "cost#books", or the same value if the section has not moved. */
-export function sectionNow(section: string): string {
+export function resolveMovedSection(section: string): string {
   const found = Object.entries(movedSections).find(([, formerSections]) =>
     formerSections.split(" ").some((pattern) => matchesSection(pattern, section))
   );
@@ -67,30 +67,30 @@ const matchesSection = (pattern: string, section: string) =>
 const fallbackSections = {"file-": "files"};
 
 /** Returns the section to show when the plan has no element with this ID, or "" if there is no fallback. */
-export const standInFor = (id: string): string =>
+export const findFallbackSection = (id: string): string =>
   Object.entries(fallbackSections).find(([pattern]) => matchesSection(pattern, id))?.[1] ?? "";
 
 /** Returns the section that replaced a former page, or that replaced the part of the page named by `hash`. */
-export function sectionOfMovedPage(page: string, hash: string): string {
+export function resolveMovedPage(page: string, hash: string): string {
   const target = movedPages[page] ?? "";
   if (!hash) return target;
-  const moved = sectionNow(page + hash);
-  return moved === page + hash ? sectionNow(target.replace(/#.*/, "") + hash) : moved;
+  const moved = resolveMovedSection(page + hash);
+  return moved === page + hash ? resolveMovedSection(target.replace(/#.*/, "") + hash) : moved;
 }
 
 /** Returns the URL of a section, including the current scenario. `root` is the relative path to the Overview. */
-export function addressOf(section: string, root: string): string {
+export function formatSectionUrl(section: string, root: string): string {
   const [page = "", id] = section.split("#");
   return `${root}${page && `pages/${page}.html`}${location.search}#${id}`;
 }
 
 /** Redirects the browser if the section in the current URL has moved. */
-export function followSection(): void {
-  const page = pageAt(location.pathname).path.replace("pages/", "");
+export function redirectIfSectionMoved(): void {
+  const page = findPageByUrl(location.pathname).path.replace("pages/", "");
   const requested = page + location.hash;
-  const current = sectionNow(requested);
+  const current = resolveMovedSection(requested);
   if (current === requested) return;
 
   const [targetPage, section] = current.split("#");
-  location.replace(targetPage === page ? `#${section}` : addressOf(current, page ? "../" : "./"));
+  location.replace(targetPage === page ? `#${section}` : formatSectionUrl(current, page ? "../" : "./"));
 }

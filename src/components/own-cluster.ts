@@ -19,9 +19,9 @@ import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
 import {formatCount, formatList} from "../lib/text/format.js";
 import {formatTruncatedList} from "../lib/text/message-template.js";
 import {getErrorMessage} from "../lib/text/parse.js";
-import {readText} from "./files.js";
-import {type Changes, change, openScenario} from "./scenario.js";
-import {remember, remembered} from "./storage.js";
+import {readUploadedText} from "./files.js";
+import {type Changes, changeScenario, openScenario} from "./scenario.js";
+import {writeBrowserStorage, readBrowserStorage} from "./storage.js";
 
 const STORAGE_KEY = "measured";
 /**
@@ -54,8 +54,8 @@ export interface SnapshotInput extends HTMLElement {
  * anywhere on the page, and the scenario changes to match the cluster. If the URL has no plan, files that were loaded
  * earlier in the same tab set the scenario.
  */
-export function ownCluster(tables: HealthCheckData, catalog: Catalog): SnapshotInput {
-  let files: readonly NamedTextFile[] = JSON.parse(remembered(STORAGE_KEY, "sessionStorage") || "[]");
+export function createSnapshotInput(tables: HealthCheckData, catalog: Catalog): SnapshotInput {
+  let files: readonly NamedTextFile[] = JSON.parse(readBrowserStorage(STORAGE_KEY, "sessionStorage") || "[]");
   const input = html<HTMLInputElement>`<input type="file" multiple id="own-files">`;
   const status = html`<p role="status"></p>`;
   const clearButton = html<HTMLButtonElement>`<button type="button" onclick=${() => setFiles([])}>Clear files</button>`;
@@ -66,7 +66,7 @@ export function ownCluster(tables: HealthCheckData, catalog: Catalog): SnapshotI
   function setFiles(next: readonly NamedTextFile[]): void {
     files = next;
     const text = JSON.stringify(files);
-    remember(STORAGE_KEY, files.length && text.length < MAX_STORED_CHARACTERS ? text : undefined, "sessionStorage");
+    writeBrowserStorage(STORAGE_KEY, files.length && text.length < MAX_STORED_CHARACTERS ? text : undefined, "sessionStorage");
     snapshotInput.value = parseMeasurementFiles(files, tables);
     showStatus();
     applyDetectedScenario();
@@ -86,7 +86,7 @@ export function ownCluster(tables: HealthCheckData, catalog: Catalog): SnapshotI
       return;
     }
     const resets = snapshotInput.value.own && {...clusterSpecificResets, ...reduceToFirstRegion(linked)};
-    change({...resets, ...detected, ...(detected.mode && {to: undefined, growthPercent: undefined})}, message);
+    changeScenario({...resets, ...detected, ...(detected.mode && {to: undefined, growthPercent: undefined})}, message);
   }
 
   function showStatus(): void {
@@ -102,7 +102,7 @@ export function ownCluster(tables: HealthCheckData, catalog: Catalog): SnapshotI
     try {
       const readNamedFile = async (file: File) => ({
         name: file.name,
-        text: await readText(file, MAX_OBJECT_LIST_BYTES)
+        text: await readUploadedText(file, MAX_OBJECT_LIST_BYTES)
       });
       const added = await Promise.all(Array.from((await chosen) ?? [], readNamedFile));
       const isReplaced = (old: NamedTextFile) =>

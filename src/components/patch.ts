@@ -27,11 +27,11 @@ export function patchChildren(parent: Element, next: readonly Node[]): void {
  */
 function canReuse(current: Node, next: Node): boolean {
   if (current.nodeName !== next.nodeName) return false;
-  return current.nodeName !== "BUTTON" || controlName(current as HTMLElement) === controlName(next as HTMLElement);
+  return current.nodeName !== "BUTTON" || getControlIdentity(current as HTMLElement) === getControlIdentity(next as HTMLElement);
 }
 
 /** Returns the name that identifies a control across renders. */
-export function controlName(control: HTMLElement): string | null {
+export function getControlIdentity(control: HTMLElement): string | null {
   return control.id || control.getAttribute("data-explain") || control.ariaLabel || control.textContent;
 }
 
@@ -43,7 +43,7 @@ function patchNode(current: Node, next: Node): void {
   } else if (current.nodeValue !== next.nodeValue) current.nodeValue = next.nodeValue;
 }
 
-/** Copies attributes from `next`, but keeps `tabindex`, which `scrolling()` sets after layout. */
+/** Copies attributes from `next`, but keeps `tabindex`, which `makeFocusableWhenScrollable()` sets after layout. */
 function patchAttributes(current: Element, next: Element): void {
   for (const name of current.getAttributeNames())
     if (name !== "tabindex" && !next.hasAttribute(name)) current.removeAttribute(name);

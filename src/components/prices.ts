@@ -6,10 +6,10 @@ import type {Catalog} from "../lib/catalog/tables.js";
 import {memoize} from "../lib/engine/memoize.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../lib/scenario/scenario.js";
-import {savedBook} from "./storage.js";
+import {readSavedPriceBook} from "./storage.js";
 
 /** Maps each built-in price book to its JSON file. */
-export const priceFiles = {
+export const priceBookAttachments = {
   onprem: FileAttachment("../data/prices/onprem.json"),
   aws: FileAttachment("../data/prices/aws.json"),
   gcp: FileAttachment("../data/prices/gcp.json"),
@@ -19,19 +19,19 @@ export const priceFiles = {
 };
 
 /** Fetches a built-in price book, at most once per page. */
-export const priceBook = memoize((id: PriceBookId): Promise<PriceBook> => priceFiles[id].json());
+export const fetchPriceBook = memoize((id: PriceBookId): Promise<PriceBook> => priceBookAttachments[id].json());
 
 /**
  * Returns the catalog with the scenario's built-in or custom price book. It is the same object until the book changes.
  */
-export function withPrices(tables: Catalog, input: ScenarioInput): Promise<Catalog> {
-  const text = input.ownBook ? savedBook(input.ownBook) : "";
+export function loadCatalogWithPrices(tables: Catalog, input: ScenarioInput): Promise<Catalog> {
+  const text = input.ownBook ? readSavedPriceBook(input.ownBook) : "";
   return loadPricedCatalog(tables, resolvePriceBookId(input), text && (input.ownBook ?? ""), text);
 }
 
 const loadPricedCatalog = memoize(
   async (tables: Catalog, id: PriceBookId, name: string, text: string): Promise<Catalog> => {
-    const book = await priceBook(id);
+    const book = await fetchPriceBook(id);
     if (!text) return {...tables, prices: book};
     const {applyCustomPriceBookIfValid} = await import("../lib/cost/custom-price-book.js");
     return {...tables, prices: applyCustomPriceBookIfValid(text, book, name)};

@@ -4,7 +4,7 @@ import {html} from "htl";
 import {formatForecastDate} from "../lib/growth/dates.js";
 import {formatHeadroomCells, type HeadroomRow} from "../lib/growth/headroom/table.js";
 import type {Plan} from "../lib/plan/plan.js";
-import {explainableNumber, table} from "./table.js";
+import {renderExplainableNumber, renderTable} from "./table.js";
 
 /** A usage bar ends at this multiple of the usable capacity. */
 const METER_MAX = 1.7;
@@ -13,7 +13,7 @@ const METER_MAX = 1.7;
  * Renders each resource's usage and the fleet size at which it runs out. Pass the rows of `forecastHeadroom()` with
  * their end date as `until`, or the rows of `computeCurrentHeadroom()`. Rows that match `limits` link to explanations.
  */
-export function roomTable(rows: readonly HeadroomRow[], until?: string, limits: Plan["limits"] = []): HTMLElement {
+export function renderHeadroomTable(rows: readonly HeadroomRow[], until?: string, limits: Plan["limits"] = []): HTMLElement {
   const toBarWidth = (used: number, capacity: number) =>
     `${(100 * Math.min(METER_MAX, used / capacity || 0)) / METER_MAX}%`;
   const cells = rows.map((row) => {
@@ -28,7 +28,7 @@ export function roomTable(rows: readonly HeadroomRow[], until?: string, limits: 
       Resource: html`${row.name} <small>${row.note}</small>`,
       " ": html`<span class="meter" aria-hidden="true" style=${{"--full": capacityPosition}}><i class="later" style=${{width: toBarWidth(row.later ?? 0, row.capacity)}}></i><i style=${{width: toBarWidth(row.used, row.capacity)}}></i></span>`,
       "Current usage": isExplained
-        ? html`<span>${explainableNumber(row.used, `limits.${row.id}.demand`, () => used)} of ${explainableNumber(row.capacity, `limits.${row.id}.usable`, () => capacity)}</span>`
+        ? html`<span>${renderExplainableNumber(row.used, `limits.${row.id}.demand`, () => used)} of ${renderExplainableNumber(row.capacity, `limits.${row.id}.usable`, () => capacity)}</span>`
         : now,
       ...(until && {[formatForecastDate(until)]: html`<span>${later}</span>`}),
       "Runs out at": html`<b class=${runsOutDate && "soon"}>${enough}</b> <small>${runsOutDate}</small>`
@@ -38,7 +38,7 @@ export function roomTable(rows: readonly HeadroomRow[], until?: string, limits: 
   const legend = until
     ? `Dark bars show current usage and light bars show the forecast for ${formatForecastDate(until)}`
     : "Bars show current usage";
-  const element = table(`Assumes no capacity is added later. ${legend}. The line marks usable capacity.`, cells, {
+  const element = renderTable(`Assumes no capacity is added later. ${legend}. The line marks usable capacity.`, cells, {
     few: 4
   });
   element.classList.add("runs-out");

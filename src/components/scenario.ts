@@ -7,17 +7,17 @@ import type {FieldKey, ScenarioInput} from "../lib/scenario/fields.js";
 import {formatLink, type ParsedScenarioLink} from "../lib/scenario/link.js";
 import {openingScenario} from "../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../lib/scenario/scenario.js";
-import {assumptionList} from "./assumptions.js";
-import {button, el, markDeferredStale} from "./dom.js";
-import {beforeAddressChange} from "./kept.js";
-import {formatSharedAddress, readAddress, writeAddress} from "./scenario/address.js";
-import {inputBar} from "./scenario/bar.js";
-import {baselineStrip} from "./scenario/baseline-strip.js";
-import {settingsDrawer} from "./scenario/drawer.js";
-import {fileMenu, shareButton} from "./scenario/file-menu.js";
+import {renderAssumptionList} from "./assumptions.js";
+import {createButton, el, markBackgroundResultsStale} from "./dom.js";
+import {onBeforeUrlChange} from "./kept.js";
+import {formatShareUrl, readScenarioFromUrl, writeScenarioToUrl} from "./scenario/address.js";
+import {createInputBar} from "./scenario/bar.js";
+import {createBaselineStrip} from "./scenario/baseline-strip.js";
+import {createSettingsDrawer} from "./scenario/drawer.js";
+import {createFileMenu, createShareButton} from "./scenario/file-menu.js";
 import {type Changes, ScenarioStore} from "./scenario/store.js";
-import {remember} from "./storage.js";
-import {today} from "./today.js";
+import {writeBrowserStorage} from "./storage.js";
+import {getTodayIsoDate} from "./today.js";
 
 export type {Changes};
 
@@ -37,16 +37,16 @@ const pageReady = new Promise<Page>((resolve) => {
  *
  * @param fallback the scenario to use if the URL has no query
  */
-export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTMLElement & {value: ScenarioInput} {
-  const opened = readAddress(catalog, fallback);
+export function createScenarioInput(catalog: Catalog, fallback = openingScenario): HTMLElement & {value: ScenarioInput} {
+  const opened = readScenarioFromUrl(catalog, fallback);
   const store = new ScenarioStore(catalog, opened.input, opened.baseline);
-  const drawer = settingsDrawer(store);
+  const drawer = createSettingsDrawer(store);
   const linkProblems = el("div", {class: "link-message", role: "alert"});
   const root = el(
     "section",
     {class: "scenario", "aria-label": "Scenario"},
-    inputBar(store, drawer.edit, drawer.toggle),
-    baselineStrip(store),
+    createInputBar(store, drawer.edit, drawer.toggle),
+    createBaselineStrip(store),
     linkProblems
   );
 
@@ -59,7 +59,7 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
   /** Shows the problems in a link or file, with a button for each alternative interpretation. */
   function report({problems, readings = []}: ParsedScenarioLink): void {
     const offers = readings.map(({input, note, buttonLabel}) => {
-      const accept = button(buttonLabel, () => load({input, problems}, "Plan updated."));
+      const accept = createButton(buttonLabel, () => load({input, problems}, "Plan updated."));
       return el("p", "", `${note}. `, accept);
     });
     linkProblems.replaceChildren(...problems.map((problem) => el("p", "", `${problem}.`)), ...offers);
@@ -67,7 +67,7 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
   }
 
   store.on("change", () => {
-    markDeferredStale();
+    markBackgroundResultsStale();
     root.dispatchEvent(new Event("input", {bubbles: true}));
   });
   root.addEventListener("input", (event) => event.target !== root && event.stopImmediatePropagation());
@@ -75,7 +75,7 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
   listenForUndo(store);
   report(opened);
 
-  document.querySelector(".site .tools")?.append(fileMenu(store, load), shareButton(store));
+  document.querySelector(".site .tools")?.append(createFileMenu(store, load), createShareButton(store));
   document.querySelector("main")?.classList.add("has-scenario");
   document.querySelector("main")?.after(drawer.element);
   document
@@ -88,7 +88,7 @@ export function scenarioInput(catalog: Catalog, fallback = openingScenario): HTM
 }
 
 /** Applies changes to the page's scenario. If there is a message, it is shown with an Undo button. */
-export function change(changes: Changes, message = ""): void {
+export function changeScenario(changes: Changes, message = ""): void {
   page?.store.set(changes, message);
 }
 
@@ -99,17 +99,17 @@ export function openScenario(input: Changes, message: string): void {
 }
 
 /** Creates a button that applies changes to the page's scenario. */
-export function changeButton(text: string, changes: Changes, message = ""): HTMLButtonElement {
-  return button(text, () => change(changes, message));
+export function createScenarioChangeButton(text: string, changes: Changes, message = ""): HTMLButtonElement {
+  return createButton(text, () => changeScenario(changes, message));
 }
 
 /** Returns whether `input` is the scenario that the page currently holds. */
-export function isCurrent(input: ScenarioInput): boolean {
+export function isCurrentScenario(input: ScenarioInput): boolean {
   return input === page?.store.value;
 }
 
 /** Opens the input of a field. Returns false on a page without a scenario. */
-export function editField(key: FieldKey): boolean {
+export function openFieldEditor(key: FieldKey): boolean {
   page?.edit(key);
   return page !== undefined;
 }
@@ -118,7 +118,7 @@ export function editField(key: FieldKey): boolean {
  * Resolves to `value` once the scenario has stopped changing. Cells that are too slow to run on every frame depend on
  * the result, and wrap their output in `deferred()` so that it is dimmed in the meantime.
  */
-export async function debounced<Value>(value: Value): Promise<Value> {
+export async function waitUntilScenarioSettles<Value>(value: Value): Promise<Value> {
   const {store} = await pageReady;
   if (store.isSettled) return value;
   return new Promise((resolve) => {
@@ -140,19 +140,19 @@ export function observeScenario<Value>(
 }
 
 function syncStoreWithUrl(store: ScenarioStore, fallback: ScenarioInput): void {
-  const write = () => writeAddress(store);
+  const write = () => writeScenarioToUrl(store);
   store.on("settle", () => {
     write();
-    remember("last", formatLink(store.value, store.catalog));
+    writeBrowserStorage("last", formatLink(store.value, store.catalog));
   });
   store.on("baseline", write);
-  beforeAddressChange(() => location.search || write());
+  onBeforeUrlChange(() => location.search || write());
 
   addEventListener("pagehide", () => store.settle());
   // A link to another page carries the change that was made just before the click.
   document.addEventListener("click", () => store.settle(), {capture: true});
   addEventListener("popstate", () => {
-    const {input, baseline} = readAddress(store.catalog, fallback);
+    const {input, baseline} = readScenarioFromUrl(store.catalog, fallback);
     const link = (scenario: ScenarioInput) => formatLink(scenario, store.catalog);
     if (link(input) !== link(store.value)) store.replace(input);
     if (link(baseline) !== link(store.baseline)) store.setBaseline(baseline);
@@ -174,11 +174,11 @@ function listenForUndo(store: ScenarioStore): void {
 function createToast(store: ScenarioStore): HTMLElement {
   const element = el("p", {class: "toast", role: "status"});
   const undo = Object.assign(
-    button("Undo", () => store.undo()),
+    createButton("Undo", () => store.undo()),
     {title: "Undo (Ctrl+Z)"}
   );
   const dismiss = Object.assign(
-    button("×", () => element.replaceChildren(), "quiet"),
+    createButton("×", () => element.replaceChildren(), "quiet"),
     {ariaLabel: "Dismiss"}
   );
   store.on("message", (text, canUndo) => {
@@ -209,8 +209,8 @@ function createHeadingAnnouncer(): HTMLElement {
 function createPrintedInputs(store: ScenarioStore): HTMLElement {
   const element = el("div", "printed-inputs print-only");
   addEventListener("beforeprint", () => {
-    const assumptions = listAssumptions(completeScenario(store.value, store.catalog), store.catalog, today());
-    element.replaceChildren(assumptionList(assumptions, [`Data version: ${store.catalog.version}.`]));
+    const assumptions = listAssumptions(completeScenario(store.value, store.catalog), store.catalog, getTodayIsoDate());
+    element.replaceChildren(renderAssumptionList(assumptions, [`Data version: ${store.catalog.version}.`]));
   });
   return element;
 }
@@ -219,7 +219,7 @@ function createPrintedInputs(store: ScenarioStore): HTMLElement {
 function createPrintedLink(store: ScenarioStore): HTMLElement {
   const element = el("p", "permalink print-only");
   const show = () => {
-    const address = formatSharedAddress(store);
+    const address = formatShareUrl(store);
     const date = new Date().toLocaleDateString("en-US", {dateStyle: "long"});
     element.replaceChildren(`Printed ${date}. Open this plan: `, el("a", {href: address}, address));
   };

@@ -4,8 +4,8 @@ import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
 import type {SearchEntry, SearchIndex} from "../data/search-index.js";
 import {createSearchFunction} from "../lib/text/search.js";
-import {siteRoot} from "./explain.js";
-import {editField} from "./scenario.js";
+import {getSiteRootUrl} from "./explain.js";
+import {openFieldEditor} from "./scenario.js";
 
 const MAX_RESULTS = 8;
 
@@ -27,7 +27,7 @@ dialog.addEventListener("keydown", (event) => {
 });
 
 /** Opens the search dialog and loads the search index. */
-export async function openSearch(): Promise<void> {
+export async function openSearchDialog(): Promise<void> {
   document.getElementById("observablehq-main")?.append(dialog);
   dialog.showModal();
   const {entries, ...vocabulary}: SearchIndex = await FileAttachment("../data/search.json").json();
@@ -43,9 +43,9 @@ function showResults(): void {
 
 function renderResult({title, note, place, address, field}: SearchEntry): HTMLElement {
   const open = (event: Event) => {
-    if (field && !editField(field)) return;
+    if (field && !openFieldEditor(field)) return;
     if (field) event.preventDefault();
     dialog.close();
   };
-  return html`<li><a href=${siteRoot() + address} onclick=${open}>${title}<small>${[title.startsWith(place) ? "" : place, note].filter(Boolean).join(" · ")}</small></a></li>`;
+  return html`<li><a href=${getSiteRootUrl() + address} onclick=${open}>${title}<small>${[title.startsWith(place) ? "" : place, note].filter(Boolean).join(" · ")}</small></a></li>`;
 }

@@ -62,7 +62,7 @@ export const sitePages: readonly SitePage[] = [
 ];
 
 /** Returns the page at a URL path such as "/headroom/pages/limits.html", or the Overview if no page matches. */
-export function pageAt(address: string): SitePage {
+export function findPageByUrl(address: string): SitePage {
   const [home, ...others] = sitePages;
   const found = others.find(({path}) => new RegExp(`/${path}(\\.html)?$`).test(address)) ?? home;
   if (!found) throw new Error("a site without pages");

@@ -2,7 +2,7 @@
 // the focus and reports data that failed to load.
 
 import {insertNonBreakingCharacters} from "../lib/text/unbroken.js";
-import {controlName} from "./patch.js";
+import {getControlIdentity} from "./patch.js";
 
 const FOLLOW_HASH_MS = 10_000;
 
@@ -17,7 +17,7 @@ function carryQuery({target}: Event): void {
 for (const event of ["pointerdown", "focusin", "click"]) document.addEventListener(event, carryQuery, {capture: true});
 
 async function search(): Promise<void> {
-  const {openSearch} = await import("./search.js");
+  const {openSearchDialog: openSearch} = await import("./search.js");
   openSearch();
 }
 
@@ -35,7 +35,7 @@ addEventListener("keydown", (event) => {
  */
 async function goToHash(): Promise<void> {
   const [section = "", id = section] = decodeURIComponent(location.hash.slice(1)).split(":");
-  const {standInFor} = await import("./moved.js");
+  const {findFallbackSection: standInFor} = await import("./moved.js");
   const target = document.getElementById(id) ?? document.getElementById(standInFor(section) || section);
   if (target) target.hidden = false;
   for (let ancestor: Element | null = target; ancestor; ancestor = ancestor.parentElement)
@@ -45,7 +45,7 @@ async function goToHash(): Promise<void> {
 
 addEventListener("hashchange", goToHash);
 if (location.hash) {
-  import("./moved.js").then(({followSection}) => followSection());
+  import("./moved.js").then(({redirectIfSectionMoved: followSection}) => followSection());
   const observer = new MutationObserver(goToHash); // Cells render after the page has loaded.
   observer.observe(document.body, {childList: true, subtree: true});
   const stop = () => observer.disconnect();
@@ -75,9 +75,9 @@ document.addEventListener("focusin", ({target}) => {
 new MutationObserver(() => {
   if (!focused || focused.isConnected || document.activeElement !== document.body) return;
   const {tagName} = focused;
-  const name = controlName(focused);
+  const name = getControlIdentity(focused);
   const next = [...document.querySelectorAll<HTMLElement>(`#observablehq-main ${tagName}`)].find(
-    (control) => controlName(control) === name
+    (control) => getControlIdentity(control) === name
   );
   next?.focus({preventScroll: true});
 }).observe(document.body, {childList: true, subtree: true});

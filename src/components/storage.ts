@@ -15,7 +15,7 @@ import {formatLink} from "../lib/scenario/link.js";
 type StorageKind = "localStorage" | "sessionStorage";
 
 /** Reads text from local or session storage. Returns "" if the key is missing or storage is unavailable. */
-export function remembered(key: string, storage: StorageKind = "localStorage"): string {
+export function readBrowserStorage(key: string, storage: StorageKind = "localStorage"): string {
   try {
     return window[storage].getItem(`headroom.${key}`) ?? "";
   } catch {
@@ -26,7 +26,7 @@ export function remembered(key: string, storage: StorageKind = "localStorage"): 
 /**
  * Writes text to local or session storage, or removes the key if `text` is `undefined`. Returns whether it succeeded.
  */
-export function remember(key: string, text: string | undefined, storage: StorageKind = "localStorage"): boolean {
+export function writeBrowserStorage(key: string, text: string | undefined, storage: StorageKind = "localStorage"): boolean {
   try {
     if (text === undefined) window[storage].removeItem(`headroom.${key}`);
     else window[storage].setItem(`headroom.${key}`, text);
@@ -37,14 +37,14 @@ export function remember(key: string, text: string | undefined, storage: Storage
 }
 
 /** Returns the text of a custom price book in browser storage, or "" if there is none with that name. */
-export const savedBook = (name: string): string => remembered(`book.${name}`);
+export const readSavedPriceBook = (name: string): string => readBrowserStorage(`book.${name}`);
 
 /** Removes a custom price book from browser storage, and returns whether it succeeded. */
-export const deleteBook = (name: string): boolean => remember(`book.${name}`, undefined);
+export const deleteSavedPriceBook = (name: string): boolean => writeBrowserStorage(`book.${name}`, undefined);
 
 /** Saves a custom price book in browser storage. Throws if storage is blocked or full. */
-export function saveBook(name: string, text: string): void {
-  if (!remember(`book.${name}`, text))
+export function savePriceBook(name: string, text: string): void {
+  if (!writeBrowserStorage(`book.${name}`, text))
     throw new Error(
       "browser storage is full or blocked. Allow this site to store data, or import a smaller price book"
     );
@@ -55,15 +55,15 @@ const SCENARIOS_KEY = "saved";
 const BACKUP_KEY = "saved.unread";
 
 /** Reads the list of saved scenarios from browser storage. */
-export function savedScenarios(): SavedScenarios {
-  return parseSavedScenarios(remembered(SCENARIOS_KEY));
+export function readSavedScenarios(): SavedScenarios {
+  return parseSavedScenarios(readBrowserStorage(SCENARIOS_KEY));
 }
 
 /** Replaces the list of saved scenarios in browser storage. Throws if storage is blocked or full. */
-export function saveScenarios(saved: SavedScenarios): void {
-  const before = remembered(SCENARIOS_KEY);
-  const isSafe = !parseSavedScenarios(before).problem || remember(BACKUP_KEY, before);
-  if (!isSafe || !remember(SCENARIOS_KEY, serializeSavedScenarios(saved)))
+export function writeSavedScenarios(saved: SavedScenarios): void {
+  const before = readBrowserStorage(SCENARIOS_KEY);
+  const isSafe = !parseSavedScenarios(before).problem || writeBrowserStorage(BACKUP_KEY, before);
+  if (!isSafe || !writeBrowserStorage(SCENARIOS_KEY, serializeSavedScenarios(saved)))
     throw new Error(
       "browser storage is full or blocked. Allow this site to store data, or save the scenario as a file"
     );
@@ -74,10 +74,10 @@ export function saveScenarios(saved: SavedScenarios): void {
  *
  * @throws Error if storage is blocked or full, or if the list already has the maximum number of scenarios
  */
-export function saveScenario(input: ScenarioInput, catalog: Catalog): string {
+export function saveScenarioInBrowser(input: ScenarioInput, catalog: Catalog): string {
   const name = formatScenarioName(plan(input, catalog));
   const query = formatLink(input, catalog);
-  const next = addSavedScenario(savedScenarios(), {name, query});
-  saveScenarios(next);
+  const next = addSavedScenario(readSavedScenarios(), {name, query});
+  writeSavedScenarios(next);
   return next.scenarios.findLast((saved) => saved.query === query)?.name ?? name;
 }

@@ -9,7 +9,7 @@ const TITLE_HEIGHT_PX = 32;
 /**
  * Serializes a chart as standalone SVG for slides, with its title and the page's colors, fonts and background inlined.
  */
-export function svgFile(chart: SVGSVGElement, title: string): string {
+export function serializeChartAsSvg(chart: SVGSVGElement, title: string): string {
   const copy = chart.cloneNode(true) as SVGSVGElement;
   const copies = [copy, ...copy.querySelectorAll<SVGElement>("*")];
   for (const [index, original] of [chart, ...chart.querySelectorAll("*")].entries()) {

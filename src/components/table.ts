@@ -9,7 +9,7 @@ import {formatNumber} from "../lib/text/format.js";
  * Renders a number as a button that opens its explanation, or "–" if there is no value. `path` is the number's location
  * in the plan, such as "totals.vcpu.plan".
  */
-export function explainableNumber(
+export function renderExplainableNumber(
   value: number | null | undefined,
   path: string,
   format = formatNumber
@@ -28,14 +28,14 @@ export function explainableNumber(
  * Renders a range's planned value as a button that opens its explanation. `path` locates the range, as in
  * "totals.vcpu".
  */
-export const explainableRange = (
+export const renderExplainableRange = (
   range: Range | undefined,
   path: string,
   format?: (value: number) => string
-): HTMLElement | string => explainableNumber(range?.plan, `${path}.plan`, format);
+): HTMLElement | string => renderExplainableNumber(range?.plan, `${path}.plan`, format);
 
 /** Formats a USD amount rounded to whole dollars, without a currency symbol. */
-export const wholeUsd = (usd: number): string => formatNumber(Math.round(usd));
+export const formatWholeDollars = (usd: number): string => formatNumber(Math.round(usd));
 
 type Cell = Node | string | number | undefined;
 type Row = Readonly<Record<string, Cell>>;
@@ -43,14 +43,14 @@ type Row = Readonly<Record<string, Cell>>;
 /**
  * Builds a table row from the column definitions that the exports also use. An explainable range of zero shows a dash.
  */
-export function cellsOf<Item>(columns: ColumnDefinitions<Item>, row: Item): Row {
+export function buildTableRow<Item>(columns: ColumnDefinitions<Item>, row: Item): Row {
   const cells = Object.entries(keyColumnsByTitle(columns, "title")).map(([title, column]) => {
     const {path, write = formatNumber} = column;
     const value = column(row);
     const cell = toPlannedCell(value);
     if (!path) return [title, typeof cell === "number" ? write(cell) : String(cell ?? "")];
     const shown = typeof cell === "number" && (cell || !isRangeCell(value)) ? cell : null;
-    return [title, explainableNumber(shown, isRangeCell(value) ? `${path(row)}.plan` : path(row), write)];
+    return [title, renderExplainableNumber(shown, isRangeCell(value) ? `${path(row)}.plan` : path(row), write)];
   });
   return Object.fromEntries(cells);
 }
@@ -69,7 +69,7 @@ interface TableOptions {
  * Renders objects as a table with one column per key. Numeric columns are right-aligned and empty columns are omitted.
  * If there are no rows, it returns a hidden element.
  */
-export function table(
+export function renderTable(
   caption: string,
   rows: readonly Row[],
   {total, few = 12, id, ids, hideCaption = false}: TableOptions = {}
@@ -109,8 +109,8 @@ export function table(
   if (total) element.createTFoot().append(...totals.map((row) => renderRow(row)));
   element.style.setProperty("--columns", String(columns.length));
 
-  return scrolling(
-    html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${element}${collapseAfter(bodyRows, few)}</div>`
+  return makeFocusableWhenScrollable(
+    html`<div class=${columns.length > 2 ? "table stacks" : "table"} role="region" aria-label=${caption} id=${id ?? false}>${element}${collapseWithShowAllButton(bodyRows, few)}</div>`
   );
 }
 
@@ -122,7 +122,7 @@ const overflowObserver = new ResizeObserver((entries) => {
 });
 
 /** Makes a container focusable only while it overflows horizontally, so that keyboard users can scroll it. */
-export function scrolling(box: HTMLElement): HTMLElement {
+export function makeFocusableWhenScrollable(box: HTMLElement): HTMLElement {
   overflowObserver.unobserve(box); // Observing the container again forces a new check.
   overflowObserver.observe(box);
   return box;
@@ -132,7 +132,7 @@ export function scrolling(box: HTMLElement): HTMLElement {
  * Hides the items after the first `visibleCount`, and returns a "Show all" button that reveals them. It hides nothing
  * and returns "" if there are at most two more items.
  */
-export function collapseAfter(items: readonly HTMLElement[], visibleCount: number): HTMLElement | string {
+export function collapseWithShowAllButton(items: readonly HTMLElement[], visibleCount: number): HTMLElement | string {
   const hiddenItems = items.length > visibleCount + 2 ? items.slice(visibleCount) : [];
   if (!hiddenItems.length) return "";
 

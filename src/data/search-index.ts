@@ -3,7 +3,7 @@
 import {readFileSync} from "node:fs";
 import {csvParse} from "d3-dsv";
 import {parse} from "yaml";
-import {sectionNow} from "../components/moved.js";
+import {resolveMovedSection} from "../components/moved.js";
 import {sitePages} from "../components/site-pages.js";
 import type {CatalogBundle} from "../lib/catalog/load.js";
 import {demandFigures} from "../lib/catalog/vocabulary.js";
@@ -45,7 +45,7 @@ type EntryLocation = Pick<SearchEntry, "place" | "address">;
 
 /** Returns the page title and URL of a section such as "cost#books" or "index", following it if it has moved. */
 function locateSection(section: string, row = ""): EntryLocation {
-  const [name, id = ""] = sectionNow(section.replace(/^index/, "")).split("#");
+  const [name, id = ""] = resolveMovedSection(section.replace(/^index/, "")).split("#");
   const page = sitePages.find(({path}) => getPageName(path) === (name || "index"));
   if (!page) throw new Error(`search: no page found for ${section}`);
   return {place: page.title, address: `${page.path && `${page.path}.html`}${id && `#${id}`}${row && `:${row}`}`};

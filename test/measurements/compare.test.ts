@@ -202,7 +202,7 @@ describe("benchmark summary text", () => {
       {checks: "shown", within: null}
     ] as const;
     expect(summarizeEvidenceCounts(rows, catalog)).toBe(
-      "1 of 2 measurements fall within the model's predicted range. This count excludes 1 with no predicted range, 1 used to calibrate the model and 1 shown only for reference."
+      "1 of 2 measurements fall within the model's predicted range. Other measurements are not scored: 1 has no predicted range, 1 was used to calibrate the model and 1 is only for reference."
     );
   });
 

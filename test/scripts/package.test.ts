@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {documentedIn, typeOf} from "../../scripts/library-types.js";
+import {extractDocumentedExports, convertJsonSchemaToType} from "../../scripts/library-types.js";
 
 describe("library type declarations", () => {
   test("convert a JSON Schema to a TypeScript type", () => {
@@ -14,7 +14,7 @@ describe("library type declarations", () => {
       },
       required: ["a"]
     };
-    expect(typeOf(schema)).toMatchInlineSnapshot(`
+    expect(convertJsonSchemaToType(schema)).toMatchInlineSnapshot(`
     "{
       /** How many */
       readonly a: number;
@@ -27,7 +27,7 @@ describe("library type declarations", () => {
   });
 
   test("reject a schema without a type", () => {
-    expect(() => typeOf({})).toThrow("no type for {}");
+    expect(() => convertJsonSchemaToType({})).toThrow("no type for {}");
   });
 
   test("list documented exports as signatures without function bodies", () => {
@@ -44,7 +44,7 @@ function other() {
 export function take(options: Options = {}): void {
 }
 `;
-    expect(documentedIn(source).map(({comment, code}) => [comment, code])).toEqual([
+    expect(extractDocumentedExports(source).map(({comment, code}) => [comment, code])).toEqual([
       ["/** Adds. */", "function add(a: number, {b}: Options = {}): number;"],
       ["/** Takes what there is. */", "function take(options?: Options): void;"]
     ]);

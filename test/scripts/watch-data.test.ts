@@ -1,7 +1,7 @@
 import {mkdirSync, renameSync, statSync, utimesSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {describe, expect, test, vi} from "vitest";
-import {watchData} from "../../scripts/framework.js";
+import {watchDataTables} from "../../scripts/framework.js";
 import {tempDirForTest} from "../temporary.js";
 
 describe("the data file watcher", () => {
@@ -15,7 +15,7 @@ describe("the data file watcher", () => {
       writeFileSync(file, "");
       utimesSync(file, 0, 0);
     }
-    const watchers = watchData([join(root, "data")], join(root, "loaders"));
+    const watchers = watchDataTables([join(root, "data")], join(root, "loaders"));
     const replace = () => {
       writeFileSync(`${root}/new`, "id\n");
       renameSync(`${root}/new`, table);

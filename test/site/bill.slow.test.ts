@@ -57,7 +57,7 @@ describe("BOM page downloads", () => {
     const shown = await tableRows(page.locator("#requirements table"));
 
     for (const [heading, column] of [
-      ["Total Kubernetes nodes", "nodes"],
+      ["Total nodes", "nodes"],
       ["vCPU per node", "vcpu_per_unit"],
       ["RAM per node (GiB)", "memory_gib_per_unit"],
       ["Required vCPU", "vcpu_total"],

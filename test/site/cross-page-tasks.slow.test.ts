@@ -56,7 +56,7 @@ describe("tasks across pages", () => {
     // Each cluster needs 36 vCPU.
     await expect.poll(() => row.textContent()).toContain("an increase to 108 vCPU");
     await enter(page, name, "350");
-    await expect.poll(() => row.textContent()).toContain("until 10 clusters share this quota");
+    await expect.poll(() => row.textContent()).toContain("The quota runs out at 10 clusters");
     await inAddress(page).toMatchObject({quota: "azure/vcpu:350"});
     await enter(page, name, "");
     await expect.poll(() => row.textContent()).toContain("Ask Azure");

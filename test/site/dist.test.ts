@@ -1,7 +1,7 @@
 import {existsSync, readdirSync, readFileSync, statSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {describe, expect, inject, test} from "vitest";
-import {movedPages, sectionNow, sectionOfMovedPage} from "../../src/components/moved.js";
+import {movedPages, resolveMovedSection, resolveMovedPage} from "../../src/components/moved.js";
 import {paths} from "./browser.js";
 
 const distFolder = inject("dist");
@@ -45,7 +45,7 @@ describe("the built site", () => {
     const sections = readFileSync("test/released/anchors.txt", "utf8").trim().split("\n");
     const missing = sections.filter((section) => {
       const [page = "", id] = section.split("#");
-      const [name, now] = (page in movedPages ? sectionOfMovedPage(page, `#${id}`) : sectionNow(section)).split("#");
+      const [name, now] = (page in movedPages ? resolveMovedPage(page, `#${id}`) : resolveMovedSection(section)).split("#");
       const pageFile = name ? `src/pages/${name}.md` : "src/index.md";
       const source = readFileSync(componentOfSection[`${name}#${now}`] ?? pageFile, "utf8");
       return !source.includes(`id="${now}"`) && !source.includes(`id: "${now}"`);
@@ -55,7 +55,7 @@ describe("the built site", () => {
 
   test("redirects sections of the former Forecast page to Limits, Cost and the Overview", () => {
     const hashes = ["", "#limits", "#purchases", "#fleet", "#cost", "#payments", "#steps", "#notices"];
-    expect(hashes.map((hash) => sectionOfMovedPage("growth", hash))).toEqual([
+    expect(hashes.map((hash) => resolveMovedPage("growth", hash))).toEqual([
       "limits#forecast",
       "limits#limits",
       "limits#purchases",
@@ -76,7 +76,7 @@ describe("the built site", () => {
       "verification#query-a",
       "measurements#about-a"
     ];
-    expect(rows.map(sectionNow)).toEqual([
+    expect(rows.map(resolveMovedSection)).toEqual([
       "configuration#troubleshooting",
       "configuration#troubleshooting",
       "configuration#files",

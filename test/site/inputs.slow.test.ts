@@ -58,7 +58,7 @@ describe("the Settings drawer", () => {
     await inAddress(page).toEqual({platform: "nkp", edition: "ultimate", hostedControlPlanes: "kamaji"});
     expect(await combobox(page, "NKP edition").isVisible()).toBe(false);
     await combobox(page, "Platform").selectOption("NKP (auto)");
-    await combobox(page, "Control plane type").selectOption("Machines in each cluster");
+    await combobox(page, "Control plane type").selectOption("Self-managed (control plane machines)");
 
     await enter(page, "vCPU", "64");
     await enter(page, "RAM (GiB)", "256 GiB");
@@ -147,7 +147,7 @@ describe("the Settings drawer", () => {
   test("accepts typed host rows and imports cluster, host and milestone files", async () => {
     const {page, problems} = await visit("?clusters=60&mode=milestones");
     await openDrawer(page, "Hosts and prices");
-    await button(page, "Add host size").click();
+    await button(page, "Add host type").click();
     await typeCells(page, "4", "16", "64", "", "60%");
     await inAddress(page).toHaveProperty("ownHosts", "hosts:4,cores:16,memoryGiB:64,usedPercent:60");
 
@@ -164,7 +164,7 @@ describe("the Settings drawer", () => {
       ownHosts: expect.stringContaining("hosts2:1,cores2:24,memoryGiB2:256"),
       classes: expect.stringMatching(/^cluster-1:1:3:4:1,/)
     });
-    expect(await box(page, "Host size 2: Cores per host").inputValue()).toBe("24");
+    expect(await box(page, "Host type 2: Cores per host").inputValue()).toBe("24");
     expect(problems).toEqual([]);
   });
 });

@@ -85,12 +85,12 @@ describe("the Overview", () => {
     const {page} = await visit("?clusters=900&regions=us,eu,apac&layout=multi");
     await page.locator(".region .fleet").first().click();
     expect(await textOf(page, ".blast-radius")).toMatch(
-      /^If region us fails: 300 clusters down, 600 running but unmanaged/
+      /^If us fails: 300 clusters down, 600 running but unmanaged/
     );
     expect(await page.locator(".region .tag").allTextContents()).toEqual(["Down", "Unmanaged", "Unmanaged"]);
 
     await page.getByRole("button", {name: "eu: show blast radius"}).press("Enter");
-    expect(await textOf(page, ".blast-radius")).toBe("If region eu fails: 300 clusters down (33% of the fleet).");
+    expect(await textOf(page, ".blast-radius")).toBe("If eu fails: 300 clusters down (33% of the fleet).");
     await page.keyboard.press("Enter");
     expect(await page.locator(".region .tag").count()).toBe(0);
   });

@@ -144,13 +144,13 @@ describe("the Health check page", () => {
     const showAndCloseSample = async () => {
       const before = await state();
       await page.getByRole("button", {name: "Show sample result"}).click();
-      await expect.poll(() => readHeadline(page)).toMatch(/^Sample: /);
+      await expect.poll(() => readHeadline(page)).toMatch(/^Example: /);
       await expect.poll(() => page.locator(".review").count()).toBe(5);
       expect(await findAxeViolations(page)).toEqual([]);
       expect(await page.locator("#sample").textContent()).toContain("synthetic");
       expect(await page.locator(".scenario").isVisible()).toBe(false);
       await page.getByRole("button", {name: "Close sample"}).click();
-      await expect.poll(() => readHeadline(page)).not.toMatch(/^Sample: /);
+      await expect.poll(() => readHeadline(page)).not.toMatch(/^Example: /);
       expect(await state()).toBe(before);
     };
 

@@ -9,9 +9,9 @@ import type {Plan} from "../../lib/plan/plan.js";
 import {groupIdenticalBillLines} from "../../lib/plan/roll-up.js";
 import {pickColumns} from "../../lib/text/columns.js";
 import {formatList, formatRoundedNumber} from "../../lib/text/format.js";
-import {chart, nameAxis, nameRows} from "../chart.js";
+import {renderChart, createWrappingYAxis, computeBarChartLayout} from "../chart.js";
 import {deferred, el} from "../dom.js";
-import {cellsOf, explainableNumber, explainableRange, table} from "../table.js";
+import {buildTableRow, renderExplainableNumber, renderExplainableRange, renderTable} from "../table.js";
 
 const categoryNames = {
   "control-plane": "Control plane",
@@ -23,7 +23,7 @@ const categoryNames = {
 
 const UNUSED = "Spare (includes N+1 and headroom)";
 
-export function resourceUse(plan: Plan): HTMLElement {
+export function componentResourceUseSection(plan: Plan): HTMLElement {
   return deferred(el("div", "two", el("div", "", vcpuChart(plan)), el("div", "", componentTable(plan))));
 }
 
@@ -39,10 +39,10 @@ function vcpuChart({platform, bought}: Plan): HTMLElement {
   const names = categories.map(({name}) => name);
   const fill = ({name}: {readonly name: string}) => (name === UNUSED ? "var(--line)" : "var(--accent)");
   const options = (width: number): Plot.PlotOptions => ({
-    ...nameRows(width, names),
+    ...computeBarChartLayout(width, names),
     x: {label: null, grid: true},
     marks: [
-      nameAxis(width),
+      createWrappingYAxis(width),
       Plot.barX(categories, {x: "vcpu", y: "name", fill, stroke: "var(--edge)"}),
       Plot.text(categories, {
         x: "vcpu",
@@ -54,45 +54,45 @@ function vcpuChart({platform, bought}: Plan): HTMLElement {
     ]
   });
   const description = `${formatList(categories.map(({name, vcpu}) => `${name} ${formatRoundedNumber(vcpu)} vCPU`))}.`;
-  return chart("Management cluster vCPU by category", options, description);
+  return renderChart("Management cluster vCPU by category", options, description);
 }
 
 function componentTable({platform}: Plan): HTMLElement {
   const rows = (platform?.parts ?? []).map(({id, name, group, vcpu, memoryGiB}) => ({
     Component: name,
     Category: categoryNames[group],
-    vCPU: explainableRange(vcpu, `platform.parts.${id}.vcpu`, formatRoundedNumber),
-    "RAM (GiB)": explainableRange(
+    vCPU: renderExplainableRange(vcpu, `platform.parts.${id}.vcpu`, formatRoundedNumber),
+    "RAM (GiB)": renderExplainableRange(
       memoryGiB.plan ? memoryGiB : undefined,
       `platform.parts.${id}.memoryGiB`,
       formatRoundedNumber
     )
   }));
-  return table("Estimated vCPU and RAM per component, totaled across all management clusters", rows, {few: 6});
+  return renderTable("Estimated vCPU and RAM per component, totaled across all management clusters", rows, {few: 6});
 }
 
-export function requirementsTable(plan: Plan): HTMLElement {
+export function minimumRequirementsTable(plan: Plan): HTMLElement {
   const columns = pickColumns(
     buildDetailedBomColumns(plan),
     "component region nodes vcpu_per_unit memory_gib_per_unit vcpu_total memory_gib_total buy disk_of_each"
   );
   const rows = groupIdenticalBillLines(plan)
     .filter(({line}) => !line.objectTB)
-    .map((row) => ({...cellsOf(columns, row), Component: getRoleDisplayName(row.line.role)}));
+    .map((row) => ({...buildTableRow(columns, row), Component: getRoleDisplayName(row.line.role)}));
   const total = {
     Component: "Total",
-    [columns.vcpu_total?.title ?? ""]: explainableRange(plan.totals.vcpu, "totals.vcpu"),
-    [columns.memory_gib_total?.title ?? ""]: explainableRange(plan.totals.memoryGiB, "totals.memoryGiB")
+    [columns.vcpu_total?.title ?? ""]: renderExplainableRange(plan.totals.vcpu, "totals.vcpu"),
+    [columns.memory_gib_total?.title ?? ""]: renderExplainableRange(plan.totals.memoryGiB, "totals.memoryGiB")
   };
   return deferred(
-    table("Today's requirements per component, before they are rounded up to the VM sizes in the BOM", rows, {total})
+    renderTable("Today's requirements per component, before they are rounded up to the VM sizes in the BOM", rows, {total})
   );
 }
 
-export function regionTable({management}: Plan): HTMLElement {
+export function fleetByRegionTable({management}: Plan): HTMLElement {
   const rows = management.regions.map((region, index) => {
     const figure = (key: "managementClusters" | "workloadClusters" | "machines") =>
-      explainableNumber(region[key], `management.regions.${index}.${key}`);
+      renderExplainableNumber(region[key], `management.regions.${index}.${key}`);
     return {
       Region: region.name,
       "Management clusters": figure("managementClusters"),
@@ -101,5 +101,5 @@ export function regionTable({management}: Plan): HTMLElement {
       "Managed from": region.managedFrom
     };
   });
-  return deferred(table("Fleet by region", rows, {hideCaption: true}));
+  return deferred(renderTable("Fleet by region", rows, {hideCaption: true}));
 }

@@ -4,28 +4,28 @@ import {explainWithBom} from "../../lib/bom/explain.js";
 import {checkExistingHostFit, describeExistingHostFit} from "../../lib/cost/existing-hosts.js";
 import {describeDefaultedPriceRegions} from "../../lib/cost/notices.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {bomFootnote, bomTable, groupingNames} from "../bom-table.js";
-import {el, segmentedControl} from "../dom.js";
-import {show} from "../explain.js";
-import {dimUntilCurrent} from "./headline.js";
-import {type ShownBom, select} from "./selection.js";
+import {renderBomFootnote, renderBomTable, bomGroupingLabels} from "../bom-table.js";
+import {el, createSegmentedControl} from "../dom.js";
+import {registerPagePlan} from "../explain.js";
+import {dimReservedBomWhileStale} from "./headline.js";
+import {type DisplayedBom, updateBomSelection} from "./selection.js";
 
 const PLAN_NAME = "bom";
 
-export function scopeControl({scope, reserveLabel}: ShownBom): HTMLElement {
+export function bomScopeControl({scope, reserveLabel}: DisplayedBom): HTMLElement {
   if (!reserveLabel) return el("span", "");
   const options = {today: "Required today", reserve: reserveLabel};
-  return segmentedControl("Hardware to show", options, scope, (next) => select({scope: next}));
+  return createSegmentedControl("Hardware to show", options, scope, (next) => updateBomSelection({scope: next}));
 }
 
-export function groupingControl({grouping}: ShownBom): HTMLElement {
-  return segmentedControl("Group the BOM", groupingNames, grouping, (next) => select({grouping: next}));
+export function bomGroupingControl({grouping}: DisplayedBom): HTMLElement {
+  return createSegmentedControl("Group the BOM", bomGroupingLabels, grouping, (next) => updateBomSelection({grouping: next}));
 }
 
-export function bomLines(shown: ShownBom): HTMLElement {
+export function bomTableWithFootnote(shown: DisplayedBom): HTMLElement {
   const {view, scope, grouping} = shown;
   const {plan, catalog, currency} = view.live;
-  show(plan, catalog, PLAN_NAME, explainWithBom);
+  registerPagePlan(plan, catalog, PLAN_NAME, explainWithBom);
 
   const existingHosts = checkExistingHostFit(plan, catalog);
   const notes = [
@@ -36,7 +36,7 @@ export function bomLines(shown: ShownBom): HTMLElement {
     grouping !== "line" && "The CSV file has the same totals, with one row per line item."
   ].filter(Boolean);
 
-  const footnote = bomFootnote(view, scope === "today");
+  const footnote = renderBomFootnote(view, scope === "today");
   footnote.append(` ${notes.join(" ")}`);
-  return dimUntilCurrent(el("div", {"data-plan": PLAN_NAME}, bomTable(view, grouping), footnote), shown);
+  return dimReservedBomWhileStale(el("div", {"data-plan": PLAN_NAME}, renderBomTable(view, grouping), footnote), shown);
 }

@@ -6,40 +6,40 @@ import {withFixedServerModel} from "../../lib/cost/servers.js";
 import {memoize} from "../../lib/engine/memoize.js";
 import {plan} from "../../lib/plan/plan.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
-import type {BomView} from "../bom-table.js";
-import type {Background, LivePlan} from "../live-plan.js";
+import type {BomTableState} from "../bom-table.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {observeScenario} from "../scenario.js";
 
 /** Selects the hardware that the BOM page shows: what the fleet requires today, or what to reserve now for growth. */
-export type Scope = "today" | "reserve";
+export type BomScope = "today" | "reserve";
 
 /** The user's choices on the BOM page. */
-export interface Selection {
-  readonly scope: Scope;
+export interface BomSelection {
+  readonly scope: BomScope;
   readonly grouping: Grouping;
 }
 
-let selection: Selection = {scope: "today", grouping: "line"};
-let notifyPage: ((selection: Selection) => void) | undefined;
+let selection: BomSelection = {scope: "today", grouping: "line"};
+let notifyPage: ((selection: BomSelection) => void) | undefined;
 
 /** Yields the BOM page's current scope and grouping, and yields them again whenever the user changes either. */
-export function followSelection(): AsyncGenerator<Selection> {
+export function observeBomSelection(): AsyncGenerator<BomSelection> {
   return observeScenario((_, notify) => {
     notifyPage = notify;
     notify(selection);
   });
 }
 
-export function select(change: Partial<Selection>): void {
+export function updateBomSelection(change: Partial<BomSelection>): void {
   selection = {...selection, ...change};
   notifyPage?.(selection);
 }
 
 /** The BOM that the page displays for the user's selection, with its labels. */
-export interface ShownBom extends Selection {
+export interface DisplayedBom extends BomSelection {
   /** The plan for today's fleet, even while the page shows the reserved hardware. */
   readonly today: LivePlan;
-  readonly view: BomView;
+  readonly view: BomTableState;
   /** The name of the displayed scope, such as "Required today" or "Reserve now (covers growth to July 2028)". */
   readonly label: string;
   /**
@@ -51,7 +51,7 @@ export interface ShownBom extends Selection {
 }
 
 /** Returns the selected BOM. It falls back to today's hardware if the plan reserves nothing for growth. */
-export function selectBom(view: BomView, {scope, grouping}: Selection): ShownBom {
+export function resolveDisplayedBom(view: BomTableState, {scope, grouping}: BomSelection): DisplayedBom {
   const {live, baseline, forecast, baselineForecast} = view;
   const reserve = forecast?.value.reserve;
   const reserveLabel = reserve && `Reserve now (covers growth to ${reserve.until})`;
@@ -59,9 +59,9 @@ export function selectBom(view: BomView, {scope, grouping}: Selection): ShownBom
   if (scope === "today" || !forecast || !reserveLabel)
     return {...common, scope: "today", view, label: "Required today", isCurrent: true};
 
-  const reserved = planReserved(forecast);
+  const reserved = planReservedHardware(forecast);
   const hasBaseline = baseline.input !== forecast.input && baselineForecast?.input === baseline.input;
-  const reservedBaseline = hasBaseline ? planReserved(baselineForecast) : reserved;
+  const reservedBaseline = hasBaseline ? planReservedHardware(baselineForecast) : reserved;
   return {
     ...common,
     scope,
@@ -81,7 +81,7 @@ export function selectBom(view: BomView, {scope, grouping}: Selection): ShownBom
  * Plans the future fleet that the first hardware order is sized for. Any ordered servers that this fleet does not use
  * are listed as an added purchase, so that "Required today" and "Reserve now" show the same upfront cost.
  */
-export const planReserved = memoize((forecast: Background<OverviewForecast>): Background<OverviewForecast> => {
+export const planReservedHardware = memoize((forecast: BackgroundResult<OverviewForecast>): BackgroundResult<OverviewForecast> => {
   const {reservedFor, money} = forecast.value;
   if (!reservedFor) return forecast;
 

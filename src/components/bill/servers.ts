@@ -3,15 +3,15 @@
 import {formatMoney} from "../../lib/text/currency.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {table} from "../table.js";
-import {prepareOrder} from "./downloads.js";
+import {renderTable} from "../table.js";
+import {loadOrderListArguments} from "./downloads.js";
 
-export async function serversToOrder({plan, catalog, currency}: LivePlan): Promise<HTMLElement> {
+export async function serverOrderTable({plan, catalog, currency}: LivePlan): Promise<HTMLElement> {
   const regionCount = plan.cost?.hosts.length;
   if (!regionCount) return el("div", "");
 
   const {buildOrderListRows} = await import("../../lib/export/order.js");
-  const orderItems = buildOrderListRows(...(await prepareOrder(plan, catalog))).filter(({list}) => list === "order");
+  const orderItems = buildOrderListRows(...(await loadOrderListArguments(plan, catalog))).filter(({list}) => list === "order");
   const rows = orderItems.map(({item, specification, place, quantity, upfront}) => ({
     Item: item,
     Specification: specification,
@@ -21,5 +21,5 @@ export async function serversToOrder({plan, catalog, currency}: LivePlan): Promi
   }));
 
   const title = "Servers and networking to order";
-  return deferred(el("div", "", el("h2", "", title), table(title, rows, {hideCaption: true, few: rows.length})));
+  return deferred(el("div", "", el("h2", "", title), renderTable(title, rows, {hideCaption: true, few: rows.length})));
 }

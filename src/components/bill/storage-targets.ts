@@ -14,11 +14,11 @@ import {
 import {formatNumber} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {explainableNumber, table} from "../table.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
 
 const formatMaxLatency = (ms: number) => `≤ ${formatNumber(ms)} ms`;
 
-export function storageHeading({targets, scenario}: Plan): string {
+export function formatStorageTargetsHeading({targets, scenario}: Plan): string {
   if (scenario.managedControlPlane) return "The cloud provider manages etcd and its disks";
 
   const isNvme = targets.some(({metric, value}) => metric === "disk-class" && value === "NVMe");
@@ -45,7 +45,7 @@ export function storageCaveats({plan, catalog}: LivePlan): HTMLElement {
   );
 }
 
-export function diskTable({plan, catalog}: LivePlan): HTMLElement {
+export function diskRequirementsTable({plan, catalog}: LivePlan): HTMLElement {
   const guide = findGuideDiskTargets(plan.tier.id, catalog);
   const scaleTier = getScaleTierLabel(plan.tier.id, catalog);
   const guideTier = getScaleTierLabel(guide.scaleTier, catalog);
@@ -53,10 +53,10 @@ export function diskTable({plan, catalog}: LivePlan): HTMLElement {
   const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
     Disks: count,
-    "Size (GiB)": explainableNumber(sizeGiB, diskSizePath(line.id)),
+    "Size (GiB)": renderExplainableNumber(sizeGiB, diskSizePath(line.id)),
     Type: line.storageClass || "Any",
-    "Min. IOPS": explainableNumber(line.iops, `bill.${line.id}.iops`),
-    "p99 write latency": explainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, formatMaxLatency),
+    "Min. IOPS": renderExplainableNumber(line.iops, `bill.${line.id}.iops`),
+    "p99 write latency": renderExplainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, formatMaxLatency),
     [`NKP scaling guide (${guideTier})`]: line.hostsEtcd ? guideCell(guide) : "–"
   }));
 
@@ -67,7 +67,7 @@ export function diskTable({plan, catalog}: LivePlan): HTMLElement {
   return el(
     "div",
     "",
-    table("Requirements per disk", rows, {hideCaption: true, few: rows.length}),
+    renderTable("Requirements per disk", rows, {hideCaption: true, few: rows.length}),
     hasEtcd && el("p", "footnote", "The NKP scaling guide sets disk targets only for etcd.", fallback)
   );
 }
@@ -80,9 +80,9 @@ function guideCell({iops, latency}: GuideDiskTargets): HTMLElement {
   return el(
     "span",
     "",
-    explainableNumber(iops?.value, guideTargetPath("iops"), (value) => `${formatNumber(value)} IOPS`),
+    renderExplainableNumber(iops?.value, guideTargetPath("iops"), (value) => `${formatNumber(value)} IOPS`),
     ", ",
-    explainableNumber(latency?.value, guideTargetPath("latency"), formatMaxLatency)
+    renderExplainableNumber(latency?.value, guideTargetPath("latency"), formatMaxLatency)
   );
 }
 
@@ -96,12 +96,12 @@ export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
       Value:
         typeof value === "string"
           ? value
-          : el("span", "", explainableNumber(value, buildTargetExplanationPath(target)), ` ${unit}`),
+          : el("span", "", renderExplainableNumber(value, buildTargetExplanationPath(target)), ` ${unit}`),
       Sources: listSources(target, catalog),
       Rationale: metric === "quota-alarm" ? target.alternatives[0]?.printed : reason
     };
   });
-  return deferred(table("etcd settings and performance targets", rows, {hideCaption: true}));
+  return deferred(renderTable("etcd settings and performance targets", rows, {hideCaption: true}));
 }
 
 /** Lists the values that sources publish for a performance target, excluding those from the unofficial guides. */

@@ -2,12 +2,12 @@
 // across columns.
 
 import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
-import {type Child, el} from "../dom.js";
-import {collapseAfter, scrolling} from "../table.js";
+import {type ElementChild, el} from "../dom.js";
+import {collapseWithShowAllButton, makeFocusableWhenScrollable} from "../table.js";
 
-export interface AmountRow {
-  readonly label: Child;
-  readonly cells: readonly Child[];
+export interface AmountTableRow {
+  readonly label: ElementChild;
+  readonly cells: readonly ElementChild[];
   /** The row's style: "total" is bold, "memo" (an informational row) is muted, and "selected" is shaded. */
   readonly kind?: "total" | "memo" | "selected" | undefined;
 }
@@ -21,14 +21,14 @@ const INITIAL_ROW_COUNT = 10;
 export function amountTable(
   name: string,
   headings: readonly string[],
-  rows: readonly AmountRow[],
-  footer: readonly AmountRow[] = []
+  rows: readonly AmountTableRow[],
+  footer: readonly AmountTableRow[] = []
 ): HTMLElement {
   const getColumnClass = (column: number) => column > 0 && (headings[column] ? "numeric" : "extra");
   const head = headings.map((text, column) =>
     text ? el("th", {scope: "col", class: getColumnClass(column)}, text) : el("td", "extra")
   );
-  const render = ({label, cells, kind}: AmountRow) =>
+  const render = ({label, cells, kind}: AmountTableRow) =>
     el(
       "tr",
       {class: kind},
@@ -45,10 +45,10 @@ export function amountTable(
     footer.length > 0 && el("tfoot", "", footer.map(render))
   );
   const attributes = {class: "table amount-table", role: "region", "aria-label": name};
-  return scrolling(el("div", attributes, table, collapseAfter(body, INITIAL_ROW_COUNT)));
+  return makeFocusableWhenScrollable(el("div", attributes, table, collapseWithShowAllButton(body, INITIAL_ROW_COUNT)));
 }
 
 /** Formats an amount that is already converted to the display currency. Returns a dash if the amount rounds to zero. */
-export function amountOrDash(amount: number, currency: Currency): string {
+export function formatAmountOrDash(amount: number, currency: Currency): string {
   return Math.round(amount) ? formatCurrencyAmount(amount, currency) : "–";
 }

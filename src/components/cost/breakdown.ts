@@ -11,14 +11,14 @@ import {formatMessage} from "../../lib/model/messages.js";
 import {describeHostSharingCost} from "../../lib/plan/headline.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {escapePathSegment, formatPercent, upperFirst} from "../../lib/text/format.js";
-import {mayAddPurchase} from "../bom-table.js";
-import {moneyDelta} from "../delta.js";
-import {type Child, deferred, el, segmentedControl} from "../dom.js";
+import {mayOrderExtraHardware} from "../bom-table.js";
+import {renderMoneyDelta} from "../delta.js";
+import {type ElementChild, deferred, el, createSegmentedControl} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {meter} from "../meter.js";
-import {explainableNumber} from "../table.js";
-import {type AmountRow, amountTable} from "./amount-table.js";
-import {type CostView, costedBoms} from "./view.js";
+import {renderMeter} from "../meter.js";
+import {renderExplainableNumber} from "../table.js";
+import {type AmountTableRow, amountTable} from "./amount-table.js";
+import {type CostPageData, buildCostPageBoms} from "./view.js";
 
 const groupingNames = {region: "Region", cluster: "Management cluster", kind: "Cost type"} as const;
 type Grouping = keyof typeof groupingNames;
@@ -33,11 +33,11 @@ const columns: Readonly<Record<CostKey, {heading: string; lineField: string; pla
   amortized: {heading: "Amortized monthly", lineField: "month", planField: "month"}
 };
 
-export function costByTier(view: CostView): HTMLElement {
+export function costByTierSection(view: CostPageData): HTMLElement {
   return el("div", "", el("div", "section-head", el("h2", "", "Cost by tier")), bomBreakdown(view, "tier"));
 }
 
-export function costByGrouping(view: CostView): HTMLElement {
+export function costBySelectedGroupingSection(view: CostPageData): HTMLElement {
   const root = el("div", "");
   const select = (next: Grouping) => {
     grouping = next;
@@ -45,7 +45,7 @@ export function costByGrouping(view: CostView): HTMLElement {
   };
   const render = () => {
     const title = el("h2", "", `Cost by ${grouping === "kind" ? "type" : groupingNames[grouping].toLowerCase()}`);
-    const control = segmentedControl("Group the cost by", groupingNames, grouping, select);
+    const control = createSegmentedControl("Group the cost by", groupingNames, grouping, select);
     root.replaceChildren(
       el("div", "section-head", title, el("span", "actions", control)),
       grouping === "region" ? bomBreakdown(view, "region") : amortizedBreakdown(view.live, grouping)
@@ -56,7 +56,7 @@ export function costByGrouping(view: CostView): HTMLElement {
 }
 
 /** Renders a footnote on how shared hardware cost is allocated to the rows. Returns "" for a cloud plan. */
-export function allocationNote({plan, catalog, currency}: LivePlan): HTMLElement | "" {
+export function costAllocationFootnote({plan, catalog, currency}: LivePlan): HTMLElement | "" {
   const {cost, scenario} = plan;
   if (cost?.priceBook !== "onprem") return "";
 
@@ -69,10 +69,10 @@ export function allocationNote({plan, catalog, currency}: LivePlan): HTMLElement
   return el("p", "footnote", convertDollarAmountsInText(notes.filter(Boolean).join(" "), currency));
 }
 
-function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
+function bomBreakdown(view: CostPageData, by: "tier" | "region"): HTMLElement {
   const {live, forecast} = view;
   const {currency} = live;
-  const {bom, before} = costedBoms(view);
+  const {bom, before} = buildCostPageBoms(view);
   const total = sumLines(bom.lines);
   const groups = groupBom(bom, by);
   const groupsBefore = new Map(groupBom(before, by).map((group) => [group.key, group]));
@@ -81,16 +81,16 @@ function bomBreakdown(view: CostView, by: "tier" | "region"): HTMLElement {
   const isShown = {upfront: total.upfront > 0, monthly: true, amortized: total.amortized !== total.monthly};
   const keys = costKeys.filter((key) => isShown[key]);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
-  const cells = (values: BomTotals, baseline: BomTotals | undefined, getPath: (key: CostKey) => string): Child[] =>
+  const cells = (values: BomTotals, baseline: BomTotals | undefined, getPath: (key: CostKey) => string): ElementChild[] =>
     keys.map((key) => {
       const path = getPath(key);
-      const text = path ? explainableNumber(values[key], path, formatAmount) : formatAmount(values[key]);
-      const cell = [values[key] ? text : "–", moneyDelta(values[key], baseline?.[key] ?? 0, currency)];
-      const needsForecast = key === "upfront" && (!path || values === total) && mayAddPurchase(live);
+      const text = path ? renderExplainableNumber(values[key], path, formatAmount) : formatAmount(values[key]);
+      const cell = [values[key] ? text : "–", renderMoneyDelta(values[key], baseline?.[key] ?? 0, currency)];
+      const needsForecast = key === "upfront" && (!path || values === total) && mayOrderExtraHardware(live);
       return needsForecast ? deferred(el("span", "", cell), forecast?.input === live.input) : cell;
     });
 
-  const toRow = (group: BomGroup): AmountRow => {
+  const toRow = (group: BomGroup): AmountTableRow => {
     const getPath = (key: CostKey) =>
       group.condition && `cost.byLine.${group.condition}.${columns[key].lineField}.plan`;
     const color = group.tier ? `var(--tier-${group.tier})` : "var(--edge)";
@@ -137,20 +137,20 @@ function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | 
   );
 
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
-  const rows = categories.map(({id, name}, index): AmountRow => {
+  const rows = categories.map(({id, name}, index): AmountTableRow => {
     const amount = amounts[index] ?? 0;
-    const figure = explainableNumber(amount, `cost.${field}.${escapePathSegment(id)}.month.plan`, formatAmount);
+    const figure = renderExplainableNumber(amount, `cost.${field}.${escapePathSegment(id)}.month.plan`, formatAmount);
     return {label: name, cells: [...shareCells(amount, max(amounts) ?? 0, total, "var(--accent)"), figure]};
   });
   return amountTable(
     `Cost by ${groupingNames[by].toLowerCase()}`,
     [groupingNames[by], "", "Share", columns.amortized.heading],
     rows,
-    [{label: "Total", cells: ["", "", explainableNumber(total, "cost.month.plan", formatAmount)], kind: "total"}]
+    [{label: "Total", cells: ["", "", renderExplainableNumber(total, "cost.month.plan", formatAmount)], kind: "total"}]
   );
 }
 
 /** Returns two table cells for an amount: a bar scaled to the largest row, and its percentage of the total. */
-function shareCells(amount: number, largest: number, total: number, color: string): Child[] {
-  return amount ? [meter([{share: amount / largest, color}]), formatPercent(amount / total)] : ["", "–"];
+function shareCells(amount: number, largest: number, total: number, color: string): ElementChild[] {
+  return amount ? [renderMeter([{share: amount / largest, color}]), formatPercent(amount / total)] : ["", "–"];
 }

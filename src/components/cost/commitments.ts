@@ -8,13 +8,13 @@ import {formatMessage} from "../../lib/model/messages.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
-import type {Background, LivePlan} from "../live-plan.js";
-import {changeButton} from "../scenario.js";
-import {type AmountRow, amountOrDash, amountTable} from "./amount-table.js";
-import {exportButton} from "./export-button.js";
-import type {CommitmentOption} from "./forecasts.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import {createScenarioChangeButton} from "../scenario.js";
+import {type AmountTableRow, formatAmountOrDash, amountTable} from "./amount-table.js";
+import {tableCsvExportButton} from "./export-button.js";
+import type {CommitmentCostForecast} from "./forecasts.js";
 
-export function commitmentComparison(result: Background<readonly CommitmentOption[]>): HTMLElement {
+export function commitmentComparisonSection(result: BackgroundResult<readonly CommitmentCostForecast[]>): HTMLElement {
   const {plan, currency, value: options} = result;
   const [onDemand] = options;
   if (!onDemand) return el("div", "");
@@ -34,14 +34,14 @@ export function commitmentComparison(result: Background<readonly CommitmentOptio
     };
   });
 
-  const rows = lines.map(({commitment, name, amounts, savings}): AmountRow => {
+  const rows = lines.map(({commitment, name, amounts, savings}): AmountTableRow => {
     const isSelected = commitment === plan.scenario.commitment;
-    const select = changeButton("Select", {commitment}, `Purchase option: ${commitmentLabels[commitment]}.`);
+    const select = createScenarioChangeButton("Select", {commitment}, `Purchase option: ${commitmentLabels[commitment]}.`);
     select.ariaLabel = `Select: ${name}`;
     return {
       label: name,
       cells: [
-        ...amounts.map((amount) => amountOrDash(amount, currency)),
+        ...amounts.map((amount) => formatAmountOrDash(amount, currency)),
         savings ? `${formatCurrencyAmount(savings, currency)} (${formatPercent(savings / onDemandTco)})` : "–",
         isSelected ? el("span", "tag", "This plan") : select
       ],
@@ -67,7 +67,7 @@ export function commitmentComparison(result: Background<readonly CommitmentOptio
       "section-head",
       el("h2", "", "On demand vs. commitments"),
       el("small", "", describeCommitmentKind(result)),
-      el("span", "actions", exportButton(result, "commitments", headings, csvRows))
+      el("span", "actions", tableCsvExportButton(result, "commitments", headings, csvRows))
     ),
     amountTable("On demand vs. commitments", [...headings, ""], rows),
     el("p", "footnote", "Commitments cover only instances. ", describePrepayments(result))
@@ -79,7 +79,7 @@ function describeCommitmentKind({plan: {cost, scenario}, catalog}: LivePlan): st
   return formatMessage(catalog, `commitment-kind/${scenario.priceBook}`);
 }
 
-function describePrepayments({value: options, currency}: Background<readonly CommitmentOption[]>): string {
+function describePrepayments({value: options, currency}: BackgroundResult<readonly CommitmentCostForecast[]>): string {
   const prepaid = options.filter(({money}) => money.atStart > money.ownAtStart);
   const [first] = prepaid;
   if (!first) return "";

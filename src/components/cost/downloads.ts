@@ -1,24 +1,24 @@
 // Renders the Cost page's Download menu. The columns of these files are a released interface, so they stay in USD.
 
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {budgetOf} from "../draws.js";
-import {download} from "../explain.js";
-import {downloads} from "../files.js";
-import {today} from "../today.js";
+import {requestP90Budget} from "../draws.js";
+import {createPlanDownloadButton} from "../explain.js";
+import {createDownloadMenu} from "../files.js";
+import {getTodayIsoDate} from "../today.js";
 
-export function costDownloads(input: ScenarioInput): HTMLElement {
-  return downloads(
-    download("Line items in USD (CSV)", "cost", "csv", async (plan, catalog, link) => {
+export function costDownloadMenu(input: ScenarioInput): HTMLElement {
+  return createDownloadMenu(
+    createPlanDownloadButton("Line items in USD (CSV)", "cost", "csv", async (plan, catalog, link) => {
       const {formatCostCsv} = await import("../../lib/export/cost.js");
       return formatCostCsv(plan, catalog, link);
     }),
-    download("Cost workbook in USD (Excel)", "cost", "xlsx", async (plan, catalog, link) => {
+    createPlanDownloadButton("Cost workbook in USD (Excel)", "cost", "xlsx", async (plan, catalog, link) => {
       const [{buildCostWorkbook}, {forecastWithBudget}, budget] = await Promise.all([
         import("../../lib/export/workbooks.js"),
         import("../../lib/risk/budget.js"),
-        budgetOf(input)
+        requestP90Budget(input)
       ]);
-      const forecast = forecastWithBudget(plan.scenario, catalog, today(), location.search, budget);
+      const forecast = forecastWithBudget(plan.scenario, catalog, getTodayIsoDate(), location.search, budget);
       return buildCostWorkbook(plan, catalog, link, forecast);
     })
   );

@@ -7,12 +7,12 @@ import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {amountBox} from "../amounts.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {table} from "../table.js";
+import {renderTable} from "../table.js";
 
 const recurringIds: readonly string[] = recurringCostItems;
 const oneTimeIds: readonly string[] = oneTimeCostItems;
 
-export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLElement {
+export function excludedCostsForm({input, plan, catalog, currency}: LivePlan): HTMLElement {
   const createAmountInput = (id: string, item: string) => {
     if (oneTimeIds.includes(id))
       return amountBox(input, "oneTimeCosts", id, `${item} (one-time cost in USD)`, {
@@ -38,8 +38,8 @@ export function excludedCosts({input, plan, catalog, currency}: LivePlan): HTMLE
   return el(
     "div",
     "two",
-    el("div", "", table("Excluded costs: enter an amount to include it", excluded, {few: excluded.length})),
-    el("div", "", table("Platform licenses: enter a price for your vendor's billing unit", licenses))
+    el("div", "", renderTable("Excluded costs: enter an amount to include it", excluded, {few: excluded.length})),
+    el("div", "", renderTable("Platform licenses: enter a price for your vendor's billing unit", licenses))
   );
 }
 

@@ -1,12 +1,12 @@
 // Exports a table of amounts as it is on screen, in the display currency.
 
 import {type CsvCell, formatCsv} from "../../lib/text/format.js";
-import {button} from "../dom.js";
-import {fileName, save} from "../files.js";
+import {createButton} from "../dom.js";
+import {formatDownloadFileName, downloadFile} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
 
 /** Creates a button that downloads a table as CSV. Each row lists its cells in the order of `headings`. */
-export function exportButton(
+export function tableCsvExportButton(
   {plan, currency}: LivePlan,
   title: string,
   headings: readonly string[],
@@ -17,8 +17,8 @@ export function exportButton(
       ...Object.fromEntries(headings.map((heading, column) => [heading, cells[column]])),
       Currency: currency.code
     }));
-    const name = fileName(title.replaceAll(" ", "-"), plan.scenario, "csv");
-    save(name, formatCsv([...headings, "Currency"], records), "text/csv");
+    const name = formatDownloadFileName(title.replaceAll(" ", "-"), plan.scenario, "csv");
+    downloadFile(name, formatCsv([...headings, "Currency"], records), "text/csv");
   };
-  return Object.assign(button("Export CSV", exportTable), {ariaLabel: `Export CSV: ${title}`});
+  return Object.assign(createButton("Export CSV", exportTable), {ariaLabel: `Export CSV: ${title}`});
 }

@@ -8,10 +8,10 @@ import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/scenario/scenario.js";
 import {comparePriceBooks, moveToPriceBook} from "../../lib/whatif/alternatives.js";
 import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
-import {ask, createWorkerQueue} from "../draws.js";
-import {priceBook, withPrices} from "../prices.js";
-import {isCurrent} from "../scenario.js";
-import {today} from "../today.js";
+import {queryWorker, createWorkerQueue} from "../draws.js";
+import {fetchPriceBook, loadCatalogWithPrices} from "../prices.js";
+import {isCurrentScenario} from "../scenario.js";
+import {getTodayIsoDate} from "../today.js";
 import type {WorkerQueue} from "../worker-queue.js";
 
 // The comparisons require one forecast per row, so the current plan has a separate worker and never waits for them.
@@ -23,61 +23,61 @@ function requestCostForecast(
   channel: string,
   input: ScenarioInput
 ): Promise<CostForecast | undefined> {
-  return ask(queue, channel, input, {about: "cost", today: today()});
+  return queryWorker(queue, channel, input, {about: "cost", today: getTodayIsoDate()});
 }
 
-export function costForecastOf(input: ScenarioInput): Promise<CostForecast | undefined> {
+export function requestPlanCostForecast(input: ScenarioInput): Promise<CostForecast | undefined> {
   return requestCostForecast(currentPlanQueue, "cost", input);
 }
 
-export function baselineCostForecastOf(input: ScenarioInput): Promise<CostForecast | undefined> {
+export function requestBaselineCostForecast(input: ScenarioInput): Promise<CostForecast | undefined> {
   return requestCostForecast(currentPlanQueue, "baseline", input);
 }
 
-export function marginalCostOf(input: ScenarioInput): Promise<MarginalCost | undefined> {
-  return ask(currentPlanQueue, "marginal", input, {about: "marginal"});
+export function requestMarginalCost(input: ScenarioInput): Promise<MarginalCost | undefined> {
+  return queryWorker(currentPlanQueue, "marginal", input, {about: "marginal"});
 }
 
 /** Holds a plan's cost forecast at the discounted prices that the user pays (`net`) and at list prices (`list`). */
-export interface DiscountedForecast {
+export interface NetAndListPriceForecasts {
   readonly net: CostForecast | undefined;
   /** The cost forecast at list prices, or `undefined` if no discount applies. */
   readonly list: CostForecast | undefined;
 }
 
-export async function discountedForecastOf(input: ScenarioInput): Promise<DiscountedForecast> {
+export async function requestNetAndListPriceForecasts(input: ScenarioInput): Promise<NetAndListPriceForecasts> {
   const hasDiscount = Boolean(input.discountPercent) && resolvePriceBookId(input) !== "onprem";
   const [net, list] = await Promise.all([
-    costForecastOf(input),
+    requestPlanCostForecast(input),
     hasDiscount ? requestCostForecast(currentPlanQueue, "list", {...input, discountPercent: 0}) : undefined
   ]);
   return {net, list};
 }
 
-export interface CommitmentOption extends CostForecast {
+export interface CommitmentCostForecast extends CostForecast {
   readonly commitment: Commitment;
 }
 
 /**
  * Returns one forecast per purchase option, on demand first. The list is empty if the price book has no commitments.
  */
-export async function commitmentOptionsOf(tables: Catalog, input: ScenarioInput): Promise<CommitmentOption[]> {
-  const {prices} = await withPrices(tables, input);
+export async function forecastCostPerCommitment(tables: Catalog, input: ScenarioInput): Promise<CommitmentCostForecast[]> {
+  const {prices} = await loadCatalogWithPrices(tables, input);
   const availableTerms = commitmentTerms.filter((commitment) =>
     prices?.instances.some(({term}) => term === commitment)
   );
-  if (availableTerms.length < 2 || !isCurrent(input)) return [];
+  if (availableTerms.length < 2 || !isCurrentScenario(input)) return [];
 
   const options = availableTerms.map(async (commitment) => {
     const forecast = await (commitment === (input.commitment ?? "on-demand")
-      ? costForecastOf(input)
+      ? requestPlanCostForecast(input)
       : requestCostForecast(comparisonQueue, commitment, {...input, commitment}));
     return forecast ? [{...forecast, commitment}] : [];
   });
   return (await Promise.all(options)).flat();
 }
 
-export interface ProviderOption extends CostForecast {
+export interface ProviderCostForecast extends CostForecast {
   readonly book: PriceBookId;
   /** The commitment that the prices assume. It is "on-demand" if the price book lacks the scenario's term. */
   readonly commitment: Commitment;
@@ -90,13 +90,13 @@ export interface ProviderOption extends CostForecast {
 /**
  * Forecasts the cost of the scenario's fleet on-premises and in each cloud. Returns no options if `input` is outdated.
  */
-export async function providerOptionsOf(tables: Catalog, input: ScenarioInput): Promise<ProviderOption[]> {
+export async function forecastCostPerProvider(tables: Catalog, input: ScenarioInput): Promise<ProviderCostForecast[]> {
   const currentBook = resolvePriceBookId(input);
-  const currentCatalog = await withPrices(tables, input);
+  const currentCatalog = await loadCatalogWithPrices(tables, input);
   const books = await Promise.all(
-    priceBookIds.map((id) => (id === currentBook && currentCatalog.prices) || priceBook(id))
+    priceBookIds.map((id) => (id === currentBook && currentCatalog.prices) || fetchPriceBook(id))
   );
-  if (!isCurrent(input)) return [];
+  if (!isCurrentScenario(input)) return [];
 
   const catalogs = Object.fromEntries(books.map((prices) => [prices.id, {...tables, prices}]));
   const options = comparePriceBooks(input, catalogs).map(async ({book, perThread, unpriced}) => {
@@ -104,7 +104,7 @@ export async function providerOptionsOf(tables: Catalog, input: ScenarioInput): 
     if (!prices) return [];
 
     const forecast = await (book === currentBook
-      ? costForecastOf(input)
+      ? requestPlanCostForecast(input)
       : requestCostForecast(comparisonQueue, book, moveToPriceBook(input, prices, books)));
     const commitment = prices.instances.find(({term}) => term === input.commitment)?.term ?? "on-demand";
     return forecast ? [{...forecast, book, commitment, perThread, unpriced}] : [];

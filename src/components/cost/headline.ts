@@ -12,7 +12,7 @@ import type {LivePlan} from "../live-plan.js";
 /**
  * Formats the Cost page's heading, such as "The management plane costs $7,673/month on-premises, including hardware".
  */
-export function describeCost({plan: {cost, scenario}, currency}: LivePlan): string {
+export function formatCostPageHeading({plan: {cost, scenario}, currency}: LivePlan): string {
   const isOnPremises = scenario.priceBook === "onprem";
   const hosting = isOnPremises ? "on-premises" : `on ${priceBookNames[scenario.priceBook]}`;
   if (!cost || (cost.unpriced.length && !cost.month.high)) return `This plan has no prices ${hosting}`;
@@ -21,7 +21,7 @@ export function describeCost({plan: {cost, scenario}, currency}: LivePlan): stri
   return `The management plane costs ${formatMoney(cost.month.plan, currency)}/month ${hosting}${included}`;
 }
 
-export function costLead(live: LivePlan): HTMLElement {
+export function costLeadParagraph(live: LivePlan): HTMLElement {
   const {plan, catalog, currency} = live;
   const problem = describeProblem(plan, catalog);
   // The first sentence repeats the heading.

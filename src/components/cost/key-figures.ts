@@ -8,29 +8,29 @@ import {formatForecastDate} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
-import {mayAddPurchase} from "../bom-table.js";
-import {moneyDelta} from "../delta.js";
-import {type Child, deferred, el} from "../dom.js";
-import type {Background, LivePlan} from "../live-plan.js";
-import {explainableNumber} from "../table.js";
-import {type CostView, costedBoms} from "./view.js";
+import {mayOrderExtraHardware} from "../bom-table.js";
+import {renderMoneyDelta} from "../delta.js";
+import {type ElementChild, deferred, el} from "../dom.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import {renderExplainableNumber} from "../table.js";
+import {type CostPageData, buildCostPageBoms} from "./view.js";
 
-export function costFigures(view: CostView, budget?: Background<number | undefined>): HTMLElement {
+export function costKeyFigures(view: CostPageData, budget?: BackgroundResult<number | undefined>): HTMLElement {
   const {live, forecast} = view;
   const {currency} = live;
-  const {bom, before} = costedBoms(view);
+  const {bom, before} = buildCostPageBoms(view);
   const total = sumLines(bom.lines);
   const totalBefore = sumLines(before.lines);
   const isCurrent = forecast?.input === live.input;
 
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const amount = (key: CostKey, path: string | undefined) => [
-    path && total[key] ? explainableNumber(total[key], path, formatAmount) : formatAmount(total[key]),
-    moneyDelta(total[key], totalBefore[key], currency)
+    path && total[key] ? renderExplainableNumber(total[key], path, formatAmount) : formatAmount(total[key]),
+    renderMoneyDelta(total[key], totalBefore[key], currency)
   ];
 
   // No single plan explains an upfront payment that includes servers for growth.
-  const added = mayAddPurchase(live) ? forecast?.value?.addedPurchase : undefined;
+  const added = mayOrderExtraHardware(live) ? forecast?.value?.addedPurchase : undefined;
   const upfront = keyFigure(
     "Upfront (CapEx)",
     amount("upfront", added ? undefined : "cost.upfront.plan"),
@@ -40,7 +40,7 @@ export function costFigures(view: CostView, budget?: Background<number | undefin
   return el(
     "dl",
     "key-figures",
-    mayAddPurchase(live) ? deferred(upfront, isCurrent) : upfront,
+    mayOrderExtraHardware(live) ? deferred(upfront, isCurrent) : upfront,
     keyFigure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthly(live)),
     keyFigure(
       "Amortized monthly",
@@ -52,7 +52,7 @@ export function costFigures(view: CostView, budget?: Background<number | undefin
   );
 }
 
-function keyFigure(name: string, value: Child, ...notes: Child[]): HTMLElement {
+function keyFigure(name: string, value: ElementChild, ...notes: ElementChild[]): HTMLElement {
   const details = notes.map((note) => note && el("small", "", note));
   return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), details));
 }
@@ -84,14 +84,14 @@ function describeAmortized({plan: {scenario}, catalog: {prices}, currency}: Live
   return `OpEx plus ${formatCurrencyAmount(amortizedExtra, currency)}/month in ${costName} (over ${term})`;
 }
 
-function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTMLElement {
+function tcoFigure({live, baseline, forecast, baselineForecast}: CostPageData): HTMLElement {
   const {currency} = live;
   const money = forecast?.value?.money;
   if (!money) return keyFigure("TCO", "…");
 
   const hasBaseline = baselineForecast?.input === baseline.input && baseline.input !== live.input;
   const before = hasBaseline && baselineForecast.value?.money;
-  const change = before && moneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
+  const change = before && renderMoneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
   const value = el("a", {href: "#payments"}, formatMoney(money.tco, currency));
 
   const until = formatForecastDate(money.until);
@@ -105,7 +105,7 @@ function tcoFigure({live, baseline, forecast, baselineForecast}: CostView): HTML
   );
 }
 
-function budgetFigure({currency}: LivePlan, budget: Background<number | undefined> | undefined): HTMLElement {
+function budgetFigure({currency}: LivePlan, budget: BackgroundResult<number | undefined> | undefined): HTMLElement {
   const usd = budget?.value;
   const value = usd === undefined ? "…" : el("a", {href: "#uncertainty"}, formatMoney(usd, currency));
   return keyFigure("P90 budget", value, "90% chance that the TCO stays below this amount");

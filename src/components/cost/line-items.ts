@@ -9,13 +9,13 @@ import {formatCurrencyAmount, formatFractionalAmount} from "../../lib/text/curre
 import {formatCount, formatNumber, formatPrice, formatUnitPrice, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {cellsOf, explainableNumber, table} from "../table.js";
-import {namePriceItem, priceSourceLink} from "./price-names.js";
+import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
+import {formatPriceItemName, priceSourceLink} from "./price-names.js";
 
 /** Unit prices below this keep up to six decimals, so that an hourly price can be checked. */
 const SMALL_PRICE = 10;
 
-export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
+export function costLineItemTable({plan, catalog, currency}: LivePlan): HTMLElement {
   const {cost, scenario} = plan;
   if (!cost) return el("div", "");
 
@@ -32,19 +32,19 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
 
   const rows = lineGroups.map((group, index) => {
     const {line, path, month} = group;
-    const cells = cellsOf(columns, {line, alike: group, month: month.plan});
+    const cells = buildTableRow(columns, {line, alike: group, month: month.plan});
     return {
       Component: formatComponentName(line, group.count),
       Region: cells.Region,
       Item: formatItemName(String(cells.Item), line, catalog),
       Quantity: cells.Quantity,
       Unit: cells.Unit,
-      "Unit price": explainableNumber(
+      "Unit price": renderExplainableNumber(
         line.unitPrice.plan * currency.rate,
         `${path.replace("like=", "")}.unitPrice.plan`,
         formatLinePrice
       ),
-      "Amortized monthly": explainableNumber(amounts[index], `${path}.month.plan`, formatAmount),
+      "Amortized monthly": renderExplainableNumber(amounts[index], `${path}.month.plan`, formatAmount),
       "As of": cells["As of"],
       Source: priceSourceLink(line.source, catalog)
     };
@@ -54,11 +54,11 @@ export function lineItems({plan, catalog, currency}: LivePlan): HTMLElement {
   const discount = hasDiscount
     ? ` Unit prices are net of your ${formatNumber(scenario.discountPercent)}% discount.`
     : "";
-  return table(
+  return renderTable(
     `Amortized monthly cost is quantity × unit price, rounded so that the rows add up to the total.${discount}`,
     rows,
     {
-      total: {Component: "Total", "Amortized monthly": explainableNumber(total, "cost.month.plan", formatAmount)}
+      total: {Component: "Total", "Amortized monthly": renderExplainableNumber(total, "cost.month.plan", formatAmount)}
     }
   );
 }
@@ -73,5 +73,5 @@ function formatComponentName({role, kind, managementCluster}: CostLine, count: n
 /** Replaces the price key in a line item's description, such as "gp3, capacity", with the price's display name. */
 function formatItemName(description: string, {item}: CostLine, {prices}: Catalog): string {
   if (!prices || !item.includes("/")) return description;
-  return description.replace(item.replace("/", ", "), namePriceItem(item, prices));
+  return description.replace(item.replace("/", ", "), formatPriceItemName(item, prices));
 }

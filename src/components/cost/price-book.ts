@@ -11,14 +11,14 @@ import {
   priceFilterLabels
 } from "../../lib/cost/custom-price-book.js";
 import {formatCount, formatExact, formatNumber, roundToThreeDigits} from "../../lib/text/format.js";
-import {amountBox, ownPriceBook, priceName} from "../amounts.js";
+import {amountBox, createPriceBookControls, formatPriceEntryName} from "../amounts.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {table} from "../table.js";
-import {today} from "../today.js";
-import {namePriceItem, priceSourceLink} from "./price-names.js";
+import {renderTable} from "../table.js";
+import {getTodayIsoDate} from "../today.js";
+import {formatPriceItemName, priceSourceLink} from "./price-names.js";
 
-export interface PriceQuery {
+export interface PriceTableFilter {
   readonly filter: keyof typeof priceFilterLabels;
   readonly search: string;
 }
@@ -26,20 +26,20 @@ export interface PriceQuery {
 const MAX_ROWS = 200;
 
 /** Creates the price table's filter menu and search box as one input for Observable's `view`. */
-export function priceQueryInput(): HTMLElement & {readonly value: PriceQuery} {
+export function priceTableFilterInput(): HTMLElement & {readonly value: PriceTableFilter} {
   const options = Object.entries(priceFilterLabels).map(([value, text]) => el("option", {value}, text));
   const filter = Object.assign(el("select", "", options), {value: "used"});
   const search = el("input", {type: "search", placeholder: "m6i, object storage, 3-year…"});
   const root = el("p", "row", el("label", "row", "Show", filter), el("label", "row", "Search prices", search));
   const read = () => ({filter: filter.value, search: search.value});
-  return Object.defineProperty(root, "value", {get: read}) as typeof root & {readonly value: PriceQuery};
+  return Object.defineProperty(root, "value", {get: read}) as typeof root & {readonly value: PriceTableFilter};
 }
 
-export function priceBookFiles({input, catalog: {prices}}: LivePlan): HTMLElement {
-  return prices ? ownPriceBook(input, prices) : el("div", "");
+export function priceBookImportExportControls({input, catalog: {prices}}: LivePlan): HTMLElement {
+  return prices ? createPriceBookControls(input, prices) : el("div", "");
 }
 
-export function priceTable({input, plan: {cost, scenario}, catalog}: LivePlan, query: PriceQuery): HTMLElement {
+export function editablePriceTable({input, plan: {cost, scenario}, catalog}: LivePlan, query: PriceTableFilter): HTMLElement {
   const {prices} = catalog;
   if (!prices || !cost) return el("div", "");
 
@@ -54,7 +54,7 @@ export function priceTable({input, plan: {cost, scenario}, catalog}: LivePlan, q
     "Applies to": entry.where,
     Default: formatExact(entry.usd),
     "Low to high": describeRange(entry),
-    "Your price": amountBox(input, "prices", entry.id, `Price of ${priceName(entry)}`, {
+    "Your price": amountBox(input, "prices", entry.id, `Price of ${formatPriceEntryName(entry)}`, {
       unit: entry.unit,
       placeholder: String(entry.usd),
       doubt: (usd) => describeSuspiciousPrice(entry, usd, "the price book's")
@@ -70,19 +70,19 @@ export function priceTable({input, plan: {cost, scenario}, catalog}: LivePlan, q
     scenario.discountPercent > 0 && prices.id !== "onprem"
       ? ` Your ${formatNumber(scenario.discountPercent)}% discount applies to the default list prices, but not to prices that you enter.`
       : "";
-  return table(`Showing ${count}${formatCount(entries.length, "prices")} (USD).${discount}`, rows);
+  return renderTable(`Showing ${count}${formatCount(entries.length, "prices")} (USD).${discount}`, rows);
 }
 
 /** Returns the price book's entries with names instead of keys, so that the search finds what the table shows. */
 function listNamedPrices(book: PriceBook): PriceTableEntry[] {
   const rows = new Map([...book.instances, ...book.services].map((row) => [row.id, row]));
-  return listPriceTableEntries(book, today()).map((entry) => {
+  return listPriceTableEntries(book, getTodayIsoDate()).map((entry) => {
     const row = rows.get(entry.id);
     if (!row) return entry;
 
     const where = row.term ? entry.where.replace(row.term, commitmentLabels[row.term]) : entry.where;
     const notes = [row.note, describeDerivation(row, rows.get(row.ratioOf), book)];
-    return {...entry, what: namePriceItem(row.item, book), where, note: notes.filter(Boolean).join(". ")};
+    return {...entry, what: formatPriceItemName(row.item, book), where, note: notes.filter(Boolean).join(". ")};
   });
 }
 
@@ -92,7 +92,7 @@ function describeDerivation(row: PriceRow, base: PriceRow | undefined, book: Pri
 
   const region = base.region !== row.region && base.region !== "all" && base.region;
   const term = base.term !== row.term && base.term && commitmentLabels[base.term].replace("on demand", "on-demand");
-  const item = base.item !== row.item && `of ${namePriceItem(base.item, book)}`;
+  const item = base.item !== row.item && `of ${formatPriceItemName(base.item, book)}`;
   const price = [region, term, "price", item].filter(Boolean).join(" ");
   return `Calculated as ${formatExact(roundToThreeDigits(row.ratio))}× the ${price}`;
 }

@@ -51,7 +51,7 @@ const chargeNames: Names = {
  * Returns the display name for a price key. For example, "gp3/capacity" becomes "EBS gp3 (capacity)". Instance types
  * and keys that exist only in an imported price book are returned unchanged.
  */
-export function namePriceItem(item: string, book: PriceBook): string {
+export function formatPriceItemName(item: string, book: PriceBook): string {
   const service = serviceNames[item];
   if (service) return service;
 

@@ -13,15 +13,15 @@ import {
 } from "../../lib/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
 import {describeMetricsCostOptions} from "../../lib/whatif/alternatives.js";
-import {chart} from "../chart.js";
+import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
-import type {Background, LivePlan} from "../live-plan.js";
-import {changeButton} from "../scenario.js";
-import {type AmountRow, amountOrDash, amountTable} from "./amount-table.js";
-import type {ProviderOption} from "./forecasts.js";
-import {partColors, partLabel} from "./tco-parts.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import {createScenarioChangeButton} from "../scenario.js";
+import {type AmountTableRow, formatAmountOrDash, amountTable} from "./amount-table.js";
+import type {ProviderCostForecast} from "./forecasts.js";
+import {tcoComponentColors, tcoComponentLegendLabel} from "./tco-parts.js";
 
-export function providerComparison(result: Background<readonly ProviderOption[]>): HTMLElement {
+export function providerCostComparisonSection(result: BackgroundResult<readonly ProviderCostForecast[]>): HTMLElement {
   const {plan, currency, value} = result;
   const current = value.find(({book}) => book === plan.scenario.priceBook);
   if (!current) return el("div", "");
@@ -33,13 +33,13 @@ export function providerComparison(result: Background<readonly ProviderOption[]>
     ({money}) => money.tco
   );
   const label = formatTcoLabel(current.money.months);
-  const rows = options.map((option): AmountRow => {
+  const rows = options.map((option): AmountTableRow => {
     const {money, perThread} = option;
     const amounts = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco];
     return {
       label: [getProviderName(option), el("small", "", describeTerms(option, current))],
       cells: [
-        ...amounts.map((usd) => amountOrDash(usd * currency.rate, currency)),
+        ...amounts.map((usd) => formatAmountOrDash(usd * currency.rate, currency)),
         formatFractionalAmount(perThread * currency.rate, currency)
       ],
       kind: option === current ? "selected" : undefined
@@ -63,7 +63,7 @@ export function providerComparison(result: Background<readonly ProviderOption[]>
   );
 }
 
-function describeAssumptions({plan: {scenario}, currency, value}: Background<readonly ProviderOption[]>): string {
+function describeAssumptions({plan: {scenario}, currency, value}: BackgroundResult<readonly ProviderCostForecast[]>): string {
   const residuals = value
     .filter(({residualValue}) => residualValue > 1)
     .map(({book, residualValue}) => {
@@ -82,9 +82,9 @@ function describeAssumptions({plan: {scenario}, currency, value}: Background<rea
   return notes.filter(Boolean).join(" ");
 }
 
-const getProviderName = ({book}: ProviderOption): string => upperFirst(priceBookNames[book]);
+const getProviderName = ({book}: ProviderCostForecast): string => upperFirst(priceBookNames[book]);
 
-function describeTerms(option: ProviderOption, current: ProviderOption): string {
+function describeTerms(option: ProviderCostForecast, current: ProviderCostForecast): string {
   const {book, commitment, unpriced, money} = option;
   const hosts = money.depreciation > 0 ? "existing hosts" : "new servers";
   const terms = [
@@ -96,12 +96,12 @@ function describeTerms(option: ProviderOption, current: ProviderOption): string 
   return upperFirst(terms.filter(Boolean).join(", "));
 }
 
-function tcoChart(label: string, options: readonly ProviderOption[], currency: Currency): HTMLElement {
+function tcoChart(label: string, options: readonly ProviderCostForecast[], currency: Currency): HTMLElement {
   const segments = options.flatMap((option) => {
     const costs = roundAnnualCosts(option, currency);
     return tcoParts.map((part) => ({provider: getProviderName(option), part, amount: costs[part].total}));
   });
-  const describeTco = ({money, unpriced}: ProviderOption) => formatMoney(money.tco, currency) + (unpriced ? "+" : "");
+  const describeTco = ({money, unpriced}: ProviderCostForecast) => formatMoney(money.tco, currency) + (unpriced ? "+" : "");
 
   const plotOptions = (width: number): Plot.PlotOptions => ({
     width,
@@ -110,7 +110,7 @@ function tcoChart(label: string, options: readonly ProviderOption[], currency: C
     marginRight: 90,
     x: {axis: null},
     y: {label: null, tickSize: 0, domain: options.map(getProviderName), padding: 0.35},
-    color: {domain: tcoParts, range: tcoParts.map((part) => partColors[part])},
+    color: {domain: tcoParts, range: tcoParts.map((part) => tcoComponentColors[part])},
     marks: [
       Plot.barX(segments, {x: "amount", y: "provider", fill: "part", order: [...tcoParts]}),
       Plot.text(options, {
@@ -125,9 +125,9 @@ function tcoChart(label: string, options: readonly ProviderOption[], currency: C
   });
 
   const description = formatList(options.map((option) => `${getProviderName(option)} ${describeTco(option)}`));
-  const figure = chart(`${label} by provider`, plotOptions, `${description}.`);
+  const figure = renderChart(`${label} by provider`, plotOptions, `${description}.`);
   const usedParts = tcoParts.filter((part) => segments.some((segment) => segment.part === part && segment.amount));
-  figure.append(el("p", "legend", usedParts.map(partLabel)));
+  figure.append(el("p", "legend", usedParts.map(tcoComponentLegendLabel)));
   return figure;
 }
 
@@ -136,7 +136,7 @@ function managedServiceNotes({plan, catalog, currency}: LivePlan): HTMLElement[]
   const {managedMetrics} = plan.scenario;
   const comparison = describeMetricsCostOptions(plan, catalog);
   const destination = managedMetrics ? "on the management cluster" : "in the managed service";
-  const switchMetrics = changeButton(
+  const switchMetrics = createScenarioChangeButton(
     `Store metrics ${destination}`,
     {managedMetrics: !managedMetrics, centraliseMetrics: managedMetrics},
     `Metrics are now stored ${destination}.`

@@ -4,16 +4,16 @@ import * as Plot from "@observablehq/plot";
 import type {OutcomeSensitivity} from "../../lib/risk/sensitivity.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatExact, roundToThreeDigits} from "../../lib/text/format.js";
-import {spreadBox} from "../amounts.js";
-import {chart, nameAxis, nameRows} from "../chart.js";
+import {createUncertaintyRangeInput} from "../amounts.js";
+import {renderChart, createWrappingYAxis, computeBarChartLayout} from "../chart.js";
 import {el} from "../dom.js";
-import type {Background} from "../live-plan.js";
-import {change} from "../scenario.js";
-import {table} from "../table.js";
+import type {BackgroundResult} from "../live-plan.js";
+import {changeScenario} from "../scenario.js";
+import {renderTable} from "../table.js";
 
 const MAX_PARAMETERS = 8;
 
-export function sensitivityAnalysis({value, currency}: Background<OutcomeSensitivity | undefined>): HTMLElement {
+export function costSensitivitySection({value, currency}: BackgroundResult<OutcomeSensitivity | undefined>): HTMLElement {
   const bars = value?.bars.slice(0, MAX_PARAMETERS) ?? [];
   if (!value || !bars.length) return el("p", "", "No uncertain parameter affects the cost.");
 
@@ -25,7 +25,7 @@ export function sensitivityAnalysis({value, currency}: Background<OutcomeSensiti
   const labels = bars.map(({label}) => label);
 
   const plotOptions = (width: number): Plot.PlotOptions => ({
-    ...nameRows(width, labels, 30),
+    ...computeBarChartLayout(width, labels, 30),
     marginRight: 30,
     x: {
       grid: true,
@@ -34,7 +34,7 @@ export function sensitivityAnalysis({value, currency}: Background<OutcomeSensiti
       tickFormat: (amount) => formatCurrencyAmount(amount, currency)
     },
     marks: [
-      nameAxis(width),
+      createWrappingYAxis(width),
       Plot.barX(bars, {
         x1: ({atFrom}) => atFrom * currency.rate,
         x2: ({atTo}) => atTo * currency.rate,
@@ -48,15 +48,15 @@ export function sensitivityAnalysis({value, currency}: Background<OutcomeSensiti
   const title = "Amortized monthly cost as each parameter varies from low to high";
 
   // Ranges are stored in the URL and not in the scenario, so an empty change is needed to restart the simulations.
-  const ranges = bars.map((bar) => ({Parameter: bar.label, Range: spreadBox(bar, () => change({})), Unit: bar.unit}));
+  const ranges = bars.map((bar) => ({Parameter: bar.label, Range: createUncertaintyRangeInput(bar, () => changeScenario({})), Unit: bar.unit}));
   return el(
     "div",
     "two",
-    el("div", "", chart(title, plotOptions, bars.map(describeCost).join(" "))),
+    el("div", "", renderChart(title, plotOptions, bars.map(describeCost).join(" "))),
     el(
       "div",
       "",
-      table(
+      renderTable(
         "Enter one value, or low, likely and high values separated by tildes, such as 2~4~6. Prices are in USD.",
         ranges
       )

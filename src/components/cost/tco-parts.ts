@@ -3,20 +3,20 @@
 import type {TcoPart} from "../../lib/growth/annual-cost.js";
 import {el} from "../dom.js";
 
-export const partNames: Readonly<Record<TcoPart, string>> = {
+export const tcoComponentNames: Readonly<Record<TcoPart, string>> = {
   upfront: "Upfront (CapEx)",
   later: "Later purchases and prepayments",
   recurring: "Recurring payments (OpEx)",
   depreciation: "Depreciation of existing hosts"
 };
 
-export const partColors: Readonly<Record<TcoPart, string>> = {
+export const tcoComponentColors: Readonly<Record<TcoPart, string>> = {
   upfront: "var(--tier-fleet)",
   later: "var(--tier-observability)",
   recurring: "var(--accent)",
   depreciation: "var(--tier-platform)"
 };
 
-export function partLabel(part: TcoPart): HTMLElement {
-  return el("span", "", el("i", {class: "swatch", style: `background: ${partColors[part]}`}), partNames[part]);
+export function tcoComponentLegendLabel(part: TcoPart): HTMLElement {
+  return el("span", "", el("i", {class: "swatch", style: `background: ${tcoComponentColors[part]}`}), tcoComponentNames[part]);
 }

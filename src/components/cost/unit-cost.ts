@@ -5,21 +5,21 @@ import {formatCurrencyAmount, formatFractionalAmount} from "../../lib/text/curre
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
 import {deferred, el} from "../dom.js";
-import type {Background, LivePlan} from "../live-plan.js";
-import {explainableNumber} from "../table.js";
-import {type AmountRow, amountTable} from "./amount-table.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import {renderExplainableNumber} from "../table.js";
+import {type AmountTableRow, amountTable} from "./amount-table.js";
 
-export function unitCosts(live: LivePlan, marginal?: Background<MarginalCost | undefined>): HTMLElement {
+export function unitCostTable(live: LivePlan, marginal?: BackgroundResult<MarginalCost | undefined>): HTMLElement {
   const {plan, currency} = live;
   const {cost, scenario} = plan;
   if (!cost) return el("div", "");
 
   const formatWithCents = (usd: number) => formatFractionalAmount(usd * currency.rate, currency);
-  const average = (label: string, count: number, field: "perCluster" | "perMachine"): AmountRow => ({
+  const average = (label: string, count: number, field: "perCluster" | "perMachine"): AmountTableRow => ({
     label,
     cells: [
       formatWithCents(cost.eachMonth.plan / count),
-      explainableNumber(cost[field].plan, `cost.${field}.plan`, formatWithCents)
+      renderExplainableNumber(cost[field].plan, `cost.${field}.plan`, formatWithCents)
     ]
   });
   const rows = [

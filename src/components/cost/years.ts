@@ -14,26 +14,26 @@ import {formatForecastDate} from "../../lib/growth/dates.js";
 import {type Currency, formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";
-import type {Background} from "../live-plan.js";
-import {type AmountRow, amountOrDash, amountTable} from "./amount-table.js";
-import {exportButton} from "./export-button.js";
-import type {DiscountedForecast} from "./forecasts.js";
-import {partLabel, partNames} from "./tco-parts.js";
+import type {BackgroundResult} from "../live-plan.js";
+import {type AmountTableRow, formatAmountOrDash, amountTable} from "./amount-table.js";
+import {tableCsvExportButton} from "./export-button.js";
+import type {NetAndListPriceForecasts} from "./forecasts.js";
+import {tcoComponentLegendLabel, tcoComponentNames} from "./tco-parts.js";
 
 interface AnnualCostRow extends AnnualAmounts {
   readonly name: string;
   readonly part?: TcoPart;
-  readonly kind?: AmountRow["kind"];
+  readonly kind?: AmountTableRow["kind"];
 }
 
-export function costByYear(result: Background<DiscountedForecast>): HTMLElement {
+export function costByYearSection(result: BackgroundResult<NetAndListPriceForecasts>): HTMLElement {
   const {plan, currency, value} = result;
   const {net, list} = value;
   if (!net) return el("div", "");
 
   const costs = roundAnnualCosts(net, currency);
   const componentRows = tcoParts.flatMap((part): AnnualCostRow[] =>
-    costs[part].total ? [{...costs[part], name: partNames[part], part}] : []
+    costs[part].total ? [{...costs[part], name: tcoComponentNames[part], part}] : []
   );
   const totals: AnnualCostRow[] = [{...costs.tco, name: "Total", kind: "total"}];
   if (list) {
@@ -46,12 +46,12 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
   }
 
   const headings = ["Annual totals", ...net.years.map(({name}) => name), formatTcoLabel(net.money.months)];
-  const toRow = ({name, part, kind, years, total}: AnnualCostRow): AmountRow => ({
-    label: part ? partLabel(part) : name,
-    cells: [...years, total].map((amount) => amountOrDash(amount, currency)),
+  const toRow = ({name, part, kind, years, total}: AnnualCostRow): AmountTableRow => ({
+    label: part ? tcoComponentLegendLabel(part) : name,
+    cells: [...years, total].map((amount) => formatAmountOrDash(amount, currency)),
     kind
   });
-  const fleet: AmountRow = {
+  const fleet: AmountTableRow = {
     label: "Workload clusters at end of period",
     cells: [...net.years.map(({clusters}) => formatNumber(clusters)), ""],
     kind: "memo"
@@ -65,7 +65,7 @@ export function costByYear(result: Background<DiscountedForecast>): HTMLElement 
       "div",
       "section-head",
       el("h2", "", "Cost by year"),
-      el("span", "actions", exportButton(result, "cost by year", headings, csvRows))
+      el("span", "actions", tableCsvExportButton(result, "cost by year", headings, csvRows))
     ),
     amountTable("Cost by year", headings, componentRows.map(toRow), [...totals.map(toRow), fleet]),
     el("p", "footnote", describeForecast(net, costs, currency))

@@ -9,9 +9,9 @@ import {
 import type {Plan} from "../../lib/plan/plan.js";
 import {upperFirst} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
-import {copyable} from "../files.js";
-import {remember, remembered} from "../storage.js";
-import {explainableNumber} from "../table.js";
+import {renderCopyableCode} from "../files.js";
+import {writeBrowserStorage, readBrowserStorage} from "../storage.js";
+import {renderExplainableNumber} from "../table.js";
 
 type Step = ChecklistGroup["steps"][number];
 
@@ -19,7 +19,7 @@ type Step = ChecklistGroup["steps"][number];
 const openGroups = new Set<string>();
 
 /** Lays out the phases of a rollout side by side, in order. */
-export function rolloutPhases(groups: readonly ChecklistGroup[], plan: Plan): HTMLElement {
+export function rolloutPhaseChecklists(groups: readonly ChecklistGroup[], plan: Plan): HTMLElement {
   const phases = groups.map((group) => {
     const {list, progress} = stepList(group, plan);
     return el(
@@ -34,7 +34,7 @@ export function rolloutPhases(groups: readonly ChecklistGroup[], plan: Plan): HT
 }
 
 /** Renders a checklist as collapsible groups of steps. Each group's summary shows its title and progress. */
-export function foldedChecklist(groups: readonly ChecklistGroup[], plan: Plan): HTMLElement {
+export function collapsibleChecklist(groups: readonly ChecklistGroup[], plan: Plan): HTMLElement {
   const sections = groups.map((group) => {
     const {title, when} = group;
     const {list, progress} = stepList(group, plan);
@@ -48,7 +48,7 @@ export function foldedChecklist(groups: readonly ChecklistGroup[], plan: Plan): 
 
 function stepList({steps}: ChecklistGroup, plan: Plan): {list: HTMLElement; progress: HTMLElement} {
   const key = getChecklistStorageKey(plan);
-  const readCompleted = () => new Set(parseCheckedSteps(remembered(key)));
+  const readCompleted = () => new Set(parseCheckedSteps(readBrowserStorage(key)));
   const items = steps.map((step) => stepItem(step, readCompleted().has(step.id)));
   const list = el("ul", "step-list", items);
   const progress = el("small", "");
@@ -62,7 +62,7 @@ function stepList({steps}: ChecklistGroup, plan: Plan): {list: HTMLElement; prog
     const completed = readCompleted(); // the other lists on the page save under the same key
     if (checked) completed.add(id);
     else completed.delete(id);
-    remember(key, serializeCheckedSteps(completed));
+    writeBrowserStorage(key, serializeCheckedSteps(completed));
     showProgress();
   });
   showProgress();
@@ -71,12 +71,12 @@ function stepList({steps}: ChecklistGroup, plan: Plan): {list: HTMLElement; prog
 
 function stepItem({id, title, text, command}: Step, isCompleted: boolean): HTMLElement {
   const checkbox = el("input", {type: "checkbox", value: id, checked: isCompleted && ""});
-  const description = text.map(({text, path}) => (path ? explainableNumber(1, path, () => text) : text));
+  const description = text.map(({text, path}) => (path ? renderExplainableNumber(1, path, () => text) : text));
   return el(
     "li",
     "",
     el("label", "", checkbox, el("b", "", title)),
     el("p", "", description),
-    command && copyable(command, title)
+    command && renderCopyableCode(command, title)
   );
 }

@@ -10,9 +10,9 @@ import {
 } from "../../lib/operations/config/versions.js";
 import {listAllClusterDemands, type Plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
-import {syncWithUrl} from "../kept.js";
+import {syncInputWithUrl} from "../kept.js";
 
-export interface FileTarget {
+export interface ConfigGenerationTarget {
   readonly versions: SelectedComponentVersions;
   /** The id of the management cluster that the generated configuration files are sized for. */
   readonly managementCluster: string;
@@ -23,10 +23,10 @@ type Input<Value> = HTMLElement & {value: Value};
 /**
  * Creates the input that selects the Kubernetes and etcd versions and a management cluster. The URL stores the choices.
  */
-export function fileTargetInput(plan: Plan, tables: ConfigTables): Input<FileTarget> {
+export function configTargetInput(plan: Plan, tables: ConfigTables): Input<ConfigGenerationTarget> {
   const versionSelect = (component: VersionSelectableComponent, label: string) => {
     const initial = getDefaultComponentVersion(tables, component, {}, plan.scenario.capiVersion);
-    return syncWithUrl(
+    return syncInputWithUrl(
       `c.${component}`,
       labeledSelect(label, listSelectableVersions(tables, component).toReversed(), initial)
     );
@@ -34,14 +34,14 @@ export function fileTargetInput(plan: Plan, tables: ConfigTables): Input<FileTar
   const kubernetes = versionSelect("kubernetes", "Kubernetes");
   const etcd = versionSelect("etcd", "etcd");
   const ids = listAllClusterDemands(plan).map(({id}) => id);
-  const sizedFor = syncWithUrl("c.for", labeledSelect("Sized for", ids, plan.ladder.largestManagementCluster));
+  const sizedFor = syncInputWithUrl("c.for", labeledSelect("Sized for", ids, plan.ladder.largestManagementCluster));
 
   const root = el("div", "row file-target", kubernetes, etcd, ids.length > 1 && sizedFor);
-  const get = (): FileTarget => ({
+  const get = (): ConfigGenerationTarget => ({
     versions: {kubernetes: kubernetes.value, etcd: etcd.value},
     managementCluster: sizedFor.value
   });
-  return Object.defineProperty(root, "value", {get}) as typeof root & Input<FileTarget>;
+  return Object.defineProperty(root, "value", {get}) as typeof root & Input<ConfigGenerationTarget>;
 }
 
 /** Creates a labeled drop-down menu. Setting its `value` to anything other than one of its options has no effect. */

@@ -8,12 +8,12 @@ import {formatSettingsSummary, listConfigNotices, listDistinctSettings} from "..
 import {resolveConfigVersions} from "../../lib/operations/config/versions.js";
 import {zipConfigFiles} from "../../lib/operations/config/zip.js";
 import {withReferenceCluster} from "../../lib/plan/plan.js";
-import {button, deferred, el} from "../dom.js";
-import {copyable, fileName, save} from "../files.js";
-import {collapseAfter, table} from "../table.js";
-import type {FileTarget} from "./file-options.js";
+import {createButton, deferred, el} from "../dom.js";
+import {renderCopyableCode, formatDownloadFileName, downloadFile} from "../files.js";
+import {collapseWithShowAllButton, renderTable} from "../table.js";
+import type {ConfigGenerationTarget} from "./file-options.js";
 
-export interface Configuration {
+export interface GeneratedConfiguration {
   readonly context: FleetConfigContext;
   readonly files: readonly ConfigFile[];
 }
@@ -22,22 +22,22 @@ const FILES_SHOWN_FIRST = 10;
 
 export function generateConfiguration(
   {plan, ...data}: Omit<FleetConfigContext, "versions">,
-  target: FileTarget,
+  target: ConfigGenerationTarget,
   optionalGroups: readonly string[]
-): Configuration {
+): GeneratedConfiguration {
   const versions = resolveConfigVersions(plan.scenario, target.versions, data.tables);
   const targetPlan = target.managementCluster ? withReferenceCluster(plan, target.managementCluster) : plan;
   const context = {...data, plan: targetPlan, versions};
   return {context, files: generateConfigFiles(context, optionalGroups)};
 }
 
-export function downloadFilesButton({context, files}: Configuration, className = ""): HTMLElement {
+export function configZipDownloadButton({context, files}: GeneratedConfiguration, className = ""): HTMLElement {
   const download = () =>
-    save(fileName("config", context.plan.scenario, "zip"), zipConfigFiles(files), "application/zip");
-  return deferred(button(`Download ${files.length} files (ZIP)`, download, className));
+    downloadFile(formatDownloadFileName("config", context.plan.scenario, "zip"), zipConfigFiles(files), "application/zip");
+  return deferred(createButton(`Download ${files.length} files (ZIP)`, download, className));
 }
 
-export function configurationSummary({context, files}: Configuration): HTMLElement {
+export function configurationSummary({context, files}: GeneratedConfiguration): HTMLElement {
   const notices = listConfigNotices(context).map(({message}) => el("li", "", message));
   return deferred(
     el(
@@ -49,19 +49,19 @@ export function configurationSummary({context, files}: Configuration): HTMLEleme
   );
 }
 
-export function fileList({files}: Configuration): HTMLElement {
+export function generatedFileList({files}: GeneratedConfiguration): HTMLElement {
   const items = files.map(fileItem);
-  return deferred(el("div", "files", items, collapseAfter(items, FILES_SHOWN_FIRST)));
+  return deferred(el("div", "files", items, collapseWithShowAllButton(items, FILES_SHOWN_FIRST)));
 }
 
 function fileItem({path, about, text}: ConfigFile): HTMLElement {
   const id = `file-${path.toLowerCase().replace(/[^a-z0-9]+/g, "-")}`;
   const details = el("details", {id}, el("summary", "", el("code", "", path), " ", el("small", "", about)));
-  details.addEventListener("toggle", () => details.append(copyable(text, path)), {once: true});
+  details.addEventListener("toggle", () => details.append(renderCopyableCode(text, path)), {once: true});
   return details;
 }
 
-export function nonDefaultSettings({files}: Configuration): HTMLElement {
+export function nonDefaultSettingsTable({files}: GeneratedConfiguration): HTMLElement {
   const hasDefault = (setting: ConfigSetting) => setting.default !== null && setting.default !== "";
   const changed = listDistinctSettings(files).filter(({isDefault}) => !isDefault);
   const rows = sort(changed, (setting) => !hasDefault(setting)).map((setting) => ({
@@ -70,7 +70,7 @@ export function nonDefaultSettings({files}: Configuration): HTMLElement {
     Default: hasDefault(setting) ? String(setting.default) : "None",
     Reason: setting.why
   }));
-  return deferred(table("Non-default settings", rows, {hideCaption: true, few: 8}));
+  return deferred(renderTable("Non-default settings", rows, {hideCaption: true, few: 8}));
 }
 
 /** Renders a setting's name and its component. A long name can wrap after any dot. */

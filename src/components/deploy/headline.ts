@@ -8,13 +8,13 @@ import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 
 /** Formats the Deploy page's heading, such as "Roll out 6 management clusters in 12 weeks". */
-export function describeRollout({management, tier}: Plan, {stepLists}: OperationsTables): string {
+export function formatDeployPageHeading({management, tier}: Plan, {stepLists}: OperationsTables): string {
   const {title} = getRowById(stepLists, tier.id, "operations/lists.csv");
   const [, duration] = /\((.+)\)$/.exec(title) ?? [];
   return `Roll out ${formatCount(management.clusters, "management clusters")}${duration ? ` in ${duration}` : ""}`;
 }
 
-export function rolloutLead(plan: Plan, catalog: Catalog): HTMLElement {
+export function deployLeadParagraph(plan: Plan, catalog: Catalog): HTMLElement {
   const problem = describeInfeasibility(plan, catalog);
   const source = `The schedule follows the NKP scaling guide's recommendations for the ${formatScaleTierName(plan.tier.id)} scale tier, using this plan's numbers.`;
   return el("span", "", problem && el("b", "", `${problem} `), source);

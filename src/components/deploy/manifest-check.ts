@@ -3,7 +3,7 @@
 import {checkConfigText, type FlagFinding, formatCheckCoverage} from "../../lib/operations/config/check/check.js";
 import type {ConfigContext} from "../../lib/operations/config/context.js";
 import {el} from "../dom.js";
-import {table} from "../table.js";
+import {renderTable} from "../table.js";
 
 const problemNames: Readonly<Record<FlagFinding["problem"], string>> = {
   wrong: "Invalid",
@@ -18,12 +18,12 @@ const problemNames: Readonly<Record<FlagFinding["problem"], string>> = {
   "unknown-gate": "Unknown feature gate"
 };
 
-export function manifestInput(): HTMLTextAreaElement {
+export function manifestTextArea(): HTMLTextAreaElement {
   const placeholder = "Paste a manifest, a patch, Helm values or a list of flags. The text never leaves your browser.";
   return el("textarea", {placeholder, rows: "5", spellcheck: "false", "aria-label": "Manifest to check"});
 }
 
-export function manifestFindings(text: string, {versions, tables}: ConfigContext): HTMLElement {
+export function manifestFindingsReport(text: string, {versions, tables}: ConfigContext): HTMLElement {
   if (!text.trim()) return el("div", "");
 
   const result = checkConfigText(text, versions, tables);
@@ -34,5 +34,5 @@ export function manifestFindings(text: string, {versions, tables}: ConfigContext
     Problem: problemNames[problem],
     Details: message
   }));
-  return el("div", "", el("p", "", el("b", "", result.sentence), scope), table("Errors and warnings", rows));
+  return el("div", "", el("p", "", el("b", "", result.sentence), scope), renderTable("Errors and warnings", rows));
 }

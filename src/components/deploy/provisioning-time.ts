@@ -6,7 +6,7 @@ import type {CreationBottleneckId} from "../../lib/rollout/creation.js";
 import {formatRolloutHeadline} from "../../lib/rollout/headline.js";
 import {estimateRollout} from "../../lib/rollout/rollout.js";
 import {deferred, el} from "../dom.js";
-import {explainableNumber, table} from "../table.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
 
 const constraintNames: Readonly<Record<CreationBottleneckId, string>> = {
   clients: "Controller API rate limits",
@@ -17,12 +17,12 @@ const constraintNames: Readonly<Record<CreationBottleneckId, string>> = {
   "control-planes": "Hosted control plane operator"
 };
 
-export function provisioningTime(plan: Plan, catalog: Catalog): HTMLElement {
+export function provisioningTimeSection(plan: Plan, catalog: Catalog): HTMLElement {
   const estimate = estimateRollout(plan, catalog);
   const rows = estimate.time.waits.map(({id, minutes}) => ({
     Constraint: constraintNames[id],
-    Minutes: explainableNumber(minutes, `rollout.time.waits.${id}.minutes`)
+    Minutes: renderExplainableNumber(minutes, `rollout.time.waits.${id}.minutes`)
   }));
-  const constraints = table("Time to create all clusters (the slowest constraint determines the total)", rows);
+  const constraints = renderTable("Time to create all clusters (the slowest constraint determines the total)", rows);
   return deferred(el("div", "", el("p", "", formatRolloutHeadline(plan, estimate, catalog)), constraints));
 }

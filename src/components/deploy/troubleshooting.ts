@@ -1,12 +1,12 @@
 // Lists common symptoms and known issues, with their fixes.
 
 import type {OperationsTables} from "../../lib/catalog/tables.js";
-import {table} from "../table.js";
+import {renderTable} from "../table.js";
 
-export function symptomTable({troubleshooting}: OperationsTables): HTMLElement {
+export function troubleshootingTable({troubleshooting}: OperationsTables): HTMLElement {
   const rows = troubleshooting.map(({symptom, cause, fix}) => ({Symptom: symptom, Cause: cause, Fix: fix}));
   const ids = troubleshooting.map(({id}) => `trouble-${id}`);
-  return table("Symptoms, causes and fixes", rows, {hideCaption: true, few: 20, ids});
+  return renderTable("Symptoms, causes and fixes", rows, {hideCaption: true, few: 20, ids});
 }
 
 export function knownIssueTable({knownFixes}: OperationsTables): HTMLElement {
@@ -16,5 +16,5 @@ export function knownIssueTable({knownFixes}: OperationsTables): HTMLElement {
     "Fixed in": since ?? "",
     Action: fix
   }));
-  return table("Known issues by version", rows, {few: 6, ids: knownFixes.map(({id}) => `fix-${id}`)});
+  return renderTable("Known issues by version", rows, {few: 6, ids: knownFixes.map(({id}) => `fix-${id}`)});
 }

@@ -4,28 +4,28 @@ import type {Catalog} from "../../lib/catalog/tables.js";
 import type {LoadedFiles} from "../../lib/operations/detected-scenario.js";
 import {buildPromqlScript} from "../../lib/operations/health-check/prometheus.js";
 import type {HealthCheckData} from "../../lib/operations/health-check/tables.js";
-import {button, el} from "../dom.js";
-import {save} from "../files.js";
+import {createButton, el} from "../dom.js";
+import {downloadFile} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
-import {scenarioInput} from "../scenario.js";
-import type {HealthCheck} from "./health-check.js";
+import {createScenarioInput} from "../scenario.js";
+import type {CompletedHealthCheck} from "./health-check.js";
 
 /** Creates a scenario bar that starts hidden and has no example fleet, because the user's snapshot defines the plan. */
 export function hiddenScenarioInput(catalog: Catalog): HTMLElement {
-  return Object.assign(scenarioInput(catalog, {}), {hidden: true});
+  return Object.assign(createScenarioInput(catalog, {}), {hidden: true});
 }
 
 /** Shows the scenario bar if there is a health check of the user's own files, and hides it otherwise. */
-export function updateScenarioBarVisibility(scenarioBar: HTMLElement, check: HealthCheck | undefined): void {
+export function updateScenarioBarVisibility(scenarioBar: HTMLElement, check: CompletedHealthCheck | undefined): void {
   scenarioBar.hidden = !check || check.isSample;
 }
 
 /**
  * Creates the button that shows or closes the sample health check. Any change to `fileInput` also closes the sample.
  */
-export function sampleInput(fileInput: HTMLElement & {value: LoadedFiles}): HTMLElement & {value: boolean} {
+export function sampleResultToggle(fileInput: HTMLElement & {value: LoadedFiles}): HTMLElement & {value: boolean} {
   const note = el("span", "");
-  const toggle = button("", () => update(!root.value));
+  const toggle = createButton("", () => update(!root.value));
   const root = Object.assign(el("div", "", note, toggle), {value: false});
 
   function update(isShown: boolean): void {
@@ -47,14 +47,14 @@ export function sampleInput(fileInput: HTMLElement & {value: LoadedFiles}): HTML
 }
 
 function scriptButton(text: string, name: string, buildScript: () => string): HTMLElement {
-  return button(text, () => save(name, buildScript(), "text/x-shellscript"));
+  return createButton(text, () => downloadFile(name, buildScript(), "text/x-shellscript"));
 }
 
-export function snapshotScriptButton({clusterScript}: HealthCheckData): HTMLElement {
+export function snapshotScriptDownloadButton({clusterScript}: HealthCheckData): HTMLElement {
   return scriptButton("Download script", "headroom-cluster.sh", () => clusterScript);
 }
 
-export function metricScriptButtons({plan, catalog}: LivePlan, tables: HealthCheckData): HTMLElement {
+export function metricScriptDownloadButtons({plan, catalog}: LivePlan, tables: HealthCheckData): HTMLElement {
   return el(
     "div",
     "row",

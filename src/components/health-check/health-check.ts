@@ -9,17 +9,17 @@ import type {HealthCheckData} from "../../lib/operations/health-check/tables.js"
 import {formatHealthCheckVerdict, type HealthCheckResults} from "../../lib/operations/health-check/verdict.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {show} from "../explain.js";
-import {type LivePlan, planLive} from "../live-plan.js";
-import {today} from "../today.js";
+import {registerPagePlan} from "../explain.js";
+import {type LivePlan, computeLivePlan} from "../live-plan.js";
+import {getTodayIsoDate} from "../today.js";
 
-export interface HealthCheckTables {
+export interface HealthCheckPageTables {
   readonly catalog: Catalog;
   readonly verify: HealthCheckData;
   readonly flags: ConfigTables;
 }
 
-export interface HealthCheck extends LivePlan {
+export interface CompletedHealthCheck extends LivePlan {
   readonly isSample: boolean;
   readonly files: LoadedFiles;
   readonly results: HealthCheckResults;
@@ -37,8 +37,8 @@ export function checkFilesOrSample(
   showsSample: boolean,
   files: LoadedFiles,
   input: ScenarioInput,
-  tables: HealthCheckTables
-): Promise<HealthCheck | undefined> {
+  tables: HealthCheckPageTables
+): Promise<CompletedHealthCheck | undefined> {
   return showsSample ? checkSample(tables) : checkFiles(files, input, tables);
 }
 
@@ -46,10 +46,10 @@ export function checkFilesOrSample(
 async function checkFiles(
   files: LoadedFiles,
   input: ScenarioInput,
-  tables: HealthCheckTables
-): Promise<HealthCheck | undefined> {
+  tables: HealthCheckPageTables
+): Promise<CompletedHealthCheck | undefined> {
   const {verify} = tables;
-  const live = await planLive(tables.catalog, input);
+  const live = await computeLivePlan(tables.catalog, input);
   const {plan, catalog} = live;
   const results = runHealthCheck(files, plan, {...verify, catalog});
   if (!results.fio && !results.measured) return undefined;
@@ -62,7 +62,7 @@ async function checkFiles(
     : [];
 
   const review = files.own && (await reviewSnapshots(files, live, results, tables));
-  show(plan, catalog);
+  registerPagePlan(plan, catalog);
   return {
     ...live,
     isSample: false,
@@ -76,8 +76,8 @@ async function checkFiles(
 }
 
 /** Runs the health check on the sample snapshots. It neither reads nor changes the user's plan and files. */
-async function checkSample(tables: HealthCheckTables): Promise<HealthCheck | undefined> {
-  const files = parseMeasurementFiles(createSampleSnapshots(today()), tables.verify);
+async function checkSample(tables: HealthCheckPageTables): Promise<CompletedHealthCheck | undefined> {
+  const files = parseMeasurementFiles(createSampleSnapshots(getTodayIsoDate()), tables.verify);
   const check = await checkFiles(files, detectScenarioFromFiles(files, tables.verify, tables.catalog), tables);
   return check && {...check, isSample: true};
 }
@@ -86,14 +86,14 @@ async function reviewSnapshots(
   files: LoadedFiles,
   {plan, catalog}: LivePlan,
   results: HealthCheckResults,
-  tables: HealthCheckTables
+  tables: HealthCheckPageTables
 ): Promise<ClusterReview> {
   const {reviewRunningCluster} = await import("../../lib/operations/review.js");
-  const original = files.madeBy && (await planLive(tables.catalog, files.madeBy));
+  const original = files.madeBy && (await computeLivePlan(tables.catalog, files.madeBy));
   return reviewRunningCluster(files.looks, plan, {
     catalog,
     tables: {...tables.flags, ...tables.verify},
-    today: today(),
+    today: getTodayIsoDate(),
     limits: results.measured?.limits,
     madeBy: original?.plan
   });

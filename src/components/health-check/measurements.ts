@@ -4,11 +4,11 @@ import type {MetricComparison, ObjectKindComparison} from "../../lib/operations/
 import type {TargetCheck} from "../../lib/operations/health-check/limits.js";
 import {getTightUtilizationThreshold} from "../../lib/sizing/base/limits.js";
 import {formatQuantity, formatRoundedNumber} from "../../lib/text/format.js";
-import type {Child} from "../dom.js";
-import {explainableNumber, table} from "../table.js";
-import type {HealthCheck} from "./health-check.js";
+import type {ElementChild} from "../dom.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
+import type {CompletedHealthCheck} from "./health-check.js";
 
-export async function measurementTables(check: HealthCheck): Promise<Child> {
+export async function measurementTables(check: CompletedHealthCheck): Promise<ElementChild> {
   const {fio, measured} = check.results;
   return [
     await utilizationChart(check),
@@ -19,9 +19,9 @@ export async function measurementTables(check: HealthCheck): Promise<Child> {
 }
 
 /** Charts the measured limit utilization. Returns `undefined` for a snapshot, which gets a bottleneck table instead. */
-async function utilizationChart({results, review, plan, catalog}: HealthCheck): Promise<Child> {
+async function utilizationChart({results, review, plan, catalog}: CompletedHealthCheck): Promise<ElementChild> {
   if (review || !results.measured?.limits.length) return undefined;
-  const {limitsChart} = await import("../limits.js");
+  const {renderLimitUtilizationChart: limitsChart} = await import("../limits.js");
   const limits = results.measured.limits.map((limit) =>
     limit.id === "etcd-db" ? {...limit, label: `${limit.label} vs. ${limit.by}`} : limit
   );
@@ -40,12 +40,12 @@ function loadTable(figures: readonly MetricComparison[], isCalibrated: boolean):
       Metric: label,
       Unit: unit,
       Measured: Number(measured.toPrecision(4)),
-      "Model low": explainableNumber(modelled.low, paths.low, formatRoundedNumber),
-      "Model likely": explainableNumber(modelled.likely, paths.likely, formatRoundedNumber),
-      "Model high": explainableNumber(modelled.high, paths.high, formatRoundedNumber)
+      "Model low": renderExplainableNumber(modelled.low, paths.low, formatRoundedNumber),
+      "Model likely": renderExplainableNumber(modelled.likely, paths.likely, formatRoundedNumber),
+      "Model high": renderExplainableNumber(modelled.high, paths.high, formatRoundedNumber)
     };
   });
-  return table(`Measured vs. modeled load${isCalibrated ? ", after calibration with the snapshot" : ""}`, rows);
+  return renderTable(`Measured vs. modeled load${isCalibrated ? ", after calibration with the snapshot" : ""}`, rows);
 }
 
 function objectTable(kinds: readonly ObjectKindComparison[]): HTMLElement {
@@ -56,7 +56,7 @@ function objectTable(kinds: readonly ObjectKindComparison[]): HTMLElement {
     "Mean size (kB)": formatRoundedNumber(meanKB),
     "Planned size (kB)": planned ? formatRoundedNumber(planned.meanKB) : "–"
   }));
-  return table("Objects by kind, largest total size first", rows);
+  return renderTable("Objects by kind, largest total size first", rows);
 }
 
 function targetTable(checks: readonly TargetCheck[]): HTMLElement {
@@ -71,5 +71,5 @@ function targetTable(checks: readonly TargetCheck[]): HTMLElement {
       Notes: why
     };
   });
-  return table("Targets", rows);
+  return renderTable("Targets", rows);
 }

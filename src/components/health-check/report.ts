@@ -4,14 +4,14 @@ import type {HeadroomRow} from "../../lib/growth/headroom/table.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
-import {type Child, deferred, el} from "../dom.js";
-import {copyable} from "../files.js";
-import {table} from "../table.js";
-import type {HealthCheck} from "./health-check.js";
+import {type ElementChild, deferred, el} from "../dom.js";
+import {renderCopyableCode} from "../files.js";
+import {renderTable} from "../table.js";
+import type {CompletedHealthCheck} from "./health-check.js";
 import {measurementTables} from "./measurements.js";
-import {isAssumed} from "./summary.js";
+import {isSettingAssumed} from "./summary.js";
 
-export async function healthReport(check: HealthCheck | undefined): Promise<HTMLElement> {
+export async function healthCheckReportBody(check: CompletedHealthCheck | undefined): Promise<HTMLElement> {
   if (!check) return el("div", "");
   const {review, verdict, files, isSample} = check;
   const measurements = await measurementTables(check);
@@ -23,8 +23,8 @@ export async function healthReport(check: HealthCheck | undefined): Promise<HTML
   return deferred(el("div", "", sections, section("measured", "Measurements", conclusion, measurements)));
 }
 
-async function reviewSections(review: ClusterReview, check: HealthCheck): Promise<Child> {
-  const [{formatStepReason, formatTrendRow}, {roomTable}] = await Promise.all([
+async function reviewSections(review: ClusterReview, check: CompletedHealthCheck): Promise<ElementChild> {
+  const [{formatStepReason, formatTrendRow}, {renderHeadroomTable: roomTable}] = await Promise.all([
     import("../../lib/operations/review.js"),
     import("../room.js")
   ]);
@@ -42,7 +42,7 @@ async function reviewSections(review: ClusterReview, check: HealthCheck): Promis
       el("b", "", `${when}: ${summary}`),
       ` ${instructions.join(" ")}`,
       why && el("small", "", formatStepReason(convertAmounts(why))),
-      command && copyable(command, `Command: ${problem}`)
+      command && renderCopyableCode(command, `Command: ${problem}`)
     );
   });
   const trendCaption = `Measured over the last ${pace.span}. Parentheses show the P10 to P90 range if the trend continues.`;
@@ -52,7 +52,7 @@ async function reviewSections(review: ClusterReview, check: HealthCheck): Promis
     steps.length > 0 && section("actions", "Recommended actions, in order", el("ol", "steps", actions)),
     since && section("changes", since, bulletList(changes)),
     since &&
-      section("pace", "Growth rate", table(trendCaption, pace.trends.map(formatTrendRow)), bulletList(pace.notes)),
+      section("pace", "Growth rate", renderTable(trendCaption, pace.trends.map(formatTrendRow)), bulletList(pace.notes)),
     differences.length > 0 && section("differences", "Differences from the original plan", bulletList(differences))
   ];
 }
@@ -60,20 +60,20 @@ async function reviewSections(review: ClusterReview, check: HealthCheck): Promis
 /** Lists the ids of the limits whose usage depends directly on the fleet's machine count. */
 const machineCountLimitIds = ["prism-vms", "nodes-per-workload-cluster"];
 
-function markAssumptions(row: HeadroomRow, check: HealthCheck): HeadroomRow {
+function markAssumptions(row: HeadroomRow, check: CompletedHealthCheck): HeadroomRow {
   const limit = check.catalog.limits.find(({id}) => id === row.id);
   const isProviderLimit = limit && "provider" in limit && Boolean(limit.provider);
-  if (isProviderLimit && isAssumed("provider", check)) return {...row, name: `${row.name} (assumed provider)`};
-  if (machineCountLimitIds.includes(row.id) && isAssumed("machines", check))
+  if (isProviderLimit && isSettingAssumed("provider", check)) return {...row, name: `${row.name} (assumed provider)`};
+  if (machineCountLimitIds.includes(row.id) && isSettingAssumed("machines", check))
     return {...row, name: `${row.name} (assumed count)`};
   return row;
 }
 
-function section(id: string, title: string, ...contents: Child[]): HTMLElement {
+function section(id: string, title: string, ...contents: ElementChild[]): HTMLElement {
   return el("section", {id, class: "review"}, el("h2", "", title), contents);
 }
 
-function bulletList(texts: readonly string[]): Child {
+function bulletList(texts: readonly string[]): ElementChild {
   const items = texts.map((text) => el("li", "", text));
   return items.length > 0 && el("ul", "notices", items);
 }

@@ -6,9 +6,9 @@ import type {FieldKey} from "../../lib/scenario/fields.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatLongDate} from "../../lib/text/dates.js";
 import {formatCount, formatNumber, splitSentences} from "../../lib/text/format.js";
-import {button, type Child, deferred, el} from "../dom.js";
-import {editField} from "../scenario.js";
-import type {HealthCheck} from "./health-check.js";
+import {createButton, type ElementChild, deferred, el} from "../dom.js";
+import {openFieldEditor} from "../scenario.js";
+import type {CompletedHealthCheck} from "./health-check.js";
 
 const introduction = [
   "Check the capacity of a running management cluster",
@@ -21,7 +21,7 @@ const introduction = [
  * Splits the health check result into a heading (its first sentence) and a lead. Without a result, it introduces the
  * page.
  */
-export function headline(check: HealthCheck | undefined): {heading: HTMLElement; lead: HTMLElement} {
+export function healthCheckHeadingAndLead(check: CompletedHealthCheck | undefined): {heading: HTMLElement; lead: HTMLElement} {
   const [first = "", ...rest] = check ? listResultSentences(check) : introduction;
   return {
     heading: deferred(el("span", "", check?.isSample && "Example: ", first.replace(/\.$/, ""))),
@@ -29,7 +29,7 @@ export function headline(check: HealthCheck | undefined): {heading: HTMLElement;
   };
 }
 
-function listResultSentences({review, verdict, currency}: HealthCheck): string[] {
+function listResultSentences({review, verdict, currency}: CompletedHealthCheck): string[] {
   return splitSentences(
     convertDollarAmountsInText(review ? `${review.heading} ${review.lead}`.trim() : verdict, currency)
   );
@@ -38,28 +38,28 @@ function listResultSentences({review, verdict, currency}: HealthCheck): string[]
 /**
  * Returns whether the plan uses a setting's default, because neither the loaded files nor the user supplied a value.
  */
-export function isAssumed(key: "machines" | "provider", {detected, input}: HealthCheck): boolean {
+export function isSettingAssumed(key: "machines" | "provider", {detected, input}: CompletedHealthCheck): boolean {
   if (key === "machines" && input.classes?.length) return false;
   return detected[key] === undefined && input[key] === undefined;
 }
 
-export function snapshotSummary(check: HealthCheck | undefined): HTMLElement {
+export function snapshotSummary(check: CompletedHealthCheck | undefined): HTMLElement {
   if (!check) return el("div", "");
   return deferred(el("div", "", snapshotFigures(check), assumptionNote(check)));
 }
 
-function snapshotFigures(check: HealthCheck): Child {
+function snapshotFigures(check: CompletedHealthCheck): ElementChild {
   const {files, plan, detected, isSample} = check;
   const snapshot = files.own;
   if (!snapshot) return undefined;
 
   const {scenario} = plan;
   const fromSnapshot = isSample ? "Synthetic" : "From the snapshot";
-  const describeOrigin = (key: "clusters" | "machines" | "provider"): Child => {
-    if (key !== "clusters" && isAssumed(key, check)) return el("span", "tag assumed", "Assumed");
+  const describeOrigin = (key: "clusters" | "machines" | "provider"): ElementChild => {
+    if (key !== "clusters" && isSettingAssumed(key, check)) return el("span", "tag assumed", "Assumed");
     return scenario[key] === detected[key] ? fromSnapshot : "From your settings";
   };
-  const figure = (name: string, value: string, note: Child) =>
+  const figure = (name: string, value: string, note: ElementChild) =>
     el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), el("small", "", note)));
 
   const nodes = sum(snapshot.nodes, (pool) => pool.nodes);
@@ -77,15 +77,15 @@ function snapshotFigures(check: HealthCheck): Child {
   );
 }
 
-function assumptionNote(check: HealthCheck): Child {
+function assumptionNote(check: CompletedHealthCheck): ElementChild {
   if (!check.assumptions.length) return undefined;
   const items = check.assumptions.map((sentence) => el("li", "", sentence));
-  const editButton = (text: string, key: FieldKey) => button(text, () => editField(key));
+  const editButton = (text: string, key: FieldKey) => createButton(text, () => openFieldEditor(key));
   const actions = el(
     "span",
     "row",
-    isAssumed("provider", check) && editButton("Set provider", "provider"),
-    isAssumed("machines", check) && editButton("Enter machine count", "machines")
+    isSettingAssumed("provider", check) && editButton("Set provider", "provider"),
+    isSettingAssumed("machines", check) && editButton("Enter machine count", "machines")
   );
   return el(
     "div",

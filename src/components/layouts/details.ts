@@ -15,20 +15,20 @@ import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {formatTruncatedList} from "../../lib/text/message-template.js";
 import {deferred, el} from "../dom.js";
-import type {Background, LivePlan} from "../live-plan.js";
-import {isCurrent} from "../scenario.js";
-import {explainableNumber, explainableRange, table} from "../table.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import {isCurrentScenario} from "../scenario.js";
+import {renderExplainableNumber, renderExplainableRange, renderTable} from "../table.js";
 
 const plansByLayout = memoize(planAllLayouts);
 
 /** Renders the amortized monthly cost items that differ between the viable layouts, with the current layout first. */
-export function costDifferenceTable({input, catalog, currency, value}: Background<LayoutForecasts>): HTMLElement {
+export function layoutCostDifferenceTable({input, catalog, currency, value}: BackgroundResult<LayoutForecasts>): HTMLElement {
   const allLayouts = plansByLayout(input, catalog);
   const options = value.columns.flatMap((column) => allLayouts.filter(({id}) => id === column.id));
   const costItems = buildLayoutCostTable(options, catalog);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const amountCell = (amount: number | undefined, path: string) => {
-    if (path) return explainableNumber(amount, path, formatAmount);
+    if (path) return renderExplainableNumber(amount, path, formatAmount);
     return amount ? plainNumber(formatAmount(amount)) : "–";
   };
 
@@ -43,7 +43,7 @@ export function costDifferenceTable({input, catalog, currency, value}: Backgroun
     return {
       name: getLayoutLabel(plan, catalog).name,
       cells: cells.map(({path}, row) => amountCell(amounts[row], path)),
-      total: explainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) => formatMoney(usd, currency))
+      total: renderExplainableNumber(totalUsd, `layouts.${id}.cost.month.plan`, (usd) => formatMoney(usd, currency))
     };
   });
 
@@ -54,7 +54,7 @@ export function costDifferenceTable({input, catalog, currency, value}: Backgroun
   const total = {Item: "Total", ...Object.fromEntries(columns.map((column) => [column.name, column.total]))};
   const caption =
     "Amortized monthly cost for today's fleet. Unlike the monthly costs above, it includes hardware depreciation and prepaid commitments.";
-  return deferred(table(caption, rows, {few: 30, total}), isCurrent(input));
+  return deferred(renderTable(caption, rows, {few: 30, total}), isCurrentScenario(input));
 }
 
 /** Marks an amount that has no explanation as a number, so that its column stays right-aligned in any currency. */
@@ -62,7 +62,7 @@ function plainNumber(text: string): HTMLElement {
   return el("span", "number", text);
 }
 
-export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
+export function upgradeStageTable({plan, catalog}: LivePlan): HTMLElement {
   const stages = scheduleUpgradeStages(plan, catalog);
   if (stages.length < 2)
     return deferred(
@@ -80,12 +80,12 @@ export function upgradeTable({plan, catalog}: LivePlan): HTMLElement {
     "Duration (days)": days
   }));
   const caption = "Run each stage on the new version for the duration shown before you start the next stage.";
-  return deferred(table(caption, rows));
+  return deferred(renderTable(caption, rows));
 }
 
 const rttOrigins = {set: "Your input", estimated: "Estimated from distance", unknown: "Assumed"} as const;
 
-export function latencyTable({input, catalog}: LivePlan): HTMLElement {
+export function crossRegionLatencyTable({input, catalog}: LivePlan): HTMLElement {
   const links = plansByLayout(input, catalog).flatMap(({id, plan, fleetRtt}) =>
     fleetRtt.map((link, index) => ({
       ...link,
@@ -106,13 +106,13 @@ export function latencyTable({input, catalog}: LivePlan): HTMLElement {
     pairLinks.slice(0, 1).map(({rtt, tooLong, path}) => ({
       Regions: regions,
       Layouts: formatList([...new Set(pairLinks.map(({layout}) => layout))]),
-      "RTT (ms)": explainableNumber(rtt.ms.likely, path),
+      "RTT (ms)": renderExplainableNumber(rtt.ms.likely, path),
       Source: rttOrigins[rtt.origin],
       Assessment: tooLong ? "Above the recommended maximum" : "Acceptable"
     }))
   );
   return deferred(
-    table("Round-trip time (RTT) between regions, and the layouts that send management traffic between them", rows, {
+    renderTable("Round-trip time (RTT) between regions, and the layouts that send management traffic between them", rows, {
       few: 6
     })
   );
@@ -131,8 +131,8 @@ export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
     const [closest] = plan.limits;
     return {
       Layout: getLayoutLabel(plan, catalog).name,
-      "Management clusters": explainableNumber(plan.management.clusters, `layouts.${id}.management.clusters`),
-      vCPU: explainableRange(hardware.vcpu, `layouts.${id}.${hardware.paths.vcpu}`),
+      "Management clusters": renderExplainableNumber(plan.management.clusters, `layouts.${id}.management.clusters`),
+      vCPU: renderExplainableRange(hardware.vcpu, `layouts.${id}.${hardware.paths.vcpu}`),
       "Fleet affected if a management cluster fails": blastRadiusCell(option, "management-cluster"),
       "Fleet affected if a region fails": blastRadiusCell(option, "region"),
       "Clusters down if a management cluster fails": clustersDownCell(option, "management-cluster"),
@@ -140,12 +140,12 @@ export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
       "Closest limit": closest && formatLimitUsage(closest)
     };
   });
-  return deferred(table("All layouts at today's fleet size, including any that cannot be used", rows));
+  return deferred(renderTable("All layouts at today's fleet size, including any that cannot be used", rows));
 }
 
 function blastRadiusCell({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
   const loss = findLargestBlastRadius(losses, scope);
-  return explainableNumber(
+  return renderExplainableNumber(
     loss.clusterShare,
     `layouts.${id}.failure.rows.${losses.indexOf(loss)}.clusterShare`,
     formatPercent
@@ -155,5 +155,5 @@ function blastRadiusCell({id, losses}: LayoutOption, scope: FailureScope): HTMLE
 function clustersDownCell({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {
   const down = countMaxClustersDown(losses, scope);
   const index = losses.findIndex((loss) => loss.scope === scope && loss.down.clusters === down);
-  return explainableNumber(down, `layouts.${id}.failure.rows.${index}.down.clusters`);
+  return renderExplainableNumber(down, `layouts.${id}.failure.rows.${index}.down.clusters`);
 }

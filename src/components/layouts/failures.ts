@@ -7,15 +7,15 @@ import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatDuration, splitSentences} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {explainableNumber, table} from "../table.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
 
-export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElement {
+export function failureAnalysisSection({plan, catalog, currency}: LivePlan): HTMLElement {
   const failure = analyzeFailures(plan, catalog);
   const gap = describeRedundancyGap(failure, catalog);
 
   const rows = groupEqualFailures(failure.rows).map(({name, first: row, index}) => {
     const figure = (value: number, path: string, format?: (value: number) => string) =>
-      explainableNumber(value || null, `failure.rows.${index}.${path}`, format);
+      renderExplainableNumber(value || null, `failure.rows.${index}.${path}`, format);
     const sideEffects = row.stops.slice(1).join(" ");
     const limits = row.exceeds.map((limit) => el("small", "warning", `Over a limit after failover: ${limit}.`));
     return {
@@ -41,7 +41,7 @@ export function failureAnalysis({plan, catalog, currency}: LivePlan): HTMLElemen
       "div",
       "failure-analysis",
       gap ? el("p", "finding", gap) : el("p", "", describeFailureTolerance(failure, catalog)),
-      table("Impact and recovery by failure", rows, {hideCaption: true}),
+      renderTable("Impact and recovery by failure", rows, {hideCaption: true}),
       el(
         "p",
         "footnote",

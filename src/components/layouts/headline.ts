@@ -6,12 +6,12 @@ import {describeWorstRegionFailure} from "../../lib/layout/compare.js";
 import {isInfeasible} from "../../lib/plan/headline.js";
 import type {LayoutForecasts} from "../../lib/queries/layout-forecast.js";
 import {deferred, el} from "../dom.js";
-import type {Background, LivePlan} from "../live-plan.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
 
 /**
  * Renders the Layouts page's lead: the worst region failure immediately, and the cost comparison once it is calculated.
  */
-export function layoutLead({plan, catalog, input}: LivePlan, layouts?: Background<LayoutForecasts>): HTMLElement {
+export function layoutsLeadParagraph({plan, catalog, input}: LivePlan, layouts?: BackgroundResult<LayoutForecasts>): HTMLElement {
   const losses = evaluateAsNumbers(() => computeBlastRadii(plan, catalog));
   return el(
     "span",

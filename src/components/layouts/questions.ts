@@ -9,14 +9,14 @@ import {type Currency, convertDollarAmountsInText} from "../../lib/text/currency
 import {formatDuration} from "../../lib/text/format.js";
 import {formatTruncatedList} from "../../lib/text/message-template.js";
 import {insertNonBreakingCharacters} from "../../lib/text/unbroken.js";
-import {button, deferred, el} from "../dom.js";
+import {createButton, deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {changeButton, editField} from "../scenario.js";
-import {explainableNumber, table} from "../table.js";
+import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
 
 type Question = LayoutAdvice["questions"][number];
 
-export function requirementQuestions(live: LivePlan): HTMLElement {
+export function layoutQuestionnaire(live: LivePlan): HTMLElement {
   const {input, plan, catalog, currency} = live;
   // Without a display currency the advice states each amount once, in USD, which is converted below.
   const advice = recommendLayout({...input, currency: {}}, catalog);
@@ -31,7 +31,7 @@ export function requirementQuestions(live: LivePlan): HTMLElement {
   const decisive = advice.questions.filter((question) => doesQuestionAffectPlan(question, catalog));
   const others = advice.questions.filter((question) => !decisive.includes(question));
   const apply =
-    advice.changes && changeButton("Use this layout", advice.changes, "The layout now follows your requirements.");
+    advice.changes && createScenarioChangeButton("Use this layout", advice.changes, "The layout now follows your requirements.");
   const sites = advice.sites.map(({name, pull, reach}) => ({
     Aspect: name,
     "Pull-based GitOps (no management cluster)": pull,
@@ -63,10 +63,10 @@ export function requirementQuestions(live: LivePlan): HTMLElement {
     el(
       "p",
       "row",
-      button("Define environments", () => editField("environments")),
+      createButton("Define environments", () => openFieldEditor("environments")),
       connectionButton(plan)
     ),
-    table("Options for sites with unreliable WAN links", sites, {id: "sites"}),
+    renderTable("Options for sites with unreliable WAN links", sites, {id: "sites"}),
     environmentTable(plan)
   );
   keepFocusOnQuestion(root);
@@ -90,7 +90,7 @@ function questionItem({id, question, reason, answers}: Question, live: LivePlan)
 function answerItem({answer, instead}: Question["answers"][number], currency: Currency): HTMLElement {
   if (!instead) return el("li", "", el("b", {"aria-current": "true"}, answer), el("small", "", "Selected"));
   const outcome = insertNonBreakingCharacters(convertDollarAmountsInText(instead.outcome, currency));
-  return el("li", "", changeButton(answer, instead.changes, `Selected: ${answer}.`), el("small", "", outcome));
+  return el("li", "", createScenarioChangeButton(answer, instead.changes, `Selected: ${answer}.`), el("small", "", outcome));
 }
 
 /**
@@ -122,17 +122,17 @@ function keepFocusOnQuestion(root: HTMLElement): void {
 
 function connectionButton({scenario}: Plan): HTMLElement {
   return scenario.connection === "steady"
-    ? changeButton("My sites have unreliable WAN links", {connection: "unsteady"}, "WAN links set to unreliable.")
-    : changeButton("My sites have reliable WAN links", {connection: undefined}, "WAN links set to reliable.");
+    ? createScenarioChangeButton("My sites have unreliable WAN links", {connection: "unsteady"}, "WAN links set to unreliable.")
+    : createScenarioChangeButton("My sites have reliable WAN links", {connection: undefined}, "WAN links set to reliable.");
 }
 
 function environmentTable({management: {environments = []}}: Plan): HTMLElement {
   const rows = environments.map(({name, workloadClusters, machines, ids, regions}, index) => ({
     Environment: name,
-    "Workload clusters": explainableNumber(workloadClusters, `management.environments.${index}.workloadClusters`),
-    Machines: explainableNumber(machines, `management.environments.${index}.machines`),
+    "Workload clusters": renderExplainableNumber(workloadClusters, `management.environments.${index}.workloadClusters`),
+    Machines: renderExplainableNumber(machines, `management.environments.${index}.machines`),
     Regions: formatTruncatedList(regions.flatMap((region) => (region.workloadClusters ? region.name : []))),
     "Managed by": formatTruncatedList(ids)
   }));
-  return table("Environments with dedicated management clusters", rows, {id: "environments"});
+  return renderTable("Environments with dedicated management clusters", rows, {id: "environments"});
 }

@@ -9,10 +9,10 @@ import {fields} from "../../lib/scenario/fields.js";
 import {getTightUtilizationThreshold} from "../../lib/sizing/base/limits.js";
 import {scaleScenario} from "../../lib/sizing/placement/placement.js";
 import {formatNumber, formatPercent} from "../../lib/text/format.js";
-import {chart} from "../chart.js";
+import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
-import {limitsChart, limitTitle} from "../limits.js";
-import type {Background, LivePlan} from "../live-plan.js";
+import {renderLimitUtilizationChart, formatLimitChartLabel} from "../limits.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
 
 const MAX_BARS = 7;
 
@@ -25,13 +25,13 @@ interface UtilizationPoint {
   readonly utilization: number | undefined;
 }
 
-export function utilizationChart({plan: {limits, scenario}, catalog}: LivePlan): HTMLElement {
+export function currentUtilizationChart({plan: {limits, scenario}, catalog}: LivePlan): HTMLElement {
   const threshold = getTightUtilizationThreshold(scenario, catalog);
   const title = "Utilization today, with uncertainty range (%)";
-  return limitsChart(title, limits.slice(0, MAX_BARS), threshold, scenario.headroomPercent ? "Usable" : "Near limit");
+  return renderLimitUtilizationChart(title, limits.slice(0, MAX_BARS), threshold, scenario.headroomPercent ? "Usable" : "Near limit");
 }
 
-export function forecastChart(result: Background<LimitsPageForecast>): HTMLElement {
+export function forecastUtilizationChart(result: BackgroundResult<LimitsPageForecast>): HTMLElement {
   const {months, limits} = result.value;
   const findPeakUtilization = (id: string) => max(months, ({utilization}) => utilization[id]) ?? 0;
   const highest = sort(limits, ({id}) => -findPeakUtilization(id)).slice(0, lineColors.length);
@@ -60,7 +60,7 @@ const SWEEP_STEPS = 10;
 /**
  * Charts limit utilization for fleets from one cluster up to three times the current size, or at least 1,000 clusters.
  */
-export function fleetSizeChart(live: LivePlan): HTMLElement {
+export function utilizationByFleetSizeChart(live: LivePlan): HTMLElement {
   const {scenario, limits} = live.plan;
   const closest = limits.slice(0, lineColors.length);
   const largest = Math.min(fields.clusters.max, Math.max(1_000, 3 * scenario.clusters));
@@ -70,7 +70,7 @@ export function fleetSizeChart(live: LivePlan): HTMLElement {
     const plannedLimits = plan(scaleScenario(scenario, clusters), live.catalog).limits;
     return closest.map((limit): UtilizationPoint => {
       const utilization = plannedLimits.find(({id}) => id === limit.id)?.utilisation;
-      return {x: clusters, limit: limitTitle(limit), utilization};
+      return {x: clusters, limit: formatLimitChartLabel(limit), utilization};
     });
   });
 
@@ -130,7 +130,7 @@ function lineChart(title: string, description: string, {plan, catalog}: LivePlan
   const keys = names.map((name, index) =>
     el("span", "", el("i", {class: "line", style: `border-color: ${lineColors[index]}`}), name)
   );
-  const figure = chart(title, plotOptions, description);
+  const figure = renderChart(title, plotOptions, description);
   figure.append(el("p", "legend", keys, markers.length > 0 && el("span", "", el("i", "line dashed"), markerName)));
   return figure;
 }

@@ -3,25 +3,25 @@
 import {limitTableColumns} from "../../lib/export/limits.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {renderCsv} from "../../lib/text/columns.js";
-import {growthRiskOf} from "../draws.js";
-import {download} from "../explain.js";
-import {downloads} from "../files.js";
-import {planAllMonths} from "./forecast.js";
+import {requestGrowthRisk} from "../draws.js";
+import {createPlanDownloadButton} from "../explain.js";
+import {createDownloadMenu} from "../files.js";
+import {planAllForecastMonths} from "./forecast.js";
 
 const loadExports = () => import("../../lib/export/growth.js");
 
-export function limitsDownloads(input: ScenarioInput): HTMLElement {
-  return downloads(
-    download("All limits (CSV)", "limits", "csv", ({limits}) => renderCsv(limitTableColumns, limits)),
-    download("Monthly forecast (CSV)", "growth", "csv", async (plan, catalog, link) => {
-      const [{formatForecastCsv}, {bands}] = await Promise.all([loadExports(), growthRiskOf(input)]);
-      return formatForecastCsv(planAllMonths(plan, catalog), catalog, link, bands);
+export function limitsDownloadMenu(input: ScenarioInput): HTMLElement {
+  return createDownloadMenu(
+    createPlanDownloadButton("All limits (CSV)", "limits", "csv", ({limits}) => renderCsv(limitTableColumns, limits)),
+    createPlanDownloadButton("Monthly forecast (CSV)", "growth", "csv", async (plan, catalog, link) => {
+      const [{formatForecastCsv}, {bands}] = await Promise.all([loadExports(), requestGrowthRisk(input)]);
+      return formatForecastCsv(planAllForecastMonths(plan, catalog), catalog, link, bands);
     }),
-    download("Purchases (CSV)", "purchases", "csv", async (plan, catalog, link) =>
-      (await loadExports()).formatPurchasesCsv(planAllMonths(plan, catalog), catalog, link)
+    createPlanDownloadButton("Purchases (CSV)", "purchases", "csv", async (plan, catalog, link) =>
+      (await loadExports()).formatPurchasesCsv(planAllForecastMonths(plan, catalog), catalog, link)
     ),
-    download("Payments (CSV)", "payments", "csv", async (plan, catalog, link) =>
-      (await loadExports()).formatPaymentsCsv(planAllMonths(plan, catalog), catalog, link)
+    createPlanDownloadButton("Payments (CSV)", "payments", "csv", async (plan, catalog, link) =>
+      (await loadExports()).formatPaymentsCsv(planAllForecastMonths(plan, catalog), catalog, link)
     )
   );
 }

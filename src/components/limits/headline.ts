@@ -7,18 +7,18 @@ import {assessClosestLimit, formatLimitUsage, type PlanLimit} from "../../lib/si
 import {formatCount, formatPercent, formatRoundedNumber, lowerFirst} from "../../lib/text/format.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {el} from "../dom.js";
-import {limitTitle} from "../limits.js";
+import {formatLimitChartLabel} from "../limits.js";
 import type {LivePlan} from "../live-plan.js";
 
 /** Formats the Limits page's heading, such as "Closest limit: VMs per Prism Central, 60% used". */
-export function describeClosestLimit({plan, catalog}: LivePlan): string {
+export function formatLimitsPageHeading({plan, catalog}: LivePlan): string {
   const {nearest} = assessClosestLimit(plan.limits, catalog);
   if (!nearest) return "No limits apply";
   const subject = nearest.status === "over" ? "Limit exceeded" : "Closest limit";
-  return `${subject}: ${lowerFirst(limitTitle(nearest))}, ${formatPercent(nearest.utilisation)} used`;
+  return `${subject}: ${lowerFirst(formatLimitChartLabel(nearest))}, ${formatPercent(nearest.utilisation)} used`;
 }
 
-export function limitsLead({plan, catalog}: LivePlan): HTMLElement {
+export function limitsLeadParagraph({plan, catalog}: LivePlan): HTMLElement {
   const {nearest} = assessClosestLimit(plan.limits, catalog);
   const flags = plan.notices.find(({code}) => code === "flags-needed")?.message;
   const text = [

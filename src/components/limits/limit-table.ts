@@ -5,21 +5,21 @@ import {formatShortMonth} from "../../lib/growth/dates.js";
 import type {LimitCrossingDates, LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
 import type {PlanLimit} from "../../lib/sizing/base/limits.js";
 import {formatCount, formatPercent, formatRoundedNumber, upperFirst} from "../../lib/text/format.js";
-import {type Child, deferred, el} from "../dom.js";
-import {limitTitle} from "../limits.js";
-import type {Background, LivePlan} from "../live-plan.js";
-import {explainableNumber, table} from "../table.js";
+import {type ElementChild, deferred, el} from "../dom.js";
+import {formatLimitChartLabel} from "../limits.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
 
 const INITIAL_ROW_COUNT = 7;
 
-export function limitTable(live: LivePlan, forecast?: Background<LimitsPageForecast>): HTMLElement {
+export function limitUtilizationTable(live: LivePlan, forecast?: BackgroundResult<LimitsPageForecast>): HTMLElement {
   const {limits} = live.plan;
   const rows = limits.map((limit) => ({
     ...todayCells(limit),
     ...(forecast && forecastCells(limit, forecast.value, forecast.input === live.input))
   }));
   const ids = limits.map(({id}) => id);
-  const element = table("Limits of the busiest management cluster", rows, {few: INITIAL_ROW_COUNT, ids});
+  const element = renderTable("Limits of the busiest management cluster", rows, {few: INITIAL_ROW_COUNT, ids});
   element.classList.add("limit-table");
   return el(
     "div",
@@ -35,24 +35,24 @@ function todayCells(limit: PlanLimit): Record<string, HTMLElement | string> {
   const source = `${upperFirst(limitClassLabels[limit.class])}: ${limit.by.replace(/^policy limit$/, "your setting")}`;
   const hasOtherDefault = withoutFlags && withoutFlags.utilisation !== utilisation;
   return {
-    Resource: el("span", "", limitTitle(limit), el("small", "", source)),
-    Utilization: explainableNumber(utilisation, getPath("utilisation"), formatPercent),
-    "Utilization with default controller flags": explainableNumber(
+    Resource: el("span", "", formatLimitChartLabel(limit), el("small", "", source)),
+    Utilization: renderExplainableNumber(utilisation, getPath("utilisation"), formatPercent),
+    "Utilization with default controller flags": renderExplainableNumber(
       hasOtherDefault ? withoutFlags.utilisation : undefined,
       getPath("withoutFlags.utilisation"),
       formatPercent
     ),
-    Current: explainableNumber(demand, getPath("demand"), formatRoundedNumber),
-    "Usable limit": explainableNumber(usable, getPath("usable"), formatRoundedNumber),
-    Limit: explainableNumber(capacity, getPath("capacity"), formatRoundedNumber),
+    Current: renderExplainableNumber(demand, getPath("demand"), formatRoundedNumber),
+    "Usable limit": renderExplainableNumber(usable, getPath("usable"), formatRoundedNumber),
+    Limit: renderExplainableNumber(capacity, getPath("capacity"), formatRoundedNumber),
     Unit: unit,
-    "Management clusters required by this limit": explainableNumber(needs, getPath("needs"))
+    "Management clusters required by this limit": renderExplainableNumber(needs, getPath("needs"))
   };
 }
 
 function forecastCells({id}: PlanLimit, forecast: LimitsPageForecast, isCurrent: boolean): Record<string, HTMLElement> {
   const {months, limits, resources} = forecast;
-  const cell = (value: Child, note: Child) => deferred(el("span", "", value, el("small", "", note)), isCurrent);
+  const cell = (value: ElementChild, note: ElementChild) => deferred(el("span", "", value, el("small", "", note)), isCurrent);
   const {clusters, runsOut} = resources.find((row) => row.id === id) ?? {};
   const outlook = limits.find((limit) => limit.id === id);
   return {

@@ -5,19 +5,19 @@ import {findLargestClusterDemand} from "../../lib/plan/plan.js";
 import {formatRoundedNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {explainableNumber, table} from "../table.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
 
-export function loadTable({plan}: LivePlan): HTMLElement {
+export function estimatedLoadTable({plan}: LivePlan): HTMLElement {
   const cluster = findLargestClusterDemand(plan);
   if (!cluster) return el("div", "");
 
   const rows = demandFigureKeys.map((key) => {
     const {label, group, unit} = demandFigures[key];
     const cell = (level: "low" | "likely" | "high") =>
-      explainableNumber(cluster[key]?.[level], `demand.managementClusters.${cluster.id}.${key}.${level}`);
+      renderExplainableNumber(cluster[key]?.[level], `demand.managementClusters.${cluster.id}.${key}.${level}`);
     return {Metric: label, Category: group, Low: cell("low"), Likely: cell("likely"), High: cell("high"), Unit: unit};
   });
-  return table("Load on the largest management cluster", rows, {few: 8});
+  return renderTable("Load on the largest management cluster", rows, {few: 8});
 }
 
 const controllerNames: Readonly<Record<ControllerManagerId, string>> = {
@@ -27,7 +27,7 @@ const controllerNames: Readonly<Record<ControllerManagerId, string>> = {
   infrastructure: "Infrastructure provider"
 };
 
-export function controllerTable({plan}: LivePlan): HTMLElement {
+export function controllerLoadTable({plan}: LivePlan): HTMLElement {
   const cluster = findLargestClusterDemand(plan);
   if (!cluster) return el("div", "");
 
@@ -36,12 +36,12 @@ export function controllerTable({plan}: LivePlan): HTMLElement {
       const getPath = (field: string) => `demand.managementClusters.${cluster.id}.controllers.${id}.${field}`;
       return {
         Controller: controllerNames[id],
-        "API calls/s": explainableNumber(callsPerSecond.likely, getPath("callsPerSecond.likely")),
-        "Default QPS limit": explainableNumber(defaultQps, getPath("defaultQps")),
-        "Planned QPS limit": explainableNumber(tunedQps, getPath("tunedQps")),
-        "Memory (GiB)": explainableNumber(memoryGiB.likely, getPath("memoryGiB.likely"), formatRoundedNumber),
-        "CPU (cores)": explainableNumber(cores.likely, getPath("cores.likely"), formatRoundedNumber),
-        "Catch-up time after a restart (min)": explainableNumber(
+        "API calls/s": renderExplainableNumber(callsPerSecond.likely, getPath("callsPerSecond.likely")),
+        "Default QPS limit": renderExplainableNumber(defaultQps, getPath("defaultQps")),
+        "Planned QPS limit": renderExplainableNumber(tunedQps, getPath("tunedQps")),
+        "Memory (GiB)": renderExplainableNumber(memoryGiB.likely, getPath("memoryGiB.likely"), formatRoundedNumber),
+        "CPU (cores)": renderExplainableNumber(cores.likely, getPath("cores.likely"), formatRoundedNumber),
+        "Catch-up time after a restart (min)": renderExplainableNumber(
           restartMinutes?.likely,
           getPath("restartMinutes.likely"),
           formatRoundedNumber
@@ -49,5 +49,5 @@ export function controllerTable({plan}: LivePlan): HTMLElement {
       };
     }
   );
-  return table("Cluster API controllers", rows);
+  return renderTable("Cluster API controllers", rows);
 }

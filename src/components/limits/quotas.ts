@@ -8,13 +8,13 @@ import {checkProviderLimits} from "../../lib/operations/checklists/provider-chec
 import {buildQuotaTableRows, type QuotaTableRow} from "../../lib/plan/open-quotas.js";
 import {renderCsv} from "../../lib/text/columns.js";
 import {amountBox} from "../amounts.js";
-import {button, el} from "../dom.js";
-import {download} from "../explain.js";
+import {createButton, el} from "../dom.js";
+import {createPlanDownloadButton} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";
-import {editField} from "../scenario.js";
-import {cellsOf, explainableNumber, table} from "../table.js";
+import {openFieldEditor} from "../scenario.js";
+import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
 
-export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
+export function providerQuotaTable({plan, catalog}: LivePlan): HTMLElement {
   const {scenario} = plan;
   const defaults = catalog.providerLimits.filter(({id}) => id.startsWith(`${scenario.provider}/`));
   const findDefaultIndex = ({id}: QuotaTableRow) => defaults.findIndex((row) => row.id === id);
@@ -24,7 +24,7 @@ export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
 
   const rows = quotas.map((quota) => {
     const {id, label, region, demand, isEntered, status, toDo} = quota;
-    const {Required, Allowed} = cellsOf(quotaTableColumns, quota);
+    const {Required, Allowed} = buildTableRow(quotaTableColumns, quota);
     const {value, advice} = defaults[findDefaultIndex(quota)] ?? {};
     const key = `${id}@${region}` in scenario.quota ? `${id}@${region}` : id;
     const regionNote = scenario.regions.length > 1 && region && el("small", "", `Highest utilization: ${region}`);
@@ -38,23 +38,23 @@ export function quotaTable({plan, catalog}: LivePlan): HTMLElement {
     };
   });
 
-  const file = download("Quotas (CSV)", "quotas", "csv", (currentPlan) =>
+  const file = createPlanDownloadButton("Quotas (CSV)", "quotas", "csv", (currentPlan) =>
     renderCsv(quotaTableColumns, buildQuotaTableRows(currentPlan, catalog))
   );
   const countsVcpu = defaults.some(({against}) => against.startsWith("vcpu"));
-  const editSizes = countsVcpu && button("Enter workload cluster machine sizes", () => editField("machineSizes"));
-  return el("div", "", table("Provider quotas", rows, {few: 20}), el("p", "row", file, editSizes));
+  const editSizes = countsVcpu && createButton("Enter workload cluster machine sizes", () => openFieldEditor("machineSizes"));
+  return el("div", "", renderTable("Provider quotas", rows, {few: 20}), el("p", "row", file, editSizes));
 }
 
-export function otherProviderLimits(
+export function otherProviderLimitsTable(
   {plan, catalog}: LivePlan,
   operations: Pick<OperationsPageTables, "prismSizes">
 ): HTMLElement {
   const rows = checkProviderLimits(plan, operations, catalog).map(({limit, capacity, demand, advice}) => ({
     "Limit or requirement": limit,
     Value: capacity,
-    "This plan": explainableNumber(demand?.value, demand?.path ?? ""),
+    "This plan": renderExplainableNumber(demand?.value, demand?.path ?? ""),
     Recommendation: advice
   }));
-  return table("Other provider limits and requirements", rows);
+  return renderTable("Other provider limits and requirements", rows);
 }

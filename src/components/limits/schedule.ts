@@ -5,24 +5,24 @@ import type {LimitsPageForecast, LimitsPageMonth} from "../../lib/growth/limits-
 import {isDueNow} from "../../lib/growth/purchases.js";
 import {convertDollarAmountsInText, formatMoney} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
-import {button, el, segmentedControl} from "../dom.js";
-import type {Background} from "../live-plan.js";
-import {roomTable} from "../room.js";
-import {editField} from "../scenario.js";
-import {explainableNumber, table} from "../table.js";
-import {today} from "../today.js";
+import {createButton, el, createSegmentedControl} from "../dom.js";
+import type {BackgroundResult} from "../live-plan.js";
+import {renderHeadroomTable} from "../room.js";
+import {openFieldEditor} from "../scenario.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
+import {getTodayIsoDate} from "../today.js";
 
-export function orderSchedule({value: {orders, months}, currency}: Background<LimitsPageForecast>): HTMLElement {
+export function orderScheduleTable({value: {orders, months}, currency}: BackgroundResult<LimitsPageForecast>): HTMLElement {
   if (!orders.length) return el("p", "", "Nothing needs to be ordered within the planning horizon.");
 
   const rows = orders.map(({date, neededBy, what, why}) => ({
-    "Order by": isDueNow(date, today()) ? "Now" : formatShortMonth(date),
+    "Order by": isDueNow(date, getTodayIsoDate()) ? "Now" : formatShortMonth(date),
     "Needed by": formatShortMonth(neededBy),
     Clusters: months.find((month) => month.date >= neededBy)?.clusters,
     Order: convertDollarAmountsInText(what, currency),
     Reason: el("small", "", convertDollarAmountsInText(toSentenceCase(why), currency))
   }));
-  return table("Order schedule", rows, {few: 6, hideCaption: true});
+  return renderTable("Order schedule", rows, {few: 6, hideCaption: true});
 }
 
 const intervalNames = {12: "Yearly", 6: "Every 6 months", 1: "Monthly"} as const;
@@ -31,14 +31,14 @@ type Interval = `${keyof typeof intervalNames}`;
 /** The selected forecast interval is module state, so that it persists when the table is rebuilt. */
 let interval: Interval = "6";
 
-export function monthByMonth({value: {months, growth}, currency}: Background<LimitsPageForecast>): HTMLElement {
+export function monthlyForecastSection({value: {months, growth}, currency}: BackgroundResult<LimitsPageForecast>): HTMLElement {
   const toRow = ({month, date, clusters, machines, managementClusters, vcpu, memoryGiB, monthly}: LimitsPageMonth) => ({
     Month: formatShortMonth(date),
     Clusters: clusters,
     Machines: machines,
-    "Management clusters": explainableNumber(managementClusters, `growth.${month}.management.clusters`),
-    vCPU: explainableNumber(vcpu, `growth.${month}.bought.totals.vcpu.plan`),
-    "RAM (GiB)": explainableNumber(memoryGiB, `growth.${month}.bought.totals.memoryGiB.plan`),
+    "Management clusters": renderExplainableNumber(managementClusters, `growth.${month}.management.clusters`),
+    vCPU: renderExplainableNumber(vcpu, `growth.${month}.bought.totals.vcpu.plan`),
+    "RAM (GiB)": renderExplainableNumber(memoryGiB, `growth.${month}.bought.totals.memoryGiB.plan`),
     "Monthly (OpEx)": monthly === undefined ? "" : formatMoney(monthly, currency)
   });
 
@@ -50,12 +50,12 @@ export function monthByMonth({value: {months, growth}, currency}: Background<Lim
   const render = () => {
     const visibleMonths = months.filter(({month}) => month % Number(interval) === 0 || month === months.length - 1);
     const controls = [
-      segmentedControl<Interval>("Forecast interval", intervalNames, interval, select),
-      button("Edit growth and lead times", () => editField("mode"))
+      createSegmentedControl<Interval>("Forecast interval", intervalNames, interval, select),
+      createButton("Edit growth and lead times", () => openFieldEditor("mode"))
     ];
     const head = el("div", "section-head", el("h2", "", "Forecast by month"), el("span", "actions", controls));
     const caption = `${growth} Each row shows the hardware required in that month.`;
-    const body = table(caption, visibleMonths.map(toRow), {few: visibleMonths.length});
+    const body = renderTable(caption, visibleMonths.map(toRow), {few: visibleMonths.length});
     // Months are compared down the columns, so the table scrolls on a phone instead of stacking its cells.
     body.classList.remove("stacks");
     root.replaceChildren(head, body);
@@ -64,6 +64,6 @@ export function monthByMonth({value: {months, growth}, currency}: Background<Lim
   return root;
 }
 
-export function capacityWithoutExpansion({value: {resources, months}}: Background<LimitsPageForecast>): HTMLElement {
-  return roomTable(resources, months.at(-1)?.date);
+export function capacityWithoutExpansionTable({value: {resources, months}}: BackgroundResult<LimitsPageForecast>): HTMLElement {
+  return renderHeadroomTable(resources, months.at(-1)?.date);
 }

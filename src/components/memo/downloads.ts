@@ -1,15 +1,15 @@
 // Renders the buttons that print and download the decision memo.
 
 import {buildMemoCells, formatMemoCsv} from "../../lib/export/memo.js";
-import {button, el} from "../dom.js";
-import {budgetOf} from "../draws.js";
-import {download} from "../explain.js";
-import {downloads} from "../files.js";
-import type {MemoState} from "./follow-memo.js";
+import {createButton, el} from "../dom.js";
+import {requestP90Budget} from "../draws.js";
+import {createPlanDownloadButton} from "../explain.js";
+import {createDownloadMenu} from "../files.js";
+import type {DecisionMemoState} from "./follow-memo.js";
 
-export function memoDownloads({memo, forecast}: MemoState, rationale: {readonly value: string}): HTMLElement {
+export function memoDownloadButtons({memo, forecast}: DecisionMemoState, rationale: {readonly value: string}): HTMLElement {
   const {catalog, input} = forecast;
-  const cells = async () => buildMemoCells(memo, rationale.value, catalog, await budgetOf(input));
+  const cells = async () => buildMemoCells(memo, rationale.value, catalog, await requestP90Budget(input));
   const workbook = async () =>
     (await import("../../lib/export/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
   const comparison = async () =>
@@ -18,11 +18,11 @@ export function memoDownloads({memo, forecast}: MemoState, rationale: {readonly 
   return el(
     "div",
     "row screen-only",
-    button("Print or save as PDF", () => print(), "primary"),
-    downloads(
-      download("Memo (Excel)", "memo", "xlsx", workbook),
-      download("Memo (CSV)", "memo", "csv", async () => formatMemoCsv(await cells())),
-      download("Detailed comparison (CSV)", "comparison", "csv", comparison)
+    createButton("Print or save as PDF", () => print(), "primary"),
+    createDownloadMenu(
+      createPlanDownloadButton("Memo (Excel)", "memo", "xlsx", workbook),
+      createPlanDownloadButton("Memo (CSV)", "memo", "csv", async () => formatMemoCsv(await cells())),
+      createPlanDownloadButton("Detailed comparison (CSV)", "comparison", "csv", comparison)
     )
   );
 }

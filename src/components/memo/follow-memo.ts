@@ -9,20 +9,20 @@ import {memoize} from "../../lib/engine/memoize.js";
 import {pinStartDate} from "../../lib/growth/fleet.js";
 import {buildOverviewForecast, type OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {setParameter} from "../kept.js";
-import {type Background, planLive} from "../live-plan.js";
-import {onAlternativesChange, readAlternatives, setAlternatives} from "../scenario/alternatives.js";
+import {setUrlParameter} from "../kept.js";
+import {type BackgroundResult, computeLivePlan} from "../live-plan.js";
+import {onComparedScenariosChange, readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
 import type {ScenarioStore} from "../scenario/store.js";
-import {change, observeScenario} from "../scenario.js";
-import {today} from "../today.js";
+import {changeScenario, observeScenario} from "../scenario.js";
+import {getTodayIsoDate} from "../today.js";
 
-export interface MemoState {
+export interface DecisionMemoState {
   readonly memo: DecisionMemo;
   /** The scenario input of each memo option, in the same order as the memo's options. */
   readonly inputs: readonly ScenarioInput[];
   readonly selected: MemoOption;
   /** The forecast of the selected option. The memo is up to date if this forecast's `input` is the page's `input`. */
-  readonly forecast: Background<OverviewForecast>;
+  readonly forecast: BackgroundResult<OverviewForecast>;
   /** The number of alternative scenarios that were left out because the memo compares a limited number of options. */
   readonly omitted: number;
   /** Whether the memo can compare other layouts, which it offers only if the user has no second scenario to compare. */
@@ -37,7 +37,7 @@ let rebuild = (): unknown => undefined;
 /**
  * Yields the decision memo after each rebuild. It yields `undefined` first, so that the page never waits for the memo.
  */
-export function followMemo(): AsyncGenerator<MemoState | undefined | Promise<never>> {
+export function observeDecisionMemo(): AsyncGenerator<DecisionMemoState | undefined | Promise<never>> {
   return observeScenario((store, notify) => {
     let latestRun = 0;
     const update = async () => {
@@ -55,18 +55,18 @@ export function followMemo(): AsyncGenerator<MemoState | undefined | Promise<nev
     rebuild = update;
     store.on("settle", update);
     store.on("baseline", update);
-    onAlternativesChange(update);
+    onComparedScenariosChange(update);
     notify(undefined);
     update();
   });
 }
 
-export function comparesLayouts(): boolean {
+export function isLayoutComparisonEnabled(): boolean {
   return new URLSearchParams(location.search).get(LAYOUTS_PARAMETER) !== "false";
 }
 
-export function setComparesLayouts(isOn: boolean): void {
-  setParameter(LAYOUTS_PARAMETER, isOn ? "" : "false");
+export function setLayoutComparisonEnabled(isOn: boolean): void {
+  setUrlParameter(LAYOUTS_PARAMETER, isOn ? "" : "false");
   rebuild();
 }
 
@@ -74,15 +74,15 @@ export function setComparesLayouts(isOn: boolean): void {
  * Makes a memo option the page's scenario, keeping the display currency. It first saves all options as alternatives, so
  * that none is lost or reordered.
  */
-export function selectOption({memo: {options}, inputs, forecast}: MemoState, index: number): void {
+export function selectMemoOption({memo: {options}, inputs, forecast}: DecisionMemoState, index: number): void {
   const {catalog} = forecast;
-  setAlternatives(
-    inputs.slice(1).map((input) => pinStartDate(input, catalog, today())),
+  setComparedScenarios(
+    inputs.slice(1).map((input) => pinStartDate(input, catalog, getTodayIsoDate())),
     catalog
   );
 
   const resets = Object.fromEntries(Object.keys(forecast.input).map((key) => [key, undefined]));
-  change(
+  changeScenario(
     {...resets, ...inputs[index], currency: forecast.input.currency},
     `Selected option ${options[index]?.letter.toUpperCase()}.`
   );
@@ -97,17 +97,17 @@ function afterNextPaint(): Promise<void> {
  * Plans an alternative scenario. Plans are cached by value, because alternatives are parsed from the URL on every run.
  */
 const planAlternative = memoize(
-  (tables: Catalog, input: ScenarioInput) => planLive(tables, input),
+  (tables: Catalog, input: ScenarioInput) => computeLivePlan(tables, input),
   (tables, input) => [tables, JSON.stringify(input)],
   MAX_CACHED_PLANS
 );
 
-async function buildState({catalog: tables, value: current, baseline}: ScenarioStore): Promise<MemoState> {
-  const alternatives = readAlternatives(tables).comparison.scenarios;
-  const arranged = arrangeMemoOptions({baseline, alternatives, current}, tables, today());
-  const live = await planLive(tables, current);
+async function buildState({catalog: tables, value: current, baseline}: ScenarioStore): Promise<DecisionMemoState> {
+  const alternatives = readComparedScenarios(tables).comparison.scenarios;
+  const arranged = arrangeMemoOptions({baseline, alternatives, current}, tables, getTodayIsoDate());
+  const live = await computeLivePlan(tables, current);
   const layouts = arranged.inputs.length === 1 ? shortlistLayouts(current, live.catalog) : [];
-  const inputs = layouts.length && comparesLayouts() ? layouts : arranged.inputs;
+  const inputs = layouts.length && isLayoutComparisonEnabled() ? layouts : arranged.inputs;
 
   const livePlans = await Promise.all(
     inputs.map((input) => (input === current ? live : planAlternative(tables, input)))

@@ -10,41 +10,41 @@ import {
 } from "../../lib/compare/option-rows.js";
 import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatNumber} from "../../lib/text/format.js";
-import {button, type Child, deferred, el} from "../dom.js";
-import {show} from "../explain.js";
-import {isCurrent} from "../scenario.js";
-import {explainableNumber, scrolling} from "../table.js";
-import {type MemoState, selectOption} from "./follow-memo.js";
+import {createButton, type ElementChild, deferred, el} from "../dom.js";
+import {registerPagePlan} from "../explain.js";
+import {isCurrentScenario} from "../scenario.js";
+import {renderExplainableNumber, makeFocusableWhenScrollable} from "../table.js";
+import {type DecisionMemoState, selectMemoOption} from "./follow-memo.js";
 
 /**
  * Renders the memo's comparison of options. If there is only one option, it shows that option's failure impact instead.
  */
-export function optionsSection(state: MemoState): HTMLElement {
+export function memoOptionsSection(state: DecisionMemoState): HTMLElement {
   const {memo, forecast} = state;
   const content =
     memo.options.length > 1
       ? [el("h2", "", "Options"), optionsTable(state)]
       : [el("h2", "", "Failure impact"), failureList(state)];
-  return deferred(el("div", "", content), isCurrent(forecast.input));
+  return deferred(el("div", "", content), isCurrentScenario(forecast.input));
 }
 
-function failureList({memo}: MemoState): HTMLElement {
+function failureList({memo}: DecisionMemoState): HTMLElement {
   const entries = buildOptionFailureRows(memo.options).map(({name, values}) =>
     el("div", "", el("dt", "", name), el("dd", "", String(values[0])))
   );
   return el("dl", "failure-impact", entries);
 }
 
-function optionsTable(state: MemoState): HTMLElement {
+function optionsTable(state: DecisionMemoState): HTMLElement {
   const {options, selected} = state.memo;
   const {currency, catalog} = state.forecast;
-  for (const option of options) show(option.plan, option.catalog, option.letter, explainWithBom);
+  for (const option of options) registerPagePlan(option.plan, option.catalog, option.letter, explainWithBom);
 
   const selection = (index: number, letter: string) =>
     index === selected
       ? el("span", "tag", "Selected")
       : Object.assign(
-          button("Select", () => selectOption(state, index)),
+          createButton("Select", () => selectMemoOption(state, index)),
           {ariaLabel: `Select option ${letter.toUpperCase()}`}
         );
   const bodies = compareMemoOptions(options, currency, catalog).map(({name, rows}) =>
@@ -59,21 +59,21 @@ function optionsTable(state: MemoState): HTMLElement {
 }
 
 /** Renders each memo option's amortized monthly cost by BOM tier, to show which tiers cause the cost differences. */
-export function tierComparison(state: MemoState): HTMLElement {
+export function tierCostComparisonTable(state: DecisionMemoState): HTMLElement {
   const {memo, forecast} = state;
   if (memo.options.length === 1)
     return el("p", "", "There is nothing to compare yet. Edit the plan to create a second option.");
 
   const rows = compareTierCosts(memo.options, forecast.currency).map((row) => optionRow(row, state));
   const table = comparisonTable("Amortized monthly cost by tier", state, el("tbody", "", rows));
-  return deferred(table, isCurrent(forecast.input));
+  return deferred(table, isCurrentScenario(forecast.input));
 }
 
 function comparisonTable(
   label: string,
-  {memo}: MemoState,
-  bodies: Child,
-  selection?: (index: number, letter: string) => Child
+  {memo}: DecisionMemoState,
+  bodies: ElementChild,
+  selection?: (index: number, letter: string) => ElementChild
 ): HTMLElement {
   const headings = memo.options.map(({letter, name}, index) =>
     el(
@@ -87,10 +87,10 @@ function comparisonTable(
   );
   const head = el("thead", "", el("tr", "", el("th", {scope: "col"}, "Option"), headings));
   const attributes = {class: "table option-table", role: "region", "aria-label": label};
-  return scrolling(el("div", attributes, el("table", {style: `--options: ${memo.options.length}`}, head, bodies)));
+  return makeFocusableWhenScrollable(el("div", attributes, el("table", {style: `--options: ${memo.options.length}`}, head, bodies)));
 }
 
-function optionRow(row: MemoOptionRow, {memo, forecast}: MemoState): HTMLElement {
+function optionRow(row: MemoOptionRow, {memo, forecast}: DecisionMemoState): HTMLElement {
   const cells = memo.options.map(({letter}, index) =>
     el(
       "td",
@@ -101,7 +101,7 @@ function optionRow(row: MemoOptionRow, {memo, forecast}: MemoState): HTMLElement
   return el("tr", "", el("th", {scope: "row"}, row.name), cells);
 }
 
-function cellContent({values, isMoney, path}: MemoOptionRow, index: number, currency: Currency): Child {
+function cellContent({values, isMoney, path}: MemoOptionRow, index: number, currency: Currency): ElementChild {
   const value = values[index];
   if (typeof value !== "number") return value;
 
@@ -109,7 +109,7 @@ function cellContent({values, isMoney, path}: MemoOptionRow, index: number, curr
   const baseline = Number(values[0]);
   const change = formatDeltaWithPercent(value - baseline, baseline, format);
   return [
-    path && value ? explainableNumber(value, path, format) : format(value),
+    path && value ? renderExplainableNumber(value, path, format) : format(value),
     change && [" ", el("span", {class: "delta", title: "Change from the baseline"}, change)]
   ];
 }

@@ -8,11 +8,11 @@ import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import type {SavedScenario} from "../../lib/scenario/file.js";
 import {formatLink, parseStoredLink, type ScenarioInterpretation} from "../../lib/scenario/link.js";
 import {formatCount} from "../../lib/text/format.js";
-import {button, type Child, el} from "../dom.js";
-import {readAlternatives, setAlternatives} from "../scenario/alternatives.js";
-import {remember, remembered, savedScenarios, saveScenarios} from "../storage.js";
-import {today} from "../today.js";
-import {comparesLayouts, type MemoState, setComparesLayouts} from "./follow-memo.js";
+import {createButton, type ElementChild, el} from "../dom.js";
+import {readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
+import {writeBrowserStorage, readBrowserStorage, readSavedScenarios, writeSavedScenarios} from "../storage.js";
+import {getTodayIsoDate} from "../today.js";
+import {isLayoutComparisonEnabled, type DecisionMemoState, setLayoutComparisonEnabled} from "./follow-memo.js";
 
 /** A saved or linked scenario that the user can add to the memo's comparison. */
 interface ComparableScenario {
@@ -27,16 +27,16 @@ interface ComparableScenario {
 /** Earlier versions stored a single baseline scenario in browser storage under this key. */
 const OLD_BASELINE_KEY = "today";
 
-export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoState, catalog: Catalog): HTMLElement {
-  const compared = readAlternatives(catalog).comparison.scenarios;
+export function memoOptionPicker({memo, inputs, omitted, canCompareLayouts}: DecisionMemoState, catalog: Catalog): HTMLElement {
+  const compared = readComparedScenarios(catalog).comparison.scenarios;
   const toLink = (input: ScenarioInput) => formatLink(input, catalog);
-  const withStartDate = (input: ScenarioInput) => pinStartDate(input, catalog, today());
+  const withStartDate = (input: ScenarioInput) => pinStartDate(input, catalog, getTodayIsoDate());
   const listOtherScenarios = (input: ScenarioInput) => compared.filter((other) => toLink(other) !== toLink(input));
 
   const entryRow = ({name, input, readings, saved}: ComparableScenario): HTMLElement => {
     const others = listOtherScenarios(input);
     const isCompared = others.length < compared.length;
-    const toggle = (isOn: boolean) => setAlternatives(isOn ? [...compared, input] : others, catalog);
+    const toggle = (isOn: boolean) => setComparedScenarios(isOn ? [...compared, input] : others, catalog);
     const changes = describeScenarioChanges(withStartDate(inputs[0] ?? {}), withStartDate(input), catalog).join("; ");
 
     const remove = () => {
@@ -46,9 +46,9 @@ export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoSta
     const offers = readings.map(({input: reinterpreted, note, buttonLabel}) => {
       const accept = () => {
         if (saved) replaceSaved(saved, toLink(reinterpreted));
-        setAlternatives([...others, reinterpreted], catalog);
+        setComparedScenarios([...others, reinterpreted], catalog);
       };
-      return el("small", "", `${note}. `, button(buttonLabel, accept));
+      return el("small", "", `${note}. `, createButton(buttonLabel, accept));
     });
 
     return el(
@@ -56,7 +56,7 @@ export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoSta
       "",
       checkbox(name, isCompared, toggle),
       el("small", "", changes || "Same as the baseline"),
-      saved && Object.assign(button("Delete", remove, "text-link"), {ariaLabel: `Delete ${name}`}),
+      saved && Object.assign(createButton("Delete", remove, "text-link"), {ariaLabel: `Delete ${name}`}),
       isCompared && offers
     );
   };
@@ -64,7 +64,7 @@ export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoSta
   const rows = [
     ...listEntries(catalog).map(entryRow),
     ...(canCompareLayouts
-      ? [el("li", "", checkbox("Compare with other layouts", comparesLayouts(), setComparesLayouts))]
+      ? [el("li", "", checkbox("Compare with other layouts", isLayoutComparisonEnabled(), setLayoutComparisonEnabled))]
       : [])
   ];
   const overflow = `The memo compares up to ${MAX_COMPARED_SCENARIOS} options, and leaves out ${formatCount(omitted, "older options")}.`;
@@ -82,7 +82,7 @@ export function optionPicker({memo, inputs, omitted, canCompareLayouts}: MemoSta
   );
 }
 
-function checkbox(name: string, isChecked: boolean, onChange: (isChecked: boolean) => void): Child {
+function checkbox(name: string, isChecked: boolean, onChange: (isChecked: boolean) => void): ElementChild {
   const box = Object.assign(el("input", {type: "checkbox", "aria-label": name}), {checked: isChecked});
   box.addEventListener("change", () => onChange(box.checked));
   return el("label", "", box, " ", name);
@@ -90,10 +90,10 @@ function checkbox(name: string, isChecked: boolean, onChange: (isChecked: boolea
 
 /** Returns the scenarios that are saved in this browser, followed by the scenarios that exist only in the URL. */
 function listEntries(catalog: Catalog): ComparableScenario[] {
-  const oldBaseline = remembered(OLD_BASELINE_KEY);
+  const oldBaseline = readBrowserStorage(OLD_BASELINE_KEY);
   const stored = [
     ...(oldBaseline ? [{name: "Earlier baseline", query: oldBaseline}] : []),
-    ...savedScenarios().scenarios
+    ...readSavedScenarios().scenarios
   ];
   const saved = stored.map((scenario): ComparableScenario => {
     const {input, readings = []} = parseStoredLink(scenario.query, catalog);
@@ -101,7 +101,7 @@ function listEntries(catalog: Catalog): ComparableScenario[] {
   });
 
   const savedLinks = new Set(saved.map(({input}) => formatLink(input, catalog)));
-  const {comparison, readings} = readAlternatives(catalog);
+  const {comparison, readings} = readComparedScenarios(catalog);
   const linked = comparison.scenarios.flatMap((input, index): ComparableScenario[] => {
     if (savedLinks.has(formatLink(input, catalog))) return [];
     return [{name: input.name || `Alternative ${index + 1}`, input, readings: readings[index] ?? []}];
@@ -111,12 +111,12 @@ function listEntries(catalog: Catalog): ComparableScenario[] {
 
 /** Replaces the URL query string of a saved scenario, or deletes the scenario if `query` is `undefined`. */
 function replaceSaved(old: SavedScenario, query: string | undefined): void {
-  if (old.query === remembered(OLD_BASELINE_KEY)) remember(OLD_BASELINE_KEY, query);
+  if (old.query === readBrowserStorage(OLD_BASELINE_KEY)) writeBrowserStorage(OLD_BASELINE_KEY, query);
 
-  const saved = savedScenarios();
+  const saved = readSavedScenarios();
   const scenarios = saved.scenarios.flatMap((scenario) => {
     if (scenario.query !== old.query) return scenario;
     return query === undefined ? [] : {...scenario, query};
   });
-  saveScenarios({...saved, scenarios});
+  writeSavedScenarios({...saved, scenarios});
 }

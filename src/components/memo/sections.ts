@@ -6,29 +6,29 @@ import {formatActionDeadline} from "../../lib/growth/actions.js";
 import {describeServerOrder} from "../../lib/plan/headline.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
-import {assumptionList} from "../assumptions.js";
-import {bomTable, COST_ROUNDING_NOTE} from "../bom-table.js";
-import {type Child, deferred, el} from "../dom.js";
-import {bomOf, type LivePlan} from "../live-plan.js";
-import {isCurrent} from "../scenario.js";
-import {scrolling} from "../table.js";
-import type {MemoState} from "./follow-memo.js";
+import {renderAssumptionList} from "../assumptions.js";
+import {renderBomTable, COST_ROUNDING_NOTE} from "../bom-table.js";
+import {type ElementChild, deferred, el} from "../dom.js";
+import {buildLivePlanBom, type LivePlan} from "../live-plan.js";
+import {isCurrentScenario} from "../scenario.js";
+import {makeFocusableWhenScrollable} from "../table.js";
+import type {DecisionMemoState} from "./follow-memo.js";
 
-export function memoDiagram(live: LivePlan): HTMLElement {
-  const architecture = buildArchitecture(live.plan, bomOf(live, live.currency, undefined));
+export function memoArchitectureDiagram(live: LivePlan): HTMLElement {
+  const architecture = buildArchitecture(live.plan, buildLivePlanBom(live, live.currency, undefined));
   const markup = renderArchitectureSvg(architecture, live.plan, {hasTitle: false});
   const svg = new DOMParser().parseFromString(markup, "image/svg+xml").documentElement;
-  return scrolling(el("div", {class: "memo-diagram", role: "region", "aria-label": "Architecture diagram"}, svg));
+  return makeFocusableWhenScrollable(el("div", {class: "memo-diagram", role: "region", "aria-label": "Architecture diagram"}, svg));
 }
 
 /** Renders the memo's BOM by tier. It omits changes from the baseline, because the options table already shows them. */
-export function memoBom(live: LivePlan, state?: MemoState): HTMLElement {
+export function memoBomTable(live: LivePlan, state?: DecisionMemoState): HTMLElement {
   const {bought, cost} = live.plan;
   const servers = bought && cost && describeServerOrder(bought, cost, live.catalog);
   return el(
     "div",
     "",
-    bomTable({live, baseline: live, forecast: state?.forecast}, "tier"),
+    renderBomTable({live, baseline: live, forecast: state?.forecast}, "tier"),
     el(
       "p",
       "footnote",
@@ -41,7 +41,7 @@ export function memoBom(live: LivePlan, state?: MemoState): HTMLElement {
 }
 
 /** Renders the memo's action plan, with the deadline and the reason for each action. */
-export function memoActions(state: MemoState): HTMLElement {
+export function memoActionList(state: DecisionMemoState): HTMLElement {
   const {currency, value} = state.forecast;
   const items = value.actions.map((action) => {
     const reason = toSentenceCase(action.why).replace(/\.?$/, ".");
@@ -59,7 +59,7 @@ export function memoActions(state: MemoState): HTMLElement {
   );
 }
 
-export function memoIssues(state: MemoState): HTMLElement {
+export function memoOpenIssueList(state: DecisionMemoState): HTMLElement {
   const items = state.memo.openIssues.map((text) =>
     el("li", "", convertDollarAmountsInText(text, state.forecast.currency))
   );
@@ -69,11 +69,11 @@ export function memoIssues(state: MemoState): HTMLElement {
 /**
  * Renders the memo's assumptions. Prices and costs that the user entered stay in USD, whatever the display currency.
  */
-export function memoAssumptions(state: MemoState): HTMLElement {
+export function memoAssumptionList(state: DecisionMemoState): HTMLElement {
   const {assumptions, prices, dataVersion} = state.memo;
-  return dimWhileStale(state, assumptionList(assumptions, [...prices, `Data version: ${dataVersion}.`]));
+  return dimWhileStale(state, renderAssumptionList(assumptions, [...prices, `Data version: ${dataVersion}.`]));
 }
 
-function dimWhileStale({forecast}: MemoState, content: Child): HTMLElement {
-  return deferred(el("div", "", content), isCurrent(forecast.input));
+function dimWhileStale({forecast}: DecisionMemoState, content: ElementChild): HTMLElement {
+  return deferred(el("div", "", content), isCurrentScenario(forecast.input));
 }

@@ -9,46 +9,46 @@ import {formatMessage} from "../../lib/model/messages.js";
 import {convertDollarAmountsInText, formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatLongDate} from "../../lib/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import {bomsOf, mayAddPurchase} from "../bom-table.js";
-import {type Child, deferred, el} from "../dom.js";
-import {syncWithUrl} from "../kept.js";
-import type {Background, LivePlan} from "../live-plan.js";
-import {isCurrent} from "../scenario.js";
-import {explainableNumber} from "../table.js";
-import {today} from "../today.js";
-import type {MemoState} from "./follow-memo.js";
+import {buildCurrentAndBaselineBoms, mayOrderExtraHardware} from "../bom-table.js";
+import {type ElementChild, deferred, el} from "../dom.js";
+import {syncInputWithUrl} from "../kept.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import {isCurrentScenario} from "../scenario.js";
+import {renderExplainableNumber} from "../table.js";
+import {getTodayIsoDate} from "../today.js";
+import type {DecisionMemoState} from "./follow-memo.js";
 
-export function documentTitle({plan, catalog}: LivePlan): HTMLElement {
+export function memoDocumentTitle({plan, catalog}: LivePlan): HTMLElement {
   const title = formatMessage(catalog, "memo-title", {name: plan.scenario.name});
   return el(
     "p",
     "document-title",
     el("b", "", title),
-    el("span", "", `Cluster API management plane · ${formatLongDate(today())}`)
+    el("span", "", `Cluster API management plane · ${formatLongDate(getTodayIsoDate())}`)
   );
 }
 
 /** Renders the memo's summary: any warnings first, then the selected option and how the other options compare. */
-export function memoSummary({memo, selected, forecast}: MemoState): HTMLElement {
+export function memoSummary({memo, selected, forecast}: DecisionMemoState): HTMLElement {
   const {catalog, currency, input} = forecast;
   const warnings = memo.warnings.map((text) => el("p", "finding", convertDollarAmountsInText(text, currency)));
   const summary = summarizeSelectedOption(memo.options, memo.fleet, catalog, memo.selected);
-  return deferred(el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)), isCurrent(input));
+  return deferred(el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)), isCurrentScenario(input));
 }
 
 /** Renders the memo's key hardware and cost figures. Figures that need a forecast are dimmed until it is up to date. */
-export function memoFigures(live: LivePlan, state?: MemoState, budget?: Background<number | undefined>): HTMLElement {
+export function memoKeyFigures(live: LivePlan, state?: DecisionMemoState, budget?: BackgroundResult<number | undefined>): HTMLElement {
   const {currency, input, plan} = live;
   const forecast = state?.forecast;
   const {money, reserve, addedPurchase} = forecast?.value ?? {};
   const isForecastCurrent = forecast?.input === input;
-  const total = sumLines(bomsOf({live, baseline: live, forecast}).bom.lines);
+  const total = sumLines(buildCurrentAndBaselineBoms({live, baseline: live, forecast}).bom.lines);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const formatUsd = (usd: number | undefined) => (usd === undefined ? "…" : formatMoney(usd, currency));
 
   const required = keyFigure(
     "Required today",
-    [explainableNumber(total.vcpu, "bought.totals.vcpu.plan"), " vCPU"],
+    [renderExplainableNumber(total.vcpu, "bought.totals.vcpu.plan"), " vCPU"],
     `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
   const [reserved, ...reservedDetails] = reserve?.hardware.split(", ") ?? [];
@@ -60,7 +60,7 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
     "Upfront (CapEx)",
     addedPurchase || !total.upfront
       ? formatAmount(total.upfront)
-      : explainableNumber(total.upfront, "cost.upfront.plan", formatAmount),
+      : renderExplainableNumber(total.upfront, "cost.upfront.plan", formatAmount),
     total.upfront ? "Paid before go-live" : "No purchase or prepayment"
   );
   const monthlyNote = plan.scenario.priceBook === "onprem" ? "Power, rack space and support" : "Cloud charges";
@@ -69,11 +69,11 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
     "key-figures",
     required,
     deferred(reserveNow, isForecastCurrent),
-    mayAddPurchase(live) ? deferred(upfront, isForecastCurrent) : upfront,
-    keyFigure("Monthly (OpEx)", explainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount), monthlyNote),
+    mayOrderExtraHardware(live) ? deferred(upfront, isForecastCurrent) : upfront,
+    keyFigure("Monthly (OpEx)", renderExplainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount), monthlyNote),
     keyFigure(
       "Amortized monthly",
-      explainableNumber(total.amortized, "cost.month.plan", formatAmount),
+      renderExplainableNumber(total.amortized, "cost.month.plan", formatAmount),
       "Includes depreciation and prepayments"
     ),
     deferred(
@@ -91,21 +91,21 @@ export function memoFigures(live: LivePlan, state?: MemoState, budget?: Backgrou
   );
 }
 
-function keyFigure(name: string, value: Child, note: Child): HTMLElement {
+function keyFigure(name: string, value: ElementChild, note: ElementChild): HTMLElement {
   return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), el("small", "", note)));
 }
 
 /**
  * Creates the text box for the decision's rationale, which the URL stores. It prints as a paragraph unless it is empty.
  */
-export function rationaleBox(): HTMLElement & {readonly value: string} {
+export function decisionRationaleInput(): HTMLElement & {readonly value: string} {
   const attributes = {
     id: "rationale",
     rows: "2",
     maxlength: String(MAX_REASON_LENGTH),
     placeholder: "Why did you select this option?"
   };
-  const box = syncWithUrl("d.reason", el("textarea", attributes));
+  const box = syncInputWithUrl("d.reason", el("textarea", attributes));
   const printed = el("p", "print-only");
   const update = () => printed.replaceChildren(...(box.value ? [el("b", "", "Rationale: "), box.value] : []));
   box.addEventListener("input", update);

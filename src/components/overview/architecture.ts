@@ -16,26 +16,26 @@ import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
-import {delta} from "../delta.js";
-import {button, type Child, deferred, el, type LiveSection, segmentedControl} from "../dom.js";
-import {siteRoot} from "../explain.js";
-import {fileName, save} from "../files.js";
-import {type Background, bomOf, type LivePlan} from "../live-plan.js";
+import {renderDelta} from "../delta.js";
+import {createButton, type ElementChild, deferred, el, type LiveSection, createSegmentedControl} from "../dom.js";
+import {getSiteRootUrl} from "../explain.js";
+import {formatDownloadFileName, downloadFile} from "../files.js";
+import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "../live-plan.js";
 import {patchChildren} from "../patch.js";
-import {change} from "../scenario.js";
+import {changeScenario} from "../scenario.js";
 
 /** The plans that the architecture diagram compares, and the background result that prices its optional tiers. */
-export interface ArchitectureState {
+export interface ArchitectureDiagramState {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
-  readonly details: Background<OverviewDetails> | undefined;
+  readonly details: BackgroundResult<OverviewDetails> | undefined;
 }
 
 interface Diagram {
   readonly live: LivePlan;
   readonly bom: Bom;
   readonly before: Bom;
-  readonly details: Background<OverviewDetails> | undefined;
+  readonly details: BackgroundResult<OverviewDetails> | undefined;
   readonly blastRadius: BlastRadius | undefined;
   readonly onSelectRegion: (name: string) => void;
 }
@@ -56,15 +56,15 @@ const clusterTiers: readonly TierId[] = [
 ];
 
 /** Creates the Overview's architecture diagram. Clicking a region shows the blast radius of its failure. */
-export function architectureSection(): LiveSection<ArchitectureState> {
+export function createArchitectureSection(): LiveSection<ArchitectureDiagramState> {
   const element = el("div", "architecture");
   /** The diagram shows the failure of this region, if one is selected. */
   let failedRegion: string | undefined;
 
-  function show(state: ArchitectureState): void {
+  function show(state: ArchitectureDiagramState): void {
     const {live, baseline, details} = state;
-    const bom = bomOf(live, live.currency);
-    const before = bomOf(baseline, live.currency);
+    const bom = buildLivePlanBom(live, live.currency);
+    const before = buildLivePlanBom(baseline, live.currency);
     const architecture = buildArchitecture(live.plan, bom);
     const blastRadius = failedRegion === undefined ? undefined : findBlastRadius(failedRegion, live.plan, live.catalog);
     const onSelectRegion = (name: string) => {
@@ -95,13 +95,13 @@ export function architectureSection(): LiveSection<ArchitectureState> {
 function renderHeading({plan}: LivePlan, architecture: Architecture): HTMLElement {
   const {basis} = plan.scenario;
   const methods = {demand: "Calculated", guide: "NKP guide", ...(basis === "larger" && {larger: "Larger of the two"})};
-  const sizeBy = segmentedControl("Sizing method", methods, basis, (next) => change({basis: next}));
+  const sizeBy = createSegmentedControl("Sizing method", methods, basis, (next) => changeScenario({basis: next}));
   const download = async () => {
     const {renderArchitectureSvg} = await import("../../lib/export/architecture-svg.js");
-    save(fileName("architecture", plan.scenario, "svg"), renderArchitectureSvg(architecture, plan), "image/svg+xml");
+    downloadFile(formatDownloadFileName("architecture", plan.scenario, "svg"), renderArchitectureSvg(architecture, plan), "image/svg+xml");
   };
-  const svg = Object.assign(button("Download SVG", download), {ariaLabel: "Download SVG: architecture"});
-  const compare = el("small", "", el("a", {href: `${siteRoot()}pages/measurements.html#guides`}, "Compare methods"));
+  const svg = Object.assign(createButton("Download SVG", download), {ariaLabel: "Download SVG: architecture"});
+  const compare = el("small", "", el("a", {href: `${getSiteRootUrl()}pages/measurements.html#guides`}, "Compare methods"));
   const actions = el("span", "actions", el("small", "", "Sizing method"), sizeBy, compare, svg);
   return el("div", "section-head", el("h2", "", "Architecture"), el("small", "", "One square is one VM"), actions);
 }
@@ -110,7 +110,7 @@ function renderGlobalTier({global, globalRegion}: Architecture, diagram: Diagram
   const {before, live, blastRadius} = diagram;
   const listTierLines = (tier: TierId) => diagram.bom.lines.filter((line) => line.tier === tier);
 
-  const card = (tier: TierId, contents: (lines: readonly BomLine[]) => Child) => {
+  const card = (tier: TierId, contents: (lines: readonly BomLine[]) => ElementChild) => {
     const lines = listTierLines(tier);
     const title = el("p", "", el("b", "", tierName(tier)), isOptional(tier) && createTierSwitch(tier, diagram));
     return el(
@@ -128,7 +128,7 @@ function renderGlobalTier({global, globalRegion}: Architecture, diagram: Diagram
   const storage = (lines: readonly BomLine[]) => {
     const {objectTB} = sumLines(lines);
     const retention = ` · ${formatNumber(live.plan.scenario.objectRetentionDays)}-day retention`;
-    const size = [`${formatNumber(objectTB)} TB `, delta(objectTB, sumLines(before.lines).objectTB), retention];
+    const size = [`${formatNumber(objectTB)} TB `, renderDelta(objectTB, sumLines(before.lines).objectTB), retention];
     return [el("div", "storage tier-object-storage"), el("small", "", size)];
   };
 
@@ -208,14 +208,14 @@ function renderVmSquares(lines: readonly BomLine[]): HTMLElement {
   return el("div", "squares", pools);
 }
 
-function renderTotals(lines: readonly BomLine[], linesBefore: readonly BomLine[]): Child {
+function renderTotals(lines: readonly BomLine[], linesBefore: readonly BomLine[]): ElementChild {
   const {vms, vcpu} = sumLines(lines);
   const before = sumLines(linesBefore);
   return [
     `${formatCount(vms, "VMs")} `,
-    delta(vms, before.vms),
+    renderDelta(vms, before.vms),
     ` · ${formatNumber(vcpu)} vCPU `,
-    delta(vcpu, before.vcpu)
+    renderDelta(vcpu, before.vcpu)
   ];
 }
 
@@ -240,7 +240,7 @@ const isOptional = (tier: TierId): tier is OptionalTierId => optionalTierIds.som
 
 function createTierSwitch(tier: OptionalTierId, {live, bom}: Diagram): HTMLElement {
   const {isOn, changes, lockedBecause} = describeSwitch(tier, live.plan, bom);
-  const element = button("", () => change(changes), "switch");
+  const element = createButton("", () => changeScenario(changes), "switch");
   return Object.assign(element, {
     role: "switch",
     ariaChecked: String(isOn),
@@ -274,7 +274,7 @@ function renderStatusTag(state: "down" | "unmanaged"): HTMLElement {
   return el("span", `tag ${state}`, state === "down" ? "Down" : "Unmanaged");
 }
 
-function describeBlastRadius(blastRadius: BlastRadius | undefined): Child {
+function describeBlastRadius(blastRadius: BlastRadius | undefined): ElementChild {
   if (!blastRadius) return el("small", "", "Click a region to see its blast radius.");
   const {region, down, unmanaged, share, losesGlobalTier} = blastRadius;
   return [

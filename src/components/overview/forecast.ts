@@ -3,15 +3,15 @@
 import {hasExistingHostInventory} from "../../lib/cost/existing-hosts.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
 import {listExistingNodeGroups} from "../../lib/sizing/nodes/existing-nodes.js";
-import {actionList, capacityChart} from "../capacity-chart.js";
+import {renderGrowthActionList, renderCapacityChart} from "../capacity-chart.js";
 import {deferred, el} from "../dom.js";
-import type {Background} from "../live-plan.js";
-import {isCurrent} from "../scenario.js";
+import type {BackgroundResult} from "../live-plan.js";
+import {isCurrentScenario} from "../scenario.js";
 
 /** Renders the capacity chart with the action plan below it, or a placeholder until the forecast is available. */
-export function forecastSection(
-  current?: Background<OverviewForecast>,
-  baseline?: Background<OverviewForecast>
+export function renderForecastSection(
+  current?: BackgroundResult<OverviewForecast>,
+  baseline?: BackgroundResult<OverviewForecast>
 ): HTMLElement {
   if (!current) return el("p", "aside", "Calculating the forecast…");
 
@@ -23,9 +23,9 @@ export function forecastSection(
       "div",
       "forecast",
       hasExistingHardware && el("p", "verdict", forecast.verdict),
-      capacityChart(forecast, baseline?.value),
-      el("div", {id: "purchases"}, actionList(forecast.actions, currency))
+      renderCapacityChart(forecast, baseline?.value),
+      el("div", {id: "purchases"}, renderGrowthActionList(forecast.actions, currency))
     ),
-    isCurrent(input)
+    isCurrentScenario(input)
   );
 }

@@ -2,19 +2,19 @@
 
 import {describeConstraint, describeOtherSizing, describeProblem} from "../../lib/plan/summary.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
-import {button, el} from "../dom.js";
+import {createButton, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {change} from "../scenario.js";
+import {changeScenario} from "../scenario.js";
 
 /**
  * Renders a sentence on what constrains the design. For NKP, it also compares the design with the other sizing method.
  */
-export function leadParagraph({plan, catalog}: LivePlan): HTMLElement {
+export function renderOverviewLead({plan, catalog}: LivePlan): HTMLElement {
   const isGuide = plan.scenario.basis === "guide";
   const problem = describeProblem(plan, catalog);
-  const showOther = button(
+  const showOther = createButton(
     isGuide ? "Show the calculated design" : "Show the guide's design",
-    () => change({basis: isGuide ? "demand" : "guide"}),
+    () => changeScenario({basis: isGuide ? "demand" : "guide"}),
     "text-link"
   );
   showOther.id = "other-sizing"; // keeps the focus when the text changes

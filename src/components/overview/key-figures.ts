@@ -8,18 +8,18 @@ import type {Plan} from "../../lib/plan/plan.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import {type BomView, bomsOf, mayAddPurchase} from "../bom-table.js";
-import {delta, moneyDelta} from "../delta.js";
-import {type Child, deferred, el} from "../dom.js";
-import {siteRoot} from "../explain.js";
-import type {Background} from "../live-plan.js";
-import {explainableNumber} from "../table.js";
+import {type BomTableState, buildCurrentAndBaselineBoms, mayOrderExtraHardware} from "../bom-table.js";
+import {renderDelta, renderMoneyDelta} from "../delta.js";
+import {type ElementChild, deferred, el} from "../dom.js";
+import {getSiteRootUrl} from "../explain.js";
+import type {BackgroundResult} from "../live-plan.js";
+import {renderExplainableNumber} from "../table.js";
 
 /** Renders the management cluster count, compute, capacity runway and costs, each with its delta from the baseline. */
-export function keyFigures(view: BomView, budget?: Background<number | undefined>): HTMLElement {
+export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<number | undefined>): HTMLElement {
   const {live, baseline, forecast} = view;
   const {plan, currency} = live;
-  const {bom, before} = bomsOf(view);
+  const {bom, before} = buildCurrentAndBaselineBoms(view);
   const total = sumLines(bom.lines);
   const totalBefore = sumLines(before.lines);
   const money = (amount: number) => formatCurrencyAmount(amount, currency);
@@ -28,28 +28,28 @@ export function keyFigures(view: BomView, budget?: Background<number | undefined
   const count = plan.management.clusters;
   const managementClusters = renderFigure(
     "Management clusters",
-    [explainableNumber(count, "management.clusters"), delta(count, baseline.plan.management.clusters)],
+    [renderExplainableNumber(count, "management.clusters"), renderDelta(count, baseline.plan.management.clusters)],
     describePlacement(plan)
   );
   const compute = renderFigure(
     "Compute required today",
-    [explainableNumber(total.vcpu, "bought.totals.vcpu.plan"), unit("vCPU"), delta(total.vcpu, totalBefore.vcpu)],
+    [renderExplainableNumber(total.vcpu, "bought.totals.vcpu.plan"), unit("vCPU"), renderDelta(total.vcpu, totalBefore.vcpu)],
     `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
 
-  const added = mayAddPurchase(live) ? forecast?.value.addedPurchase : undefined;
+  const added = mayOrderExtraHardware(live) ? forecast?.value.addedPurchase : undefined;
   const upfrontValue =
-    added || !total.upfront ? money(total.upfront) : explainableNumber(total.upfront, "cost.upfront.plan", money);
+    added || !total.upfront ? money(total.upfront) : renderExplainableNumber(total.upfront, "cost.upfront.plan", money);
   const upfront = renderFigure(
     "Upfront (CapEx)",
-    [upfrontValue, moneyDelta(total.upfront, totalBefore.upfront, currency)],
+    [upfrontValue, renderMoneyDelta(total.upfront, totalBefore.upfront, currency)],
     describeUpfront(plan, added?.name)
   );
   const monthly = renderFigure(
     "Monthly (OpEx)",
     [
-      explainableNumber(total.monthly, "cost.eachMonth.plan", money),
-      moneyDelta(total.monthly, totalBefore.monthly, currency)
+      renderExplainableNumber(total.monthly, "cost.eachMonth.plan", money),
+      renderMoneyDelta(total.monthly, totalBefore.monthly, currency)
     ],
     plan.scenario.priceBook === "onprem" ? "Power, rack space and support" : "Cloud charges",
     total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`
@@ -61,13 +61,13 @@ export function keyFigures(view: BomView, budget?: Background<number | undefined
     managementClusters,
     compute,
     deferred(renderRunwayFigure(view), isCurrent),
-    mayAddPurchase(live) ? deferred(upfront, isCurrent) : upfront,
+    mayOrderExtraHardware(live) ? deferred(upfront, isCurrent) : upfront,
     monthly,
     deferred(renderTcoFigure(view, budget), isCurrent)
   );
 }
 
-function renderFigure(name: string, value: Child, ...notes: Child[]): HTMLElement {
+function renderFigure(name: string, value: ElementChild, ...notes: ElementChild[]): HTMLElement {
   const details = notes.map((note) => note && el("small", "", note));
   return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), details));
 }
@@ -100,7 +100,7 @@ function computeRunwayMonths({months: [first], shortages: [shortage]}: OverviewF
   return first && shortage && monthsUntil(shortage.date, first.date);
 }
 
-function renderRunwayFigure({live, baseline, forecast, baselineForecast}: BomView): HTMLElement {
+function renderRunwayFigure({live, baseline, forecast, baselineForecast}: BomTableState): HTMLElement {
   const name = "Capacity runway";
   if (!forecast) return renderFigure(name, "…");
 
@@ -108,7 +108,7 @@ function renderRunwayFigure({live, baseline, forecast, baselineForecast}: BomVie
   const runway = computeRunwayMonths(forecast.value);
   const horizon = months.length - 1;
   const before = baselineForecast?.input === baseline.input && baseline.input !== live.input && baselineForecast.value;
-  const change = before && delta(runway ?? horizon, computeRunwayMonths(before) ?? before.months.length - 1, " mo");
+  const change = before && renderDelta(runway ?? horizon, computeRunwayMonths(before) ?? before.months.length - 1, " mo");
   const capacity = enough === null ? "No capacity limit" : `Capacity: ${formatCount(enough, "clusters")}`;
 
   const [shortage] = shortages;
@@ -117,7 +117,7 @@ function renderRunwayFigure({live, baseline, forecast, baselineForecast}: BomVie
   return renderFigure(name, [value, unit(value === "1" ? "month" : "months"), change], capacity, end);
 }
 
-function renderTcoFigure(view: BomView, budget: Background<number | undefined> | undefined): HTMLElement {
+function renderTcoFigure(view: BomTableState, budget: BackgroundResult<number | undefined> | undefined): HTMLElement {
   const {live, baseline, forecast, baselineForecast} = view;
   const {currency} = live;
   const money = forecast?.value.money;
@@ -125,8 +125,8 @@ function renderTcoFigure(view: BomView, budget: Background<number | undefined> |
 
   const before =
     baselineForecast?.input === baseline.input && baseline.input !== live.input && baselineForecast.value.money;
-  const change = before && moneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
-  const value = el("a", {href: `${siteRoot()}pages/cost.html#payments`}, formatMoney(money.tco, currency));
+  const change = before && renderMoneyDelta(money.tco * currency.rate, before.tco * currency.rate, currency);
+  const value = el("a", {href: `${getSiteRootUrl()}pages/cost.html#payments`}, formatMoney(money.tco, currency));
   const depreciation = roundDepreciation(money);
   const includes = depreciation ? `Includes ${formatMoney(depreciation, currency)} in depreciation` : "Includes growth";
   const p90 = `P90 budget: ${budget?.value === undefined ? "…" : formatMoney(budget.value, currency)}`;

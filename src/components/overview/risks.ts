@@ -4,10 +4,10 @@ import {noticeCodesCoveredByActions} from "../../lib/plan/notices.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
-import {button, type Child, deferred, el} from "../dom.js";
-import type {Background} from "../live-plan.js";
-import {changeButton, editField} from "../scenario.js";
-import {collapseAfter} from "../table.js";
+import {createButton, type ElementChild, deferred, el} from "../dom.js";
+import type {BackgroundResult} from "../live-plan.js";
+import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
+import {collapseWithShowAllButton} from "../table.js";
 
 /** The list shows at least this many entries, and every warning, before its "Show all" button. */
 const MIN_VISIBLE_ENTRIES = 5;
@@ -16,9 +16,9 @@ const MIN_VISIBLE_ENTRIES = 5;
 const noticeCodesCoveredByHeadline: readonly string[] = ["raised-by-limit", "guide-above-demand"];
 
 /** Renders the plan's warnings, followed by its assumptions and notices. Each entry's first sentence is its title. */
-export function riskList({plan, currency, value}: Background<OverviewDetails>): HTMLElement {
+export function renderRiskList({plan, currency, value}: BackgroundResult<OverviewDetails>): HTMLElement {
   const {platform, resilience, managed} = value;
-  const renderEntry = (message: string, level = "info", code?: string, action?: Child) => {
+  const renderEntry = (message: string, level = "info", code?: string, action?: ElementChild) => {
     const [title = "", ...details] = splitSentences(convertDollarAmountsInText(message, currency));
     return el(
       "li",
@@ -35,9 +35,9 @@ export function riskList({plan, currency, value}: Background<OverviewDetails>): 
     notices.flatMap((notice) => (notice.level === level ? renderEntry(notice.message, level, notice.code) : []));
   const warnings = renderNotices("warning");
 
-  const choosePlatform = button("Choose a platform", () => editField("platform"), "text-link");
+  const choosePlatform = createButton("Choose a platform", () => openFieldEditor("platform"), "text-link");
   const useManaged =
-    managed && changeButton(`Use ${managed.name}`, managed.input, `The management cluster runs on ${managed.name}.`);
+    managed && createScenarioChangeButton(`Use ${managed.name}`, managed.input, `The management cluster runs on ${managed.name}.`);
   useManaged?.classList.add("text-link");
 
   const items = [
@@ -57,6 +57,6 @@ export function riskList({plan, currency, value}: Background<OverviewDetails>): 
     ...renderNotices("info")
   ];
   return deferred(
-    el("div", "", el("ul", "risks", items), collapseAfter(items, Math.max(MIN_VISIBLE_ENTRIES, warnings.length + 1)))
+    el("div", "", el("ul", "risks", items), collapseWithShowAllButton(items, Math.max(MIN_VISIBLE_ENTRIES, warnings.length + 1)))
   );
 }

@@ -5,12 +5,12 @@ import {formatHeadroomCells} from "../../lib/growth/headroom/table.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {formatPercent} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
-import type {Background} from "../live-plan.js";
-import {meter} from "../meter.js";
-import {table} from "../table.js";
+import type {BackgroundResult} from "../live-plan.js";
+import {renderMeter} from "../meter.js";
+import {renderTable} from "../table.js";
 
 /** Renders each resource's current utilization, and the fleet size and date at which it runs out. */
-export function utilizationTable({value}: Background<OverviewDetails>): HTMLElement {
+export function renderUtilizationTable({value}: BackgroundResult<OverviewDetails>): HTMLElement {
   const cells = value.utilization.map((row) => {
     const {now, enough} = formatHeadroomCells(row);
     const share = row.used / row.capacity || 0;
@@ -21,14 +21,14 @@ export function utilizationTable({value}: Background<OverviewDetails>): HTMLElem
         "span",
         "",
         el("b", "", Number.isFinite(share) ? formatPercent(share) : "Over"),
-        meter([{share, color: share > 1 ? "var(--warm)" : "var(--accent)"}]),
+        renderMeter([{share, color: share > 1 ? "var(--warm)" : "var(--accent)"}]),
         el("small", "", now)
       ),
       "Runs out at": el("span", "", enough, date ? el("small", "", date) : undefined)
     };
   });
 
-  const element = table(
+  const element = renderTable(
     "Current usage as a percentage of usable capacity, which excludes headroom. Dates assume that no hardware is added.",
     cells,
     {

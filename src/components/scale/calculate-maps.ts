@@ -13,30 +13,30 @@ import {
 import {computeCloseUpAxes, computeFullMapAxes, type MapAxes} from "../../lib/sweep/map-axes.js";
 import {fillMapGrid, getFleetSizeKey, listCoarseGridFleets, type MapCellPosition} from "../../lib/sweep/map-grid.js";
 import type {LivePlan} from "../live-plan.js";
-import {today} from "../today.js";
-import {plannerFor} from "./fleet-planner.js";
+import {getTodayIsoDate} from "../today.js";
+import {getFleetPlanner} from "./fleet-planner.js";
 
-export interface AreaCell extends MapCellPosition {
+export interface ClassifiedMapCell extends MapCellPosition {
   readonly area: MapArea;
   readonly isOverLimit: boolean;
 }
 
-export interface AreaMap {
+export interface ClassifiedMapGrid {
   readonly axes: MapAxes;
-  readonly cells: readonly AreaCell[];
+  readonly cells: readonly ClassifiedMapCell[];
 }
 
-export interface CalculatedMaps {
-  readonly whole: AreaMap;
-  readonly closeUp: AreaMap;
+export interface CalculatedScaleMaps {
+  readonly whole: ClassifiedMapGrid;
+  readonly closeUp: ClassifiedMapGrid;
   /** The fleet sizes that were planned to color the two maps. */
   readonly fleets: readonly FleetPoint[];
   readonly isComplete: boolean;
 }
 
 /** Returns placeholders for the full scale map and its close-up, with axes but no cells. */
-export function emptyMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedMaps {
-  const path = projectMonthlyFleets(plan.scenario, today());
+export function createEmptyScaleMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedScaleMaps {
+  const path = projectMonthlyFleets(plan.scenario, getTodayIsoDate());
   return {
     whole: {axes: computeFullMapAxes(path), cells: []},
     closeUp: {axes: computeCloseUpAxes(path, baseline), cells: []},
@@ -48,14 +48,14 @@ export function emptyMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedMap
 /**
  * Yields the full scale map and its close-up after each refinement step, until both are complete or the signal aborts.
  */
-export async function* calculateMaps(
+export async function* calculateScaleMaps(
   live: LivePlan,
   baseline: FleetPoint,
   mode: MapColorMode,
   signal: AbortSignal
-): AsyncGenerator<CalculatedMaps> {
-  const {whole, closeUp} = emptyMaps(live, baseline);
-  const planner = plannerFor(live);
+): AsyncGenerator<CalculatedScaleMaps> {
+  const {whole, closeUp} = createEmptyScaleMaps(live, baseline);
+  const planner = getFleetPlanner(live);
   const options = {channel: "map", isPriced: mode === "cost", signal};
 
   const usedFleets = new Map<string, FleetPoint>();
@@ -100,7 +100,7 @@ function fillAreas(
   lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
   classifyArea: MapAreaClassifier,
   mode: MapColorMode
-): AreaMap & {readonly missing: readonly FleetPoint[]} {
+): ClassifiedMapGrid & {readonly missing: readonly FleetPoint[]} {
   const classify = (summary: FleetSummary) => `${classifyArea(summary).label}/${Boolean(summary.problem)}`;
 
   // Counts and costs rise with the fleet, so a block whose corners agree is uniform. The closest limit can change and

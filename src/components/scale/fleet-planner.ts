@@ -7,9 +7,9 @@ import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {type FleetPoint, type FleetSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
 import {getFleetSizeKey} from "../../lib/sweep/map-grid.js";
-import {ask, mapWorkers} from "../draws.js";
+import {queryWorker, scaleMapWorkers} from "../draws.js";
 import type {LivePlan} from "../live-plan.js";
-import {today} from "../today.js";
+import {getTodayIsoDate} from "../today.js";
 
 /** Small batches keep both workers busy, and let an outdated calculation stop soon. */
 const BATCH_SIZE = 12;
@@ -23,7 +23,7 @@ interface PlanOptions {
 }
 
 /** Plans fleets of different sizes with otherwise identical settings, and caches a summary of each plan. */
-export class FleetPlanner {
+export class CachingFleetPlanner {
   readonly #settings: ScenarioInput;
   readonly #summaries = new Map<string, FleetSummary>();
 
@@ -40,10 +40,10 @@ export class FleetPlanner {
   /** Plans the fleets that are not cached yet. It stops early if the signal aborts. */
   async plan(fleets: readonly FleetPoint[], {channel, isPriced, signal}: PlanOptions): Promise<void> {
     const waiting = fleets.filter((fleet) => !this.lookUp(fleet, isPriced));
-    const running = mapWorkers.map(async (worker) => {
+    const running = scaleMapWorkers.map(async (worker) => {
       while (waiting.length && !signal?.aborted) {
         const batch = waiting.splice(0, BATCH_SIZE).map(({clusters, machines}) => ({clusters, machines}));
-        const summaries = await ask(worker, channel, this.#settings, {about: "fleets", fleets: batch, isPriced});
+        const summaries = await queryWorker(worker, channel, this.#settings, {about: "fleets", fleets: batch, isPriced});
         for (const summary of summaries)
           if (!this.lookUp(summary, true)) this.#summaries.set(getFleetSizeKey(summary), summary);
       }
@@ -55,8 +55,8 @@ export class FleetPlanner {
 /**
  * Returns the fleet planner for a scenario. Scenarios that differ only in fleet size share one planner and its cache.
  */
-export const plannerFor: (live: LivePlan) => FleetPlanner = memoize(
-  ({input}: LivePlan) => new FleetPlanner(withoutFleetSize(input)),
+export const getFleetPlanner: (live: LivePlan) => CachingFleetPlanner = memoize(
+  ({input}: LivePlan) => new CachingFleetPlanner(withoutFleetSize(input)),
   ({input, catalog}) => [catalog, JSON.stringify(withoutFleetSize(input))],
   REMEMBERED_SETTINGS
 );
@@ -64,8 +64,8 @@ export const plannerFor: (live: LivePlan) => FleetPlanner = memoize(
 /** Plans each month of a scenario's growth path. */
 export async function planGrowthPath(input: ScenarioInput, catalog: Catalog): Promise<PlannedMonth[]> {
   const scenario = completeScenario(input, catalog);
-  const path = projectMonthlyFleets(scenario, today());
+  const path = projectMonthlyFleets(scenario, getTodayIsoDate());
   const fleets = path.map(({clusters, machines, classes}) => ({clusters, machines, classes}));
-  const summaries = await ask(mapWorkers[0], "path", scenario, {about: "fleets", fleets, isPriced: false});
+  const summaries = await queryWorker(scaleMapWorkers[0], "path", scenario, {about: "fleets", fleets, isPriced: false});
   return summaries.map((summary, month) => ({...summary, date: path[month]?.date ?? ""}));
 }

@@ -11,27 +11,27 @@ import {describeConstraint, describeDesign, describeProblem} from "../../lib/pla
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
-import type {Background, LivePlan} from "../live-plan.js";
-import {isCurrent} from "../scenario.js";
-import {describeFleet} from "./readout.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import {isCurrentScenario} from "../scenario.js";
+import {formatClusterAndMachineCounts} from "./readout.js";
 
-export type PlannedPath = Background<readonly PlannedMonth[]>;
+export type PlannedGrowthPath = BackgroundResult<readonly PlannedMonth[]>;
 
-export interface LetteredEvent extends GrowthEvent {
+export interface LetteredGrowthEvent extends GrowthEvent {
   readonly letter: string;
 }
 
 const LETTERS = "ABCDEF";
 
 /** Labels up to six growth events with the letters A to F. If there are more, it keeps the first five and the last. */
-export function letteredEvents(months: readonly PlannedMonth[]): LetteredEvent[] {
+export function listLetteredGrowthEvents(months: readonly PlannedMonth[]): LetteredGrowthEvent[] {
   const events = findGrowthEvents(months);
   const listedEvents =
     events.length > LETTERS.length ? [...events.slice(0, LETTERS.length - 1), ...events.slice(-1)] : events;
   return listedEvents.map((event, index) => ({...event, letter: LETTERS.charAt(index)}));
 }
 
-export function scaleHeadline({plan, input}: LivePlan, path: PlannedPath | undefined): HTMLElement {
+export function scalePageHeading({plan, input}: LivePlan, path: PlannedGrowthPath | undefined): HTMLElement {
   const next = el("span", "", path ? ` and ${describeNextChange(path.value)}` : "");
   return el(
     "span",
@@ -41,13 +41,13 @@ export function scaleHeadline({plan, input}: LivePlan, path: PlannedPath | undef
   );
 }
 
-export function scaleLead({plan, catalog, currency}: LivePlan): HTMLElement {
+export function scaleLeadParagraph({plan, catalog, currency}: LivePlan): HTMLElement {
   const problem = convertDollarAmountsInText(describeProblem(plan, catalog), currency);
   return el("span", "", `${describeDesign(plan)}. `, problem ? el("b", "warning", problem) : describeConstraint(plan));
 }
 
-export function eventList({value: months, input}: PlannedPath): HTMLElement {
-  const events = letteredEvents(months);
+export function growthEventList({value: months, input}: PlannedGrowthPath): HTMLElement {
+  const events = listLetteredGrowthEvents(months);
   const omitted = findGrowthEvents(months).length - events.length;
   const items = events.map((event) =>
     el(
@@ -56,12 +56,12 @@ export function eventList({value: months, input}: PlannedPath): HTMLElement {
       el("i", "", event.letter),
       el("b", "", formatShortMonth(event.date)),
       el("span", "", event.text),
-      el("small", "", describeFleet(event))
+      el("small", "", formatClusterAndMachineCounts(event))
     )
   );
 
   const list = el("ol", {class: "path-events", "aria-label": "Changes along the growth path"}, items);
   const note =
     omitted > 0 && el("small", "", `Not listed: ${formatCount(omitted, "changes")} between the last two rows.`);
-  return deferred(el("div", "", list, note), isCurrent(input));
+  return deferred(el("div", "", list, note), isCurrentScenario(input));
 }

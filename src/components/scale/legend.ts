@@ -2,14 +2,14 @@
 
 import {group, sort} from "d3-array";
 import {el} from "../dom.js";
-import type {AreaCell} from "./calculate-maps.js";
+import type {ClassifiedMapCell} from "./calculate-maps.js";
 
 /** Maps each legend entry of the scale map to its CSS color, in legend order. */
-export type Palette = ReadonlyMap<string, string>;
+export type ScaleMapPalette = ReadonlyMap<string, string>;
 
 const CATEGORY_COLORS = 8;
 
-export function createPalette(cells: readonly AreaCell[]): Palette {
+export function createScaleMapPalette(cells: readonly ClassifiedMapCell[]): ScaleMapPalette {
   const entries = sort(
     group(cells, ({area}) => area.legend),
     ([, [first]]) => first?.area.level ?? 0
@@ -22,7 +22,7 @@ export function createPalette(cells: readonly AreaCell[]): Palette {
   );
 }
 
-export function mapLegend(title: string, palette: Palette, hasOverLimit: boolean): HTMLElement {
+export function scaleMapLegend(title: string, palette: ScaleMapPalette, hasOverLimit: boolean): HTMLElement {
   const key = (name: string, swatch: HTMLElement) => el("span", "", swatch, name);
   return el(
     "p",

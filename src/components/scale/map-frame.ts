@@ -5,16 +5,16 @@ import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapAxes} from "../../lib/sweep/map-axes.js";
 import type {MapCellPosition} from "../../lib/sweep/map-grid.js";
 
-export type MapKind = "whole" | "close-up";
+export type ScaleMapKind = "whole" | "close-up";
 
 /** A position on a scale map, in pixels from its top left corner. */
-export interface Point {
+export interface PixelPoint {
   readonly x: number;
   readonly y: number;
 }
 
 /** A rectangle on a scale map, with its edges in pixels from the map's top left corner. */
-export interface Box {
+export interface PixelBox {
   readonly left: number;
   readonly top: number;
   readonly right: number;
@@ -22,25 +22,25 @@ export interface Box {
 }
 
 /** Holds the pixel dimensions and the axis scales of one scale map at one width. */
-export interface MapFrame {
-  readonly kind: MapKind;
+export interface MapGeometry {
+  readonly kind: ScaleMapKind;
   readonly axes: MapAxes;
   readonly width: number;
   readonly height: number;
   /** The plot area inside the axes, in pixels. */
-  readonly bounds: Box;
+  readonly bounds: PixelBox;
   readonly x: Plot.Scale;
   readonly y: Plot.Scale;
 }
 
 const margins = {left: 46, top: 24, right: 18, bottom: 40};
-const heights: Readonly<Record<MapKind, {readonly min: number; readonly max: number}>> = {
+const heights: Readonly<Record<ScaleMapKind, {readonly min: number; readonly max: number}>> = {
   whole: {min: 380, max: 560},
   "close-up": {min: 280, max: 340}
 };
 const HEIGHT_PER_WIDTH = 0.68;
 
-export function createFrame(kind: MapKind, axes: MapAxes, width: number): MapFrame {
+export function computeMapGeometry(kind: ScaleMapKind, axes: MapAxes, width: number): MapGeometry {
   const {min, max} = heights[kind];
   const height = Math.round(Math.max(min, Math.min(max, HEIGHT_PER_WIDTH * width)));
   const bounds = {left: margins.left, top: margins.top, right: width - margins.right, bottom: height - margins.bottom};
@@ -52,16 +52,16 @@ export function createFrame(kind: MapKind, axes: MapAxes, width: number): MapFra
   return {kind, axes, width, height, bounds, x, y};
 }
 
-export function pointOf({x, y}: MapFrame, {clusters, machines}: FleetPoint): Point {
+export function convertFleetToPixel({x, y}: MapGeometry, {clusters, machines}: FleetPoint): PixelPoint {
   return {x: x.apply(clusters), y: y.apply(machines)};
 }
 
 /** Converts a pixel position on the map to cluster and machine counts, without rounding them. */
-export function fleetAtPoint({x, y}: MapFrame, point: Point): FleetPoint {
+export function convertPixelToFleet({x, y}: MapGeometry, point: PixelPoint): FleetPoint {
   return {clusters: x.invert?.(point.x), machines: y.invert?.(point.y)};
 }
 
-export function boxOfCell({axes, x, y}: MapFrame, {column, row}: MapCellPosition): Box {
+export function getCellPixelBox({axes, x, y}: MapGeometry, {column, row}: MapCellPosition): PixelBox {
   return {
     left: x.apply(axes.clusters[column - 1]),
     top: y.apply(axes.machines[row]),
@@ -70,15 +70,15 @@ export function boxOfCell({axes, x, y}: MapFrame, {column, row}: MapCellPosition
   };
 }
 
-export function boxAround({x, y}: Point, width: number, height: number): Box {
+export function createCenteredBox({x, y}: PixelPoint, width: number, height: number): PixelBox {
   return {left: x - width / 2, top: y - height / 2, right: x + width / 2, bottom: y + height / 2};
 }
 
-export function overlaps(a: Box, b: Box): boolean {
+export function doBoxesOverlap(a: PixelBox, b: PixelBox): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-export function contains({left, top, right, bottom}: Box, {x, y}: Point): boolean {
+export function boxContainsPoint({left, top, right, bottom}: PixelBox, {x, y}: PixelPoint): boolean {
   const tolerance = 0.01;
   return x >= left - tolerance && x <= right + tolerance && y >= top - tolerance && y <= bottom + tolerance;
 }

@@ -4,16 +4,16 @@ import {groups, mean, sort} from "d3-array";
 import type {GuideTierRow} from "../../lib/catalog/schemas.js";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import {findMapCell} from "../../lib/sweep/map-grid.js";
-import type {AreaCell} from "./calculate-maps.js";
+import type {ClassifiedMapCell} from "./calculate-maps.js";
 import {
-  type Box,
-  boxAround,
-  boxOfCell,
-  contains,
-  fleetAtPoint,
-  type MapFrame,
-  overlaps,
-  type Point
+  type PixelBox,
+  createCenteredBox,
+  getCellPixelBox,
+  boxContainsPoint,
+  convertPixelToFleet,
+  type MapGeometry,
+  doBoxesOverlap,
+  type PixelPoint
 } from "./map-frame.js";
 
 export interface MapLabel extends FleetPoint {
@@ -34,18 +34,18 @@ const DARKEST_LEVEL = 5;
 const estimateLabelWidth = (text: string) => CHARACTER_WIDTH * text.length + 2 * LABEL_PADDING;
 
 /** Positions the scale tier names and area labels on a map, clear of each other and of the `covered` rectangles. */
-export function placeLabels(
-  frame: MapFrame,
-  cells: readonly AreaCell[],
+export function placeMapLabels(
+  frame: MapGeometry,
+  cells: readonly ClassifiedMapCell[],
   tiers: readonly GuideTierRow[],
-  covered: readonly Box[]
+  covered: readonly PixelBox[]
 ): MapLabel[] {
   const labels: MapLabel[] = [];
   const occupied = [...listTierBoundaryBoxes(frame, tiers), ...covered];
   const byPosition = new Map(cells.map((cell) => [`${cell.column}/${cell.row}`, cell]));
 
-  function findCellAt(point: Point): AreaCell | undefined {
-    const fleet = fleetAtPoint(frame, point);
+  function findCellAt(point: PixelPoint): ClassifiedMapCell | undefined {
+    const fleet = convertPixelToFleet(frame, point);
     const position = fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
     return position && byPosition.get(`${position.column}/${position.row}`);
   }
@@ -53,21 +53,21 @@ export function placeLabels(
   /**
    * Adds a label at the unobstructed candidate position closest to `target`. Returns false if the label fits nowhere.
    */
-  function place(text: string, candidates: readonly Point[], target: Point, areaLabel?: string): boolean {
-    const fits = (center: Point) => {
-      const box = boxAround(center, estimateLabelWidth(text), LABEL_HEIGHT);
+  function place(text: string, candidates: readonly PixelPoint[], target: PixelPoint, areaLabel?: string): boolean {
+    const fits = (center: PixelPoint) => {
+      const box = createCenteredBox(center, estimateLabelWidth(text), LABEL_HEIGHT);
       const isInside = listOutlinePoints(box).every((point) => {
-        const cell = contains(frame.bounds, point) ? findCellAt(point) : undefined;
+        const cell = boxContainsPoint(frame.bounds, point) ? findCellAt(point) : undefined;
         return cell && (areaLabel === undefined || (cell.area.label === areaLabel && !cell.isOverLimit));
       });
-      return isInside && !occupied.some((other) => overlaps(box, other));
+      return isInside && !occupied.some((other) => doBoxesOverlap(box, other));
     };
     const center = sort(candidates, ({x, y}) => Math.hypot(x - target.x, y - target.y)).find(fits);
     if (!center) return false;
 
     const isOnDark = findCellAt(center)?.area.level === DARKEST_LEVEL;
-    labels.push({...fleetAtPoint(frame, center), text, isTier: areaLabel === undefined, isOnDark});
-    occupied.push(boxAround(center, estimateLabelWidth(text), LABEL_HEIGHT));
+    labels.push({...convertPixelToFleet(frame, center), text, isTier: areaLabel === undefined, isOnDark});
+    occupied.push(createCenteredBox(center, estimateLabelWidth(text), LABEL_HEIGHT));
     return true;
   }
 
@@ -94,14 +94,14 @@ export function placeLabels(
 }
 
 /** Returns the upper right corner of a tier in pixels. The largest tier ends where the map ends. */
-function getTierCorner({x, y, bounds}: MapFrame, {clustersTo, machinesTo}: GuideTierRow): Point {
+function getTierCorner({x, y, bounds}: MapGeometry, {clustersTo, machinesTo}: GuideTierRow): PixelPoint {
   return {
     x: clustersTo === null ? bounds.right : x.apply(clustersTo),
     y: machinesTo === null ? bounds.top : y.apply(machinesTo)
   };
 }
 
-function listTierBoundaryBoxes(frame: MapFrame, tiers: readonly GuideTierRow[]): Box[] {
+function listTierBoundaryBoxes(frame: MapGeometry, tiers: readonly GuideTierRow[]): PixelBox[] {
   return tiers.flatMap((tier) => {
     const {x, y} = getTierCorner(frame, tier);
     return [
@@ -112,12 +112,12 @@ function listTierBoundaryBoxes(frame: MapFrame, tiers: readonly GuideTierRow[]):
 }
 
 /** Returns the pixel positions in a map cell at which a label can be centered. */
-function listLabelAnchors(frame: MapFrame, cell: AreaCell): Point[] {
-  const {left, top, right, bottom} = boxOfCell(frame, cell);
+function listLabelAnchors(frame: MapGeometry, cell: ClassifiedMapCell): PixelPoint[] {
+  const {left, top, right, bottom} = getCellPixelBox(frame, cell);
   return [top, (top + bottom) / 2].map((y) => ({x: (left + right) / 2, y}));
 }
 
 /** Returns the corners of a box and the middle of its upper and lower edge. */
-function listOutlinePoints({left, top, right, bottom}: Box): Point[] {
+function listOutlinePoints({left, top, right, bottom}: PixelBox): PixelPoint[] {
   return [left, (left + right) / 2, right].flatMap((x) => [top, bottom].map((y) => ({x, y})));
 }

@@ -6,7 +6,7 @@ import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapAxes} from "../../lib/sweep/map-axes.js";
 import {getFleetAtGridPoint, getFleetSizeKey, type MapCellPosition} from "../../lib/sweep/map-grid.js";
-import {type Box, boxAround, boxOfCell, contains, type MapFrame, type Point, pointOf} from "./map-frame.js";
+import {type PixelBox, createCenteredBox, getCellPixelBox, boxContainsPoint, type MapGeometry, type PixelPoint, convertFleetToPixel} from "./map-frame.js";
 
 export interface MapOverlay {
   /** The fleet size in each month of the growth forecast, starting with today. */
@@ -21,12 +21,12 @@ export interface MapOverlay {
 const EVENT_RADIUS = 9;
 const TAG = {width: 70, height: 20, distance: 50};
 
-export function overlayMarks(frame: MapFrame, {path, baseline, events = [], closeUp}: MapOverlay): SVGElement[] {
+export function drawMapOverlay(frame: MapGeometry, {path, baseline, events = [], closeUp}: MapOverlay): SVGElement[] {
   const [fleet = baseline] = path;
-  const isVisible = (point: Point) => contains(frame.bounds, point);
-  const points = path.map((month) => pointOf(frame, month)).filter(isVisible);
-  const fleetPoint = pointOf(frame, fleet);
-  const baselinePoint = pointOf(frame, baseline);
+  const isVisible = (point: PixelPoint) => boxContainsPoint(frame.bounds, point);
+  const points = path.map((month) => convertFleetToPixel(frame, month)).filter(isVisible);
+  const fleetPoint = convertFleetToPixel(frame, fleet);
+  const baselinePoint = convertFleetToPixel(frame, baseline);
 
   const marks = [
     closeUp && outline(closeUpBox(frame, closeUp)),
@@ -43,35 +43,35 @@ export function overlayMarks(frame: MapFrame, {path, baseline, events = [], clos
 }
 
 /** Returns the parts of the map that the overlay covers, so that the map's own labels can avoid them. */
-export function coveredBoxes(frame: MapFrame, {path, baseline, closeUp}: MapOverlay): Box[] {
+export function listBoxesCoveredByOverlay(frame: MapGeometry, {path, baseline, closeUp}: MapOverlay): PixelBox[] {
   const [fleet = baseline] = path;
   const size = 2 * EVENT_RADIUS + 4;
-  const points = path.map((month) => pointOf(frame, month));
-  const markers = [...points, pointOf(frame, baseline)].map((point) => boxAround(point, size, size));
+  const points = path.map((month) => convertFleetToPixel(frame, month));
+  const markers = [...points, convertFleetToPixel(frame, baseline)].map((point) => createCenteredBox(point, size, size));
   const segments = pairs(points, (a, b) =>
-    boxAround({x: (a.x + b.x) / 2, y: (a.y + b.y) / 2}, Math.abs(a.x - b.x), Math.abs(a.y - b.y))
+    createCenteredBox({x: (a.x + b.x) / 2, y: (a.y + b.y) / 2}, Math.abs(a.x - b.x), Math.abs(a.y - b.y))
   );
   const label =
-    frame.kind === "whole" ? tagCenter(pointOf(frame, fleet), frame) : baselineLabelCenter(pointOf(frame, baseline));
+    frame.kind === "whole" ? tagCenter(convertFleetToPixel(frame, fleet), frame) : baselineLabelCenter(convertFleetToPixel(frame, baseline));
   return [
     ...markers,
     ...segments,
-    boxAround(label, TAG.width, TAG.height),
+    createCenteredBox(label, TAG.width, TAG.height),
     ...(closeUp ? [closeUpBox(frame, closeUp)] : [])
   ];
 }
 
 /** Draws the map's cursor: an outline of the cell, with a dot at the fleet size that the cell represents. */
-export function cursorMark(frame: MapFrame, cell: MapCellPosition): SVGElement {
-  const {left, top, right, bottom} = boxOfCell(frame, cell);
-  const {x, y} = pointOf(frame, getFleetAtGridPoint(frame.axes, cell));
+export function drawMapCursor(frame: MapGeometry, cell: MapCellPosition): SVGElement {
+  const {left, top, right, bottom} = getCellPixelBox(frame, cell);
+  const {x, y} = convertFleetToPixel(frame, getFleetAtGridPoint(frame.axes, cell));
   return svg`<g stroke="var(--ink)" stroke-width="1.5">
     <rect x=${left} y=${top} width=${right - left} height=${bottom - top} fill="var(--bg)" fill-opacity="0.35" />
     <circle cx=${x} cy=${y} r="3" fill="var(--bg)" />
   </g>`;
 }
 
-function pathLine(points: readonly Point[]): SVGElement {
+function pathLine(points: readonly PixelPoint[]): SVGElement {
   const line = points.map(({x, y}) => `${x},${y}`).join(" ");
   return svg`<g fill="none" stroke-linecap="round" stroke-linejoin="round">
     <polyline points=${line} stroke="var(--bg)" stroke-width="6" />
@@ -79,11 +79,11 @@ function pathLine(points: readonly Point[]): SVGElement {
   </g>`;
 }
 
-function baselineLabelCenter({x, y}: Point): Point {
+function baselineLabelCenter({x, y}: PixelPoint): PixelPoint {
   return {x: x + 34, y: y + 10};
 }
 
-function baselineRing(point: Point, {kind}: MapFrame): SVGElement {
+function baselineRing(point: PixelPoint, {kind}: MapGeometry): SVGElement {
   const {x, y} = baselineLabelCenter(point);
   const label = svg`<text x=${x} y=${y} dy="0.32em" stroke="var(--bg)" stroke-width="3" stroke-linejoin="round" paint-order="stroke">Baseline</text>`;
   return svg`<g>
@@ -93,14 +93,14 @@ function baselineRing(point: Point, {kind}: MapFrame): SVGElement {
 }
 
 /** Positions the "Your fleet" tag below and to the right of its dot, away from the growth path but inside the map. */
-function tagCenter({x, y}: Point, {bounds}: MapFrame): Point {
+function tagCenter({x, y}: PixelPoint, {bounds}: MapGeometry): PixelPoint {
   return {
     x: Math.min(x + TAG.distance, bounds.right - TAG.width / 2),
     y: Math.min(y + TAG.distance, bounds.bottom - TAG.height / 2)
   };
 }
 
-function fleetTag(point: Point, frame: MapFrame): SVGElement {
+function fleetTag(point: PixelPoint, frame: MapGeometry): SVGElement {
   const {x, y} = tagCenter(point, frame);
   return svg`<g>
     <line x1=${point.x} y1=${point.y} x2=${x} y2=${y} stroke="var(--ink)" />
@@ -110,13 +110,13 @@ function fleetTag(point: Point, frame: MapFrame): SVGElement {
 }
 
 /** Draws a lettered marker for each growth event, skipping any marker that would overlap the previous one. */
-function eventMarkers(frame: MapFrame, events: NonNullable<MapOverlay["events"]>): SVGElement[] {
-  const markers: (Point & {readonly letter: string})[] = [];
+function eventMarkers(frame: MapGeometry, events: NonNullable<MapOverlay["events"]>): SVGElement[] {
+  const markers: (PixelPoint & {readonly letter: string})[] = [];
   for (const event of events) {
-    const point = pointOf(frame, event);
+    const point = convertFleetToPixel(frame, event);
     const previous = markers.at(-1);
     const isClear = !previous || Math.hypot(point.x - previous.x, point.y - previous.y) > 1.5 * EVENT_RADIUS;
-    if (isClear && contains(frame.bounds, point)) markers.push({...point, letter: event.letter});
+    if (isClear && boxContainsPoint(frame.bounds, point)) markers.push({...point, letter: event.letter});
   }
   return markers.map(
     ({x, y, letter}) => svg`<g transform=${`translate(${x},${y})`}>
@@ -126,7 +126,7 @@ function eventMarkers(frame: MapFrame, events: NonNullable<MapOverlay["events"]>
   );
 }
 
-function closeUpBox({x, y, axes, bounds}: MapFrame, closeUp: MapAxes): Box {
+function closeUpBox({x, y, axes, bounds}: MapGeometry, closeUp: MapAxes): PixelBox {
   return {
     left: x.apply(Math.max(closeUp.clusters[0] ?? 0, axes.clusters[0] ?? 1)),
     top: Math.max(bounds.top, y.apply(closeUp.machines.at(-1))),
@@ -135,6 +135,6 @@ function closeUpBox({x, y, axes, bounds}: MapFrame, closeUp: MapAxes): Box {
   };
 }
 
-function outline({left, top, right, bottom}: Box): SVGElement {
+function outline({left, top, right, bottom}: PixelBox): SVGElement {
   return svg`<path d=${`M${left},${top}H${right}V${bottom}H${left}Z`} fill="none" stroke="var(--ink)" stroke-opacity="0.55" />`;
 }

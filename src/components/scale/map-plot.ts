@@ -4,17 +4,17 @@ import * as Plot from "@observablehq/plot";
 import {svg} from "htl";
 import type {GuideTierRow} from "../../lib/catalog/schemas.js";
 import {formatNumber} from "../../lib/text/format.js";
-import type {AreaCell} from "./calculate-maps.js";
-import type {Palette} from "./legend.js";
-import {type Box, type MapFrame, pointOf} from "./map-frame.js";
-import {placeLabels} from "./map-labels.js";
+import type {ClassifiedMapCell} from "./calculate-maps.js";
+import type {ScaleMapPalette} from "./legend.js";
+import {type PixelBox, type MapGeometry, convertFleetToPixel} from "./map-frame.js";
+import {placeMapLabels} from "./map-labels.js";
 
-export interface MapContent {
-  readonly cells: readonly AreaCell[];
-  readonly palette: Palette;
+export interface MapPlotContent {
+  readonly cells: readonly ClassifiedMapCell[];
+  readonly palette: ScaleMapPalette;
   readonly tiers: readonly GuideTierRow[];
   /** The parts of the map that the overlay covers, which labels avoid. */
-  readonly covered: readonly Box[];
+  readonly covered: readonly PixelBox[];
 }
 
 /** The page dims the map marks that have this CSS class while they are outdated. */
@@ -23,19 +23,19 @@ const className = "calculated";
 /**
  * Builds the Plot options for one scale map. The `overlay` is drawn on top, and can change without a redraw of the map.
  */
-export function mapPlot(frame: MapFrame, content: MapContent, overlay: SVGElement): Plot.PlotOptions {
+export function buildMapPlotOptions(frame: MapGeometry, content: MapPlotContent, overlay: SVGElement): Plot.PlotOptions {
   const {kind, axes, width, height, bounds} = frame;
   const {cells, palette, tiers, covered} = content;
-  const labels = placeLabels(frame, cells, tiers, covered);
+  const labels = placeMapLabels(frame, cells, tiers, covered);
   const areaLabels = labels.filter(({isTier}) => !isTier);
   const tierLabels = labels.filter(({isTier}) => isTier);
   const overLimit = cells.filter(({isOverLimit}) => isOverLimit);
 
   const edges = {
-    x1: ({column}: AreaCell) => axes.clusters[column - 1],
-    x2: ({column}: AreaCell) => axes.clusters[column],
-    y1: ({row}: AreaCell) => axes.machines[row - 1],
-    y2: ({row}: AreaCell) => axes.machines[row]
+    x1: ({column}: ClassifiedMapCell) => axes.clusters[column - 1],
+    x2: ({column}: ClassifiedMapCell) => axes.clusters[column],
+    y1: ({row}: ClassifiedMapCell) => axes.machines[row - 1],
+    y2: ({row}: ClassifiedMapCell) => axes.machines[row]
   };
   const cell = {...edges, className, shapeRendering: "crispEdges"};
   const divider = {className, stroke: "var(--bg)", strokeOpacity: 0.55};
@@ -62,7 +62,7 @@ export function mapPlot(frame: MapFrame, content: MapContent, overlay: SVGElemen
       Plot.axisX({label: `Workload clusters${scaleNote}`, ticks: clusterTicks(frame), text: formatNumber}),
       Plot.axisY({label: `Machines${scaleNote}`, ticks: machineTicks(frame), text: formatThousands}),
       () => hatchPattern(hatchId),
-      Plot.rect(cells, {...cell, fill: ({area}: AreaCell) => palette.get(area.legend)}),
+      Plot.rect(cells, {...cell, fill: ({area}: ClassifiedMapCell) => palette.get(area.legend)}),
       Plot.rect(overLimit, {...cell, fill: `url(#${hatchId})`}),
       Plot.ruleY(findDividerCells(cells, 0, 1), {...divider, x1: edges.x1, x2: edges.x2, y: edges.y2}),
       Plot.ruleX(findDividerCells(cells, 1, 0), {...divider, y1: edges.y1, y2: edges.y2, x: edges.x2}),
@@ -90,12 +90,12 @@ function filterStopsByDigits(stops: readonly number[], digits: readonly string[]
   return stops.filter((stop) => digits.includes(String(stop).replace(/0+$/, "")));
 }
 
-function clusterTicks({kind, axes, width}: MapFrame): number[] | number {
+function clusterTicks({kind, axes, width}: MapGeometry): number[] | number {
   if (kind === "close-up") return Math.min(width / PIXELS_PER_LINEAR_TICK.x, axes.clusters.length - 1);
   return filterStopsByDigits(axes.clusters, width < NARROW_WIDTH ? ["1"] : ["1", "2", "5"]);
 }
 
-function machineTicks({kind, axes, height}: MapFrame): number[] | number {
+function machineTicks({kind, axes, height}: MapGeometry): number[] | number {
   if (kind === "close-up") return Math.min(height / PIXELS_PER_LINEAR_TICK.y, axes.machines.length - 1);
   return filterStopsByDigits(axes.machines, ["1", "25", "5"]);
 }
@@ -103,7 +103,7 @@ function machineTicks({kind, axes, height}: MapFrame): number[] | number {
 /**
  * Returns the cells that need a divider, because the neighbor at the given offset has the same color but another label.
  */
-function findDividerCells(cells: readonly AreaCell[], columns: number, rows: number): AreaCell[] {
+function findDividerCells(cells: readonly ClassifiedMapCell[], columns: number, rows: number): ClassifiedMapCell[] {
   const areas = new Map(cells.map(({column, row, area}) => [`${column}/${row}`, area]));
   return cells.filter(({column, row, area}) => {
     const neighbor = areas.get(`${column + columns}/${row + rows}`);
@@ -115,7 +115,7 @@ function findDividerCells(cells: readonly AreaCell[], columns: number, rows: num
  * Returns the line along a scale tier's top and right edges. Tiers nest, because the higher of a fleet's two tiers
  * applies.
  */
-function tierBoundary({clustersTo, machinesTo}: GuideTierRow, {axes}: MapFrame): [number, number][] {
+function tierBoundary({clustersTo, machinesTo}: GuideTierRow, {axes}: MapGeometry): [number, number][] {
   const [left = 1] = axes.clusters;
   const [bottom = 1] = axes.machines;
   if (clustersTo === null || machinesTo === null || clustersTo <= left || machinesTo <= bottom) return [];
@@ -136,14 +136,14 @@ function hatchPattern(id: string): SVGElement {
 const NOTE_WIDTH = 150;
 
 /** Covers the part of the map below the diagonal, where a fleet would have fewer machines than clusters. */
-function invalidCorner(frame: MapFrame): SVGElement | null {
+function invalidCorner(frame: MapGeometry): SVGElement | null {
   const {axes, bounds} = frame;
   const from = Math.max(axes.clusters[0] ?? 1, axes.machines[0] ?? 1);
   const to = Math.min(axes.clusters.at(-1) ?? 1, axes.machines.at(-1) ?? 1);
   if (from >= to) return null;
 
-  const start = pointOf(frame, {clusters: from, machines: from});
-  const end = pointOf(frame, {clusters: to, machines: to});
+  const start = convertFleetToPixel(frame, {clusters: from, machines: from});
+  const end = convertFleetToPixel(frame, {clusters: to, machines: to});
   const right = bounds.right + 1;
   const outline = `M${start.x},${bounds.bottom}V${start.y}L${end.x},${end.y}H${right}V${bounds.bottom}Z`;
   const note = svg`<g text-anchor="end" fill="var(--soft)" transform=${`translate(${bounds.right},${bounds.bottom})`}>

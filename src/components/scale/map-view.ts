@@ -4,15 +4,15 @@
 import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import {findMapCell, getFleetAtGridPoint, isValidMapCell, type MapCellPosition} from "../../lib/sweep/map-grid.js";
-import {chart} from "../chart.js";
+import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
-import type {AreaMap} from "./calculate-maps.js";
-import {createFrame, fleetAtPoint, type MapFrame, type MapKind} from "./map-frame.js";
-import {coveredBoxes, cursorMark, type MapOverlay, overlayMarks} from "./map-overlay.js";
-import {type MapContent, mapPlot} from "./map-plot.js";
+import type {ClassifiedMapGrid} from "./calculate-maps.js";
+import {computeMapGeometry, convertPixelToFleet, type MapGeometry, type ScaleMapKind} from "./map-frame.js";
+import {listBoxesCoveredByOverlay, drawMapCursor, type MapOverlay, drawMapOverlay} from "./map-overlay.js";
+import {type MapPlotContent, buildMapPlotOptions} from "./map-plot.js";
 
-export interface MapViewOptions {
-  readonly kind: MapKind;
+export interface InteractiveMapOptions {
+  readonly kind: ScaleMapKind;
   /** The accessible name of the map. */
   readonly name: string;
   /** Receives the fleet under the cursor, or `undefined` when the cursor leaves. */
@@ -20,13 +20,13 @@ export interface MapViewOptions {
   readonly onSelect: (fleet: FleetPoint) => void;
 }
 
-export interface MapDrawing extends AreaMap, Pick<MapContent, "palette" | "tiers"> {
+export interface MapRenderData extends ClassifiedMapGrid, Pick<MapPlotContent, "palette" | "tiers"> {
   readonly title: string;
 }
 
-export interface MapView {
+export interface InteractiveMap {
   readonly element: HTMLElement;
-  readonly draw: (drawing: MapDrawing) => void;
+  readonly draw: (drawing: MapRenderData) => void;
   /** Redraws the fleet marker and its growth path without redrawing the map's cells. */
   readonly showOverlay: (overlay: MapOverlay) => void;
 }
@@ -38,8 +38,8 @@ const arrowKeys: Readonly<Record<string, MapCellPosition>> = {
   ArrowUp: {column: 0, row: 1}
 };
 
-export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapView {
-  let frame: MapFrame | undefined;
+export function createInteractiveMap({kind, name, onPoint, onSelect}: InteractiveMapOptions): InteractiveMap {
+  let frame: MapGeometry | undefined;
   let overlay: MapOverlay | undefined;
   let cursor: MapCellPosition | undefined;
 
@@ -54,12 +54,12 @@ export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapVie
     "aria-description": "Use the arrow keys to compare fleet sizes, and press Enter to select one."
   });
 
-  function draw({title, axes, ...content}: MapDrawing): void {
+  function draw({title, axes, ...content}: MapRenderData): void {
     if (JSON.stringify(axes) !== JSON.stringify(frame?.axes)) moveCursor(undefined);
-    const figure = chart(title, (width) => {
-      frame = createFrame(kind, axes, width);
+    const figure = renderChart(title, (width) => {
+      frame = computeMapGeometry(kind, axes, width);
       drawOverlay();
-      return mapPlot(frame, {...content, covered: overlay ? coveredBoxes(frame, overlay) : []}, layers);
+      return buildMapPlotOptions(frame, {...content, covered: overlay ? listBoxesCoveredByOverlay(frame, overlay) : []}, layers);
     });
     element.replaceChildren(figure);
   }
@@ -70,13 +70,13 @@ export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapVie
   }
 
   function drawOverlay(): void {
-    if (frame && overlay) fleetLayer.replaceChildren(...overlayMarks(frame, overlay));
+    if (frame && overlay) fleetLayer.replaceChildren(...drawMapOverlay(frame, overlay));
   }
 
   function moveCursor(next: MapCellPosition | undefined): void {
     if (!frame || (next?.column === cursor?.column && next?.row === cursor?.row)) return;
     cursor = next;
-    cursorLayer.replaceChildren(cursor ? cursorMark(frame, cursor) : "");
+    cursorLayer.replaceChildren(cursor ? drawMapCursor(frame, cursor) : "");
     onPoint(cursor && getFleetAtGridPoint(frame.axes, cursor));
   }
 
@@ -88,7 +88,7 @@ export function mapView({kind, name, onPoint, onSelect}: MapViewOptions): MapVie
   function findCellUnderPointer({clientX, clientY}: MouseEvent): MapCellPosition | undefined {
     const matrix = layers.getScreenCTM();
     if (!frame || !matrix) return undefined;
-    const fleet = fleetAtPoint(frame, new DOMPoint(clientX, clientY).matrixTransform(matrix.inverse()));
+    const fleet = convertPixelToFleet(frame, new DOMPoint(clientX, clientY).matrixTransform(matrix.inverse()));
     return fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
   }
 

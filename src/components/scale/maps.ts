@@ -7,29 +7,29 @@ import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapColorMode} from "../../lib/sweep/map-areas.js";
 import {formatCount} from "../../lib/text/format.js";
 import {getErrorMessage} from "../../lib/text/parse.js";
-import {button, el, segmentedControl} from "../dom.js";
-import {fileName, save} from "../files.js";
+import {createButton, el, createSegmentedControl} from "../dom.js";
+import {formatDownloadFileName, downloadFile} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
-import {change, debounced} from "../scenario.js";
-import {today} from "../today.js";
-import {type CalculatedMaps, calculateMaps, emptyMaps} from "./calculate-maps.js";
-import {type FleetPlanner, plannerFor} from "./fleet-planner.js";
-import {letteredEvents, type PlannedPath} from "./growth-events.js";
-import {createPalette, mapLegend} from "./legend.js";
-import {mapView} from "./map-view.js";
-import {describeFleet, fleetReadout} from "./readout.js";
+import {changeScenario, waitUntilScenarioSettles} from "../scenario.js";
+import {getTodayIsoDate} from "../today.js";
+import {type CalculatedScaleMaps, calculateScaleMaps, createEmptyScaleMaps} from "./calculate-maps.js";
+import {type CachingFleetPlanner, getFleetPlanner} from "./fleet-planner.js";
+import {listLetteredGrowthEvents, type PlannedGrowthPath} from "./growth-events.js";
+import {createScaleMapPalette, scaleMapLegend} from "./legend.js";
+import {createInteractiveMap} from "./map-view.js";
+import {formatClusterAndMachineCounts, fleetKeyFiguresPanel} from "./readout.js";
 
-export interface ScaleState {
+export interface ScalePageState {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
-  readonly path: PlannedPath | undefined;
+  readonly path: PlannedGrowthPath | undefined;
 }
 
 interface RenderedMaps {
-  readonly maps: CalculatedMaps;
+  readonly maps: CalculatedScaleMaps;
   readonly mode: MapColorMode;
   /** The planner that calculated the maps' cells, or `undefined` while the maps have no cells. */
-  readonly planner: FleetPlanner | undefined;
+  readonly planner: CachingFleetPlanner | undefined;
 }
 
 const modeNames: Readonly<Record<MapColorMode, string>> = {
@@ -40,42 +40,42 @@ const modeNames: Readonly<Record<MapColorMode, string>> = {
 
 const figureNames: Readonly<Record<MapColorMode, string>> = {...modeNames, cost: "Amortized monthly cost"};
 
-export class ScaleMaps {
+export class ScaleMapController {
   readonly legend = el("div", "map-legend");
   readonly status = el("small", "map-status");
   readonly readout = el("div", "readout");
-  readonly modeControl = segmentedControl("Color by", modeNames, "count", (mode) => this.#setMode(mode));
-  readonly exportButton = button("Export map (CSV)", () => this.#export());
+  readonly modeControl = createSegmentedControl("Color by", modeNames, "count", (mode) => this.#setMode(mode));
+  readonly exportButton = createButton("Export map (CSV)", () => this.#export());
 
   readonly #handlers = {
     onPoint: (fleet: FleetPoint | undefined) => this.#point(fleet),
     onSelect: (fleet: FleetPoint) => this.#select(fleet)
   };
-  readonly whole = mapView({kind: "whole", name: "Scale map", ...this.#handlers});
-  readonly closeUp = mapView({kind: "close-up", name: "Close-up of the growth path", ...this.#handlers});
+  readonly whole = createInteractiveMap({kind: "whole", name: "Scale map", ...this.#handlers});
+  readonly closeUp = createInteractiveMap({kind: "close-up", name: "Close-up of the growth path", ...this.#handlers});
 
-  #state: ScaleState | undefined;
+  #state: ScalePageState | undefined;
   #mode: MapColorMode = "count";
   #pointed: FleetPoint | undefined;
   #calculation = new AbortController();
   #drawn: RenderedMaps | undefined;
 
   /** Updates the maps for the page's current state. It is fast enough to run on every frame. */
-  show(state: ScaleState): void {
+  show(state: ScalePageState): void {
     const {live, baseline} = state;
     const hasChanged = live !== this.#state?.live || baseline !== this.#state.baseline;
     this.#state = state;
     this.#showOverlays(state);
     if (!hasChanged) return;
 
-    this.readout.replaceChildren(fleetReadout(live, this.#pointed));
-    if (!this.#drawn) this.#draw(state, emptyMaps(live, baseline.plan.scenario), undefined);
-    if (this.#drawn?.planner !== plannerFor(live) || this.#drawn.mode !== this.#mode) {
+    this.readout.replaceChildren(fleetKeyFiguresPanel(live, this.#pointed));
+    if (!this.#drawn) this.#draw(state, createEmptyScaleMaps(live, baseline.plan.scenario), undefined);
+    if (this.#drawn?.planner !== getFleetPlanner(live) || this.#drawn.mode !== this.#mode) {
       this.#calculation.abort();
       this.#showProgress("stale", "Calculating…");
     } else this.#showProgress("waiting");
 
-    debounced(live).then(() => {
+    waitUntilScenarioSettles(live).then(() => {
       if (live === this.#state?.live) this.#calculate();
     });
   }
@@ -88,9 +88,9 @@ export class ScaleMaps {
     const {signal} = this.#calculation;
 
     try {
-      for await (const maps of calculateMaps(live, baseline.plan.scenario, this.#mode, signal)) {
+      for await (const maps of calculateScaleMaps(live, baseline.plan.scenario, this.#mode, signal)) {
         if (signal.aborted) return;
-        this.#draw(this.#state, maps, plannerFor(live));
+        this.#draw(this.#state, maps, getFleetPlanner(live));
         if (maps.isComplete)
           this.#showProgress("complete", `Based on ${formatCount(maps.fleets.length, "calculated plans")}`);
         else this.#showProgress("waiting", "Refining…");
@@ -100,10 +100,10 @@ export class ScaleMaps {
     }
   }
 
-  #draw(state: ScaleState, maps: CalculatedMaps, planner: FleetPlanner | undefined): void {
+  #draw(state: ScalePageState, maps: CalculatedScaleMaps, planner: CachingFleetPlanner | undefined): void {
     this.#drawn = {maps, mode: this.#mode, planner};
     const cells = [...maps.whole.cells, ...maps.closeUp.cells];
-    const palette = createPalette(cells);
+    const palette = createScaleMapPalette(cells);
     const {tiers} = state.live.catalog;
     const name = figureNames[this.#mode];
     const hasOverLimit = cells.some(({isOverLimit}) => isOverLimit);
@@ -111,14 +111,14 @@ export class ScaleMaps {
     this.#showOverlays(state);
     this.whole.draw({...maps.whole, palette, tiers, title: `${name} by fleet size`});
     this.closeUp.draw({...maps.closeUp, palette, tiers, title: `${name} along the growth path`});
-    this.legend.replaceChildren(mapLegend(name, palette, hasOverLimit));
+    this.legend.replaceChildren(scaleMapLegend(name, palette, hasOverLimit));
   }
 
-  #showOverlays({live, baseline, path}: ScaleState): void {
-    const overlay = {path: projectMonthlyFleets(live.plan.scenario, today()), baseline: baseline.plan.scenario};
+  #showOverlays({live, baseline, path}: ScalePageState): void {
+    const overlay = {path: projectMonthlyFleets(live.plan.scenario, getTodayIsoDate()), baseline: baseline.plan.scenario};
     const closeUp = this.#drawn?.maps.closeUp.axes;
     this.whole.showOverlay({...overlay, ...(closeUp && {closeUp})});
-    this.closeUp.showOverlay({...overlay, events: path?.input === live.input ? letteredEvents(path.value) : []});
+    this.closeUp.showOverlay({...overlay, events: path?.input === live.input ? listLetteredGrowthEvents(path.value) : []});
   }
 
   /** Shows the calculation status. A "stale" map is outdated and dimmed; a "waiting" map is correct but not final. */
@@ -142,13 +142,13 @@ export class ScaleMaps {
   #point(fleet: FleetPoint | undefined): void {
     this.#pointed = fleet;
     this.readout.ariaLive = fleet ? "polite" : null; // a slider drag would otherwise be announced twice
-    if (this.#state) this.readout.replaceChildren(fleetReadout(this.#state.live, fleet));
+    if (this.#state) this.readout.replaceChildren(fleetKeyFiguresPanel(this.#state.live, fleet));
   }
 
   #select(fleet: FleetPoint): void {
     const hasProfiles = Boolean(this.#state?.live.input.classes?.length);
-    const message = `Fleet set to ${describeFleet(fleet)}${hasProfiles ? ", without cluster profiles" : ""}.`;
-    change({...fleet, classes: undefined}, message);
+    const message = `Fleet set to ${formatClusterAndMachineCounts(fleet)}${hasProfiles ? ", without cluster profiles" : ""}.`;
+    changeScenario({...fleet, classes: undefined}, message);
   }
 
   /** Downloads a CSV file of every plan behind the maps, after pricing the plans that have no prices yet. */
@@ -162,7 +162,7 @@ export class ScaleMaps {
     try {
       await planner.plan(maps.fleets, {channel: "export", isPriced: true});
       const summaries = maps.fleets.flatMap((fleet) => planner.lookUp(fleet, true) ?? []);
-      save(fileName("scale-map", plan.scenario, "csv"), formatScaleMapCsv(summaries, currency), "text/csv");
+      downloadFile(formatDownloadFileName("scale-map", plan.scenario, "csv"), formatScaleMapCsv(summaries, currency), "text/csv");
     } catch (error) {
       this.status.textContent = `Could not export the map: ${getErrorMessage(error)}.`;
     }

@@ -5,19 +5,19 @@ import {plan} from "../../lib/plan/plan.js";
 import {type FleetPoint, summarizePlanForScaleMap, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent, formatScaleTierName, lowerFirst} from "../../lib/text/format.js";
-import {delta, moneyDelta} from "../delta.js";
-import {type Child, el} from "../dom.js";
+import {renderDelta, renderMoneyDelta} from "../delta.js";
+import {type ElementChild, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {explainableNumber} from "../table.js";
+import {renderExplainableNumber} from "../table.js";
 
-export function describeFleet({clusters, machines}: FleetPoint): string {
+export function formatClusterAndMachineCounts({clusters, machines}: FleetPoint): string {
   return `${formatCount(clusters, "clusters")}, ${formatCount(machines, "machines")}`;
 }
 
 /**
  * Renders the current fleet's key figures, or those of `hoveredFleet` with their differences from the current fleet.
  */
-export function fleetReadout(live: LivePlan, hoveredFleet: FleetPoint | undefined): HTMLElement {
+export function fleetKeyFiguresPanel(live: LivePlan, hoveredFleet: FleetPoint | undefined): HTMLElement {
   const {catalog, currency} = live;
   const current = summarizePlanForScaleMap(live.plan, catalog, true);
   const displayed = hoveredFleet
@@ -25,16 +25,16 @@ export function fleetReadout(live: LivePlan, hoveredFleet: FleetPoint | undefine
     : current;
 
   // Only the current fleet's figures have an explanation. A figure under the cursor has a delta instead.
-  const count = (value: number, currentValue: number, path: string): Child =>
-    hoveredFleet ? [formatNumber(value), " ", delta(value, currentValue)] : explainableNumber(value, path);
-  const money = (key: "monthly" | "amortized", path: string): Child => {
+  const count = (value: number, currentValue: number, path: string): ElementChild =>
+    hoveredFleet ? [formatNumber(value), " ", renderDelta(value, currentValue)] : renderExplainableNumber(value, path);
+  const money = (key: "monthly" | "amortized", path: string): ElementChild => {
     const amount = displayed.bom?.[key] ?? 0;
     const format = (value: number) => formatCurrencyAmount(value, currency);
     return hoveredFleet
-      ? [format(amount), " ", moneyDelta(amount, current.bom?.[key] ?? 0, currency)]
-      : explainableNumber(amount, path, format);
+      ? [format(amount), " ", renderMoneyDelta(amount, current.bom?.[key] ?? 0, currency)]
+      : renderExplainableNumber(amount, path, format);
   };
-  const figure = (name: string, value: Child) => el("div", "", el("dt", "", name), el("dd", "", value));
+  const figure = (name: string, value: ElementChild) => el("div", "", el("dt", "", name), el("dd", "", value));
 
   return el(
     "div",
@@ -42,7 +42,7 @@ export function fleetReadout(live: LivePlan, hoveredFleet: FleetPoint | undefine
     el(
       "p",
       "readout-title",
-      el("span", "", el("b", "", describeFleet(displayed)), ` · ${formatScaleTierName(displayed.tier)}`),
+      el("span", "", el("b", "", formatClusterAndMachineCounts(displayed)), ` · ${formatScaleTierName(displayed.tier)}`),
       el("small", "", hoveredFleet ? "Compared with your fleet" : "Your fleet")
     ),
     el(

@@ -15,11 +15,11 @@ import {getScaleTierRow} from "../../lib/sizing/base/guide.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {type Currency, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, upperFirst} from "../../lib/text/format.js";
-import {button, type Child, el} from "../dom.js";
-import {show} from "../explain.js";
+import {createButton, type ElementChild, el} from "../dom.js";
+import {registerPagePlan} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";
 import {openScenario} from "../scenario.js";
-import {explainableNumber, scrolling} from "../table.js";
+import {renderExplainableNumber, makeFocusableWhenScrollable} from "../table.js";
 
 interface TierColumn {
   readonly preset: ScaleTierPreset;
@@ -30,14 +30,14 @@ interface TierColumn {
 
 type NumericField = {[Key in keyof ScaleTierRow]: ScaleTierRow[Key] extends number ? Key : never}[keyof ScaleTierRow];
 
-export interface TierTable {
+export interface ScaleTierTableView {
   readonly element: HTMLElement;
   /** Highlights the current fleet's scale tier. The table is rebuilt only if that tier or the currency has changed. */
   readonly show: (live: LivePlan) => void;
 }
 
 /** Creates the table of the five scale tiers. `catalog` must include the price book that `rows` were priced with. */
-export function tierTable(rows: readonly ScaleTierRow[], catalog: Catalog): TierTable {
+export function createScaleTierTableView(rows: readonly ScaleTierRow[], catalog: Catalog): ScaleTierTableView {
   const element = el("div", "");
   let shownKey = "";
 
@@ -66,7 +66,7 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
   });
   const isCurrent = ({tier}: TierColumn) => tier.id === live.plan.tier.id;
 
-  const row = (heading: string, content: (column: TierColumn) => Child, className = "") =>
+  const row = (heading: string, content: (column: TierColumn) => ElementChild, className = "") =>
     el(
       "tr",
       className,
@@ -121,14 +121,14 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
   return el(
     "div",
     "",
-    scrolling(el("div", {class: "table scale-tiers", role: "region", "aria-label": name}, table)),
+    makeFocusableWhenScrollable(el("div", {class: "table scale-tiers", role: "region", "aria-label": name}, table)),
     columns.map(({tier, guide}) => guide.problem && el("p", "footnote", problemNote(tier, guide))),
     el("p", "footnote", describeAssumptions(catalog))
   );
 }
 
 /** Renders a table cell's content twice, side by side: for the calculated sizing and for the guide's sizing. */
-function methodPair({calculated, guide}: TierColumn, content: (sizing: ScaleTierRow) => Child): HTMLElement {
+function methodPair({calculated, guide}: TierColumn, content: (sizing: ScaleTierRow) => ElementChild): HTMLElement {
   const guideLabel = el("span", "visually-hidden", "; guide: ");
   return el("div", "methods-pair", el("span", "", content(calculated)), el("span", "", guideLabel, content(guide)));
 }
@@ -141,12 +141,12 @@ function explainableFigure(
   path: string,
   format: (value: number) => string,
   catalog: Catalog
-): Child {
+): ElementChild {
   if (!sizing[key]) return "–";
   const name = `${sizing.tier}-${sizing.method}`;
-  const element = el("span", {"data-plan": name}, explainableNumber(sizing[key], path, format));
+  const element = el("span", {"data-plan": name}, renderExplainableNumber(sizing[key], path, format));
   element.addEventListener("click", () =>
-    show(plan({...preset.input, basis: sizing.method}, catalog), catalog, name, explainWithBom)
+    registerPagePlan(plan({...preset.input, basis: sizing.method}, catalog), catalog, name, explainWithBom)
   );
   return element;
 }
@@ -159,7 +159,7 @@ function managementClusterCell(column: TierColumn, catalog: Catalog): HTMLElemen
 }
 
 /** Renders a vCPU count with a bar that is scaled to the larger of the calculated figure and the guide's figure. */
-function vcpuWithBar(sizing: ScaleTierRow, column: TierColumn, catalog: Catalog): Child {
+function vcpuWithBar(sizing: ScaleTierRow, column: TierColumn, catalog: Catalog): ElementChild {
   const share = sizing.vcpu / Math.max(column.calculated.vcpu, column.guide.vcpu);
   return [
     explainableFigure(sizing, column, "vcpu", "bought.totals.vcpu.plan", formatNumber, catalog),
@@ -174,12 +174,12 @@ function openButton({method}: ScaleTierRow, {preset}: TierColumn, {code, rate}: 
     ...(method === "guide" && {basis: method}),
     ...(code !== "USD" && {currency: {[code]: rate}})
   };
-  const element = button("Open", () => openScenario(input, `Opened ${name}.`));
+  const element = createButton("Open", () => openScenario(input, `Opened ${name}.`));
   element.ariaLabel = `Open ${name}`;
   return element;
 }
 
-function tierHeading(tier: GuideTierRow, isCurrent: boolean, {tiers}: Catalog): Child {
+function tierHeading(tier: GuideTierRow, isCurrent: boolean, {tiers}: Catalog): ElementChild {
   const formatRange = (from: number, to: number | null, isFromExcluded: boolean) => {
     if (to === null) return `Over ${formatNumber(from)}`;
     if (!from) return `Under ${formatNumber(to)}`;
@@ -197,7 +197,7 @@ function tierHeading(tier: GuideTierRow, isCurrent: boolean, {tiers}: Catalog): 
   ];
 }
 
-function describeExample(input: ScaleTierPreset["input"]): Child {
+function describeExample(input: ScaleTierPreset["input"]): ElementChild {
   return [
     formatCount(input.clusters, "clusters"),
     el("small", "", `${formatCount(input.machines, "machines")}, ${formatCount(input.regions?.length ?? 1, "regions")}`)
@@ -215,7 +215,7 @@ function describeDedicatedNodes(input: ScenarioInput): string {
   return upperFirst(names.filter(Boolean).join(", "));
 }
 
-function problemNote(tier: GuideTierRow, {problem}: ScaleTierRow): Child {
+function problemNote(tier: GuideTierRow, {problem}: ScaleTierRow): ElementChild {
   return [el("b", "", `NKP guide design (${tier.label}). `), problem];
 }
 

@@ -11,18 +11,18 @@ import {
   parseLink,
   withPageParameters
 } from "../../lib/scenario/link.js";
-import {today} from "../today.js";
+import {getTodayIsoDate} from "../today.js";
 import type {ScenarioStore} from "./store.js";
 
 const BASELINE_PARAMETER = "p.baseline";
 
 /** The scenario and baseline in the page's URL, with any problems found while parsing them. */
-export interface OpenedAddress extends ParsedScenarioLink {
+export interface ParsedScenarioUrl extends ParsedScenarioLink {
   readonly baseline: ScenarioInput;
 }
 
 /** Parses the scenario and its baseline from the page's URL. Both are `fallback` if the URL has no query. */
-export function readAddress(catalog: Catalog, fallback: ScenarioInput): OpenedAddress {
+export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): ParsedScenarioUrl {
   if (!location.search) return {input: fallback, problems: [], baseline: fallback};
 
   const parsed = readScenario(catalog);
@@ -54,13 +54,13 @@ function readScenario(catalog: Catalog): ParsedScenarioLink {
 }
 
 /** Writes the store's scenario to the page's URL, along with the baseline if it differs. */
-export function writeAddress(store: ScenarioStore): void {
+export function writeScenarioToUrl(store: ScenarioStore): void {
   replaceQuery(formatQuery(store, (input) => input));
 }
 
 /** Returns the URL to share. It includes the start month, so that deadlines stay the same whenever it is opened. */
-export function formatSharedAddress(store: ScenarioStore): string {
-  const query = formatQuery(store, (input) => pinStartDate(input, store.catalog, today()));
+export function formatShareUrl(store: ScenarioStore): string {
+  const query = formatQuery(store, (input) => pinStartDate(input, store.catalog, getTodayIsoDate()));
   return location.origin + location.pathname + query + location.hash;
 }
 

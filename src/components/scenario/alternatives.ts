@@ -5,8 +5,8 @@ import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
 import {formatComparison, type ParsedComparison, parseComparison} from "../../lib/compare/link.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatLink} from "../../lib/scenario/link.js";
-import {setParameter} from "../kept.js";
-import {remember, remembered} from "../storage.js";
+import {setUrlParameter} from "../kept.js";
+import {writeBrowserStorage, readBrowserStorage} from "../storage.js";
 
 const PARAMETER = "d.with";
 const listeners = new Set<() => void>();
@@ -14,30 +14,30 @@ const listeners = new Set<() => void>();
 /**
  * Reads the scenarios to compare from the URL. If the URL has no query, it uses the last comparison in browser storage.
  */
-export function readAlternatives(catalog: Catalog): ParsedComparison {
-  const query = location.search ? new URLSearchParams(location.search).get(PARAMETER) : remembered("comparison");
+export function readComparedScenarios(catalog: Catalog): ParsedComparison {
+  const query = location.search ? new URLSearchParams(location.search).get(PARAMETER) : readBrowserStorage("comparison");
   return parseComparison(query ?? "", catalog);
 }
 
 /** Replaces the scenarios that the decision memo compares. If there are too many, it keeps the newest. */
-export function setAlternatives(inputs: readonly ScenarioInput[], catalog: Catalog): void {
+export function setComparedScenarios(inputs: readonly ScenarioInput[], catalog: Catalog): void {
   const distinct = new Map(inputs.map((input) => [formatLink(input, catalog), input]));
   const query = formatComparison(
     {scenarios: [...distinct.values()].slice(-MAX_COMPARED_SCENARIOS), reason: ""},
     catalog
   );
-  setParameter(PARAMETER, query);
-  remember("comparison", query || undefined);
+  setUrlParameter(PARAMETER, query);
+  writeBrowserStorage("comparison", query || undefined);
   for (const listener of listeners) listener();
 }
 
 /** Adds a scenario to the decision memo's comparison. */
-export function addAlternative(input: ScenarioInput, catalog: Catalog): void {
-  const linked = location.search ? readAlternatives(catalog).comparison.scenarios : [];
-  setAlternatives([...linked, input], catalog);
+export function addComparedScenario(input: ScenarioInput, catalog: Catalog): void {
+  const linked = location.search ? readComparedScenarios(catalog).comparison.scenarios : [];
+  setComparedScenarios([...linked, input], catalog);
 }
 
 /** Registers a listener that runs whenever the compared scenarios change. */
-export function onAlternativesChange(listener: () => void): void {
+export function onComparedScenariosChange(listener: () => void): void {
   listeners.add(listener);
 }

@@ -10,15 +10,15 @@ import {completeScenario, getDefaultMachineCount} from "../../lib/scenario/scena
 import {findScaleTier} from "../../lib/sizing/base/guide.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {formatCount, formatRoundedNumber} from "../../lib/text/format.js";
-import {button, el, segmentedControl} from "../dom.js";
-import {designZones} from "../draws.js";
-import {type FleetSlider, fleetSlider} from "./slider.js";
+import {createButton, el, createSegmentedControl} from "../dom.js";
+import {requestDesignZones} from "../draws.js";
+import {type FleetSlider, createFleetSlider} from "./slider.js";
 import type {ScenarioStore} from "./store.js";
 
 /**
  * Creates the input bar and keeps it in sync with the store. `settings` is the button that opens the Settings drawer.
  */
-export function inputBar(store: ScenarioStore, editField: (key: FieldKey) => void, settings: HTMLElement): HTMLElement {
+export function createInputBar(store: ScenarioStore, editField: (key: FieldKey) => void, settings: HTMLElement): HTMLElement {
   const sliders = createFleetSliders(store, editField);
   const presets = createPresetButtons(store, sliders.recenter);
   const shortcuts = createSettingShortcuts(editField);
@@ -43,7 +43,7 @@ export function inputBar(store: ScenarioStore, editField: (key: FieldKey) => voi
 
 function createPresetButtons(store: ScenarioStore, onApply: () => void) {
   const labels = Object.fromEntries(scaleTierPresets.map(({id, label}) => [id, label]));
-  const element = segmentedControl("Scale tier", labels, undefined, (id) => {
+  const element = createSegmentedControl("Scale tier", labels, undefined, (id) => {
     const preset = scaleTierPresets.find((candidate) => candidate.id === id);
     if (preset) store.replace(applyPreset(store.value, preset.input), `Loaded the ${preset.label} example fleet.`);
     onApply();
@@ -62,7 +62,7 @@ function createSettingShortcuts(editField: (key: FieldKey) => void) {
     provider: (scenario) => `${getInfrastructureOption(scenario).name}, ${formatShortPlatformName(scenario)}`
   };
   const keys = Object.keys(describe) as FieldKey[];
-  const elements = keys.map((key) => button("", () => editField(key), "shortcut"));
+  const elements = keys.map((key) => createButton("", () => editField(key), "shortcut"));
   const show = (scenario: Scenario) => {
     for (const [index, element] of elements.entries()) {
       const text = describe[keys[index] as FieldKey]?.(scenario) ?? "";
@@ -105,12 +105,12 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
     else store.settle();
   }
 
-  const link = button("", toggleLink, "quiet link");
+  const link = createButton("", toggleLink, "quiet link");
   link.title = "While locked, the machine count scales with the cluster count";
-  const profiles = button("Set by cluster profiles", () => editField("classes"), "quiet link");
-  const clusters = fleetSlider("clusters", {label: "Clusters", onInput: setClusters, onRelease});
+  const profiles = createButton("Set by cluster profiles", () => editField("classes"), "quiet link");
+  const clusters = createFleetSlider("clusters", {label: "Clusters", onInput: setClusters, onRelease});
   const onInput = (value: number | undefined) => store.trySet({machines: value});
-  const machines = fleetSlider("machines", {label: "Machines", onInput, onRelease, extra: [link, profiles]});
+  const machines = createFleetSlider("machines", {label: "Machines", onInput, onRelease, extra: [link, profiles]});
 
   function toggleLink(): void {
     isLinked = !isLinked;
@@ -135,7 +135,7 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
     const input = store.value;
     const update = async (slider: FleetSlider, kind: SliderKind) => {
       const range = slider.range();
-      const zones = input.classes?.length ? [] : await designZones(input, kind, range);
+      const zones = input.classes?.length ? [] : await requestDesignZones(input, kind, range);
       if (input === store.value && range === slider.range()) slider.showZones(zones);
     };
     update(clusters, isLinked ? "linked-clusters" : "clusters");

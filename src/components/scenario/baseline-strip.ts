@@ -4,7 +4,7 @@ import {describeScenarioChanges} from "../../lib/scenario/describe-changes.js";
 import {withoutExampleSettings} from "../../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {formatCount} from "../../lib/text/format.js";
-import {button, el} from "../dom.js";
+import {createButton, el} from "../dom.js";
 import type {ScenarioStore} from "./store.js";
 
 const HINTS = {
@@ -15,15 +15,15 @@ const HINTS = {
 const TITLES = {example: "XL example", draft: "New plan", baseline: "Baseline"};
 
 /** Creates the strip that summarizes changes from the baseline, with buttons to reset to it or pin a new one. */
-export function baselineStrip(store: ScenarioStore): HTMLElement {
+export function createBaselineStrip(store: ScenarioStore): HTMLElement {
   const title = el("b", "");
   const fleet = el("span", "");
   const changes = el("span", "what-if");
-  const reset = button("Reset to baseline", () => {
+  const reset = createButton("Reset to baseline", () => {
     if (store.differsFromBaseline) store.replace(store.baseline, "Reset to the baseline.");
   });
-  const pin = button("Pin as baseline", () => store.setBaseline(store.value));
-  const start = button("Start my own plan", startOwnPlan, "primary");
+  const pin = createButton("Pin as baseline", () => store.setBaseline(store.value));
+  const start = createButton("Start my own plan", startOwnPlan, "primary");
   start.title = "Removes the example's regions and optional tiers, and keeps your changes";
 
   function startOwnPlan(): void {

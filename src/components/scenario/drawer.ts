@@ -2,12 +2,12 @@
 
 import {getFieldElementId} from "../../lib/scenario/field-kinds.js";
 import {type FieldKey, fields} from "../../lib/scenario/fields.js";
-import {button, el} from "../dom.js";
+import {createButton, el} from "../dom.js";
 import type {SettingsPanel} from "../settings/panel.js";
 import type {ScenarioStore} from "./store.js";
 
 /** The Settings drawer's element, together with the button that opens and closes it. */
-export interface Drawer {
+export interface SettingsDrawer {
   readonly element: HTMLElement;
   readonly toggle: HTMLButtonElement;
   /** Opens the drawer and focuses the input of a field. */
@@ -15,9 +15,9 @@ export interface Drawer {
 }
 
 /** Creates the Settings drawer in its closed state. */
-export function settingsDrawer(store: ScenarioStore): Drawer {
-  const toggle = button("Settings", () => (element.hidden ? open() : close()));
-  const closeButton = Object.assign(button("×", close, "quiet"), {ariaLabel: "Close settings"});
+export function createSettingsDrawer(store: ScenarioStore): SettingsDrawer {
+  const toggle = createButton("Settings", () => (element.hidden ? open() : close()));
+  const closeButton = Object.assign(createButton("×", close, "quiet"), {ariaLabel: "Close settings"});
   const header = el("header", "", el("h2", {id: "settings-title"}, "Settings"), closeButton);
   const element = el("aside", {class: "drawer", "aria-labelledby": "settings-title", hidden: ""}, header);
   toggle.ariaExpanded = "false";
@@ -26,7 +26,7 @@ export function settingsDrawer(store: ScenarioStore): Drawer {
   let opener: Element | null = null;
 
   async function loadPanel(): Promise<SettingsPanel> {
-    const {settingsPanel} = await import("../settings/panel.js");
+    const {createSettingsPanel: settingsPanel} = await import("../settings/panel.js");
     const panel = settingsPanel(store);
     element.replaceChildren(header, panel.element);
     store.on("change", () => element.hidden || panel.show());

@@ -6,31 +6,31 @@ import {formatScenarioFile, parseScenarioFile} from "../../lib/scenario/file.js"
 import {type ParsedScenarioLink, parseStoredLink} from "../../lib/scenario/link.js";
 import {completeScenario, pickNonDefaultFields} from "../../lib/scenario/scenario.js";
 import {getErrorMessage} from "../../lib/text/parse.js";
-import {button} from "../dom.js";
-import {fileButton, fileName, menu, readText, save} from "../files.js";
-import {remembered, saveScenario} from "../storage.js";
-import {today} from "../today.js";
-import {formatSharedAddress} from "./address.js";
-import {addAlternative} from "./alternatives.js";
+import {createButton} from "../dom.js";
+import {createFilePickerButton, formatDownloadFileName, createDropdownMenu, readUploadedText, downloadFile} from "../files.js";
+import {readBrowserStorage, saveScenarioInBrowser} from "../storage.js";
+import {getTodayIsoDate} from "../today.js";
+import {formatShareUrl} from "./address.js";
+import {addComparedScenario} from "./alternatives.js";
 import type {ScenarioStore} from "./store.js";
 
 /** Creates the File menu. It calls `load` to open a scenario as the new baseline and report any parsing problems. */
-export function fileMenu(
+export function createFileMenu(
   store: ScenarioStore,
   load: (opened: ParsedScenarioLink, message: string) => void
 ): HTMLElement {
   const {catalog} = store;
-  const getPinnedScenario = (): ScenarioInput => pinStartDate(store.value, catalog, today());
+  const getPinnedScenario = (): ScenarioInput => pinStartDate(store.value, catalog, getTodayIsoDate());
 
   function saveFile(): void {
-    const name = fileName("scenario", completeScenario(store.value, catalog), "json");
-    save(name, formatScenarioFile(pickNonDefaultFields(getPinnedScenario(), catalog)), "application/json");
+    const name = formatDownloadFileName("scenario", completeScenario(store.value, catalog), "json");
+    downloadFile(name, formatScenarioFile(pickNonDefaultFields(getPinnedScenario(), catalog)), "application/json");
     store.notify(`Saved as ${name}.`);
   }
 
   async function openFile(file: File): Promise<void> {
     try {
-      load({...parseScenarioFile(await readText(file), catalog), problems: []}, `Opened ${file.name}.`);
+      load({...parseScenarioFile(await readUploadedText(file), catalog), problems: []}, `Opened ${file.name}.`);
     } catch (error) {
       store.notify(`${file.name}: ${getErrorMessage(error)}. No settings were changed.`);
     }
@@ -39,26 +39,26 @@ export function fileMenu(
   function saveForComparison(): void {
     try {
       store.notify(
-        `Saved as "${saveScenario(getPinnedScenario(), catalog)}". It is now an option in the decision memo.`
+        `Saved as "${saveScenarioInBrowser(getPinnedScenario(), catalog)}". It is now an option in the decision memo.`
       );
-      addAlternative(getPinnedScenario(), catalog);
+      addComparedScenario(getPinnedScenario(), catalog);
     } catch (error) {
       store.notify(`Could not save: ${getErrorMessage(error)}.`);
     }
   }
 
-  const lastLink = remembered("last");
+  const lastLink = readBrowserStorage("last");
   const restoreLast = () => load(parseStoredLink(lastLink, catalog), "Restored your last plan.");
-  const element = menu(
+  const element = createDropdownMenu(
     "File",
-    button("Save to file", saveFile),
-    fileButton("Open file", "Scenario file", openFile),
-    button("Save for comparison", saveForComparison),
-    ...(lastLink ? [button("Restore last plan", restoreLast)] : []),
-    button("Print or save as PDF", () => print()),
-    button("Undo", () => store.undo()),
-    button("Redo", () => store.redo()),
-    button("Reset all settings", () => store.replace({}, "All settings were reset."))
+    createButton("Save to file", saveFile),
+    createFilePickerButton("Open file", "Scenario file", openFile),
+    createButton("Save for comparison", saveForComparison),
+    ...(lastLink ? [createButton("Restore last plan", restoreLast)] : []),
+    createButton("Print or save as PDF", () => print()),
+    createButton("Undo", () => store.undo()),
+    createButton("Redo", () => store.redo()),
+    createButton("Reset all settings", () => store.replace({}, "All settings were reset."))
   );
   element.addEventListener("click", ({target}) => {
     if (!(target instanceof HTMLButtonElement)) return;
@@ -69,10 +69,10 @@ export function fileMenu(
 }
 
 /** Creates a button that copies a link to the current scenario and its baseline. */
-export function shareButton(store: ScenarioStore): HTMLElement {
-  return button("Share", async () => {
+export function createShareButton(store: ScenarioStore): HTMLElement {
+  return createButton("Share", async () => {
     store.settle();
-    const address = formatSharedAddress(store);
+    const address = formatShareUrl(store);
     try {
       await navigator.clipboard.writeText(address);
       store.notify("Link copied. It includes the baseline and the start month.");

@@ -5,11 +5,11 @@ import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/scenario/fi
 import {fields} from "../../lib/scenario/fields.js";
 import {computeSliderRange, type SliderRange} from "../../lib/scenario/slider-range.js";
 import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/text/format.js";
-import {type Child, deferred, el} from "../dom.js";
-import {typedBox} from "../inputs.js";
+import {type ElementChild, deferred, el} from "../dom.js";
+import {createValidatedTextBox} from "../inputs.js";
 
 /** The values that a fleet slider displays. */
-export interface SliderState {
+export interface FleetSliderState {
   readonly value: number;
   readonly baseline: number;
   /** This is the smallest value that is valid with the other settings. */
@@ -21,7 +21,7 @@ export interface SliderState {
 export interface FleetSlider {
   readonly element: HTMLElement;
   readonly range: () => SliderRange;
-  readonly show: (state: SliderState) => void;
+  readonly show: (state: FleetSliderState) => void;
   /** Centers the range on the current value. */
   readonly recenter: () => void;
   readonly showZones: (zones: readonly DesignZone[]) => void;
@@ -33,19 +33,19 @@ interface SliderOptions {
   readonly onInput: (value: number | undefined) => string;
   readonly onRelease: () => void;
   /** This content appears at the end of the label row. */
-  readonly extra?: Child;
+  readonly extra?: ElementChild;
 }
 
 /** A zone must cover this fraction of the track to get each form of label. Only the widest zone names the unit. */
 const LABEL_SHARE = {full: 0.45, short: 0.28, number: 0.06};
 
 /** Creates a slider and a number box for the fleet's cluster count or machine count. */
-export function fleetSlider(key: "clusters" | "machines", options: SliderOptions): FleetSlider {
+export function createFleetSlider(key: "clusters" | "machines", options: SliderOptions): FleetSlider {
   const field = fields[key];
-  let state: SliderState = {value: 0, baseline: 0, minValue: field.min, isDisabled: false};
+  let state: FleetSliderState = {value: 0, baseline: 0, minValue: field.min, isDisabled: false};
   let range: SliderRange = {min: 1, max: 0, step: 1};
 
-  const box = typedBox(field, (value) => {
+  const box = createValidatedTextBox(field, (value) => {
     const problem = options.onInput(value as number | undefined);
     if (!problem) recenter();
     return problem;
@@ -74,7 +74,7 @@ export function fleetSlider(key: "clusters" | "machines", options: SliderOptions
     render();
   }
 
-  function show(next: SliderState): void {
+  function show(next: FleetSliderState): void {
     state = next;
     const isOutOfRange = state.value < range.min || state.value > range.max;
     if (isOutOfRange) recenter();

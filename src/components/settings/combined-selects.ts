@@ -8,10 +8,10 @@ import {getOptionLabel} from "../../lib/scenario/link.js";
 import {getInfrastructureOption, infrastructureOptions} from "../../lib/scenario/runs-on.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {upperFirst} from "../../lib/text/format.js";
-import type {SelectOptions} from "../inputs.js";
+import type {SelectDefinition} from "../inputs.js";
 
 /** This select lists each provider and managed Kubernetes service. Switching resets what the previous option set. */
-const provider: SelectOptions = {
+const provider: SelectDefinition = {
   label: fields.provider.label,
   help: "The Cluster API provider that creates the machines.",
   state: ({scenario}) => ({
@@ -49,10 +49,10 @@ function findPlatformChoice(scenario: Scenario): PlatformChoice | undefined {
 }
 
 /** Returns whether a link or a file has set an NKP edition that the platform select cannot show. */
-export const hasSeparateEdition = (scenario: Scenario): boolean =>
+export const needsSeparateEditionInput = (scenario: Scenario): boolean =>
   scenario.edition !== "none" && !findPlatformChoice(scenario);
 
-const platform: SelectOptions = {
+const platform: SelectDefinition = {
   label: fields.platform.label,
   help: fields.platform.help,
   state({scenario}) {
@@ -76,7 +76,7 @@ const platform: SelectOptions = {
 };
 
 /** Without cluster profiles, this select also decides whether workload clusters have control plane machines. */
-const controlPlaneType: SelectOptions = {
+const controlPlaneType: SelectDefinition = {
   label: fields.hostedControlPlanes.label,
   help: "Where the workload clusters' control planes run: on their own machines, in a cloud service, or as pods on the management cluster.",
   state({scenario: {hostedControlPlanes, controlPlaneMachines, classes}}) {
@@ -96,7 +96,7 @@ const controlPlaneType: SelectOptions = {
   })
 };
 
-const growthModel: SelectOptions = {
+const growthModel: SelectDefinition = {
   label: fields.mode.label,
   help: "How the fleet grows: by a percentage, to a target cluster count, by a fixed number of clusters, or through dated milestones.",
   state: ({scenario}) => ({options: Object.entries(growthModelNames), value: getGrowthModel(scenario)}),
@@ -111,4 +111,4 @@ const growthModel: SelectOptions = {
 };
 
 /** Maps a scenario field to the select that edits it together with its related fields. */
-export const combinedSelects = {provider, platform, hostedControlPlanes: controlPlaneType, mode: growthModel};
+export const multiFieldSelects = {provider, platform, hostedControlPlanes: controlPlaneType, mode: growthModel};

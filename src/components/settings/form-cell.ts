@@ -7,7 +7,7 @@ import {
   splitCheckedValues
 } from "../../lib/scenario/forms/form.js";
 import {el} from "../dom.js";
-import {setOptions} from "../inputs.js";
+import {setSelectOptions} from "../inputs.js";
 
 /** One input of a settings form, with its caption and the methods that read and update it. */
 export interface FormCell {
@@ -25,7 +25,7 @@ type Control = Pick<FormCell, "control" | "read"> & {
 };
 
 /** Creates the text box, select or checkbox group that a form column specifies. */
-export function formCell({control: kind}: FormColumn): FormCell {
+export function createFormCell({control: kind}: FormColumn): FormCell {
   const {control, read, write, extra} =
     kind === "select" ? createSelect() : kind === "checkboxes" ? createCheckboxes() : createTextBox();
   const caption = el("span", "caption");
@@ -50,7 +50,7 @@ function createTextBox(): Control {
   const write = ({options = [], placeholder = ""}: FormColumn, text: string) => {
     if (control.value !== text) control.value = text;
     control.placeholder = placeholder;
-    setOptions(suggestions, options);
+    setSelectOptions(suggestions, options);
     if (options.length) control.setAttribute("list", suggestions.id);
     else control.removeAttribute("list");
   };
@@ -62,7 +62,7 @@ function createSelect(): Control {
   const control = el("select", "");
   const write = ({options = []}: FormColumn, text: string) => {
     const unlisted: FormOption[] = options.some(([value]) => value === text) ? [] : [[text, text]];
-    setOptions(control, [...options, ...unlisted]);
+    setSelectOptions(control, [...options, ...unlisted]);
     control.value = text;
     control.title = control.selectedOptions[0]?.text ?? "";
   };

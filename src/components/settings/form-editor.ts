@@ -8,17 +8,17 @@ import {
   type SettingForm
 } from "../../lib/scenario/forms/form.js";
 import {upperFirst} from "../../lib/text/format.js";
-import {button, el} from "../dom.js";
-import {type ApplyChanges, errorMessage, type FieldInput, TYPING_PAUSE_MS} from "../inputs.js";
-import {type FormCell, formCell} from "./form-cell.js";
+import {createButton, el} from "../dom.js";
+import {type ApplyChanges, createErrorMessageElement, type FieldInput, TYPING_PAUSE_MS} from "../inputs.js";
+import {type FormCell, createFormCell} from "./form-cell.js";
 
 /** Creates the editor for a setting with several values, such as the list of regions, and applies valid edits. */
-export function formEditor(form: SettingForm, help: string, apply: ApplyChanges): FieldInput {
+export function createFormEditor(form: SettingForm, help: string, apply: ApplyChanges): FieldInput {
   const {label, layout, list} = form;
   const body = el("div", "form-rows");
   const hint = el("small", form.hint ? "hint" : "help", help);
-  const message = errorMessage();
-  const add = list && button(`Add ${list.noun}`, addRow, "add");
+  const message = createErrorMessageElement();
+  const add = list && createButton(`Add ${list.noun}`, addRow, "add");
 
   let context: FormContext;
   let rows: readonly FormRow[] = [];
@@ -57,7 +57,7 @@ export function formEditor(form: SettingForm, help: string, apply: ApplyChanges)
 
   function createCell(row: number, index: number): FormCell {
     const column = () => form.columns(context, rows, row)[index] ?? {name: "", label: ""};
-    const cell = formCell(column());
+    const cell = createFormCell(column());
     let isEdited = false;
 
     const record = () => {
@@ -88,7 +88,7 @@ export function formEditor(form: SettingForm, help: string, apply: ApplyChanges)
     const elements = line.map(({element}) => element);
     if (!list) return el("div", "form-row", el("div", "cells", elements));
 
-    const remove = button("×", () => removeRow(row), "quiet");
+    const remove = createButton("×", () => removeRow(row), "quiet");
     remove.ariaLabel = `Remove ${list.noun} ${row + 1}`;
     return el("div", "form-row", el("div", "cells", elements), remove);
   }

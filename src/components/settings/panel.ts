@@ -9,13 +9,13 @@ import type {FormContext, SettingForm} from "../../lib/scenario/forms/form.js";
 import {explainWhySettingHasNoEffect} from "../../lib/scenario/forms/relevance.js";
 import {unitForms} from "../../lib/scenario/forms/unit-forms.js";
 import {completeScenario, pickNonDefaultFields, resolvePriceBookId} from "../../lib/scenario/scenario.js";
-import {button, el} from "../dom.js";
-import {type ApplyChanges, type FieldInput, fieldInput, type SelectOptions, selectInput} from "../inputs.js";
-import {withListFile} from "../lists.js";
-import {withPrices} from "../prices.js";
+import {createButton, el} from "../dom.js";
+import {type ApplyChanges, type FieldInput, createFieldInput, type SelectDefinition, createSelectInput} from "../inputs.js";
+import {addFileImportButton} from "../lists.js";
+import {loadCatalogWithPrices} from "../prices.js";
 import type {ScenarioStore} from "../scenario/store.js";
-import {combinedSelects, hasSeparateEdition} from "./combined-selects.js";
-import {formEditor} from "./form-editor.js";
+import {multiFieldSelects, needsSeparateEditionInput} from "./combined-selects.js";
+import {createFormEditor} from "./form-editor.js";
 
 /** These inputs appear at the top of the drawer, in blocks of related settings. */
 const commonBlocks: readonly (readonly FieldKey[])[] = [
@@ -32,7 +32,7 @@ const editedWith: Partial<Record<FieldKey, FieldKey>> = {clustersPercent: "growt
 const inInputBar: readonly FieldKey[] = ["clusters", "machines"];
 
 const forms: Partial<Record<FieldKey, SettingForm>> = {...amountForms, ...fleetForms, ...unitForms};
-const selects: Partial<Record<FieldKey, SelectOptions>> = combinedSelects;
+const selects: Partial<Record<FieldKey, SelectDefinition>> = multiFieldSelects;
 
 /**
  * These descriptions replace the help of some fields, which describes the syntax of flags and links instead of the
@@ -67,7 +67,7 @@ interface Setting {
 }
 
 /** Creates the inputs for all scenario settings. By default, it hides those that have no effect on the current plan. */
-export function settingsPanel(store: ScenarioStore): SettingsPanel {
+export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
   const settings = new Map<FieldKey, Setting>();
   /** A link or a search result has opened these settings, so they stay visible even if they have no effect. */
   const requested = new Set<FieldKey>();
@@ -104,7 +104,7 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
       const isWanted = showsAll.checked || (key in nonDefaultFields && key in input) || requested.has(key);
       setting.input.show(context);
       setting.note.textContent = reason && `No effect on this plan. ${reason}`;
-      setting.element.hidden = key === "edition" ? !hasSeparateEdition(scenario) : Boolean(reason) && !isWanted;
+      setting.element.hidden = key === "edition" ? !needsSeparateEditionInput(scenario) : Boolean(reason) && !isWanted;
     }
     for (const section of element.querySelectorAll<HTMLElement>(":scope > details:has(.setting), .block"))
       section.hidden = !section.querySelector(".setting:not([hidden])");
@@ -115,7 +115,7 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
 
   /** Loads the price book, which provides the cloud regions and the prices that can be overridden. */
   async function loadPrices(): Promise<void> {
-    const loaded = await withPrices(store.catalog, store.value).catch(() => undefined); // the page reports a failure
+    const loaded = await loadCatalogWithPrices(store.catalog, store.value).catch(() => undefined); // the page reports a failure
     if (loaded?.prices?.id !== resolvePriceBookId(store.value) || loaded === catalog) return;
     catalog = loaded;
     show();
@@ -128,7 +128,7 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
         store.set({[key]: undefined}, `Reset to default: ${label}.`);
         changedTitle.focus();
       };
-      const remove = Object.assign(button("×", reset, "quiet"), {ariaLabel: `Reset ${label}`});
+      const remove = Object.assign(createButton("×", reset, "quiet"), {ariaLabel: `Reset ${label}`});
       return el("li", "", `${label}: `, el("b", "", describeSettingValue(key, scenario)), " ", remove);
     });
     changedTitle.textContent = `Changed from the defaults (${keys.length})`;
@@ -167,12 +167,12 @@ export function settingsPanel(store: ScenarioStore): SettingsPanel {
 
 function createInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const select = selects[key];
-  if (select) return selectInput(select, apply);
+  if (select) return createSelectInput(select, apply);
 
   const form = forms[key];
-  if (!form) return fieldInput(key, apply);
+  if (!form) return createFieldInput(key, apply);
 
-  const editor = formEditor(form, formHelp[key] ?? fields[key].help, apply);
+  const editor = createFormEditor(form, formHelp[key] ?? fields[key].help, apply);
   const canImport = key === "classes" || key === "ownHosts" || key === "milestones";
-  return canImport ? withListFile(key, importButtons[key], editor, apply) : editor;
+  return canImport ? addFileImportButton(key, importButtons[key], editor, apply) : editor;
 }

@@ -5,10 +5,10 @@ import {sort} from "d3-array";
 import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
 import {formatPredictionError, type MeasuredEvidence, summarizeEvidenceCounts} from "../../lib/compare/evidence.js";
 import {formatRoundedNumber, splitSentences} from "../../lib/text/format.js";
-import {chart, nameAxis, nameRows} from "../chart.js";
+import {renderChart, createWrappingYAxis, computeBarChartLayout} from "../chart.js";
 import {el} from "../dom.js";
-import {table} from "../table.js";
-import {sourceLinks} from "./source-list.js";
+import {renderTable} from "../table.js";
+import {sourceDocumentLinks} from "./source-list.js";
 
 const METRICS_SHOWN_FIRST = 10;
 
@@ -28,7 +28,7 @@ const sortByError = (evidence: readonly MeasuredEvidence[]) =>
   sort(evidence, (row) => -Math.abs(Math.log(getPredictionRatio(row))));
 
 /** Returns the Sources page's heading on model accuracy, and details on the measurements that the heading excludes. */
-export function describeAccuracy(
+export function describeModelAccuracy(
   evidence: readonly MeasuredEvidence[],
   catalog: Catalog
 ): {heading: string; details: string} {
@@ -37,7 +37,7 @@ export function describeAccuracy(
 }
 
 /** Charts the least accurate metrics, with a checkbox that shows all of them. */
-export function accuracyChart(evidence: readonly MeasuredEvidence[]): HTMLElement {
+export function modelAccuracyChart(evidence: readonly MeasuredEvidence[]): HTMLElement {
   const metrics = [...new Set(sortByError(evidence).map(formatMetricName))];
   const showAll = el("input", {type: "checkbox"});
   const chartContainer = el("div", "");
@@ -62,12 +62,12 @@ function ratioChart(title: string, metrics: readonly string[], rows: readonly Me
     `${what}, ${system}, ${at}\nMeasured ${formatRoundedNumber(measured)} ${unit}, predicted ${formatRoundedNumber(likely)}`;
   const validations = rows.filter(({checks}) => checks === "checked");
   const options = (width: number): Plot.PlotOptions => ({
-    ...nameRows(width, metrics, 20),
+    ...computeBarChartLayout(width, metrics, 20),
     marginRight: 16,
     x: {type: "log", grid: true, label: null, inset: 12, tickFormat: "~g"},
     color: {legend: true, domain: Object.values(rangeNames), range: ["var(--accent)", "var(--warm)", "var(--soft)"]},
     marks: [
-      nameAxis(width),
+      createWrappingYAxis(width),
       Plot.ruleX([1], {stroke: "currentColor"}),
       Plot.dot(rows, {...dot, stroke: getRangeStatus, fill: "var(--bg)", title: describe, tip: true}),
       Plot.dot(validations, {...dot, fill: getRangeStatus})
@@ -78,10 +78,10 @@ function ratioChart(title: string, metrics: readonly string[], rows: readonly Me
   const extremes = [...byRatio.slice(0, 1), ...byRatio.slice(-1)].map(
     (row) => `${formatRoundedNumber(getPredictionRatio(row))}× the measured value for "${formatMetricName(row)}"`
   );
-  return chart(title, options, `Predictions range from ${extremes.join(" to ")}. The table below lists all values.`);
+  return renderChart(title, options, `Predictions range from ${extremes.join(" to ")}. The table below lists all values.`);
 }
 
-export function predictionTable(evidence: readonly MeasuredEvidence[], catalog: Catalog): HTMLElement {
+export function predictedVsMeasuredTable(evidence: readonly MeasuredEvidence[], catalog: Catalog): HTMLElement {
   const sorted = sortByError(evidence);
   const rows = sorted.map((row) => ({
     Metric: row.what,
@@ -93,17 +93,17 @@ export function predictionTable(evidence: readonly MeasuredEvidence[], catalog: 
     Unit: row.unit,
     Error: formatPredictionError(row.errorPercent),
     "Used for": useNames[row.checks],
-    Source: sourceLinks([row.source], catalog)
+    Source: sourceDocumentLinks([row.source], catalog)
   }));
   const ids = sorted.map(({id}) => id);
-  return table(
+  return renderTable(
     "Predictions compared with real systems, least accurate first (by ratio of predicted to measured value)",
     rows,
     {few: 10, ids}
   );
 }
 
-export function notPredictedTable({notPredicted}: ReferenceTables): HTMLElement {
+export function unmodeledMeasurementTable({notPredicted}: ReferenceTables): HTMLElement {
   const rows = notPredicted.map(({system, what, why}) => ({System: system, Measurement: what, Reason: why}));
-  return table("Measurements that the model does not predict", rows, {id: "not-predicted", few: 6});
+  return renderTable("Measurements that the model does not predict", rows, {id: "not-predicted", few: 6});
 }

@@ -6,7 +6,7 @@ import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
 import type {MeasuredEvidence} from "../../lib/compare/evidence.js";
 import {plan} from "../../lib/plan/plan.js";
 import {formatCount, formatRoundedNumber} from "../../lib/text/format.js";
-import {chart} from "../chart.js";
+import {renderChart} from "../chart.js";
 
 const API_SERVER = "API server";
 const componentNames: Readonly<Record<string, string>> = {
@@ -43,7 +43,7 @@ interface Prediction {
   readonly withOneApiVersion?: number;
 }
 
-export function benchmarkChart(
+export function memoryBenchmarkChart(
   reference: ReferenceTables,
   evidence: readonly MeasuredEvidence[],
   catalog: Catalog
@@ -55,7 +55,7 @@ export function benchmarkChart(
   const atLargest = measurements
     .filter(({clusters}) => clusters === largest.clusters)
     .map(({component, memoryGB}) => `${component} ${formatRoundedNumber(memoryGB)} GB`);
-  return chart(
+  return renderChart(
     `Steady-state Cluster API memory (GB) by workload cluster count, with ${MACHINES_PER_CLUSTER} machines per cluster`,
     (width) => plotOptions(width, measurements, predictions),
     `Measured with ${describeRun(largest)}: ${atLargest.join(", ")}.`

@@ -11,33 +11,33 @@ import type {OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import {type Child, deferred, el} from "../dom.js";
-import {ask, createWorkerQueue} from "../draws.js";
-import {show} from "../explain.js";
-import type {Background, LivePlan} from "../live-plan.js";
-import {changeButton} from "../scenario.js";
-import {explainableNumber, scrolling} from "../table.js";
-import {today} from "../today.js";
+import {type ElementChild, deferred, el} from "../dom.js";
+import {queryWorker, createWorkerQueue} from "../draws.js";
+import {registerPagePlan} from "../explain.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
+import {createScenarioChangeButton} from "../scenario.js";
+import {renderExplainableNumber, makeFocusableWhenScrollable} from "../table.js";
+import {getTodayIsoDate} from "../today.js";
 
-type Forecasts = Background<BySizingMethod<OverviewForecast>> | undefined;
+type Forecasts = BackgroundResult<BySizingMethod<OverviewForecast>> | undefined;
 
 const queue = createWorkerQueue();
 
 /** Forecasts a scenario with both sizing methods, in a worker. */
-export async function forecastBothMethods(input: ScenarioInput): Promise<BySizingMethod<OverviewForecast>> {
+export async function forecastBothSizingMethods(input: ScenarioInput): Promise<BySizingMethod<OverviewForecast>> {
   const forecast = (basis: "guide" | "demand") =>
-    ask(queue, basis, {...input, basis}, {about: "forecast", today: today()});
+    queryWorker(queue, basis, {...input, basis}, {about: "forecast", today: getTodayIsoDate()});
   const [guide, calculated] = await Promise.all([forecast("guide"), forecast("demand")]);
   return {guide, calculated};
 }
 
-export function guideComparison(
+export function guideComparisonSection(
   live: LivePlan,
   evidence: readonly MeasuredEvidence[],
   forecasts: Forecasts
 ): HTMLElement {
   const comparison = compareWithGuide(live.input, live.catalog, evidence);
-  for (const method of sizingMethods) show(comparison[method].plan, live.catalog, method);
+  for (const method of sizingMethods) registerPagePlan(comparison[method].plan, live.catalog, method);
 
   const [result, ...details] = comparison.summary;
   return el(
@@ -53,7 +53,7 @@ export function guideComparison(
 function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Forecasts): HTMLElement {
   const {currency} = live;
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
-  const figure = (name: string, render: (method: SizingMethod) => Child) => {
+  const figure = (name: string, render: (method: SizingMethod) => ElementChild) => {
     const values = sizingMethods.map((method) =>
       el(
         "dd",
@@ -65,7 +65,7 @@ function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Fore
     return el("div", "", el("dt", "", name), values);
   };
   const total = (key: keyof BomTotals, path: string, format?: typeof formatAmount) => (method: SizingMethod) =>
-    explainableNumber(comparison[method].totals[key], path, format);
+    renderExplainableNumber(comparison[method].totals[key], path, format);
 
   // Only the forecast knows the servers that the first order adds for growth.
   const upfront = figure("Upfront (CapEx)", (method) => {
@@ -108,16 +108,16 @@ function mismatchNote({mismatches, matchingChanges}: GuideComparison): HTMLEleme
   return el("div", "caveats", note, matchButton(matchingChanges));
 }
 
-function matchButton(changes: ScenarioInput): Child {
+function matchButton(changes: ScenarioInput): ElementChild {
   const {etcdMembers, ...components} = changes;
   if (Object.keys(components).length)
-    return changeButton(
+    return createScenarioChangeButton(
       "Switch this plan to the guide's components",
       changes,
       "The plan now has the guide's components."
     );
   if (!etcdMembers) return undefined;
-  return changeButton(`Use ${etcdMembers} etcd members`, changes, `The plan now has ${etcdMembers} etcd members.`);
+  return createScenarioChangeButton(`Use ${etcdMembers} etcd members`, changes, `The plan now has ${etcdMembers} etcd members.`);
 }
 
 function comparisonTable(comparison: GuideComparison): HTMLElement {
@@ -141,13 +141,13 @@ function comparisonTable(comparison: GuideComparison): HTMLElement {
     el("tbody", "", clusterCountRow(comparison), rows),
     el("tfoot", "", totalRow(comparison))
   );
-  return scrolling(el("div", {class: "table", id: "beside", role: "region", "aria-label": caption}, table));
+  return makeFocusableWhenScrollable(el("div", {class: "table", id: "beside", role: "region", "aria-label": caption}, table));
 }
 
 interface RowContents {
-  readonly name: Child;
-  readonly sizing: (method: SizingMethod) => Child;
-  readonly cost: (method: SizingMethod) => Child;
+  readonly name: ElementChild;
+  readonly sizing: (method: SizingMethod) => ElementChild;
+  readonly cost: (method: SizingMethod) => ElementChild;
   readonly reasons: readonly DifferenceReason[];
 }
 
@@ -167,7 +167,7 @@ function clusterCountRow(comparison: GuideComparison): HTMLElement {
     const {management, demand} = comparison[method].plan;
     const maxClustersEach = Math.max(...demand.managementClusters.map(({clusters}) => clusters));
     const load = management.clusters > 1 && el("small", "", `Up to ${formatCount(maxClustersEach, "clusters")} each`);
-    return [explainableNumber(management.clusters, "management.clusters"), load];
+    return [renderExplainableNumber(management.clusters, "management.clusters"), load];
   };
   const reasons = comparison.clusterCountReasons;
   return tableRow({name: "Management clusters", sizing, cost: () => "", reasons}, comparison);
@@ -183,24 +183,24 @@ function tierRow(row: GuideComparisonRow, comparison: GuideComparison): HTMLElem
     const group = row[method];
     if (!group) return "";
     return group.condition
-      ? explainableNumber(group.monthly, `cost.byLine.${group.condition}.eachMonth.plan`, formatAmount)
+      ? renderExplainableNumber(group.monthly, `cost.byLine.${group.condition}.eachMonth.plan`, formatAmount)
       : formatAmount(group.monthly);
   };
   const name = [row.tier && el("i", `swatch tier-${row.tier}`), row.name];
   return tableRow({name, sizing, cost, reasons: row.reasons}, comparison);
 }
 
-function describeHardware({vcpu, memoryGiB, lines, condition}: BomGroup): Child {
+function describeHardware({vcpu, memoryGiB, lines, condition}: BomGroup): ElementChild {
   const sizes = describeSizes(lines);
   if (!vcpu) return sizes.join(", ");
   return [vcpuAndMemory({vcpu, memoryGiB}, condition), sizes.map((size) => el("small", "", size))];
 }
 
-function vcpuAndMemory({vcpu, memoryGiB}: Pick<BomTotals, "vcpu" | "memoryGiB">, condition: string): Child {
+function vcpuAndMemory({vcpu, memoryGiB}: Pick<BomTotals, "vcpu" | "memoryGiB">, condition: string): ElementChild {
   return [
-    explainableNumber(vcpu, `bought.${condition}.vcpu.plan`),
+    renderExplainableNumber(vcpu, `bought.${condition}.vcpu.plan`),
     " vCPU, ",
-    explainableNumber(memoryGiB, `bought.${condition}.memoryGiB.plan`),
+    renderExplainableNumber(memoryGiB, `bought.${condition}.memoryGiB.plan`),
     " GiB"
   ];
 }
@@ -212,6 +212,6 @@ function totalRow(comparison: GuideComparison): HTMLElement {
     return [vcpuAndMemory(totals, "totals"), el("small", "", `${formatNumber(totals.vms)} VMs`)];
   };
   const cost = (method: SizingMethod) =>
-    explainableNumber(comparison[method].totals.monthly, "cost.eachMonth.plan", formatAmount);
+    renderExplainableNumber(comparison[method].totals.monthly, "cost.eachMonth.plan", formatAmount);
   return tableRow({name: "Required today", sizing, cost, reasons: []}, comparison);
 }

@@ -4,8 +4,8 @@ import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
 import {formatScaleTierName} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {explainableNumber, table} from "../table.js";
-import {sourceLinks} from "./source-list.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
+import {sourceDocumentLinks} from "./source-list.js";
 
 /** Compares a total that the NKP guide states with the sum of the guide's own line items. */
 interface GuideTotalComparison {
@@ -30,15 +30,15 @@ const guideTableNames: Readonly<Record<string, string>> = {
   "xl-three-regions": "XL, three regions"
 };
 
-export function differenceTable({corrections}: ReferenceTables, catalog: Catalog): HTMLElement {
+export function sourceCorrectionTable({corrections}: ReferenceTables, catalog: Catalog): HTMLElement {
   const rows = corrections.map(({title, stated, used, evidence, sources}) => ({
     Topic: title,
-    "The source says": el("div", "", stated, sourceLinks(sources, catalog)),
+    "The source says": el("div", "", stated, sourceDocumentLinks(sources, catalog)),
     "The model uses": linkRelatedEntries(used),
     Evidence: linkRelatedEntries(evidence)
   }));
   const ids = corrections.map(({id}) => id);
-  return table("Source statements and what the model uses instead", rows, {few: 8, ids});
+  return renderTable("Source statements and what the model uses instead", rows, {few: 8, ids});
 }
 
 function linkRelatedEntries(text: string): HTMLElement {
@@ -49,17 +49,17 @@ function linkRelatedEntries(text: string): HTMLElement {
   return el("span", "", parts);
 }
 
-export function statedTotalTable(totals: readonly GuideTotalComparison[]): HTMLElement {
+export function guideTotalMismatchTable(totals: readonly GuideTotalComparison[]): HTMLElement {
   const rows = totals
     .filter(({differs}) => differs)
     .map((total) => ({
       "Scale tier": guideTableNames[total.table] ?? formatScaleTierName(total.table),
       Resource: resourceNames[total.quantity],
       "Stated total": total.printed,
-      "Sum of line items (low)": explainableNumber(total.low, `stated.${total.id}.low`),
-      "Sum of line items (high)": explainableNumber(total.high, `stated.${total.id}.high`)
+      "Sum of line items (low)": renderExplainableNumber(total.low, `stated.${total.id}.low`),
+      "Sum of line items (high)": renderExplainableNumber(total.high, `stated.${total.id}.high`)
     }));
-  return table(
+  return renderTable(
     "Totals in the NKP guide that do not match its line items. The model uses the sum of the line items, and reads GB of RAM as GiB.",
     rows,
     {
@@ -69,11 +69,11 @@ export function statedTotalTable(totals: readonly GuideTotalComparison[]): HTMLE
 }
 
 /** Shows what the Cluster API scaling document recommends for the plan's largest management cluster. */
-export function secondGuideTable({plan, catalog}: LivePlan): HTMLElement {
+export function clusterApiGuideSizingTable({plan, catalog}: LivePlan): HTMLElement {
   const {etcd, apiServer, source} = plan.ladder.largest;
   const row = (name: string, value: number, path: string) => ({
     Resource: name,
-    Recommended: explainableNumber(value, `ladder.largest.${path}`)
+    Recommended: renderExplainableNumber(value, `ladder.largest.${path}`)
   });
   const rows = [
     row("etcd members", etcd.count, "etcd.count"),
@@ -84,5 +84,5 @@ export function secondGuideTable({plan, catalog}: LivePlan): HTMLElement {
     row("RAM per API server (GiB)", apiServer.memoryGiB, "apiServer.memoryGiB")
   ];
   const title = catalog.sources.find(({id}) => id === source)?.title;
-  return table(`For reference: what “${title}” recommends for this plan's largest management cluster`, rows);
+  return renderTable(`For reference: what “${title}” recommends for this plan's largest management cluster`, rows);
 }

@@ -5,8 +5,8 @@ import {compareWithMeasuredRanges} from "../../lib/sizing/demand/demand.js";
 import {formatCount, formatExact, formatRoundedNumber} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
-import {explainableNumber, table} from "../table.js";
-import {sourceLinks} from "./source-list.js";
+import {renderExplainableNumber, renderTable} from "../table.js";
+import {sourceDocumentLinks} from "./source-list.js";
 
 export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
   const ranges = compareWithMeasuredRanges(plan, catalog);
@@ -19,7 +19,7 @@ export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
   return el("span", "", "This plan is within the tested range for all ", link(tested), untested);
 }
 
-export function parameterTable({plan, catalog}: LivePlan): HTMLElement {
+export function modelParameterTable({plan, catalog}: LivePlan): HTMLElement {
   const ranges = sort(compareWithMeasuredRanges(plan, catalog), ({beyond}) => !beyond);
   const rows = ranges.map(({constant, here, beyond}) => ({
     Parameter: constant.label,
@@ -28,13 +28,13 @@ export function parameterTable({plan, catalog}: LivePlan): HTMLElement {
     High: formatExact(constant.high),
     Unit: constant.unit === "times" ? "×" : constant.unit,
     "Tested range": constant.measuredRange || "Not specified",
-    "This plan's scale": here ? explainableNumber(here.value, here.path, formatRoundedNumber) : "–",
+    "This plan's scale": here ? renderExplainableNumber(here.value, here.path, formatRoundedNumber) : "–",
     Status: here ? (beyond ? "Above range" : "Within range") : "–",
-    Source: sourceLinks([constant.source], catalog)
+    Source: sourceDocumentLinks([constant.source], catalog)
   }));
   const ids = ranges.map(({constant}) => constant.id);
   return deferred(
-    table(
+    renderTable(
       "Model parameters and the scale at which they were measured. Scale is a count of clusters, machines or series, or a database size in MB.",
       rows,
       {ids}

@@ -3,10 +3,10 @@
 import {sort} from "d3-array";
 import type {Catalog, OperationsPageTables, ReferenceTables} from "../../lib/catalog/tables.js";
 import {formatCount, formatExact} from "../../lib/text/format.js";
-import {labelColumn, labelTable} from "../data-labels.js";
+import {getDataColumnLabel, getDataTableLabel} from "../data-labels.js";
 import {el} from "../dom.js";
-import {table} from "../table.js";
-import {sourceLinks, sourceTypes} from "./source-list.js";
+import {renderTable} from "../table.js";
+import {sourceDocumentLinks, sourceKindLabels} from "./source-list.js";
 
 const FIRST_TABLE = "tiers";
 const sourceColumns = ["source", "sources", "evidenceSources", "supportedIn", "foundIn"];
@@ -20,15 +20,15 @@ export function rawDataBrowser(
   const tables = new Map(
     entries.flatMap(([name, rows]): [string, object[]][] => (Array.isArray(rows) && rows.length ? [[name, rows]] : []))
   );
-  const names = sort(tables.keys(), (name) => labelTable(name).toLowerCase());
-  const options = names.map((name) => new Option(labelTable(name), name, false, name === FIRST_TABLE));
+  const names = sort(tables.keys(), (name) => getDataTableLabel(name).toLowerCase());
+  const options = names.map((name) => new Option(getDataTableLabel(name), name, false, name === FIRST_TABLE));
   const select = el("select", "", options);
   const tableContainer = el("div", "");
 
   function render(): void {
     const rows = (tables.get(select.value) ?? []).map((row) => formatRow(row, catalog));
     tableContainer.replaceChildren(
-      table(`${labelTable(select.value)} (${formatCount(rows.length, "rows")})`, rows, {few: 30})
+      renderTable(`${getDataTableLabel(select.value)} (${formatCount(rows.length, "rows")})`, rows, {few: 30})
     );
   }
 
@@ -38,14 +38,14 @@ export function rawDataBrowser(
 }
 
 function formatRow(row: object, catalog: Catalog): Record<string, Node | string> {
-  const cells = Object.entries(row).map(([column, value]) => [labelColumn(column), formatCell(column, value, catalog)]);
+  const cells = Object.entries(row).map(([column, value]) => [getDataColumnLabel(column), formatCell(column, value, catalog)]);
   return Object.fromEntries(cells);
 }
 
 function formatCell(column: string, value: unknown, catalog: Catalog): Node | string {
   if (value === null || value === "") return "–";
-  if (sourceColumns.includes(column)) return sourceLinks([value].flat().map(String), catalog);
-  if (column === "kind" && typeof value === "string") return sourceTypes[value] ?? value;
+  if (sourceColumns.includes(column)) return sourceDocumentLinks([value].flat().map(String), catalog);
+  if (column === "kind" && typeof value === "string") return sourceKindLabels[value] ?? value;
   if (typeof value === "number") return formatExact(value);
   if (typeof value === "boolean") return value ? "Yes" : "No";
   if (Array.isArray(value)) return value.join(", ");

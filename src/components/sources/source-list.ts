@@ -2,32 +2,32 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {el} from "../dom.js";
-import {table} from "../table.js";
+import {renderTable} from "../table.js";
 
-export const sourceTypes: Readonly<Record<string, string>> = {
+export const sourceKindLabels: Readonly<Record<string, string>> = {
   measured: "Measured",
   published: "Published",
   guide: "Unofficial guide",
   estimate: "Estimate"
 };
 
-/** Links to a source's row in `sourceTable`. */
-export function sourceLink(id: string, {sources}: Catalog): HTMLElement {
+/** Links to a source's row in `sourceDocumentTable`. */
+export function sourceDocumentLink(id: string, {sources}: Catalog): HTMLElement {
   return el("a", {href: `#${id}`}, sources.find((source) => source.id === id)?.title ?? id);
 }
 
-export function sourceLinks(ids: readonly string[], catalog: Catalog): HTMLElement {
-  const links = ids.map((id) => el("small", "", sourceLink(id, catalog)));
+export function sourceDocumentLinks(ids: readonly string[], catalog: Catalog): HTMLElement {
+  const links = ids.map((id) => el("small", "", sourceDocumentLink(id, catalog)));
   return el("div", "source-links", links);
 }
 
-export function sourceTable({sources}: Catalog): HTMLElement {
+export function sourceDocumentTable({sources}: Catalog): HTMLElement {
   const rows = sources.map(({title, url, publisher, kind, date, read, note}) => ({
     Title: url ? el("a", {href: url, rel: "noreferrer"}, title) : title,
     Publisher: publisher,
-    Type: sourceTypes[kind],
+    Type: sourceKindLabels[kind],
     Date: date ?? `Undated, accessed ${read}`,
     Note: note ? el("small", "", note) : ""
   }));
-  return table("Sources for the model's parameters and prices", rows, {few: 12, ids: sources.map(({id}) => id)});
+  return renderTable("Sources for the model's parameters and prices", rows, {few: 12, ids: sources.map(({id}) => id)});
 }

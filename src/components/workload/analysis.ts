@@ -11,9 +11,9 @@ import {
   summarizeWorkloadCluster,
   type WorkloadClusterSizing
 } from "../../lib/workload/workload.js";
-import {show} from "../explain.js";
+import {registerPagePlan} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";
-import type {WorkloadSelection} from "./form.js";
+import type {WorkloadFormValue} from "./form.js";
 
 export interface WorkloadAnalysis extends WorkloadClusterSizing {
   readonly input: ScenarioInput;
@@ -23,12 +23,12 @@ export interface WorkloadAnalysis extends WorkloadClusterSizing {
 
 export function analyzeWorkload(
   {input, plan, catalog}: LivePlan,
-  selection: WorkloadSelection,
+  selection: WorkloadFormValue,
   reference: WorkloadTables["reference"]
 ): WorkloadAnalysis {
   const tables = {catalog, reference};
   const settings = applyProfile(selection.settings, findProfile(plan.scenario.classes, selection.profile));
-  show(plan, catalog, "", (currentPlan, _, path) => explainWorkload(currentPlan, settings, tables, path));
+  registerPagePlan(plan, catalog, "", (currentPlan, _, path) => explainWorkload(currentPlan, settings, tables, path));
 
   const cluster = sizeWorkloadCluster(plan, settings, tables);
   const [heading = "", ...rest] = splitSentences(

@@ -16,18 +16,18 @@ import {
   workloadFields
 } from "../../lib/workload/fields.js";
 import {el} from "../dom.js";
-import {setParameter, setParameters} from "../kept.js";
+import {setUrlParameter, replaceUrlParameters} from "../kept.js";
 
 const PROFILE_PARAMETER = "k.profile";
 
-export interface WorkloadSelection {
+export interface WorkloadFormValue {
   readonly settings: WorkloadInput;
   /** The name of the selected cluster profile, or "" if the user has not chosen one. */
   readonly profile: string;
 }
 
 export interface WorkloadForm extends HTMLElement {
-  value: WorkloadSelection;
+  value: WorkloadFormValue;
   /** Selects a profile, and clears the node count that would override it. */
   selectProfile(name: string): void;
 }
@@ -52,13 +52,13 @@ export function workloadForm(): WorkloadForm {
   function update(changes: Readonly<Record<string, unknown>>): void {
     const entries = Object.entries({...form.value.settings, ...changes}).filter(([, value]) => value !== undefined);
     form.value = {...form.value, settings: Object.fromEntries(entries)};
-    setParameters("w.", formatWorkloadParameters(form.value.settings));
+    replaceUrlParameters("w.", formatWorkloadParameters(form.value.settings));
     form.dispatchEvent(new Event("input", {bubbles: true}));
   }
 
   function selectProfile(name: string): void {
     form.value = {...form.value, profile: name};
-    setParameter(PROFILE_PARAMETER, name);
+    setUrlParameter(PROFILE_PARAMETER, name);
 
     const nodes = document.getElementById(getFieldElementId(workloadFields.nodes)) as HTMLInputElement;
     nodes.value = "";

@@ -3,12 +3,12 @@
 import type {Scenario} from "../../lib/scenario/fields.js";
 import {formatCount} from "../../lib/text/format.js";
 import {countProfileNodes, FLEET_AVERAGE, findProfile, hasExplicitNodeCount} from "../../lib/workload/profiles.js";
-import {el, segmentedControl} from "../dom.js";
-import type {WorkloadSelection} from "./form.js";
+import {el, createSegmentedControl} from "../dom.js";
+import type {WorkloadFormValue} from "./form.js";
 
-export function profilePicker(
+export function clusterProfilePicker(
   {classes: profiles}: Scenario,
-  {settings, profile}: WorkloadSelection,
+  {settings, profile}: WorkloadFormValue,
   onSelect: (name: string) => void
 ): HTMLElement {
   if (!profiles.length)
@@ -30,6 +30,6 @@ export function profilePicker(
     "p",
     "row profile-picker",
     "Cluster profile",
-    segmentedControl("Cluster profile", options, selected, onSelect)
+    createSegmentedControl("Cluster profile", options, selected, onSelect)
   );
 }

@@ -58,12 +58,12 @@ export function findControllerDefaultRow(
 ): CapiDefault | undefined {
   return capiDefaults.find(
     (row) =>
-      row.component === component && row.what === setting && row.reconciler === reconciler && appliesAt(row, version)
+      row.component === component && row.what === setting && row.reconciler === reconciler && isActiveInVersion(row, version)
   );
 }
 
 /** Returns whether a version lies between a row's `since` and `until` versions, inclusive. */
-export function appliesAt({since, until}: Pick<CapiDefault, "since" | "until">, version: string): boolean {
+export function isActiveInVersion({since, until}: Pick<CapiDefault, "since" | "until">, version: string): boolean {
   return isVersionAtLeast(version, since) && (until === null || !isAfter(version, until));
 }
 

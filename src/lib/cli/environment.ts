@@ -8,7 +8,7 @@ import type {Commitment} from "../catalog/vocabulary.js";
 import type {ListImportTables} from "../lists/list.js";
 import type {ConfigFile} from "../operations/config/config-file.js";
 import type {HealthCheckData} from "../operations/health-check/tables.js";
-import type {SweepFormat, SweepJob, SweepLines} from "../sweep/rows.js";
+import type {SweepFormat, SweepJob, SweepLineStream} from "../sweep/rows.js";
 import type {TableFileContents} from "../text/files.js";
 import type {TableImportSpec} from "../text/tables.js";
 import type {ParsedCommand} from "./arguments.js";
@@ -65,7 +65,7 @@ export interface CliEnvironment {
 }
 
 /** A running sweep yields its output lines, and counts the rows and errors that it has produced so far. */
-export type SweepOutput = Pick<SweepLines, "rows" | "errors"> & Pick<StreamedOutput, "lines">;
+export type SweepOutput = Pick<SweepLineStream, "rows" | "errors"> & Pick<StreamedOutput, "lines">;
 
 /** Plans every scenario of a sweep and returns the output lines, possibly using several threads. */
 export type SweepRunner = (sweep: SweepJob, format: SweepFormat) => SweepOutput;

@@ -123,7 +123,7 @@ export const sweepFormats = ["csv", "ndjson"] as const;
 export type SweepFormat = (typeof sweepFormats)[number];
 
 /** The lazily generated output of a sweep, with running counts. */
-export interface SweepLines {
+export interface SweepLineStream {
   readonly lines: Generator<string, void, unknown>;
   /** Returns the number of rows generated so far. */
   readonly rows: () => number;
@@ -135,7 +135,7 @@ export interface SweepLines {
  * Runs a sweep lazily and formats its rows as CSV or NDJSON. Only the first shard of a CSV has the byte order mark and
  * header, so that the shards can be concatenated.
  */
-export function streamSweepOutput(sweep: SweepJob, format: SweepFormat): SweepLines {
+export function streamSweepOutput(sweep: SweepJob, format: SweepFormat): SweepLineStream {
   const columns = listSweepColumns(sweep.grid);
   let rows = 0;
   let errors = 0;

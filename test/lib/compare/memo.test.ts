@@ -46,7 +46,7 @@ describe("decision memo summary", () => {
     expect(summary).toContain(
       `Option A is selected: One, one management cluster, with a 3-year TCO of ${formatUsd(cheaper)}.`
     );
-    expect(summary).toContain("It has the lowest 3-year TCO. It has the fewest VMs.");
+    expect(summary).toContain("It has the lowest 3-year TCO. No other option needs fewer VMs.");
     expect(summary).toContain(
       `${formatUsd(costlier - cheaper)} higher. Unlike the selected option, it tolerates the failure of a management cluster`
     );

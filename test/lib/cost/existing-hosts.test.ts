@@ -115,12 +115,12 @@ describe("existing host input", () => {
 
   test("rejects host sizes that specify different properties", () => {
     expect(() => parseHosts("4 x 2 x 32 cores")).toThrow(
-      "must specify the same properties for every host size, but size 1 is missing cores"
+      "must specify the same properties for every host type, but type 1 is missing cores"
     );
   });
 
   test("rejects more than 10 host sizes", () => {
-    expect(() => parseHosts("1 x 8 cores;".repeat(11))).toThrow("must have at most 10 host sizes");
+    expect(() => parseHosts("1 x 8 cores;".repeat(11))).toThrow("must have at most 10 host types");
   });
 });
 

@@ -120,14 +120,14 @@ describe("cloud instance and volume selection", () => {
     expect(fitNeed({storageGB: 100}, temporary)).toMatchInlineSnapshot(`
     {
       "chosen": null,
-      "fillings": {
+      "lacks": "disk",
+      "params": {
         "architecture": "x86",
         "memoryGiB": 16,
         "place": "eastus2",
         "vcpu": 4,
         "volume": "no priced volume type",
       },
-      "lacks": "disk",
       "rejected": [
         {
           "instance": "Standard_D4ds_v5",

@@ -204,7 +204,7 @@ describe("failure analysis", () => {
     const [, manager, region] = analyzeFailures({...twoRegions, layout: "regional"}).rows.map(({message}) => message);
     expect(manager).toMatch(/keep running, unmanaged .* Failover requires a backup and more hardware: 7 nodes/);
     expect(region).toMatch(
-      /the other 70 remain managed\. The fleet controller is down .* To manage the rebuilt clusters, the rest of the management plane needs more hardware: 7 /
+      /the other 70 remain managed\. The fleet controller cluster also goes down\. .* To manage the rebuilt clusters, the rest of the management plane needs more hardware: 7 /
     );
   });
 

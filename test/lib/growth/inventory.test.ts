@@ -38,7 +38,7 @@ describe("cost of prepaid capacity", () => {
   test("buys only the shortfall for the months that a purchase covers", () => {
     const growing = [month(1, prepaid(2)), month(2, prepaid(3)), month(3, prepaid(5)), month(4, prepaid(5))];
     const bought = (monthsAhead: number) =>
-      computeAssetCosts(growing.map((entry, index) => (index === 1 ? {...entry, ahead: monthsAhead} : entry))).map(
+      computeAssetCosts(growing.map((entry, index) => (index === 1 ? {...entry, monthsCovered: monthsAhead} : entry))).map(
         (cost) => cost.bought
       );
     expect(bought(1)).toEqual([60, 30, 60, 0]);

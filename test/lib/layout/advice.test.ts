@@ -74,7 +74,7 @@ describe("layout advice for published architectures", () => {
       onAws
     );
     expect([advice.layout, inRegions(advice.management)]).toEqual(["regional", [1, 1, 1]]);
-    expect(advice.fleetController).toMatch(/^The plan has no fleet controller, .*\(\+\$[\d,]+\/month\)/);
+    expect(advice.fleetController).toMatch(/^These requirements do not call for a fleet controller, .*\(\+\$[\d,]+\/month\)/);
   });
 
   // Source: Gardener's blog, April 17, 2025. Cross-region traffic offsets part of the saving from consolidation.
@@ -163,8 +163,8 @@ describe("layout advice", () => {
     expect(minutes?.likely).toBeGreaterThan((without?.likely ?? 0) + 10);
     expect(minutes?.likely).toBeLessThan(3 * 60);
     expect([rancher?.note, bare?.note]).toEqual([
-      expect.stringContaining("roles, tokens and apps"),
-      expect.stringContaining("but not restoring platform users, tokens or agents")
+      expect.stringContaining("Cluster API and Rancher objects"),
+      expect.stringContaining("but not platform users, tokens or agents")
     ]);
   });
 

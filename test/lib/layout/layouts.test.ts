@@ -82,10 +82,10 @@ describe("layout options", () => {
     const stretched = (regionRtt: Record<string, number>, count: number) =>
       listOptions({regions: numberedRegions(count), regionRtt})[3]?.stretched;
     expect(stretched({"r1/r2": 40, "r2/r3": 140, "r3/r1": 90}, 3)).toContain(
-      "Between r2 and r3, every write would wait 140 ms"
+      "The round trip between r2 and r3 would add 140 ms to every write"
     );
     expect(stretched({"r2/r1": 2}, 2)).toBe(
-      "Do not stretch etcd across regions; run a management cluster in each region instead. Between r1 and r2, every write would wait 2 ms. etcd would also lose quorum if the region with the most members failed."
+      "Do not stretch etcd across regions; run a management cluster in each region instead. The round trip between r1 and r2 would add 2 ms to every write. etcd would also lose quorum if the region with the most members failed."
     );
   });
 

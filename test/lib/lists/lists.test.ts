@@ -101,7 +101,7 @@ describe("list import in headroom plan", () => {
     ["classes", "\n", "list.txt: is empty"],
     ["classes", "name,nodes\n", "must have at least one usable row"],
     ["own-hosts", "host,cores,memory\na,64,524288\n", "row 2, column memory: must be a number from 1 to 30000"],
-    ["own-hosts", `host,cores,memory\n${sizes}`, "must have at most 10 host sizes, got 11"],
+    ["own-hosts", `host,cores,memory\n${sizes}`, "must have at most 10 host types, got 11"],
     [
       "own-hosts",
       "tanzu.csv",

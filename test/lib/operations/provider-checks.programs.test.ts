@@ -30,10 +30,10 @@ describe("provider limit checks", () => {
   test("select the Prism Central size by VM count", () => {
     const size = (machines: number) => check({clusters: 20, machines}, "prism-central/size")?.limit;
     expect([500, 501, 2_000, 2_001].map(size)).toEqual([
-      "Prism Central: Small (default)",
-      "Prism Central: Large",
-      "Prism Central: Large",
-      "Prism Central: X-Large or multiple instances"
+      "Required Prism Central size: Small (default)",
+      "Required Prism Central size: Large",
+      "Required Prism Central size: Large",
+      "Required Prism Central size: X-Large or multiple instances"
     ]);
   });
 

@@ -54,7 +54,7 @@ describe("layout comparison for the forecast fleet", () => {
     const input = {clusters: 1_800, machines: 45_000, regions: equalRegions("a", "b", "c"), horizon: 1};
     const {caption} = forecastLayouts(input, onprem, today);
     expect(caption).toMatch(
-      /^Regional, Centralized and Hierarchical support .* NKP scaling guide design \(XL\) is not viable/
+      /^Regional, Centralized and Hierarchical support .* The NKP scaling guide design \(XL\) is shown only for comparison/
     );
   });
 
@@ -62,7 +62,7 @@ describe("layout comparison for the forecast fleet", () => {
     const input = {...small, to: 1_000, managementClusters: 4};
     const {columns, faults} = forecastLayouts(input, onprem, today);
     expect(columns.map(({id}) => id)).not.toContain("single");
-    expect(faults).toMatch(/^“Single” is ruled out for the forecast fleet: /);
+    expect(faults).toMatch(/^“Single” cannot be used: /);
   });
 
   test("keeps an infeasible current layout and suggests a feasible one", () => {

@@ -51,8 +51,8 @@ describe("sweep axis parsing", () => {
   });
 
   test("removes duplicates and records the requested number of values", () => {
-    expect(parseSweepAxis("clusters", "5,6,5")).toMatchObject({asked: 3, points: [{cell: 5}, {cell: 6}]});
-    expect(parseSweepAxis("clusters", "1..20/log50")).toMatchObject({asked: 50, points: {length: 20}});
+    expect(parseSweepAxis("clusters", "5,6,5")).toMatchObject({requestedCount: 3, points: [{cell: 5}, {cell: 6}]});
+    expect(parseSweepAxis("clusters", "1..20/log50")).toMatchObject({requestedCount: 50, points: {length: 20}});
   });
 
   test("expands a region count into regions with equal shares", () => {

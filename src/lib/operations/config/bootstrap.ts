@@ -111,7 +111,7 @@ export function generateBootstrapFiles(context: FleetConfigContext): ConfigFile[
   };
 
   return [
-    renderScriptFile("management.sh", context, {places: params, values}),
+    renderScriptFile("management.sh", context, {params, values}),
     ...generateUpstreamTemplatePatches(context, [size], [...flags, ...sizes])
   ];
 }

@@ -141,7 +141,7 @@ export function generateKubeadmConfig(etcd: "stacked" | "external", context: Con
     kubernetes: versions.kubernetes,
     planned: hasStackedEtcd(context) === (etcd === "stacked")
   };
-  return renderManifestFile(`kubeadm/${etcd}-etcd.yaml`, context, {places: params, values});
+  return renderManifestFile(`kubeadm/${etcd}-etcd.yaml`, context, {params, values});
 }
 
 /** The `extraArgs` of each control plane component, as a list of name and value pairs or as a map. */
@@ -248,7 +248,7 @@ export function generateSchedulerConfig(
   const set = toParams(values.map(({value, isDefault}) => (isDefault ? undefined : value)));
   const api = findNewestApiVersion(context.tables, "kube-scheduler", context.versions.kubernetes);
   const params = {...set, api, nodes, needless: set.percentage === undefined};
-  return renderManifestFile("scheduler/kube-scheduler-config.yaml", context, {places: params, values});
+  return renderManifestFile("scheduler/kube-scheduler-config.yaml", context, {params, values});
 }
 
 /** Generates the API Priority and Fairness objects that give the Cluster API controllers their own priority level. */
@@ -275,7 +275,7 @@ export function generateApfManifest(context: ConfigContext): ConfigFile {
     accounts,
     namespaces: [...new Set(accounts.map(({namespace}) => namespace))]
   };
-  return renderManifestFile("priority/cluster-api.yaml", context, {places: params, values});
+  return renderManifestFile("priority/cluster-api.yaml", context, {params, values});
 }
 
 /** Returns the service accounts that a controller runs as, including those of its shards. */

@@ -105,7 +105,7 @@ const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
   compare: (context) => generateBackupFiles(context, true),
   velero: (context) => [
     renderManifestFile("backup/velero-schedule.yaml", context, {
-      places: {namespaces: listWorkloadClusterNamespaces(context)}
+      params: {namespaces: listWorkloadClusterNamespaces(context)}
     })
   ],
   gitops: (context) => [

@@ -28,7 +28,7 @@ function argoFiles(context: FleetConfigContext, hasTree: boolean): ConfigFile[] 
   }));
   const names = ["argo-cd/project.yaml", "argo-cd/application-set.yaml"] as const;
   const repository = context.addresses?.get(GIT_REPOSITORY_URL_VARIABLE)?.[0] ?? "https://git.example.com/fleet.git";
-  return names.map((name) => renderManifestFile(name, context, {places: {sites, hasTree, repository}}));
+  return names.map((name) => renderManifestFile(name, context, {params: {sites, hasTree, repository}}));
 }
 
 /**
@@ -68,7 +68,7 @@ function siteFiles(site: ManagementClusterSite, context: FleetConfigContext): Co
     createKustomizationFile(`${site.path}/clusters`, {resources: ["namespaces.yaml"]}, clustersDescription),
     renderManifestFile("clusters/namespaces.yaml", context, {
       path: `${site.path}/clusters/namespaces.yaml`,
-      places: params
+      params
     })
   ];
 }
@@ -80,7 +80,7 @@ export function generateGitOpsSyncManifest(
 ): ConfigFile {
   const sites = listManagementClusterSites(context.plan).map(({id, path}) => ({name: id, path}));
   if (path === "flux.yaml")
-    return renderManifestFile(path, context, {places: {folders: [{name: "management", path: "management"}, ...sites]}});
+    return renderManifestFile(path, context, {params: {folders: [{name: "management", path: "management"}, ...sites]}});
 
   const about =
     "Configures Argo CD to sync management/ and each management cluster's directory. Set GIT_REPOSITORY_URL in values.sh, regenerate the files, and apply this file. If you have several management clusters, register each by name, for example: argocd cluster add CONTEXT --name mc2. Automatic pruning is off, because deleting a Cluster object also deletes its machines.";

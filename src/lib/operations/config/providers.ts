@@ -3,7 +3,7 @@
 
 import type {ManagerDeploymentRow} from "../../catalog/flag-schemas.js";
 import type {ConfigTables} from "../../catalog/tables.js";
-import {appliesAt} from "../../catalog/versions.js";
+import {isActiveInVersion} from "../../catalog/versions.js";
 import {
   type CapiComponent,
   type ControllerManagerId,
@@ -39,7 +39,7 @@ export function listControllerDeployments({
     const version = component && getComponentVersion(component, versions);
     const row =
       version &&
-      tables.managers.find((candidate) => candidate.component === component && appliesAt(candidate, version));
+      tables.managers.find((candidate) => candidate.component === component && isActiveInVersion(candidate, version));
     return component && version && row ? [{manager, component, version, row}] : [];
   });
 }

@@ -120,7 +120,7 @@ function upScript(context: FleetConfigContext): ConfigFile {
   };
   return renderScriptFile(findPlatformInstaller(context) ? "up-nkp.sh" : "up.sh", context, {
     path: "up.sh",
-    places: params
+    params
   });
 }
 
@@ -149,7 +149,7 @@ function clusterScript(context: FleetConfigContext): ConfigFile {
   };
   return renderScriptFile(findPlatformInstaller(context) ? "cluster-nkp.sh" : "cluster.sh", context, {
     path: "cluster.sh",
-    places: params
+    params
   });
 }
 
@@ -188,7 +188,7 @@ function variablesFile(
     timeout: computeClusterCreationTimeout(context),
     needed: variables.flatMap(({name, isRequired}) => (isRequired ? name : [])).join(" ")
   };
-  return renderScriptFile("variables.sh", context, {places: params});
+  return renderScriptFile("variables.sh", context, {params});
 }
 
 /**

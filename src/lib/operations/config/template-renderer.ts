@@ -169,14 +169,14 @@ export function createKustomizationFile(
 export type ManifestTemplateParams = Readonly<Record<string, unknown>>;
 
 interface RenderOptions extends Partial<Pick<ConfigFile, "path" | "values">> {
-  readonly places?: ManifestTemplateParams;
+  readonly params?: ManifestTemplateParams;
 }
 
 type TemplateSource = Pick<ConfigContext, "tables" | "labels">;
 
 /** Renders a template from data/manifests as a generated file. The output path defaults to the template's name. */
 export function renderManifestFile(name: string, context: TemplateSource, options: RenderOptions = {}): ConfigFile {
-  const {path = name, places: params = {}, values = []} = options;
+  const {path = name, params = {}, values = []} = options;
   const about = renderDescription(getBundledFile(context.tables.manifests, name).about, params);
   return createConfigFile({path, text: renderManifestText(name, context, params), about, values});
 }
@@ -210,7 +210,7 @@ export function renderScriptFile(
   {tables}: TemplateSource,
   {
     path = name,
-    places: params,
+    params,
     planned = {},
     values = []
   }: RenderOptions & {planned?: Parameters<typeof setScriptVariables>[1]} = {}

@@ -5,7 +5,7 @@ import {group} from "d3-array";
 import type {InfrastructureKindsRow} from "../../../catalog/flag-schemas.js";
 import {getConfigRuleValue} from "../../../catalog/flags.js";
 import type {Catalog, ConfigTables} from "../../../catalog/tables.js";
-import {appliesAt, isVersionAtLeast} from "../../../catalog/versions.js";
+import {isActiveInVersion, isVersionAtLeast} from "../../../catalog/versions.js";
 import {getProviderManager} from "../../../catalog/vocabulary.js";
 import {getRuleRow} from "../../../model/catalog-lookup.js";
 import {formatCount, formatNumber} from "../../../text/format.js";
@@ -62,7 +62,7 @@ export function resolveInfrastructureTemplate(context: ConfigContext): Infrastru
 
 /** Returns whether a row applies to a provider version. An empty version selects the newest row. */
 const appliesToVersion = (row: InfrastructureKindsRow, version: string) =>
-  version === "" ? row.until === null : appliesAt(row, version);
+  version === "" ? row.until === null : isActiveInVersion(row, version);
 
 /** Returns the parameter that sets the size of a node's system disk, in GB. */
 export const getSystemDiskRule = (catalog: Catalog): Catalog["rules"][number] =>
@@ -293,7 +293,7 @@ export function generateUpstreamTemplatePatches(
     const about = `Patches the provider's template for ${size.title}. The script build.sh downloads the template to this directory. Rerun build.sh after any change.`;
     const fields = {resources: ["template.yaml", "health-checks.yaml"], patches};
     const files = [
-      renderScriptFile("clusters/upstream/build.sh", context, {places: params}),
+      renderScriptFile("clusters/upstream/build.sh", context, {params}),
       createKustomizationFile(`${UPSTREAM}/${size.id}`, fields, about, [...size.values, ...builder.values]),
       generateHealthChecks(size, builder)
     ];

@@ -52,12 +52,12 @@ export function generateControllerInstallFiles(context: ConfigContext): ConfigFi
   return [
     ...generateControllerPatches(managers, context),
     ...credentialsFile(managers, context),
-    renderScriptFile("controllers/fetch-components.sh", context, {places: params}),
+    renderScriptFile("controllers/fetch-components.sh", context, {params}),
     ...(params.isSharded
-      ? [renderScriptFile("controllers/install-shards.sh", context, {places: params})]
+      ? [renderScriptFile("controllers/install-shards.sh", context, {params})]
       : [
           generateControllersKustomization(managers, context),
-          renderScriptFile("controllers/install.sh", context, {places: params}),
+          renderScriptFile("controllers/install.sh", context, {params}),
           generateControllerPatchScript(context)
         ]),
     createConfigFile({
@@ -154,7 +154,7 @@ function credentialsFile(managers: readonly TunedController[], context: ConfigCo
   const manager = findControllerNeedingCredentials(managers, context);
   if (!credentials || !manager) return [];
   const {name, ...content} = credentials.secret;
-  return [renderManifestFile(CREDENTIALS, context, {places: {...manager.row, name, content}})];
+  return [renderManifestFile(CREDENTIALS, context, {params: {...manager.row, name, content}})];
 }
 
 /**
@@ -193,7 +193,7 @@ export function generatePatchScriptIfNeeded(context: ConfigContext): ConfigFile[
 export function generateControllerPatchScript(context: ConfigContext): ConfigFile {
   const managers = tuneControllers(context);
   return renderScriptFile("controllers/patch-controllers.sh", context, {
-    places: {calls: managers.map((manager) => formatPatchCommand(manager, context))},
+    params: {calls: managers.map((manager) => formatPatchCommand(manager, context))},
     values: managers.flatMap(({settings, environment, resources}) => [...settings, ...environment, ...resources])
   });
 }

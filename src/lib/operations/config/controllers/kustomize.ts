@@ -178,7 +178,7 @@ export function generateShardOverlays(managers: readonly TunedController[], cont
     {name: formatShardControllerNamespace(shard)}
   ]);
   return [
-    renderManifestFile("shards/namespaces.yaml", context, {places: {namespaces}}),
+    renderManifestFile("shards/namespaces.yaml", context, {params: {namespaces}}),
     webhookOwner(shardable, context),
     ...numbers.flatMap((shard) => [
       shardKustomization(shard, shardable, context),
@@ -214,7 +214,7 @@ function shardKustomization(shard: number, managers: readonly TunedController[],
     ]
   };
   const path = `shards/shard-${shard}/kustomization.yaml`;
-  return renderManifestFile("shards/kustomization.yaml", context, {path, places: params, values: settings.flat()});
+  return renderManifestFile("shards/kustomization.yaml", context, {path, params, values: settings.flat()});
 }
 
 function shardSettings(

@@ -42,5 +42,5 @@ export function generateMemoryLimitScript(config: ConfigContext): ConfigFile[] {
   const params = {calls: commands, own: gib && formatRounded(1_024 * gib.likely, 1_024 * gib.high)};
   return isSmallFleet(config) && !operators
     ? []
-    : [renderScriptFile("controllers/limit-memory.sh", config, {places: params})];
+    : [renderScriptFile("controllers/limit-memory.sh", config, {params})];
 }

@@ -31,7 +31,7 @@ export function generatePrometheusRuleManifest(
     }))
   };
   return renderManifestFile("monitoring/prometheus-rule.yaml", context, {
-    places: params,
+    params,
     values: rules.map(({value}) => value)
   });
 }

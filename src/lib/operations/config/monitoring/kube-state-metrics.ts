@@ -3,7 +3,7 @@
 
 import {group} from "d3-array";
 import type {StateMetricRow} from "../../../catalog/flag-schemas.js";
-import {appliesAt} from "../../../catalog/versions.js";
+import {isActiveInVersion} from "../../../catalog/versions.js";
 import {resolvePlatformId} from "../../../sizing/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
 import {type ConfigContext, type FleetConfigContext, requireLargestClusterDemand} from "../context.js";
@@ -37,7 +37,7 @@ export function generateMonitoringHelmValues(context: FleetConfigContext): Confi
     isOpenShift: resolvePlatformId(context.plan.scenario) === "acm"
   };
   const values = [...flags, ...renderSettingsWithoutDefaults(context, "state-metrics", params)];
-  return renderManifestFile("monitoring/stack-values.yaml", context, {places: params, values});
+  return renderManifestFile("monitoring/stack-values.yaml", context, {params, values});
 }
 
 export function generateKubeStateMetricsFiles(context: FleetConfigContext): ConfigFile[] {
@@ -54,13 +54,13 @@ export function generateKubeStateMetricsFiles(context: FleetConfigContext): Conf
 
   return [
     renderManifestFile("monitoring/kube-state-metrics-config.yaml", context, {
-      places: {
+      params: {
         count: metrics.length,
         definitions: toYaml(...renderNamedObjects(context.tables, "state-definitions", {resources, version}))
       },
       values: renderSettingsWithoutDefaults(context, "state-definitions", {...context.versions, version})
     }),
-    renderManifestFile("monitoring/kube-state-metrics-access.yaml", context, {places: {counted: rbacRules}}),
+    renderManifestFile("monitoring/kube-state-metrics-access.yaml", context, {params: {counted: rbacRules}}),
     renderManifestFile("monitoring/kube-state-metrics-monitor.yaml", context, computeScrapeTiming(context))
   ];
 }
@@ -70,7 +70,7 @@ export const listClusterApiStateMetrics = ({
   tables,
   versions
 }: Pick<ConfigContext, "tables" | "versions">): StateMetricRow[] =>
-  tables.stateMetrics.filter((row) => appliesAt(row, versions.capi));
+  tables.stateMetrics.filter((row) => isActiveInVersion(row, versions.capi));
 
 function buildResourceParams(
   definitions: readonly StateMetricRow[],

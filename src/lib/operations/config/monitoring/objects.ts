@@ -62,12 +62,12 @@ export function generateManagementObjectsManifest(context: FleetConfigContext): 
     ...forAnyPrometheus(alertContext, isServed),
     ...(installer ? [] : forBundledPrometheus({...context, labels: {[BUNDLED_PROMETHEUS_LABEL]: "true"}})),
     renderManifestFile("monitoring/dashboard-map.yaml", context, {
-      places: {dashboard: compactDashboard(dashboard)},
+      params: {dashboard: compactDashboard(dashboard)},
       values
     }),
     ...(context.plan.scenario.managedControlPlane
       ? []
-      : [renderManifestFile("backup/etcd-snapshot.yaml", context, {places: params})]),
+      : [renderManifestFile("backup/etcd-snapshot.yaml", context, {params})]),
     ...(isBusy(context) ? [generateApfManifest(context)] : [])
   ]);
 }
@@ -82,7 +82,7 @@ export function generateMonitoringStackFiles(context: FleetConfigContext): Confi
     : [];
   return [
     generateMonitoringHelmValues(context),
-    renderManifestFile("alerting/routing.yaml", context, {places: {isLarge: !isSmallFleet(context)}}),
+    renderManifestFile("alerting/routing.yaml", context, {params: {isLarge: !isSmallFleet(context)}}),
     ...generatePrometheusManifests(context).map((file, index) =>
       joinYamlFiles(file.path, file.about, [file, ...sidecars.slice(index, index + 1)])
     )
@@ -98,5 +98,5 @@ export const generateSeparateMonitoringFiles = (context: FleetConfigContext): Co
 
 export function generateMonitoringKustomization(context: FleetConfigContext): ConfigFile {
   const resources = objectFiles(context).map(({path}) => path.slice(path.indexOf("/") + 1));
-  return renderManifestFile("monitoring/kustomization.yaml", context, {places: {resources}});
+  return renderManifestFile("monitoring/kustomization.yaml", context, {params: {resources}});
 }

@@ -97,7 +97,7 @@ export function generateControllerMonitors(context: FleetConfigContext): ConfigF
     const monitorParams = {...params, deployment, label, port, namespaces: listNamespaces([manager], context)};
     return renderManifestFile(`monitoring/${name}.yaml`, context, {
       path: `monitoring/${path}.yaml`,
-      places: monitorParams,
+      params: monitorParams,
       values
     });
   };
@@ -105,7 +105,7 @@ export function generateControllerMonitors(context: FleetConfigContext): ConfigF
   return [
     renderManifestFile("monitoring/token.yaml", context),
     ...(secured.length
-      ? [renderManifestFile("monitoring/pod-monitor.yaml", context, {places: securedParams, values})]
+      ? [renderManifestFile("monitoring/pod-monitor.yaml", context, {params: securedParams, values})]
       : []),
     ...byPod
       .filter(({row}) => row.metricsAuth === "none")
@@ -134,7 +134,7 @@ export function generateControlPlaneMonitors(context: FleetConfigContext): Confi
     stackedEtcd: !managed && !externalEtcd,
     etcd
   };
-  return renderManifestFile("monitoring/component-monitors.yaml", context, {places: monitorParams});
+  return renderManifestFile("monitoring/component-monitors.yaml", context, {params: monitorParams});
 }
 
 /** Generates each management cluster's scrape configuration for external etcd, which lists the members by address. */
@@ -147,7 +147,7 @@ export function generateEtcdScrapeConfigs(context: FleetConfigContext): ConfigFi
     const members = context.addresses?.get(targetsVariable) ?? placeholders;
     return renderManifestFile("monitoring/etcd-metrics.yaml", context, {
       path: `${path}/${ETCD_METRICS_FILE_NAME}`,
-      places: {...params, id, members, targetsVariable},
+      params: {...params, id, members, targetsVariable},
       values
     });
   });
@@ -168,7 +168,7 @@ export function generatePrometheusManifests(context: FleetConfigContext): Config
     const values = renderSettingsWithoutDefaults(context, "prometheus", params);
     return renderManifestFile("monitoring/prometheus.yaml", context, {
       path: `${site.path}/prometheus.yaml`,
-      places: params,
+      params,
       values
     });
   });
@@ -271,7 +271,7 @@ export function generateRemoteWriteFiles(context: FleetConfigContext): ConfigFil
   const several = listWorkloadClusterNamespaces(context).length > 1;
   return [
     renderManifestFile("monitoring/remote-write.yaml", context, {
-      places: {
+      params: {
         rate: rate.value,
         burst: Number(rate.value) * 10,
         parts: formatShardRouting(countPlannedPrometheusShards(context))
@@ -279,7 +279,7 @@ export function generateRemoteWriteFiles(context: FleetConfigContext): ConfigFil
       values: [rate]
     }),
     renderManifestFile("clusters/metrics-agent.yaml", context, {
-      places: {
+      params: {
         several,
         single: !several,
         values: renderManifestText("clusters/metrics-agent-values.yaml", context, {

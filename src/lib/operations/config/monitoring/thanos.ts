@@ -30,7 +30,7 @@ export function generateThanosFiles(context: FleetConfigContext): ConfigFile[] {
     "Thanos Query, Store Gateway and Compactor for the whole fleet. Set the sidecar addresses with THANOS_SIDECARS_* in values.sh. Apply this file only to the management cluster that hosts the centralized metrics: kubectl apply --server-side -f thanos.yaml.";
   return [
     joinYamlFiles("thanos.yaml", about, generateFleetComponents(context)),
-    renderScriptFile("metrics.sh", context, {places: {api: resolveClusterApiVersion(context).version}}),
+    renderScriptFile("metrics.sh", context, {params: {api: resolveClusterApiVersion(context).version}}),
     objectStoreSecret(context)
   ];
 }
@@ -54,7 +54,7 @@ export function generateThanosSidecarServices(
   const params = {id, pods: listPrometheusPodSuffixes(context).map((pod) => ({pod}))};
   return renderManifestFile("monitoring/thanos-sidecar.yaml", context, {
     path: `${path}/thanos-sidecar.yaml`,
-    places: params
+    params
   });
 }
 
@@ -68,7 +68,7 @@ function generateFleetComponents(context: FleetConfigContext): ConfigFile[] {
   });
   const endpoints = renderManifestText("thanos/endpoint-list.yaml", context, {sidecars, store: storeAddress(context)});
   return [
-    renderManifestFile("thanos/endpoints.yaml", context, {places: {endpoints}}),
+    renderManifestFile("thanos/endpoints.yaml", context, {params: {endpoints}}),
     renderManifestFile("thanos/certificate.yaml", context),
     ...thanosComponents.map((component) => generateComponent(component, context))
   ];
@@ -86,7 +86,7 @@ function objectStoreSecret(context: FleetConfigContext): ConfigFile {
   const stores = objectStores.map((store) => [store, store === getProviderFacts(plan.scenario.provider).objectStore]);
   const terabytes = Number(plan.demand.fleet.objectStorageTB.likely.toPrecision(3));
   return renderManifestFile("object-store/secret.yaml", context, {
-    places: {
+    params: {
       terabytes,
       own: !hasKeylessObjectStore(context),
       keyless: hasKeylessObjectStore(context),
@@ -136,7 +136,7 @@ function generateComponent({name, role}: (typeof thanosComponents)[number], cont
   const values = computeThanosFlags(`thanos-${name}`, context);
   const line = plan.bill.find((candidate) => candidate.role === role);
   return renderManifestFile(`thanos/${name}.yaml`, context, {
-    places: {
+    params: {
       version,
       tag: tables.configVersions.find(({id}) => id === `thanos-${version}`)?.patch ?? `${version}.0`,
       unpriced: !line,

@@ -110,7 +110,7 @@ async function startAlertmanager(
   receiver = "http://127.0.0.1:1",
   change = (routing: string) => routing
 ): Promise<string> {
-  const secret = renderManifestFile("alerting/routing.yaml", fleetContextFor({}), {places: {isLarge: true}}).text;
+  const secret = renderManifestFile("alerting/routing.yaml", fleetContextFor({}), {params: {isLarge: true}}).text;
   const config = join(workspace.folder, "alertmanager.yaml");
   const substituted = parse(secret).stringData["alertmanager.yaml"].replace(/\$\{(\w+)\}/g, `${receiver}/$1`);
   writeFileSync(config, change(substituted));
