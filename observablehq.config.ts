@@ -1,7 +1,7 @@
 // Configures Observable Framework: the site's pages, header, footer and heading layout.
 
 import {type RewriteStep, replaceOrThrow} from "./scripts/rewrite.js";
-import {movedPages} from "./src/components/moved.js";
+import {movedPages} from "./src/components/redirects.js";
 import {findPageByUrl, type SitePage, sitePages} from "./src/components/site-pages.js";
 
 const icon =

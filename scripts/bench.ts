@@ -7,7 +7,7 @@ import {tmpdir} from "node:os";
 import {join, resolve} from "node:path";
 import {parseArgs} from "node:util";
 import {benchmarkCli} from "./bench/cli.js";
-import {formatBenchmarkResult, type BenchmarkResult} from "./bench/measurement.js";
+import {type BenchmarkResult, formatBenchmarkResult} from "./bench/measurement.js";
 import {benchmarkModel} from "./bench/model.js";
 import {benchmarkSite} from "./bench/site.js";
 

@@ -4,7 +4,7 @@
 import {mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {build} from "esbuild";
-import {bundleLibrary, bundleCli, formatThirdPartyNotices} from "./bundle.js";
+import {bundleCli, bundleLibrary, formatThirdPartyNotices} from "./bundle.js";
 import {generateLibraryDeclarations} from "./library-types.js";
 
 const out = "build";
@@ -23,7 +23,10 @@ async function buildPackage(): Promise<void> {
   const libraryPackages = await bundleLibrary(`${out}/index.js`);
 
   writeFileSync(`${out}/index.d.ts`, `${generateLibraryDeclarations()}\n`);
-  writeFileSync(`${out}/third-party-notices.txt`, formatThirdPartyNotices("package", [...cliPackages, ...libraryPackages]));
+  writeFileSync(
+    `${out}/third-party-notices.txt`,
+    formatThirdPartyNotices("package", [...cliPackages, ...libraryPackages])
+  );
 }
 
 /** Compiles the CLI into a temporary directory and renames it when complete. It removes builds over a day old. */

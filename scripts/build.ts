@@ -7,7 +7,7 @@ import {copyFileSync, readdirSync, readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import {bundleSiteModules, formatThirdPartyNotices} from "./bundle.js";
 import {prepareFrameworkCache, runDataLoaders, watchDataTables} from "./framework.js";
-import {type RewriteStep, assertPatternMatches} from "./rewrite.js";
+import {assertPatternMatches, type RewriteStep} from "./rewrite.js";
 import {findStaleData, summarizeStaleData} from "./stale-data.js";
 
 const out = "dist";

@@ -13,7 +13,7 @@ import {
 } from "../src/data/tables.js";
 import {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {memoize} from "../src/lib/engine/memoize.js";
-import {type RewriteStep, replaceOrThrow, assertPatternMatches} from "./rewrite.js";
+import {assertPatternMatches, type RewriteStep, replaceOrThrow} from "./rewrite.js";
 
 /** These patterns match the parts of Framework's output that `bundleSiteModules()` relies on. */
 const steps = {

@@ -21,7 +21,8 @@ const programs: readonly (readonly [program: string, packageName: string])[] = [
 if (process.argv[2] === "browser") {
   if (!hasPreferredBrowser()) aptInstall("chromium-headless-shell");
   if (!findBrowserExecutable()) aptInstall("chromium");
-  if (!findBrowserExecutable()) reportFailure("The tests need a browser: install Chrome or Chromium, or set CHROME_PATH to one.");
+  if (!findBrowserExecutable())
+    reportFailure("The tests need a browser: install Chrome or Chromium, or set CHROME_PATH to one.");
 } else {
   const findMissingPrograms = () =>
     programs.filter(([program]) => spawnSync(program, ["--version"]).error !== undefined);

@@ -1,8 +1,8 @@
 // Fuzzes every link and file parser with mutated text. `npm run fuzz -- 100000 42` sets the input count and the seed.
 
 import fc from "fast-check";
-import {findReaderFault} from "../test/fuzz/reader-fault.js";
 import {mutated} from "../test/fuzz/mutated.js";
+import {findReaderFault} from "../test/fuzz/reader-fault.js";
 import {readers} from "../test/fuzz/readers.js";
 
 const [inputs = 100_000, seed = Date.now() % 1e9] = process.argv.slice(2).map(Number);

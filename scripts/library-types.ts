@@ -102,7 +102,8 @@ export function convertJsonSchemaToType(schema: JsonSchema, indent = ""): string
   if (schema.type === "object") return convertObjectSchema(schema, indent);
   if (typeof schema.type === "string" && Object.hasOwn(primitiveTypes, schema.type))
     return primitiveTypes[schema.type] ?? "";
-  if (typeof schema.type === "object") return schema.type.map((type) => convertJsonSchemaToType({...schema, type}, indent)).join(" | ");
+  if (typeof schema.type === "object")
+    return schema.type.map((type) => convertJsonSchemaToType({...schema, type}, indent)).join(" | ");
   throw new Error(`no type for ${JSON.stringify(schema)}`);
 }
 

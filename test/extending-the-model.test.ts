@@ -4,7 +4,7 @@ import {readFileSync, rmSync} from "node:fs";
 import {resolve} from "node:path";
 import {build, type Plugin} from "esbuild";
 import {describe, expect, test} from "vitest";
-import {NAMES_MODULE_PATH, generateNamesModule, listProviderDirectories} from "../scripts/names.js";
+import {generateNamesModule, listProviderDirectories, NAMES_MODULE_PATH} from "../scripts/names.js";
 import {listDataTemplates, readDataFile} from "../src/data/read-data.js";
 import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
 import type {PriceBookId} from "../src/lib/catalog/price-books.js";
@@ -72,7 +72,9 @@ const withNimbus: DataFileReader = (path) => {
 
 describe("extending the model", () => {
   test("one data folder adds a provider that can be planned, priced and configured", async () => {
-    const model = await modelWith(NAMES_MODULE_PATH, () => generateNamesModule(withNimbus, [...listProviderDirectories(), "nimbus"]));
+    const model = await modelWith(NAMES_MODULE_PATH, () =>
+      generateNamesModule(withNimbus, [...listProviderDirectories(), "nimbus"])
+    );
     const {catalog: unpriced, reference, operations} = await model.loadCatalog(withNimbus);
     const catalog = {...unpriced, prices: await model.loadPriceBook("onprem", withNimbus)};
     const tables = model.loadConfigTables(withNimbus, listDataTemplates, {catalog, reference});

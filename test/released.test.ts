@@ -74,7 +74,10 @@ describe("compatibility with released versions", () => {
       );
       for (const {input, readings = []} of [parseLink(link, catalog), parseStoredLink(link, catalog), ...files]) {
         expect(completeScenario(input, catalog).priceBook).toBe(provider);
-        expect(readings[0]).toMatchObject({input: {...file, priceBook: "onprem"}, buttonLabel: "Use on-premises prices"});
+        expect(readings[0]).toMatchObject({
+          input: {...file, priceBook: "onprem"},
+          buttonLabel: "Use on-premises prices"
+        });
       }
     }
   });

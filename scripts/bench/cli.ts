@@ -2,7 +2,7 @@
 
 import {execFileSync, spawnSync} from "node:child_process";
 import {sum} from "d3";
-import {measureMedianTimes, type BenchmarkResult} from "./measurement.js";
+import {type BenchmarkResult, measureMedianTimes} from "./measurement.js";
 
 const TYPICAL = {budget: 350, rounds: 9};
 const DEMANDING = {budget: 3_000, rounds: 1};

@@ -14,7 +14,10 @@ export interface BenchmarkResult {
 }
 
 /** Formats a benchmark result as one line, with its budget and its ratio to the other commit. */
-export function formatBenchmarkResult({name, value, unit, budget, other}: BenchmarkResult, otherCommit?: string): string {
+export function formatBenchmarkResult(
+  {name, value, unit, budget, other}: BenchmarkResult,
+  otherCommit?: string
+): string {
   const amount = (number: number) => `${formatNumber(Math.round(number))} ${unit}`;
   const verdict = budget === undefined ? "" : `${value <= budget ? "within" : "OVER"} ${amount(budget)}`;
   const ratio = other === undefined ? "" : ` (${(value / other).toFixed(2)}× ${otherCommit})`;
@@ -25,7 +28,10 @@ export function formatBenchmarkResult({name, value, unit, budget, other}: Benchm
  * Returns the median time of the current checkout's run and, if there is one, of the other commit's run. The runs
  * alternate, so that machine noise affects both equally.
  */
-export function measureMedianTimes(runs: readonly (() => number)[], rounds: number): Pick<BenchmarkResult, "value" | "other"> {
+export function measureMedianTimes(
+  runs: readonly (() => number)[],
+  rounds: number
+): Pick<BenchmarkResult, "value" | "other"> {
   const times = Array.from({length: rounds}, () => runs.map((run) => run()));
   const [value = Number.NaN, other] = runs.map((_, index) => median(times, (round) => round[index]));
   return {value, ...(other !== undefined && {other})};

@@ -6,7 +6,7 @@ import type * as tables from "../../src/data/embedded-tables.js";
 import type {plan} from "../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
 import type {risk} from "../../src/library.js";
-import {measureMedianTimes, type BenchmarkResult} from "./measurement.js";
+import {type BenchmarkResult, measureMedianTimes} from "./measurement.js";
 
 /** A slider drag computes this many batches of plans within seconds, so the median reflects JIT-optimized code. */
 const PLAN_ROUNDS = 90;

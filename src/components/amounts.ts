@@ -10,12 +10,18 @@ import {getAmountBounds, validateFieldValue} from "../lib/scenario/parse.js";
 import {formatExact, roundToThreeDigits} from "../lib/text/format.js";
 import {parseLocalizedNumber} from "../lib/text/numbers.js";
 import {getErrorMessage} from "../lib/text/parse.js";
-import {createFilePickerButton, formatDownloadFileName, readUploadedBytes, downloadFile, TABLE_FILE_TYPES} from "./files.js";
-import {setUrlParameter} from "./kept.js";
+import {
+  createFilePickerButton,
+  downloadFile,
+  formatDownloadFileName,
+  readUploadedBytes,
+  TABLE_FILE_TYPES
+} from "./files.js";
 import {loadListImportTables} from "./lists.js";
 import {fetchPriceBook} from "./prices.js";
 import {changeScenario} from "./scenario.js";
 import {deleteSavedPriceBook, savePriceBook} from "./storage.js";
+import {setUrlParameter} from "./url-parameters.js";
 
 interface AmountOptions {
   readonly unit: string;
@@ -77,7 +83,10 @@ interface UncertainParameter {
  * Creates a text box that overrides a parameter's uncertainty range in the URL. It accepts "low~likely~high" or a
  * single number, and emptying it removes the override.
  */
-export function createUncertaintyRangeInput({parameter, label, from, to}: UncertainParameter, onChange: () => void): HTMLElement {
+export function createUncertaintyRangeInput(
+  {parameter, label, from, to}: UncertainParameter,
+  onChange: () => void
+): HTMLElement {
   const name = `u.${parameter}`;
   const override = new URLSearchParams(location.search).get(name) ?? "";
   const box = html<HTMLInputElement>`<input type="text" size="16" aria-label=${label} placeholder=${`${roundToThreeDigits(from)}~${roundToThreeDigits(to)}`} value=${override}>`;
@@ -100,7 +109,11 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
 
   const downloadBook = async () => {
     const {formatPriceBook} = await import("../lib/cost/custom-price-book.js");
-    downloadFile(formatDownloadFileName("prices", {name: book.own || book.id, clusters: 0}, "csv"), formatPriceBook(book), "text/csv");
+    downloadFile(
+      formatDownloadFileName("prices", {name: book.own || book.id, clusters: 0}, "csv"),
+      formatPriceBook(book),
+      "text/csv"
+    );
   };
   const removeBook = () => {
     deleteSavedPriceBook(ownBook ?? "");
@@ -170,4 +183,5 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
 }
 
 /** Formats the name of a price book entry as its item followed by its location, if it has one. */
-export const formatPriceEntryName = ({what, where}: PriceTableEntry): string => [what, where].filter(Boolean).join(", ");
+export const formatPriceEntryName = ({what, where}: PriceTableEntry): string =>
+  [what, where].filter(Boolean).join(", ");

@@ -20,12 +20,12 @@ import {GLOBAL_REGION} from "../lib/scenario/parse.js";
 import {type Currency, formatCurrencyAmount} from "../lib/text/currency.js";
 import {formatNumber} from "../lib/text/format.js";
 import {renderDelta, renderMoneyDelta} from "./delta.js";
-import {createButton, type ElementChild, deferred, el, type LiveSection, createSegmentedControl} from "./dom.js";
-import {requestForecastForExport} from "./draws.js";
-import {formatDownloadFileName, downloadFile} from "./files.js";
+import {createButton, createSegmentedControl, deferred, type ElementChild, el, type LiveSection} from "./dom.js";
+import {downloadFile, formatDownloadFileName} from "./files.js";
 import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "./live-plan.js";
 import {patchChildren} from "./patch.js";
-import {renderExplainableNumber, makeFocusableWhenScrollable} from "./table.js";
+import {makeFocusableWhenScrollable, renderExplainableNumber} from "./table.js";
+import {requestForecastForExport} from "./worker-queries.js";
 
 /** The current and baseline plans that the BOM table compares, with their forecasts once those are available. */
 export interface BomTableState {
@@ -43,12 +43,18 @@ export function mayOrderExtraHardware({plan}: LivePlan): boolean {
 }
 
 /** Returns the current BOM and the baseline's BOM, each including any extra hardware in its first order. */
-export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineForecast}: BomTableState): {bom: Bom; before: Bom} {
+export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineForecast}: BomTableState): {
+  bom: Bom;
+  before: Bom;
+} {
   const getAddedPurchase = (plan: LivePlan, from?: BackgroundResult<OverviewForecast>) =>
     mayOrderExtraHardware(plan) ? from?.value.addedPurchase : undefined;
   const bom = buildLivePlanBom(live, live.currency, getAddedPurchase(live, forecast));
   const isBaseline = baseline.input === live.input;
-  return {bom, before: isBaseline ? bom : buildLivePlanBom(baseline, live.currency, getAddedPurchase(baseline, baselineForecast))};
+  return {
+    bom,
+    before: isBaseline ? bom : buildLivePlanBom(baseline, live.currency, getAddedPurchase(baseline, baselineForecast))
+  };
 }
 
 /** Creates a button that downloads the BOM as a CSV file. */
@@ -59,7 +65,11 @@ export function createBomExportButton(live: LivePlan, text = "Export BOM (CSV)",
 /** Downloads the BOM that is required today. It waits for the forecast if the first order may have more hardware. */
 export async function downloadBomCsv(live: LivePlan): Promise<void> {
   const added = mayOrderExtraHardware(live) ? (await requestForecastForExport(live.input)).addedPurchase : undefined;
-  downloadFile(formatDownloadFileName("bom", live.plan.scenario, "csv"), bomCsv(buildLivePlanBom(live, live.currency, added)), "text/csv");
+  downloadFile(
+    formatDownloadFileName("bom", live.plan.scenario, "csv"),
+    bomCsv(buildLivePlanBom(live, live.currency, added)),
+    "text/csv"
+  );
 }
 
 /** Maps each way of grouping the BOM to its button label. */
@@ -144,7 +154,12 @@ export function renderBomTable(view: BomTableState, by: Grouping): HTMLElement {
   const awaitsForecast = "forecast" in view && mayOrderExtraHardware(live);
 
   /** Renders a row's figures. `condition` selects the BOM lines that explain them, or is `undefined` if none do. */
-  const renderFigures = (values: BomTotals, baseline: BomTotals, condition: string | undefined, targets: ElementChild) => {
+  const renderFigures = (
+    values: BomTotals,
+    baseline: BomTotals,
+    condition: string | undefined,
+    targets: ElementChild
+  ) => {
     const cell = (column: NumberColumn, currency?: Currency) => {
       const isTotalUpfront = column.key === "upfront" && condition === "";
       const path = condition === undefined || (isTotalUpfront && hasAddedPurchase) ? "" : column.path(condition);
@@ -195,7 +210,9 @@ export function renderBomTable(view: BomTableState, by: Grouping): HTMLElement {
     el("tbody", "", rows, removedRows),
     el("tfoot", "", totalRow, reserve && deferred(reserve, isForecastCurrent))
   );
-  return makeFocusableWhenScrollable(el("div", {class: `table bom by-${by}`, role: "region", "aria-label": "Bill of materials"}, table));
+  return makeFocusableWhenScrollable(
+    el("div", {class: `table bom by-${by}`, role: "region", "aria-label": "Bill of materials"}, table)
+  );
 }
 
 function renderNumberCell(

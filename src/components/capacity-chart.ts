@@ -34,7 +34,10 @@ const parseUtcDate = (date: string) => new Date(`${date}T00:00:00Z`);
 /**
  * Charts the forecast cluster count against capacity. The baseline's forecast appears as a dashed line if it differs.
  */
-export function renderCapacityChart(forecast: CapacityForecast, baseline?: Pick<OverviewForecast, "months">): HTMLElement {
+export function renderCapacityChart(
+  forecast: CapacityForecast,
+  baseline?: Pick<OverviewForecast, "months">
+): HTMLElement {
   const {enough, months, shortages} = forecast;
   const first = months[0];
   const last = months.at(-1);

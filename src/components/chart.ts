@@ -16,7 +16,11 @@ const MIN_WIDTH_PX = 320;
  * @param title states what the chart shows and in which unit, and is also its accessible name
  * @param description summarizes the data in a sentence or two for screen readers
  */
-export function renderChart(title: string, options: (width: number) => Plot.PlotOptions, description = ""): HTMLElement {
+export function renderChart(
+  title: string,
+  options: (width: number) => Plot.PlotOptions,
+  description = ""
+): HTMLElement {
   const container = html`<div></div>`;
   const downloadSvg = async () => {
     const {serializeChartAsSvg: svgFile} = await import("./svg-file.js");

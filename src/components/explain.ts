@@ -11,7 +11,7 @@ import {extractPageParameters, formatLink, withPageParameters} from "../lib/scen
 import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/text/currency.js";
 import {formatExact, formatQuantity, upperFirst} from "../lib/text/format.js";
 import {getErrorMessage} from "../lib/text/parse.js";
-import {formatDownloadFileName, downloadFile} from "./files.js";
+import {downloadFile, formatDownloadFileName} from "./files.js";
 
 /** Holds the page's plans by name, each with the function that explains its numbers. The main plan's name is "". */
 const registeredPlans = new Map<string, {plan: Plan; catalog: Catalog; explain: typeof explain}>();

@@ -14,7 +14,8 @@ export function downloadFile(name: string, content: BlobPart, type = ""): void {
 }
 
 /** Creates a Download menu that contains the given download buttons. */
-export const createDownloadMenu = (...files: readonly HTMLElement[]): HTMLElement => createDropdownMenu("Download", ...files);
+export const createDownloadMenu = (...files: readonly HTMLElement[]): HTMLElement =>
+  createDropdownMenu("Download", ...files);
 
 /** Creates a button that opens a list of commands. Escape or a click elsewhere closes it. */
 export function createDropdownMenu(title: string, ...commands: readonly HTMLElement[]): HTMLDetailsElement {
@@ -33,7 +34,12 @@ export function createDropdownMenu(title: string, ...commands: readonly HTMLElem
 }
 
 /** Creates a button that opens a file picker. Choosing the same file again also calls `onChoose`. */
-export function createFilePickerButton(text: string, name: string, onChoose: (file: File) => void, accept = ""): HTMLElement {
+export function createFilePickerButton(
+  text: string,
+  name: string,
+  onChoose: (file: File) => void,
+  accept = ""
+): HTMLElement {
   const input = html<HTMLInputElement>`<input type="file" accept=${accept || false} hidden aria-label=${name}>`;
   input.addEventListener("change", () => {
     const [file] = input.files ?? [];

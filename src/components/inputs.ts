@@ -41,7 +41,12 @@ export function createFieldInput(key: FieldKey, apply: ApplyChanges): FieldInput
 }
 
 /** Lays out a control with its label and its description. */
-export function renderLabeledField(label: string, help: string, control: HTMLElement, ...below: ElementChild[]): HTMLElement {
+export function renderLabeledField(
+  label: string,
+  help: string,
+  control: HTMLElement,
+  ...below: ElementChild[]
+): HTMLElement {
   control.id = getFieldElementId({label});
   control.setAttribute("aria-describedby", `${control.id}-help`);
   const description = el("small", {class: "help", id: `${control.id}-help`}, help);

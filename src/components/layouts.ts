@@ -7,7 +7,7 @@ import type {OverviewDetails} from "../lib/queries/overview.js";
 import {convertDollarAmountsInText, formatMoney} from "../lib/text/currency.js";
 import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
 import {renderMoneyDelta} from "./delta.js";
-import {type ElementChild, deferred, el} from "./dom.js";
+import {deferred, type ElementChild, el} from "./dom.js";
 import type {BackgroundResult} from "./live-plan.js";
 import {renderMeter} from "./meter.js";
 import {createScenarioChangeButton} from "./scenario.js";
@@ -74,7 +74,9 @@ export function renderLayoutComparison({value: layouts, currency}: BackgroundRes
         legendEntry("Clusters down", failureColors.down),
         legendEntry("Running but unmanaged", failureColors.unmanaged)
       ),
-      makeFocusableWhenScrollable(el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)),
+      makeFocusableWhenScrollable(
+        el("div", {class: "table layouts", role: "region", "aria-label": "Layout comparison"}, table)
+      ),
       el("p", "footnote", `${caption} Blast radius is for today's fleet. ${faults}`)
     )
   );
@@ -84,10 +86,17 @@ export function renderLayoutComparison({value: layouts, currency}: BackgroundRes
  * Creates a button that adds a canary management cluster and shows its price. Returns "" if the plan already has a
  * canary or the user chose an upgrade strategy.
  */
-export function createAddCanaryButton({value: {canary}, currency}: BackgroundResult<OverviewDetails>): HTMLElement | string {
+export function createAddCanaryButton({
+  value: {canary},
+  currency
+}: BackgroundResult<OverviewDetails>): HTMLElement | string {
   if (!canary) return "";
   return deferred(
-    createScenarioChangeButton(convertDollarAmountsInText(canary.text, currency), canary.input, "Added a canary management cluster.")
+    createScenarioChangeButton(
+      convertDollarAmountsInText(canary.text, currency),
+      canary.input,
+      "Added a canary management cluster."
+    )
   );
 }
 
@@ -117,5 +126,7 @@ function renderIcon({regions}: LayoutColumn): HTMLElement {
 function renderSelection({isCurrent, name, changes}: LayoutColumn, isOtherSizing: boolean): HTMLElement {
   if (isCurrent) return el("span", "tag", "This plan");
   const text = isOtherSizing ? "Show design" : "Use layout";
-  return Object.assign(createScenarioChangeButton(text, changes, `Switched to: ${name}.`), {ariaLabel: `${text}: ${name}`});
+  return Object.assign(createScenarioChangeButton(text, changes, `Switched to: ${name}.`), {
+    ariaLabel: `${text}: ${name}`
+  });
 }

@@ -5,7 +5,7 @@ import {html} from "htl";
 import {formatLimitSubject} from "../lib/catalog/vocabulary.js";
 import type {PlanLimit} from "../lib/sizing/base/limits.js";
 import {formatList, formatPercent} from "../lib/text/format.js";
-import {renderChart, createWrappingYAxis, computeBarChartLayout} from "./chart.js";
+import {computeBarChartLayout, createWrappingYAxis, renderChart} from "./chart.js";
 
 /** Formats a limit's label, followed by the component that it applies to if there is one. */
 export const formatLimitChartLabel = ({label, of}: Pick<PlanLimit, "label" | "of">): string =>

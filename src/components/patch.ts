@@ -27,7 +27,10 @@ export function patchChildren(parent: Element, next: readonly Node[]): void {
  */
 function canReuse(current: Node, next: Node): boolean {
   if (current.nodeName !== next.nodeName) return false;
-  return current.nodeName !== "BUTTON" || getControlIdentity(current as HTMLElement) === getControlIdentity(next as HTMLElement);
+  return (
+    current.nodeName !== "BUTTON" ||
+    getControlIdentity(current as HTMLElement) === getControlIdentity(next as HTMLElement)
+  );
 }
 
 /** Returns the name that identifies a control across renders. */

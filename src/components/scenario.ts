@@ -9,15 +9,15 @@ import {openingScenario} from "../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../lib/scenario/scenario.js";
 import {renderAssumptionList} from "./assumptions.js";
 import {createButton, el, markBackgroundResultsStale} from "./dom.js";
-import {onBeforeUrlChange} from "./kept.js";
-import {formatShareUrl, readScenarioFromUrl, writeScenarioToUrl} from "./scenario/address.js";
 import {createInputBar} from "./scenario/bar.js";
 import {createBaselineStrip} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu, createShareButton} from "./scenario/file-menu.js";
 import {type Changes, ScenarioStore} from "./scenario/store.js";
+import {formatShareUrl, readScenarioFromUrl, writeScenarioToUrl} from "./scenario/url.js";
 import {writeBrowserStorage} from "./storage.js";
 import {getTodayIsoDate} from "./today.js";
+import {onBeforeUrlChange} from "./url-parameters.js";
 
 export type {Changes};
 
@@ -37,7 +37,10 @@ const pageReady = new Promise<Page>((resolve) => {
  *
  * @param fallback the scenario to use if the URL has no query
  */
-export function createScenarioInput(catalog: Catalog, fallback = openingScenario): HTMLElement & {value: ScenarioInput} {
+export function createScenarioInput(
+  catalog: Catalog,
+  fallback = openingScenario
+): HTMLElement & {value: ScenarioInput} {
   const opened = readScenarioFromUrl(catalog, fallback);
   const store = new ScenarioStore(catalog, opened.input, opened.baseline);
   const drawer = createSettingsDrawer(store);

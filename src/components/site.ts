@@ -35,7 +35,7 @@ addEventListener("keydown", (event) => {
  */
 async function goToHash(): Promise<void> {
   const [section = "", id = section] = decodeURIComponent(location.hash.slice(1)).split(":");
-  const {findFallbackSection: standInFor} = await import("./moved.js");
+  const {findFallbackSection: standInFor} = await import("./redirects.js");
   const target = document.getElementById(id) ?? document.getElementById(standInFor(section) || section);
   if (target) target.hidden = false;
   for (let ancestor: Element | null = target; ancestor; ancestor = ancestor.parentElement)
@@ -45,7 +45,7 @@ async function goToHash(): Promise<void> {
 
 addEventListener("hashchange", goToHash);
 if (location.hash) {
-  import("./moved.js").then(({redirectIfSectionMoved: followSection}) => followSection());
+  import("./redirects.js").then(({redirectIfSectionMoved: followSection}) => followSection());
   const observer = new MutationObserver(goToHash); // Cells render after the page has loaded.
   observer.observe(document.body, {childList: true, subtree: true});
   const stop = () => observer.disconnect();

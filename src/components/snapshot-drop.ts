@@ -15,7 +15,7 @@ export function createSnapshotDropArea(catalog: Catalog): HTMLElement {
     removeEventListener("drop", onDrop); // The snapshot input handles later drops.
 
     const tables = FileAttachment("../data/verify.json").json();
-    const {createSnapshotInput: ownCluster} = await import("./own-cluster.js");
+    const {createSnapshotInput: ownCluster} = await import("./snapshot-input.js");
     const box = ownCluster(await tables, catalog);
     root.append(box);
     box.read(files);

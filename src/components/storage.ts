@@ -26,7 +26,11 @@ export function readBrowserStorage(key: string, storage: StorageKind = "localSto
 /**
  * Writes text to local or session storage, or removes the key if `text` is `undefined`. Returns whether it succeeded.
  */
-export function writeBrowserStorage(key: string, text: string | undefined, storage: StorageKind = "localStorage"): boolean {
+export function writeBrowserStorage(
+  key: string,
+  text: string | undefined,
+  storage: StorageKind = "localStorage"
+): boolean {
   try {
     if (text === undefined) window[storage].removeItem(`headroom.${key}`);
     else window[storage].setItem(`headroom.${key}`, text);

@@ -3,7 +3,7 @@
 import {readFileSync} from "node:fs";
 import {csvParse} from "d3-dsv";
 import {parse} from "yaml";
-import {resolveMovedSection} from "../components/moved.js";
+import {resolveMovedSection} from "../components/redirects.js";
 import {sitePages} from "../components/site-pages.js";
 import type {CatalogBundle} from "../lib/catalog/load.js";
 import {demandFigures} from "../lib/catalog/vocabulary.js";

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {extractDocumentedExports, convertJsonSchemaToType} from "../../scripts/library-types.js";
+import {convertJsonSchemaToType, extractDocumentedExports} from "../../scripts/library-types.js";
 
 describe("library type declarations", () => {
   test("convert a JSON Schema to a TypeScript type", () => {

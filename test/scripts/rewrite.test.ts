@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {replaceOrThrow, assertPatternMatches} from "../../scripts/rewrite.js";
+import {assertPatternMatches, replaceOrThrow} from "../../scripts/rewrite.js";
 
 const step = {purpose: "mask the numbers", pattern: /\d+/g};
 

@@ -1,7 +1,7 @@
 import {existsSync, readdirSync, readFileSync, statSync} from "node:fs";
 import {dirname, join} from "node:path";
 import {describe, expect, inject, test} from "vitest";
-import {movedPages, resolveMovedSection, resolveMovedPage} from "../../src/components/moved.js";
+import {movedPages, resolveMovedPage, resolveMovedSection} from "../../src/components/redirects.js";
 import {paths} from "./browser.js";
 
 const distFolder = inject("dist");
@@ -45,7 +45,9 @@ describe("the built site", () => {
     const sections = readFileSync("test/released/anchors.txt", "utf8").trim().split("\n");
     const missing = sections.filter((section) => {
       const [page = "", id] = section.split("#");
-      const [name, now] = (page in movedPages ? resolveMovedPage(page, `#${id}`) : resolveMovedSection(section)).split("#");
+      const [name, now] = (page in movedPages ? resolveMovedPage(page, `#${id}`) : resolveMovedSection(section)).split(
+        "#"
+      );
       const pageFile = name ? `src/pages/${name}.md` : "src/index.md";
       const source = readFileSync(componentOfSection[`${name}#${now}`] ?? pageFile, "utf8");
       return !source.includes(`id="${now}"`) && !source.includes(`id: "${now}"`);

@@ -84,9 +84,7 @@ describe("the Overview", () => {
   test("shows a region's blast radius when the region is clicked", async () => {
     const {page} = await visit("?clusters=900&regions=us,eu,apac&layout=multi");
     await page.locator(".region .fleet").first().click();
-    expect(await textOf(page, ".blast-radius")).toMatch(
-      /^If us fails: 300 clusters down, 600 running but unmanaged/
-    );
+    expect(await textOf(page, ".blast-radius")).toMatch(/^If us fails: 300 clusters down, 600 running but unmanaged/);
     expect(await page.locator(".region .tag").allTextContents()).toEqual(["Down", "Unmanaged", "Unmanaged"]);
 
     await page.getByRole("button", {name: "eu: show blast radius"}).press("Enter");

@@ -3,7 +3,7 @@ import {join} from "node:path";
 import {gzipSync} from "node:zlib";
 import {sum} from "d3";
 import {describe, expect, inject, test} from "vitest";
-import {movedPages} from "../../src/components/moved.js";
+import {movedPages} from "../../src/components/redirects.js";
 import {sitePages} from "../../src/components/site-pages.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
 import {desktopViewport, explainsNumber, phoneViewport, readHeadline, resize, type Visit, visit} from "./browser.js";

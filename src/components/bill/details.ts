@@ -9,7 +9,7 @@ import type {Plan} from "../../lib/plan/plan.js";
 import {groupIdenticalBillLines} from "../../lib/plan/roll-up.js";
 import {pickColumns} from "../../lib/text/columns.js";
 import {formatList, formatRoundedNumber} from "../../lib/text/format.js";
-import {renderChart, createWrappingYAxis, computeBarChartLayout} from "../chart.js";
+import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
 import {deferred, el} from "../dom.js";
 import {buildTableRow, renderExplainableNumber, renderExplainableRange, renderTable} from "../table.js";
 
@@ -85,7 +85,9 @@ export function minimumRequirementsTable(plan: Plan): HTMLElement {
     [columns.memory_gib_total?.title ?? ""]: renderExplainableRange(plan.totals.memoryGiB, "totals.memoryGiB")
   };
   return deferred(
-    renderTable("Today's requirements per component, before they are rounded up to the VM sizes in the BOM", rows, {total})
+    renderTable("Today's requirements per component, before they are rounded up to the VM sizes in the BOM", rows, {
+      total
+    })
   );
 }
 

@@ -7,16 +7,20 @@ import type {Plan} from "../../lib/plan/plan.js";
 import type {PercentileRange} from "../../lib/risk/summary.js";
 import {downloadBomCsv} from "../bom-table.js";
 import {createButton} from "../dom.js";
-import {requestP90Budget, requestForecastForExport} from "../draws.js";
 import {createPlanDownloadButton} from "../explain.js";
-import {formatDownloadFileName, createDropdownMenu, downloadFile} from "../files.js";
+import {createDropdownMenu, downloadFile, formatDownloadFileName} from "../files.js";
 import {buildLivePlanBom, type LivePlan} from "../live-plan.js";
 import {loadOrderTexts} from "../order-texts.js";
 import {getTodayIsoDate} from "../today.js";
-import {planReservedHardware, type DisplayedBom} from "./selection.js";
+import {requestForecastForExport, requestP90Budget} from "../worker-queries.js";
+import {type DisplayedBom, planReservedHardware} from "./selection.js";
 
 export function bomExportButton({scope, today: live}: DisplayedBom): HTMLElement {
-  return createButton("Export BOM (CSV)", () => (scope === "reserve" ? exportReservedBom(live) : downloadBomCsv(live)), "primary");
+  return createButton(
+    "Export BOM (CSV)",
+    () => (scope === "reserve" ? exportReservedBom(live) : downloadBomCsv(live)),
+    "primary"
+  );
 }
 
 /** Downloads the "Reserve now" BOM as CSV. It requests a new forecast, because the one on screen may be outdated. */
@@ -27,32 +31,53 @@ async function exportReservedBom(live: LivePlan): Promise<void> {
   const reserved = planReservedHardware({...live, value: forecast});
   const bom = buildLivePlanBom(reserved, live.currency, reserved.value.addedPurchase);
   const scope = `Reserve now (covers growth to ${forecast.reserve.until})`;
-  downloadFile(formatDownloadFileName("bom-reserve-now", live.plan.scenario, "csv"), bomCsv({...bom, scope}), "text/csv");
+  downloadFile(
+    formatDownloadFileName("bom-reserve-now", live.plan.scenario, "csv"),
+    bomCsv({...bom, scope}),
+    "text/csv"
+  );
 }
 
 export function bomDownloadMenu(): HTMLElement {
   return createDropdownMenu(
     "Other downloads",
-    createPlanDownloadButton("Order list (Excel): items, prices and order dates", "order", "xlsx", async (plan, catalog, link) => {
-      const {buildOrderWorkbook} = await import("../../lib/export/workbooks.js");
-      return buildOrderWorkbook(
-        link,
-        buildDetailedBomColumns(plan),
+    createPlanDownloadButton(
+      "Order list (Excel): items, prices and order dates",
+      "order",
+      "xlsx",
+      async (plan, catalog, link) => {
+        const {buildOrderWorkbook} = await import("../../lib/export/workbooks.js");
+        return buildOrderWorkbook(
+          link,
+          buildDetailedBomColumns(plan),
+          ...(await loadOrderListArguments(plan, catalog, await requestP90Budget(plan.scenario)))
+        );
+      }
+    ),
+    createPlanDownloadButton("Order list (CSV): the same list as one table", "order", "csv", async (plan, catalog) => {
+      const {formatOrderListCsv} = await import("../../lib/export/order.js");
+      return formatOrderListCsv(
         ...(await loadOrderListArguments(plan, catalog, await requestP90Budget(plan.scenario)))
       );
     }),
-    createPlanDownloadButton("Order list (CSV): the same list as one table", "order", "csv", async (plan, catalog) => {
-      const {formatOrderListCsv} = await import("../../lib/export/order.js");
-      return formatOrderListCsv(...(await loadOrderListArguments(plan, catalog, await requestP90Budget(plan.scenario))));
-    }),
-    createPlanDownloadButton("Request for quote (Excel): for vendors, without prices", "quote", "xlsx", async (plan, catalog) => {
-      const {buildQuoteRequestWorkbook} = await import("../../lib/export/workbooks.js");
-      return buildQuoteRequestWorkbook(...(await loadOrderListArguments(plan, catalog)));
-    }),
-    createPlanDownloadButton("Detailed BOM (CSV): all columns, with ranges and sources", "bill", "csv", async (plan, catalog, link) => {
-      const {formatDetailedBomCsv} = await import("../../lib/export/plan.js");
-      return formatDetailedBomCsv(plan, catalog, link, await simulateCost(plan, catalog));
-    }),
+    createPlanDownloadButton(
+      "Request for quote (Excel): for vendors, without prices",
+      "quote",
+      "xlsx",
+      async (plan, catalog) => {
+        const {buildQuoteRequestWorkbook} = await import("../../lib/export/workbooks.js");
+        return buildQuoteRequestWorkbook(...(await loadOrderListArguments(plan, catalog)));
+      }
+    ),
+    createPlanDownloadButton(
+      "Detailed BOM (CSV): all columns, with ranges and sources",
+      "bill",
+      "csv",
+      async (plan, catalog, link) => {
+        const {formatDetailedBomCsv} = await import("../../lib/export/plan.js");
+        return formatDetailedBomCsv(plan, catalog, link, await simulateCost(plan, catalog));
+      }
+    ),
     createPlanDownloadButton("Plan (JSON): all results, for scripts", "plan", "json", async (plan, catalog) => {
       const {formatPlanJson} = await import("../../lib/export/plan.js");
       return formatPlanJson(plan, catalog, await simulateCost(plan, catalog), getTodayIsoDate());

@@ -4,8 +4,8 @@ import {explainWithBom} from "../../lib/bom/explain.js";
 import {checkExistingHostFit, describeExistingHostFit} from "../../lib/cost/existing-hosts.js";
 import {describeDefaultedPriceRegions} from "../../lib/cost/notices.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {renderBomFootnote, renderBomTable, bomGroupingLabels} from "../bom-table.js";
-import {el, createSegmentedControl} from "../dom.js";
+import {bomGroupingLabels, renderBomFootnote, renderBomTable} from "../bom-table.js";
+import {createSegmentedControl, el} from "../dom.js";
 import {registerPagePlan} from "../explain.js";
 import {dimReservedBomWhileStale} from "./headline.js";
 import {type DisplayedBom, updateBomSelection} from "./selection.js";
@@ -19,7 +19,9 @@ export function bomScopeControl({scope, reserveLabel}: DisplayedBom): HTMLElemen
 }
 
 export function bomGroupingControl({grouping}: DisplayedBom): HTMLElement {
-  return createSegmentedControl("Group the BOM", bomGroupingLabels, grouping, (next) => updateBomSelection({grouping: next}));
+  return createSegmentedControl("Group the BOM", bomGroupingLabels, grouping, (next) =>
+    updateBomSelection({grouping: next})
+  );
 }
 
 export function bomTableWithFootnote(shown: DisplayedBom): HTMLElement {

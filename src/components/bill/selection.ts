@@ -81,19 +81,21 @@ export function resolveDisplayedBom(view: BomTableState, {scope, grouping}: BomS
  * Plans the future fleet that the first hardware order is sized for. Any ordered servers that this fleet does not use
  * are listed as an added purchase, so that "Required today" and "Reserve now" show the same upfront cost.
  */
-export const planReservedHardware = memoize((forecast: BackgroundResult<OverviewForecast>): BackgroundResult<OverviewForecast> => {
-  const {reservedFor, money} = forecast.value;
-  if (!reservedFor) return forecast;
+export const planReservedHardware = memoize(
+  (forecast: BackgroundResult<OverviewForecast>): BackgroundResult<OverviewForecast> => {
+    const {reservedFor, money} = forecast.value;
+    if (!reservedFor) return forecast;
 
-  const catalog = withFixedServerModel(reservedFor.server, forecast.catalog);
-  const reserved = plan(reservedFor.scenario, catalog);
-  const unusedUsd = Math.round((money?.atStart ?? 0) - (reserved.cost?.upfront.plan ?? 0));
-  const addedPurchase = unusedUsd > 0 ? {name: "Other servers in the first order", usd: unusedUsd} : undefined;
-  return {
-    input: reservedFor.scenario,
-    plan: reserved,
-    catalog,
-    currency: forecast.currency,
-    value: {...forecast.value, addedPurchase, reserve: undefined}
-  };
-});
+    const catalog = withFixedServerModel(reservedFor.server, forecast.catalog);
+    const reserved = plan(reservedFor.scenario, catalog);
+    const unusedUsd = Math.round((money?.atStart ?? 0) - (reserved.cost?.upfront.plan ?? 0));
+    const addedPurchase = unusedUsd > 0 ? {name: "Other servers in the first order", usd: unusedUsd} : undefined;
+    return {
+      input: reservedFor.scenario,
+      plan: reserved,
+      catalog,
+      currency: forecast.currency,
+      value: {...forecast.value, addedPurchase, reserve: undefined}
+    };
+  }
+);

@@ -11,7 +11,9 @@ export async function serverOrderTable({plan, catalog, currency}: LivePlan): Pro
   if (!regionCount) return el("div", "");
 
   const {buildOrderListRows} = await import("../../lib/export/order.js");
-  const orderItems = buildOrderListRows(...(await loadOrderListArguments(plan, catalog))).filter(({list}) => list === "order");
+  const orderItems = buildOrderListRows(...(await loadOrderListArguments(plan, catalog))).filter(
+    ({list}) => list === "order"
+  );
   const rows = orderItems.map(({item, specification, place, quantity, upfront}) => ({
     Item: item,
     Specification: specification,

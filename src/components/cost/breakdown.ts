@@ -13,12 +13,12 @@ import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/c
 import {escapePathSegment, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {mayOrderExtraHardware} from "../bom-table.js";
 import {renderMoneyDelta} from "../delta.js";
-import {type ElementChild, deferred, el, createSegmentedControl} from "../dom.js";
+import {createSegmentedControl, deferred, type ElementChild, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderMeter} from "../meter.js";
 import {renderExplainableNumber} from "../table.js";
 import {type AmountTableRow, amountTable} from "./amount-table.js";
-import {type CostPageData, buildCostPageBoms} from "./view.js";
+import {buildCostPageBoms, type CostPageData} from "./view.js";
 
 const groupingNames = {region: "Region", cluster: "Management cluster", kind: "Cost type"} as const;
 type Grouping = keyof typeof groupingNames;
@@ -81,7 +81,11 @@ function bomBreakdown(view: CostPageData, by: "tier" | "region"): HTMLElement {
   const isShown = {upfront: total.upfront > 0, monthly: true, amortized: total.amortized !== total.monthly};
   const keys = costKeys.filter((key) => isShown[key]);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
-  const cells = (values: BomTotals, baseline: BomTotals | undefined, getPath: (key: CostKey) => string): ElementChild[] =>
+  const cells = (
+    values: BomTotals,
+    baseline: BomTotals | undefined,
+    getPath: (key: CostKey) => string
+  ): ElementChild[] =>
     keys.map((key) => {
       const path = getPath(key);
       const text = path ? renderExplainableNumber(values[key], path, formatAmount) : formatAmount(values[key]);

@@ -10,7 +10,7 @@ import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
-import {type AmountTableRow, formatAmountOrDash, amountTable} from "./amount-table.js";
+import {type AmountTableRow, amountTable, formatAmountOrDash} from "./amount-table.js";
 import {tableCsvExportButton} from "./export-button.js";
 import type {CommitmentCostForecast} from "./forecasts.js";
 
@@ -36,7 +36,11 @@ export function commitmentComparisonSection(result: BackgroundResult<readonly Co
 
   const rows = lines.map(({commitment, name, amounts, savings}): AmountTableRow => {
     const isSelected = commitment === plan.scenario.commitment;
-    const select = createScenarioChangeButton("Select", {commitment}, `Purchase option: ${commitmentLabels[commitment]}.`);
+    const select = createScenarioChangeButton(
+      "Select",
+      {commitment},
+      `Purchase option: ${commitmentLabels[commitment]}.`
+    );
     select.ariaLabel = `Select: ${name}`;
     return {
       label: name,

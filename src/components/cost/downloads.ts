@@ -1,10 +1,10 @@
 // Renders the Cost page's Download menu. The columns of these files are a released interface, so they stay in USD.
 
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {requestP90Budget} from "../draws.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
 import {getTodayIsoDate} from "../today.js";
+import {requestP90Budget} from "../worker-queries.js";
 
 export function costDownloadMenu(input: ScenarioInput): HTMLElement {
   return createDownloadMenu(

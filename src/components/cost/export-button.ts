@@ -2,7 +2,7 @@
 
 import {type CsvCell, formatCsv} from "../../lib/text/format.js";
 import {createButton} from "../dom.js";
-import {formatDownloadFileName, downloadFile} from "../files.js";
+import {downloadFile, formatDownloadFileName} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
 
 /** Creates a button that downloads a table as CSV. Each row lists its cells in the order of `headings`. */

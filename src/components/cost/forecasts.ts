@@ -8,10 +8,10 @@ import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/scenario/scenario.js";
 import {comparePriceBooks, moveToPriceBook} from "../../lib/whatif/alternatives.js";
 import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
-import {queryWorker, createWorkerQueue} from "../draws.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "../prices.js";
 import {isCurrentScenario} from "../scenario.js";
 import {getTodayIsoDate} from "../today.js";
+import {createWorkerQueue, queryWorker} from "../worker-queries.js";
 import type {WorkerQueue} from "../worker-queue.js";
 
 // The comparisons require one forecast per row, so the current plan has a separate worker and never waits for them.
@@ -61,7 +61,10 @@ export interface CommitmentCostForecast extends CostForecast {
 /**
  * Returns one forecast per purchase option, on demand first. The list is empty if the price book has no commitments.
  */
-export async function forecastCostPerCommitment(tables: Catalog, input: ScenarioInput): Promise<CommitmentCostForecast[]> {
+export async function forecastCostPerCommitment(
+  tables: Catalog,
+  input: ScenarioInput
+): Promise<CommitmentCostForecast[]> {
   const {prices} = await loadCatalogWithPrices(tables, input);
   const availableTerms = commitmentTerms.filter((commitment) =>
     prices?.instances.some(({term}) => term === commitment)

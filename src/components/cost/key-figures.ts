@@ -10,10 +10,10 @@ import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
 import {mayOrderExtraHardware} from "../bom-table.js";
 import {renderMoneyDelta} from "../delta.js";
-import {type ElementChild, deferred, el} from "../dom.js";
+import {deferred, type ElementChild, el} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
-import {type CostPageData, buildCostPageBoms} from "./view.js";
+import {buildCostPageBoms, type CostPageData} from "./view.js";
 
 export function costKeyFigures(view: CostPageData, budget?: BackgroundResult<number | undefined>): HTMLElement {
   const {live, forecast} = view;

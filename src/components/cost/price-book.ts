@@ -39,7 +39,10 @@ export function priceBookImportExportControls({input, catalog: {prices}}: LivePl
   return prices ? createPriceBookControls(input, prices) : el("div", "");
 }
 
-export function editablePriceTable({input, plan: {cost, scenario}, catalog}: LivePlan, query: PriceTableFilter): HTMLElement {
+export function editablePriceTable(
+  {input, plan: {cost, scenario}, catalog}: LivePlan,
+  query: PriceTableFilter
+): HTMLElement {
   const {prices} = catalog;
   if (!prices || !cost) return el("div", "");
 

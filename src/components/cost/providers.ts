@@ -17,7 +17,7 @@ import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
-import {type AmountTableRow, formatAmountOrDash, amountTable} from "./amount-table.js";
+import {type AmountTableRow, amountTable, formatAmountOrDash} from "./amount-table.js";
 import type {ProviderCostForecast} from "./forecasts.js";
 import {tcoComponentColors, tcoComponentLegendLabel} from "./tco-parts.js";
 
@@ -63,7 +63,11 @@ export function providerCostComparisonSection(result: BackgroundResult<readonly 
   );
 }
 
-function describeAssumptions({plan: {scenario}, currency, value}: BackgroundResult<readonly ProviderCostForecast[]>): string {
+function describeAssumptions({
+  plan: {scenario},
+  currency,
+  value
+}: BackgroundResult<readonly ProviderCostForecast[]>): string {
   const residuals = value
     .filter(({residualValue}) => residualValue > 1)
     .map(({book, residualValue}) => {
@@ -101,7 +105,8 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
     const costs = roundAnnualCosts(option, currency);
     return tcoParts.map((part) => ({provider: getProviderName(option), part, amount: costs[part].total}));
   });
-  const describeTco = ({money, unpriced}: ProviderCostForecast) => formatMoney(money.tco, currency) + (unpriced ? "+" : "");
+  const describeTco = ({money, unpriced}: ProviderCostForecast) =>
+    formatMoney(money.tco, currency) + (unpriced ? "+" : "");
 
   const plotOptions = (width: number): Plot.PlotOptions => ({
     width,

@@ -5,7 +5,7 @@ import type {OutcomeSensitivity} from "../../lib/risk/sensitivity.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatExact, roundToThreeDigits} from "../../lib/text/format.js";
 import {createUncertaintyRangeInput} from "../amounts.js";
-import {renderChart, createWrappingYAxis, computeBarChartLayout} from "../chart.js";
+import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import type {BackgroundResult} from "../live-plan.js";
 import {changeScenario} from "../scenario.js";
@@ -13,7 +13,10 @@ import {renderTable} from "../table.js";
 
 const MAX_PARAMETERS = 8;
 
-export function costSensitivitySection({value, currency}: BackgroundResult<OutcomeSensitivity | undefined>): HTMLElement {
+export function costSensitivitySection({
+  value,
+  currency
+}: BackgroundResult<OutcomeSensitivity | undefined>): HTMLElement {
   const bars = value?.bars.slice(0, MAX_PARAMETERS) ?? [];
   if (!value || !bars.length) return el("p", "", "No uncertain parameter affects the cost.");
 
@@ -48,7 +51,11 @@ export function costSensitivitySection({value, currency}: BackgroundResult<Outco
   const title = "Amortized monthly cost as each parameter varies from low to high";
 
   // Ranges are stored in the URL and not in the scenario, so an empty change is needed to restart the simulations.
-  const ranges = bars.map((bar) => ({Parameter: bar.label, Range: createUncertaintyRangeInput(bar, () => changeScenario({})), Unit: bar.unit}));
+  const ranges = bars.map((bar) => ({
+    Parameter: bar.label,
+    Range: createUncertaintyRangeInput(bar, () => changeScenario({})),
+    Unit: bar.unit
+  }));
   return el(
     "div",
     "two",

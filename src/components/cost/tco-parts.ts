@@ -18,5 +18,10 @@ export const tcoComponentColors: Readonly<Record<TcoPart, string>> = {
 };
 
 export function tcoComponentLegendLabel(part: TcoPart): HTMLElement {
-  return el("span", "", el("i", {class: "swatch", style: `background: ${tcoComponentColors[part]}`}), tcoComponentNames[part]);
+  return el(
+    "span",
+    "",
+    el("i", {class: "swatch", style: `background: ${tcoComponentColors[part]}`}),
+    tcoComponentNames[part]
+  );
 }

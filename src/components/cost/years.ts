@@ -15,7 +15,7 @@ import {type Currency, formatCurrencyAmount, formatMoney} from "../../lib/text/c
 import {formatNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {BackgroundResult} from "../live-plan.js";
-import {type AmountTableRow, formatAmountOrDash, amountTable} from "./amount-table.js";
+import {type AmountTableRow, amountTable, formatAmountOrDash} from "./amount-table.js";
 import {tableCsvExportButton} from "./export-button.js";
 import type {NetAndListPriceForecasts} from "./forecasts.js";
 import {tcoComponentLegendLabel, tcoComponentNames} from "./tco-parts.js";

@@ -10,7 +10,7 @@ import type {Plan} from "../../lib/plan/plan.js";
 import {upperFirst} from "../../lib/text/format.js";
 import {deferred, el} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
-import {writeBrowserStorage, readBrowserStorage} from "../storage.js";
+import {readBrowserStorage, writeBrowserStorage} from "../storage.js";
 import {renderExplainableNumber} from "../table.js";
 
 type Step = ChecklistGroup["steps"][number];

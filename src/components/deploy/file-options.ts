@@ -10,7 +10,7 @@ import {
 } from "../../lib/operations/config/versions.js";
 import {listAllClusterDemands, type Plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
-import {syncInputWithUrl} from "../kept.js";
+import {syncInputWithUrl} from "../url-parameters.js";
 
 export interface ConfigGenerationTarget {
   readonly versions: SelectedComponentVersions;

@@ -9,7 +9,7 @@ import {resolveConfigVersions} from "../../lib/operations/config/versions.js";
 import {zipConfigFiles} from "../../lib/operations/config/zip.js";
 import {withReferenceCluster} from "../../lib/plan/plan.js";
 import {createButton, deferred, el} from "../dom.js";
-import {renderCopyableCode, formatDownloadFileName, downloadFile} from "../files.js";
+import {downloadFile, formatDownloadFileName, renderCopyableCode} from "../files.js";
 import {collapseWithShowAllButton, renderTable} from "../table.js";
 import type {ConfigGenerationTarget} from "./file-options.js";
 
@@ -33,7 +33,11 @@ export function generateConfiguration(
 
 export function configZipDownloadButton({context, files}: GeneratedConfiguration, className = ""): HTMLElement {
   const download = () =>
-    downloadFile(formatDownloadFileName("config", context.plan.scenario, "zip"), zipConfigFiles(files), "application/zip");
+    downloadFile(
+      formatDownloadFileName("config", context.plan.scenario, "zip"),
+      zipConfigFiles(files),
+      "application/zip"
+    );
   return deferred(createButton(`Download ${files.length} files (ZIP)`, download, className));
 }
 

@@ -10,7 +10,7 @@ import {formatHealthCheckVerdict, type HealthCheckResults} from "../../lib/opera
 import type {ClusterReview} from "../../lib/operations/review.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {registerPagePlan} from "../explain.js";
-import {type LivePlan, computeLivePlan} from "../live-plan.js";
+import {computeLivePlan, type LivePlan} from "../live-plan.js";
 import {getTodayIsoDate} from "../today.js";
 
 export interface HealthCheckPageTables {

@@ -4,7 +4,7 @@ import type {HeadroomRow} from "../../lib/growth/headroom/table.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
-import {type ElementChild, deferred, el} from "../dom.js";
+import {deferred, type ElementChild, el} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
 import {renderTable} from "../table.js";
 import type {CompletedHealthCheck} from "./health-check.js";
@@ -26,7 +26,7 @@ export async function healthCheckReportBody(check: CompletedHealthCheck | undefi
 async function reviewSections(review: ClusterReview, check: CompletedHealthCheck): Promise<ElementChild> {
   const [{formatStepReason, formatTrendRow}, {renderHeadroomTable: roomTable}] = await Promise.all([
     import("../../lib/operations/review.js"),
-    import("../room.js")
+    import("../headroom-table.js")
   ]);
   const {room, steps, since, changes, pace, differences} = review;
   const convertAmounts = (text: string) => convertDollarAmountsInText(text, check.currency);
@@ -52,7 +52,12 @@ async function reviewSections(review: ClusterReview, check: CompletedHealthCheck
     steps.length > 0 && section("actions", "Recommended actions, in order", el("ol", "steps", actions)),
     since && section("changes", since, bulletList(changes)),
     since &&
-      section("pace", "Growth rate", renderTable(trendCaption, pace.trends.map(formatTrendRow)), bulletList(pace.notes)),
+      section(
+        "pace",
+        "Growth rate",
+        renderTable(trendCaption, pace.trends.map(formatTrendRow)),
+        bulletList(pace.notes)
+      ),
     differences.length > 0 && section("differences", "Differences from the original plan", bulletList(differences))
   ];
 }

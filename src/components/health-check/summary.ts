@@ -6,7 +6,7 @@ import type {FieldKey} from "../../lib/scenario/fields.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatLongDate} from "../../lib/text/dates.js";
 import {formatCount, formatNumber, splitSentences} from "../../lib/text/format.js";
-import {createButton, type ElementChild, deferred, el} from "../dom.js";
+import {createButton, deferred, type ElementChild, el} from "../dom.js";
 import {openFieldEditor} from "../scenario.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 
@@ -21,7 +21,10 @@ const introduction = [
  * Splits the health check result into a heading (its first sentence) and a lead. Without a result, it introduces the
  * page.
  */
-export function healthCheckHeadingAndLead(check: CompletedHealthCheck | undefined): {heading: HTMLElement; lead: HTMLElement} {
+export function healthCheckHeadingAndLead(check: CompletedHealthCheck | undefined): {
+  heading: HTMLElement;
+  lead: HTMLElement;
+} {
   const [first = "", ...rest] = check ? listResultSentences(check) : introduction;
   return {
     heading: deferred(el("span", "", check?.isSample && "Example: ", first.replace(/\.$/, ""))),

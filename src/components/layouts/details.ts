@@ -22,7 +22,12 @@ import {renderExplainableNumber, renderExplainableRange, renderTable} from "../t
 const plansByLayout = memoize(planAllLayouts);
 
 /** Renders the amortized monthly cost items that differ between the viable layouts, with the current layout first. */
-export function layoutCostDifferenceTable({input, catalog, currency, value}: BackgroundResult<LayoutForecasts>): HTMLElement {
+export function layoutCostDifferenceTable({
+  input,
+  catalog,
+  currency,
+  value
+}: BackgroundResult<LayoutForecasts>): HTMLElement {
   const allLayouts = plansByLayout(input, catalog);
   const options = value.columns.flatMap((column) => allLayouts.filter(({id}) => id === column.id));
   const costItems = buildLayoutCostTable(options, catalog);
@@ -112,9 +117,13 @@ export function crossRegionLatencyTable({input, catalog}: LivePlan): HTMLElement
     }))
   );
   return deferred(
-    renderTable("Round-trip time (RTT) between regions, and the layouts that send management traffic between them", rows, {
-      few: 6
-    })
+    renderTable(
+      "Round-trip time (RTT) between regions, and the layouts that send management traffic between them",
+      rows,
+      {
+        few: 6
+      }
+    )
   );
 }
 

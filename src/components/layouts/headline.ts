@@ -11,7 +11,10 @@ import type {BackgroundResult, LivePlan} from "../live-plan.js";
 /**
  * Renders the Layouts page's lead: the worst region failure immediately, and the cost comparison once it is calculated.
  */
-export function layoutsLeadParagraph({plan, catalog, input}: LivePlan, layouts?: BackgroundResult<LayoutForecasts>): HTMLElement {
+export function layoutsLeadParagraph(
+  {plan, catalog, input}: LivePlan,
+  layouts?: BackgroundResult<LayoutForecasts>
+): HTMLElement {
   const losses = evaluateAsNumbers(() => computeBlastRadii(plan, catalog));
   return el(
     "span",

@@ -31,7 +31,8 @@ export function layoutQuestionnaire(live: LivePlan): HTMLElement {
   const decisive = advice.questions.filter((question) => doesQuestionAffectPlan(question, catalog));
   const others = advice.questions.filter((question) => !decisive.includes(question));
   const apply =
-    advice.changes && createScenarioChangeButton("Use this layout", advice.changes, "The layout now follows your requirements.");
+    advice.changes &&
+    createScenarioChangeButton("Use this layout", advice.changes, "The layout now follows your requirements.");
   const sites = advice.sites.map(({name, pull, reach}) => ({
     Aspect: name,
     "Pull-based GitOps (no management cluster)": pull,
@@ -90,7 +91,12 @@ function questionItem({id, question, reason, answers}: Question, live: LivePlan)
 function answerItem({answer, instead}: Question["answers"][number], currency: Currency): HTMLElement {
   if (!instead) return el("li", "", el("b", {"aria-current": "true"}, answer), el("small", "", "Selected"));
   const outcome = insertNonBreakingCharacters(convertDollarAmountsInText(instead.outcome, currency));
-  return el("li", "", createScenarioChangeButton(answer, instead.changes, `Selected: ${answer}.`), el("small", "", outcome));
+  return el(
+    "li",
+    "",
+    createScenarioChangeButton(answer, instead.changes, `Selected: ${answer}.`),
+    el("small", "", outcome)
+  );
 }
 
 /**
@@ -122,8 +128,16 @@ function keepFocusOnQuestion(root: HTMLElement): void {
 
 function connectionButton({scenario}: Plan): HTMLElement {
   return scenario.connection === "steady"
-    ? createScenarioChangeButton("My sites have unreliable WAN links", {connection: "unsteady"}, "WAN links set to unreliable.")
-    : createScenarioChangeButton("My sites have reliable WAN links", {connection: undefined}, "WAN links set to reliable.");
+    ? createScenarioChangeButton(
+        "My sites have unreliable WAN links",
+        {connection: "unsteady"},
+        "WAN links set to unreliable."
+      )
+    : createScenarioChangeButton(
+        "My sites have reliable WAN links",
+        {connection: undefined},
+        "WAN links set to reliable."
+      );
 }
 
 function environmentTable({management: {environments = []}}: Plan): HTMLElement {

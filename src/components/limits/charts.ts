@@ -11,7 +11,7 @@ import {scaleScenario} from "../../lib/sizing/placement/placement.js";
 import {formatNumber, formatPercent} from "../../lib/text/format.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
-import {renderLimitUtilizationChart, formatLimitChartLabel} from "../limits.js";
+import {formatLimitChartLabel, renderLimitUtilizationChart} from "../limits.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 
 const MAX_BARS = 7;
@@ -28,7 +28,12 @@ interface UtilizationPoint {
 export function currentUtilizationChart({plan: {limits, scenario}, catalog}: LivePlan): HTMLElement {
   const threshold = getTightUtilizationThreshold(scenario, catalog);
   const title = "Utilization today, with uncertainty range (%)";
-  return renderLimitUtilizationChart(title, limits.slice(0, MAX_BARS), threshold, scenario.headroomPercent ? "Usable" : "Near limit");
+  return renderLimitUtilizationChart(
+    title,
+    limits.slice(0, MAX_BARS),
+    threshold,
+    scenario.headroomPercent ? "Usable" : "Near limit"
+  );
 }
 
 export function forecastUtilizationChart(result: BackgroundResult<LimitsPageForecast>): HTMLElement {

@@ -3,9 +3,9 @@
 import {limitTableColumns} from "../../lib/export/limits.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {renderCsv} from "../../lib/text/columns.js";
-import {requestGrowthRisk} from "../draws.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
+import {requestGrowthRisk} from "../worker-queries.js";
 import {planAllForecastMonths} from "./forecast.js";
 
 const loadExports = () => import("../../lib/export/growth.js");

@@ -3,8 +3,8 @@
 import {checkExistingNodeCapacity} from "../../lib/growth/existing-node-check.js";
 import {plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
+import {renderHeadroomTable} from "../headroom-table.js";
 import type {LivePlan} from "../live-plan.js";
-import {renderHeadroomTable} from "../room.js";
 
 const nodeFields = {
   controlPlanes: {label: "Control plane nodes", initial: 3, max: 99},
@@ -37,7 +37,10 @@ export function existingNodesInput(initialSizes: NodeSizes = {}): NodesInput {
   return Object.defineProperty(root, "value", {get: read}) as typeof root & NodesInput;
 }
 
-export function existingNodesCapacityReport({plan: {scenario}, catalog}: LivePlan, nodes: NodeSizes | null): HTMLElement {
+export function existingNodesCapacityReport(
+  {plan: {scenario}, catalog}: LivePlan,
+  nodes: NodeSizes | null
+): HTMLElement {
   if (!nodes) return el("p", "message", "A highlighted field is empty or out of range. Enter a number such as 4.");
   const {sentence, room} = checkExistingNodeCapacity(
     plan({...scenario, ownNodes: {...scenario.ownNodes, ...nodes}}, catalog),

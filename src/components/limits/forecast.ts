@@ -7,8 +7,8 @@ import type {LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
 import type {Explanation} from "../../lib/model/explanation.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {queryWorker, createWorkerQueue} from "../draws.js";
 import {getTodayIsoDate} from "../today.js";
+import {createWorkerQueue, queryWorker} from "../worker-queries.js";
 
 const queue = createWorkerQueue();
 

@@ -5,7 +5,7 @@ import {formatShortMonth} from "../../lib/growth/dates.js";
 import type {LimitCrossingDates, LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
 import type {PlanLimit} from "../../lib/sizing/base/limits.js";
 import {formatCount, formatPercent, formatRoundedNumber, upperFirst} from "../../lib/text/format.js";
-import {type ElementChild, deferred, el} from "../dom.js";
+import {deferred, type ElementChild, el} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
@@ -52,7 +52,8 @@ function todayCells(limit: PlanLimit): Record<string, HTMLElement | string> {
 
 function forecastCells({id}: PlanLimit, forecast: LimitsPageForecast, isCurrent: boolean): Record<string, HTMLElement> {
   const {months, limits, resources} = forecast;
-  const cell = (value: ElementChild, note: ElementChild) => deferred(el("span", "", value, el("small", "", note)), isCurrent);
+  const cell = (value: ElementChild, note: ElementChild) =>
+    deferred(el("span", "", value, el("small", "", note)), isCurrent);
   const {clusters, runsOut} = resources.find((row) => row.id === id) ?? {};
   const outlook = limits.find((limit) => limit.id === id);
   return {

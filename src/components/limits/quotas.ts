@@ -42,7 +42,8 @@ export function providerQuotaTable({plan, catalog}: LivePlan): HTMLElement {
     renderCsv(quotaTableColumns, buildQuotaTableRows(currentPlan, catalog))
   );
   const countsVcpu = defaults.some(({against}) => against.startsWith("vcpu"));
-  const editSizes = countsVcpu && createButton("Enter workload cluster machine sizes", () => openFieldEditor("machineSizes"));
+  const editSizes =
+    countsVcpu && createButton("Enter workload cluster machine sizes", () => openFieldEditor("machineSizes"));
   return el("div", "", renderTable("Provider quotas", rows, {few: 20}), el("p", "row", file, editSizes));
 }
 

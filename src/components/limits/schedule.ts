@@ -5,14 +5,17 @@ import type {LimitsPageForecast, LimitsPageMonth} from "../../lib/growth/limits-
 import {isDueNow} from "../../lib/growth/purchases.js";
 import {convertDollarAmountsInText, formatMoney} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
-import {createButton, el, createSegmentedControl} from "../dom.js";
+import {createButton, createSegmentedControl, el} from "../dom.js";
+import {renderHeadroomTable} from "../headroom-table.js";
 import type {BackgroundResult} from "../live-plan.js";
-import {renderHeadroomTable} from "../room.js";
 import {openFieldEditor} from "../scenario.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
 
-export function orderScheduleTable({value: {orders, months}, currency}: BackgroundResult<LimitsPageForecast>): HTMLElement {
+export function orderScheduleTable({
+  value: {orders, months},
+  currency
+}: BackgroundResult<LimitsPageForecast>): HTMLElement {
   if (!orders.length) return el("p", "", "Nothing needs to be ordered within the planning horizon.");
 
   const rows = orders.map(({date, neededBy, what, why}) => ({
@@ -31,7 +34,10 @@ type Interval = `${keyof typeof intervalNames}`;
 /** The selected forecast interval is module state, so that it persists when the table is rebuilt. */
 let interval: Interval = "6";
 
-export function monthlyForecastSection({value: {months, growth}, currency}: BackgroundResult<LimitsPageForecast>): HTMLElement {
+export function monthlyForecastSection({
+  value: {months, growth},
+  currency
+}: BackgroundResult<LimitsPageForecast>): HTMLElement {
   const toRow = ({month, date, clusters, machines, managementClusters, vcpu, memoryGiB, monthly}: LimitsPageMonth) => ({
     Month: formatShortMonth(date),
     Clusters: clusters,
@@ -64,6 +70,8 @@ export function monthlyForecastSection({value: {months, growth}, currency}: Back
   return root;
 }
 
-export function capacityWithoutExpansionTable({value: {resources, months}}: BackgroundResult<LimitsPageForecast>): HTMLElement {
+export function capacityWithoutExpansionTable({
+  value: {resources, months}
+}: BackgroundResult<LimitsPageForecast>): HTMLElement {
   return renderHeadroomTable(resources, months.at(-1)?.date);
 }

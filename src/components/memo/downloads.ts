@@ -2,12 +2,15 @@
 
 import {buildMemoCells, formatMemoCsv} from "../../lib/export/memo.js";
 import {createButton, el} from "../dom.js";
-import {requestP90Budget} from "../draws.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
+import {requestP90Budget} from "../worker-queries.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
-export function memoDownloadButtons({memo, forecast}: DecisionMemoState, rationale: {readonly value: string}): HTMLElement {
+export function memoDownloadButtons(
+  {memo, forecast}: DecisionMemoState,
+  rationale: {readonly value: string}
+): HTMLElement {
   const {catalog, input} = forecast;
   const cells = async () => buildMemoCells(memo, rationale.value, catalog, await requestP90Budget(input));
   const workbook = async () =>

@@ -9,12 +9,12 @@ import {memoize} from "../../lib/engine/memoize.js";
 import {pinStartDate} from "../../lib/growth/fleet.js";
 import {buildOverviewForecast, type OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {setUrlParameter} from "../kept.js";
 import {type BackgroundResult, computeLivePlan} from "../live-plan.js";
 import {onComparedScenariosChange, readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
 import type {ScenarioStore} from "../scenario/store.js";
 import {changeScenario, observeScenario} from "../scenario.js";
 import {getTodayIsoDate} from "../today.js";
+import {setUrlParameter} from "../url-parameters.js";
 
 export interface DecisionMemoState {
   readonly memo: DecisionMemo;

@@ -10,10 +10,10 @@ import {
 } from "../../lib/compare/option-rows.js";
 import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatNumber} from "../../lib/text/format.js";
-import {createButton, type ElementChild, deferred, el} from "../dom.js";
+import {createButton, deferred, type ElementChild, el} from "../dom.js";
 import {registerPagePlan} from "../explain.js";
 import {isCurrentScenario} from "../scenario.js";
-import {renderExplainableNumber, makeFocusableWhenScrollable} from "../table.js";
+import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {type DecisionMemoState, selectMemoOption} from "./follow-memo.js";
 
 /**
@@ -87,7 +87,9 @@ function comparisonTable(
   );
   const head = el("thead", "", el("tr", "", el("th", {scope: "col"}, "Option"), headings));
   const attributes = {class: "table option-table", role: "region", "aria-label": label};
-  return makeFocusableWhenScrollable(el("div", attributes, el("table", {style: `--options: ${memo.options.length}`}, head, bodies)));
+  return makeFocusableWhenScrollable(
+    el("div", attributes, el("table", {style: `--options: ${memo.options.length}`}, head, bodies))
+  );
 }
 
 function optionRow(row: MemoOptionRow, {memo, forecast}: DecisionMemoState): HTMLElement {

@@ -10,9 +10,9 @@ import {formatLink, parseStoredLink, type ScenarioInterpretation} from "../../li
 import {formatCount} from "../../lib/text/format.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
-import {writeBrowserStorage, readBrowserStorage, readSavedScenarios, writeSavedScenarios} from "../storage.js";
+import {readBrowserStorage, readSavedScenarios, writeBrowserStorage, writeSavedScenarios} from "../storage.js";
 import {getTodayIsoDate} from "../today.js";
-import {isLayoutComparisonEnabled, type DecisionMemoState, setLayoutComparisonEnabled} from "./follow-memo.js";
+import {type DecisionMemoState, isLayoutComparisonEnabled, setLayoutComparisonEnabled} from "./follow-memo.js";
 
 /** A saved or linked scenario that the user can add to the memo's comparison. */
 interface ComparableScenario {
@@ -27,7 +27,10 @@ interface ComparableScenario {
 /** Earlier versions stored a single baseline scenario in browser storage under this key. */
 const OLD_BASELINE_KEY = "today";
 
-export function memoOptionPicker({memo, inputs, omitted, canCompareLayouts}: DecisionMemoState, catalog: Catalog): HTMLElement {
+export function memoOptionPicker(
+  {memo, inputs, omitted, canCompareLayouts}: DecisionMemoState,
+  catalog: Catalog
+): HTMLElement {
   const compared = readComparedScenarios(catalog).comparison.scenarios;
   const toLink = (input: ScenarioInput) => formatLink(input, catalog);
   const withStartDate = (input: ScenarioInput) => pinStartDate(input, catalog, getTodayIsoDate());

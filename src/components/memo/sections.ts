@@ -7,8 +7,8 @@ import {describeServerOrder} from "../../lib/plan/headline.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {renderAssumptionList} from "../assumptions.js";
-import {renderBomTable, COST_ROUNDING_NOTE} from "../bom-table.js";
-import {type ElementChild, deferred, el} from "../dom.js";
+import {COST_ROUNDING_NOTE, renderBomTable} from "../bom-table.js";
+import {deferred, type ElementChild, el} from "../dom.js";
 import {buildLivePlanBom, type LivePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {makeFocusableWhenScrollable} from "../table.js";
@@ -18,7 +18,9 @@ export function memoArchitectureDiagram(live: LivePlan): HTMLElement {
   const architecture = buildArchitecture(live.plan, buildLivePlanBom(live, live.currency, undefined));
   const markup = renderArchitectureSvg(architecture, live.plan, {hasTitle: false});
   const svg = new DOMParser().parseFromString(markup, "image/svg+xml").documentElement;
-  return makeFocusableWhenScrollable(el("div", {class: "memo-diagram", role: "region", "aria-label": "Architecture diagram"}, svg));
+  return makeFocusableWhenScrollable(
+    el("div", {class: "memo-diagram", role: "region", "aria-label": "Architecture diagram"}, svg)
+  );
 }
 
 /** Renders the memo's BOM by tier. It omits changes from the baseline, because the options table already shows them. */

@@ -10,12 +10,12 @@ import {convertDollarAmountsInText, formatCurrencyAmount, formatMoney} from "../
 import {formatLongDate} from "../../lib/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {buildCurrentAndBaselineBoms, mayOrderExtraHardware} from "../bom-table.js";
-import {type ElementChild, deferred, el} from "../dom.js";
-import {syncInputWithUrl} from "../kept.js";
+import {deferred, type ElementChild, el} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {renderExplainableNumber} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
+import {syncInputWithUrl} from "../url-parameters.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
 export function memoDocumentTitle({plan, catalog}: LivePlan): HTMLElement {
@@ -33,11 +33,18 @@ export function memoSummary({memo, selected, forecast}: DecisionMemoState): HTML
   const {catalog, currency, input} = forecast;
   const warnings = memo.warnings.map((text) => el("p", "finding", convertDollarAmountsInText(text, currency)));
   const summary = summarizeSelectedOption(memo.options, memo.fleet, catalog, memo.selected);
-  return deferred(el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)), isCurrentScenario(input));
+  return deferred(
+    el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)),
+    isCurrentScenario(input)
+  );
 }
 
 /** Renders the memo's key hardware and cost figures. Figures that need a forecast are dimmed until it is up to date. */
-export function memoKeyFigures(live: LivePlan, state?: DecisionMemoState, budget?: BackgroundResult<number | undefined>): HTMLElement {
+export function memoKeyFigures(
+  live: LivePlan,
+  state?: DecisionMemoState,
+  budget?: BackgroundResult<number | undefined>
+): HTMLElement {
   const {currency, input, plan} = live;
   const forecast = state?.forecast;
   const {money, reserve, addedPurchase} = forecast?.value ?? {};
@@ -70,7 +77,11 @@ export function memoKeyFigures(live: LivePlan, state?: DecisionMemoState, budget
     required,
     deferred(reserveNow, isForecastCurrent),
     mayOrderExtraHardware(live) ? deferred(upfront, isForecastCurrent) : upfront,
-    keyFigure("Monthly (OpEx)", renderExplainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount), monthlyNote),
+    keyFigure(
+      "Monthly (OpEx)",
+      renderExplainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount),
+      monthlyNote
+    ),
     keyFigure(
       "Amortized monthly",
       renderExplainableNumber(total.amortized, "cost.month.plan", formatAmount),

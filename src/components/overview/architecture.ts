@@ -17,9 +17,9 @@ import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
 import {renderDelta} from "../delta.js";
-import {createButton, type ElementChild, deferred, el, type LiveSection, createSegmentedControl} from "../dom.js";
+import {createButton, createSegmentedControl, deferred, type ElementChild, el, type LiveSection} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
-import {formatDownloadFileName, downloadFile} from "../files.js";
+import {downloadFile, formatDownloadFileName} from "../files.js";
 import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "../live-plan.js";
 import {patchChildren} from "../patch.js";
 import {changeScenario} from "../scenario.js";
@@ -98,10 +98,18 @@ function renderHeading({plan}: LivePlan, architecture: Architecture): HTMLElemen
   const sizeBy = createSegmentedControl("Sizing method", methods, basis, (next) => changeScenario({basis: next}));
   const download = async () => {
     const {renderArchitectureSvg} = await import("../../lib/export/architecture-svg.js");
-    downloadFile(formatDownloadFileName("architecture", plan.scenario, "svg"), renderArchitectureSvg(architecture, plan), "image/svg+xml");
+    downloadFile(
+      formatDownloadFileName("architecture", plan.scenario, "svg"),
+      renderArchitectureSvg(architecture, plan),
+      "image/svg+xml"
+    );
   };
   const svg = Object.assign(createButton("Download SVG", download), {ariaLabel: "Download SVG: architecture"});
-  const compare = el("small", "", el("a", {href: `${getSiteRootUrl()}pages/measurements.html#guides`}, "Compare methods"));
+  const compare = el(
+    "small",
+    "",
+    el("a", {href: `${getSiteRootUrl()}pages/measurements.html#guides`}, "Compare methods")
+  );
   const actions = el("span", "actions", el("small", "", "Sizing method"), sizeBy, compare, svg);
   return el("div", "section-head", el("h2", "", "Architecture"), el("small", "", "One square is one VM"), actions);
 }

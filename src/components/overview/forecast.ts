@@ -3,7 +3,7 @@
 import {hasExistingHostInventory} from "../../lib/cost/existing-hosts.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
 import {listExistingNodeGroups} from "../../lib/sizing/nodes/existing-nodes.js";
-import {renderGrowthActionList, renderCapacityChart} from "../capacity-chart.js";
+import {renderCapacityChart, renderGrowthActionList} from "../capacity-chart.js";
 import {deferred, el} from "../dom.js";
 import type {BackgroundResult} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";

@@ -10,7 +10,7 @@ import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {type BomTableState, buildCurrentAndBaselineBoms, mayOrderExtraHardware} from "../bom-table.js";
 import {renderDelta, renderMoneyDelta} from "../delta.js";
-import {type ElementChild, deferred, el} from "../dom.js";
+import {deferred, type ElementChild, el} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
 import type {BackgroundResult} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
@@ -33,7 +33,11 @@ export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<
   );
   const compute = renderFigure(
     "Compute required today",
-    [renderExplainableNumber(total.vcpu, "bought.totals.vcpu.plan"), unit("vCPU"), renderDelta(total.vcpu, totalBefore.vcpu)],
+    [
+      renderExplainableNumber(total.vcpu, "bought.totals.vcpu.plan"),
+      unit("vCPU"),
+      renderDelta(total.vcpu, totalBefore.vcpu)
+    ],
     `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
 
@@ -108,7 +112,8 @@ function renderRunwayFigure({live, baseline, forecast, baselineForecast}: BomTab
   const runway = computeRunwayMonths(forecast.value);
   const horizon = months.length - 1;
   const before = baselineForecast?.input === baseline.input && baseline.input !== live.input && baselineForecast.value;
-  const change = before && renderDelta(runway ?? horizon, computeRunwayMonths(before) ?? before.months.length - 1, " mo");
+  const change =
+    before && renderDelta(runway ?? horizon, computeRunwayMonths(before) ?? before.months.length - 1, " mo");
   const capacity = enough === null ? "No capacity limit" : `Capacity: ${formatCount(enough, "clusters")}`;
 
   const [shortage] = shortages;

@@ -4,7 +4,7 @@ import {noticeCodesCoveredByActions} from "../../lib/plan/notices.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
-import {createButton, type ElementChild, deferred, el} from "../dom.js";
+import {createButton, deferred, type ElementChild, el} from "../dom.js";
 import type {BackgroundResult} from "../live-plan.js";
 import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
 import {collapseWithShowAllButton} from "../table.js";
@@ -37,7 +37,8 @@ export function renderRiskList({plan, currency, value}: BackgroundResult<Overvie
 
   const choosePlatform = createButton("Choose a platform", () => openFieldEditor("platform"), "text-link");
   const useManaged =
-    managed && createScenarioChangeButton(`Use ${managed.name}`, managed.input, `The management cluster runs on ${managed.name}.`);
+    managed &&
+    createScenarioChangeButton(`Use ${managed.name}`, managed.input, `The management cluster runs on ${managed.name}.`);
   useManaged?.classList.add("text-link");
 
   const items = [
@@ -57,6 +58,11 @@ export function renderRiskList({plan, currency, value}: BackgroundResult<Overvie
     ...renderNotices("info")
   ];
   return deferred(
-    el("div", "", el("ul", "risks", items), collapseWithShowAllButton(items, Math.max(MIN_VISIBLE_ENTRIES, warnings.length + 1)))
+    el(
+      "div",
+      "",
+      el("ul", "risks", items),
+      collapseWithShowAllButton(items, Math.max(MIN_VISIBLE_ENTRIES, warnings.length + 1))
+    )
   );
 }

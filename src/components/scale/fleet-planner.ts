@@ -7,9 +7,9 @@ import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {type FleetPoint, type FleetSummary, withoutFleetSize} from "../../lib/sweep/fleet-summary.js";
 import {getFleetSizeKey} from "../../lib/sweep/map-grid.js";
-import {queryWorker, scaleMapWorkers} from "../draws.js";
 import type {LivePlan} from "../live-plan.js";
 import {getTodayIsoDate} from "../today.js";
+import {queryWorker, scaleMapWorkers} from "../worker-queries.js";
 
 /** Small batches keep both workers busy, and let an outdated calculation stop soon. */
 const BATCH_SIZE = 12;
@@ -43,7 +43,11 @@ export class CachingFleetPlanner {
     const running = scaleMapWorkers.map(async (worker) => {
       while (waiting.length && !signal?.aborted) {
         const batch = waiting.splice(0, BATCH_SIZE).map(({clusters, machines}) => ({clusters, machines}));
-        const summaries = await queryWorker(worker, channel, this.#settings, {about: "fleets", fleets: batch, isPriced});
+        const summaries = await queryWorker(worker, channel, this.#settings, {
+          about: "fleets",
+          fleets: batch,
+          isPriced
+        });
         for (const summary of summaries)
           if (!this.lookUp(summary, true)) this.#summaries.set(getFleetSizeKey(summary), summary);
       }

@@ -6,13 +6,13 @@ import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import {findMapCell} from "../../lib/sweep/map-grid.js";
 import type {ClassifiedMapCell} from "./calculate-maps.js";
 import {
-  type PixelBox,
-  createCenteredBox,
-  getCellPixelBox,
   boxContainsPoint,
   convertPixelToFleet,
-  type MapGeometry,
+  createCenteredBox,
   doBoxesOverlap,
+  getCellPixelBox,
+  type MapGeometry,
+  type PixelBox,
   type PixelPoint
 } from "./map-frame.js";
 

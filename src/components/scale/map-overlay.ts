@@ -6,7 +6,15 @@ import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapAxes} from "../../lib/sweep/map-axes.js";
 import {getFleetAtGridPoint, getFleetSizeKey, type MapCellPosition} from "../../lib/sweep/map-grid.js";
-import {type PixelBox, createCenteredBox, getCellPixelBox, boxContainsPoint, type MapGeometry, type PixelPoint, convertFleetToPixel} from "./map-frame.js";
+import {
+  boxContainsPoint,
+  convertFleetToPixel,
+  createCenteredBox,
+  getCellPixelBox,
+  type MapGeometry,
+  type PixelBox,
+  type PixelPoint
+} from "./map-frame.js";
 
 export interface MapOverlay {
   /** The fleet size in each month of the growth forecast, starting with today. */
@@ -47,12 +55,16 @@ export function listBoxesCoveredByOverlay(frame: MapGeometry, {path, baseline, c
   const [fleet = baseline] = path;
   const size = 2 * EVENT_RADIUS + 4;
   const points = path.map((month) => convertFleetToPixel(frame, month));
-  const markers = [...points, convertFleetToPixel(frame, baseline)].map((point) => createCenteredBox(point, size, size));
+  const markers = [...points, convertFleetToPixel(frame, baseline)].map((point) =>
+    createCenteredBox(point, size, size)
+  );
   const segments = pairs(points, (a, b) =>
     createCenteredBox({x: (a.x + b.x) / 2, y: (a.y + b.y) / 2}, Math.abs(a.x - b.x), Math.abs(a.y - b.y))
   );
   const label =
-    frame.kind === "whole" ? tagCenter(convertFleetToPixel(frame, fleet), frame) : baselineLabelCenter(convertFleetToPixel(frame, baseline));
+    frame.kind === "whole"
+      ? tagCenter(convertFleetToPixel(frame, fleet), frame)
+      : baselineLabelCenter(convertFleetToPixel(frame, baseline));
   return [
     ...markers,
     ...segments,

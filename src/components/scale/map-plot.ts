@@ -6,7 +6,7 @@ import type {GuideTierRow} from "../../lib/catalog/schemas.js";
 import {formatNumber} from "../../lib/text/format.js";
 import type {ClassifiedMapCell} from "./calculate-maps.js";
 import type {ScaleMapPalette} from "./legend.js";
-import {type PixelBox, type MapGeometry, convertFleetToPixel} from "./map-frame.js";
+import {convertFleetToPixel, type MapGeometry, type PixelBox} from "./map-frame.js";
 import {placeMapLabels} from "./map-labels.js";
 
 export interface MapPlotContent {
@@ -23,7 +23,11 @@ const className = "calculated";
 /**
  * Builds the Plot options for one scale map. The `overlay` is drawn on top, and can change without a redraw of the map.
  */
-export function buildMapPlotOptions(frame: MapGeometry, content: MapPlotContent, overlay: SVGElement): Plot.PlotOptions {
+export function buildMapPlotOptions(
+  frame: MapGeometry,
+  content: MapPlotContent,
+  overlay: SVGElement
+): Plot.PlotOptions {
   const {kind, axes, width, height, bounds} = frame;
   const {cells, palette, tiers, covered} = content;
   const labels = placeMapLabels(frame, cells, tiers, covered);

@@ -8,8 +8,8 @@ import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import type {ClassifiedMapGrid} from "./calculate-maps.js";
 import {computeMapGeometry, convertPixelToFleet, type MapGeometry, type ScaleMapKind} from "./map-frame.js";
-import {listBoxesCoveredByOverlay, drawMapCursor, type MapOverlay, drawMapOverlay} from "./map-overlay.js";
-import {type MapPlotContent, buildMapPlotOptions} from "./map-plot.js";
+import {drawMapCursor, drawMapOverlay, listBoxesCoveredByOverlay, type MapOverlay} from "./map-overlay.js";
+import {buildMapPlotOptions, type MapPlotContent} from "./map-plot.js";
 
 export interface InteractiveMapOptions {
   readonly kind: ScaleMapKind;
@@ -59,7 +59,11 @@ export function createInteractiveMap({kind, name, onPoint, onSelect}: Interactiv
     const figure = renderChart(title, (width) => {
       frame = computeMapGeometry(kind, axes, width);
       drawOverlay();
-      return buildMapPlotOptions(frame, {...content, covered: overlay ? listBoxesCoveredByOverlay(frame, overlay) : []}, layers);
+      return buildMapPlotOptions(
+        frame,
+        {...content, covered: overlay ? listBoxesCoveredByOverlay(frame, overlay) : []},
+        layers
+      );
     });
     element.replaceChildren(figure);
   }

@@ -7,8 +7,8 @@ import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import type {MapColorMode} from "../../lib/sweep/map-areas.js";
 import {formatCount} from "../../lib/text/format.js";
 import {getErrorMessage} from "../../lib/text/parse.js";
-import {createButton, el, createSegmentedControl} from "../dom.js";
-import {formatDownloadFileName, downloadFile} from "../files.js";
+import {createButton, createSegmentedControl, el} from "../dom.js";
+import {downloadFile, formatDownloadFileName} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
 import {changeScenario, waitUntilScenarioSettles} from "../scenario.js";
 import {getTodayIsoDate} from "../today.js";
@@ -17,7 +17,7 @@ import {type CachingFleetPlanner, getFleetPlanner} from "./fleet-planner.js";
 import {listLetteredGrowthEvents, type PlannedGrowthPath} from "./growth-events.js";
 import {createScaleMapPalette, scaleMapLegend} from "./legend.js";
 import {createInteractiveMap} from "./map-view.js";
-import {formatClusterAndMachineCounts, fleetKeyFiguresPanel} from "./readout.js";
+import {fleetKeyFiguresPanel, formatClusterAndMachineCounts} from "./readout.js";
 
 export interface ScalePageState {
   readonly live: LivePlan;
@@ -115,10 +115,16 @@ export class ScaleMapController {
   }
 
   #showOverlays({live, baseline, path}: ScalePageState): void {
-    const overlay = {path: projectMonthlyFleets(live.plan.scenario, getTodayIsoDate()), baseline: baseline.plan.scenario};
+    const overlay = {
+      path: projectMonthlyFleets(live.plan.scenario, getTodayIsoDate()),
+      baseline: baseline.plan.scenario
+    };
     const closeUp = this.#drawn?.maps.closeUp.axes;
     this.whole.showOverlay({...overlay, ...(closeUp && {closeUp})});
-    this.closeUp.showOverlay({...overlay, events: path?.input === live.input ? listLetteredGrowthEvents(path.value) : []});
+    this.closeUp.showOverlay({
+      ...overlay,
+      events: path?.input === live.input ? listLetteredGrowthEvents(path.value) : []
+    });
   }
 
   /** Shows the calculation status. A "stale" map is outdated and dimmed; a "waiting" map is correct but not final. */
@@ -162,7 +168,11 @@ export class ScaleMapController {
     try {
       await planner.plan(maps.fleets, {channel: "export", isPriced: true});
       const summaries = maps.fleets.flatMap((fleet) => planner.lookUp(fleet, true) ?? []);
-      downloadFile(formatDownloadFileName("scale-map", plan.scenario, "csv"), formatScaleMapCsv(summaries, currency), "text/csv");
+      downloadFile(
+        formatDownloadFileName("scale-map", plan.scenario, "csv"),
+        formatScaleMapCsv(summaries, currency),
+        "text/csv"
+      );
     } catch (error) {
       this.status.textContent = `Could not export the map: ${getErrorMessage(error)}.`;
     }

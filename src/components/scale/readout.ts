@@ -42,7 +42,12 @@ export function fleetKeyFiguresPanel(live: LivePlan, hoveredFleet: FleetPoint | 
     el(
       "p",
       "readout-title",
-      el("span", "", el("b", "", formatClusterAndMachineCounts(displayed)), ` · ${formatScaleTierName(displayed.tier)}`),
+      el(
+        "span",
+        "",
+        el("b", "", formatClusterAndMachineCounts(displayed)),
+        ` · ${formatScaleTierName(displayed.tier)}`
+      ),
       el("small", "", hoveredFleet ? "Compared with your fleet" : "Your fleet")
     ),
     el(

@@ -19,7 +19,7 @@ import {createButton, type ElementChild, el} from "../dom.js";
 import {registerPagePlan} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";
 import {openScenario} from "../scenario.js";
-import {renderExplainableNumber, makeFocusableWhenScrollable} from "../table.js";
+import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 
 interface TierColumn {
   readonly preset: ScaleTierPreset;

@@ -5,8 +5,8 @@ import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
 import {formatComparison, type ParsedComparison, parseComparison} from "../../lib/compare/link.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatLink} from "../../lib/scenario/link.js";
-import {setUrlParameter} from "../kept.js";
-import {writeBrowserStorage, readBrowserStorage} from "../storage.js";
+import {readBrowserStorage, writeBrowserStorage} from "../storage.js";
+import {setUrlParameter} from "../url-parameters.js";
 
 const PARAMETER = "d.with";
 const listeners = new Set<() => void>();
@@ -15,7 +15,9 @@ const listeners = new Set<() => void>();
  * Reads the scenarios to compare from the URL. If the URL has no query, it uses the last comparison in browser storage.
  */
 export function readComparedScenarios(catalog: Catalog): ParsedComparison {
-  const query = location.search ? new URLSearchParams(location.search).get(PARAMETER) : readBrowserStorage("comparison");
+  const query = location.search
+    ? new URLSearchParams(location.search).get(PARAMETER)
+    : readBrowserStorage("comparison");
   return parseComparison(query ?? "", catalog);
 }
 

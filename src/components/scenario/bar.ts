@@ -10,15 +10,19 @@ import {completeScenario, getDefaultMachineCount} from "../../lib/scenario/scena
 import {findScaleTier} from "../../lib/sizing/base/guide.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {formatCount, formatRoundedNumber} from "../../lib/text/format.js";
-import {createButton, el, createSegmentedControl} from "../dom.js";
-import {requestDesignZones} from "../draws.js";
-import {type FleetSlider, createFleetSlider} from "./slider.js";
+import {createButton, createSegmentedControl, el} from "../dom.js";
+import {requestDesignZones} from "../worker-queries.js";
+import {createFleetSlider, type FleetSlider} from "./slider.js";
 import type {ScenarioStore} from "./store.js";
 
 /**
  * Creates the input bar and keeps it in sync with the store. `settings` is the button that opens the Settings drawer.
  */
-export function createInputBar(store: ScenarioStore, editField: (key: FieldKey) => void, settings: HTMLElement): HTMLElement {
+export function createInputBar(
+  store: ScenarioStore,
+  editField: (key: FieldKey) => void,
+  settings: HTMLElement
+): HTMLElement {
   const sliders = createFleetSliders(store, editField);
   const presets = createPresetButtons(store, sliders.recenter);
   const shortcuts = createSettingShortcuts(editField);

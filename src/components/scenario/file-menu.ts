@@ -7,12 +7,18 @@ import {type ParsedScenarioLink, parseStoredLink} from "../../lib/scenario/link.
 import {completeScenario, pickNonDefaultFields} from "../../lib/scenario/scenario.js";
 import {getErrorMessage} from "../../lib/text/parse.js";
 import {createButton} from "../dom.js";
-import {createFilePickerButton, formatDownloadFileName, createDropdownMenu, readUploadedText, downloadFile} from "../files.js";
+import {
+  createDropdownMenu,
+  createFilePickerButton,
+  downloadFile,
+  formatDownloadFileName,
+  readUploadedText
+} from "../files.js";
 import {readBrowserStorage, saveScenarioInBrowser} from "../storage.js";
 import {getTodayIsoDate} from "../today.js";
-import {formatShareUrl} from "./address.js";
 import {addComparedScenario} from "./alternatives.js";
 import type {ScenarioStore} from "./store.js";
+import {formatShareUrl} from "./url.js";
 
 /** Creates the File menu. It calls `load` to open a scenario as the new baseline and report any parsing problems. */
 export function createFileMenu(

@@ -5,7 +5,7 @@ import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/scenario/fi
 import {fields} from "../../lib/scenario/fields.js";
 import {computeSliderRange, type SliderRange} from "../../lib/scenario/slider-range.js";
 import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/text/format.js";
-import {type ElementChild, deferred, el} from "../dom.js";
+import {deferred, type ElementChild, el} from "../dom.js";
 import {createValidatedTextBox} from "../inputs.js";
 
 /** The values that a fleet slider displays. */

@@ -10,7 +10,7 @@ import {
 import {upperFirst} from "../../lib/text/format.js";
 import {createButton, el} from "../dom.js";
 import {type ApplyChanges, createErrorMessageElement, type FieldInput, TYPING_PAUSE_MS} from "../inputs.js";
-import {type FormCell, createFormCell} from "./form-cell.js";
+import {createFormCell, type FormCell} from "./form-cell.js";
 
 /** Creates the editor for a setting with several values, such as the list of regions, and applies valid edits. */
 export function createFormEditor(form: SettingForm, help: string, apply: ApplyChanges): FieldInput {

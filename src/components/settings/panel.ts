@@ -10,7 +10,13 @@ import {explainWhySettingHasNoEffect} from "../../lib/scenario/forms/relevance.j
 import {unitForms} from "../../lib/scenario/forms/unit-forms.js";
 import {completeScenario, pickNonDefaultFields, resolvePriceBookId} from "../../lib/scenario/scenario.js";
 import {createButton, el} from "../dom.js";
-import {type ApplyChanges, type FieldInput, createFieldInput, type SelectDefinition, createSelectInput} from "../inputs.js";
+import {
+  type ApplyChanges,
+  createFieldInput,
+  createSelectInput,
+  type FieldInput,
+  type SelectDefinition
+} from "../inputs.js";
 import {addFileImportButton} from "../lists.js";
 import {loadCatalogWithPrices} from "../prices.js";
 import type {ScenarioStore} from "../scenario/store.js";

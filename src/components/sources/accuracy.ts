@@ -5,7 +5,7 @@ import {sort} from "d3-array";
 import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
 import {formatPredictionError, type MeasuredEvidence, summarizeEvidenceCounts} from "../../lib/compare/evidence.js";
 import {formatRoundedNumber, splitSentences} from "../../lib/text/format.js";
-import {renderChart, createWrappingYAxis, computeBarChartLayout} from "../chart.js";
+import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";
 import {sourceDocumentLinks} from "./source-list.js";
@@ -78,7 +78,11 @@ function ratioChart(title: string, metrics: readonly string[], rows: readonly Me
   const extremes = [...byRatio.slice(0, 1), ...byRatio.slice(-1)].map(
     (row) => `${formatRoundedNumber(getPredictionRatio(row))}× the measured value for "${formatMetricName(row)}"`
   );
-  return renderChart(title, options, `Predictions range from ${extremes.join(" to ")}. The table below lists all values.`);
+  return renderChart(
+    title,
+    options,
+    `Predictions range from ${extremes.join(" to ")}. The table below lists all values.`
+  );
 }
 
 export function predictedVsMeasuredTable(evidence: readonly MeasuredEvidence[], catalog: Catalog): HTMLElement {

@@ -11,13 +11,13 @@ import type {OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import {type ElementChild, deferred, el} from "../dom.js";
-import {queryWorker, createWorkerQueue} from "../draws.js";
+import {deferred, type ElementChild, el} from "../dom.js";
 import {registerPagePlan} from "../explain.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
-import {renderExplainableNumber, makeFocusableWhenScrollable} from "../table.js";
+import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
+import {createWorkerQueue, queryWorker} from "../worker-queries.js";
 
 type Forecasts = BackgroundResult<BySizingMethod<OverviewForecast>> | undefined;
 
@@ -117,7 +117,11 @@ function matchButton(changes: ScenarioInput): ElementChild {
       "The plan now has the guide's components."
     );
   if (!etcdMembers) return undefined;
-  return createScenarioChangeButton(`Use ${etcdMembers} etcd members`, changes, `The plan now has ${etcdMembers} etcd members.`);
+  return createScenarioChangeButton(
+    `Use ${etcdMembers} etcd members`,
+    changes,
+    `The plan now has ${etcdMembers} etcd members.`
+  );
 }
 
 function comparisonTable(comparison: GuideComparison): HTMLElement {
@@ -141,7 +145,9 @@ function comparisonTable(comparison: GuideComparison): HTMLElement {
     el("tbody", "", clusterCountRow(comparison), rows),
     el("tfoot", "", totalRow(comparison))
   );
-  return makeFocusableWhenScrollable(el("div", {class: "table", id: "beside", role: "region", "aria-label": caption}, table));
+  return makeFocusableWhenScrollable(
+    el("div", {class: "table", id: "beside", role: "region", "aria-label": caption}, table)
+  );
 }
 
 interface RowContents {

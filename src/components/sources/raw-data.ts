@@ -38,7 +38,10 @@ export function rawDataBrowser(
 }
 
 function formatRow(row: object, catalog: Catalog): Record<string, Node | string> {
-  const cells = Object.entries(row).map(([column, value]) => [getDataColumnLabel(column), formatCell(column, value, catalog)]);
+  const cells = Object.entries(row).map(([column, value]) => [
+    getDataColumnLabel(column),
+    formatCell(column, value, catalog)
+  ]);
   return Object.fromEntries(cells);
 }
 

@@ -16,7 +16,7 @@ import {
   workloadFields
 } from "../../lib/workload/fields.js";
 import {el} from "../dom.js";
-import {setUrlParameter, replaceUrlParameters} from "../kept.js";
+import {replaceUrlParameters, setUrlParameter} from "../url-parameters.js";
 
 const PROFILE_PARAMETER = "k.profile";
 

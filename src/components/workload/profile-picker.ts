@@ -3,7 +3,7 @@
 import type {Scenario} from "../../lib/scenario/fields.js";
 import {formatCount} from "../../lib/text/format.js";
 import {countProfileNodes, FLEET_AVERAGE, findProfile, hasExplicitNodeCount} from "../../lib/workload/profiles.js";
-import {el, createSegmentedControl} from "../dom.js";
+import {createSegmentedControl, el} from "../dom.js";
 import type {WorkloadFormValue} from "./form.js";
 
 export function clusterProfilePicker(

@@ -65,7 +65,10 @@ export function workloadRequirementTable({figures, input}: WorkloadAnalysis): HT
         Unit: unit
       }))
   );
-  return deferred(renderTable("Estimated load and requirements", rows, {few: 14, hideCaption: true}), isCurrentScenario(input));
+  return deferred(
+    renderTable("Estimated load and requirements", rows, {few: 14, hideCaption: true}),
+    isCurrentScenario(input)
+  );
 }
 
 export function workloadRecommendationTable({catalog, reference}: WorkloadTables): HTMLElement {

@@ -58,7 +58,10 @@ export function findControllerDefaultRow(
 ): CapiDefault | undefined {
   return capiDefaults.find(
     (row) =>
-      row.component === component && row.what === setting && row.reconciler === reconciler && isActiveInVersion(row, version)
+      row.component === component &&
+      row.what === setting &&
+      row.reconciler === reconciler &&
+      isActiveInVersion(row, version)
   );
 }
 

@@ -19,7 +19,9 @@ describe("message catalog", () => {
 
   test("defines every message ID that the source code uses", () => {
     const known = new Set([...noticeTexts, ...sentences].map(({id}) => id));
-    const referencedIds = [...code.matchAll(/\b(?:formatMessage|createNotice)\(\s*\w+,\s*"([^"]+)"/g)].map(([, id = ""]) => id);
+    const referencedIds = [...code.matchAll(/\b(?:formatMessage|createNotice)\(\s*\w+,\s*"([^"]+)"/g)].map(
+      ([, id = ""]) => id
+    );
     expect(referencedIds.length).toBeGreaterThan(0);
     expect(referencedIds.filter((id) => !known.has(id))).toEqual([]);
   });

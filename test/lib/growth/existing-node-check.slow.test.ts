@@ -145,7 +145,9 @@ describe("capacity check of a running cluster's nodes", () => {
       plan(scaleScenario(planned.scenario, count), catalog).demand.managementClusters[0]?.etcdDbMB.likely;
     expect(databaseAt(Number(quota?.clusters))).toBeLessThanOrEqual((0.75 * 2 ** 31) / 1e6);
     expect(databaseAt(Number(quota?.clusters) + 1)).toBeGreaterThan((0.75 * 2 ** 31) / 1e6);
-    expect(sentence).toContain(`They can support ${clusters} workload clusters of the current average size (N+1, 20% headroom)`);
+    expect(sentence).toContain(
+      `They can support ${clusters} workload clusters of the current average size (N+1, 20% headroom)`
+    );
     expect(sentence).toContain(`you must raise the etcd quota to grow beyond ${quota?.clusters} clusters.`);
     const forecast = forecastGrowth({...planned.scenario, to: 4 * clusters, by: "2028-12"}, catalog, "2026-12-22");
     const until = forecast.months.find(({fleet}) => fleet.clusters > clusters)?.fleet.date;

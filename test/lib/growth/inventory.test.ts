@@ -38,9 +38,9 @@ describe("cost of prepaid capacity", () => {
   test("buys only the shortfall for the months that a purchase covers", () => {
     const growing = [month(1, prepaid(2)), month(2, prepaid(3)), month(3, prepaid(5)), month(4, prepaid(5))];
     const bought = (monthsAhead: number) =>
-      computeAssetCosts(growing.map((entry, index) => (index === 1 ? {...entry, monthsCovered: monthsAhead} : entry))).map(
-        (cost) => cost.bought
-      );
+      computeAssetCosts(
+        growing.map((entry, index) => (index === 1 ? {...entry, monthsCovered: monthsAhead} : entry))
+      ).map((cost) => cost.bought);
     expect(bought(1)).toEqual([60, 30, 60, 0]);
     expect(bought(2)).toEqual([60, 90, 0, 0]);
     // The two initial units expire in month 3 and are renewed for $60.

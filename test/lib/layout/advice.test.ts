@@ -74,7 +74,9 @@ describe("layout advice for published architectures", () => {
       onAws
     );
     expect([advice.layout, inRegions(advice.management)]).toEqual(["regional", [1, 1, 1]]);
-    expect(advice.fleetController).toMatch(/^These requirements do not call for a fleet controller, .*\(\+\$[\d,]+\/month\)/);
+    expect(advice.fleetController).toMatch(
+      /^These requirements do not call for a fleet controller, .*\(\+\$[\d,]+\/month\)/
+    );
   });
 
   // Source: Gardener's blog, April 17, 2025. Cross-region traffic offsets part of the saving from consolidation.

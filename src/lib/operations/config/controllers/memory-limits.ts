@@ -40,7 +40,5 @@ export function generateMemoryLimitScript(config: ConfigContext): ConfigFile[] {
       toEstimate(estimateComponentRequestRange({...operators, count: undefined}, demand, context).memoryGiB)
     );
   const params = {calls: commands, own: gib && formatRounded(1_024 * gib.likely, 1_024 * gib.high)};
-  return isSmallFleet(config) && !operators
-    ? []
-    : [renderScriptFile("controllers/limit-memory.sh", config, {params})];
+  return isSmallFleet(config) && !operators ? [] : [renderScriptFile("controllers/limit-memory.sh", config, {params})];
 }

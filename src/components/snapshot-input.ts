@@ -21,7 +21,7 @@ import {formatTruncatedList} from "../lib/text/message-template.js";
 import {getErrorMessage} from "../lib/text/parse.js";
 import {readUploadedText} from "./files.js";
 import {type Changes, changeScenario, openScenario} from "./scenario.js";
-import {writeBrowserStorage, readBrowserStorage} from "./storage.js";
+import {readBrowserStorage, writeBrowserStorage} from "./storage.js";
 
 const STORAGE_KEY = "measured";
 /**
@@ -66,7 +66,11 @@ export function createSnapshotInput(tables: HealthCheckData, catalog: Catalog): 
   function setFiles(next: readonly NamedTextFile[]): void {
     files = next;
     const text = JSON.stringify(files);
-    writeBrowserStorage(STORAGE_KEY, files.length && text.length < MAX_STORED_CHARACTERS ? text : undefined, "sessionStorage");
+    writeBrowserStorage(
+      STORAGE_KEY,
+      files.length && text.length < MAX_STORED_CHARACTERS ? text : undefined,
+      "sessionStorage"
+    );
     snapshotInput.value = parseMeasurementFiles(files, tables);
     showStatus();
     applyDetectedScenario();

@@ -13,7 +13,11 @@ const METER_MAX = 1.7;
  * Renders each resource's usage and the fleet size at which it runs out. Pass the rows of `forecastHeadroom()` with
  * their end date as `until`, or the rows of `computeCurrentHeadroom()`. Rows that match `limits` link to explanations.
  */
-export function renderHeadroomTable(rows: readonly HeadroomRow[], until?: string, limits: Plan["limits"] = []): HTMLElement {
+export function renderHeadroomTable(
+  rows: readonly HeadroomRow[],
+  until?: string,
+  limits: Plan["limits"] = []
+): HTMLElement {
   const toBarWidth = (used: number, capacity: number) =>
     `${(100 * Math.min(METER_MAX, used / capacity || 0)) / METER_MAX}%`;
   const cells = rows.map((row) => {
