@@ -34,7 +34,7 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029). Required today for 60 clusters"
+          - "Now: Reserve 44 vCPU, 176 GiB RAM and 1,020 GiB of disk (covers growth to December 2029). Today's 60 clusters already need this amount"
           - "By April 2027: Upgrade CAPX v1.10 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
         redundancyGap: "Not N+1. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 75 min)."
         managedAfter:
@@ -69,7 +69,7 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2029). Required today for 60 clusters"
+          - "Now: Reserve 88 vCPU, 352 GiB RAM and 2,040 GiB of disk (covers growth to December 2029). Today's 60 clusters already need this amount"
           - "By April 2027: Upgrade CAPX v1.10 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
         redundancyGap: ""
         managedAfter:
@@ -120,7 +120,7 @@
           - label: Hardware lead time
             value: 3 months
             isDefault: true
-          - label: Additional hardware lead time
+          - label: Lead time buffer
             value: 0 days
             isDefault: true
       - name: Regions and isolation
@@ -156,7 +156,7 @@
           - label: MachineDeployments per cluster
             value: "1"
             isDefault: true
-          - label: Workers managed by
+          - label: Worker group type
             value: MachineDeployments
             isDefault: true
           - label: ClusterResourceSet data per cluster
@@ -192,7 +192,7 @@
           - label: Object storage retention
             value: 365 days
             isDefault: true
-          - label: Thanos resolutions
+          - label: Thanos resolution levels (raw, 5 min, 1 h)
             value: "3"
             isDefault: true
           - label: Centralized metrics (Thanos)
@@ -224,9 +224,9 @@
             value: onprem/server-usd:30000
             isDefault: false
     prices:
-      - "Price book: on-premises, with Headroom's default prices. Price dates: undated."
+      - "Price book: on-premises, with Headroom's default prices. The prices date from undated."
       - "Price overrides: Server with two 48-core CPUs: $30,000."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. It has the fewest VMs. Option B's 3-year TCO is $13,640 higher. Unlike the selected option, it tolerates the failure of a management cluster."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $13,639. It is sized for 60 workload clusters with 1,200 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $13,640 higher. Unlike the selected option, it tolerates the failure of a management cluster."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No impact
@@ -234,8 +234,8 @@
     - 60 clusters down; restore from backup
   layouts:
     - If the region fails, 60 workload clusters go down.
-    - This is the lowest-cost viable layout, with a 3-year TCO of $13,639.
-  rollout: Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. The next constraints, each taken on its own, are control plane CPU (18 min) and the Cluster API v1.13 client rate limit (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines.
+    - This is the lowest-cost layout that supports the forecast, with a 3-year TCO of $13,639.
+  rollout: Creating 60 clusters takes 2 h. The bottleneck is machine provisioning. Without that bottleneck, the creation time would be limited by control plane CPU (18 min) and the Cluster API v1.13 client rate limit (15 min). To fit the 8-hour upgrade window, upgrade 30 clusters at a time, with 60 surge machines.
   steps:
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 4 workers. Total: 7 nodes, 44 vCPU and 176 GiB RAM."
     - Use SSD storage with 500 IOPS and a WAL fsync p99 below 10 ms.
@@ -268,7 +268,7 @@
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
     - Below 6 GiB (75% of the quota). The expected size is 184.05 MB.
-    - Below 10 ms. The NKP scaling guide gives 25 ms, but that threshold applies to backend commits.
+    - Below 10 ms. The NKP scaling guide's 25 ms is too high for fsync; it is etcd's target for backend commits.
     - No more than 3 leader changes in 10 minutes.
     - The output of etcdctl alarm list is empty.
     - The queue stays short. Check it in Prism Central, because CAPX has no metric for it.
@@ -283,7 +283,7 @@
   limits:
     - "ok: Concurrent VM creations, 20 VMs, 10"
     - "ok: VMs per Prism Central, 12,500 machines, 1200"
-    - "ok: Prism Central: Large, up to 2,000 VMs, 1200"
+    - "ok: Required Prism Central size: Large, up to 2,000 VMs, 1200"
     - "look: Prism Central API calls, not specified, undefined"
     - "look: Storage container IOPS (recommended minimum), 5,000 IOPS, undefined"
     - "look: AHV network IP addresses per management cluster, not specified, 3600"
@@ -296,7 +296,7 @@
     - '{"book":"oci","month":{"low":779.99,"plan":779.99,"high":779.99},"upfront":{"low":0,"plan":0,"high":0},"threads":44,"perThread":17.727,"payments":{"once":0,"upfront":0,"termMonths":12,"month":779.99},"unpriced":0}'
   commitments: []
   next: Next management cluster
-  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node, at 38% of the soft limit."
+  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 700 clusters in two regions of AWS:
   plan:
     - "The plan for 700 clusters and 14,000 machines has 2 management clusters in 2 regions: 8 × m6a.2xlarge and 6 × m6a.xlarge, totaling 88 vCPU and 352 GiB RAM. Well within all limits. Closest limit: 31,500 custom resources vs. a recommended maximum of 80,000."
@@ -349,12 +349,12 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Required today for 700 clusters"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. These numbers cover the management plane and the 1,210 workload clusters forecast for December 2029"
-          - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027 (capacity: 740 clusters)"
+          - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Today's 700 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027, at 740 workload clusters"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
-          - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,026 clusters)"
+          - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,026 workload clusters"
         redundancyGap: Not N+1. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
         managedAfter:
           - site
@@ -390,14 +390,14 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 7 × m6a.2xlarge and 3 × r6i.xlarge. Required today for 700 clusters"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. These numbers cover the management plane and the 1,210 workload clusters forecast for December 2029"
-          - "By February 2027: Add 1 management cluster to serve eu-west-1. The fleet reaches 80% of the limit on custom resource count in February 2027 (capacity: 711 clusters)"
-          - "By February 2027: Order 6 × m6a.xlarge and 1 × m6a.2xlarge to replace 3 × r6i.xlarge. The fleet reaches 80% of the limit on custom resource count in February 2027 (capacity: 711 clusters)"
-          - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027 (capacity: 741 clusters)"
+          - "Now: Launch 7 × m6a.2xlarge and 3 × r6i.xlarge. Today's 700 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,600 vCPU, 1,818 Elastic IPs, 607 VPCs, 606 NAT gateways per zone, 606 Network Load Balancers, 52 DescribeInstances calls per second, 12,109 network interfaces and 3,030 security groups in us-east-1, unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By February 2027: Add 1 management cluster to serve eu-west-1. The fleet reaches 80% of the limit on custom resource count in February 2027, at 711 workload clusters"
+          - "By February 2027: Order 6 × m6a.xlarge and 1 × m6a.2xlarge to replace 3 × r6i.xlarge. The fleet reaches 80% of the limit on custom resource count in February 2027, at 711 workload clusters"
+          - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027, at 741 workload clusters"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
-          - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,027 clusters)"
+          - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,027 workload clusters"
         redundancyGap: "Not N+1. If a management cluster fails, no other can take over. It must be rebuilt and restored from a backup (RTO: 2.4 h)."
         managedAfter:
           - site
@@ -431,12 +431,12 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Required today for 700 clusters"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1, unless you have already done so. Do the same in every other region. These numbers cover the management plane and the 1,210 workload clusters forecast for December 2029"
-          - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027 (capacity: 740 clusters)"
+          - "Now: Launch 8 × m6a.2xlarge and 6 × m6a.xlarge. Today's 700 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask AWS for an increase to 89,660 vCPU, 1,821 Elastic IPs, 608 VPCs, 607 NAT gateways per zone, 607 Network Load Balancers, 52 DescribeInstances calls per second, 12,118 network interfaces and 3,035 security groups in us-east-1, unless you have already done so. Do the same in every other region. This advice is based on the 1,210 workload clusters forecast for December 2029, plus the management plane"
+          - "By April 2027: Order 2 × m6a.2xlarge. Platform worker memory runs out in April 2027, at 740 workload clusters"
           - "By April 2027: Upgrade CAPA v2.13 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
-          - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027 (capacity: 772 clusters)"
-          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029 (capacity: 1,026 clusters)"
+          - "By July 2027: Order 6 × r6i.xlarge to replace 6 × m6a.xlarge. Control plane memory runs out in July 2027, at 772 workload clusters"
+          - "By February 2029: Order 2 × m6a.2xlarge. Platform worker memory runs out in February 2029, at 1,026 workload clusters"
         redundancyGap: Not N+1. If a management cluster fails, the remaining management clusters need more hardware (24 vCPU) to take over its workload clusters.
         managedAfter:
           - site
@@ -526,7 +526,7 @@
           - label: MachineDeployments per cluster
             value: "1"
             isDefault: true
-          - label: Workers managed by
+          - label: Worker group type
             value: MachineDeployments
             isDefault: true
           - label: ClusterResourceSet data per cluster
@@ -562,7 +562,7 @@
           - label: Object storage retention
             value: 365 days
             isDefault: true
-          - label: Thanos resolutions
+          - label: Thanos resolution levels (raw, 5 min, 1 h)
             value: "3"
             isDefault: true
           - label: Centralized metrics (Thanos)
@@ -597,7 +597,7 @@
             value: 0%
             isDefault: true
     prices:
-      - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. Price dates: July 2024 to July 2026 (some sources give no date)."
+      - "Price book: AWS (us-east-1 and eu-west-1), on demand, with Headroom's default prices. The prices date from July 2024 to July 2026 (some sources give no date)."
     recommendation: "Option A is selected: 2 management clusters in 2 regions, with a 3-year TCO of $155,800. It is sized for 700 workload clusters with 14,000 machines in 2 regions. Option B's 3-year TCO is $1,503 lower, but it does not tolerate the failure of a management cluster or a region. Option C's 3-year TCO is $7,647 lower, but it does not tolerate the failure of a region."
   failure:
     - If a management cluster fails, recovery requires more hardware. If a zone or a region fails, the remaining hardware can manage the surviving clusters.
@@ -608,7 +608,7 @@
   layouts:
     - If us-east-1 fails, 350 workload clusters go down.
     - This layout has a 3-year TCO of $155,800. The Centralized layout would cost $148,153, and a region failure would affect 100% of the clusters instead of 50%.
-  rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning. The next constraints, each taken on its own, are control plane CPU (1.5 h) and the Cluster API v1.13 client rate limit (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
+  rollout: "Creating 700 clusters takes 6.8 h. This estimate is based on the largest management cluster, which manages 350 of them. The bottleneck is machine provisioning. Without that bottleneck, the creation time would be limited by control plane CPU (1.5 h) and the Cluster API v1.13 client rate limit (88 min). To fit the 8-hour upgrade window, upgrade 350 clusters at a time, with 700 surge machines. Time estimates assume that AWS provisions 10 machines at a time and takes 35 s per machine (range: 30 s to 40 s). You can change both values in Settings."
   steps:
     - "This plan has 2 management clusters. The largest manages 350 clusters and 7,000 machines. Regions: us-east-1 and eu-west-1."
     - The largest management cluster requires 21,000 addresses, three per machine. Networks must not overlap.
@@ -637,7 +637,7 @@
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
     - Below 6 GiB (75% of the quota). The expected size is 831.87 MB in the largest management cluster.
-    - Below 10 ms. The NKP scaling guide gives 25 ms, but that threshold applies to backend commits.
+    - Below 10 ms. The NKP scaling guide's 25 ms is too high for fsync; it is etcd's target for backend commits.
     - No more than 3 leader changes in 10 minutes.
     - The output of etcdctl alarm list is empty.
     - The plan is for 700 clusters and 14,000 machines.
@@ -662,7 +662,7 @@
     - '{"commitment":"1yr","month":{"low":2202.2,"plan":2237.9,"high":3263.2},"year":{"low":26427,"plan":26855,"high":39159},"upfront":{"low":21740,"plan":21740,"high":28426},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1122.5,"savingShare":0.33403}'
     - '{"commitment":"3yr","month":{"low":1549.1,"plan":1584.8,"high":2409.4},"year":{"low":18589,"plan":19017,"high":28913},"upfront":{"low":41706,"plan":41706,"high":54538},"eachMonth":{"low":390.57,"plan":426.25,"high":894.44},"saving":1775.7,"savingShare":0.5284}'
   next: Next management cluster
-  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node, at 38% of the soft limit."
+  workload: "A cluster with 20 nodes is well within all limits. With 600 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /19 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
 150 hosted control planes:
   plan:
     - "150 clusters and 900 machines need one management cluster: 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5, totaling 1,188 vCPU and 4,752 GiB RAM. Well within all limits. Closest limit: 1,200 Azure resource objects vs. a recommended maximum of 10,000."
@@ -712,44 +712,44 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5. Required today for 150 clusters"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,436 vCPU and 520 public IP addresses. Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,436 vCPU for your VM family. These numbers cover the management plane and the 259 workload clusters forecast for December 2029"
-          - "By January 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2027 (capacity: 151 clusters)"
-          - "By February 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027 (capacity: 153 clusters)"
-          - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027 (capacity: 155 clusters)"
-          - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027 (capacity: 157 clusters)"
+          - "Now: Launch 72 × Standard_D16s_v5, 3 × Standard_D8s_v5 and 3 × Standard_D4s_v5. Today's 150 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,436 vCPU and 520 public IP addresses. Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,436 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "By January 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2027, at 151 workload clusters"
+          - "By February 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027, at 153 workload clusters"
+          - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027, at 155 workload clusters"
+          - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027, at 157 workload clusters"
           - "By April 2027: Upgrade CAPZ v1.26 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
-          - "By May 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2027 (capacity: 160 clusters)"
-          - "By June 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027 (capacity: 162 clusters)"
-          - "By July 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027 (capacity: 164 clusters)"
-          - "By August 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2027 (capacity: 168 clusters)"
-          - "By September 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2027 (capacity: 170 clusters)"
-          - "By October 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2027 (capacity: 172 clusters)"
-          - "By December 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2027 (capacity: 177 clusters)"
-          - "By January 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028 (capacity: 181 clusters)"
-          - "By February 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2028 (capacity: 183 clusters)"
-          - "By March 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2028 (capacity: 187 clusters)"
-          - "By April 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2028 (capacity: 189 clusters)"
-          - "By May 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2028 (capacity: 192 clusters)"
-          - "By June 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2028 (capacity: 194 clusters)"
-          - "By July 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028 (capacity: 198 clusters)"
-          - "By August 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028 (capacity: 200 clusters)"
-          - "By September 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2028 (capacity: 204 clusters)"
-          - "By October 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2028 (capacity: 206 clusters)"
-          - "By November 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2028 (capacity: 211 clusters)"
-          - "By December 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2028 (capacity: 213 clusters)"
-          - "By January 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029 (capacity: 217 clusters)"
-          - "By February 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2029 (capacity: 219 clusters)"
-          - "By March 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2029 (capacity: 224 clusters)"
-          - "By April 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2029 (capacity: 226 clusters)"
-          - "By May 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2029 (capacity: 230 clusters)"
-          - "By June 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2029 (capacity: 234 clusters)"
-          - "By July 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029 (capacity: 238 clusters)"
-          - "By August 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2029 (capacity: 241 clusters)"
-          - "By September 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2029 (capacity: 245 clusters)"
-          - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029 (capacity: 249 clusters)"
-          - "By November 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029 (capacity: 251 clusters)"
-          - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029 (capacity: 256 clusters)"
+          - "By May 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2027, at 160 workload clusters"
+          - "By June 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027, at 162 workload clusters"
+          - "By July 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 164 workload clusters"
+          - "By August 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2027, at 168 workload clusters"
+          - "By September 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2027, at 170 workload clusters"
+          - "By October 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2027, at 172 workload clusters"
+          - "By December 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2027, at 177 workload clusters"
+          - "By January 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 181 workload clusters"
+          - "By February 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2028, at 183 workload clusters"
+          - "By March 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2028, at 187 workload clusters"
+          - "By April 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2028, at 189 workload clusters"
+          - "By May 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2028, at 192 workload clusters"
+          - "By June 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2028, at 194 workload clusters"
+          - "By July 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 198 workload clusters"
+          - "By August 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028, at 200 workload clusters"
+          - "By September 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2028, at 204 workload clusters"
+          - "By October 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2028, at 206 workload clusters"
+          - "By November 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2028, at 211 workload clusters"
+          - "By December 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2028, at 213 workload clusters"
+          - "By January 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 217 workload clusters"
+          - "By February 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2029, at 219 workload clusters"
+          - "By March 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2029, at 224 workload clusters"
+          - "By April 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2029, at 226 workload clusters"
+          - "By May 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2029, at 230 workload clusters"
+          - "By June 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2029, at 234 workload clusters"
+          - "By July 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters"
+          - "By August 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2029, at 241 workload clusters"
+          - "By September 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2029, at 245 workload clusters"
+          - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029, at 249 workload clusters"
+          - "By November 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029, at 251 workload clusters"
+          - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029, at 256 workload clusters"
         redundancyGap: Not N+1. If a management cluster fails, 150 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
@@ -783,41 +783,41 @@
           lacksLicences: true
           forGrowth: 0
         actions:
-          - "Now: Launch 74 × Standard_D16s_v5, 6 × Standard_D8s_v5 and 6 × Standard_D4s_v5. Required today for 150 clusters"
-          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,488 vCPU and 522 public IP addresses. Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,488 vCPU for your VM family. These numbers cover the management plane and the 259 workload clusters forecast for December 2029"
-          - "By February 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027 (capacity: 152 clusters)"
-          - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027 (capacity: 156 clusters)"
-          - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027 (capacity: 157 clusters)"
+          - "Now: Launch 74 × Standard_D16s_v5, 6 × Standard_D8s_v5 and 6 × Standard_D4s_v5. Today's 150 clusters need this hardware"
+          - "Now: Review your provider quotas. Default quotas are too low for this fleet. Ask Azure for an increase to 14,488 vCPU and 522 public IP addresses. Spread the clusters across 2 subscriptions (the limit is 200 route tables per subscription), unless you have already done so. Check that your subscription allows 14,488 vCPU for your VM family. This advice is based on the 259 workload clusters forecast for December 2029, plus the management plane"
+          - "By February 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2027, at 152 workload clusters"
+          - "By March 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2027, at 156 workload clusters"
+          - "By April 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2027, at 157 workload clusters"
           - "By April 2027: Upgrade CAPZ v1.26 to a newer release. The provider version in this plan does not support Cluster API v1.16, which is expected in April 2027"
-          - "By June 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027 (capacity: 162 clusters)"
-          - "By July 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027 (capacity: 166 clusters)"
-          - "By August 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2027 (capacity: 167 clusters)"
-          - "By September 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2027 (capacity: 170 clusters)"
-          - "By October 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2027 (capacity: 174 clusters)"
-          - "By November 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2027 (capacity: 175 clusters)"
-          - "By December 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2027 (capacity: 178 clusters)"
-          - "By January 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028 (capacity: 182 clusters)"
-          - "By February 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2028 (capacity: 183 clusters)"
-          - "By March 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2028 (capacity: 186 clusters)"
-          - "By May 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2028 (capacity: 192 clusters)"
-          - "By June 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2028 (capacity: 196 clusters)"
-          - "By July 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028 (capacity: 197 clusters)"
-          - "By August 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028 (capacity: 200 clusters)"
-          - "By September 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2028 (capacity: 204 clusters)"
-          - "By October 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2028 (capacity: 208 clusters)"
-          - "By November 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2028 (capacity: 212 clusters)"
-          - "By December 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2028 (capacity: 213 clusters)"
-          - "By January 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029 (capacity: 216 clusters)"
-          - "By February 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2029 (capacity: 220 clusters)"
-          - "By April 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2029 (capacity: 226 clusters)"
-          - "By May 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2029 (capacity: 230 clusters)"
-          - "By June 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2029 (capacity: 234 clusters)"
-          - "By July 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029 (capacity: 238 clusters)"
-          - "By August 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2029 (capacity: 242 clusters)"
-          - "By September 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2029 (capacity: 246 clusters)"
-          - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029 (capacity: 250 clusters)"
-          - "By November 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029 (capacity: 251 clusters)"
-          - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029 (capacity: 256 clusters)"
+          - "By June 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2027, at 162 workload clusters"
+          - "By July 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2027, at 166 workload clusters"
+          - "By August 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2027, at 167 workload clusters"
+          - "By September 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2027, at 170 workload clusters"
+          - "By October 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2027, at 174 workload clusters"
+          - "By November 2027: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2027, at 175 workload clusters"
+          - "By December 2027: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2027, at 178 workload clusters"
+          - "By January 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2028, at 182 workload clusters"
+          - "By February 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2028, at 183 workload clusters"
+          - "By March 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in March 2028, at 186 workload clusters"
+          - "By May 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2028, at 192 workload clusters"
+          - "By June 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2028, at 196 workload clusters"
+          - "By July 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2028, at 197 workload clusters"
+          - "By August 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2028, at 200 workload clusters"
+          - "By September 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2028, at 204 workload clusters"
+          - "By October 2028: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2028, at 208 workload clusters"
+          - "By November 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2028, at 212 workload clusters"
+          - "By December 2028: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2028, at 213 workload clusters"
+          - "By January 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in January 2029, at 216 workload clusters"
+          - "By February 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in February 2029, at 220 workload clusters"
+          - "By April 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in April 2029, at 226 workload clusters"
+          - "By May 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in May 2029, at 230 workload clusters"
+          - "By June 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in June 2029, at 234 workload clusters"
+          - "By July 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in July 2029, at 238 workload clusters"
+          - "By August 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in August 2029, at 242 workload clusters"
+          - "By September 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in September 2029, at 246 workload clusters"
+          - "By October 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in October 2029, at 250 workload clusters"
+          - "By November 2029: Order 1 × Standard_D16s_v5. Hosted control plane node CPU runs out in November 2029, at 251 workload clusters"
+          - "By December 2029: Order 2 × Standard_D16s_v5. Hosted control plane node CPU runs out in December 2029, at 256 workload clusters"
         redundancyGap: Not N+1. If a management cluster fails, 75 hosted control planes go down with it and must be restored from backups.
         managedAfter:
           - site
@@ -908,7 +908,7 @@
           - label: MachineDeployments per cluster
             value: "1"
             isDefault: true
-          - label: Workers managed by
+          - label: Worker group type
             value: MachineDeployments
             isDefault: true
           - label: ClusterResourceSet data per cluster
@@ -944,7 +944,7 @@
           - label: Object storage retention
             value: 365 days
             isDefault: true
-          - label: Thanos resolutions
+          - label: Thanos resolution levels (raw, 5 min, 1 h)
             value: "3"
             isDefault: true
           - label: Centralized metrics (Thanos)
@@ -979,8 +979,8 @@
             value: 0%
             isDefault: true
     prices:
-      - "Price book: Azure (eastus2), on demand, with Headroom's default prices. Price dates: August 2023 to June 2026 (some sources give no date)."
-    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,164,816. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. It has the fewest VMs. Option B's 3-year TCO is $83,780 higher."
+      - "Price book: Azure (eastus2), on demand, with Headroom's default prices. The prices date from August 2023 to June 2026 (some sources give no date)."
+    recommendation: "Option A is selected: one management cluster, with a 3-year TCO of $2,164,816. It is sized for 150 workload clusters with 900 machines. It has the lowest 3-year TCO. No other option needs fewer VMs. Option B's 3-year TCO is $83,780 higher."
   failure:
     - If a management cluster or a region fails, no other management cluster can take over. If a zone fails, the remaining hardware can manage the surviving clusters.
     - No impact
@@ -988,8 +988,8 @@
     - 150 clusters down; restore from backup
   layouts:
     - If the region fails, 150 workload clusters go down.
-    - This is the lowest-cost viable layout, with a 3-year TCO of $2,164,816.
-  rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning. The next constraints, each taken on its own, are control plane CPU (18 min) and estimated controller throughput (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
+    - This is the lowest-cost layout that supports the forecast, with a 3-year TCO of $2,164,816.
+  rollout: "Creating 150 clusters takes 3 h. The bottleneck is machine provisioning. Without that bottleneck, the creation time would be limited by control plane CPU (18 min) and estimated controller throughput (14 min). To fit the 8-hour upgrade window, upgrade 22 clusters at a time, with 22 surge machines. Time estimates assume that Azure provisions 10 machines at a time and takes 2 min per machine (range: 2 min to 5 min). You can change both values in Settings."
   steps:
     - This plan has 1 management cluster and 1 shard per management cluster. Each shard requires its own set of controllers in a separate namespace. CAPX cannot be sharded.
     - Use one namespace per shard, because --namespace accepts only one value. Owner, tier and region labels are useful for operators and policies, but do not divide work among controllers.
@@ -998,9 +998,9 @@
     - "3 control plane nodes (at least 4 vCPU and 16 GiB each) and 3 workers. Total: 78 nodes, 1,188 vCPU and 4,752 GiB RAM."
     - Run this test before you install etcd, never on a live etcd node. Like etcd, it writes sequentially and calls fdatasync after each write. The targets are 500 IOPS and a WAL fsync p99 below 10 ms.
     - Deploy 1 set of controllers per management cluster. Each additional set runs in a separate namespace, with its own --namespace flag and lease. Only one set serves the webhooks.
-    - Create a FlowSchema that matches the actual Cluster API service accounts and all of its API groups. Assign it a priority level with more seats than the controllers had before.
-    - Stop the controllers of one shard. Confirm that its queue stops while the other shards keep working. This is stronger evidence than searching the logs for a namespace.
-    - Create clusters in consecutive batches of 10 and 50 until you have 150. This takes 11 batches and 3.92 h, including pauses.
+    - Create a FlowSchema that matches the controllers' service accounts and all Cluster API groups. Assign it a priority level with more seats than the controllers had before.
+    - Stop the controllers of one shard. Confirm that only the clusters in that shard are no longer reconciled.
+    - Create 150 clusters. Use batches of 10 and 50, smallest first. This takes 11 batches and 3.92 h, including pauses.
     - Track reconcile p99 by controller and namespace, up to 900 machines.
     - Use Loki or EFK, with a retention period that fits your budget.
     - Show the status of your 150 clusters, resource usage per shard and the 10 slowest reconciles.
@@ -1020,7 +1020,7 @@
     - Below 80% of the memory limit.
     - No containers are OOMKilled.
     - Below 6 GiB (75% of the quota). The expected size is 615.96 MB.
-    - Below 10 ms. The NKP scaling guide gives 25 ms, but that threshold applies to backend commits.
+    - Below 10 ms. The NKP scaling guide's 25 ms is too high for fsync; it is etcd's target for backend commits.
     - No more than 3 leader changes in 10 minutes.
     - The output of etcdctl alarm list is empty.
     - The plan is for 150 clusters and 900 machines.
@@ -1041,5 +1041,5 @@
     - '{"commitment":"1yr","month":{"low":28035,"plan":30249,"high":58368},"year":{"low":336420,"plan":362990,"high":700420},"upfront":{"low":283240,"plan":308140,"high":624330},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":15949,"savingShare":0.34523}'
     - '{"commitment":"3yr","month":{"low":19545,"plan":21013,"high":39656},"year":{"low":234540,"plan":252160,"high":475870},"upfront":{"low":544090,"plan":591920,"high":1199400},"eachMonth":{"low":4431.4,"plan":4571.1,"high":6340.4},"saving":25185,"savingShare":0.54515}'
   next: Next management cluster
-  workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node, at 38% of the soft limit."
-measured: 287 of 290 measurements fall within the model's predicted range. This count excludes 45 with no predicted range, 103 used to calibrate the model and 27 shown only for reference.
+  workload: "A cluster with 6 nodes is well within all limits. With 180 pods, it requires 1 API server (before redundancy), 3 DNS replicas and a /21 pod CIDR. Closest limit: Pods per node (recommended), at 38% of the soft limit."
+measured: "287 of 290 measurements fall within the model's predicted range. Other measurements are not scored: 45 have no predicted range, 103 were used to calibrate the model and 27 are only for reference."
