@@ -12,6 +12,7 @@ import {
 } from "../../catalog/vocabulary.js";
 import {clampedDifferenceFormula, maxFormula, productFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Estimate, Range} from "../../engine/estimates.js";
+import {memoize} from "../../engine/memoize.js";
 import {
   defineLazyProperties,
   figure,
@@ -103,7 +104,7 @@ export function buildPlatformBreakdown(
       sumAcrossClusters(
         clusterNodes.map((cluster) => ({
           id: cluster.part.id,
-          parts: listComponents(cluster, platform, cluster.context)
+          parts: listComponentsCached(cluster, platform, cluster.context)
         }))
       ),
     syncMinutes: () => estimateArgoSyncMinutes(platform, clusterNodes, context)
@@ -172,6 +173,15 @@ interface ClusterWithPlatform extends ClusterNodes {
   readonly platform: ResolvedPlatform;
   readonly context: SizingContext;
 }
+
+/** Management clusters with equal shares of the fleet have the same `rows`, so their components are listed once. */
+const listComponentsCached = memoize(listComponents, ({rows, demand}, platform, context) => [
+  rows,
+  platform,
+  context,
+  demand.clusters,
+  demand.machines
+]);
 
 function listComponents(cluster: ClusterNodes, platform: ResolvedPlatform, context: SizingContext): PlatformPart[] {
   const details = {...cluster, platform, context};

@@ -11,6 +11,7 @@ import {
   getValueCacheKey,
   holdsForAllSamples,
   lazy,
+  numberEvaluator,
   toEstimate,
   type Value,
   withLocation
@@ -128,20 +129,73 @@ export function sizeManagementClusters(
 
   const sizedByShare = new Map<FleetShare, SizedManagementCluster>();
   for (const [count, , , equalShares] of groups) {
-    let sized = sizeOneCluster(pickRepresentative(equalShares as [FleetShare, ...FleetShare[]]), setting, context);
-    if (standard && count > 1) sized = {...sized, grown: compareWithStandard(sized.demand(), standard.one().demand())};
+    let sized = sizeShare(pickRepresentative(equalShares as [FleetShare, ...FleetShare[]]), setting, context);
+    if (standard && count > 1) sized = measureAgainstStandard(sized, standard.one());
     if (standard?.applies && count === MIN_STANDARDIZED_CLUSTERS)
-      sized = raiseToStandardSize(sized, standard.one(), setting, context);
+      sized = raiseToStandardSizeCached(sized, standard.one(), setting, context);
     const {demand} = sized;
     for (const fleetShare of equalShares)
       sizedByShare.set(fleetShare, {
         ...sized,
         part: fleetShare,
+        context,
         demand: lazy(() => reassignDemandToCluster(demand(), fleetShare))
       });
   }
   return fleetShares.map((fleetShare) => sizedByShare.get(fleetShare) as SizedManagementCluster);
 }
+
+/** The number of scenario variants, and of shares per variant, whose sized clusters are kept. It bounds the memory. */
+const MAX_CACHED_SETTINGS = 16;
+const MAX_CACHED_SHARES = 500;
+
+/**
+ * Sizes the management cluster for one share, or reuses that of an earlier plan. Forecasts, capacity searches and
+ * layout comparisons plan many fleets that split into the same shares. Only plain numbers are reused, because
+ * explanations and samples belong to one plan. The caller must set the result's `part` and `context`.
+ */
+function sizeShare(fleetShare: FleetShare, setting: LayoutSetting, context: SizingContext): SizedManagementCluster {
+  const isPlainNumbers = getActiveEvaluator() === (numberEvaluator as unknown);
+  return (isPlainNumbers ? getCachedSizer(context) : sizeOneCluster)(fleetShare, setting, context);
+}
+
+/** Returns the cache for a context's settings. The outer cache avoids serializing a scenario for each share. */
+const getCachedSizer = memoize((context: SizingContext) =>
+  createCachedSizer(context.catalog, serializeClusterSettings(context))
+);
+
+const createCachedSizer = memoize(
+  (_catalog: SizingContext["catalog"], _settings: string) =>
+    memoize(
+      sizeOneCluster,
+      ({clusters, machines}, {layout, shards}) => [`${clusters}/${machines}/${layout === "sharded"}/${shards}`],
+      MAX_CACHED_SHARES
+    ),
+  undefined,
+  MAX_CACHED_SETTINGS
+);
+
+/**
+ * Serializes everything besides its share that affects a management cluster's size. The layout and regions only decide
+ * the shares. The fleet size matters only through its scale tier, and as the total of the cluster profiles.
+ */
+function serializeClusterSettings(context: SizingContext): string {
+  const {scenario} = context;
+  const fleetSize = !scenario.classes.length && {clusters: 0, machines: 0};
+  const settings = {...scenario, ...fleetSize, layout: 0, managementClusters: 0, regions: 0};
+  return JSON.stringify([classifyFleetScaleTier(context).id, settings]);
+}
+
+/** Returns a cluster with its load relative to the standard one. It is cached so that its identity can be a key. */
+const measureAgainstStandard = memoize(
+  (sized: SizedManagementCluster, standard: SizedManagementCluster): SizedManagementCluster => ({
+    ...sized,
+    grown: compareWithStandard(sized.demand(), standard.demand())
+  })
+);
+
+/** The layout setting and context are not keys, because `actual` was sized for equivalent ones. */
+const raiseToStandardSizeCached = memoize(raiseToStandardSize, (actual, standard) => [actual, standard]);
 
 /** Returns the first of several equal shares, labeled so that explanations show it represents all of them. */
 function pickRepresentative([first, ...others]: readonly [FleetShare, ...FleetShare[]]): FleetShare {

@@ -189,8 +189,13 @@ function applyCalibration<Sized extends Pick<DemandValues, MeasurableFigure>>(
 
 /** Returns the same demand under the ID and region of another management cluster with an equal share of the fleet. */
 export function reassignDemandToCluster(demand: DemandValues, fleetShare: FleetShare): DemandValues {
-  return demand.id === fleetShare.id && demand.clusters === fleetShare.clusters ? demand : {...demand, ...fleetShare};
+  const {id, region, clusters} = fleetShare;
+  const isAssigned = demand.id === id && demand.region === region && demand.clusters === clusters;
+  return isAssigned ? demand : {...resolveLazyDemand(demand), ...fleetShare};
 }
+
+/** Reads the lazy figures once, because copying plain properties is much faster than copying getters. */
+const resolveLazyDemand = memoize((demand: DemandValues): DemandValues => ({...demand}));
 
 /** Counts the shards needed for pairs of load and capacity per shard, taking the highest result. */
 const shardCountFormula = variadicFormula(
