@@ -36,7 +36,12 @@ import {buildVersionNotices} from "./version-notices.js";
 
 type PlanWithoutNotices = Omit<PlanValues, "notices">;
 
-export function buildDemandNotices(plan: PlanWithoutNotices, {sized, bills, context}: FleetSizing): Notice[] {
+/** @param skipComparison whether to omit the comparison with the guide, which sizes the fleet a second time */
+export function buildDemandNotices(
+  plan: PlanWithoutNotices,
+  {sized, bills, context}: FleetSizing,
+  skipComparison = false
+): Notice[] {
   const {catalog} = context;
   const notices = [
     buildExceededLimitNotices(plan, catalog),
@@ -46,7 +51,7 @@ export function buildDemandNotices(plan: PlanWithoutNotices, {sized, bills, cont
     checkQuotaNames(plan, catalog),
     explainAddedClusters(plan, sized, catalog),
     checkSharedProviderLimit(plan, catalog),
-    compareGuideWithDemand(plan, bills, catalog),
+    !skipComparison && compareGuideWithDemand(plan, bills, catalog),
     checkExtrapolation(plan, sized, catalog),
     plan.platform && buildPlatformNotices(sized, context),
     checkGitOpsSync(plan, catalog),

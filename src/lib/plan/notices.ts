@@ -30,7 +30,7 @@ interface NoticeInput {
 }
 
 /** Returns a plan's sizing, layout and demand notices, warnings first. Cost notices are added separately. */
-export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing): Notice[] {
+export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing, skipComparison = false): Notice[] {
   const {catalog} = sizing.context;
   const parts = sizing.sized.map(({part: fleetShare}) => toRepresentativeNumbers(fleetShare));
   const facts: NoticeInput = {plan, managementClusters: toConcreteNumber(plan.management.clusters), parts, catalog};
@@ -39,7 +39,7 @@ export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing)
   return sortWarningsFirst([
     ...applicableChecks.flatMap((check) => check(facts) || []),
     ...buildLayoutNotices(plan, sizing),
-    ...buildDemandNotices(plan, sizing)
+    ...buildDemandNotices(plan, sizing, skipComparison)
   ]);
 }
 

@@ -55,7 +55,35 @@ export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
     plan,
     lazy(() => sortWarningsFirst(buildBlockingNotices(plan, sizing)))
   );
+  sizingWarningsByPlan.set(
+    plan,
+    lazy(() => buildPlanNotices(plan, sizing, true).filter(isWarning))
+  );
   return addCost(plan, notices, catalog);
+}
+
+const isWarning = ({level}: Notice) => level === "warning";
+
+const sizingWarningsByPlan = new WeakMap<object, () => readonly Notice[]>();
+
+/**
+ * Returns the warnings among a plan's notices, in the same order. It is much faster than reading `notices`, because it
+ * skips the informational notices that require a second plan.
+ */
+export function listPlanWarnings(plan: Plan, catalog: Catalog): Notice[] {
+  const sizingWarnings = sizingWarningsByPlan.get(plan)?.();
+  if (!sizingWarnings) return plan.notices.filter(isWarning);
+
+  const costNotices = evaluateAsNumbers(() => {
+    const pricing = createPricingContext(plan.scenario, catalog);
+    return pricing && plan.cost ? buildCostNotices(plan, plan.cost, pricing.book, catalog) : [];
+  });
+  return [...sizingWarnings, ...costNotices.filter(isWarning)];
+}
+
+/** Returns a plan's warnings about sizing and layout, without pricing the plan. */
+export function listSizingWarnings(plan: Plan): readonly Notice[] {
+  return sizingWarningsByPlan.get(plan)?.() ?? plan.notices.filter(isWarning);
 }
 
 /** The blocking notices of each plan, stored separately so that checking feasibility does not build all notices. */

@@ -3,6 +3,7 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
+import {memoize} from "../engine/memoize.js";
 import {formatLimitUsage} from "../sizing/base/limits.js";
 import {formatCount, formatNumber, formatPercent, lowerFirst, upperFirst} from "../text/format.js";
 import {describeInfeasibility} from "./headline.js";
@@ -42,8 +43,20 @@ export function describeConstraint({management, needed, limits, binding}: Plan):
   return closest ? `Closest limit: ${lowerFirst(closest.label)}, ${formatPercent(closest.utilisation)} used.` : "";
 }
 
-/** Compares the plan with the other sizing method: the guide's design for a calculated plan, and the reverse. */
-export function describeOtherSizing(planned: Plan, catalog: Catalog): string {
+/** The number of scenarios whose comparison is kept, which is enough to drag a slider back and forth. */
+const MAX_CACHED_COMPARISONS = 200;
+
+/**
+ * Compares the plan with the other sizing method: the guide's design for a calculated plan, and the reverse. The result
+ * is cached by scenario, because it requires a second priced plan.
+ */
+export const describeOtherSizing = memoize(
+  compareWithOtherSizing,
+  ({scenario}, catalog) => [catalog, JSON.stringify(scenario)],
+  MAX_CACHED_COMPARISONS
+);
+
+function compareWithOtherSizing(planned: Plan, catalog: Catalog): string {
   const isGuide = planned.scenario.basis === "guide";
   const other = plan({...planned.scenario, basis: isGuide ? "demand" : "guide"}, catalog);
   const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label ?? upperFirst(planned.tier.id);
