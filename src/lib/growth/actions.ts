@@ -190,7 +190,7 @@ export function scheduleActions(forecast: GrowthForecast, catalog: Catalog): Gro
     ...shortages.flatMap((shortage) => shortageTasks(shortage, forecast, purchases)),
     ...purchases.flatMap((purchase) => purchaseTasks(purchase, forecast, shortagesIn(purchase.month))),
     ...flagTasks(forecast),
-    ...forecast.warnings.flatMap(quotaTasks),
+    ...forecast.quotaWarnings.map(quotaTask),
     ...contractEndTasks(forecast, catalog),
     ...upgradeOrderTasks(forecast)
   ];
@@ -385,8 +385,8 @@ function flagTasks({limits, growth}: GrowthForecast): Task[] {
   ];
 }
 
-function quotaTasks({code, date, message}: GrowthForecast["warnings"][number]): Task[] {
-  return code === "quotas" ? [{kind: "quota", deadline: withoutLeadTime(date), params: {request: message}}] : [];
+function quotaTask({date, message}: GrowthForecast["quotaWarnings"][number]): Task {
+  return {kind: "quota", deadline: withoutLeadTime(date), params: {request: message}};
 }
 
 /** Returns the task to add the first workers to a small management cluster that began with only control plane nodes. */

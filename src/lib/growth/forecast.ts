@@ -9,13 +9,13 @@ import {withFixedServerModel} from "../cost/servers.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
 import {buildRange, rangeBounds} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
-import {defineLazyProperties, evaluateAsNumbers} from "../engine/value.js";
+import {defineLazyProperties, evaluateAsNumbers, lazy} from "../engine/value.js";
 import {getRuleRow} from "../model/catalog-lookup.js";
 import type {Explanation} from "../model/explanation.js";
 import {formatMessage} from "../model/messages.js";
 import {explain} from "../plan/explain.js";
 import {buildQuotaNotice} from "../plan/open-quotas.js";
-import {type Plan, plan} from "../plan/plan.js";
+import {listPlanWarnings, type Plan, plan} from "../plan/plan.js";
 import {fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
 import type {GrowthFieldKey} from "../scenario/growth-fields.js";
 import {completeScenario} from "../scenario/scenario.js";
@@ -62,6 +62,8 @@ export interface GrowthForecast {
   readonly months: readonly GrowthMonth[];
   /** Plans a fleet of any size with the forecast's settings and server model, and caches the result. */
   readonly planFleet: FleetPlanner;
+  /** Like `planFleet`, but faster because it does not check the server model. Do not read the result's cost. */
+  readonly sizeFleet: FleetPlanner;
   readonly orders: readonly InventoryOrder[];
   /** The additions of management clusters, one per month and region. */
   readonly rises: readonly RegionScaleOut[];
@@ -74,6 +76,8 @@ export interface GrowthForecast {
   /** The first addition of management clusters, or `undefined` if there is none within the horizon. */
   readonly moreManagers: FirstScaleOut | undefined;
   readonly warnings: readonly ForecastWarning[];
+  /** The quota requests among `warnings`. They are much cheaper to compute than the others. */
+  readonly quotaWarnings: readonly ForecastWarning[];
   readonly notices: readonly GrowthNotice[];
 }
 
@@ -132,8 +136,8 @@ export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today:
 /** Forecasts the months up to and including `last`, as if the planning horizon ended there. */
 export function forecastThroughMonth(last: number, growth: ResolvedGrowth, catalog: Catalog): GrowthForecast {
   const fleets = Array.from({length: last + 1}, (_, month) => fleetAtMonth(month, growth));
-  const planFleet = createFleetPlanner(growth.scenario, catalog);
-  const plans = fleets.map((fleet) => planFleet(fleet));
+  const planners = createFleetPlanners(growth.scenario, catalog);
+  const plans = fleets.map((fleet) => planners.planFleet(fleet));
 
   const orders = scheduleOrders(
     fleets,
@@ -149,18 +153,20 @@ export function forecastThroughMonth(last: number, growth: ResolvedGrowth, catal
     growth,
     catalog,
     months,
-    planFleet,
+    ...planners,
     orders,
     rises,
     purchases,
     payments,
     money: summarizeForecastCosts(months, payments, catalog)
   };
+  const quotaWarnings = lazy(() => collectQuotaRequests(months, catalog));
   return defineLazyProperties(eagerResults, {
     limits: () => buildLimitTimelines(months, growth, catalog),
     tiers: () => findScaleTierChanges(months, purchases, growth),
     moreManagers: () => firstScaleOut(months, rises, growth, catalog),
-    warnings: () => collectWarnings(months, catalog),
+    warnings: () => [...quotaWarnings(), ...collectWarnings(months, catalog)].sort((a, b) => a.month - b.month),
+    quotaWarnings,
     notices: () => growthNotices(months, growth, catalog)
   });
 }
@@ -224,29 +230,35 @@ function addUsd(a: number, b: number): number {
 
 const getServerModel = ({cost}: Plan) => cost?.hosts[0]?.server;
 
-/** Plans a scenario on the given server model, or on a freely chosen model if a VM does not fit on it. */
-function planOnServerModel(server: string | undefined, scenario: Scenario, catalog: Catalog): Plan {
-  const planned = plan(scenario, withFixedServerModel(server, catalog));
-  return server !== undefined && planned.cost?.unpriced.length ? plan(scenario, catalog) : planned;
-}
+type FleetPlanners = Pick<GrowthForecast, "planFleet" | "sizeFleet">;
 
 /**
- * Returns a function that plans a scenario at any fleet size and caches the result. Every plan uses the server model of
- * the scenario's own fleet, because operators expand with the model that they already have.
+ * Returns the functions that plan a scenario at any fleet size and cache the result. Every plan uses the server model
+ * of the scenario's own fleet, because operators expand with the model that they already have. If a VM does not fit on
+ * that model, `planFleet` chooses another.
  */
-export const createFleetPlanner = memoize(
-  buildFleetPlanner,
-  (scenario, catalog) => [catalog, JSON.stringify(scenario)],
-  1
-);
+const createFleetPlanners = memoize(buildFleetPlanners, (scenario, catalog) => [catalog, JSON.stringify(scenario)], 1);
 
-function buildFleetPlanner(scenario: Scenario, catalog: Catalog): FleetPlanner {
+function buildFleetPlanners(scenario: Scenario, catalog: Catalog): FleetPlanners {
   const isBuying = scenario.hosts === "new" && catalog.prices?.id === "onprem";
   const server = isBuying ? getServerModel(plan(scenario, catalog)) : undefined;
-  return memoize(
-    (fleet: FleetSize) => planOnServerModel(server, withFleetSize(scenario, fleet), catalog),
+  const planOnServerModel = memoize(
+    (fleet: FleetSize) => plan(withFleetSize(scenario, fleet), withFixedServerModel(server, catalog)),
     ({clusters, machines, classes}) => [JSON.stringify([clusters, machines, classes])]
   );
+  if (server === undefined) return {planFleet: planOnServerModel, sizeFleet: planOnServerModel};
+
+  const replanIfUnpriced = memoize(
+    (planned: Plan, fleet: FleetSize) =>
+      planned.cost?.unpriced.length ? plan(withFleetSize(scenario, fleet), catalog) : planned,
+    (planned) => [planned]
+  );
+  return {planFleet: (fleet) => replanIfUnpriced(planOnServerModel(fleet), fleet), sizeFleet: planOnServerModel};
+}
+
+/** Returns the plan of one forecast month, without planning the months before it. */
+export function planForecastMonth(month: number, growth: ResolvedGrowth, catalog: Catalog): Plan {
+  return createFleetPlanners(growth.scenario, catalog).planFleet(fleetAtMonth(month, growth));
 }
 
 /**
@@ -335,17 +347,16 @@ function findPurchaseDeadline(
   return {...deadline, orderBy: last.orderBy, late: last.late, purchase: last.number};
 }
 
-/** Returns the plan warnings that growth introduces, each with the first month in which it appears. */
-function collectWarnings(months: readonly GrowthMonth[], catalog: Catalog): ForecastWarning[] {
-  const seenCodes = new Set<string>([QUOTA_WARNING_CODE]);
-  const others = months.flatMap(({fleet: {month, date}, plan}) =>
-    plan.notices.flatMap(({level, code, message}) => {
+/** Returns the plan warnings that growth introduces, except for quotas, each with the first month that has it. */
+function collectWarnings([start, ...later]: readonly GrowthMonth[], catalog: Catalog): ForecastWarning[] {
+  const seenCodes = new Set([QUOTA_WARNING_CODE, ...(start?.plan.notices ?? []).map(({code}) => code)]);
+  return later.flatMap(({fleet: {month, date}, plan}) =>
+    listPlanWarnings(plan, catalog).flatMap(({code, message}) => {
       if (seenCodes.has(code)) return [];
-      if (level === "warning" || month === 0) seenCodes.add(code);
-      return level === "warning" && month > 0 ? [{code, message, month, date}] : [];
+      seenCodes.add(code);
+      return {code, message, month, date};
     })
   );
-  return [...collectQuotaRequests(months, catalog), ...others].sort((a, b) => a.month - b.month);
 }
 
 const QUOTA_WARNING_CODE = "quotas";

@@ -31,6 +31,8 @@ export interface InstalledCapacity {
   readonly isShort: (planned: Plan) => boolean;
   /** Returns how much of each installed resource a plan uses. */
   readonly gauges: (planned: Plan) => readonly ResourceGauge[];
+  /** Whether nothing of this kind can run out, so that a search need not plan any fleet. */
+  readonly isUnlimited?: boolean;
   /** The node upgrades that provide this capacity. They are set only for a running management cluster. */
   readonly changes?: readonly NodeUpgrade[];
 }
@@ -46,25 +48,35 @@ function capacityFromGauges(gauges: InstalledCapacity["gauges"], since?: number)
   return {since, gauges, isShort: (planned) => gauges(planned).some(({isShort}) => isShort)};
 }
 
+function unlimitedCapacity(since?: number): InstalledCapacity {
+  return {...capacityFromGauges(() => [], since), isUnlimited: true};
+}
+
 /** Lists the capacity of each kind that exists before a forecast starts, and every later change to it. */
 export function buildCapacityTimelines(forecast: GrowthForecast, catalog: Catalog): CapacityTimelines {
   // These kinds are assumed to be raised once and for good, in the first month that exceeds them.
   const untilRaised = (gauges: InstalledCapacity["gauges"]) => {
     const initial = capacityFromGauges(gauges);
     const exceeded = forecast.months.find(({plan}) => initial.isShort(plan));
-    return exceeded ? [initial, capacityFromGauges(() => [], exceeded.fleet.month)] : [initial];
+    return exceeded ? [initial, unlimitedCapacity(exceeded.fleet.month)] : [initial];
   };
   const isQuota = ({kind}: ResourceGauge) => kind === "quota";
-  const hasQuota = forecast.growth.scenario.ownNodes.etcdQuotaGiB !== undefined;
+  const {scenario} = forecast.growth;
+  const hasEtcdQuota = scenario.ownNodes.etcdQuotaGiB !== undefined;
+  const hasProviderQuotas = Object.keys(scenario.quota).length > 0;
 
   return {
-    quota: untilRaised((planned) => (hasQuota ? measureScalingLimits(planned, catalog, true).filter(isQuota) : [])),
+    quota: hasEtcdQuota
+      ? untilRaised((planned) => measureScalingLimits(planned, catalog, true).filter(isQuota))
+      : [unlimitedCapacity()],
     management: buildManagementTimeline(forecast, catalog),
     // A limit that is exceeded even after the plan has added management clusters has no remedy.
     limits: [capacityFromGauges((planned) => measureScalingLimits(planned, catalog))],
     hardware: buildHardwareTimeline(forecast, catalog),
-    objects: untilRaised((planned) => measureObjectStorage(planned, catalog)),
-    account: untilRaised(measureProviderQuotas)
+    objects: hasExistingHostInventory(scenario)
+      ? untilRaised((planned) => measureObjectStorage(planned, catalog))
+      : [unlimitedCapacity()],
+    account: hasProviderQuotas ? untilRaised(measureProviderQuotas) : [unlimitedCapacity()]
   };
 }
 

@@ -117,7 +117,9 @@ export const createHeadroomSearch = memoize((forecast: GrowthForecast): Headroom
     initialCapacity: (kind) => {
       const probe = probeBeforeActions(state, kind, start);
       return {
-        gaugesAt: memoize((clusters: number) => probe.installed.gauges(probe.planAt(clusters))),
+        gaugesAt: memoize((clusters: number) =>
+          probe.installed.isUnlimited ? [] : probe.installed.gauges(probe.planAt(clusters))
+        ),
         maxClusters: probe.maxClusters(),
         findReason: () => createCeiling(probe, probe.maxClusters(), start, forecast.catalog).reason
       };
@@ -153,13 +155,15 @@ function createProbe(
   installed: InstalledCapacity,
   template: Scenario
 ): CapacityProbe {
-  const planAt = (clusters: number) => state.forecast.planFleet(scaleScenario(template, clusters));
+  // Only hardware depends on the server model. Checking the model prices the plan, which the other kinds can skip.
+  const planFleet = kind === "hardware" ? state.forecast.planFleet : state.forecast.sizeFleet;
+  const planAt = (clusters: number) => planFleet(scaleScenario(template, clusters));
   const probe: CapacityProbe = {
     kind,
     installed,
     template,
     planAt,
-    exceedsAt: memoize((clusters: number) => installed.isShort(planAt(clusters))),
+    exceedsAt: memoize((clusters: number) => !installed.isUnlimited && installed.isShort(planAt(clusters))),
     forecastBounds: lazy(() => findForecastBounds(state, probe)),
     maxClusters: lazy(() => findMaxClusters(state, probe))
   };
@@ -195,6 +199,8 @@ function findForecastBounds({forecast, timelines, templateFor}: SearchState, pro
 }
 
 function findMaxClusters(state: SearchState, probe: CapacityProbe): number {
+  if (probe.installed.isUnlimited) return MAX_CLUSTERS;
+
   const bounds = probe.forecastBounds();
   if (bounds.exceeds === undefined) return searchBeyondForecast(state, probe, bounds.fits);
 
