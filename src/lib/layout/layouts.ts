@@ -4,7 +4,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
 import {computeBlastRadii, type FailureBlastRadiusValues} from "../failure/losses.js";
 import {findLargestBlastRadius} from "../failure/messages.js";
-import {type Plan, type PlanValues, plan} from "../plan/plan.js";
+import {listInfeasibilityReasons, listSizingWarnings, type Plan, type PlanValues, plan} from "../plan/plan.js";
 import type {Region} from "../scenario/field-kinds.js";
 import {fields, layoutIds, type ScenarioInput} from "../scenario/fields.js";
 import {formatLimitUsage} from "../sizing/base/limits.js";
@@ -123,11 +123,17 @@ const disqualifyingWarnings = ["edition-limit", "edition-fleet-management", "hos
  * Returns one sentence on why a plan is infeasible or not recommended, or "" if it works. User-set limits are ignored.
  */
 export function describeLayoutRejection(plan: Plan): string {
-  const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
-  const obstacle = plan.notices.find(({obstacle}) => obstacle)?.obstacle;
-  const edition = plan.notices.find(({code, level}) => level === "warning" && disqualifyingWarnings.includes(code));
-  const [why = ""] = splitSentences(obstacle ?? (over ? `${formatLimitUsage(over)}.` : (edition?.message ?? "")));
+  const [why = ""] = splitSentences(findRejectionMessage(plan) ?? "");
   return why; // The remedy is omitted, because the other layouts are shown alongside.
+}
+
+function findRejectionMessage(plan: Plan): string | undefined {
+  const [obstacle] = listInfeasibilityReasons(plan);
+  if (obstacle) return obstacle;
+
+  const over = plan.limits.find((limit) => limit.status === "over" && limit.class !== "policy");
+  if (over) return `${formatLimitUsage(over)}.`;
+  return listSizingWarnings(plan).find(({code}) => disqualifyingWarnings.includes(code))?.message;
 }
 
 type ScoredLayout = Pick<LayoutOption, "plan" | "losses">;

@@ -8,13 +8,15 @@ import {analyzeSingleFailure} from "../failure/failure.js";
 import {computeBlastRadii, type FailureScope} from "../failure/losses.js";
 import {type FailureRow, findLargestBlastRadius} from "../failure/messages.js";
 import {formatForecastDate} from "../growth/dates.js";
-import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
+import {resolveGrowthSettings} from "../growth/fleet.js";
+import {forecastGrowth, type GrowthForecast, planForecastMonth} from "../growth/forecast.js";
 import {getLayoutLabel} from "../layout/compare.js";
 import {describeLayoutRejection, type LayoutOption, planAllLayouts} from "../layout/layouts.js";
 import {formatMessage} from "../model/messages.js";
 import {isOnExistingHosts} from "../plan/headline.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
+import {completeScenario} from "../scenario/scenario.js";
 import {type Currency, formatMoney, getDisplayCurrency} from "../text/currency.js";
 import {formatList, formatPercent} from "../text/format.js";
 
@@ -31,7 +33,7 @@ export interface LayoutColumn extends Pick<LayoutOption, "id" | "isCurrent" | "h
   readonly fault: string;
   /** A description of the hardware to acquire at the start and by the planning horizon. */
   readonly buy: string;
-  /** The TCO in USD, or `undefined` without prices or if the layout does not work from the start. */
+  /** The TCO in USD, or `undefined` without prices. */
   readonly usd: number | undefined;
   /** The recurring monthly payment in USD, or `undefined` without prices. */
   readonly monthlyUsd: number | undefined;
@@ -58,27 +60,35 @@ export interface LayoutForecasts {
   readonly sentence: string;
 }
 
+/** A layout that was considered. It has a column only if it works or is the current layout. */
+interface LayoutCandidate extends Pick<LayoutColumn, "name" | "fault"> {
+  readonly column?: LayoutColumn;
+}
+
 /** Compares the current layout with every other layout that works up to the planning horizon. */
 export function forecastLayouts(input: ScenarioInput, catalog: Catalog, today: string): LayoutForecasts {
-  const forecastScenario = (scenario: ScenarioInput) => forecastGrowth(scenario, catalog, today);
-  const currentForecast = forecastScenario(input); // If the layout is on Auto, it may change during this forecast.
+  // If the layout is on Auto, it may change during this forecast.
+  const currentForecast = forecastGrowth(input, catalog, today);
   const {clusters, date} = getLastMonth(currentForecast).fleet;
 
-  const candidates = planAllLayouts(input, catalog).flatMap((option) => {
+  const candidates = planAllLayouts(input, catalog).flatMap((option): LayoutCandidate | [] => {
     const {clusters, environments} = option.plan.management;
     const duplicatesSingleLayout =
       clusters === (environments?.length ?? 1) && !["single", "sharded"].includes(option.id);
     if (duplicatesSingleLayout && !option.isCurrent) return [];
-    const forecast = option.isCurrent
-      ? currentForecast
-      : describeLayoutRejection(option.plan)
-        ? undefined
-        : forecastScenario(option.input);
-    return buildColumn(option, forecast, catalog);
+
+    // A layout that does not work is only named, so it needs no forecast.
+    const fault = !option.isCurrent && findLayoutFault(option, catalog, today);
+    if (fault) return {name: getLayoutLabel(option.plan, catalog).name, fault};
+
+    const forecast = option.isCurrent ? currentForecast : forecastGrowth(option.input, catalog, today);
+    const column = buildColumn(option, forecast, catalog);
+    return {name: column.name, fault: column.fault, column};
   });
 
   const viable = candidates.filter(({fault}) => !fault);
-  const columns = [...candidates.filter(({isCurrent}) => isCurrent), ...viable.filter(({isCurrent}) => !isCurrent)];
+  const shown = candidates.flatMap(({column}) => column ?? []);
+  const columns = [...shown.filter(({isCurrent}) => isCurrent), ...shown.filter(({isCurrent}) => !isCurrent)];
   const otherSizing = otherSizingColumn(input, catalog, today);
   const months = currentForecast.months.length - 1;
   const params = {
@@ -108,6 +118,15 @@ export function forecastLayouts(input: ScenarioInput, catalog: Catalog, today: s
   };
 }
 
+/** Returns why a layout does not work now or at the planning horizon, or "" if it works. */
+function findLayoutFault({input, plan}: LayoutOption, catalog: Catalog, today: string): string {
+  const growth = resolveGrowthSettings(completeScenario(input, catalog), today);
+  return (
+    describeLayoutRejection(plan) ||
+    describeLayoutRejection(planForecastMonth(growth.settings.horizon, growth, catalog))
+  );
+}
+
 function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string): LayoutColumn {
   const changes = {
     basis: input.basis === "guide" ? "demand" : "guide",
@@ -132,16 +151,15 @@ function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string
 
 const getLastMonth = ({months}: GrowthForecast) => months.reduce((_, month) => month);
 
-/** Builds a layout's column. It has no forecast if the layout does not work from the start. */
 function buildColumn(
   option: Pick<LayoutOption, "id" | "isCurrent" | "hypothetical" | "input" | "plan" | "losses">,
-  forecast: GrowthForecast | undefined,
+  forecast: GrowthForecast,
   catalog: Catalog
 ): LayoutColumn {
   const {id, isCurrent, hypothetical, input, plan, losses} = option;
-  const lastMonth = forecast && getLastMonth(forecast);
+  const lastMonth = getLastMonth(forecast);
   const finalCount =
-    lastMonth && lastMonth.plan.management.clusters > plan.management.clusters && lastMonth.plan.management.clusters;
+    lastMonth.plan.management.clusters > plan.management.clusters && lastMonth.plan.management.clusters;
   const describeWorstFailure = (scope: FailureScope) =>
     evaluateAsNumbers(() => analyzeSingleFailure(findLargestBlastRadius(losses, scope), plan, catalog));
   const clusterFailure = describeWorstFailure("management-cluster");
@@ -159,13 +177,13 @@ function buildColumn(
       what,
       hypothetical,
       more: finalCount,
-      date: lastMonth && formatForecastDate(lastMonth.fleet.date)
+      date: formatForecastDate(lastMonth.fleet.date)
     }),
     regions: plan.management.regions.map(({managementClusters}) => managementClusters),
     changes,
-    fault: describeLayoutRejection(plan) || (lastMonth ? describeLayoutRejection(lastMonth.plan) : ""),
-    buy: forecast ? describePurchases(forecast, plan, catalog) : "",
-    usd: forecast?.money?.tco,
+    fault: describeLayoutRejection(plan) || describeLayoutRejection(lastMonth.plan),
+    buy: describePurchases(forecast, plan, catalog),
+    usd: forecast.money?.tco,
     monthlyUsd: plan.cost?.eachMonth.plan,
     clusterFailure: summarizeFailure(clusterFailure),
     regionFailure: summarizeFailure(regionFailure),
