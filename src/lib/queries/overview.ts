@@ -13,7 +13,9 @@ import {type CostSummary, findAddedPurchase} from "../growth/money.js";
 import {describeInitialReservation, findReservedPlan, type InitialReservation} from "../growth/reserve.js";
 import {
   buildTierRows,
+  type CanaryQuote,
   describeAssumedPlatformCost,
+  type ManagedControlPlaneQuote,
   quoteCanaryCluster,
   quoteManagedControlPlane
 } from "../plan/tiers.js";
@@ -58,8 +60,8 @@ export interface OverviewDetails {
   readonly utilization: readonly HeadroomRow[];
   /** What switching a tier on would add, in words, by the id of each tier that is off. */
   readonly tierPrices: Readonly<Record<string, string>>;
-  readonly managed: ReturnType<typeof quoteManagedControlPlane>;
-  readonly canary: ReturnType<typeof quoteCanaryCluster>;
+  readonly managed: ManagedControlPlaneQuote | undefined;
+  readonly canary: CanaryQuote | undefined;
   /** Which platform is assumed; `undefined` if the user chose one. */
   readonly platform: string | undefined;
   /** Which failures the management plane tolerates. */
