@@ -78,8 +78,14 @@ export const designZones = (
   ask(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
 
 /** Returns the P90 budget in USD, with the input ranges that the page's address sets. */
-export const budgetOf = (input: ScenarioInput): Promise<PlannerQueryResults["budget"]> =>
-  ask(simulator, "budget", input, {about: "budget", today: today()}, uncertaintyParameters());
+export async function budgetOf(input: ScenarioInput): Promise<PlannerQueryResults["budget"]> {
+  const date = today();
+  const uncertainty = uncertaintyParameters();
+
+  // The forecast worker usually has this forecast already, so the simulator need not repeat it.
+  const {money} = await ask(forecaster, "budget-money", input, {about: "money", today: date});
+  return ask(simulator, "budget", input, {about: "budget", today: date, money}, uncertainty);
+}
 
 /** Returns how each uncertain parameter moves the amortized monthly cost. */
 export const sensitivityOf = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>

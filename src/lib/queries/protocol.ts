@@ -34,7 +34,14 @@ export type PlannerQuery =
   | {readonly about: "outcome"; readonly outcome: SimulationOutcome}
   | ({readonly about: "growth"} & DatedQuery)
   | {readonly about: "zones"; readonly kind: SliderKind; readonly range: SliderRange}
-  | ({readonly about: "forecast" | "overview" | "layouts" | "money" | "budget"} & DatedQuery);
+  | ({readonly about: "forecast" | "overview" | "layouts" | "money"} & DatedQuery)
+  | BudgetQuery;
+
+interface BudgetQuery extends DatedQuery {
+  readonly about: "budget";
+  /** The headline costs of the same scenario, if another worker has them. They save a second forecast. */
+  readonly money?: GrowthForecast["money"];
+}
 
 interface DatedQuery {
   readonly today: string;

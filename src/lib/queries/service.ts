@@ -3,6 +3,7 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {memoize} from "../engine/memoize.js";
+import {resolveGrowthSettings} from "../growth/fleet.js";
 import {forecastGrowth} from "../growth/forecast.js";
 import {describeInitialReservation} from "../growth/reserve.js";
 import {findDesignZones} from "../plan/design-zones.js";
@@ -57,6 +58,11 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     if (query.about === "fleets") return summarizeFleets(input, query.fleets, catalog, query.isPriced);
     if (query.about === "marginal")
       return (await import("../whatif/marginal-cost.js")).computeMarginalCost(input, catalog);
+    if (query.about === "budget") {
+      const growth = resolveGrowthSettings(completeScenario(input, catalog), query.today);
+      const money = query.money ?? forecastCached(input, catalog, query.today).money;
+      return (await import("../risk/budget.js")).simulateP90BudgetFromQuery({growth, money, catalog}, uncertainty);
+    }
 
     const forecast = forecastCached(input, catalog, query.today);
     if (query.about === "cost") return (await import("../growth/annual-cost.js")).forecastAnnualCosts(forecast);
@@ -64,9 +70,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
       return (await import("../growth/limits-forecast.js")).buildLimitsPageForecast(forecast);
     if (query.about === "forecast") return (await import("./overview.js")).buildOverviewForecast(forecast);
     if (query.about === "overview") return (await import("./overview.js")).computeOverviewDetails(forecast);
-    if (query.about === "money")
-      return {money: forecast.money, payments: forecast.payments, reserve: describeInitialReservation(forecast)};
-    return (await import("../risk/budget.js")).simulateP90BudgetFromQuery(forecast, uncertainty);
+    return {money: forecast.money, payments: forecast.payments, reserve: describeInitialReservation(forecast)};
   }
 
   return {answer: answer as PlannerQueryService["answer"]};

@@ -3,8 +3,7 @@
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {withFixedPacking} from "../cost/hosts.js";
-import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
-import type {GrowthMonth} from "../growth/inventory.js";
+import {forecastGrowth, type GrowthForecast, planForecastMonth} from "../growth/forecast.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {simulateForecastMonths} from "./growth-risk.js";
@@ -14,6 +13,9 @@ import {defaultSimulationSettings, listSimulationParameters, type SimulationSett
 import type {SimulatedPlans} from "./simulate.js";
 import {roundSimulatedValue, summarizeSamples} from "./summary.js";
 
+/** The parts of a forecast that the budget needs. A worker that is given `money` need not plan every month. */
+export type BudgetInput = Pick<GrowthForecast, "growth" | "money" | "catalog">;
+
 /**
  * Returns the P90 budget in USD: the TCO that 90% of simulations stay below, to three digits and never below the plan's
  * TCO. It is `undefined` without prices. Only the first and the last month are simulated. Each simulation scales the
@@ -21,13 +23,13 @@ import {roundSimulatedValue, summarizeSamples} from "./summary.js";
  * keep the plan's model and packing gaps.
  */
 export function simulateP90Budget(
-  {growth, months, money, catalog}: GrowthForecast,
+  {growth, money, catalog}: BudgetInput,
   uncertainty: SimulationSettings = defaultSimulationSettings
 ): number | undefined {
   if (!money) return undefined;
 
   const ends = [0, money.months].map((month) => {
-    const {scenario, cost} = (months[month] as GrowthMonth).plan;
+    const {scenario, cost} = planForecastMonth(month, growth, catalog);
     const fixedCatalog = withFixedPacking(cost?.hosts, catalog);
     const [plans] = simulateForecastMonths([month], growth, fixedCatalog, uncertainty) as [SimulatedPlans];
     return {results: plans.results, cost: plan(scenario, fixedCatalog).cost};
@@ -57,7 +59,7 @@ export function simulateP90Budget(
 }
 
 /** Returns the P90 budget in USD using the uncertainty settings of a URL query. Invalid ranges are ignored. */
-export function simulateP90BudgetFromQuery(forecast: GrowthForecast, query: string): number | undefined {
+export function simulateP90BudgetFromQuery(forecast: BudgetInput, query: string): number | undefined {
   const {uncertainty} = parseUncertainty(query);
   const {marks} = filterValidDistributions(
     uncertainty.marks,
