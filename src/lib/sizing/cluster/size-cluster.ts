@@ -38,6 +38,8 @@ export interface SizedManagementCluster {
   readonly context: SizingContext;
   readonly table: GuidePosition;
   readonly demand: () => DemandValues;
+  /** Returns the same figures as `demand` without copying them, so the ID and region may be another cluster's. */
+  readonly sharedDemand: () => DemandValues;
   /** Returns the BOM lines under calculated sizing, regardless of the scenario's sizing basis. */
   readonly asked: () => readonly BillLineSpec[];
   /** Returns the BOM lines under the scenario's sizing basis. */
@@ -89,6 +91,7 @@ function sizeOneCluster(
     context,
     table,
     demand,
+    sharedDemand: demand,
     asked: calculatedRows,
     rows,
     rowsWithDisks,

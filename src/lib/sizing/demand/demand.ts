@@ -211,17 +211,21 @@ function estimateShards({clusters, machines}: ClusterLoad, {rule, limit}: Sizing
 
 /**
  * Combines the demand of all management clusters. Most figures are summed, and some use the maximum. For example, the
- * Thanos Compactor processes one Prometheus's blocks at a time, so it needs disk only for the largest.
+ * Thanos Compactor processes one Prometheus's blocks at a time, so it needs disk only for the largest. Each figure
+ * is combined on first use, because sizing reads only a few and some are slow to estimate.
  */
-export function aggregateFleetDemand(parts: readonly DemandValues[]): FleetDemand {
+export function aggregateFleetDemand(
+  parts: readonly {readonly id: string; readonly demand: DemandValues}[]
+): FleetDemand {
   const [only] = parts;
   const total = (key: FleetWideFigureKey) => {
-    if (only && parts.length === 1) return only[key];
+    if (only && parts.length === 1) return only.demand[key];
     const {label, unit, fleet: aggregation} = demandFigures[key];
-    const values = parts.map((fleetShare) => withLocation(fleetShare.id, fleetShare[key]));
+    const values = parts.map(({id, demand}) => withLocation(id, demand[key]));
     return figure(`${label}, fleet-wide`, unit, aggregation === "largest" ? maxFormula : sumFormula, ...values);
   };
-  return Object.fromEntries(fleetFigureKeys.map((key) => [key, total(key)])) as FleetDemand;
+  const initializers = Object.fromEntries(fleetFigureKeys.map((key) => [key, () => total(key)]));
+  return defineLazyProperties({}, initializers) as FleetDemand;
 }
 
 const measuredAs = {objects: "objects", series: "series", "database MB": "etcdDbMB"} as const;

@@ -136,7 +136,7 @@ function collectDemand({sized, canary}: SizedFleet): FleetFigureValues["demand"]
   return defineLazyProperties(
     {},
     {
-      fleet: () => aggregateFleetDemand(managementClusters()),
+      fleet: () => aggregateFleetDemand(sized.map(({part, sharedDemand}) => ({id: part.id, demand: sharedDemand()}))),
       managementClusters,
       ...(canary && {canary: canary.demand})
     }
