@@ -10,7 +10,7 @@ import {simulateForecastMonths} from "./growth-risk.js";
 import {parseUncertainty} from "./link.js";
 import {filterValidDistributions} from "./overrides.js";
 import {defaultSimulationSettings, listSimulationParameters, type SimulationSettings} from "./parameters.js";
-import type {SimulatedPlans} from "./simulate.js";
+import {type SimulatedCosts, simulateCosts} from "./simulate.js";
 import {roundSimulatedValue, summarizeSamples} from "./summary.js";
 
 /** The parts of a forecast that the budget needs. A worker that is given `money` need not plan every month. */
@@ -31,8 +31,10 @@ export function simulateP90Budget(
   const ends = [0, money.months].map((month) => {
     const {scenario, cost} = planForecastMonth(month, growth, catalog);
     const fixedCatalog = withFixedPacking(cost?.hosts, catalog);
-    const [plans] = simulateForecastMonths([month], growth, fixedCatalog, uncertainty) as [SimulatedPlans];
-    return {results: plans.results, cost: plan(scenario, fixedCatalog).cost};
+    const [results] = simulateForecastMonths([month], growth, fixedCatalog, uncertainty, simulateCosts) as [
+      SimulatedCosts
+    ];
+    return {results, cost: plan(scenario, fixedCatalog).cost};
   });
 
   const simulatedResults = ends.map(({results}) => results);

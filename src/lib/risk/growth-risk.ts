@@ -5,6 +5,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {fleetAtMonth, type ResolvedGrowth, withFleetSize} from "../growth/fleet.js";
 import type {ForecastPercentileBands, PercentileBand} from "../growth/limit-timelines.js";
 import {plan} from "../plan/plan.js";
+import type {Scenario} from "../scenario/fields.js";
 import {fieldsByGrowthMode} from "../scenario/growth-fields.js";
 import type {DistributionOverrides} from "./parameters.js";
 import {
@@ -31,19 +32,20 @@ const MAX_SIMULATED_MONTHS = 25;
 /**
  * Simulates the given forecast months. Each simulation keeps its parameter values, so a high growth rate stays high.
  */
-export function simulateForecastMonths(
+export function simulateForecastMonths<Results>(
   months: readonly number[],
   growth: ResolvedGrowth,
   catalog: Catalog,
-  {marks, draws, seed}: SimulationSettings
-): SimulatedPlans[] {
+  {marks, draws, seed}: SimulationSettings,
+  simulate: (scenario: Scenario, catalog: Catalog, draws: SimulationInputs) => Results
+): Results[] {
   const fleets = createFleetSampler(growth, catalog, {marks, draws, seed});
   return months.map((month) => {
     const scenario = withFleetSize(growth.scenario, fleetAtMonth(month, growth));
     const parameters = listSimulationParameters(plan(scenario, catalog), catalog, marks);
     const others = selectParametersToSample(parameters.filter((parameter) => !isFleetSize(parameter)));
     const sample = sampleParameters(others, draws, seed);
-    return simulatePlans(scenario, catalog, fleets ? withFleet(sample, parameters, fleets(month)) : sample);
+    return simulate(scenario, catalog, fleets ? withFleet(sample, parameters, fleets(month)) : sample);
   });
 }
 
@@ -68,7 +70,7 @@ export function simulateGrowthRisk(
 ): GrowthRisk {
   const {draws, seed} = uncertainty;
   const months = selectMonths(growth.settings.horizon);
-  const plans = simulateForecastMonths(months, growth, catalog, uncertainty);
+  const plans = simulateForecastMonths(months, growth, catalog, uncertainty, simulatePlans);
   const tierChanges = plans.at(-1)?.results.tier.map((tier, draw) => (tier === plans[0]?.results.tier[draw] ? 0 : 1));
   return {
     draws,

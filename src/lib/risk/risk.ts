@@ -19,8 +19,8 @@ import {
   type ParameterSample,
   type SimulatedPlans,
   sampleParameters,
+  simulateCosts,
   simulatedHardwareKeys,
-  simulateMonthlyCosts,
   simulatePlans
 } from "./simulate.js";
 import {
@@ -175,5 +175,5 @@ export function simulateCostPercentiles(
   );
   // Unset fields are left out so that they follow the sampled ones, as machines follow clusters.
   const input = pickNonDefaultFields(plan.scenario, catalog);
-  return summarizeSamples(simulateMonthlyCosts(input, catalog, sample));
+  return summarizeSamples(simulateCosts(input, catalog, sample).month);
 }

@@ -77,21 +77,35 @@ const MIN_BATCH_SIZE = 3;
 /** Plans every simulation. Each result equals what `plan()` returns for the same parameter values. */
 export function simulatePlans(input: ScenarioInput, catalog: Catalog, draws: SimulationInputs): SimulatedPlans {
   const recorder = createRecorder(draws.count, catalog);
-  const used = runSimulations(input, catalog, draws, recorder.record);
+  const used = runSimulations(
+    input,
+    catalog,
+    draws,
+    (scenario) => computeSizingAndCost(scenario, catalog),
+    recorder.record
+  );
   return {...recorder.plans(), used};
 }
 
-/** Returns the amortized monthly cost of every simulation in USD. The values are NaN without a price book. */
-export function simulateMonthlyCosts(input: ScenarioInput, catalog: Catalog, draws: SimulationInputs): Float64Array {
-  const months = new Float64Array(draws.count).fill(Number.NaN);
-  runSimulations(input, catalog, draws, ({month}, group, positions) => {
-    if (month !== undefined) copyResults(months, month, group, positions);
+/** The costs of a set of simulations in USD, with one value per simulation. They are NaN without a price book. */
+export type SimulatedCosts = Pick<SimulatedPlans["results"], (typeof simulatedCostKeys)[number]>;
+
+/**
+ * Returns only the costs of every simulation. It is faster than `simulatePlans`, because checking the limits splits the
+ * simulations into more groups.
+ */
+export function simulateCosts(input: ScenarioInput, catalog: Catalog, draws: SimulationInputs): SimulatedCosts {
+  const empty = () => new Float64Array(draws.count);
+  const costs = {month: empty(), upfront: empty(), eachMonth: empty()};
+  const evaluate = (scenario: Scenario) => computePlanCosts(sizeFleet(scenario, catalog).figures, catalog);
+  runSimulations(input, catalog, draws, evaluate, (usd, group, positions) => {
+    for (const key of simulatedCostKeys) copyResults(costs[key], usd[key] ?? Number.NaN, group, positions);
   });
-  return months;
+  return costs;
 }
 
-type RecordResults = (
-  run: WithValueType<SizingAndCost, SampledValue>,
+type RecordResults<Results> = (
+  run: WithValueType<Results, SampledValue>,
   group: Int32Array,
   positions: Int32Array
 ) => void;
@@ -102,11 +116,12 @@ type RecordResults = (
  *
  * @returns the indexes of the parameters that the plans depend on
  */
-function runSimulations(
+function runSimulations<Results>(
   input: ScenarioInput,
   catalog: Catalog,
   draws: SimulationInputs,
-  record: RecordResults
+  evaluate: (scenario: Scenario) => Results,
+  record: RecordResults<Results>
 ): ReadonlySet<number> {
   const scenario = completeScenario(input, catalog);
   const density =
@@ -127,7 +142,7 @@ function runSimulations(
   const planOne = (draw: number) => {
     const value = (parameter: number) => readParameter(parameter)[draw] as number;
     const leaves = createSampledInputReaders(scenario, density, draws.parameters, value, applyInNumbers);
-    const run = withEvaluator({...singleSimulationEvaluator, ...leaves}, () => computeSizingAndCost(scenario, catalog));
+    const run = withEvaluator({...singleSimulationEvaluator, ...leaves}, () => evaluate(scenario));
     record(run, Int32Array.of(draw), Int32Array.of(0));
   };
 
@@ -140,7 +155,7 @@ function runSimulations(
       group.length,
       next
     );
-    const planned = withEvaluator(run.evaluator, () => computeSizingAndCost(scenario, catalog));
+    const planned = withEvaluator(run.evaluator, () => evaluate(scenario));
     record(planned, group, run.active());
     return run.deferred().map((positions) => positions.map((position) => group[position] as number));
   };
@@ -184,7 +199,7 @@ function createRecorder(count: number, {limits}: Catalog) {
   const highestUtilization = new Float64Array(count).fill(Number.NEGATIVE_INFINITY);
   let incomplete = 0;
 
-  const record: RecordResults = ({figures, incomplete: isIncomplete, ...usd}, group, positions) => {
+  const record: RecordResults<SizingAndCost> = ({figures, incomplete: isIncomplete, ...usd}, group, positions) => {
     const store = (target: Float64Array, value: SampledValue) => copyResults(target, value, group, positions);
     const {totals, management, tier} = figures;
     for (const key of simulatedHardwareKeys) store(results[key], totals[key].plan);
@@ -230,10 +245,13 @@ export function computeSizingAndCost(scenario: Scenario, catalog: Catalog): Sizi
   const {figures} = sizeFleet(scenario, catalog);
   // Read the lazy properties now, while the evaluator can still defer simulations that branch differently.
   const {tier, management, totals, limits, needed} = figures;
-  const pricing = createPricingContext(scenario, catalog);
+  return {figures: {tier, management, totals, limits, needed}, ...computePlanCosts(figures, catalog)};
+}
+
+function computePlanCosts(figures: FleetFigureValues, catalog: Catalog): Omit<SizingAndCost, "figures"> {
+  const pricing = createPricingContext(figures.scenario, catalog);
   const cost = pricing && computeCostTotals(figures, pricing);
   return {
-    figures: {tier, management, totals, limits, needed},
     month: cost?.month.plan,
     upfront: cost?.upfront.plan,
     eachMonth: cost?.eachMonth.plan,
