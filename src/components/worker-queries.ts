@@ -90,8 +90,14 @@ export const requestDesignZones = (
   queryWorker(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
 
 /** Requests the P90 budget in USD, using the uncertainty ranges in the page's URL. */
-export const requestP90Budget = (input: ScenarioInput): Promise<PlannerQueryResults["budget"]> =>
-  queryWorker(simulator, "budget", input, {about: "budget", today: getTodayIsoDate()}, readUncertaintyParameters());
+export async function requestP90Budget(input: ScenarioInput): Promise<PlannerQueryResults["budget"]> {
+  const today = getTodayIsoDate();
+  const uncertainty = readUncertaintyParameters();
+
+  // The forecast worker usually has this forecast already, so the simulator need not repeat it.
+  const {money} = await queryWorker(forecaster, "budget-money", input, {about: "money", today});
+  return queryWorker(simulator, "budget", input, {about: "budget", today, money}, uncertainty);
+}
 
 /** Requests a simulation of how much each uncertain parameter affects the amortized monthly cost. */
 export const requestCostSensitivity = (input: ScenarioInput): Promise<PlannerQueryResults["outcome"]> =>

@@ -3,16 +3,18 @@
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {withFixedPacking} from "../cost/hosts.js";
-import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
-import type {GrowthMonth} from "../growth/inventory.js";
+import {forecastGrowth, type GrowthForecast, planForecastMonth} from "../growth/forecast.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {simulateForecastMonths} from "./growth-risk.js";
 import {parseUncertainty} from "./link.js";
 import {filterValidDistributions} from "./overrides.js";
 import {defaultSimulationSettings, listSimulationParameters, type SimulationSettings} from "./parameters.js";
-import type {SimulatedPlans} from "./simulate.js";
+import {type SimulatedCosts, simulateCosts} from "./simulate.js";
 import {roundSimulatedValue, summarizeSamples} from "./summary.js";
+
+/** The parts of a forecast that the budget needs. A worker that is given `money` need not plan every month. */
+export type BudgetInput = Pick<GrowthForecast, "growth" | "money" | "catalog">;
 
 /**
  * Returns the P90 budget in USD: the TCO that 90% of simulations stay below, to three digits and never below the plan's
@@ -21,16 +23,18 @@ import {roundSimulatedValue, summarizeSamples} from "./summary.js";
  * keep the plan's model and packing gaps.
  */
 export function simulateP90Budget(
-  {growth, months, money, catalog}: GrowthForecast,
+  {growth, money, catalog}: BudgetInput,
   uncertainty: SimulationSettings = defaultSimulationSettings
 ): number | undefined {
   if (!money) return undefined;
 
   const ends = [0, money.months].map((month) => {
-    const {scenario, cost} = (months[month] as GrowthMonth).plan;
+    const {scenario, cost} = planForecastMonth(month, growth, catalog);
     const fixedCatalog = withFixedPacking(cost?.hosts, catalog);
-    const [plans] = simulateForecastMonths([month], growth, fixedCatalog, uncertainty) as [SimulatedPlans];
-    return {results: plans.results, cost: plan(scenario, fixedCatalog).cost};
+    const [results] = simulateForecastMonths([month], growth, fixedCatalog, uncertainty, simulateCosts) as [
+      SimulatedCosts
+    ];
+    return {results, cost: plan(scenario, fixedCatalog).cost};
   });
 
   const simulatedResults = ends.map(({results}) => results);
@@ -57,7 +61,7 @@ export function simulateP90Budget(
 }
 
 /** Returns the P90 budget in USD using the uncertainty settings of a URL query. Invalid ranges are ignored. */
-export function simulateP90BudgetFromQuery(forecast: GrowthForecast, query: string): number | undefined {
+export function simulateP90BudgetFromQuery(forecast: BudgetInput, query: string): number | undefined {
   const {uncertainty} = parseUncertainty(query);
   const {marks} = filterValidDistributions(
     uncertainty.marks,

@@ -189,8 +189,13 @@ function applyCalibration<Sized extends Pick<DemandValues, MeasurableFigure>>(
 
 /** Returns the same demand under the ID and region of another management cluster with an equal share of the fleet. */
 export function reassignDemandToCluster(demand: DemandValues, fleetShare: FleetShare): DemandValues {
-  return demand.id === fleetShare.id && demand.clusters === fleetShare.clusters ? demand : {...demand, ...fleetShare};
+  const {id, region, clusters} = fleetShare;
+  const isAssigned = demand.id === id && demand.region === region && demand.clusters === clusters;
+  return isAssigned ? demand : {...resolveLazyDemand(demand), ...fleetShare};
 }
+
+/** Reads the lazy figures once, because copying plain properties is much faster than copying getters. */
+const resolveLazyDemand = memoize((demand: DemandValues): DemandValues => ({...demand}));
 
 /** Counts the shards needed for pairs of load and capacity per shard, taking the highest result. */
 const shardCountFormula = variadicFormula(
@@ -206,17 +211,21 @@ function estimateShards({clusters, machines}: ClusterLoad, {rule, limit}: Sizing
 
 /**
  * Combines the demand of all management clusters. Most figures are summed, and some use the maximum. For example, the
- * Thanos Compactor processes one Prometheus's blocks at a time, so it needs disk only for the largest.
+ * Thanos Compactor processes one Prometheus's blocks at a time, so it needs disk only for the largest. Each figure
+ * is combined on first use, because sizing reads only a few and some are slow to estimate.
  */
-export function aggregateFleetDemand(parts: readonly DemandValues[]): FleetDemand {
+export function aggregateFleetDemand(
+  parts: readonly {readonly id: string; readonly demand: DemandValues}[]
+): FleetDemand {
   const [only] = parts;
   const total = (key: FleetWideFigureKey) => {
-    if (only && parts.length === 1) return only[key];
+    if (only && parts.length === 1) return only.demand[key];
     const {label, unit, fleet: aggregation} = demandFigures[key];
-    const values = parts.map((fleetShare) => withLocation(fleetShare.id, fleetShare[key]));
+    const values = parts.map(({id, demand}) => withLocation(id, demand[key]));
     return figure(`${label}, fleet-wide`, unit, aggregation === "largest" ? maxFormula : sumFormula, ...values);
   };
-  return Object.fromEntries(fleetFigureKeys.map((key) => [key, total(key)])) as FleetDemand;
+  const initializers = Object.fromEntries(fleetFigureKeys.map((key) => [key, () => total(key)]));
+  return defineLazyProperties({}, initializers) as FleetDemand;
 }
 
 const measuredAs = {objects: "objects", series: "series", "database MB": "etcdDbMB"} as const;
