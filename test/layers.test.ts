@@ -12,6 +12,7 @@ type Layers = readonly (readonly string[])[];
 
 const libLayers: Layers = [
   ["engine", "text"],
+  ["tiers"],
   ["catalog"],
   ["scenario"],
   ["model"],

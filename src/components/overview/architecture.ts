@@ -11,11 +11,12 @@ import {
 } from "../../lib/bom/architecture.js";
 import {type Bom, type BomLine, type TierId, tierName} from "../../lib/bom/bom.js";
 import {describeSizes, sumLines} from "../../lib/bom/groups.js";
-import {describeSwitch, type OptionalTierId, optionalTierIds} from "../../lib/bom/switches.js";
+import {describeSwitch, optionalTierIds} from "../../lib/bom/switches.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
+import {bomTiers, type GlobalBomTier, globalBomTiers} from "../../lib/tiers/registry.js";
 import {delta} from "../delta.js";
 import {button, type Child, deferred, el, type LiveSection, segmentedControl} from "../dom.js";
 import {siteRoot} from "../explain.js";
@@ -45,14 +46,7 @@ const MAX_SQUARES = 24;
 /** More regions than this wrap, and a connector would seem to join a region to the one above it. */
 const MAX_CONNECTED_REGIONS = 3;
 
-const clusterTiers: readonly TierId[] = [
-  "control-plane",
-  "etcd",
-  "observability",
-  "controllers",
-  "platform",
-  "hosted-control-planes"
-];
+const clusterTiers = bomTiers.filter(({scope}) => scope === "cluster").map(({id}) => id);
 
 export function architectureSection(): LiveSection<ArchitectureState> {
   const element = el("div", "architecture");
@@ -123,12 +117,17 @@ function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTM
     const linesBefore = before.lines.filter(({tier}) => tier === lines[0]?.tier);
     return [squares(lines), el("small", "", summary(lines, linesBefore))];
   };
-  const storage = (lines: readonly BomLine[]) => {
+  const storage = (tier: Extract<GlobalBomTier, {storage: "object"}>, lines: readonly BomLine[]) => {
     const {objectTB} = sumLines(lines);
-    const retention = ` · ${formatNumber(live.plan.scenario.objectRetentionDays)}-day retention`;
-    const size = [`${formatNumber(objectTB)} TB `, delta(objectTB, sumLines(before.lines).objectTB), retention];
-    return [el("div", "storage tier-object-storage"), el("small", "", size)];
+    const tbBefore = sumLines(before.lines.filter((line) => line.tier === tier.id)).objectTB;
+    const days = tier.retentionSetting && live.plan.scenario[tier.retentionSetting];
+    const retention = typeof days === "number" && ` · ${formatNumber(days)}-day retention`;
+    const size = [`${formatNumber(objectTB)} TB `, delta(objectTB, tbBefore), retention];
+    return [el("div", `storage tier-${tier.id}`), el("small", "", size)];
   };
+  const cards = globalBomTiers.map((tier) =>
+    card(tier.id, (lines) => (tier.storage === "object" ? storage(tier, lines) : vms(lines)))
+  );
 
   const place = global.length > 0 && el("small", "", ` in region ${globalRegion}`);
   const state = blastRadius?.losesGlobalTier && statusTag("down");
@@ -138,7 +137,7 @@ function globalTier({global, globalRegion}: Architecture, diagram: Diagram): HTM
     "div",
     `zone global${state ? " down" : ""}`,
     el("p", "", el("span", "", el("b", "", "Global tier"), place), state || totals),
-    el("div", "cards", card("fleet", vms), card("thanos", vms), card("object-storage", storage))
+    el("div", "cards", cards)
   );
 }
 
@@ -231,9 +230,9 @@ function poolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefined {
   return el("div", first ? "" : "off", title, size && el("small", "", size), priceNote(tier, diagram));
 }
 
-const isOptional = (tier: TierId): tier is OptionalTierId => optionalTierIds.some((id) => id === tier);
+const isOptional = (tier: TierId) => optionalTierIds.includes(tier);
 
-function tierSwitch(tier: OptionalTierId, {live, bom}: Diagram): HTMLElement {
+function tierSwitch(tier: TierId, {live, bom}: Diagram): HTMLElement {
   const {isOn, changes, lockedBecause} = describeSwitch(tier, live.plan, bom);
   const element = button("", () => change(changes), "switch");
   return Object.assign(element, {
@@ -255,7 +254,6 @@ function priceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
     const once = upfront ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
     return el("small", "", scope, `${formatCurrencyAmount(monthly, bom.currency)}/month${once}`);
   }
-  if (!isOptional(tier)) return el("small", "", "Needed only if you enable Thanos");
 
   const {lockedBecause} = describeSwitch(tier, live.plan, bom);
   if (lockedBecause) return el("small", "", lockedBecause);

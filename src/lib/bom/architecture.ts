@@ -1,4 +1,4 @@
-/** Arranges a plan's BOM as the architecture diagram shows it: the global tier, the regions and their management clusters. */
+// Arranges a plan's BOM as the architecture diagram shows it: the global tier, regions and management clusters.
 
 import {group, groups} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
@@ -8,17 +8,18 @@ import {listAllClusterDemands, type Plan} from "../plan/plan.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import type {Bom, BomLine} from "./bom.js";
 
-/** One management cluster, or several with the same hardware. */
+/** A card in the architecture diagram, for one management cluster or several with the same hardware. */
 export interface ClusterCard {
   readonly ids: readonly string[];
-  /** The environment that it serves; "" if the fleet has none. */
+  /** The environment that the management clusters serve, or "" if the fleet has no environments. */
   readonly environment: string;
-  /** The workload clusters that each one manages, at most. */
+  /** The largest number of workload clusters that one of these management clusters manages. */
   readonly workloadClusters: number;
   /** The node pools of one management cluster. */
   readonly pools: readonly BomLine[];
 }
 
+/** A region in the architecture diagram, with its share of the fleet and the hardware that runs in it. */
 export interface RegionBox {
   readonly name: string;
   readonly workloadClusters: number;
@@ -26,11 +27,12 @@ export interface RegionBox {
   /** The region that manages this region's workload clusters. */
   readonly managedFrom: string;
   readonly cards: readonly ClusterCard[];
-  /** Lines in the region that belong to no management cluster, such as regional observability. */
+  /** The BOM lines in the region that belong to no management cluster, such as regional observability. */
   readonly shared: readonly BomLine[];
   readonly lines: readonly BomLine[];
 }
 
+/** The BOM lines of a plan, grouped into the boxes of the architecture diagram. */
 export interface Architecture {
   readonly global: readonly BomLine[];
   /** The region that hosts the global tier. */
@@ -38,9 +40,10 @@ export interface Architecture {
   readonly regions: readonly RegionBox[];
 }
 
-/** With more management clusters than this in the fleet or in a region, those with the same hardware share a card. */
+/** Above this many management clusters in the fleet or in a region, clusters with the same hardware share a card. */
 const MAX_CARDS = {fleet: 12, region: 4};
 
+/** Groups a BOM's lines into the global tier, regions and management clusters for the architecture diagram. */
 export function buildArchitecture(plan: Plan, {lines}: Bom): Architecture {
   const byRegion = group(lines, ({region}) => region);
   const workloadClusters = new Map(listAllClusterDemands(plan).map(({id, clusters}) => [id, clusters]));
@@ -78,14 +81,14 @@ function mergeIdentical(cards: readonly ClusterCard[]): ClusterCard[] {
       ids.includes("canary"),
       pools.map(({role, quantity, vcpu, memoryGiB}) => [role, quantity, vcpu, memoryGiB])
     ]);
-  return groups(cards, signature).map(([, alike]) => ({
-    ...(alike[0] as ClusterCard),
-    ids: alike.flatMap(({ids}) => ids),
-    workloadClusters: Math.max(...alike.map(({workloadClusters}) => workloadClusters))
+  return groups(cards, signature).map(([, identical]) => ({
+    ...(identical[0] as ClusterCard),
+    ids: identical.flatMap(({ids}) => ids),
+    workloadClusters: Math.max(...identical.map(({workloadClusters}) => workloadClusters))
   }));
 }
 
-/** Returns the title of a card: "mc1", "mc1–mc7" or, if the ids are not consecutive, "mc1 and 6 more". */
+/** Returns the title of a diagram card: "mc1", "mc1–mc7" or, if the IDs are not consecutive, "mc1 and 6 more". */
 export function cardTitle({ids}: Pick<ClusterCard, "ids">): string {
   const [first = ""] = ids;
   const last = ids.at(-1) ?? "";
@@ -94,14 +97,16 @@ export function cardTitle({ids}: Pick<ClusterCard, "ids">): string {
   return span === ids.length ? `${first}–${last}` : `${first} and ${ids.length - 1} more`;
 }
 
-/** What the failure of one region affects. */
+/** The workload clusters and services that are affected when one region fails. */
 export interface BlastRadius {
   readonly region: string;
+  /** The number of workload clusters that go down with the region. */
   readonly down: number;
+  /** The number of workload clusters that keep running but lose their management cluster. */
   readonly unmanaged: number;
-  /** The affected share of all workload clusters. */
+  /** The fraction of all workload clusters that are down or unmanaged. */
   readonly share: number;
-  /** Other regions with workload clusters that the failed region manages. */
+  /** The other regions whose workload clusters are managed from the failed region. */
   readonly dependentRegions: readonly string[];
   readonly losesGlobalTier: boolean;
 }

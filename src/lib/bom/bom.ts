@@ -1,10 +1,7 @@
-/**
- * Builds the bill of materials that the site shows and exports: one line per node pool, as it is ordered. Costs are whole
- * amounts in the display currency, rounded so that any grouping of the lines adds up to the plan's totals.
- */
+// Builds the bill of materials (BOM) that the site shows and exports, with one line per node pool as it is ordered.
+// Costs are whole amounts in the display currency, rounded so that any grouping of lines adds up to the plan's totals.
 
 import {group, sum} from "d3-array";
-import {type BillRole, billTierGroups} from "../catalog/vocabulary.js";
 import {roundPreservingTotal} from "../cost/cost.js";
 import {computeDiskPerVmGiB} from "../cost/disk-size.js";
 import type {ProvisionedLine} from "../cost/purchase-summary.js";
@@ -14,60 +11,70 @@ import {listNonHardwareCosts} from "../plan/roll-up.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {type Currency, getDisplayCurrency} from "../text/currency.js";
 import {formatCount, formatNumber} from "../text/format.js";
+import {type BillRole, getTier, getTierForRole, type TierId} from "../tiers/registry.js";
 
-export type TierId = (typeof billTierGroups)[number]["id"];
+export type {TierId};
 
+/** The cost columns of the BOM. */
 export const costKeys = ["upfront", "monthly", "amortized"] as const;
 export type CostKey = (typeof costKeys)[number];
+
+/** The upfront payment, monthly payment and amortized monthly cost of a BOM line or group. */
 export type Costs = Readonly<Record<CostKey, number>>;
 
+/** One line of the BOM: a node pool, a bucket, or a cost that belongs to no tier. */
 export interface BomLine extends Costs {
-  /** The id of the line in `plan.bill`, or of the cost that belongs to no tier. */
+  /** The ID of the line in `plan.bill`, or of the cost that belongs to no tier. */
   readonly id: string;
-  /** A region, "global" for what serves all regions, or "" for a cost that belongs to no tier. */
+  /** The name of the line's region. It is "global" for the global tier, and "" for a cost that belongs to no tier. */
   readonly region: string;
   readonly managementCluster: string;
-  /** `undefined` for a cost that belongs to no tier, such as data transfer or licenses. */
+  /** The line's tier, or `undefined` for a cost that belongs to no tier, such as data transfer or licenses. */
   readonly tier: TierId | undefined;
   readonly role: BillRole | undefined;
   readonly component: string;
-  /** What is ordered: "VM", an instance type, "Object storage", "Managed service" or "Not priced". */
+  /** The item to order: "VM", an instance type, "Object storage", "Managed service" or "Not priced". */
   readonly item: string;
-  /** The number of VMs; 0 for object storage and services. */
+  /** The number of VMs, which is 0 for object storage and services. */
   readonly quantity: number;
-  /** Per VM. */
+  /** The vCPU of each VM. Memory and disk are also per VM. */
   readonly vcpu: number;
   readonly memoryGiB: number;
   readonly diskGiB: number;
   readonly objectTB: number;
-  /** The minimum IOPS and the maximum p99 write latency of each disk; `undefined` if there is no target. */
+  /** The minimum IOPS of each disk, or `undefined` if there is no target. */
   readonly iops: number | undefined;
+  /** The maximum p99 write latency of each disk, or `undefined` if there is no target. */
   readonly latencyMs: number | undefined;
-  /** The on-premises servers that the line shares with the rest of its region; "" in a cloud. */
+  /** A description of the on-premises servers that the line shares with its region, or "" in a cloud. */
   readonly runsOn: string;
 }
 
+/** A plan's bill of materials, with costs in one currency. */
 export interface Bom {
   readonly lines: readonly BomLine[];
   readonly currency: Currency;
-  /** Which hardware the BOM lists: "Required today", or "Reserve now" with the date that it covers. */
+  /** A label for the hardware that the BOM lists: "Required today", or "Reserve now" with the date that it covers. */
   readonly scope: string;
 }
 
 export interface BomOptions {
-  /** The scenario's display currency by default. */
+  /** The currency of the costs. It defaults to the scenario's display currency. */
   readonly currency?: Currency;
-  /** Hardware that the first order has in addition to today's plan. Only the forecast knows it. */
+  /** The extra hardware that the forecast adds to the first order, beyond what today's plan requires. */
   readonly addedPurchase?: AddedPurchase | undefined;
 }
 
+/** Hardware that is bought upfront for future growth, with its price in USD. */
 export interface AddedPurchase {
   readonly name: string;
   readonly usd: number;
 }
 
+/** The ID of the BOM line for hardware that is bought upfront for future growth. */
 export const ADDED_PURCHASE_ID = "added-purchase";
 
+/** Builds a plan's BOM: its hardware lines, followed by the costs that belong to no tier. */
 export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
   const {currency = getDisplayCurrency(plan.scenario), addedPurchase} = options;
   const bought = new Map(plan.bought?.lines.map((line) => [line.lineId, line]));
@@ -83,28 +90,24 @@ export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
     return {...describeLine(line, bought.get(line.id), plan), ...usd};
   });
   const others = listNonHardwareCosts(plan).map(({id, name, month, atStart}) =>
-    costOnlyLine(id, name, {upfront: atStart?.plan ?? 0, monthly: month.plan, amortized: month.plan})
+    createCostOnlyLine(id, name, {upfront: atStart?.plan ?? 0, monthly: month.plan, amortized: month.plan})
   );
   if (addedPurchase)
     others.push(
-      costOnlyLine(ADDED_PURCHASE_ID, addedPurchase.name, {upfront: addedPurchase.usd, monthly: 0, amortized: 0})
+      createCostOnlyLine(ADDED_PURCHASE_ID, addedPurchase.name, {upfront: addedPurchase.usd, monthly: 0, amortized: 0})
     );
 
   return {lines: roundCosts([...hardware, ...others], currency.rate), currency, scope: "Required today"};
 }
 
-const tierByRole = new Map(
-  billTierGroups.flatMap(({id, roles}) => roles.map((role): [BillRole, TierId] => [role, id]))
-);
-
-/** Returns the name of the tier that a role belongs to. */
+/** Returns the display name of the tier that a role belongs to. */
 export function tierNameOfRole(role: BillRole): string {
-  const tier = tierByRole.get(role);
-  return tier ? tierName(tier) : role;
+  return getTierForRole(role).name;
 }
 
+/** Returns the display name of a BOM tier, such as "Dedicated etcd". */
 export function tierName(tier: TierId): string {
-  return billTierGroups.find(({id}) => id === tier)?.name ?? tier;
+  return getTier(tier).name;
 }
 
 function describeLine(line: BillLine, bought: ProvisionedLine | undefined, plan: Plan): Omit<BomLine, CostKey> {
@@ -113,10 +116,10 @@ function describeLine(line: BillLine, bought: ProvisionedLine | undefined, plan:
     id: line.id,
     region: line.region,
     managementCluster: line.managementCluster ?? "",
-    tier: tierByRole.get(line.role),
+    tier: getTierForRole(line.role).id,
     role: line.role,
     component: line.component,
-    item: itemOf(line, bought, plan),
+    item: describeOrderedItem(line, bought, plan),
     quantity: bought?.count.plan ?? 0,
     vcpu: bought?.vcpu.plan ?? 0,
     memoryGiB: bought?.memoryGiB.plan ?? 0,
@@ -128,7 +131,7 @@ function describeLine(line: BillLine, bought: ProvisionedLine | undefined, plan:
   };
 }
 
-/** Returns, for example, "4 new servers in dc1 (64 cores and 512 GiB RAM each)". */
+/** Describes the servers of a region, such as "4 new servers in dc1 (64 cores and 512 GiB RAM each)". */
 function describeServers(region: string, {bought, cost, scenario}: Plan): string {
   const [order] = bought?.orders ?? [];
   if (order?.id !== "host") return "Existing hosts";
@@ -140,13 +143,13 @@ function describeServers(region: string, {bought, cost, scenario}: Plan): string
   return `${servers} (${formatNumber(order.cores)} cores and ${formatNumber(order.memoryGiB)} GiB RAM each)`;
 }
 
-function itemOf(line: BillLine, bought: ProvisionedLine | undefined, plan: Plan): string {
+function describeOrderedItem(line: BillLine, bought: ProvisionedLine | undefined, plan: Plan): string {
   if (bought) return bought.hosts ? "VM" : bought.item;
   if (line.objectTB) return "Object storage";
   return isRunByCloud(line, plan) ? "Managed service" : "Not priced";
 }
 
-function costOnlyLine(id: string, name: string, usd: Costs): BomLine {
+function createCostOnlyLine(id: string, name: string, usd: Costs): BomLine {
   return {
     id,
     region: "",
@@ -172,20 +175,20 @@ type MutableLine = {-readonly [Key in keyof BomLine]: BomLine[Key]};
 /** Converts the costs from USD and rounds them, so that each column adds up to its rounded total. */
 function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
   const rounded: MutableLine[] = lines.map((line) => ({...line}));
-  const totalOf = (key: CostKey) => Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
+  const roundTotal = (key: CostKey) => Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
   const withoutAmortization = new Set(rounded.filter(({monthly, amortized}) => monthly === amortized));
 
-  roundColumn(rounded, "upfront", rate, totalOf("upfront"));
-  roundColumn(rounded, "monthly", rate, totalOf("monthly"));
+  roundColumn(rounded, "upfront", rate, roundTotal("upfront"));
+  roundColumn(rounded, "monthly", rate, roundTotal("monthly"));
 
   // A line with nothing to amortize shows the same amount in both columns.
   for (const line of withoutAmortization) line.amortized = line.monthly;
   const others = rounded.filter((line) => !withoutAmortization.has(line));
-  roundColumn(others, "amortized", rate, totalOf("amortized") - sum(withoutAmortization, ({monthly}) => monthly));
+  roundColumn(others, "amortized", rate, roundTotal("amortized") - sum(withoutAmortization, ({monthly}) => monthly));
   return rounded;
 }
 
-/** Rounds the tiers to the total first and then the lines to their tier, so that a tier costs the same in every table. */
+/** Rounds the tiers to the total and then the lines to their tier, so that a tier costs the same in every table. */
 function roundColumn(lines: readonly MutableLine[], key: CostKey, rate: number, total: number): void {
   const tiers = [...group(lines, ({tier, id}) => tier ?? id).values()];
   const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));
@@ -193,7 +196,7 @@ function roundColumn(lines: readonly MutableLine[], key: CostKey, rate: number, 
   const tierTotals = roundPreservingTotal(exactTotals, total);
 
   for (const [index, tier] of tiers.entries()) {
-    const whole = roundPreservingTotal(amounts[index] ?? [], tierTotals[index]);
-    for (const [position, line] of tier.entries()) line[key] = whole[position] ?? 0;
+    const roundedAmounts = roundPreservingTotal(amounts[index] ?? [], tierTotals[index]);
+    for (const [position, line] of tier.entries()) line[key] = roundedAmounts[position] ?? 0;
   }
 }

@@ -1,4 +1,4 @@
-/** Lists the size and performance that each kind of disk requires, and the guide's etcd disk targets for comparison. */
+// Lists the size and performance that each kind of disk requires, and the guide's etcd disk targets for comparison.
 
 import {greatest, groups, least, sum} from "d3-array";
 import type {PublishedSettingRow} from "../catalog/schemas.js";
@@ -10,8 +10,9 @@ import type {Plan} from "../plan/plan.js";
 import {buildBom, type TierId} from "./bom.js";
 import {lineName} from "./groups.js";
 
+/** A set of identical disks in the BOM, with their count, size and performance targets. */
 export interface DiskTarget {
-  /** The first of the plan's lines that have this disk. It has the disk type, IOPS and latency. */
+  /** The first BOM line that has this disk. It provides the disk type, IOPS and latency. */
   readonly line: BillLine;
   readonly name: string;
   readonly tier: TierId | undefined;
@@ -31,18 +32,19 @@ export function listDiskTargets(plan: Plan): DiskTarget[] {
 
   const specification = ({name, sizeGiB, line}: DiskTarget) =>
     JSON.stringify([name, sizeGiB, line.storageClass, line.iops, line.latencyMs]);
-  return groups(disks, specification).map(([, alike]) => ({
-    ...(alike[0] as DiskTarget),
-    count: sum(alike, ({count}) => count)
+  return groups(disks, specification).map(([, identical]) => ({
+    ...(identical[0] as DiskTarget),
+    count: sum(identical, ({count}) => count)
   }));
 }
 
-/** Returns the size of a line's main disk before rounding, or 0 if the line has no VMs. */
+/** Returns the size of a BOM line's main disk in GiB before rounding, or 0 if the line has no VMs. */
 export function requiredDiskGiB({bought}: Plan, lineId: string): number {
   const vm = bought?.lines.find((line) => line.lineId === lineId);
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
 }
 
+/** The scaling guide's IOPS and fsync latency targets for etcd disks. */
 export interface GuideDiskTargets {
   /** The scale tier whose targets apply. The guide has none above Large, so XL and Extreme use those of Large. */
   readonly scaleTier: ScaleTierId;
@@ -55,7 +57,7 @@ const GUIDE_SOURCE = "S001";
 /** Returns the guide's strictest etcd disk targets for a scale tier. It has no targets for other disks. */
 export function findGuideDiskTargets(tier: ScaleTierId, {settings}: Pick<Catalog, "settings">): GuideDiskTargets {
   const scaleTier = tier === "xl" || tier === "extreme" ? "large" : tier;
-  const rowsOf = (metric: PublishedSettingRow["metric"]) =>
+  const findRows = (metric: PublishedSettingRow["metric"]) =>
     settings.filter(
       (row) =>
         row.source === GUIDE_SOURCE &&
@@ -64,7 +66,7 @@ export function findGuideDiskTargets(tier: ScaleTierId, {settings}: Pick<Catalog
     );
   return {
     scaleTier,
-    iops: greatest(rowsOf("iops"), ({value}) => value),
-    latency: least(rowsOf("fsync-p99"), ({value}) => value)
+    iops: greatest(findRows("iops"), ({value}) => value),
+    latency: least(findRows("fsync-p99"), ({value}) => value)
   };
 }

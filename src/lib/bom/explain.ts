@@ -1,4 +1,4 @@
-/** Explains the BOM figures that the plan itself does not have: disks in orderable sizes, and the guide's disk targets. */
+// Explains the BOM figures that are not in the plan itself: disks in orderable sizes, and the guide's disk targets.
 
 import type {Catalog} from "../catalog/tables.js";
 import {DISK_STEP_GIB, roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
@@ -11,15 +11,16 @@ import {buildBom} from "./bom.js";
 import {findGuideDiskTargets, requiredDiskGiB} from "./disk-targets.js";
 import {sumLines} from "./groups.js";
 
-/** Returns the path of the disk space of some BOM lines, or of all lines if there is no condition. */
+/** Returns the explanation path for the disk space of the BOM lines that match a selector, or of all lines. */
 export const diskPath = (condition = ""): string => `bom.${condition}.diskGiB`;
 
-/** Returns the path of the size of one disk of a line. */
+/** Returns the explanation path for the size of one disk of a BOM line. */
 export const diskSizePath = (lineId: string): string => `bom.${lineId}.diskSizeGiB`;
 
+/** Returns the explanation path for one of the guide's etcd disk targets. */
 export const guideTargetPath = (metric: "iops" | "latency"): string => `bom.${metric}.guideTarget`;
 
-/** Explains the paths above, and passes any other path on to the plan's own explanation. */
+/** Explains the figure at a path. Paths that start with "bom." are handled here, and all others by `explain()`. */
 export function explainWithBom(plan: Plan, catalog: Catalog, path: string): Explanation {
   const [, subject = "", figure] = /^bom\.(.*)\.(\w+)$/.exec(path) ?? [];
   if (figure === "diskGiB") return explainDiskSpace(plan, catalog, subject);

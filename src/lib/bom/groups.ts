@@ -1,4 +1,4 @@
-/** Sums the lines of a BOM by tier, by region or line by line. */
+// Sums the lines of a BOM by tier, by region or line by line.
 
 import {group, groups, max, min, sum} from "d3-array";
 import {billTierGroups} from "../catalog/vocabulary.js";
@@ -7,8 +7,10 @@ import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatNumber} from "../text/format.js";
 import {type Bom, type BomLine, type Costs, type TierId, tierName} from "./bom.js";
 
+/** The level at which the BOM table sums its lines. */
 export type Grouping = "tier" | "region" | "line";
 
+/** The total hardware and cost of a set of BOM lines. */
 export interface BomTotals extends Costs {
   readonly vms: number;
   readonly vcpu: number;
@@ -17,19 +19,22 @@ export interface BomTotals extends Costs {
   readonly objectTB: number;
 }
 
+/** A row of the BOM table, which sums the lines of one tier or region, or shows a single line. */
 export interface BomGroup extends BomTotals {
-  /** Identifies the group across plans, so that it can be compared with a baseline. */
+  /** A key that identifies the group across plans, so that it can be compared with a baseline. */
   readonly key: string;
   readonly name: string;
   readonly tier: TierId | undefined;
   readonly lines: readonly BomLine[];
-  /** Selects the group's lines in an explanation path; "" for a cost that belongs to no tier. */
+  /** The selector for the group's lines in an explanation path, or "" for a cost that belongs to no tier. */
   readonly condition: string;
-  /** The strictest per-disk targets of the lines. */
+  /** The highest per-disk IOPS target of the group's lines, or `undefined` if none has a target. */
   readonly iops: number | undefined;
+  /** The lowest p99 write latency target of the group's lines, or `undefined` if none has a target. */
   readonly latencyMs: number | undefined;
 }
 
+/** Sums the VMs, resources and costs of BOM lines. */
 export function sumLines(lines: readonly BomLine[]): BomTotals {
   return {
     vms: sum(lines, ({quantity}) => quantity),
@@ -46,7 +51,7 @@ export function sumLines(lines: readonly BomLine[]): BomTotals {
 /** Returns the groups of hardware, followed by one group for each cost that belongs to no tier. */
 export function groupBom({lines}: Bom, by: Grouping): BomGroup[] {
   const hardware = lines.filter(({tier}) => tier !== undefined);
-  const others = lines.flatMap((line) => (line.tier ? [] : makeGroup(line.id, line.component, [line], "")));
+  const others = lines.flatMap((line) => (line.tier ? [] : createGroup(line.id, line.component, [line], "")));
   return [...groupers[by](hardware), ...others];
 }
 
@@ -54,42 +59,42 @@ const groupers: Readonly<Record<Grouping, (lines: readonly BomLine[]) => BomGrou
   tier(lines) {
     const byTier = group(lines, ({tier}) => tier);
     return billTierGroups.flatMap(({id, name, roles}) => {
-      const own = byTier.get(id);
-      return own ? makeGroup(id, name, own, buildLineSelector({role: roles}), id) : [];
+      const groupLines = byTier.get(id);
+      return groupLines ? createGroup(id, name, groupLines, buildLineSelector({role: roles}), id) : [];
     });
   },
   region: (lines) =>
     groups(lines, ({region}) => region)
       .sort(([a], [b]) => Number(a === GLOBAL_REGION) - Number(b === GLOBAL_REGION))
-      .map(([region, own]) =>
-        makeGroup(region, region === GLOBAL_REGION ? "Global tier" : region, own, buildLineSelector({region}))
+      .map(([region, groupLines]) =>
+        createGroup(region, region === GLOBAL_REGION ? "Global tier" : region, groupLines, buildLineSelector({region}))
       ),
   line: (lines) =>
-    lines.map((line) => makeGroup(line.id, lineName(line), [line], buildLineSelector({id: line.id}), line.tier))
+    lines.map((line) => createGroup(line.id, lineName(line), [line], buildLineSelector({id: line.id}), line.tier))
 };
 
-/** Returns the name of a line within its management cluster: its tier, or its component in a tier of several. */
+/** Returns the display name of a BOM line: its tier in a management cluster, and its component anywhere else. */
 export function lineName({tier, component, managementCluster}: BomLine): string {
   return tier && managementCluster ? tierName(tier) : component;
 }
 
-function makeGroup(key: string, name: string, lines: readonly BomLine[], where: string, tier?: TierId): BomGroup {
+function createGroup(key: string, name: string, lines: readonly BomLine[], selector: string, tier?: TierId): BomGroup {
   return {
     key,
     name,
     tier,
     lines,
-    condition: where,
+    condition: selector,
     ...sumLines(lines),
     iops: max(lines, ({iops}) => iops),
     latencyMs: min(lines, ({latencyMs}) => latencyMs)
   };
 }
 
-/** Describes each distinct size among some lines: "18 × 4 vCPU, 16 GiB", "3 × m6a.xlarge" or "213.3 TB". */
+/** Describes each distinct size among BOM lines, such as "18 × 4 vCPU, 16 GiB", "3 × m6a.xlarge" or "213.3 TB". */
 export function describeSizes(lines: readonly BomLine[]): string[] {
-  return groups(lines, sizeName).map(([name, alike]) => {
-    const {vms, objectTB} = sumLines(alike);
+  return groups(lines, formatVmSize).map(([name, sameSize]) => {
+    const {vms, objectTB} = sumLines(sameSize);
     if (objectTB) return `${formatNumber(objectTB)} TB`;
     return vms ? `${formatNumber(vms)} × ${name}` : name;
   });
@@ -98,9 +103,9 @@ export function describeSizes(lines: readonly BomLine[]): string[] {
 /** Describes one VM of a line with its disk, such as "4 vCPU, 16 GiB, 100 GiB disk" or "m6a.xlarge, 100 GiB disk". */
 export function describeSpecification(line: BomLine): string {
   if (line.objectTB) return `${formatNumber(line.objectTB)} TB`;
-  return line.diskGiB ? `${sizeName(line)}, ${formatNumber(line.diskGiB)} GiB disk` : sizeName(line);
+  return line.diskGiB ? `${formatVmSize(line)}, ${formatNumber(line.diskGiB)} GiB disk` : formatVmSize(line);
 }
 
-function sizeName({item, vcpu, memoryGiB}: BomLine): string {
+function formatVmSize({item, vcpu, memoryGiB}: BomLine): string {
   return item === "VM" ? `${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB` : item;
 }

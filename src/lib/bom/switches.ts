@@ -1,45 +1,52 @@
-/** Describes the on/off switch of each optional BOM tier. */
+// Describes the on/off switch of each optional BOM tier.
 
 import {isRunByCloud, type Plan} from "../plan/plan.js";
+import {buildTierRequest} from "../plan/tier-status.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
-import {dedicatedTierFields} from "../sizing/nodes/node-sizes.js";
+import {isAboveLargeTier} from "../sizing/base/guide.js";
+import {bomTiers, getTier, listTierRoles, type TierId} from "../tiers/registry.js";
 import type {Bom} from "./bom.js";
 
-export const optionalTierIds = ["etcd", "observability", "controllers", "fleet", "thanos"] as const;
-export type OptionalTierId = (typeof optionalTierIds)[number];
+/** The tiers that have a switch of their own. */
+export const optionalTierIds: readonly TierId[] = bomTiers.filter((tier) => "setting" in tier.switch).map(({id}) => id);
 
+/** The state of a tier's switch in the architecture diagram. */
 export interface TierSwitch {
   readonly isOn: boolean;
-  /** The settings that flip the switch. */
+  /** The scenario changes that flip the switch. */
   readonly changes: ScenarioInput;
-  /** Why the switch cannot be flipped; "" if it can. */
+  /** The reason why the switch cannot be flipped, or "" if it can. */
   readonly lockedBecause: string;
 }
 
-export function describeSwitch(tier: OptionalTierId, plan: Plan, {lines}: Bom): TierSwitch {
-  const {scenario, management} = plan;
-  const isOn = lines.some((line) => line.tier === tier);
-  const lockedByGuide = getSizingBasisTraits(scenario).usesScaleTiers ? "Set by the guide" : "";
+/** Returns whether a tier is on, which settings flip it, and whether the user can do so. */
+export function describeSwitch(id: TierId, plan: Plan, {lines}: Bom): TierSwitch {
+  const {scenario} = plan;
+  const tier = getTier(id);
+  const isOn = lines.some((line) => line.tier === id);
+  const guideLock = getSizingBasisTraits(scenario).usesScaleTiers ? "Set by the guide" : "";
 
-  if (tier === "thanos") {
-    const isInGuideDesign = plan.tier.id === "xl" || plan.tier.id === "extreme";
-    const isFromGuide = isOn && (!scenario.centraliseMetrics || isInGuideDesign);
-    return {
-      isOn,
-      changes: {centraliseMetrics: !isOn},
-      lockedBecause: isFromGuide || scenario.basis === "guide" ? lockedByGuide : ""
-    };
+  switch (tier.switch.kind) {
+    case "none":
+      return {isOn, changes: {}, lockedBecause: "Not optional"};
+    case "follows":
+      return {isOn, changes: {}, lockedBecause: `Needed only if you enable ${tier.switch.tier.name}`};
+    case "dedicated-nodes": {
+      const isManaged = listTierRoles(tier).some((role) => isRunByCloud({role}, plan));
+      const lockedBecause = isManaged ? "Managed by the cloud provider" : guideLock;
+      return {isOn, changes: {[tier.switch.setting]: isOn ? "shared" : "own"}, lockedBecause};
+    }
+    case "setting": {
+      const {setting, describeLock} = tier.switch;
+      const state = {
+        ...buildTierRequest(plan, scenario[setting] === true),
+        isOn,
+        basis: scenario.basis,
+        isAboveLargeScaleTier: isAboveLargeTier(plan.tier.id),
+        guideLock
+      };
+      return {isOn, changes: {[setting]: !isOn}, lockedBecause: describeLock?.(state) ?? ""};
+    }
   }
-
-  if (tier === "fleet") {
-    const lockedBecause =
-      (!isOn && management.clusters < 2 && "Needs two or more management clusters") ||
-      (isOn && management.layout === "hierarchical" && "Part of the hierarchical layout") ||
-      lockedByGuide;
-    return {isOn, changes: {fleetController: !isOn}, lockedBecause};
-  }
-
-  const lockedBecause = isRunByCloud({role: tier}, plan) ? "Managed by the cloud provider" : lockedByGuide;
-  return {isOn, changes: {[dedicatedTierFields[tier]]: isOn ? "shared" : "own"}, lockedBecause};
 }

@@ -1,5 +1,6 @@
 // Defines the fixed identifiers that the data tables and the model share, along with their display names.
 
+import {type BillRole, bomTiers, getRoleDefinition, listTierRoles, type TierId} from "../tiers/registry.js";
 import {componentIds, hostedFlavours, platformNames, providerFacts, tenantIds} from "./names.js";
 import type {ProviderFacts} from "./provider-schema.js";
 
@@ -42,58 +43,17 @@ export function findProviderFacts(name: string): ProviderFacts | undefined {
 export const evidenceKinds = ["measured", "published", "guide", "estimate"] as const;
 
 export const guideTierIds = ["small", "medium", "large", "xl", "extreme"] as const;
-/** The BOM tiers, each with the roles of the BOM lines that belong to it. */
-export const billTierGroups = [
-  {id: "control-plane", name: "Control plane", roles: ["control-plane"]},
-  {id: "etcd", name: "Dedicated etcd", roles: ["etcd"]},
-  {id: "observability", name: "Observability", roles: ["observability"]},
-  {id: "controllers", name: "Controllers", roles: ["controllers"]},
-  {id: "platform", name: "Platform workers", roles: ["platform"]},
-  {id: "hosted-control-planes", name: "Hosted control planes", roles: ["hosted-control-planes"]},
-  {
-    id: "fleet",
-    name: "Fleet controller",
-    roles: ["fleet-control-plane", "fleet-workers", "federation-controller"]
-  },
-  {
-    id: "thanos",
-    name: "Thanos",
-    roles: [
-      "central-observability",
-      "regional-observability",
-      "prometheus",
-      "thanos-sidecar",
-      "thanos-query",
-      "thanos-store",
-      "thanos-compactor"
-    ]
-  },
-  {id: "object-storage", name: "Object storage", roles: ["object-storage"]}
-] as const;
-export const billRoles = billTierGroups.flatMap((tier): readonly BillRole[] => tier.roles);
 
-const roleNames: Readonly<Record<BillRole, string>> = {
-  "control-plane": "Control plane",
-  etcd: "Dedicated etcd",
-  observability: "Observability",
-  controllers: "Controllers",
-  platform: "Platform workers",
-  "hosted-control-planes": "Hosted control planes",
-  "fleet-control-plane": "Fleet controller control plane",
-  "fleet-workers": "Fleet controller workers",
-  "federation-controller": "Federation controller",
-  "central-observability": "Central observability",
-  "regional-observability": "Regional observability",
-  prometheus: "Prometheus",
-  "thanos-sidecar": "Thanos Sidecar",
-  "thanos-query": "Thanos Query",
-  "thanos-store": "Thanos Store",
-  "thanos-compactor": "Thanos Compactor",
-  "object-storage": "Object storage"
-};
+/** The BOM tiers, each with the roles of the BOM lines that belong to it. */
+export const billTierGroups: readonly {
+  readonly id: TierId;
+  readonly name: string;
+  readonly roles: readonly BillRole[];
+}[] = bomTiers.map((tier) => ({id: tier.id, name: tier.name, roles: listTierRoles(tier)}));
+export const billRoles = billTierGroups.flatMap(({roles}) => roles);
 
 /** Returns the display name of a BOM role, capitalized for use as a label. */
-export const getRoleDisplayName = (role: BillRole): string => roleNames[role];
+export const getRoleDisplayName = (role: BillRole): string => getRoleDefinition(role).name;
 
 export const guideBillTableIds = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
 export const targetMetricLabels = {
@@ -130,7 +90,7 @@ export const sitePageIds = ["home", "bill", "targets", "workload", "operations",
 
 export type EvidenceKind = (typeof evidenceKinds)[number];
 export type GuideTierId = (typeof guideTierIds)[number];
-export type BillRole = (typeof billTierGroups)[number]["roles"][number];
+export type {BillRole};
 export type TargetMetricId = (typeof targetMetricIds)[number];
 
 /** Returns the path of the data file that contains a row. A provider's rows are in that provider's folder. */

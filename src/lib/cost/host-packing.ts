@@ -18,6 +18,7 @@ import {type BillLineValues, getNodeOrInstanceCount} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import type {MessageParams} from "../text/message-template.js";
+import {getControllingSwitch, getRoleDefinition, getTierForRole} from "../tiers/registry.js";
 import {getBootDiskGB} from "./instances.js";
 import {
   getCostParameter,
@@ -32,20 +33,18 @@ import type {HostSpec} from "./servers.js";
 
 const MAX_PARTS = 100;
 
-const criticalRoles: readonly BillRole[] = ["control-plane", "etcd", "fleet-control-plane", "federation-controller"];
-
 /** Returns whether a role runs a control plane or etcd, and so needs dedicated cores and host anti-affinity. */
 export function isControlPlaneOrEtcdRole(role: BillRole): boolean {
-  return criticalRoles.includes(role);
+  return getRoleDefinition(role).isControlPlane === true;
 }
 
 /** Returns whether a role's VM can be split into smaller VMs. The guide sizes these roles as a whole cluster. */
 export function canSplitRoleAcrossVms(role: BillRole): boolean {
-  return role === "central-observability" || role === "regional-observability";
+  return getRoleDefinition(role).isDivisible === true;
 }
 
 export function isObjectStorageLine({role}: Pick<BillLineValues, "role">): boolean {
-  return role === "object-storage";
+  return getTierForRole(role).storage === "object";
 }
 
 /** Returns whether object storage is bought separately by the TB. Without a price per TB, it runs on the hosts. */
@@ -217,10 +216,12 @@ const computeVmSizes = memoizeByLineSize((line, {catalog}: PricingContext) => {
 /** Gives an object storage line the host disk space that it occupies. Other lines are returned unchanged. */
 export function withObjectStorageDisk(line: BillLineValues): BillLineValues {
   const {objectTB, total} = line;
-  if (!objectTB) return line;
+  const tier = getTierForRole(line.role);
+  if (!objectTB || tier.storage !== "object") return line;
+
   const disk = figure("Disk for object storage", "GB");
   const storageGB = disk`{TB}${objectTB} × 1000`;
-  const instances = fromScenario("centraliseMetrics", "Object stores", "", 1);
+  const instances = fromScenario(getControllingSwitch(tier).setting, "Object stores", "", 1);
   return {...line, instances, storageGB, total: {...total, storageGB}};
 }
 

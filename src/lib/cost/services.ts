@@ -10,6 +10,8 @@ import {GLOBAL_REGION} from "../scenario/parse.js";
 import {computeFleetLoad, createSizingContext} from "../sizing/base/context.js";
 import {estimateWorkloadClusterSeries} from "../sizing/demand/demand.js";
 import {countHostedControlPlanes, getPerHostedControlPlaneValue} from "../sizing/demand/hosted-control-planes.js";
+import type {BucketRequests, BucketUsageContext} from "../tiers/definition.js";
+import {getTierForRole} from "../tiers/registry.js";
 import {
   type CostablePlan,
   type CostKind,
@@ -48,29 +50,10 @@ const priceService = (
 
 const monthlyHours = (what: string, count: Value) => figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
 
-/**
- * Prices object storage capacity and requests. Reads scale with management clusters and retention, not with TB: each
- * Prometheus writes its own blocks, and the compactor and stores poll every block however small it is.
- * Source: Thanos, issue 2643.
- */
+/** Prices the capacity of a bucket, and the requests that its tier estimates. */
 export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: Range<Value>): CostLineValues[] {
-  const {line, plan, place, pricing} = usage;
-  const {input, rule, constant} = createSizingContext(pricing.scenario, pricing.catalog);
-  const days = figure("Block lifetime", "days")`
-    {retention}${input("objectRetentionDays")} + {deletion delay}${constant("object-days-beyond")}`;
-  const blocks = figure("Blocks in object storage", "blocks")`
-    {management clusters}${plan.management.clusters} × {replicas}${rule("prometheus-replicas")}
-    × ({resolutions}${input("resolutions")} × {days}${days} / {days per block}${rule("compactor-days")}
-    + {recent blocks}${getTrafficParameter("recent-blocks", pricing)})`;
-
-  const storeLines = plan.bill.filter(({role}) => role === "thanos-store");
-  const stores = sumValuesBy("Thanos stores", "instances", storeLines, ({instances, nodes}) => instances ?? nodes.plan);
-  const reads = figure("Object storage reads per month", "thousand requests")`
-    {blocks}${blocks} × ({compactor reads}${getTrafficParameter("compactor-reads", pricing)}
-    + {stores}${stores} × {reads per store}${getTrafficParameter("store-reads", pricing)}) × 730 / 1000`;
-  const writes = figure("Object storage write and list requests per month", "thousand requests")`
-    ({list requests per hour}${getTrafficParameter("lists", pricing)} + {TB}${objectTB} / ({days}${days.likely} × 24)
-    × {writes per TB}${getTrafficParameter("writes-per-tb", pricing)}) × 730 / 1000`;
+  const {line, place, pricing} = usage;
+  const {reads, writes} = estimateBucketRequests(usage, objectTB);
 
   const gib = figure("Object storage", "GiB-month")`1000 × {TB}${objectTB} / 1.073741824`;
   const capacity = findPriceTiers(pricing.book, place, "object/capacity");
@@ -85,6 +68,25 @@ export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: Range<Val
     ...priceService(usage, "object/read", "reads", "object", reads),
     ...priceService(usage, "object/write", "writes", "object", writes)
   ];
+}
+
+function estimateBucketRequests({line, plan, pricing}: ServiceUsage, objectTB: Range<Value>): BucketRequests {
+  const tier = getTierForRole(line.role);
+  if (tier.storage !== "object") throw new Error(`${line.id} has object storage, but its tier has block storage`);
+
+  const {input, rule, constant} = createSizingContext(pricing.scenario, pricing.catalog);
+  return tier.estimateRequests({
+    input: input as BucketUsageContext["input"],
+    rule,
+    constant,
+    objectTB,
+    managementClusters: plan.management.clusters,
+    traffic: (name) => getTrafficParameter(name, pricing),
+    countInstances(label, role) {
+      const lines = plan.bill.filter((candidate) => candidate.role === role);
+      return sumValuesBy(label, "instances", lines, ({instances, nodes}) => instances ?? nodes.plan);
+    }
+  });
 }
 
 /**

@@ -6,12 +6,12 @@ import type {Range} from "../engine/estimates.js";
 import {branchOn, figure, type Operand, toValueRange, type Value} from "../engine/value.js";
 import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {GLOBAL_REGION} from "../scenario/parse.js";
 import {createSizingContext, getDemandConstant, type SizingContext} from "../sizing/base/context.js";
 import {type DemandValues, listScrapedSeriesCounts} from "../sizing/demand/demand.js";
 import {managementNodeCount} from "../sizing/nodes/node-groups.js";
 import {listManagedRegions} from "../sizing/placement/placement.js";
 import type {MessageParams} from "../text/message-template.js";
+import {includesTier} from "../tiers/registry.js";
 import {
   type CostablePlan,
   createFleetCostOwner,
@@ -80,7 +80,8 @@ const findManagementClusters = (name: string, {demand}: CostablePlan) =>
 function listGlobalTierTraffic(site: RegionContext): Traffic[] {
   const {plan, region, first, managers, catalog} = site;
   const traffic: Traffic[] = [];
-  if (plan.bill.some(({role}) => role === "object-storage")) {
+  const hasThanos = includesTier(plan.bill, "thanos");
+  if (hasThanos) {
     const stored = sumValuesBy("Metrics stored", "GB", managers, ({prometheusDiskGB}) => prometheusDiskGB);
     const queries = figure("Metrics queried per month", "GiB")`
       {share queried}${getTrafficParameter("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
@@ -94,7 +95,7 @@ function listGlobalTierTraffic(site: RegionContext): Traffic[] {
     traffic.push(["upload", blocks, first], ["queries", queries, first]);
   }
 
-  if (region === first || !plan.bill.some((line) => line.region === GLOBAL_REGION)) return traffic;
+  if (region === first || !(hasThanos || includesTier(plan.bill, "fleet"))) return traffic;
   const clusters = plan.management.regions.find(({name}) => name === region)?.managementClusters ?? 0;
   const pulls = figure("Repositories and images pulled", "GiB")`
     {management clusters}${clusters} × {GB per cluster}${getTrafficParameter("sync-gb-per-management-cluster", site)} / 1.073741824`;

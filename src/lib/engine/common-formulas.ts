@@ -93,3 +93,14 @@ export function sumValuesBy<Item extends Identifiable, T extends Operand>(
 }
 
 export const applyPercentFormula = formula("{share}% × {total}");
+
+export const roundUpSizeFormula = formula("ceil({size})");
+
+/** Counts the nodes for a replicated load. The replicas are spread over all nodes, so the count grows one at a time. */
+export const replicatedNodeCountFormula = formula("max({replicas}, ceil({replicas} × {load} / {node capacity}))");
+
+/**
+ * Counts the nodes for a replicated load without rounding up. Sizing by this count keeps nodes from shrinking as it
+ * grows.
+ */
+export const fractionalNodeCountFormula = formula("max({replicas}, {replicas} × {load} / {node capacity})");

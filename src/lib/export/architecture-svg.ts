@@ -7,18 +7,9 @@ import {describeSizes, sumLines} from "../bom/groups.js";
 import type {Plan} from "../plan/plan.js";
 import {describeDesign} from "../plan/summary.js";
 import {formatCount, formatNumber} from "../text/format.js";
+import {getTier} from "../tiers/registry.js";
 
-const tierColors: Readonly<Record<TierId, string>> = {
-  "control-plane": "#3b5bdb",
-  etcd: "#9552d6",
-  observability: "#0e9594",
-  controllers: "#d9622b",
-  platform: "#929aa8",
-  "hosted-control-planes": "#4aa3df",
-  fleet: "#c98a06",
-  thanos: "#d1548a",
-  "object-storage": "#5f9a3c"
-};
+const getTierColor = (tier: TierId) => getTier(tier).color;
 const colors = {ink: "#1b1e23", soft: "#5d6470", line: "#d5d4cf", zone: "#f7f7f5", paper: "#ffffff"};
 
 const WIDTH = 900;
@@ -68,7 +59,7 @@ export function renderArchitectureSvg(architecture: Architecture, plan: Plan, {h
 function drawGlobalTier({global, globalRegion}: Architecture): Draw {
   const cards = groups(global, ({tier}) => tier).map(([tier, lines]) => {
     const {objectTB} = sumLines(lines);
-    const contents = objectTB ? bar(tierColors["object-storage"]) : drawVmSquares(lines);
+    const contents = tier && objectTB ? bar(getTierColor(tier)) : drawVmSquares(lines);
     const size = objectTB ? `${formatNumber(objectTB)} TB` : describeTotals(lines);
     return box(colors.paper, [textLine(tier ? tierName(tier) : "", size), contents]);
   });
@@ -99,7 +90,7 @@ function drawLegend(pools: readonly BomLine[]): Draw {
   const entries = groups(pools, ({tier}) => tier).flatMap(([tier, [first]]): Draw[] => {
     if (!tier || !first) return [];
     const label = text(`${tierName(tier)}: ${describeSizes([first]).join()}`, SQUARE + 6, {fill: colors.soft});
-    return [() => ({markup: square(0, 3, tierColors[tier]) + label, height: LINE_HEIGHT})];
+    return [() => ({markup: square(0, 3, getTierColor(tier)) + label, height: LINE_HEIGHT})];
   });
   return column(
     chunk(entries, LEGEND_COLUMNS).map((line) => row(line, LEGEND_COLUMNS)),
@@ -125,9 +116,9 @@ function drawVmSquares(lines: readonly BomLine[]): Draw {
     for (const {tier, quantity} of lines) {
       if (!tier || !quantity) continue;
       const count = `× ${formatNumber(quantity)}`;
-      const withCount = () => square(x, y, tierColors[tier]) + translate(x, y - 3, text(count, SQUARE_STEP + 2));
+      const withCount = () => square(x, y, getTierColor(tier)) + translate(x, y - 3, text(count, SQUARE_STEP + 2));
       if (quantity > MAX_SQUARES) place(SQUARE_STEP + CHARACTER_WIDTH * count.length, withCount);
-      else for (let vm = 0; vm < quantity; vm++) place(SQUARE_STEP, () => square(x, y, tierColors[tier]));
+      else for (let vm = 0; vm < quantity; vm++) place(SQUARE_STEP, () => square(x, y, getTierColor(tier)));
       x += 4;
     }
     return {markup, height: y + SQUARE};

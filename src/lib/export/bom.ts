@@ -1,14 +1,15 @@
-/** Writes the BOM as CSV: the table on screen with one row per line, and nothing else. */
+// Exports the BOM as CSV, with the same content as the table on screen.
 
 import {type Bom, type BomLine, tierName} from "../bom/bom.js";
 import {type ColumnDefinitions, renderCsv} from "../text/columns.js";
 import type {Currency} from "../text/currency.js";
 
+/** Returns the BOM as CSV text, with one row per line and no totals. */
 export function bomCsv({lines, currency, scope}: Bom): string {
   return renderCsv({Scope: () => scope, ...bomColumns(currency)}, lines);
 }
 
-/** Returns the columns of the CSV file, which the order workbook's BOM sheet shares. */
+/** Returns the BOM columns that the CSV file and the order workbook's BOM sheet share. */
 export function bomColumns(currency: Currency): ColumnDefinitions<BomLine> {
   return {
     Region: ({region}) => region,

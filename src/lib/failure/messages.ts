@@ -1,15 +1,14 @@
 // Declares the results of the failure analysis, picks the worst failure of each scope, and describes failures in words.
 
 import type {Catalog} from "../catalog/tables.js";
-import type {BillRole} from "../catalog/vocabulary.js";
 import {describeInstanceChanges} from "../cost/purchase-summary.js";
 import type {Estimate} from "../engine/estimates.js";
 import {type Evaluated, toConcreteNumber, type Value} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import type {PlanValues} from "../plan/plan.js";
-import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatDuration, formatNumber, formatQuantity} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
+import {includesTier} from "../tiers/registry.js";
 import type {HardwareShortfall, LimitExceededAfterFailover} from "./capacity.js";
 import {type FailureBlastRadiusValues, type FailureScope, failureScopes, losesHostedControlPlanes} from "./losses.js";
 
@@ -141,18 +140,13 @@ function describeGlobalTierLoss(
 ): string[] {
   if (scope !== "region") return [];
   const first = scenario.regions[0]?.name;
-  const roles = bill.filter((line) => line.region === GLOBAL_REGION).map(({role}) => role);
-  const hasMetrics = !roles.every(isFleetControllerRole);
+  const hasMetrics = includesTier(bill, "thanos");
   if (region !== first) return hasMetrics ? [formatMessage(catalog, "failure-metrics-elsewhere", {first, region})] : [];
   const isMultiRegion = scenario.regions.length > 1;
   return [
-    ...(isMultiRegion && roles.some(isFleetControllerRole) ? [formatMessage(catalog, "failure-fleet-controller")] : []),
+    ...(isMultiRegion && includesTier(bill, "fleet") ? [formatMessage(catalog, "failure-fleet-controller")] : []),
     ...(hasMetrics ? [formatMessage(catalog, "failure-metrics")] : [])
   ];
-}
-
-function isFleetControllerRole(role: BillRole): boolean {
-  return role.startsWith("fleet-") || role === "federation-controller";
 }
 
 /** Describes the failover. If a region's clusters all went down with it, failover only starts once they are rebuilt. */

@@ -273,7 +273,7 @@ function firstScaleOut(
   const requiresScaleOut = ({id, demand, usable}: (typeof figures.limits)[number]) =>
     demand > usable && getLimitRow(id, catalog).mend === "clusters";
   const hubClusters = getRuleRow(catalog, "hub-clusters").value;
-  const isTooLarge = getSizingBasisTraits(figures.scenario).nodesGrow && sized.some(({grown}) => grown > 1);
+  const isTooLarge = getSizingBasisTraits(figures.scenario).nodesGrow && sized.some(({sizeRatio}) => sizeRatio > 1);
 
   return {
     ...computeOrderDeadline(after.fleet, growth),

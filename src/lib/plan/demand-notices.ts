@@ -130,7 +130,7 @@ function explainAddedClusters(
   if (scenario.managementClusters !== "auto" || !management.raised) return undefined;
 
   const clusters = toConcreteNumber(management.clusters);
-  const regions = new Set(sized.map(({part: fleetShare}) => fleetShare.region)).size;
+  const regions = new Set(sized.map(({fleetShare}) => fleetShare.region)).size;
   const isOnePerRegion = regions > 1 && regions === clusters;
   const needs = ({id, needs}: LimitValues) => {
     if (isOnePerRegion) return sumLimitUsage(id, sized);
@@ -154,7 +154,7 @@ function explainAddedClusters(
 /** Returns the total usage of a limit over all management clusters, as a multiple of one cluster's usable capacity. */
 function sumLimitUsage(limit: string, sized: readonly SizedManagementCluster[]): number {
   const usages = sized.flatMap(({limitUsages}) => limitUsages().filter(({row}) => row.id === limit));
-  return usages.reduce((sum, {filled: usableShare}) => sum + toConcreteNumber(usableShare), 0);
+  return usages.reduce((sum, {usableShare}) => sum + toConcreteNumber(usableShare), 0);
 }
 
 const MAX_NAMED_CONSTANTS = 3;
@@ -168,7 +168,7 @@ function checkExtrapolation(
   sized: readonly SizedManagementCluster[],
   catalog: Catalog
 ): Notice[] {
-  const maxClusters = Math.max(...sized.map(({part: fleetShare}) => toConcreteNumber(fleetShare.clusters)));
+  const maxClusters = Math.max(...sized.map(({fleetShare}) => toConcreteNumber(fleetShare.clusters)));
   const {value: known, source} = getRuleRow(catalog, "measured-clusters");
   const exceeded = compareWithMeasuredRanges(plan, catalog).flatMap(({constant, here, beyond}) =>
     beyond && constant.kind !== "estimate" ? {...constant, ...here} : []
@@ -281,12 +281,12 @@ function checkHostedControlPlanes(
   sized: readonly SizedManagementCluster[],
   catalog: Catalog
 ) {
-  const countHosted = ({part: fleetShare, context}: SizedManagementCluster) =>
+  const countHosted = ({fleetShare, context}: SizedManagementCluster) =>
     Math.round(toConcreteNumber(countHostedControlPlanes(fleetShare, context) ?? -1));
   const busiest = greatest(sized, countHosted);
   if (!busiest || countHosted(busiest) < 0) return [];
 
-  const {part: fleetShare, context} = busiest;
+  const {fleetShare, context} = busiest;
   const {flavour: flavor, atOnce, surgePercent, volumes} = getHostedControlPlaneRow(context);
   const loads = computeHostedResourceLoads(fleetShare, context);
   const allAtOnce = computeHostedResourceLoads(fleetShare, context, "plan", true);
@@ -378,7 +378,7 @@ function checkCustomOperatorQueue(
   catalog: Catalog
 ) {
   const {seconds, workers = getRuleRow(catalog, "own-operator-workers").value} = scenario.ownTenant;
-  const clusters = Math.max(...sized.map(({part: fleetShare}) => toConcreteNumber(fleetShare.clusters)));
+  const clusters = Math.max(...sized.map(({fleetShare}) => toConcreteNumber(fleetShare.clusters)));
   const objects = Math.round((scenario.tenants.own ?? 0) * clusters);
   const secondsPerReconcile = seconds ?? getRuleRow(catalog, "own-operator-seconds").value;
   const periodMinutes = scenario.syncPeriodMin;

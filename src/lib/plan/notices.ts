@@ -32,7 +32,7 @@ interface NoticeInput {
 /** Returns a plan's sizing, layout and demand notices, warnings first. Cost notices are added separately. */
 export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing): Notice[] {
   const {catalog} = sizing.context;
-  const parts = sizing.sized.map(({part: fleetShare}) => toRepresentativeNumbers(fleetShare));
+  const parts = sizing.sized.map(({fleetShare}) => toRepresentativeNumbers(fleetShare));
   const facts: NoticeInput = {plan, managementClusters: toConcreteNumber(plan.management.clusters), parts, catalog};
   const applicableChecks = getSizingBasisTraits(plan.scenario).usesScaleTiers ? [...guideChecks, ...checks] : checks;
 

@@ -45,7 +45,7 @@ export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
     checkProviderQuotas({scenario, regions: management.regions, managers: sumManagementPlaneByRegion(figures)}, catalog)
   );
   const plan: PlanValues = defineLazyProperties(figures, {
-    ladder: () => buildLadder(findLargestManagementCluster(sized)?.part, context),
+    ladder: () => buildLadder(findLargestManagementCluster(sized)?.fleetShare, context),
     quotas: () => quotaReport().quotas,
     uncheckedQuotas: () => quotaReport().unchecked,
     notices

@@ -23,7 +23,7 @@ export function buildPlatformNotices(sized: readonly SizedManagementCluster[], c
   const {catalog} = context;
   const {row, components} = resolvePlatform(context);
   const findMax = (key: "clusters" | "machines") =>
-    Math.max(...sized.map(({part: fleetShare}) => toConcreteNumber(fleetShare[key])));
+    Math.max(...sized.map(({fleetShare}) => toConcreteNumber(fleetShare[key])));
   const clusters = findMax("clusters");
   const machines = findMax("machines");
 

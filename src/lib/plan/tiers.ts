@@ -2,23 +2,15 @@
 
 import {greatest, min} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {billTierGroups, findProviderFacts} from "../catalog/vocabulary.js";
+import {findProviderFacts} from "../catalog/vocabulary.js";
 import {roundToCents} from "../engine/formula-compiler.js";
-import {evaluateAsNumbers} from "../engine/value.js";
-import {getRuleRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
-import {createSizingContext} from "../sizing/base/context.js";
-import {estimateClusterDemand} from "../sizing/demand/demand.js";
-import {managementNodeCount} from "../sizing/nodes/node-groups.js";
-import {type DedicatedTier, dedicatedTierFields, workerFillRatio} from "../sizing/nodes/node-sizes.js";
 import {formatPercent, formatUsdDelta} from "../text/format.js";
-import type {MessageParams} from "../text/message-template.js";
-import {findLargestClusterDemand, getPlannedHardware, isRunByCloud, type Plan, plan} from "./plan.js";
-import {type BillRollUp, rollUpByGroup} from "./roll-up.js";
-
-type Tier = (typeof billTierGroups)[number]["id"];
+import {type BomTier, bomTiers, getControllingSwitch, getTierForRole, type TierId} from "../tiers/registry.js";
+import {getPlannedHardware, type Plan, plan} from "./plan.js";
+import {type BillRollUp, rollUpTier} from "./roll-up.js";
+import {explainTierStatus, type TierStatus} from "./tier-status.js";
 
 /** The change in hardware and cost from one plan to another. Negative numbers are savings. */
 export interface PlanDifference {
@@ -33,16 +25,12 @@ export interface PlanDifference {
 }
 
 /** The totals of one BOM tier, with whether it is enabled and what enabling it would add. */
-export interface BomTierRow extends BillRollUp {
-  readonly id: Tier;
+export interface BomTierRow extends BillRollUp, TierStatus {
+  readonly id: TierId;
   readonly isOn: boolean;
-  /** A sentence that explains why the tier is enabled or disabled. */
-  readonly why: string;
   readonly iops: number | null;
   readonly writeMBps: number | null;
   readonly latencyMs: number | null;
-  /** The scenario change that enables the tier, or null if it is already enabled or cannot be. */
-  readonly input: ScenarioInput | null;
   /** The effect on the whole plan of enabling the tier, or null if `input` is null. */
   readonly added: PlanDifference | null;
 }
@@ -58,41 +46,52 @@ export interface OptionalTier extends BomTierRow {
  * plan, so do not call this on every step of a slider.
  */
 export function buildTierRows(planned: Plan, catalog: Catalog): BomTierRow[] {
-  const rolledUp = rollUpByGroup(planned);
-  const metrics = quoteCentralizedMetrics(planned, catalog);
-  return billTierGroups.flatMap(({id, roles}, index) => {
-    const row = rolledUp[index] as BillRollUp;
-    const lines = planned.bill.filter(({role}) => roles.some((tierRole) => tierRole === role));
+  const quotes = new Map<TierId, PlanDifference>();
+  return bomTiers.flatMap((tier) => {
+    const {id} = tier;
+    const lines = planned.bill.filter(({role}) => getTierForRole(role) === tier);
     const {iops = null, writeMBps = null} = greatest(lines, ({iops}) => iops ?? -1) ?? {};
     const latencyMs = min(lines, ({latencyMs}) => latencyMs) ?? null;
     const isOn = lines.length > 0;
-    if (!isOn && (id === "hosted-control-planes" || id === "control-plane" || id === "platform")) return [];
+    if (!isOn && tier.switch.kind === "none") return [];
 
-    const {why, input} = explainTierStatus(id, isOn, planned, catalog);
-    const added =
-      input && (metrics?.[id] ?? diffPlans(planned, plan({...planned.scenario, ...input}, catalog), catalog));
-    return [{...row, id, isOn, why, iops, writeMBps, latencyMs, input, added}];
+    const {why, input, thresholdClusters} = explainTierStatus(tier, planned, catalog);
+    if (input && !quotes.has(id)) {
+      for (const [quotedId, quote] of quoteSwitch(tier, input, planned, catalog)) quotes.set(quotedId, quote);
+    }
+    const added = (input && quotes.get(id)) ?? null;
+    return [{...rollUpTier(planned, tier), id, isOn, why, thresholdClusters, iops, writeMBps, latencyMs, input, added}];
   });
 }
 
 /**
- * Quotes centralized metrics, which enable two tiers, or returns `undefined` if they are already on. Object storage
- * gets its own cost and Thanos gets the rest. Both can cost nothing if the purchased servers have spare capacity.
+ * Quotes every tier that a switch enables. A bucket that follows the switch gets its own cost, and the switch's tier
+ * gets the rest. Both can cost nothing if the purchased servers have spare capacity.
  */
-function quoteCentralizedMetrics(planned: Plan, catalog: Catalog): Partial<Record<Tier, PlanDifference>> | undefined {
-  if (planned.scenario.centraliseMetrics) return undefined;
+function quoteSwitch(
+  tier: BomTier,
+  input: ScenarioInput,
+  planned: Plan,
+  catalog: Catalog
+): Map<TierId, PlanDifference> {
+  const enabled = plan({...planned.scenario, ...input}, catalog);
+  let rest = diffPlans(planned, enabled, catalog);
+  const quotes = new Map<TierId, PlanDifference>();
 
-  const withMetrics = plan({...planned.scenario, centraliseMetrics: true}, catalog);
-  const difference = diffPlans(planned, withMetrics, catalog);
-  const storage = rollUpByGroup(withMetrics).at(-1) as BillRollUp;
-  const month = storage.month && Math.max(0, Math.min(storage.month.plan, difference.month ?? 0));
-  const stored = {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month, price: ""};
-  const rest = {
-    ...difference,
-    objectTB: 0,
-    month: difference.month === undefined ? undefined : roundToCents(difference.month - (month ?? 0))
-  };
-  return {thanos: rest, "object-storage": stored};
+  // The guide can omit a tier whose setting is already on. The switch then changes nothing, so there is nothing to split.
+  const isAlreadySet = tier.scope === "global" && planned.scenario[getControllingSwitch(tier).setting] === true;
+  const buckets = bomTiers.filter((other) => other.switch.kind === "follows" && other.switch.tier === tier);
+  for (const bucket of isAlreadySet ? [] : buckets) {
+    const storage = rollUpTier(enabled, bucket);
+    const month = storage.month && Math.max(0, Math.min(storage.month.plan, rest.month ?? 0));
+    quotes.set(bucket.id, {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month, price: ""});
+    rest = {
+      ...rest,
+      objectTB: 0,
+      month: rest.month === undefined ? undefined : roundToCents(rest.month - (month ?? 0))
+    };
+  }
+  return quotes.set(tier.id, rest);
 }
 
 /** Returns the disabled tiers that the user can enable, each with the hardware and cost that it would add. */
@@ -173,69 +172,4 @@ export function diffPlans(before: Plan, after: Plan, catalog: Catalog): PlanDiff
     month: after.cost && before.cost && roundToCents(after.cost.month.plan - before.cost.month.plan),
     price: formatMessage(catalog, "added-price", params) || formatMessage(catalog, "added-nothing")
   };
-}
-
-function explainTierStatus(id: Tier, isOn: boolean, planned: Plan, catalog: Catalog) {
-  const {scenario, management} = planned;
-  const status = (reason: string, input: ScenarioInput | null = null, params: MessageParams = {}) => ({
-    why: formatMessage(catalog, `tier/${reason}`, params),
-    input
-  });
-
-  if (id === "etcd" || id === "observability" || id === "controllers") {
-    if (isRunByCloud({role: id}, planned)) return status("managed");
-    if (getSizingBasisTraits(scenario).usesScaleTiers) return status("guide");
-    const field = dedicatedTierFields[id];
-    const input = isOn ? null : {[field]: "own"};
-    if (scenario[field] !== "auto") return status("chosen", input);
-    return status(isOn ? "separate" : "shared", input, describeTierLoad(id, planned, catalog));
-  }
-
-  if (id === "fleet") {
-    if (isOn || management.clusters < 2) return status(isOn ? "fleet" : "no-fleet");
-    return status("fleet-off", {fleetController: true});
-  }
-
-  if (id !== "thanos" && id !== "object-storage") return status("always");
-  return isOn ? status("metrics") : status("metrics-off", {centraliseMetrics: true});
-}
-
-/**
- * Returns the message parameters for a tier's share of a worker and the cluster count at which it gets dedicated nodes.
- */
-function describeTierLoad(tier: DedicatedTier, planned: Plan, catalog: Catalog): MessageParams {
-  const fillRatioAt = createFillRatioEstimator(tier, planned, catalog);
-  const currentRatio = fillRatioAt(1);
-  const slope = fillRatioAt(2) - currentRatio; // The load grows linearly with the cluster count.
-  const threshold = getRuleRow(catalog, "own-nodes-from").value / 100;
-  const clusters = findLargestClusterDemand(planned)?.clusters ?? 0;
-  const from = clusters * (1 + (threshold - currentRatio) / slope);
-
-  const hasWorkers = planned.bill.some(({role}) => role === "platform");
-  const isWithEtcd = tier === "etcd" || !hasWorkers;
-  const forecast = slope > 0 && {
-    from: Number(from.toPrecision(2)),
-    [planned.management.clusters > 1 ? "inEach" : "inOne"]: clusters
-  };
-  return {share: formatPercent(currentRatio), isWithEtcd, ...forecast};
-}
-
-/** Returns a function that gives a tier's worker fill ratio if the largest management cluster's load is multiplied. */
-function createFillRatioEstimator(tier: DedicatedTier, planned: Plan, catalog: Catalog) {
-  const {id, region, clusters, machines} = findLargestClusterDemand(planned) ?? {
-    id: "",
-    region: "",
-    clusters: 1,
-    machines: 1
-  };
-  return (multiplier: number): number =>
-    evaluateAsNumbers(() => {
-      const context = createSizingContext(planned.scenario, catalog);
-      const fleetShare = {id, region, clusters: multiplier * clusters, machines: multiplier * machines};
-      return workerFillRatio(
-        tier,
-        estimateClusterDemand(fleetShare as never, managementNodeCount(context), context),
-        context
-      );
-    });
 }

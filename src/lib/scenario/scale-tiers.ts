@@ -1,8 +1,9 @@
-/** Defines an example fleet for each of the guide's five scale tiers, with the components that the guide gives that tier. */
+// Defines an example fleet for each of the guide's five scale tiers, with the components that the guide recommends.
 
 import type {Region} from "./field-kinds.js";
 import type {ScenarioInput} from "./fields.js";
 
+/** An example scenario for one of the guide's scale tiers. */
 export interface ScaleTierPreset {
   readonly id: "small" | "medium" | "large" | "xl" | "extreme";
   readonly label: string;
@@ -40,24 +41,26 @@ export const scaleTierPresets: readonly ScaleTierPreset[] = [
 /** The scenario that the site opens with if its address has no query. */
 export const openingScenario: ScenarioInput = xl.input;
 
-/** Returns a scenario without the settings that still have the opening example's value. Whatever the user changed is kept. */
+/** Removes the settings that still have the opening example's value from a scenario, and keeps the user's changes. */
 export function withoutExampleSettings(input: ScenarioInput): ScenarioInput {
   const example: Readonly<Record<string, unknown>> = openingScenario;
   const {regions, ...others} = input;
   const changed = Object.fromEntries(Object.entries(others).filter(([key, value]) => value !== example[key]));
-  const hasOwnRegions = regions && listNames(regions) !== listNames(threeRegions);
+  const hasCustomRegions = regions && listNames(regions) !== listNames(threeRegions);
 
-  // The two counts belong together: one of them alone would get a default for the other.
-  const hasOwnCounts = "clusters" in changed || "machines" in changed;
-  const counts = Object.entries(others).filter(([key]) => hasOwnCounts && (key === "clusters" || key === "machines"));
-  return {...changed, ...Object.fromEntries(counts), ...(hasOwnRegions && {regions})};
+  // Keep both counts if either changed. Otherwise, the omitted count would fall back to its default.
+  const hasCustomCounts = "clusters" in changed || "machines" in changed;
+  const counts = Object.entries(others).filter(
+    ([key]) => hasCustomCounts && (key === "clusters" || key === "machines")
+  );
+  return {...changed, ...Object.fromEntries(counts), ...(hasCustomRegions && {regions})};
 }
 
 function listNames(regions: readonly Region[]): string {
   return regions.map(({name}) => name).join();
 }
 
-/** The settings that describe one fleet's size and design. A preset replaces them and keeps the rest, such as provider and prices. */
+/** These settings describe a fleet's size and design. A preset replaces them and keeps others, such as prices. */
 const replacedFields: readonly string[] = [
   "classes",
   "environments",
@@ -72,12 +75,13 @@ const replacedFields: readonly string[] = [
   "centraliseMetrics"
 ] satisfies (keyof ScenarioInput)[];
 
-/** Applies a preset to a scenario. Regions that the user defined stay if they suit the preset. */
+/** Applies a preset to a scenario. It keeps the user's own regions if there are enough of them for the preset. */
 export function applyPreset(current: ScenarioInput, preset: ScenarioInput): ScenarioInput {
-  const kept = Object.fromEntries(Object.entries(current).filter(([key]) => !replacedFields.includes(key)));
-  const own = current.regions?.filter(({name}) => !threeRegions.some((region) => region.name === name)) ?? [];
-  const [first] = own;
+  const retained = Object.fromEntries(Object.entries(current).filter(([key]) => !replacedFields.includes(key)));
+  const customRegions = current.regions?.filter(({name}) => !threeRegions.some((region) => region.name === name)) ?? [];
+  const [first] = customRegions;
 
-  if (preset.regions) return {...kept, ...preset, ...(own.length > 1 && {regions: current.regions ?? own})};
-  return {...kept, ...preset, ...(first && {regions: [{...first, share: 1}]})};
+  if (preset.regions)
+    return {...retained, ...preset, ...(customRegions.length > 1 && {regions: current.regions ?? customRegions})};
+  return {...retained, ...preset, ...(first && {regions: [{...first, share: 1}]})};
 }

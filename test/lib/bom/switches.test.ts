@@ -1,13 +1,14 @@
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
-import {describeSwitch, type OptionalTierId, optionalTierIds, type TierSwitch} from "../../../src/lib/bom/switches.js";
+import {describeSwitch, optionalTierIds, type TierSwitch} from "../../../src/lib/bom/switches.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {USD} from "../../../src/lib/text/currency.js";
+import type {TierId} from "../../../src/lib/tiers/registry.js";
 import {aws, onprem} from "../../priced.js";
 
-function switchOf(tier: OptionalTierId, input: ScenarioInput): TierSwitch {
+function switchOf(tier: TierId, input: ScenarioInput): TierSwitch {
   const planned = plan(input, input.provider === "aws" ? aws : onprem);
   return describeSwitch(tier, planned, buildBom(planned, {currency: USD}));
 }

@@ -44,11 +44,7 @@ function crossesAnnouncedStep(before: Plan, after: Plan, catalog: Catalog): bool
   if (sizes?.[0] !== sizes?.[1]) return before.notices.some(({code}) => code === "platform-next-size");
   if (before.scenario.platform !== "rancher" || metrics?.[0] !== undefined || metrics?.[1] === undefined) return false;
   const row = buildTierRows(before, catalog).find(({id}) => id === "observability");
-  // The threshold is exposed only in this message.
-  const announced = /Dedicated nodes are needed above about ([\d,]+) clusters per management cluster/.exec(
-    row?.why ?? ""
-  )?.[1];
-  expect(Number(announced?.replace(",", "")) / Number(findLargestClusterDemand(after)?.clusters)).toBeCloseTo(1, 1);
+  expect(Number(row?.thresholdClusters) / Number(findLargestClusterDemand(after)?.clusters)).toBeCloseTo(1, 1);
   const others = ({bought}: Plan) =>
     sum(bought?.lines ?? [], ({lineId, count, vcpu}) => (/observability$/.test(lineId) ? 0 : count.plan * vcpu.plan));
   expect(others(after)).toBeLessThanOrEqual(1.05 * others(before) + largestNode(after).vcpu);

@@ -3,7 +3,6 @@
 import {greatest, sort, sum} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import type {BillRole} from "../../catalog/vocabulary.js";
-import {billTierGroups} from "../../catalog/vocabulary.js";
 import {
   checkExistingHostFitByRegion,
   computeHostResourceUsage,
@@ -24,6 +23,7 @@ import {computeHostedResourceLoads} from "../../sizing/demand/hosted-control-pla
 import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
 import {formatQuantity, lowerFirst, roundToThreeDigits} from "../../text/format.js";
 import type {MessageParams} from "../../text/message-template.js";
+import {getTierForRole, type TierId} from "../../tiers/registry.js";
 import {
   type HardwareInventory,
   type InventoryResource,
@@ -136,11 +136,8 @@ export function measurePurchasedServers(
   });
 }
 
-type TierId = (typeof billTierGroups)[number]["id"];
-
 /** Returns the BOM tier that a node role belongs to. */
-export const getBomTierForRole = (role: BillRole): TierId =>
-  billTierGroups.find(({roles}) => roles.some((tierRole) => tierRole === role))?.id ?? "platform";
+export const getBomTierForRole = (role: BillRole): TierId => getTierForRole(role).id;
 
 /** Returns the installed tier whose nodes run a role. A role without dedicated nodes runs on a shared tier. */
 function findHostingTier(role: BillRole, installedTiers: ReadonlySet<TierId>): TierId | undefined {

@@ -56,7 +56,7 @@ export function summarizeFleetLimits(clusters: readonly ClusterLimitUsages[], co
 type LocatedLimitUsage = Omit<ClusterLimitUsages, "uses"> & {readonly use: LimitUsage};
 
 function summarizeLimit(id: string, items: readonly LocatedLimitUsage[], context: SizingContext): LimitValues {
-  const worst = selectByMaxValue(items, ({use: usage}) => usage.filled);
+  const worst = selectByMaxValue(items, ({use: usage}) => usage.usableShare);
   const {row, wordingRow: wording, of: subject, usable, unit, source, attribution, withoutFlags} = worst.use;
 
   return {
@@ -112,7 +112,7 @@ function formatNodeSizeSuffix({id}: ScalingLimitRow, scenario: Pick<Scenario, "b
  */
 function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[]): Value {
   const needs = Array.from(group(items, ({region}) => region).values(), (inRegion) => {
-    const shares = inRegion.map(({id, use: usage}) => withLocation(id, usage.filled));
+    const shares = inRegion.map(({id, use: usage}) => withLocation(id, usage.usableShare));
     const total = sumValues(`Share of usable capacity, summed over management clusters: ${label}`, "ratio", shares);
     return figure(`Management clusters required: ${label}`, "clusters", requiredClustersFormula, total);
   });
@@ -195,7 +195,7 @@ export interface LimitUsage extends LimitCapacity {
   readonly attribution: LimitAttribution;
   readonly withoutFlags?: LimitUsage;
   /** The ratio of demand to usable capacity. Above 1, an automatic plan adds management clusters. */
-  readonly filled: Value;
+  readonly usableShare: Value;
 }
 
 /** Divides usage by capacity. A capacity of zero is replaced with a tiny number, so the result is finite. */
@@ -249,7 +249,7 @@ export function createLimitUsage(
     capacity,
     usable: usableCapacity,
     unit,
-    filled: figure(label, "ratio", utilizationFormula, demand.likely, usableCapacity),
+    usableShare: figure(label, "ratio", utilizationFormula, demand.likely, usableCapacity),
     source: source ?? row.source
   };
 }

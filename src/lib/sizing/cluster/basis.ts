@@ -2,6 +2,7 @@
 
 import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
+import {globalBomTiers} from "../../tiers/registry.js";
 import type {SizingContext} from "../base/context.js";
 import {
   buildGuideBillLines,
@@ -12,18 +13,14 @@ import {
 import type {DemandValues} from "../demand/demand.js";
 import type {PerformanceTargetValues} from "../demand/targets.js";
 import {raiseGuideRowsToDemand, raiseIopsTargetToDemand} from "../nodes/node-groups.js";
-import {
-  buildFleetControllerLines,
-  buildGuideGlobalTierLines,
-  buildThanosLines,
-  type GlobalTierInput
-} from "./shared-services.js";
+import {buildGlobalTierLines} from "./global-tiers.js";
+import {buildGuideGlobalTierLines, type GlobalTierInput} from "./shared-services.js";
 
 /** The inputs for sizing one management cluster. Demand is lazy, so only a strategy that reads it computes it. */
 interface Load {
   readonly table: GuidePosition;
   readonly demand: () => DemandValues;
-  readonly asked: () => readonly BillLineSpec[];
+  readonly calculatedRows: () => readonly BillLineSpec[];
 }
 
 /** The steps of sizing that differ between calculated sizing, the guide, and the larger of the two. */
@@ -42,23 +39,25 @@ export interface SizingStrategy {
   readonly globalTierLines: (fleet: GlobalTierInput, context: SizingContext) => BillLineValues[];
 }
 
+const tiersOutsideGuide = globalBomTiers.filter(({isInGuide}) => !isInGuide);
+
 const guide: SizingStrategy = {
   advice: computeGuideLayoutAdvice,
   scaleOutTriggers: [],
   rows: ({table}, context) => buildGuideBillLines(table, context),
   targets: (published) => published,
-  globalTierLines: buildGuideGlobalTierLines
+  globalTierLines: (fleet, context) => [
+    ...buildGuideGlobalTierLines(fleet, context),
+    ...buildGlobalTierLines(tiersOutsideGuide, fleet, context)
+  ]
 };
 
 const demand: SizingStrategy = {
   advice: () => undefined,
   scaleOutTriggers: ["limits", "size"],
-  rows: ({asked: calculatedRows}) => calculatedRows(),
+  rows: ({calculatedRows}) => calculatedRows(),
   targets: (published, load, context) => raiseIopsTargetToDemand(published, load.demand(), context),
-  globalTierLines: (fleet, context) => [
-    ...buildFleetControllerLines(fleet, context),
-    ...buildThanosLines(fleet, context)
-  ]
+  globalTierLines: (fleet, context) => buildGlobalTierLines(globalBomTiers, fleet, context)
 };
 
 const larger: SizingStrategy = {
@@ -66,8 +65,9 @@ const larger: SizingStrategy = {
   scaleOutTriggers: ["limits"],
   rows: (load, context) => raiseGuideRowsToDemand(guide.rows(load, context), load.demand(), context),
   globalTierLines: (fleet, context) => {
-    const lines = guide.globalTierLines(fleet, context);
-    return lines.length ? lines : buildThanosLines(fleet, context);
+    const guideLines = buildGuideGlobalTierLines(fleet, context);
+    const calculatedTiers = guideLines.length ? tiersOutsideGuide : globalBomTiers;
+    return [...guideLines, ...buildGlobalTierLines(calculatedTiers, fleet, context)];
   }
 };
 

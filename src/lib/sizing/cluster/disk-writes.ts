@@ -65,7 +65,7 @@ function combineWrites([
   };
 }
 
-export function computeSamplesPerSecond(series: Value, {input}: SizingContext): Value {
+function computeSamplesPerSecond(series: Value, {input}: SizingContext): Value {
   return figure("Samples per second", "samples/s")`${series} / ${input("scrapeSeconds")}`;
 }
 

@@ -215,7 +215,7 @@ function checkClientQps({demand, context}: LimitCheckInput): LimitUsage | undefi
 /** Returns the highest usage with tuned flags, with the highest usage at the default flags attached. */
 function withFlags(tuned: readonly LimitUsage[], untuned: readonly LimitUsage[]): LimitUsage | undefined {
   if (!tuned.length) return undefined;
-  const fullest = (uses: readonly LimitUsage[]) => selectByMaxValue(uses, ({filled: usableShare}) => usableShare);
+  const fullest = (uses: readonly LimitUsage[]) => selectByMaxValue(uses, ({usableShare}) => usableShare);
   return {...fullest(tuned), withoutFlags: fullest(untuned)};
 }
 
@@ -520,7 +520,7 @@ function checkObjectsPerType(checkInput: LimitCheckInput): LimitUsage | undefine
   });
 
   if (!clusterApiUsage || !others.length) return clusterApiUsage;
-  const found = selectByMaxValue([clusterApiUsage, ...others], ({filled: usableShare}) => usableShare);
+  const found = selectByMaxValue([clusterApiUsage, ...others], ({usableShare}) => usableShare);
   return {...found, row: getLimitRow(byCount, context.catalog)};
 }
 

@@ -80,7 +80,7 @@ export interface PlatformBreakdown {
 }
 
 interface ClusterNodes {
-  readonly part: {readonly id: string};
+  readonly fleetShare: {readonly id: string};
   readonly demand: DemandValues;
   readonly rows: readonly Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes">[];
 }
@@ -89,8 +89,8 @@ export function buildPlatformBreakdown(
   sized: readonly SizedManagementCluster[],
   context: SizingContext
 ): PlatformBreakdown {
-  const clusterNodes = sized.map(({part: component, demand, rows, context}) => ({
-    part: component,
+  const clusterNodes = sized.map(({fleetShare, demand, rows, context}) => ({
+    fleetShare,
     demand: demand(),
     rows: rows(),
     context
@@ -102,7 +102,7 @@ export function buildPlatformBreakdown(
     parts: () =>
       sumAcrossClusters(
         clusterNodes.map((cluster) => ({
-          id: cluster.part.id,
+          id: cluster.fleetShare.id,
           parts: listComponents(cluster, platform, cluster.context)
         }))
       ),

@@ -23,8 +23,9 @@ import {type DemandValues, estimateClusterDemand, reassignDemandToCluster} from 
 import {buildHostedControlPlaneLine} from "../demand/hosted-control-planes.js";
 import {resolvePlatform, sumPlatformRequests} from "../demand/platform.js";
 import {type PerformanceTargetValues, selectPerformanceTargets} from "../demand/targets.js";
+import {selectDedicatedTiers} from "../nodes/dedicated-nodes.js";
 import {managementNodeCount, sizeNodeGroupsByDemand, takeLargerBillLine} from "../nodes/node-groups.js";
-import {estimateMonitoringRequests, selectDedicatedTiers} from "../nodes/node-sizes.js";
+import {estimateMonitoringRequests} from "../nodes/node-sizes.js";
 import type {ManagementPlacement} from "../placement/placement.js";
 import {getSizingStrategy} from "./basis.js";
 import {createDiskWriteEstimator, type DiskWriteRequirements} from "./disk-writes.js";
@@ -32,13 +33,13 @@ import {computeLimitUsage, computeScaleOutLimitUsage, estimateControlPlaneMemory
 
 /** A management cluster sized for its share of the fleet. Its function properties are computed on first use. */
 export interface SizedManagementCluster {
-  readonly part: FleetShare;
+  readonly fleetShare: FleetShare;
   /** The sizing context of the subfleet that this management cluster belongs to. */
   readonly context: SizingContext;
   readonly table: GuidePosition;
   readonly demand: () => DemandValues;
   /** Returns the BOM lines under calculated sizing, regardless of the scenario's sizing basis. */
-  readonly asked: () => readonly BillLineSpec[];
+  readonly calculatedRows: () => readonly BillLineSpec[];
   /** Returns the BOM lines under the scenario's sizing basis. */
   readonly rows: () => readonly BillLineSpec[];
   readonly rowsWithDisks: () => readonly (BillLineSpec & DiskWriteRequirements)[];
@@ -47,7 +48,7 @@ export interface SizedManagementCluster {
   /** Returns the usage of only those limits that adding management clusters relieves. */
   readonly scaleOutUsages: () => readonly LimitUsage[];
   /** The cluster's load relative to the maximum size of a management cluster. Above 1, the plan adds clusters. */
-  readonly grown: Value;
+  readonly sizeRatio: Value;
   /** Whether the nodes were enlarged to match the standard management cluster. */
   readonly isStandard?: boolean;
 }
@@ -59,14 +60,14 @@ function sizeOneCluster(
   fleetShare: FleetShare,
   setting: LayoutSetting,
   context: SizingContext,
-  known: Partial<Pick<SizedManagementCluster, "demand" | "asked">> = {}
+  known: Partial<Pick<SizedManagementCluster, "demand" | "calculatedRows">> = {}
 ): SizedManagementCluster {
   const basis = getSizingStrategy(context);
   const fleetTier = classifyFleetScaleTier(context).id;
   const table = selectGuideTable(fleetShare, fleetTier, context);
   const {demand = lazy(() => estimateClusterDemand(fleetShare, managementNodeCount(context), context))} = known;
-  const {asked: calculatedRows = lazy(() => sizeNodeGroupsByDemand(demand(), context))} = known;
-  const load = {table, demand, asked: calculatedRows};
+  const {calculatedRows = lazy(() => sizeNodeGroupsByDemand(demand(), context))} = known;
+  const load = {table, demand, calculatedRows};
 
   const rows = lazy(() => basis.rows(load, context).concat(buildHostedControlPlaneLine(fleetShare, context) ?? []));
   const targets = lazy(() =>
@@ -84,17 +85,17 @@ function sizeOneCluster(
   const sizeLabel = "Workload clusters relative to the largest benchmarked hub";
   const sizeRatio = figure(sizeLabel, "ratio", utilizationFormula, fleetShare.clusters, context.rule("hub-clusters"));
   return {
-    part: fleetShare,
+    fleetShare,
     context,
     table,
     demand,
-    asked: calculatedRows,
+    calculatedRows,
     rows,
     rowsWithDisks,
     targets,
     limitUsages,
     scaleOutUsages,
-    grown: sizeRatio
+    sizeRatio
   };
 }
 
@@ -103,7 +104,7 @@ const MIN_STANDARDIZED_CLUSTERS = 3;
 
 /** The standard management cluster, and whether the plan's management clusters should be built to its size. */
 export interface StandardClusterSizing {
-  readonly one: () => SizedManagementCluster;
+  readonly getCluster: () => SizedManagementCluster;
   /** Whether to use the standard size. It applies only if limits require this many management clusters. */
   readonly applies: boolean;
 }
@@ -129,14 +130,15 @@ export function sizeManagementClusters(
   const sizedByShare = new Map<FleetShare, SizedManagementCluster>();
   for (const [count, , , equalShares] of groups) {
     let sized = sizeOneCluster(pickRepresentative(equalShares as [FleetShare, ...FleetShare[]]), setting, context);
-    if (standard && count > 1) sized = {...sized, grown: compareWithStandard(sized.demand(), standard.one().demand())};
+    if (standard && count > 1)
+      sized = {...sized, sizeRatio: compareWithStandard(sized.demand(), standard.getCluster().demand())};
     if (standard?.applies && count === MIN_STANDARDIZED_CLUSTERS)
-      sized = raiseToStandardSize(sized, standard.one(), setting, context);
+      sized = raiseToStandardSize(sized, standard.getCluster(), setting, context);
     const {demand} = sized;
     for (const fleetShare of equalShares)
       sizedByShare.set(fleetShare, {
         ...sized,
-        part: fleetShare,
+        fleetShare,
         demand: lazy(() => reassignDemandToCluster(demand(), fleetShare))
       });
   }
@@ -156,25 +158,25 @@ function raiseToStandardSize(
   setting: LayoutSetting,
   context: SizingContext
 ): SizedManagementCluster {
-  const {part: fleetShare, demand, grown: sizeRatio} = actual;
+  const {fleetShare, demand, sizeRatio} = actual;
   const fits = fitsStandard(demand(), standard.demand(), sizeRatio, context);
-  const listRoles = ({asked: calculatedRows}: SizedManagementCluster) =>
+  const listRoles = ({calculatedRows}: SizedManagementCluster) =>
     calculatedRows()
       .map(({role}) => role)
       .join();
   const hasSameRoles = listRoles(actual) === listRoles(standard);
   const demandRows = hasSameRoles
-    ? actual.asked()
+    ? actual.calculatedRows()
     : sizeNodeGroupsByDemand(demand(), context, selectDedicatedTiers(standard.demand(), context));
 
   const rows = demandRows.map((row, index) => {
     // Workload cluster metrics grow with the machine count, which is low in the standard cluster.
     const keepsCalculatedSize = row.role === "observability" && context.scenario.centraliseMetrics;
-    return keepsCalculatedSize ? row : mergeWithStandardLine(standard.asked()[index] ?? row, row, fits);
+    return keepsCalculatedSize ? row : mergeWithStandardLine(standard.calculatedRows()[index] ?? row, row, fits);
   });
   return {
-    ...sizeOneCluster(fleetShare, setting, context, {demand, asked: () => rows}),
-    grown: sizeRatio,
+    ...sizeOneCluster(fleetShare, setting, context, {demand, calculatedRows: () => rows}),
+    sizeRatio,
     isStandard: true
   };
 }
@@ -211,7 +213,7 @@ function scaleToLimit(
   cluster: SizedManagementCluster,
   size: (load: ClusterAndMachineCounts) => SizedManagementCluster
 ): SizedManagementCluster {
-  const {filled: used} = selectByMaxValue(cluster.scaleOutUsages(), ({filled: usableShare}) => usableShare);
+  const {usableShare: used} = selectByMaxValue(cluster.scaleOutUsages(), ({usableShare}) => usableShare);
   if (holdsForAllSamples((share) => Math.abs(share - 1) < 1e-9, used)) return cluster;
 
   const scaleToCapacity = (label: string, unit: string, load: Value) => figure(
@@ -220,8 +222,8 @@ function scaleToLimit(
   )`
     {load}${load} / {share of usable capacity}${used}`;
   return size({
-    clusters: scaleToCapacity("Workload clusters", "clusters", cluster.part.clusters),
-    machines: scaleToCapacity("Machines", "machines", cluster.part.machines)
+    clusters: scaleToCapacity("Workload clusters", "clusters", cluster.fleetShare.clusters),
+    machines: scaleToCapacity("Machines", "machines", cluster.fleetShare.machines)
   });
 }
 

@@ -64,7 +64,7 @@ export function sizeAtClusterCount(
   const parts = splitFleet(placement);
 
   const applies = basis.scaleOutTriggers.includes("size") && isCountRequiredByLimits(placement, context);
-  const standard = applies || canScaleOutFor("size", context) ? {one: getStandard, applies} : undefined;
+  const standard = applies || canScaleOutFor("size", context) ? {getCluster: getStandard, applies} : undefined;
   const sized = sizeManagementClusters(parts, placement, context, standard);
 
   const management = {...placement, sizedAs: listUsedGuideTables(sized.map(({table}) => table))};
@@ -108,19 +108,17 @@ function nextClusterCount({management, sized, context}: SizedSubfleet): number |
   const hasMaxSize = canScaleOutFor("size", context);
   const regions = scenario.regions.length;
   const lacksClusterPerRegion = scenario.layout !== "multi" && regions <= maxCount && count < regions;
-  const isTooLarge = ({grown: sizeRatio}: SizedManagementCluster) =>
+  const isTooLarge = ({sizeRatio}: SizedManagementCluster) =>
     branchOn((ratio) => !isWithinUsableCapacity(ratio), sizeRatio);
   if (lacksClusterPerRegion && hasMaxSize && sized.some(isTooLarge))
     return Math.min(maxCount, computeMinCountBySize(management, context));
 
-  const parts = sized.map(({part: {region}, scaleOutUsages, grown: sizeRatio}) => {
-    const uses = scaleOutUsages().map(({row, filled: usableShare}) => ({id: row.id, filled: usableShare}));
-    return {region, uses: hasMaxSize ? [...uses, {id: "size", filled: sizeRatio}] : uses};
+  const parts = sized.map(({fleetShare: {region}, scaleOutUsages, sizeRatio}) => {
+    const uses = scaleOutUsages().map(({row, usableShare}) => ({id: row.id, usableShare}));
+    return {region, uses: hasMaxSize ? [...uses, {id: "size", usableShare: sizeRatio}] : uses};
   });
   return branchOnFields(parts, (clusterUsages) => {
-    const over = clusterUsages.filter(
-      ({uses}) => !uses.every(({filled: usableShare}) => isWithinUsableCapacity(usableShare))
-    );
+    const over = clusterUsages.filter(({uses}) => !uses.every(({usableShare}) => isWithinUsableCapacity(usableShare)));
     if (!over.length) return undefined;
     const regionsOver = new Set(over.map(({region}) => region)).size;
     return lacksClusterPerRegion
@@ -131,7 +129,7 @@ function nextClusterCount({management, sized, context}: SizedSubfleet): number |
 
 interface UsesInRegion {
   readonly region: string;
-  readonly uses: readonly {readonly id: string; readonly filled: number}[];
+  readonly uses: readonly {readonly id: string; readonly usableShare: number}[];
 }
 
 /** Returns the management clusters that the most demanding limit requires, rounding up each region separately. */
@@ -140,7 +138,7 @@ function computeRequiredCount(parts: readonly UsesInRegion[]): number {
   for (const inRegion of group(parts, ({region}) => region).values()) {
     const totalByLimit = new Map<string, number>();
     for (const {uses} of inRegion)
-      for (const use of uses) totalByLimit.set(use.id, (totalByLimit.get(use.id) ?? 0) + use.filled);
+      for (const use of uses) totalByLimit.set(use.id, (totalByLimit.get(use.id) ?? 0) + use.usableShare);
     for (const [id, sum] of totalByLimit)
       requiredByLimit.set(id, (requiredByLimit.get(id) ?? 0) + requiredClustersFormula.apply(sum));
   }
@@ -152,12 +150,13 @@ function computeMinCountBySize({regions}: ManagementPlacement, context: SizingCo
   const hasMachineObjects = context.scenario.workersIn === "machine-deployments";
   const regionLoads = regions.map(({workloadClusters: clusters, machines}) => ({
     clusters,
-    filled: (hasMachineObjects && compareObjectCountWithBenchmark("machine", machines, "", context)?.filled) || 0
+    usableShare:
+      (hasMachineObjects && compareObjectCountWithBenchmark("machine", machines, "", context)?.usableShare) || 0
   }));
   return branchOnFields(
     {inEach: regionLoads, hub: context.rule("hub-clusters")},
     ({inEach: regionLoads, hub: maxHubClusters}) =>
-      sum(regionLoads, ({clusters, filled: usableShare}) =>
+      sum(regionLoads, ({clusters, usableShare}) =>
         Math.max(1, Math.ceil(Math.max(clusters / maxHubClusters, usableShare) - 1e-9))
       )
   );

@@ -156,8 +156,8 @@ function measureUtilization(subfleets: readonly InstalledSubfleet[]): Utilizatio
     const canScaleOut = count < subfleet.context.scenario.clusters;
     const isLimitedBySize = canScaleOut && canScaleOutFor("size", subfleet.context);
     for (const cluster of subfleet.sized) {
-      if (isLimitedBySize) record(NO_LIMIT_ID, cluster.grown);
-      for (const {row, filled} of cluster.limitUsages()) if (row.mend !== "flags") record(row.id, filled);
+      if (isLimitedBySize) record(NO_LIMIT_ID, cluster.sizeRatio);
+      for (const {row, usableShare} of cluster.limitUsages()) if (row.mend !== "flags") record(row.id, usableShare);
     }
   }
   return utilization;

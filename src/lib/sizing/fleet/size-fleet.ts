@@ -102,7 +102,7 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
   const bills = {guide: getBillForBasis("guide"), demand: getBillForBasis("demand")};
   const limits = lazy(() =>
     summarizeFleetLimits(
-      sized.map(({part: {id, region}, limitUsages: uses}) => ({id, region, uses: uses()})),
+      sized.map(({fleetShare: {id, region}, limitUsages: uses}) => ({id, region, uses: uses()})),
       context
     )
   );
@@ -149,7 +149,7 @@ function buildBill(
   getRows: (cluster: SizedManagementCluster) => readonly (BillLineSpec & DiskWriteRequirements)[]
 ): BillLineValues[] {
   const clusterLines = sized.concat(canary ?? []).flatMap((cluster) => {
-    const {id, region} = cluster.part;
+    const {id, region} = cluster.fleetShare;
     return getRows(cluster).map((row) => ({id: `${id}-${row.role}`, region, managementCluster: id, ...row}));
   });
 
@@ -177,7 +177,9 @@ export function findLargestManagementCluster(
   return greatest(
     sized,
     (a, b) =>
-      rank(a) - rank(b) || compare(a.part.clusters, b.part.clusters) || compare(a.part.machines, b.part.machines)
+      rank(a) - rank(b) ||
+      compare(a.fleetShare.clusters, b.fleetShare.clusters) ||
+      compare(a.fleetShare.machines, b.fleetShare.machines)
   );
 }
 

@@ -140,8 +140,8 @@ function mergeSubfleets(
   const sized = solved
     .flatMap((entry) => entry.sized)
     .map((entry, index) => {
-      const fleetShare = parts[index] ?? entry.part;
-      return {...entry, part: fleetShare, demand: lazy(() => reassignDemandToCluster(entry.demand(), fleetShare))};
+      const fleetShare = parts[index] ?? entry.fleetShare;
+      return {...entry, fleetShare, demand: lazy(() => reassignDemandToCluster(entry.demand(), fleetShare))};
     });
 
   const placements = solved.map(({management}) => management);

@@ -38,13 +38,13 @@ import {
   sumPlatformRequests
 } from "../demand/platform.js";
 import type {PerformanceTargetValues} from "../demand/targets.js";
+import {selectDedicatedTiers} from "./dedicated-nodes.js";
 import {
   type DedicatedTierSelection,
   getEtcdMemberCount,
   listSharedNodeRequests,
   type NodeGroupSize,
   type NodeSizingInput,
-  selectDedicatedTiers,
   sizeAllInOneNodes,
   sizeControllerNodes,
   sizeControlPlaneNodes,
@@ -70,12 +70,12 @@ export function sizeNodeGroupsByDemand(
   context: SizingContext,
   dedicated: DedicatedTierSelection = selectDedicatedTiers(demand, context)
 ): BillLineSpec[] {
-  const largest = getMaxNodeSize(context);
+  const maxNodeSize = getMaxNodeSize(context);
   const members = getEtcdMemberCount(context);
   const platform = resolvePlatform(context);
   const {label, source} = platform.row;
   const buildLine = (row: NodeGroupIdentity, sizes: (group: NodeSizingInput) => NodeGroupSize) =>
-    buildCalculatedLine({...row, storageClass: "SSD"}, sizes({row, demand, context, largest, dedicated}));
+    buildCalculatedLine({...row, storageClass: "SSD"}, sizes({row, demand, context, maxNodeSize, dedicated}));
 
   const runsOnControlPlane = isPlatformOnControlPlane(platform, context);
   const hostsEtcd = !dedicated.etcd;
@@ -86,7 +86,7 @@ export function sizeNodeGroupsByDemand(
   const hasDedicatedNodes = dedicated.etcd || dedicated.observability || dedicated.controllers;
   const allInOne = {...controlPlane, component: `Control plane, etcd and ${label}`};
   const allInOneSize =
-    !hasDedicatedNodes && sizeAllInOneNodes({row: allInOne, demand, context, largest, dedicated}, platform);
+    !hasDedicatedNodes && sizeAllInOneNodes({row: allInOne, demand, context, maxNodeSize, dedicated}, platform);
   if (allInOneSize)
     return [{...buildLine(allInOne, () => allInOneSize), unsharedVcpu: context.rule("node-vcpu-floor")}];
 
@@ -136,7 +136,7 @@ export function raiseGuideRowsToDemand(
   context: SizingContext
 ): BillLineSpec[] {
   const {rule} = context;
-  const largest = {vcpu: rule("node-vcpu-cap"), memoryGiB: rule("node-memory-cap")};
+  const maxNodeSize = {vcpu: rule("node-vcpu-cap"), memoryGiB: rule("node-memory-cap")};
   const dedicated = rows.some(({role}) => role === "controllers");
 
   const platform = resolvePlatform(context);
@@ -147,7 +147,7 @@ export function raiseGuideRowsToDemand(
     role === "controllers" || (!dedicated && role !== "control-plane" && role !== "etcd");
 
   const sizeByDemand = (row: BillLineSpec) => {
-    const group = {row, demand, context, platformRoom: platformReservation, largest, shared: row.nodes.low};
+    const group = {row, demand, context, platformReservation, maxNodeSize, guideMinNodes: row.nodes.low};
     const calculated = sizeGroupByRole(group, row.nodes, !dedicated);
     if (runsOnControlPlane && row.role === "control-plane") return applyVendorSizing(calculated, group, platform, null);
     return hasVendorWorkers && runsControllers(row) ? sizeVendorWorkers(calculated, group, platform) : calculated;
@@ -231,8 +231,8 @@ export function managementNodeCount(context: SizingContext): Value {
 export function getMaxNodeSize({scenario, catalog, rule}: SizingContext): Resources {
   const {priceBook} = scenario;
   if (priceBook === "onprem") return {vcpu: rule("largest-vcpu-onprem"), memoryGiB: rule("largest-memory-onprem")};
-  const largest = catalog.largestInstances[priceBook];
-  return mapResources((column) => fromTable(getPriceTablePath(priceBook, "shapes"), largest, column));
+  const maxNodeSize = catalog.largestInstances[priceBook];
+  return mapResources((column) => fromTable(getPriceTablePath(priceBook, "shapes"), maxNodeSize, column));
 }
 
 /**

@@ -1,8 +1,15 @@
-// Sizes each kind of node group in a management cluster from its demand, and decides which tiers get dedicated nodes.
+// Sizes each kind of node group in a management cluster from its demand.
 
 import type {Catalog} from "../../catalog/tables.js";
-import {type BillRole, getRoleDisplayName} from "../../catalog/vocabulary.js";
-import {maxFormula, productFormula, sumFormula} from "../../engine/common-formulas.js";
+import {getRoleDisplayName} from "../../catalog/vocabulary.js";
+import {
+  fractionalNodeCountFormula,
+  maxFormula,
+  productFormula,
+  replicatedNodeCountFormula,
+  roundUpSizeFormula,
+  sumFormula
+} from "../../engine/common-formulas.js";
 import {buildEstimate, type Estimate} from "../../engine/estimates.js";
 import {type Formula, formula, variadicFormula} from "../../engine/formula.js";
 import {roundUpToOdd} from "../../engine/formula-compiler.js";
@@ -19,7 +26,7 @@ import {
   type Value
 } from "../../engine/value.js";
 import type {BillLineSpec} from "../../model/bill.js";
-import type {FieldKey} from "../../scenario/fields.js";
+import type {DedicatedTierId} from "../../tiers/registry.js";
 import {restrictToMachineObjects, type SizingContext} from "../base/context.js";
 import {type SizeDimension, sizeDimensionLabels} from "../base/guide.js";
 import {
@@ -47,28 +54,18 @@ export type NodeGroupSize<T = Operand> = Readonly<Record<SizeDimension, T>>;
 export interface NodeSizingInput {
   readonly row: Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
   /** The guide's minimum node count for this group. If it is set, the load is spread over that many nodes. */
-  readonly shared?: Value;
+  readonly guideMinNodes?: Value;
   /** The platform's requests plus headroom, if they run on the controllers' nodes instead of platform workers. */
-  readonly platformRoom?: Resources | undefined;
-  readonly largest: Resources;
+  readonly platformReservation?: Resources | undefined;
+  readonly maxNodeSize: Resources;
   /** The tiers that run on dedicated nodes, and therefore add no load to shared nodes. */
   readonly dedicated?: DedicatedTierSelection;
   readonly demand: DemandValues;
   readonly context: SizingContext;
 }
 
-/** Maps each tier that can have dedicated nodes to the scenario field that controls the choice. */
-export const dedicatedTierFields = {
-  etcd: "etcdNodes",
-  observability: "observabilityNodes",
-  controllers: "controllerNodes"
-} as const satisfies Partial<Record<BillRole, FieldKey>>;
-
-/** A tier that can run on either shared or dedicated nodes. */
-export type DedicatedTier = keyof typeof dedicatedTierFields;
-
 /** Records whether each of etcd, observability and the controllers runs on dedicated nodes. */
-export type DedicatedTierSelection = Readonly<Record<DedicatedTier, boolean>>;
+export type DedicatedTierSelection = Readonly<Record<DedicatedTierId, boolean>>;
 
 /** Returns the number of etcd members: the scenario's value, or by default three, which tolerates one failure. */
 export function getEtcdMemberCount({scenario, rule, input}: SizingContext): Value {
@@ -96,7 +93,7 @@ interface TierLoad extends Resources {
 }
 
 /** Returns the likely CPU and memory that a tier requests in one management cluster. */
-function estimateTierLoad(tier: DedicatedTier, demand: DemandValues, context: SizingContext): TierLoad {
+function estimateTierLoad(tier: DedicatedTierId, demand: DemandValues, context: SizingContext): TierLoad {
   switch (tier) {
     case "controllers":
       return {
@@ -124,7 +121,7 @@ function estimateTierLoad(tier: DedicatedTier, demand: DemandValues, context: Si
 
 /**
  * Returns the fraction of a worker that a tier fills, by CPU or memory, whichever is higher.
- * `selectDedicatedTiers()` compares it with the `own-nodes-from` rule.
+ * `checkWorkerFill()` compares it with the `own-nodes-from` rule.
  *
  * The load of the controllers and of Prometheus is divided by their node count, so that their dedicated nodes free
  * about as many workers as they add. etcd's load is deliberately not divided: the result is the total of all members,
@@ -132,7 +129,7 @@ function estimateTierLoad(tier: DedicatedTier, demand: DemandValues, context: Si
  * No reason is recorded, but the argument for dividing does not apply to etcd, which leaves the control plane and
  * frees no workers.
  */
-export function workerFillRatio(tier: DedicatedTier, demand: DemandValues, context: SizingContext): Value {
+export function workerFillRatio(tier: DedicatedTierId, demand: DemandValues, context: SizingContext): Value {
   const platform = resolvePlatform(context);
 
   // Without a platform, Prometheus is almost alone on its workers and they grow with it,
@@ -152,35 +149,6 @@ export function workerFillRatio(tier: DedicatedTier, demand: DemandValues, conte
 }
 
 const fillRatioFormula = formula("max({cores} / {usable cores}, {memory} / {usable memory})[ / {nodes}]");
-
-/**
- * Decides which tiers get dedicated nodes. Unless the scenario chooses, a tier gets them once it nearly fills a worker.
- */
-export function selectDedicatedTiers(demand: DemandValues, context: SizingContext): DedicatedTierSelection {
-  // The measured usage of a platform already includes its monitoring.
-  const isMeasured = resolvePlatform(context).row.sizedBy === "use";
-  const reachesThreshold = (share: number, percent: number) => share >= percent / 100;
-  const isDedicated = (tier: DedicatedTier) => {
-    const chosen = context.scenario[dedicatedTierFields[tier]];
-    if (chosen !== "auto") return chosen === "own";
-    if (isMeasured && tier === "observability") return false;
-    return branchOn(reachesThreshold, workerFillRatio(tier, demand, context), context.rule("own-nodes-from"));
-  };
-  return {
-    etcd: isDedicated("etcd"),
-    observability: isDedicated("observability"),
-    controllers: isDedicated("controllers")
-  };
-}
-
-/** Counts the nodes for a replicated load. The replicas are spread over all nodes, so the count grows one at a time. */
-export const replicatedNodeCountFormula = formula("max({replicas}, ceil({replicas} × {load} / {node capacity}))");
-
-/**
- * Counts the nodes for a replicated load without rounding up. Sizing by this count keeps nodes from shrinking as it
- * grows.
- */
-export const fractionalNodeCountFormula = formula("max({replicas}, {replicas} × {load} / {node capacity})");
 
 type MetricsDemand = Pick<DemandValues, "series" | "prometheusMemoryGB" | "prometheusCores" | "stateMetricsMemoryGB">;
 
@@ -255,10 +223,8 @@ function clampNodeSize(group: NodeSizingInput, column: ResourceKey, size: Operan
   const kind = column === "vcpu" ? "vcpu" : "memory";
   const {rule} = group.context;
   return dimensionFigure(group, column)`
-    min(max({minimum}${rule(`node-${kind}-floor`)}, {required size}${size}), {maximum}${group.largest[column]})`;
+    min(max({minimum}${rule(`node-${kind}-floor`)}, {required size}${size}), {maximum}${group.maxNodeSize[column]})`;
 }
-
-export const roundUpSizeFormula = formula("ceil({size})");
 
 /** Sizes dedicated etcd nodes for a given number of members. The vCPU comes from etcd's hardware recommendations. */
 export function sizeDedicatedEtcdNodes(group: NodeSizingInput, members: Operand): NodeGroupSize {
@@ -322,28 +288,37 @@ export function sizeControlPlaneNodes(group: NodeSizingInput, members?: Value): 
   const cores = figure("CPU required for API servers", "cores", withHeadroom, demand.apiServerCores, limit("api-cpu"));
   const gib = figure("Memory required per API server", "GiB", requiredMemoryFormula, limit("api-memory"), ...memory);
 
-  const nodes = members ?? group.shared ?? rule("control-plane-nodes");
+  const nodes = members ?? group.guideMinNodes ?? rule("control-plane-nodes");
   const storage = row.hostsEtcd ? [sizeEtcdDisk(group)] : [];
   const countFormula = row.hostsEtcd ? oddNodeCountAtMaxSizeFormula : nodeCountAtMaxSizeFormula;
   const vcpuFormula = row.hostsEtcd ? perNodeLoadWithEtcdFormula : perNodeLoadFormula;
 
   return {
-    nodes: members ?? dimensionFigure(group, "nodes", countFormula, nodes, cores, group.largest.vcpu, ...etcd),
+    nodes: members ?? dimensionFigure(group, "nodes", countFormula, nodes, cores, group.maxNodeSize.vcpu, ...etcd),
     vcpu: clampNodeSize(group, "vcpu", dimensionFigure(group, "vcpu", vcpuFormula, cores, nodes, ...etcd)),
     memoryGiB: clampNodeSize(group, "memoryGiB", dimensionFigure(group, "memoryGiB", roundUpSizeFormula, gib)),
     storageGB: dimensionFigure(group, "storageGB", maxFormula, rule("node-storage-floor"), ...storage)
   };
 }
 
-function computeControllerCapacity({demand, platformRoom, context: {limit}}: NodeSizingInput): Resources<Operand> {
+function computeControllerCapacity({
+  demand,
+  platformReservation,
+  context: {limit}
+}: NodeSizingInput): Resources<Operand> {
   const cores = demand.controllerCores;
   const gib = demand.controllerMemoryGiB;
   const capacity = {
     vcpu: figure("CPU required for controllers", "cores", withHeadroom, cores, limit("controller-cpu")),
     memoryGiB: figure("Memory required for controllers", "GiB", withHeadroom, gib, limit("controller-memory"))
   };
-  return platformRoom
-    ? applyFormulaToResources<Operand>("Controller and platform requirements", sumFormula, capacity, platformRoom)
+  return platformReservation
+    ? applyFormulaToResources<Operand>(
+        "Controller and platform requirements",
+        sumFormula,
+        capacity,
+        platformReservation
+      )
     : capacity;
 }
 
@@ -351,9 +326,9 @@ function computeControllerCapacity({demand, platformRoom, context: {limit}}: Nod
 export function sizeControllerNodes(group: NodeSizingInput): NodeGroupSize {
   const {rule} = group.context;
   const capacity = computeControllerCapacity(group);
-  const nodes = group.shared ?? rule("controller-nodes");
+  const nodes = group.guideMinNodes ?? rule("controller-nodes");
   const nodesByResource = mapResources((key) =>
-    dimensionFigure(group, "nodes", nodeCountAtMaxSizeFormula, nodes, capacity[key], group.largest[key])
+    dimensionFigure(group, "nodes", nodeCountAtMaxSizeFormula, nodes, capacity[key], group.maxNodeSize[key])
   );
   return {
     nodes: dimensionFigure(group, "nodes", maxFormula, nodesByResource.vcpu, nodesByResource.memoryGiB),
@@ -404,7 +379,7 @@ function countReplicaNodes(group: NodeSizingInput, need: Resources<Operand>): Op
   const nodes = mapResources(
     (key) => dimensionFigure(group, "nodes")`
       {replicas}${group.context.rule("prometheus-replicas")}
-      × max(1, ceil({replica size}${need[key]} / {largest node size}${group.largest[key]}))`
+      × max(1, ceil({replica size}${need[key]} / {largest node size}${group.maxNodeSize[key]}))`
   );
   return dimensionFigure(group, "nodes", maxFormula, nodes.vcpu, nodes.memoryGiB);
 }
@@ -413,7 +388,7 @@ function countReplicaNodes(group: NodeSizingInput, need: Resources<Operand>): Op
 export function sizeSharedMetricsNodes(group: NodeSizingInput, withControllers: boolean): NodeGroupSize {
   const metrics = computePrometheusReplicaCapacity(group);
   const capacity = computeControllerCapacity(group);
-  const nodes = group.shared ?? group.context.rule("controller-nodes");
+  const nodes = group.guideMinNodes ?? group.context.rule("controller-nodes");
   const size = (key: ResourceKey) =>
     withControllers
       ? dimensionFigure(group, key, perNodeLoadFormula, capacity[key], nodes, metrics[key])
@@ -638,7 +613,7 @@ type EtcdClass = Catalog["etcdClasses"][number];
 const ETCD_CLASSES_FILE = "upstream/etcd-hardware-classes.csv";
 
 /**
- * Returns the smallest of etcd's example hardware classes that covers a database size and request rate, or the largest.
+ * Returns the smallest of etcd's example hardware classes that covers a database size and request rate, or the maxNodeSize.
  */
 export function findEtcdHardwareClass(
   databaseMB: number,

@@ -1,0 +1,132 @@
+// Explains why each BOM tier is on or off in a plan. It reports the decisions of the rules that sized the plan.
+
+import {min} from "d3-array";
+import type {Catalog} from "../catalog/tables.js";
+import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
+import {formatMessage} from "../model/messages.js";
+import type {ScenarioInput} from "../scenario/fields.js";
+import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
+import {createSizingContext} from "../sizing/base/context.js";
+import {estimateClusterDemand} from "../sizing/demand/demand.js";
+import {decideDedicatedNodes} from "../sizing/nodes/dedicated-nodes.js";
+import {managementNodeCount} from "../sizing/nodes/node-groups.js";
+import {formatPercent} from "../text/format.js";
+import type {ThresholdCheck, TierRequest} from "../tiers/definition.js";
+import {
+  type BomTier,
+  type DedicatedTierId,
+  type GlobalBomTier,
+  getControllingSwitch,
+  includesTier,
+  type TierSettingKey
+} from "../tiers/registry.js";
+import {findLargestClusterDemand, isRunByCloud, type Plan} from "./plan.js";
+
+/** Why a tier is on or off, and how to enable it. */
+export interface TierStatus {
+  /** A sentence that explains why the tier is enabled or disabled. */
+  readonly why: string;
+  /** The scenario change that enables the tier, or null if it is already enabled or cannot be. */
+  readonly input: ScenarioInput | null;
+  /**
+   * The workload clusters per management cluster from which a rule enables the tier, at today's machines per cluster.
+   * It is null if the tier does not depend on load, or if the scenario, the guide or the cloud provider decides.
+   */
+  readonly thresholdClusters: number | null;
+}
+
+/** Returns why a tier is on or off in a plan, with the threshold and the scenario change that enable it. */
+export function explainTierStatus(tier: BomTier, planned: Plan, catalog: Catalog): TierStatus {
+  if (tier.scope === "global") return explainGlobalTier(tier, planned, catalog);
+
+  switch (tier.switch.kind) {
+    case "none":
+      return createStatus("always", null, catalog);
+    case "dedicated-nodes":
+      return explainDedicatedNodes(tier.id as DedicatedTierId, tier.switch.setting, planned, catalog);
+  }
+}
+
+function createStatus(reason: string, input: ScenarioInput | null, catalog: Catalog): TierStatus {
+  return {why: formatMessage(catalog, `tier/${reason}`), input, thresholdClusters: null};
+}
+
+/** Returns the facts about a plan's layout that decide whether a global tier is enabled. */
+export function buildTierRequest({management}: Plan, isRequested: boolean): TierRequest {
+  return {
+    isRequested,
+    hasSeveralManagementClusters: management.clusters >= 2,
+    isHierarchical: management.layout === "hierarchical"
+  };
+}
+
+function explainGlobalTier(tier: GlobalBomTier, planned: Plan, catalog: Catalog): TierStatus {
+  const {setting, decide} = getControllingSwitch(tier);
+
+  // The guide can add or omit a tier regardless of its setting, so the BOM shows whether it was requested.
+  const isOn = includesTier(planned.bill, tier.id);
+  const {reason} = decide(buildTierRequest(planned, isOn));
+  const canEnable = !isOn && decide(buildTierRequest(planned, true)).isOn;
+  return createStatus(reason, canEnable ? {[setting]: true} : null, catalog);
+}
+
+function explainDedicatedNodes(
+  tier: DedicatedTierId,
+  setting: TierSettingKey,
+  planned: Plan,
+  catalog: Catalog
+): TierStatus {
+  if (isRunByCloud({role: tier}, planned)) return createStatus("managed", null, catalog);
+  if (getSizingBasisTraits(planned.scenario).usesScaleTiers) return createStatus("guide", null, catalog);
+
+  const isOn = includesTier(planned.bill, tier);
+  const input = isOn ? null : {[setting]: "own"};
+  const {reason, checks} = decideAtScale(1, tier, planned, catalog);
+  const check = checks.find((candidate) => candidate.reason === reason) ?? checks[0];
+  if (!check) return createStatus(reason, input, catalog);
+
+  const clusters = findLargestClusterDemand(planned)?.clusters ?? 0;
+  const doubled = decideAtScale(2, tier, planned, catalog).checks;
+  const scale = min(checks, (current, index) => findScaleAtThreshold(current, doubled[index] ?? current));
+  const thresholdClusters = scale === undefined ? null : clusters * scale;
+
+  const forecast = thresholdClusters !== null && {
+    from: Number(thresholdClusters.toPrecision(2)),
+    [planned.management.clusters > 1 ? "inEach" : "inOne"]: clusters
+  };
+  const params = {
+    load: check.load,
+    share: formatPercent(check.load),
+    threshold: check.threshold,
+    isWithEtcd: tier === "etcd" || !includesTier(planned.bill, "platform"),
+    ...forecast
+  };
+
+  // A management cluster that is built to the standard size has the standard cluster's tiers, so the BOM has the last word.
+  return {why: formatMessage(catalog, `tier/${isOn ? check.reason : "shared"}`, params), input, thresholdClusters};
+}
+
+type Check = Evaluated<ThresholdCheck>;
+
+/** Runs a tier's rules on the largest management cluster, with its clusters and machines multiplied by `scale`. */
+function decideAtScale(
+  scale: number,
+  tier: DedicatedTierId,
+  planned: Plan,
+  catalog: Catalog
+): {readonly reason: string; readonly checks: readonly Check[]} {
+  const {id = "", region = "", clusters = 1, machines = 1} = findLargestClusterDemand(planned) ?? {};
+  return evaluateAsNumbers(() => {
+    const context = createSizingContext(planned.scenario, catalog);
+    const fleetShare = {id, region, clusters: scale * clusters, machines: scale * machines};
+    const demand = estimateClusterDemand(fleetShare as never, managementNodeCount(context), context);
+    const {reason, listChecks} = decideDedicatedNodes(tier, demand, context);
+    return {reason, checks: listChecks()};
+  });
+}
+
+/** Returns the multiple of today's fleet at which a load reaches its threshold, or `undefined` if it does not grow. */
+function findScaleAtThreshold({load, threshold, isPercent}: Check, doubled: Check): number | undefined {
+  const slope = doubled.load - load;
+  return slope > 0 ? 1 + ((isPercent ? threshold / 100 : threshold) - load) / slope : undefined;
+}

@@ -1,0 +1,101 @@
+// Builds the BOM lines of the enabled global tiers under calculated sizing, from the sizes that their definitions give.
+
+import {fromScenario, type Operand, toValueRange, type Value} from "../../engine/value.js";
+import {type BillLineValues, createLineSpecWithTotals} from "../../model/bill.js";
+import {GLOBAL_REGION} from "../../scenario/parse.js";
+import type {BucketSize, ComponentSize, TierSizingContext} from "../../tiers/definition.js";
+import {type BillRole, type GlobalBomTier, getControllingSwitch, getRoleDefinition} from "../../tiers/registry.js";
+import type {SizingContext} from "../base/context.js";
+import {mapSizeDimensions, type SizeDimension, sizeDimensionLabels} from "../base/guide.js";
+import {getMinimumWorkerGroup} from "../nodes/node-sizes.js";
+import type {ManagementPlacement} from "../placement/placement.js";
+import {estimateComponentDiskWrites} from "./disk-writes.js";
+import {
+  buildLineAt,
+  countHubs,
+  describeInstanceCount,
+  distributeHubs,
+  type GlobalTierInput,
+  hasOneManagementCluster
+} from "./shared-services.js";
+
+/** Returns the calculated BOM lines of those of the given tiers that the scenario enables. */
+export function buildGlobalTierLines(
+  tiers: readonly GlobalBomTier[],
+  {management, demand}: GlobalTierInput,
+  context: SizingContext
+): BillLineValues[] {
+  const isHierarchical = management.layout === "hierarchical";
+  const hasSeveralManagementClusters = !hasOneManagementCluster(management);
+  const tierContext: TierSizingContext = {
+    input: context.input as TierSizingContext["input"],
+    rule: context.rule,
+    constant: context.constant,
+    isHierarchical,
+    demand,
+    getMinimumWorkers: () => getMinimumWorkerGroup(context),
+    countHubs: () => (isHierarchical && hasSeveralManagementClusters ? countHubs(management, context) : undefined)
+  };
+
+  return tiers.flatMap((tier) => {
+    const {setting, decide} = getControllingSwitch(tier);
+    const isRequested = context.scenario[setting] === true;
+    if (!decide({isRequested, isHierarchical, hasSeveralManagementClusters}).isOn) return [];
+
+    return tier.storage === "object"
+      ? buildBucketLine(tier.sizeBucket(tierContext), setting, context)
+      : tier.sizeComponents(tierContext).flatMap((size) => buildComponentLines(size, management, context));
+  });
+}
+
+function buildBucketLine(bucket: BucketSize, setting: string, context: SizingContext): BillLineValues {
+  const instances = fromScenario(setting, "One shared instance", "instances", 1);
+  return {
+    ...buildLine(bucket.role as BillRole, {id: bucket.role, region: GLOBAL_REGION}, {}, instances),
+    storageClass: "object",
+    objectTB: toValueRange(bucket.objectTB),
+    ...estimateDiskWrites(bucket, context)
+  };
+}
+
+/** Returns one BOM line for a component, or one per hub if it runs in the regional hubs. */
+function buildComponentLines(
+  size: ComponentSize,
+  management: ManagementPlacement,
+  context: SizingContext
+): BillLineValues[] {
+  const role = size.role as BillRole;
+  const places = size.hubs === undefined ? [{id: role, region: GLOBAL_REGION}] : distributeHubs(management, size.hubs);
+  return places.map((place) => ({
+    ...buildLine(role, place, size, countInstancesPerLine(role, size)),
+    ...(size.instances !== undefined && {instanceRange: toValueRange(size.instances)}),
+    ...estimateDiskWrites(size, context)
+  }));
+}
+
+/** Returns the instances on each of a component's BOM lines, or `undefined` if the component is counted in nodes. */
+function countInstancesPerLine(role: BillRole, {nodes, instances, hubs}: ComponentSize): Operand | undefined {
+  if (nodes !== undefined) return undefined;
+  const singleInstance = fromScenario("layout", "Single instance", "instances", 1);
+  return instances ?? describeInstanceCount(getRoleDefinition(role).name, singleInstance, hubs);
+}
+
+function buildLine(
+  role: BillRole,
+  place: Pick<BillLineValues, "id" | "region">,
+  size: Partial<Record<SizeDimension, Operand>>,
+  instances: Operand | undefined
+): BillLineValues {
+  const {name: component, isControlPlane: hostsEtcd = false} = getRoleDefinition(role);
+  const sizes = mapSizeDimensions((column) => toValueRange(size[column] ?? describeUnusedDimension(column)));
+  const row = {role, component, hostsEtcd, storageClass: "SSD", basis: "demand", source: "headroom"} as const;
+  return buildLineAt(place, instances, (count = sizes.nodes) => createLineSpecWithTotals(row, sizes, count));
+}
+
+function describeUnusedDimension(column: SizeDimension): Value {
+  return fromScenario("layout", "None required", sizeDimensionLabels[column].unit, 0);
+}
+
+function estimateDiskWrites({role, writeLoad}: BucketSize | ComponentSize, context: SizingContext) {
+  return writeLoad === undefined ? undefined : estimateComponentDiskWrites(role, writeLoad, context);
+}

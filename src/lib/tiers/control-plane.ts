@@ -1,0 +1,13 @@
+// Defines the tier of each management cluster's control plane nodes.
+
+import type {ClusterTierDefinition} from "./definition.js";
+
+export const controlPlaneTier = {
+  id: "control-plane",
+  name: "Control plane",
+  color: "#3b5bdb",
+  scope: "cluster",
+  storage: "block",
+  roles: {"control-plane": {name: "Control plane", isControlPlane: true, isCloudManaged: true}},
+  switch: {kind: "none"}
+} as const satisfies ClusterTierDefinition;

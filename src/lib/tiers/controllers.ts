@@ -1,0 +1,14 @@
+// Defines the tier of dedicated nodes for the Cluster API controllers. Without it, they run on the platform workers.
+
+import {checkWorkerFill} from "./dedicated-node-rules.js";
+import type {ClusterTierDefinition} from "./definition.js";
+
+export const controllersTier = {
+  id: "controllers",
+  name: "Controllers",
+  color: "#d9622b",
+  scope: "cluster",
+  storage: "block",
+  roles: {controllers: {name: "Controllers"}},
+  switch: {kind: "dedicated-nodes", setting: "controllerNodes", rules: [checkWorkerFill]}
+} as const satisfies ClusterTierDefinition;

@@ -1,0 +1,14 @@
+// Defines the tier of dedicated etcd nodes. Without it, etcd runs on the control plane nodes.
+
+import {checkWorkerFill} from "./dedicated-node-rules.js";
+import type {ClusterTierDefinition} from "./definition.js";
+
+export const etcdTier = {
+  id: "etcd",
+  name: "Dedicated etcd",
+  color: "#9552d6",
+  scope: "cluster",
+  storage: "block",
+  roles: {etcd: {name: "Dedicated etcd", isControlPlane: true, isCloudManaged: true}},
+  switch: {kind: "dedicated-nodes", setting: "etcdNodes", rules: [checkWorkerFill]}
+} as const satisfies ClusterTierDefinition;

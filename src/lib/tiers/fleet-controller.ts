@@ -1,0 +1,48 @@
+// Defines the fleet controller tier: a hub cluster that runs the services that all management clusters share.
+
+import type {
+  ComponentSize,
+  GlobalVmTierDefinition,
+  TierDecision,
+  TierRequest,
+  TierSizingContext,
+  TierSwitchState
+} from "./definition.js";
+
+type Role = "fleet-control-plane" | "fleet-workers" | "federation-controller";
+
+export const fleetControllerTier = {
+  id: "fleet",
+  name: "Fleet controller",
+  color: "#c98a06",
+  scope: "global",
+  storage: "block",
+  isInGuide: true,
+  roles: {
+    "fleet-control-plane": {name: "Fleet controller control plane", isControlPlane: true, isCloudManaged: true},
+    "fleet-workers": {name: "Fleet controller workers"},
+    "federation-controller": {name: "Federation controller", isControlPlane: true}
+  },
+  switch: {kind: "setting", setting: "fleetController", decide, describeLock},
+  sizeComponents
+} as const satisfies GlobalVmTierDefinition<Role>;
+
+function decide({isRequested, isHierarchical, hasSeveralManagementClusters}: TierRequest): TierDecision {
+  if (!hasSeveralManagementClusters) return {isOn: false, reason: "no-fleet"};
+  return isRequested || isHierarchical ? {isOn: true, reason: "fleet"} : {isOn: false, reason: "fleet-off"};
+}
+
+function describeLock({isOn, isHierarchical, hasSeveralManagementClusters, guideLock}: TierSwitchState): string {
+  if (!isOn && !hasSeveralManagementClusters) return "Needs two or more management clusters";
+  if (isOn && isHierarchical) return "Part of the hierarchical layout";
+  return guideLock;
+}
+
+function sizeComponents({isHierarchical, getMinimumWorkers, rule}: TierSizingContext): ComponentSize<Role>[] {
+  const workers = getMinimumWorkers();
+  const controlPlaneRole = isHierarchical ? "federation-controller" : "fleet-control-plane";
+  return [
+    {role: controlPlaneRole, ...workers, nodes: rule("control-plane-nodes")},
+    {role: "fleet-workers", ...workers}
+  ];
+}

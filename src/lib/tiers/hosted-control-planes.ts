@@ -1,0 +1,13 @@
+// Defines the tier of nodes that run the workload clusters' hosted control planes.
+
+import type {ClusterTierDefinition} from "./definition.js";
+
+export const hostedControlPlanesTier = {
+  id: "hosted-control-planes",
+  name: "Hosted control planes",
+  color: "#4aa3df",
+  scope: "cluster",
+  storage: "block",
+  roles: {"hosted-control-planes": {name: "Hosted control planes"}},
+  switch: {kind: "none"}
+} as const satisfies ClusterTierDefinition;

@@ -1,0 +1,54 @@
+// Defines the tier of object storage in which Thanos keeps long-term metrics.
+
+import {figure} from "../engine/value.js";
+import type {
+  BucketRequests,
+  BucketSize,
+  BucketUsageContext,
+  ObjectStorageTierDefinition,
+  TierSizingContext
+} from "./definition.js";
+import {estimateFleetSampleRate, thanosTier} from "./thanos.js";
+
+export const metricsStorageTier = {
+  id: "object-storage",
+  name: "Object storage",
+  color: "#5f9a3c",
+  scope: "global",
+  storage: "object",
+  isInGuide: true,
+  roles: {"object-storage": {name: "Object storage"}},
+  switch: {kind: "follows", tier: thanosTier},
+  retentionSetting: "objectRetentionDays",
+  sizeBucket,
+  estimateRequests
+} as const satisfies ObjectStorageTierDefinition<"object-storage">;
+
+function sizeBucket(context: TierSizingContext): BucketSize<"object-storage"> {
+  const objectTB = context.demand().objectStorageTB;
+  return {role: "object-storage", objectTB, writeLoad: estimateFleetSampleRate(context)};
+}
+
+/**
+ * Estimates the requests that Thanos sends. Reads scale with management clusters and retention, not with TB: each
+ * Prometheus writes its own blocks, and the compactor and stores poll every block however small it is.
+ * Source: Thanos, issue 2643.
+ */
+function estimateRequests(context: BucketUsageContext): BucketRequests {
+  const {objectTB, managementClusters, input, rule, constant, traffic} = context;
+  const days = figure("Block lifetime", "days")`
+    {retention}${input("objectRetentionDays")} + {deletion delay}${constant("object-days-beyond")}`;
+  const blocks = figure("Blocks in object storage", "blocks")`
+    {management clusters}${managementClusters} × {replicas}${rule("prometheus-replicas")}
+    × ({resolutions}${input("resolutions")} × {days}${days} / {days per block}${rule("compactor-days")}
+    + {recent blocks}${traffic("recent-blocks")})`;
+
+  const stores = context.countInstances("Thanos stores", "thanos-store");
+  const reads = figure("Object storage reads per month", "thousand requests")`
+    {blocks}${blocks} × ({compactor reads}${traffic("compactor-reads")}
+    + {stores}${stores} × {reads per store}${traffic("store-reads")}) × 730 / 1000`;
+  const writes = figure("Object storage write and list requests per month", "thousand requests")`
+    ({list requests per hour}${traffic("lists")} + {TB}${objectTB} / ({days}${days.likely} × 24)
+    × {writes per TB}${traffic("writes-per-tb")}) × 730 / 1000`;
+  return {reads, writes};
+}

@@ -1,0 +1,14 @@
+// Defines the tier of dedicated Prometheus nodes. Without it, Prometheus runs on the platform workers.
+
+import {checkWorkerFill} from "./dedicated-node-rules.js";
+import type {ClusterTierDefinition} from "./definition.js";
+
+export const observabilityTier = {
+  id: "observability",
+  name: "Observability",
+  color: "#0e9594",
+  scope: "cluster",
+  storage: "block",
+  roles: {observability: {name: "Observability"}},
+  switch: {kind: "dedicated-nodes", setting: "observabilityNodes", rules: [checkWorkerFill], isInMeasuredUsage: true}
+} as const satisfies ClusterTierDefinition;

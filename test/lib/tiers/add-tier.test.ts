@@ -1,0 +1,239 @@
+// Follows the recipe for a new tier in docs/contributing/architecture.md on a copy of the model, and checks the result.
+
+import {readFileSync, rmSync} from "node:fs";
+import {resolve} from "node:path";
+import {sum} from "d3-array";
+import {build, type Plugin} from "esbuild";
+import {describe, expect, test} from "vitest";
+import {readDataFile} from "../../../src/data/read-data.js";
+import type {DataFileReader} from "../../../src/lib/catalog/read-table.js";
+import type {Catalog} from "../../../src/lib/catalog/tables.js";
+import type {Plan} from "../../../src/lib/plan/plan.js";
+import type {BomTierRow} from "../../../src/lib/plan/tiers.js";
+import type {TierDefinition} from "../../../src/lib/tiers/definition.js";
+import type {TierId} from "../../../src/lib/tiers/registry.js";
+import {logStorageTier} from "./log-storage.js";
+
+const modules = [
+  "catalog/load",
+  "catalog/price-tables",
+  "scenario/link",
+  "plan/plan",
+  "plan/tiers",
+  "bom/architecture",
+  "bom/bom",
+  "bom/switches",
+  "export/architecture-svg",
+  "export/bom"
+];
+
+type Model = typeof import("../../../src/lib/catalog/load.js") &
+  typeof import("../../../src/lib/catalog/price-tables.js") &
+  typeof import("../../../src/lib/scenario/link.js") &
+  typeof import("../../../src/lib/plan/plan.js") &
+  typeof import("../../../src/lib/plan/tiers.js") &
+  typeof import("../../../src/lib/bom/architecture.js") &
+  typeof import("../../../src/lib/bom/bom.js") &
+  typeof import("../../../src/lib/bom/switches.js") &
+  typeof import("../../../src/lib/export/architecture-svg.js") &
+  typeof import("../../../src/lib/export/bom.js");
+
+/** Bundles the model with one edited file in src/lib/tiers. */
+async function buildModel(file: string, edit: (source: string) => string): Promise<Model> {
+  const outfile = resolve(`node_modules/.cache/headroom/tiers-${file}-${process.pid}.mjs`);
+  const plugin: Plugin = {
+    name: "edit",
+    setup: ({onLoad}) =>
+      onLoad({filter: new RegExp(`tiers/${file}$`)}, ({path}) => ({
+        contents: edit(readFileSync(path, "utf8")),
+        loader: "ts"
+      }))
+  };
+  const contents = modules.map((name) => `export * from "./src/lib/${name}.js";`).join("\n");
+  const options = {bundle: true, format: "esm", platform: "node", packages: "external"} as const;
+  await build({...options, stdin: {contents, resolveDir: "."}, outfile, plugins: [plugin]});
+  return import(outfile).finally(() => rmSync(outfile));
+}
+
+const createRuleRow = (id: string, value: number, unit: string) =>
+  `${id},Example rule,${value},${unit},headroom,Calculated sizing,2026-12-22,estimate,,2027-06-30,An example`;
+
+const addedRows: Readonly<Record<string, readonly string[]>> = {
+  "rules.csv": [
+    createRuleRow("log-gb-per-day", 20, "GB"),
+    createRuleRow("log-days", 30, "days"),
+    createRuleRow("log-reads", 10, "thousand requests"),
+    createRuleRow("log-writes", 100, "thousand requests"),
+    createRuleRow("etcd-from-machines", 5_000, "machines")
+  ],
+  "text/messages/plan.csv": [
+    "tier/logs,Stores the logs of all clusters.",
+    "tier/logs-off,Needed only for log storage.",
+    "tier/many-machines,Dedicated from {threshold} machines."
+  ],
+  "text/messages/growth.csv": ["machines/log-storage,log storage"]
+};
+
+const readWithRows: DataFileReader = (path) =>
+  readDataFile(path) + (addedRows[path] ?? []).map((row) => `${row}\n`).join("");
+
+async function loadPricedCatalog(model: Model, book: "onprem" | "aws"): Promise<Catalog> {
+  const {catalog} = await model.loadCatalog(readWithRows);
+  return {...catalog, prices: await model.loadPriceBook(book, readWithRows)};
+}
+
+const model = await buildModel(
+  "registry.ts",
+  (source) =>
+    `import {logStorageTier} from "../../../test/lib/tiers/log-storage.js";
+    ${source.replace("\n] as const;", ", logStorageTier$&")}`
+);
+const onprem = await loadPricedCatalog(model, "onprem");
+const aws = await loadPricedCatalog(model, "aws");
+
+const LOGS = logStorageTier.id as TierId;
+
+const planFleet = (query: string, catalog: Catalog) =>
+  model.plan(model.parseLink(`?clusters=300&${query}`, catalog).input, catalog);
+
+const findTierRow = (id: TierId, planned: Plan, catalog: Catalog): BomTierRow | undefined =>
+  model.buildTierRows(planned, catalog).find((row) => row.id === id);
+
+// The expected prices use the likely values in data/prices/onprem.csv and data/prices/aws.
+// 300 clusters × 20 GB per day × 30 days = 180 TB.
+const LOG_GB = 180_000;
+
+/** Returns the monthly cost of equipment: depreciation over 60 months, annual support, electricity and rack space. */
+const amortize = (usd: number, supportRate: number, watts: number) =>
+  usd / 60 + (usd * supportRate) / 12 + (watts / 1000) * (730 * 1.54 * 0.146 + 184.06);
+
+// Existing hosts charge for a share of a host, by weight. One host in eight is a spare.
+const hostWatts = 96 * 2 * (0.74 + 0.5 * (3.5 - 0.74)) + 384 * 0.392 + 19.2 * 1.2;
+const hostWeight = (96 - 6 - 2) * 2 * 0.031611 + (384 - 32 - 8) * 0.004237 + (19_200 / 2) * 0.7 * 0.0000548;
+const existingHostsUsd = ((LOG_GB * 0.0000548) / hostWeight) * amortize(35_000, 0.1, hostWatts) * (8 / 7);
+
+// S3 charges for capacity in two price tiers, and for 3,000 thousand reads and 30,000 thousand writes.
+const awsUsd = 51_200 * 0.023 + (LOG_GB / 1.073741824 - 51_200) * 0.022 + 3_000 * 0.0004 + 30_000 * 0.005;
+
+// A set of drives holds 144 TB / 2 copies × 70% = 50.4 TB, so the logs need four servers with drives, plus a spare.
+const drivesUsd = 5 * amortize(9_012, 0.1, 144 * 0.65);
+const newServersUsd = drivesUsd;
+
+describe.each([
+  {name: "existing hosts", query: "hosts=existing", catalog: onprem, usd: existingHostsUsd},
+  {name: "new servers", query: "hosts=new", catalog: onprem, usd: newServersUsd},
+  {name: "AWS", query: "provider=aws", catalog: aws, usd: awsUsd}
+])("a log storage tier on $name", ({query, catalog, usd}) => {
+  const withoutLogs = planFleet(query, catalog);
+  const planned = planFleet(`${query}&logStorage=true`, catalog);
+  const bom = model.buildBom(planned);
+  const line = bom.lines.find(({tier}) => tier === LOGS);
+
+  test("adds its price to the plan", () => {
+    console.log(usd, JSON.stringify([withoutLogs, planned].map((p) => [p.cost?.hosts, p.cost?.lines.filter(l=>query=="hosts=new").map(l=>[l.id,l.month.plan]), p.cost?.byLine.map(l=>[l.id,l.month.plan]), p.bought?.totals])));
+    expect(planned.cost?.unpriced).toEqual([]);
+    expect(Number(planned.cost?.month.plan) - Number(withoutLogs.cost?.month.plan)).toBeCloseTo(usd, 1);
+  });
+
+  test("is quoted at that price while it is off", () => {
+    expect(findTierRow(LOGS, withoutLogs, catalog)).toMatchObject({
+      isOn: false,
+      why: "Needed only for log storage.",
+      input: {logStorage: true},
+      added: {objectTB: 180, month: expect.closeTo(usd, 1)}
+    });
+  });
+
+  test("has a priced line in the BOM", () => {
+    expect(line).toMatchObject({component: "Log bucket", item: "Object storage", quantity: 0, objectTB: 180});
+    expect(Math.abs(Number(line?.amortized) - usd)).toBeLessThan(1);
+    expect(sum(bom.lines, ({amortized}) => amortized)).toBe(Math.round(Number(planned.cost?.month.plan)));
+  });
+
+  test("has the same line in the CSV", () => {
+    const rows = model.bomCsv(bom).trim().split(/\r?\n/);
+    const cells = rows.find((row) => row.includes("Log bucket"))?.split(",");
+    expect(cells?.slice(1, 6)).toEqual(["global", "", "Log storage", "Log bucket", "Object storage"]);
+    expect(cells?.slice(-6).map(Number)).toEqual([180, 0, 0, line?.upfront, line?.monthly, line?.amortized]);
+  });
+
+  test("has a card in the architecture diagram", () => {
+    const svg = model.renderArchitectureSvg(model.buildArchitecture(planned, bom), planned);
+    expect(svg).toContain(">Log storage</text>");
+    expect(svg).toContain(">180 TB</text>");
+    expect(svg).toContain(`fill="${logStorageTier.color}"`);
+  });
+});
+
+describe("a log storage tier", () => {
+  test("has a switch", () => {
+    const planned = planFleet("", onprem);
+    expect(model.optionalTierIds).toContain(LOGS);
+    expect(model.describeSwitch(LOGS, planned, model.buildBom(planned))).toEqual({
+      isOn: false,
+      changes: {logStorage: true},
+      lockedBecause: ""
+    });
+  });
+
+  test.each(["guide", "larger"])("is also sized under the %s sizing method", (basis) => {
+    const planned = planFleet(`basis=${basis}&logStorage=true`, onprem);
+    expect(findTierRow(LOGS, planned, onprem)).toMatchObject({isOn: true, objectTB: {plan: 180}});
+  });
+
+  test("costs the same on AWS next to Thanos", () => {
+    const planned = planFleet("provider=aws&logStorage=true&centraliseMetrics=true", aws);
+    expect(findTierRow(LOGS, planned, aws)?.month?.plan).toBeCloseTo(awsUsd, 1);
+  });
+
+  test.each(["thanos", "object-storage"] as const)("leaves the quote for %s unchanged", async (id) => {
+    const {plan} = await import("../../../src/lib/plan/plan.js");
+    const {buildTierRows} = await import("../../../src/lib/plan/tiers.js");
+    const original = buildTierRows(plan({clusters: 300, provider: "aws"}, aws), aws).find((row) => row.id === id);
+    expect(original?.added?.month).toBeGreaterThan(0);
+    expect(findTierRow(id, planFleet("provider=aws", aws), aws)?.added).toEqual(original?.added);
+  });
+});
+
+describe("an incomplete tier", () => {
+  const register = (tier: TierDefinition<"log-storage">) => tier;
+
+  test("does not compile", () => {
+    const {estimateRequests, ...withoutPricing} = logStorageTier;
+    const {sizeBucket, ...withoutSizing} = logStorageTier;
+    const {storage, ...withoutStorage} = logStorageTier;
+    const {name, ...withoutLabel} = logStorageTier;
+    const {switch: tierSwitch, ...withoutSwitch} = logStorageTier;
+
+    // @ts-expect-error A bucket must estimate its requests.
+    register(withoutPricing);
+    // @ts-expect-error A tier must be sized.
+    register(withoutSizing);
+    // @ts-expect-error A tier must declare its storage kind.
+    register(withoutStorage);
+    // @ts-expect-error A tier must have a label.
+    register(withoutLabel);
+    // @ts-expect-error A tier must have a switch.
+    register(withoutSwitch);
+    // @ts-expect-error A tier with block storage must size VMs instead of a bucket.
+    register({...logStorageTier, storage: "block"});
+
+    expect(register(logStorageTier)).toBe(logStorageTier);
+  });
+});
+
+describe("a new rule for dedicated etcd from 5,000 machines", async () => {
+  const rule = '({machines, rule}) => ({reason: "many-machines", load: machines, threshold: rule("etcd-from-machines")})';
+  const withRule = await buildModel("etcd.ts", (source) => source.replace("[checkWorkerFill", `$&, ${rule}`));
+  const catalog = await loadPricedCatalog(withRule, "onprem");
+  const findEtcdRow = (clusters: number) =>
+    withRule.buildTierRows(withRule.plan({clusters}, catalog), catalog).find(({id}) => id === "etcd");
+
+  test("sets the announced threshold", () => {
+    expect(findEtcdRow(249)).toMatchObject({isOn: false, thresholdClusters: expect.closeTo(250, 6)});
+  });
+
+  test("gives its own reason once it applies", () => {
+    expect(findEtcdRow(250)).toMatchObject({isOn: true, why: "Dedicated from 5,000 machines."});
+  });
+});
