@@ -8,8 +8,8 @@ import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
 import type {DataFileReader} from "../../../src/lib/catalog/read-table.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import type {Plan} from "../../../src/lib/plan/plan.js";
-import type {BomTierRow} from "../../../src/lib/plan/tiers.js";
+import {type Plan, plan} from "../../../src/lib/plan/plan.js";
+import {type BomTierRow, buildTierRows} from "../../../src/lib/plan/tiers.js";
 import type {TierDefinition} from "../../../src/lib/tiers/definition.js";
 import type {TierId} from "../../../src/lib/tiers/registry.js";
 import {logStorageTier} from "./log-storage.js";
@@ -107,7 +107,7 @@ const LOG_GB = 180_000;
 const amortize = (usd: number, supportRate: number, watts: number) =>
   usd / 60 + (usd * supportRate) / 12 + (watts / 1000) * (730 * 1.54 * 0.146 + 184.06);
 
-// Existing hosts charge for a share of a host, by weight. One host in eight is a spare.
+// Existing hosts charge for a share of a host, by weight. One host in eight is a spare. The result is $1,643.
 const hostWatts = 96 * 2 * (0.74 + 0.5 * (3.5 - 0.74)) + 384 * 0.392 + 19.2 * 1.2;
 const hostWeight = (96 - 6 - 2) * 2 * 0.031611 + (384 - 32 - 8) * 0.004237 + (19_200 / 2) * 0.7 * 0.0000548;
 const existingHostsUsd = ((LOG_GB * 0.0000548) / hostWeight) * amortize(35_000, 0.1, hostWatts) * (8 / 7);
@@ -116,21 +116,30 @@ const existingHostsUsd = ((LOG_GB * 0.0000548) / hostWeight) * amortize(35_000, 
 const awsUsd = 51_200 * 0.023 + (LOG_GB / 1.073741824 - 51_200) * 0.022 + 3_000 * 0.0004 + 30_000 * 0.005;
 
 // A set of drives holds 144 TB / 2 copies × 70% = 50.4 TB, so the logs need four servers with drives, plus a spare.
-const drivesUsd = 5 * amortize(9_012, 0.1, 144 * 0.65);
-const newServersUsd = drivesUsd;
+// The VMs alone need four one-socket servers, so the logs add one server and five sets of drives.
+const drivesUsd = amortize(9_012, 0.1, 144 * 0.65);
+const serverUsd = amortize(14_700, 0, 64 * 2 * (0.74 + 0.5 * (3.5 - 0.74)) + 256 * 0.392 + 7.68 * 1.2);
+const newServersUsd = serverUsd + 5 * drivesUsd;
+
+/** Returns the share of all five servers that the BOM allocates to the logs, by their weight next to the VMs. */
+function allocateNewServersUsd(): number {
+  const {vcpu, memoryGiB, storageGB} = planFleet("hosts=new", onprem).bought?.totals ?? expect.unreachable();
+  const vmWeight = vcpu.plan * 0.031611 + memoryGiB.plan * 0.004237 + storageGB.plan * 0.0000548;
+  const logWeight = LOG_GB * 0.0000548;
+  return (5 * (serverUsd + drivesUsd) * logWeight) / (logWeight + vmWeight);
+}
 
 describe.each([
-  {name: "existing hosts", query: "hosts=existing", catalog: onprem, usd: existingHostsUsd},
-  {name: "new servers", query: "hosts=new", catalog: onprem, usd: newServersUsd},
-  {name: "AWS", query: "provider=aws", catalog: aws, usd: awsUsd}
-])("a log storage tier on $name", ({query, catalog, usd}) => {
+  {name: "existing hosts", query: "hosts=existing", catalog: onprem, usd: existingHostsUsd, lineUsd: existingHostsUsd},
+  {name: "new servers", query: "hosts=new", catalog: onprem, usd: newServersUsd, lineUsd: allocateNewServersUsd()},
+  {name: "AWS", query: "provider=aws", catalog: aws, usd: awsUsd, lineUsd: awsUsd}
+])("a log storage tier on $name", ({query, catalog, usd, lineUsd}) => {
   const withoutLogs = planFleet(query, catalog);
   const planned = planFleet(`${query}&logStorage=true`, catalog);
   const bom = model.buildBom(planned);
   const line = bom.lines.find(({tier}) => tier === LOGS);
 
   test("adds its price to the plan", () => {
-    console.log(usd, JSON.stringify([withoutLogs, planned].map((p) => [p.cost?.hosts, p.cost?.lines.filter(l=>query=="hosts=new").map(l=>[l.id,l.month.plan]), p.cost?.byLine.map(l=>[l.id,l.month.plan]), p.bought?.totals])));
     expect(planned.cost?.unpriced).toEqual([]);
     expect(Number(planned.cost?.month.plan) - Number(withoutLogs.cost?.month.plan)).toBeCloseTo(usd, 1);
   });
@@ -146,7 +155,7 @@ describe.each([
 
   test("has a priced line in the BOM", () => {
     expect(line).toMatchObject({component: "Log bucket", item: "Object storage", quantity: 0, objectTB: 180});
-    expect(Math.abs(Number(line?.amortized) - usd)).toBeLessThan(1);
+    expect(Math.abs(Number(line?.amortized) - lineUsd)).toBeLessThan(1);
     expect(sum(bom.lines, ({amortized}) => amortized)).toBe(Math.round(Number(planned.cost?.month.plan)));
   });
 
@@ -186,9 +195,7 @@ describe("a log storage tier", () => {
     expect(findTierRow(LOGS, planned, aws)?.month?.plan).toBeCloseTo(awsUsd, 1);
   });
 
-  test.each(["thanos", "object-storage"] as const)("leaves the quote for %s unchanged", async (id) => {
-    const {plan} = await import("../../../src/lib/plan/plan.js");
-    const {buildTierRows} = await import("../../../src/lib/plan/tiers.js");
+  test.each(["thanos", "object-storage"] as const)("leaves the quote for %s unchanged", (id) => {
     const original = buildTierRows(plan({clusters: 300, provider: "aws"}, aws), aws).find((row) => row.id === id);
     expect(original?.added?.month).toBeGreaterThan(0);
     expect(findTierRow(id, planFleet("provider=aws", aws), aws)?.added).toEqual(original?.added);
@@ -223,7 +230,8 @@ describe("an incomplete tier", () => {
 });
 
 describe("a new rule for dedicated etcd from 5,000 machines", async () => {
-  const rule = '({machines, rule}) => ({reason: "many-machines", load: machines, threshold: rule("etcd-from-machines")})';
+  const rule =
+    '({machines, rule}) => ({reason: "many-machines", load: machines, threshold: rule("etcd-from-machines")})';
   const withRule = await buildModel("etcd.ts", (source) => source.replace("[checkWorkerFill", `$&, ${rule}`));
   const catalog = await loadPricedCatalog(withRule, "onprem");
   const findEtcdRow = (clusters: number) =>

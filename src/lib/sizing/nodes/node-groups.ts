@@ -231,8 +231,8 @@ export function managementNodeCount(context: SizingContext): Value {
 export function getMaxNodeSize({scenario, catalog, rule}: SizingContext): Resources {
   const {priceBook} = scenario;
   if (priceBook === "onprem") return {vcpu: rule("largest-vcpu-onprem"), memoryGiB: rule("largest-memory-onprem")};
-  const maxNodeSize = catalog.largestInstances[priceBook];
-  return mapResources((column) => fromTable(getPriceTablePath(priceBook, "shapes"), maxNodeSize, column));
+  const largest = catalog.largestInstances[priceBook];
+  return mapResources((column) => fromTable(getPriceTablePath(priceBook, "shapes"), largest, column));
 }
 
 /**
@@ -356,13 +356,13 @@ function applyVendorSizing(
   {row}: ResolvedPlatform,
   otherRequests: Resources<Operand> | null
 ): NodeGroupSize {
-  const {demand, context, largest: maxSize} = group;
+  const {demand, context, maxNodeSize} = group;
   const {component} = group.row;
   const headroomPercent = context.input("headroomPercent");
   const size = (key: ResourceKey, suffix: string) =>
     figure(`${component}: ${resourceLabels[key]}${suffix}`, resourceUnits[key]);
   const enlarge = (key: ResourceKey, required: Operand) => size(key, ", capped at the largest node size")`
-    min(${size(key, " including the platform")`max(${calculated[key]}, ${required})`}, ${maxSize[key]})`;
+    min(${size(key, " including the platform")`max(${calculated[key]}, ${required})`}, ${maxNodeSize[key]})`;
 
   if (row.sizedBy === "use") {
     const use = interpolateMeasuredPlatformUsage(row.id, demand, context);

@@ -593,7 +593,7 @@ export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlat
  * Prometheus is ignored, because it is sharded or moved to dedicated nodes instead.
  */
 function workerSizeMultiplier(
-  {demand, context, largest: maxSize, dedicated}: NodeSizingInput,
+  {demand, context, maxNodeSize, dedicated}: NodeSizingInput,
   standardSize: Value,
   capacity: Value
 ): Value {
@@ -604,7 +604,7 @@ function workerSizeMultiplier(
   ];
   const pod = figure("Largest pod memory", "GiB", maxFormula, ...managers.map(({likely}) => likely));
   return figure("Worker size multiplier", "")`
-    2^max(0, min(floor(log2({largest node size}${maxSize.memoryGiB} / {standard worker size}${standardSize})),
+    2^max(0, min(floor(log2({largest node size}${maxNodeSize.memoryGiB} / {standard worker size}${standardSize})),
     ceil(log2({largest pod memory}${pod} / {usable worker memory}${capacity}))))`;
 }
 
@@ -613,7 +613,7 @@ type EtcdClass = Catalog["etcdClasses"][number];
 const ETCD_CLASSES_FILE = "upstream/etcd-hardware-classes.csv";
 
 /**
- * Returns the smallest of etcd's example hardware classes that covers a database size and request rate, or the maxNodeSize.
+ * Returns the smallest of etcd's example hardware classes that covers a database size and request rate, or the largest.
  */
 export function findEtcdHardwareClass(
   databaseMB: number,
