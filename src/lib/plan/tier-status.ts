@@ -102,7 +102,7 @@ function explainDedicatedNodes(
     ...forecast
   };
 
-  // A management cluster that is built to the standard size has the standard cluster's tiers, so the BOM has the last word.
+  // A cluster that is built to the standard size has the standard cluster's tiers, so `isOn` comes from the BOM.
   return {why: formatMessage(catalog, `tier/${isOn ? check.reason : "shared"}`, params), input, thresholdClusters};
 }
 

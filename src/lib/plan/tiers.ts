@@ -78,7 +78,7 @@ function quoteSwitch(
   let rest = diffPlans(planned, enabled, catalog);
   const quotes = new Map<TierId, PlanDifference>();
 
-  // The guide can omit a tier whose setting is already on. The switch then changes nothing, so there is nothing to split.
+  // The guide can omit a tier whose setting is already on. The switch then adds no cost to split.
   const isAlreadySet = tier.scope === "global" && planned.scenario[getControllingSwitch(tier).setting] === true;
   const buckets = bomTiers.filter((other) => other.switch.kind === "follows" && other.switch.tier === tier);
   for (const bucket of isAlreadySet ? [] : buckets) {

@@ -97,7 +97,7 @@ export interface DedicatedNodesContext extends Pick<ModelInputs, "rule"> {
 
 /** A load and the threshold that it is compared with. The load must grow linearly with the fleet. */
 export interface ThresholdCheck {
-  /** The message `tier/<reason>` explains a load that reached the threshold. It can use {load}, {share} and {threshold}. */
+  /** The message `tier/<reason>` explains why the tier is on. It can use {load}, {share} and {threshold}. */
   readonly reason: string;
   readonly load: Value;
   readonly threshold: Value;
@@ -166,7 +166,7 @@ export interface TierSizingContext extends ModelInputs {
 
 interface LineIdentity<Role extends string> {
   readonly role: Role;
-  /** The load that the role's row in data/demand/disk-writes.csv converts to disk targets. Omit it if there is no row. */
+  /** The load that the role's row in data/demand/disk-writes.csv converts to disk targets, if it has a row. */
   readonly writeLoad?: Value;
 }
 

@@ -11,7 +11,7 @@ import {type DedicatedTierSelection, workerFillRatio} from "./node-sizes.js";
 
 /** Whether a tier gets dedicated nodes, and why. */
 export interface DedicatedNodesDecision extends TierDecision {
-  /** Returns the load and threshold of each of the tier's rules. The list is empty if the scenario chose the placement. */
+  /** Returns the load and threshold of each rule. The list is empty if the scenario chose the placement. */
   readonly listChecks: () => readonly ThresholdCheck[];
 }
 
