@@ -11,11 +11,12 @@ import {
 } from "../../lib/bom/architecture.js";
 import {type Bom, type BomLine, type TierId, tierName} from "../../lib/bom/bom.js";
 import {describeSizes, sumLines} from "../../lib/bom/groups.js";
-import {describeSwitch, type OptionalTierId, optionalTierIds} from "../../lib/bom/switches.js";
+import {describeSwitch, optionalTierIds} from "../../lib/bom/switches.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
+import {bomTiers, type GlobalBomTier, globalBomTiers} from "../../lib/tiers/registry.js";
 import {renderDelta} from "../delta.js";
 import {createButton, createSegmentedControl, deferred, type ElementChild, el, type LiveSection} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
@@ -46,14 +47,7 @@ const MAX_SQUARES = 24;
 /** With more regions than this, the row wraps, and a connector would seem to join a region to the one above it. */
 const MAX_CONNECTED_REGIONS = 3;
 
-const clusterTiers: readonly TierId[] = [
-  "control-plane",
-  "etcd",
-  "observability",
-  "controllers",
-  "platform",
-  "hosted-control-planes"
-];
+const clusterTiers = bomTiers.filter(({scope}) => scope === "cluster").map(({id}) => id);
 
 /** Creates the Overview's architecture diagram. Clicking a region shows the blast radius of its failure. */
 export function createArchitectureSection(): LiveSection<ArchitectureDiagramState> {
@@ -133,12 +127,17 @@ function renderGlobalTier({global, globalRegion}: Architecture, diagram: Diagram
     const linesBefore = before.lines.filter(({tier}) => tier === lines[0]?.tier);
     return [renderVmSquares(lines), el("small", "", renderTotals(lines, linesBefore))];
   };
-  const storage = (lines: readonly BomLine[]) => {
+  const storage = (tier: Extract<GlobalBomTier, {storage: "object"}>, lines: readonly BomLine[]) => {
     const {objectTB} = sumLines(lines);
-    const retention = ` · ${formatNumber(live.plan.scenario.objectRetentionDays)}-day retention`;
-    const size = [`${formatNumber(objectTB)} TB `, renderDelta(objectTB, sumLines(before.lines).objectTB), retention];
-    return [el("div", "storage tier-object-storage"), el("small", "", size)];
+    const tbBefore = sumLines(before.lines.filter((line) => line.tier === tier.id)).objectTB;
+    const days = tier.retentionSetting && live.plan.scenario[tier.retentionSetting];
+    const retention = typeof days === "number" && ` · ${formatNumber(days)}-day retention`;
+    const size = [`${formatNumber(objectTB)} TB `, renderDelta(objectTB, tbBefore), retention];
+    return [el("div", `storage tier-${tier.id}`), el("small", "", size)];
   };
+  const cards = globalBomTiers.map((tier) =>
+    card(tier.id, (lines) => (tier.storage === "object" ? storage(tier, lines) : vms(lines)))
+  );
 
   const regionNote = global.length > 0 && el("small", "", ` in ${globalRegion}`);
   const state = blastRadius?.losesGlobalTier && renderStatusTag("down");
@@ -148,7 +147,7 @@ function renderGlobalTier({global, globalRegion}: Architecture, diagram: Diagram
     "div",
     `zone global${state ? " down" : ""}`,
     el("p", "", el("span", "", el("b", "", "Global tier"), regionNote), state || totals),
-    el("div", "cards", card("fleet", vms), card("thanos", vms), card("object-storage", storage))
+    el("div", "cards", cards)
   );
 }
 
@@ -244,9 +243,9 @@ function renderPoolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefin
   return el("div", first ? "" : "off", title, size && el("small", "", size), renderPriceNote(tier, diagram));
 }
 
-const isOptional = (tier: TierId): tier is OptionalTierId => optionalTierIds.some((id) => id === tier);
+const isOptional = (tier: TierId) => optionalTierIds.includes(tier);
 
-function createTierSwitch(tier: OptionalTierId, {live, bom}: Diagram): HTMLElement {
+function createTierSwitch(tier: TierId, {live, bom}: Diagram): HTMLElement {
   const {isOn, changes, lockedBecause} = describeSwitch(tier, live.plan, bom);
   const element = createButton("", () => changeScenario(changes), "switch");
   return Object.assign(element, {
@@ -268,7 +267,6 @@ function renderPriceNote(tier: TierId, {live, bom, details}: Diagram): HTMLEleme
     const upfrontText = upfront ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
     return el("small", "", scope, `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`);
   }
-  if (!isOptional(tier)) return el("small", "", "Needed only if you enable Thanos");
 
   const {lockedBecause} = describeSwitch(tier, live.plan, bom);
   if (lockedBecause) return el("small", "", lockedBecause);

@@ -1,0 +1,40 @@
+import {describe, expect, test} from "vitest";
+import type {Catalog} from "../../../src/lib/catalog/tables.js";
+import {plan} from "../../../src/lib/plan/plan.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {catalog} from "../../library.js";
+import {numberedRegions} from "../layout/fleets.js";
+
+/** Fleets that differ in size, scale tier, regions and layout, but mostly put 200 clusters on each management cluster. */
+const fleets: readonly ScenarioInput[] = [
+  {clusters: 200},
+  {clusters: 200, layout: "sharded"},
+  {clusters: 400, layout: "multi", managementClusters: 2},
+  {clusters: 600, layout: "regional", regions: numberedRegions(3)},
+  {clusters: 800, layout: "hierarchical", regions: numberedRegions(4)},
+  {clusters: 4_000},
+  {clusters: 1_600}
+];
+
+const settings: Readonly<Record<string, ScenarioInput>> = {
+  "the defaults": {},
+  "Rancher with central metrics": {provider: "vsphere", platform: "rancher", centraliseMetrics: true},
+  "hosted control planes": {provider: "openstack", controlPlaneMachines: 0, hostedControlPlanes: "kamaji"},
+  "the larger of both sizing methods": {basis: "larger"}
+};
+
+function serializeSizing(input: ScenarioInput, tables: Catalog): string {
+  const {bill, limits, demand, platform} = plan(input, tables);
+  return JSON.stringify({bill, limits, demand, platform});
+}
+
+describe("the cache of sized management clusters", () => {
+  test.each(Object.entries(settings))("does not let earlier plans change a result with %s", (_, setting) => {
+    const sharedCatalog = {...catalog};
+    for (const fleet of fleets) {
+      const input = {...setting, ...fleet};
+      // Caches are keyed by the catalog's identity, so a copy starts with empty caches.
+      expect(serializeSizing(input, sharedCatalog), JSON.stringify(fleet)).toBe(serializeSizing(input, {...catalog}));
+    }
+  });
+});
