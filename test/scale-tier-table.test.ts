@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {buildScaleTierTable} from "../src/data/scale-tier-table.js";
 import {buildBom} from "../src/lib/bom/bom.js";
-import {sumLines} from "../src/lib/bom/groups.js";
+import {sumBomLines} from "../src/lib/bom/groups.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {scaleTierPresets} from "../src/lib/scenario/scale-tiers.js";
 import {pricedCatalog, catalog as unpriced} from "./library.js";
@@ -20,7 +20,7 @@ describe("buildScaleTierTable", () => {
     const planned = plan({...preset?.input, basis: row.method}, catalog);
     const rounded = {...row, monthly: Math.round(row.monthly), amortized: Math.round(row.amortized)};
     expect(rounded).toMatchObject({
-      ...sumLines(buildBom(planned).lines),
+      ...sumBomLines(buildBom(planned).lines),
       managementClusters: planned.management.clusters
     });
   });

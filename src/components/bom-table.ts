@@ -1,19 +1,19 @@
 // Renders the BOM table with its deltas from the baseline, and exports it. The Overview and the BOM page share it.
 
-import {ADDED_PURCHASE_ID, type Bom, type BomLine, type CostKey} from "../lib/bom/bom.js";
-import {diskPath} from "../lib/bom/explain.js";
+import {ADDED_PURCHASE_ID, type Bom, type BomCostKey, type BomLine} from "../lib/bom/bom.js";
+import {buildDiskSpacePath} from "../lib/bom/explain.js";
 import {
   type BomGroup,
+  type BomGrouping,
   type BomTotals,
-  describeSizes,
-  describeSpecification,
-  type Grouping,
+  describeBomLineSizes,
+  describeVmSpecification,
   groupBom,
-  sumLines
+  sumBomLines
 } from "../lib/bom/groups.js";
 import {DISK_STEP_GIB} from "../lib/cost/disk-size.js";
 import {hasExistingHostInventory} from "../lib/cost/existing-hosts.js";
-import {bomCsv} from "../lib/export/bom.js";
+import {renderBomCsv} from "../lib/export/bom.js";
 import {describeServerOrder} from "../lib/plan/headline.js";
 import type {OverviewForecast} from "../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../lib/scenario/parse.js";
@@ -67,13 +67,13 @@ export async function downloadBomCsv(live: LivePlan): Promise<void> {
   const added = mayOrderExtraHardware(live) ? (await requestForecastForExport(live.input)).addedPurchase : undefined;
   downloadFile(
     formatDownloadFileName("bom", live.plan.scenario, "csv"),
-    bomCsv(buildLivePlanBom(live, live.currency, added)),
+    renderBomCsv(buildLivePlanBom(live, live.currency, added)),
     "text/csv"
   );
 }
 
 /** Maps each way of grouping the BOM to its button label. */
-export const bomGroupingLabels: Readonly<Record<Grouping, string>> = {
+export const bomGroupingLabels: Readonly<Record<BomGrouping, string>> = {
   tier: "By tier",
   region: "By region",
   line: "All line items"
@@ -82,10 +82,10 @@ export const bomGroupingLabels: Readonly<Record<Grouping, string>> = {
 /** Creates the Overview's BOM section, with its heading, grouping control and export button. */
 export function createBomSection(title: string, exportText: string): LiveSection<BomTableState> {
   const element = el("div", "");
-  let grouping: Grouping = "tier";
+  let grouping: BomGrouping = "tier";
 
   function show(view: BomTableState): void {
-    const select = (next: Grouping) => {
+    const select = (next: BomGrouping) => {
       grouping = next;
       show(view);
     };
@@ -121,7 +121,7 @@ const hardwareColumns: readonly NumberColumn[] = [
   {key: "vms", heading: "VMs", path: createPurchasePath("instances")},
   {key: "vcpu", heading: "vCPU", path: createPurchasePath("vcpu")},
   {key: "memoryGiB", heading: "RAM (GiB)", isOptional: true, path: createPurchasePath("memoryGiB")},
-  {key: "diskGiB", heading: "Disk (GiB)", isOptional: true, path: diskPath},
+  {key: "diskGiB", heading: "Disk (GiB)", isOptional: true, path: buildDiskSpacePath},
   {
     key: "objectTB",
     heading: "Object storage (TB)",
@@ -130,20 +130,20 @@ const hardwareColumns: readonly NumberColumn[] = [
   }
 ];
 
-const costColumns: readonly (NumberColumn & {readonly key: CostKey})[] = [
+const costColumns: readonly (NumberColumn & {readonly key: BomCostKey})[] = [
   {key: "upfront", heading: "Upfront", isOptional: true, path: createCostPath("atStart", "upfront")},
   {key: "monthly", heading: "Monthly", path: createCostPath("eachMonth", "eachMonth")},
   {key: "amortized", heading: "Amortized monthly", isOptional: true, path: createCostPath("month", "month")}
 ];
 
-const noTotals = sumLines([]);
+const noTotals = sumBomLines([]);
 
 /** Renders the BOM as a table grouped by tier, region or line item, with totals and deltas from the baseline. */
-export function renderBomTable(view: BomTableState, by: Grouping): HTMLElement {
+export function renderBomTable(view: BomTableState, by: BomGrouping): HTMLElement {
   const {live, forecast} = view;
   const {bom, before} = buildCurrentAndBaselineBoms(view);
-  const total = sumLines(bom.lines);
-  const totalBefore = sumLines(before.lines);
+  const total = sumBomLines(bom.lines);
+  const totalBefore = sumBomLines(before.lines);
 
   const isUsed = ({key}: NumberColumn) => key === "monthly" || total[key] > 0 || totalBefore[key] > 0;
   // Line by line, the specification gives the size of the object storage, and the location needs the column's space.
@@ -228,7 +228,7 @@ function renderNumberCell(
   return el("td", `figure${column.isOptional ? " optional" : ""}`, figure, change);
 }
 
-function renderLabelHeadings(by: Grouping): HTMLElement[] {
+function renderLabelHeadings(by: BomGrouping): HTMLElement[] {
   const optional = {tier: ["Specification"], region: ["Contents"], line: ["Location", "Specification"]}[by];
   return [
     el("th", {scope: "col"}, by === "region" ? "Region" : "Tier"),
@@ -237,7 +237,7 @@ function renderLabelHeadings(by: Grouping): HTMLElement[] {
 }
 
 /** Renders the cells that name a BOM row. On a phone, the location and the details move into the row heading. */
-function renderLabelCells(group: BomGroup, by: Grouping, details = describeGroup(group, by)): HTMLElement[] {
+function renderLabelCells(group: BomGroup, by: BomGrouping, details = describeGroup(group, by)): HTMLElement[] {
   const [line] = group.lines;
   const location = by === "line" && line ? [describeLocation(line)] : [];
   const swatch = group.tier && el("i", `swatch tier-${group.tier}`);
@@ -254,10 +254,10 @@ function describeLocation({region, managementCluster}: BomLine): string {
   return region === GLOBAL_REGION ? "Global tier" : [region, managementCluster].filter(Boolean).join(", ");
 }
 
-function describeGroup({lines, condition}: BomGroup, by: Grouping): string[] {
+function describeGroup({lines, condition}: BomGroup, by: BomGrouping): string[] {
   if (!condition) return [];
-  if (by === "line") return lines.map(describeSpecification);
-  if (by === "tier") return describeSizes(lines);
+  if (by === "line") return lines.map(describeVmSpecification);
+  if (by === "tier") return describeBomLineSizes(lines);
   const clusters = new Set(lines.map(({managementCluster}) => managementCluster).filter(Boolean)).size;
   return [clusters ? `${clusters} management cluster${clusters === 1 ? "" : "s"}` : "Shared services"];
 }

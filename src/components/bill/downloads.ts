@@ -1,7 +1,7 @@
 // Renders the BOM page's export button and the menu of its other files. The code for those files is loaded on demand.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {bomCsv} from "../../lib/export/bom.js";
+import {renderBomCsv} from "../../lib/export/bom.js";
 import {buildDetailedBomColumns} from "../../lib/export/detailed-bom.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {PercentileRange} from "../../lib/risk/summary.js";
@@ -33,7 +33,7 @@ async function exportReservedBom(live: LivePlan): Promise<void> {
   const scope = `Reserve now (covers growth to ${forecast.reserve.until})`;
   downloadFile(
     formatDownloadFileName("bom-reserve-now", live.plan.scenario, "csv"),
-    bomCsv({...bom, scope}),
+    renderBomCsv({...bom, scope}),
     "text/csv"
   );
 }

@@ -1,6 +1,6 @@
 // Renders the BOM page's heading and lead paragraph, which state the totals of the table below them.
 
-import {sumLines} from "../../lib/bom/groups.js";
+import {sumBomLines} from "../../lib/bom/groups.js";
 import {getPlannedHardware} from "../../lib/plan/plan.js";
 import {describeProblem} from "../../lib/plan/summary.js";
 import {formatCurrencyAmount} from "../../lib/text/currency.js";
@@ -15,7 +15,7 @@ export function dimReservedBomWhileStale(element: HTMLElement, {scope, isCurrent
 }
 
 export function bomHeading(shown: DisplayedBom): HTMLElement {
-  const {vms, vcpu, memoryGiB} = sumLines(buildCurrentAndBaselineBoms(shown.view).bom.lines);
+  const {vms, vcpu, memoryGiB} = sumBomLines(buildCurrentAndBaselineBoms(shown.view).bom.lines);
   const hardware = `${formatCount(vms, "VMs")}, ${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM`;
   return dimReservedBomWhileStale(el("span", "", `${shown.label}: ${hardware}`), shown);
 }
@@ -23,7 +23,7 @@ export function bomHeading(shown: DisplayedBom): HTMLElement {
 export function bomLeadParagraph(shown: DisplayedBom): HTMLElement {
   const {live, forecast} = shown.view;
   const {plan, catalog, currency} = live;
-  const {upfront, monthly, amortized, objectTB} = sumLines(buildCurrentAndBaselineBoms(shown.view).bom.lines);
+  const {upfront, monthly, amortized, objectTB} = sumBomLines(buildCurrentAndBaselineBoms(shown.view).bom.lines);
   const boldAmount = (amount: number) => el("b", "", formatCurrencyAmount(amount, currency));
 
   const problem = describeProblem(plan, catalog);

@@ -1,7 +1,7 @@
 // Holds what the BOM page shows: the hardware required today or the hardware to reserve now, and how its rows are
 // grouped.
 
-import type {Grouping} from "../../lib/bom/groups.js";
+import type {BomGrouping} from "../../lib/bom/groups.js";
 import {withFixedServerModel} from "../../lib/cost/servers.js";
 import {memoize} from "../../lib/engine/memoize.js";
 import {plan} from "../../lib/plan/plan.js";
@@ -16,7 +16,7 @@ export type BomScope = "today" | "reserve";
 /** The user's choices on the BOM page. */
 export interface BomSelection {
   readonly scope: BomScope;
-  readonly grouping: Grouping;
+  readonly grouping: BomGrouping;
 }
 
 let selection: BomSelection = {scope: "today", grouping: "line"};

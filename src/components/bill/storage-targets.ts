@@ -1,7 +1,7 @@
 // Renders the Storage targets page: the requirements of each disk next to the guide's targets, and the etcd settings.
 
 import {findGuideDiskTargets, type GuideDiskTargets, listDiskTargets} from "../../lib/bom/disk-targets.js";
-import {diskSizePath, guideTargetPath} from "../../lib/bom/explain.js";
+import {buildDiskSizePath, buildGuideDiskTargetPath} from "../../lib/bom/explain.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {type GuideTierId, getRoleDisplayName, targetMetricLabels} from "../../lib/catalog/vocabulary.js";
 import {describeInfeasibility} from "../../lib/plan/headline.js";
@@ -53,7 +53,7 @@ export function diskRequirementsTable({plan, catalog}: LivePlan): HTMLElement {
   const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
     Disks: count,
-    "Size (GiB)": renderExplainableNumber(sizeGiB, diskSizePath(line.id)),
+    "Size (GiB)": renderExplainableNumber(sizeGiB, buildDiskSizePath(line.id)),
     Type: line.storageClass || "Any",
     "Min. IOPS": renderExplainableNumber(line.iops, `bill.${line.id}.iops`),
     "p99 write latency": renderExplainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, formatMaxLatency),
@@ -80,9 +80,9 @@ function guideCell({iops, latency}: GuideDiskTargets): HTMLElement {
   return el(
     "span",
     "",
-    renderExplainableNumber(iops?.value, guideTargetPath("iops"), (value) => `${formatNumber(value)} IOPS`),
+    renderExplainableNumber(iops?.value, buildGuideDiskTargetPath("iops"), (value) => `${formatNumber(value)} IOPS`),
     ", ",
-    renderExplainableNumber(latency?.value, guideTargetPath("latency"), formatMaxLatency)
+    renderExplainableNumber(latency?.value, buildGuideDiskTargetPath("latency"), formatMaxLatency)
   );
 }
 

@@ -2,8 +2,8 @@
 // drag.
 
 import {max} from "d3-array";
-import {ADDED_PURCHASE_ID, type CostKey, costKeys} from "../../lib/bom/bom.js";
-import {type BomGroup, type BomTotals, groupBom, sumLines} from "../../lib/bom/groups.js";
+import {ADDED_PURCHASE_ID, type BomCostKey, bomCostKeys} from "../../lib/bom/bom.js";
+import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../../lib/bom/groups.js";
 import {FLEET_WIDE_COST_ID, roundPreservingTotal} from "../../lib/cost/cost.js";
 import {checkExistingHostFit, describeExistingHostFit} from "../../lib/cost/existing-hosts.js";
 import {getCostKindLabel} from "../../lib/cost/pricing.js";
@@ -27,7 +27,7 @@ type Grouping = keyof typeof groupingNames;
 let grouping: Grouping = "region";
 
 /** Gives each cost column its heading, and the explanation path fields for a group of lines and for the whole plan. */
-const columns: Readonly<Record<CostKey, {heading: string; lineField: string; planField: string}>> = {
+const columns: Readonly<Record<BomCostKey, {heading: string; lineField: string; planField: string}>> = {
   upfront: {heading: "Upfront", lineField: "atStart", planField: "upfront"},
   monthly: {heading: "Monthly", lineField: "eachMonth", planField: "eachMonth"},
   amortized: {heading: "Amortized monthly", lineField: "month", planField: "month"}
@@ -73,18 +73,18 @@ function bomBreakdown(view: CostPageData, by: "tier" | "region"): HTMLElement {
   const {live, forecast} = view;
   const {currency} = live;
   const {bom, before} = buildCostPageBoms(view);
-  const total = sumLines(bom.lines);
+  const total = sumBomLines(bom.lines);
   const groups = groupBom(bom, by);
   const groupsBefore = new Map(groupBom(before, by).map((group) => [group.key, group]));
   const largest = max(groups, ({amortized}) => amortized) ?? 0;
 
   const isShown = {upfront: total.upfront > 0, monthly: true, amortized: total.amortized !== total.monthly};
-  const keys = costKeys.filter((key) => isShown[key]);
+  const keys = bomCostKeys.filter((key) => isShown[key]);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const cells = (
     values: BomTotals,
     baseline: BomTotals | undefined,
-    getPath: (key: CostKey) => string
+    getPath: (key: BomCostKey) => string
   ): ElementChild[] =>
     keys.map((key) => {
       const path = getPath(key);
@@ -95,7 +95,7 @@ function bomBreakdown(view: CostPageData, by: "tier" | "region"): HTMLElement {
     });
 
   const toRow = (group: BomGroup): AmountTableRow => {
-    const getPath = (key: CostKey) =>
+    const getPath = (key: BomCostKey) =>
       group.condition && `cost.byLine.${group.condition}.${columns[key].lineField}.plan`;
     const color = group.tier ? `var(--tier-${group.tier})` : "var(--edge)";
     return {
@@ -107,14 +107,14 @@ function bomBreakdown(view: CostPageData, by: "tier" | "region"): HTMLElement {
     };
   };
   const hasAddedPurchase = bom.lines.some(({id}) => id === ADDED_PURCHASE_ID);
-  const totalPath = (key: CostKey) =>
+  const totalPath = (key: BomCostKey) =>
     key === "upfront" && hasAddedPurchase ? "" : `cost.${columns[key].planField}.plan`;
 
   return amountTable(
     `Cost by ${by}`,
     [upperFirst(by), "", "Share", ...keys.map((key) => columns[key].heading)],
     groups.map(toRow),
-    [{label: "Total", cells: ["", "", ...cells(total, sumLines(before.lines), totalPath)], kind: "total"}]
+    [{label: "Total", cells: ["", "", ...cells(total, sumBomLines(before.lines), totalPath)], kind: "total"}]
   );
 }
 

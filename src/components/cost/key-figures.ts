@@ -1,8 +1,8 @@
 // Renders the five key cost figures. Upfront, monthly and amortized cost update immediately, while the TCO and the P90
 // budget come from workers.
 
-import type {CostKey} from "../../lib/bom/bom.js";
-import {sumLines} from "../../lib/bom/groups.js";
+import type {BomCostKey} from "../../lib/bom/bom.js";
+import {sumBomLines} from "../../lib/bom/groups.js";
 import {formatTcoLabel, getPrepaidTermMonths, sumOneTimeCosts} from "../../lib/cost/cost.js";
 import {formatForecastDate} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
@@ -19,12 +19,12 @@ export function costKeyFigures(view: CostPageData, budget?: BackgroundResult<num
   const {live, forecast} = view;
   const {currency} = live;
   const {bom, before} = buildCostPageBoms(view);
-  const total = sumLines(bom.lines);
-  const totalBefore = sumLines(before.lines);
+  const total = sumBomLines(bom.lines);
+  const totalBefore = sumBomLines(before.lines);
   const isCurrent = forecast?.input === live.input;
 
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
-  const amount = (key: CostKey, path: string | undefined) => [
+  const amount = (key: BomCostKey, path: string | undefined) => [
     path && total[key] ? renderExplainableNumber(total[key], path, formatAmount) : formatAmount(total[key]),
     renderMoneyDelta(total[key], totalBefore[key], currency)
   ];

@@ -1,6 +1,6 @@
 // Renders the top of the decision memo: its title, summary, key figures and rationale.
 
-import {sumLines} from "../../lib/bom/groups.js";
+import {sumBomLines} from "../../lib/bom/groups.js";
 import {MAX_REASON_LENGTH} from "../../lib/compare/comparison.js";
 import {summarizeSelectedOption} from "../../lib/compare/memo.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
@@ -49,7 +49,7 @@ export function memoKeyFigures(
   const forecast = state?.forecast;
   const {money, reserve, addedPurchase} = forecast?.value ?? {};
   const isForecastCurrent = forecast?.input === input;
-  const total = sumLines(buildCurrentAndBaselineBoms({live, baseline: live, forecast}).bom.lines);
+  const total = sumBomLines(buildCurrentAndBaselineBoms({live, baseline: live, forecast}).bom.lines);
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const formatUsd = (usd: number | undefined) => (usd === undefined ? "…" : formatMoney(usd, currency));
 

@@ -1,17 +1,17 @@
 // Renders the architecture diagram, which also holds the controls for the optional tiers and the sizing method.
 
 import {
-  type Architecture,
-  type BlastRadius,
+  type ArchitectureDiagram,
   buildArchitecture,
   type ClusterCard,
-  cardTitle,
-  findBlastRadius,
+  findRegionBlastRadius,
+  formatClusterCardTitle,
+  type RegionBlastRadius,
   type RegionBox
 } from "../../lib/bom/architecture.js";
-import {type Bom, type BomLine, type TierId, tierName} from "../../lib/bom/bom.js";
-import {describeSizes, sumLines} from "../../lib/bom/groups.js";
-import {describeSwitch, optionalTierIds} from "../../lib/bom/switches.js";
+import {type Bom, type BomLine, getTierName, type TierId} from "../../lib/bom/bom.js";
+import {describeBomLineSizes, sumBomLines} from "../../lib/bom/groups.js";
+import {describeTierSwitch, optionalTierIds} from "../../lib/bom/switches.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
@@ -37,7 +37,7 @@ interface Diagram {
   readonly bom: Bom;
   readonly before: Bom;
   readonly details: BackgroundResult<OverviewDetails> | undefined;
-  readonly blastRadius: BlastRadius | undefined;
+  readonly blastRadius: RegionBlastRadius | undefined;
   readonly onSelectRegion: (name: string) => void;
 }
 
@@ -60,7 +60,8 @@ export function createArchitectureSection(): LiveSection<ArchitectureDiagramStat
     const bom = buildLivePlanBom(live, live.currency);
     const before = buildLivePlanBom(baseline, live.currency);
     const architecture = buildArchitecture(live.plan, bom);
-    const blastRadius = failedRegion === undefined ? undefined : findBlastRadius(failedRegion, live.plan, live.catalog);
+    const blastRadius =
+      failedRegion === undefined ? undefined : findRegionBlastRadius(failedRegion, live.plan, live.catalog);
     const onSelectRegion = (name: string) => {
       failedRegion = failedRegion === name ? undefined : name;
       show(state);
@@ -86,7 +87,7 @@ export function createArchitectureSection(): LiveSection<ArchitectureDiagramStat
   return {element, show};
 }
 
-function renderHeading({plan}: LivePlan, architecture: Architecture): HTMLElement {
+function renderHeading({plan}: LivePlan, architecture: ArchitectureDiagram): HTMLElement {
   const {basis} = plan.scenario;
   const methods = {demand: "Calculated", guide: "NKP guide", ...(basis === "larger" && {larger: "Larger of the two"})};
   const sizeBy = createSegmentedControl("Sizing method", methods, basis, (next) => changeScenario({basis: next}));
@@ -108,13 +109,13 @@ function renderHeading({plan}: LivePlan, architecture: Architecture): HTMLElemen
   return el("div", "section-head", el("h2", "", "Architecture"), el("small", "", "One square is one VM"), actions);
 }
 
-function renderGlobalTier({global, globalRegion}: Architecture, diagram: Diagram): HTMLElement {
+function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: Diagram): HTMLElement {
   const {before, live, blastRadius} = diagram;
   const listTierLines = (tier: TierId) => diagram.bom.lines.filter((line) => line.tier === tier);
 
   const card = (tier: TierId, contents: (lines: readonly BomLine[]) => ElementChild) => {
     const lines = listTierLines(tier);
-    const title = el("p", "", el("b", "", tierName(tier)), isOptional(tier) && createTierSwitch(tier, diagram));
+    const title = el("p", "", el("b", "", getTierName(tier)), isOptional(tier) && createTierSwitch(tier, diagram));
     return el(
       "div",
       `card${lines.length ? "" : " off"}`,
@@ -128,8 +129,8 @@ function renderGlobalTier({global, globalRegion}: Architecture, diagram: Diagram
     return [renderVmSquares(lines), el("small", "", renderTotals(lines, linesBefore))];
   };
   const storage = (tier: Extract<GlobalBomTier, {storage: "object"}>, lines: readonly BomLine[]) => {
-    const {objectTB} = sumLines(lines);
-    const tbBefore = sumLines(before.lines.filter((line) => line.tier === tier.id)).objectTB;
+    const {objectTB} = sumBomLines(lines);
+    const tbBefore = sumBomLines(before.lines.filter((line) => line.tier === tier.id)).objectTB;
     const days = tier.retentionSetting && live.plan.scenario[tier.retentionSetting];
     const retention = typeof days === "number" && ` · ${formatNumber(days)}-day retention`;
     const size = [`${formatNumber(objectTB)} TB `, renderDelta(objectTB, tbBefore), retention];
@@ -193,7 +194,7 @@ function renderClusterCard(card: ClusterCard, newIds: readonly string[]): HTMLEl
   const title = el(
     "p",
     "",
-    el("b", {title: "Management cluster"}, cardTitle(card)),
+    el("b", {title: "Management cluster"}, formatClusterCardTitle(card)),
     isGroup && el("b", "", `× ${ids.length}`),
     added > 0 && el("span", "tag", isGroup ? `${added} new` : "new"),
     el("small", "", environment && `${environment}: `, formatCount(workloadClusters, "clusters"), isGroup && " each")
@@ -205,7 +206,7 @@ function renderClusterCard(card: ClusterCard, newIds: readonly string[]): HTMLEl
 function renderVmSquares(lines: readonly BomLine[]): HTMLElement {
   const pools = lines.map((line) => {
     if (!line.quantity) return undefined;
-    const label = `${line.component}: ${describeSizes([line]).join()}`;
+    const label = `${line.component}: ${describeBomLineSizes([line]).join()}`;
     const isBar = line.quantity > MAX_SQUARES;
     const marks = isBar
       ? [el("i", "many"), `× ${formatNumber(line.quantity)}`]
@@ -216,8 +217,8 @@ function renderVmSquares(lines: readonly BomLine[]): HTMLElement {
 }
 
 function renderTotals(lines: readonly BomLine[], linesBefore: readonly BomLine[]): ElementChild {
-  const {vms, vcpu} = sumLines(lines);
-  const before = sumLines(linesBefore);
+  const {vms, vcpu} = sumBomLines(lines);
+  const before = sumBomLines(linesBefore);
   return [
     `${formatCount(vms, "VMs")} `,
     renderDelta(vms, before.vms),
@@ -235,10 +236,10 @@ function renderPoolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefin
     "p",
     "",
     el("i", `swatch tier-${tier}`),
-    tierName(tier),
+    getTierName(tier),
     isOptional(tier) && createTierSwitch(tier, diagram)
   );
-  const sizes = [...new Set(lines.flatMap((line) => describeSizes([line])))];
+  const sizes = [...new Set(lines.flatMap((line) => describeBomLineSizes([line])))];
   const size = sizes.length > 1 ? `${sizes[0]} and others` : sizes[0];
   return el("div", first ? "" : "off", title, size && el("small", "", size), renderPriceNote(tier, diagram));
 }
@@ -246,12 +247,12 @@ function renderPoolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefin
 const isOptional = (tier: TierId) => optionalTierIds.includes(tier);
 
 function createTierSwitch(tier: TierId, {live, bom}: Diagram): HTMLElement {
-  const {isOn, changes, lockedBecause} = describeSwitch(tier, live.plan, bom);
+  const {isOn, changes, lockedBecause} = describeTierSwitch(tier, live.plan, bom);
   const element = createButton("", () => changeScenario(changes), "switch");
   return Object.assign(element, {
     role: "switch",
     ariaChecked: String(isOn),
-    ariaLabel: tierName(tier),
+    ariaLabel: getTierName(tier),
     disabled: Boolean(lockedBecause),
     title: lockedBecause
   });
@@ -261,14 +262,14 @@ function createTierSwitch(tier: TierId, {live, bom}: Diagram): HTMLElement {
 function renderPriceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
   const lines = bom.lines.filter((line) => line.tier === tier);
   if (lines.length) {
-    const {monthly, upfront, vms} = sumLines(lines);
+    const {monthly, upfront, vms} = sumBomLines(lines);
     // The legend gives the size of one management cluster's pool, but the price covers all of them.
     const scope = clusterTiers.includes(tier) && lines.length > 1 && vms > 0 && `All ${formatCount(vms, "VMs")}: `;
     const upfrontText = upfront ? `, ${formatCurrencyAmount(upfront, bom.currency)} upfront` : "";
     return el("small", "", scope, `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`);
   }
 
-  const {lockedBecause} = describeSwitch(tier, live.plan, bom);
+  const {lockedBecause} = describeTierSwitch(tier, live.plan, bom);
   if (lockedBecause) return el("small", "", lockedBecause);
   const price = details?.value.tierPrices[tier];
   const label = clusterTiers.includes(tier) ? "Optional dedicated nodes" : "Optional";
@@ -280,7 +281,7 @@ function renderStatusTag(state: "down" | "unmanaged"): HTMLElement {
   return el("span", `tag ${state}`, state === "down" ? "Down" : "Unmanaged");
 }
 
-function describeBlastRadius(blastRadius: BlastRadius | undefined): ElementChild {
+function describeBlastRadius(blastRadius: RegionBlastRadius | undefined): ElementChild {
   if (!blastRadius) return el("small", "", "Click a region to see its blast radius.");
   const {region, down, unmanaged, share, losesGlobalTier} = blastRadius;
   return [

@@ -1,6 +1,6 @@
 // Renders the Overview's key figures. Most update on every frame, but the runway and the TCO wait for the forecast.
 
-import {sumLines} from "../../lib/bom/groups.js";
+import {sumBomLines} from "../../lib/bom/groups.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {formatShortMonth, monthsUntil} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
@@ -20,8 +20,8 @@ export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<
   const {live, baseline, forecast} = view;
   const {plan, currency} = live;
   const {bom, before} = buildCurrentAndBaselineBoms(view);
-  const total = sumLines(bom.lines);
-  const totalBefore = sumLines(before.lines);
+  const total = sumBomLines(bom.lines);
+  const totalBefore = sumBomLines(before.lines);
   const money = (amount: number) => formatCurrencyAmount(amount, currency);
   const isCurrent = forecast?.input === live.input;
 

@@ -2,7 +2,7 @@
 // data loader.
 
 import type {ScaleTierRow} from "../../data/scale-tier-table.js";
-import {diskPath, explainWithBom} from "../../lib/bom/explain.js";
+import {buildDiskSpacePath, explainWithBom} from "../../lib/bom/explain.js";
 import type {GuideTierRow} from "../../lib/catalog/schemas.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {plan} from "../../lib/plan/plan.js";
@@ -100,7 +100,7 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
     figureRow("VMs", "vms", "bought.totals.instances.plan"),
     row("vCPU", (column) => methodPair(column, (sizing) => vcpuWithBar(sizing, column, catalog))),
     figureRow("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
-    figureRow("Disk (GiB)", "diskGiB", diskPath()),
+    figureRow("Disk (GiB)", "diskGiB", buildDiskSpacePath()),
     figureRow("Object storage (TB)", "objectTB", "totals.objectTB.plan"),
     row("etcd disk IOPS", (column) => methodPair(column, ({etcdIops}) => formatNumber(etcdIops))),
     row("etcd p99 latency", (column) => methodPair(column, ({etcdLatencyMs}) => `≤ ${formatNumber(etcdLatencyMs)} ms`)),

@@ -5,7 +5,7 @@ import {type FieldKey, fields, type Scenario} from "../../lib/scenario/fields.js
 import {describeGrowth} from "../../lib/scenario/forms/growth-model.js";
 import {getOptionLabel} from "../../lib/scenario/link.js";
 import {getInfrastructureOption} from "../../lib/scenario/runs-on.js";
-import {applyPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
+import {applyScenarioPreset, scaleTierPresets} from "../../lib/scenario/scale-tiers.js";
 import {completeScenario, getDefaultMachineCount} from "../../lib/scenario/scenario.js";
 import {findScaleTier} from "../../lib/sizing/base/guide.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
@@ -49,7 +49,8 @@ function createPresetButtons(store: ScenarioStore, onApply: () => void) {
   const labels = Object.fromEntries(scaleTierPresets.map(({id, label}) => [id, label]));
   const element = createSegmentedControl("Scale tier", labels, undefined, (id) => {
     const preset = scaleTierPresets.find((candidate) => candidate.id === id);
-    if (preset) store.replace(applyPreset(store.value, preset.input), `Loaded the ${preset.label} example fleet.`);
+    if (preset)
+      store.replace(applyScenarioPreset(store.value, preset.input), `Loaded the ${preset.label} example fleet.`);
     onApply();
   });
   const show = (scenario: Scenario) => {

@@ -1,7 +1,7 @@
 // Builds the strip below the input bar, which names the baseline and lists the settings that differ from it.
 
 import {describeScenarioChanges} from "../../lib/scenario/describe-changes.js";
-import {withoutExampleSettings} from "../../lib/scenario/scale-tiers.js";
+import {removeExampleSettings} from "../../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../../lib/scenario/scenario.js";
 import {formatCount} from "../../lib/text/format.js";
 import {createButton, el} from "../dom.js";
@@ -27,7 +27,7 @@ export function createBaselineStrip(store: ScenarioStore): HTMLElement {
   start.title = "Removes the example's regions and optional tiers, and keeps your changes";
 
   function startOwnPlan(): void {
-    store.startDraft(withoutExampleSettings(store.value), "Removed the example's settings and kept your changes.");
+    store.startDraft(removeExampleSettings(store.value), "Removed the example's settings and kept your changes.");
     pin.focus(); // the button that had the focus is now hidden
   }
 

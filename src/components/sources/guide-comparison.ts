@@ -1,7 +1,7 @@
 // Shows the guide's design next to the calculated sizing, with the cost of each and the reasons for the gap.
 
 import {buildBom} from "../../lib/bom/bom.js";
-import {type BomGroup, type BomTotals, describeSizes, sumLines} from "../../lib/bom/groups.js";
+import {type BomGroup, type BomTotals, describeBomLineSizes, sumBomLines} from "../../lib/bom/groups.js";
 import type {MeasuredEvidence} from "../../lib/compare/evidence.js";
 import {compareWithGuide, type GuideComparison, type GuideComparisonRow} from "../../lib/compare/guide-comparison.js";
 import {type BySizingMethod, type SizingMethod, sizingMethods} from "../../lib/compare/guide-designs.js";
@@ -70,7 +70,7 @@ function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Fore
   // Only the forecast knows the servers that the first order adds for growth.
   const upfront = figure("Upfront (CapEx)", (method) => {
     const {addedPurchase} = forecasts?.value[method] ?? {};
-    return formatAmount(sumLines(buildBom(comparison[method].plan, {currency, addedPurchase}).lines).upfront);
+    return formatAmount(sumBomLines(buildBom(comparison[method].plan, {currency, addedPurchase}).lines).upfront);
   });
   const months = forecasts?.value.calculated.money?.months;
   const tco = figure(months ? formatTcoLabel(months) : "TCO", (method) => {
@@ -197,7 +197,7 @@ function tierRow(row: GuideComparisonRow, comparison: GuideComparison): HTMLElem
 }
 
 function describeHardware({vcpu, memoryGiB, lines, condition}: BomGroup): ElementChild {
-  const sizes = describeSizes(lines);
+  const sizes = describeBomLineSizes(lines);
   if (!vcpu) return sizes.join(", ");
   return [vcpuAndMemory({vcpu, memoryGiB}, condition), sizes.map((size) => el("small", "", size))];
 }

@@ -33,7 +33,7 @@ export interface RegionBox {
 }
 
 /** The BOM lines of a plan, grouped into the boxes of the architecture diagram. */
-export interface Architecture {
+export interface ArchitectureDiagram {
   readonly global: readonly BomLine[];
   /** The region that hosts the global tier. */
   readonly globalRegion: string;
@@ -44,7 +44,7 @@ export interface Architecture {
 const MAX_CARDS = {fleet: 12, region: 4};
 
 /** Groups a BOM's lines into the global tier, regions and management clusters for the architecture diagram. */
-export function buildArchitecture(plan: Plan, {lines}: Bom): Architecture {
+export function buildArchitecture(plan: Plan, {lines}: Bom): ArchitectureDiagram {
   const byRegion = group(lines, ({region}) => region);
   const workloadClusters = new Map(listAllClusterDemands(plan).map(({id, clusters}) => [id, clusters]));
   const environments = new Map(plan.management.environments?.flatMap(({name, ids}) => ids.map((id) => [id, name])));
@@ -89,7 +89,7 @@ function mergeIdentical(cards: readonly ClusterCard[]): ClusterCard[] {
 }
 
 /** Returns the title of a diagram card: "mc1", "mc1–mc7" or, if the IDs are not consecutive, "mc1 and 6 more". */
-export function cardTitle({ids}: Pick<ClusterCard, "ids">): string {
+export function formatClusterCardTitle({ids}: Pick<ClusterCard, "ids">): string {
   const [first = ""] = ids;
   const last = ids.at(-1) ?? "";
   if (ids.length === 1) return first;
@@ -98,7 +98,7 @@ export function cardTitle({ids}: Pick<ClusterCard, "ids">): string {
 }
 
 /** The workload clusters and services that are affected when one region fails. */
-export interface BlastRadius {
+export interface RegionBlastRadius {
   readonly region: string;
   /** The number of workload clusters that go down with the region. */
   readonly down: number;
@@ -112,7 +112,7 @@ export interface BlastRadius {
 }
 
 /** Returns the blast radius of a region failure, or `undefined` if the plan has no such region. */
-export function findBlastRadius(region: string, plan: Plan, catalog: Catalog): BlastRadius | undefined {
+export function findRegionBlastRadius(region: string, plan: Plan, catalog: Catalog): RegionBlastRadius | undefined {
   const loss = evaluateAsNumbers(() => computeBlastRadii(plan, catalog)).find(
     ({scope, id}) => scope === "region" && id === region
   );

@@ -16,14 +16,14 @@ import {type BillRole, getTier, getTierForRole, type TierId} from "../tiers/regi
 export type {TierId};
 
 /** The cost columns of the BOM. */
-export const costKeys = ["upfront", "monthly", "amortized"] as const;
-export type CostKey = (typeof costKeys)[number];
+export const bomCostKeys = ["upfront", "monthly", "amortized"] as const;
+export type BomCostKey = (typeof bomCostKeys)[number];
 
 /** The upfront payment, monthly payment and amortized monthly cost of a BOM line or group. */
-export type Costs = Readonly<Record<CostKey, number>>;
+export type BomCosts = Readonly<Record<BomCostKey, number>>;
 
 /** One line of the BOM: a node pool, a bucket, or a cost that belongs to no tier. */
-export interface BomLine extends Costs {
+export interface BomLine extends BomCosts {
   /** The ID of the line in `plan.bill`, or of the cost that belongs to no tier. */
   readonly id: string;
   /** The name of the line's region. It is "global" for the global tier, and "" for a cost that belongs to no tier. */
@@ -101,16 +101,16 @@ export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
 }
 
 /** Returns the display name of the tier that a role belongs to. */
-export function tierNameOfRole(role: BillRole): string {
+export function getTierNameForRole(role: BillRole): string {
   return getTierForRole(role).name;
 }
 
 /** Returns the display name of a BOM tier, such as "Dedicated etcd". */
-export function tierName(tier: TierId): string {
+export function getTierName(tier: TierId): string {
   return getTier(tier).name;
 }
 
-function describeLine(line: BillLine, bought: ProvisionedLine | undefined, plan: Plan): Omit<BomLine, CostKey> {
+function describeLine(line: BillLine, bought: ProvisionedLine | undefined, plan: Plan): Omit<BomLine, BomCostKey> {
   const hasTargets = !isRunByCloud(line, plan);
   return {
     id: line.id,
@@ -149,7 +149,7 @@ function describeOrderedItem(line: BillLine, bought: ProvisionedLine | undefined
   return isRunByCloud(line, plan) ? "Managed service" : "Not priced";
 }
 
-function createCostOnlyLine(id: string, name: string, usd: Costs): BomLine {
+function createCostOnlyLine(id: string, name: string, usd: BomCosts): BomLine {
   return {
     id,
     region: "",
@@ -175,7 +175,7 @@ type MutableLine = {-readonly [Key in keyof BomLine]: BomLine[Key]};
 /** Converts the costs from USD and rounds them, so that each column adds up to its rounded total. */
 function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
   const rounded: MutableLine[] = lines.map((line) => ({...line}));
-  const roundTotal = (key: CostKey) => Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
+  const roundTotal = (key: BomCostKey) => Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
   const withoutAmortization = new Set(rounded.filter(({monthly, amortized}) => monthly === amortized));
 
   roundColumn(rounded, "upfront", rate, roundTotal("upfront"));
@@ -189,7 +189,7 @@ function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
 }
 
 /** Rounds the tiers to the total and then the lines to their tier, so that a tier costs the same in every table. */
-function roundColumn(lines: readonly MutableLine[], key: CostKey, rate: number, total: number): void {
+function roundColumn(lines: readonly MutableLine[], key: BomCostKey, rate: number, total: number): void {
   const tiers = [...group(lines, ({tier, id}) => tier ?? id).values()];
   const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));
   const exactTotals = amounts.map((tier) => sum(tier));

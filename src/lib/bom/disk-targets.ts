@@ -8,7 +8,7 @@ import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
 import type {BillLine} from "../model/bill.js";
 import type {Plan} from "../plan/plan.js";
 import {buildBom, type TierId} from "./bom.js";
-import {lineName} from "./groups.js";
+import {getBomLineName} from "./groups.js";
 
 /** A set of identical disks in the BOM, with their count, size and performance targets. */
 export interface DiskTarget {
@@ -25,9 +25,9 @@ export function listDiskTargets(plan: Plan): DiskTarget[] {
   const required = new Map(plan.bill.map((line) => [line.id, line]));
   const disks = buildBom(plan).lines.flatMap((bomLine): DiskTarget[] => {
     const line = required.get(bomLine.id);
-    const sizeGiB = roundUpToOrderableDiskGiB(requiredDiskGiB(plan, bomLine.id));
+    const sizeGiB = roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, bomLine.id));
     if (!line || !sizeGiB || !line.storageGB.high) return [];
-    return [{line, name: lineName(bomLine), tier: bomLine.tier, count: bomLine.quantity, sizeGiB}];
+    return [{line, name: getBomLineName(bomLine), tier: bomLine.tier, count: bomLine.quantity, sizeGiB}];
   });
 
   const specification = ({name, sizeGiB, line}: DiskTarget) =>
@@ -39,7 +39,7 @@ export function listDiskTargets(plan: Plan): DiskTarget[] {
 }
 
 /** Returns the size of a BOM line's main disk in GiB before rounding, or 0 if the line has no VMs. */
-export function requiredDiskGiB({bought}: Plan, lineId: string): number {
+export function getRequiredDiskGiB({bought}: Plan, lineId: string): number {
   const vm = bought?.lines.find((line) => line.lineId === lineId);
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
 }

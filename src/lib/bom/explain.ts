@@ -8,17 +8,17 @@ import {explain} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
 import {formatNumber} from "../text/format.js";
 import {buildBom} from "./bom.js";
-import {findGuideDiskTargets, requiredDiskGiB} from "./disk-targets.js";
-import {sumLines} from "./groups.js";
+import {findGuideDiskTargets, getRequiredDiskGiB} from "./disk-targets.js";
+import {sumBomLines} from "./groups.js";
 
 /** Returns the explanation path for the disk space of the BOM lines that match a selector, or of all lines. */
-export const diskPath = (condition = ""): string => `bom.${condition}.diskGiB`;
+export const buildDiskSpacePath = (condition = ""): string => `bom.${condition}.diskGiB`;
 
 /** Returns the explanation path for the size of one disk of a BOM line. */
-export const diskSizePath = (lineId: string): string => `bom.${lineId}.diskSizeGiB`;
+export const buildDiskSizePath = (lineId: string): string => `bom.${lineId}.diskSizeGiB`;
 
 /** Returns the explanation path for one of the guide's etcd disk targets. */
-export const guideTargetPath = (metric: "iops" | "latency"): string => `bom.${metric}.guideTarget`;
+export const buildGuideDiskTargetPath = (metric: "iops" | "latency"): string => `bom.${metric}.guideTarget`;
 
 /** Explains the figure at a path. Paths that start with "bom." are handled here, and all others by `explain()`. */
 export function explainWithBom(plan: Plan, catalog: Catalog, path: string): Explanation {
@@ -34,7 +34,7 @@ function explainDiskSpace(plan: Plan, catalog: Catalog, condition: string): Expl
   const lines = buildBom(plan).lines.filter(({id, diskGiB}) => ids.has(id) && diskGiB > 0);
   return {
     label: "Disk space to order",
-    value: sumLines(lines).diskGiB,
+    value: sumBomLines(lines).diskGiB,
     unit: "GiB",
     formula: `sum of VMs × disk size, with each disk rounded up to a multiple of ${DISK_STEP_GIB} GiB`,
     substituted: lines.map(({quantity, diskGiB}) => `${formatNumber(quantity)} × ${formatNumber(diskGiB)}`).join(" + "),
@@ -43,7 +43,7 @@ function explainDiskSpace(plan: Plan, catalog: Catalog, condition: string): Expl
 }
 
 function explainDiskSize(plan: Plan, catalog: Catalog, lineId: string): Explanation {
-  const requiredGiB = requiredDiskGiB(plan, lineId);
+  const requiredGiB = getRequiredDiskGiB(plan, lineId);
   const sizeGiB = roundUpToOrderableDiskGiB(requiredGiB);
   return {
     label: "Disk size to order",

@@ -5,13 +5,13 @@ import {billTierGroups} from "../catalog/vocabulary.js";
 import {buildLineSelector} from "../model/bill.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatNumber} from "../text/format.js";
-import {type Bom, type BomLine, type Costs, type TierId, tierName} from "./bom.js";
+import {type Bom, type BomCosts, type BomLine, getTierName, type TierId} from "./bom.js";
 
 /** The level at which the BOM table sums its lines. */
-export type Grouping = "tier" | "region" | "line";
+export type BomGrouping = "tier" | "region" | "line";
 
 /** The total hardware and cost of a set of BOM lines. */
-export interface BomTotals extends Costs {
+export interface BomTotals extends BomCosts {
   readonly vms: number;
   readonly vcpu: number;
   readonly memoryGiB: number;
@@ -35,7 +35,7 @@ export interface BomGroup extends BomTotals {
 }
 
 /** Sums the VMs, resources and costs of BOM lines. */
-export function sumLines(lines: readonly BomLine[]): BomTotals {
+export function sumBomLines(lines: readonly BomLine[]): BomTotals {
   return {
     vms: sum(lines, ({quantity}) => quantity),
     vcpu: sum(lines, ({quantity, vcpu}) => quantity * vcpu),
@@ -49,13 +49,13 @@ export function sumLines(lines: readonly BomLine[]): BomTotals {
 }
 
 /** Returns the groups of hardware, followed by one group for each cost that belongs to no tier. */
-export function groupBom({lines}: Bom, by: Grouping): BomGroup[] {
+export function groupBom({lines}: Bom, by: BomGrouping): BomGroup[] {
   const hardware = lines.filter(({tier}) => tier !== undefined);
   const others = lines.flatMap((line) => (line.tier ? [] : createGroup(line.id, line.component, [line], "")));
   return [...groupers[by](hardware), ...others];
 }
 
-const groupers: Readonly<Record<Grouping, (lines: readonly BomLine[]) => BomGroup[]>> = {
+const groupers: Readonly<Record<BomGrouping, (lines: readonly BomLine[]) => BomGroup[]>> = {
   tier(lines) {
     const byTier = group(lines, ({tier}) => tier);
     return billTierGroups.flatMap(({id, name, roles}) => {
@@ -70,12 +70,12 @@ const groupers: Readonly<Record<Grouping, (lines: readonly BomLine[]) => BomGrou
         createGroup(region, region === GLOBAL_REGION ? "Global tier" : region, groupLines, buildLineSelector({region}))
       ),
   line: (lines) =>
-    lines.map((line) => createGroup(line.id, lineName(line), [line], buildLineSelector({id: line.id}), line.tier))
+    lines.map((line) => createGroup(line.id, getBomLineName(line), [line], buildLineSelector({id: line.id}), line.tier))
 };
 
 /** Returns the display name of a BOM line: its tier in a management cluster, and its component anywhere else. */
-export function lineName({tier, component, managementCluster}: BomLine): string {
-  return tier && managementCluster ? tierName(tier) : component;
+export function getBomLineName({tier, component, managementCluster}: BomLine): string {
+  return tier && managementCluster ? getTierName(tier) : component;
 }
 
 function createGroup(key: string, name: string, lines: readonly BomLine[], selector: string, tier?: TierId): BomGroup {
@@ -85,23 +85,23 @@ function createGroup(key: string, name: string, lines: readonly BomLine[], selec
     tier,
     lines,
     condition: selector,
-    ...sumLines(lines),
+    ...sumBomLines(lines),
     iops: max(lines, ({iops}) => iops),
     latencyMs: min(lines, ({latencyMs}) => latencyMs)
   };
 }
 
 /** Describes each distinct size among BOM lines, such as "18 × 4 vCPU, 16 GiB", "3 × m6a.xlarge" or "213.3 TB". */
-export function describeSizes(lines: readonly BomLine[]): string[] {
+export function describeBomLineSizes(lines: readonly BomLine[]): string[] {
   return groups(lines, formatVmSize).map(([name, sameSize]) => {
-    const {vms, objectTB} = sumLines(sameSize);
+    const {vms, objectTB} = sumBomLines(sameSize);
     if (objectTB) return `${formatNumber(objectTB)} TB`;
     return vms ? `${formatNumber(vms)} × ${name}` : name;
   });
 }
 
 /** Describes one VM of a line with its disk, such as "4 vCPU, 16 GiB, 100 GiB disk" or "m6a.xlarge, 100 GiB disk". */
-export function describeSpecification(line: BomLine): string {
+export function describeVmSpecification(line: BomLine): string {
   if (line.objectTB) return `${formatNumber(line.objectTB)} TB`;
   return line.diskGiB ? `${formatVmSize(line)}, ${formatNumber(line.diskGiB)} GiB disk` : formatVmSize(line);
 }

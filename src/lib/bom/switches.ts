@@ -21,7 +21,7 @@ export interface TierSwitch {
 }
 
 /** Returns whether a tier is on, which settings flip it, and whether the user can do so. */
-export function describeSwitch(id: TierId, plan: Plan, {lines}: Bom): TierSwitch {
+export function describeTierSwitch(id: TierId, plan: Plan, {lines}: Bom): TierSwitch {
   const {scenario} = plan;
   const tier = getTier(id);
   const isOn = lines.some((line) => line.tier === id);

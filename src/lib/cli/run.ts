@@ -3,7 +3,7 @@
 import {buildBom} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
 import {type ComparedPlan, comparePlansInFull} from "../compare/compare.js";
-import {bomCsv} from "../export/bom.js";
+import {renderBomCsv} from "../export/bom.js";
 import {formatComparisonCsv, formatPullRequestComment} from "../export/compare.js";
 import {formatComparisonReport} from "../export/compare-text.js";
 import {formatExplanationJson, formatExplanationTree} from "../export/explanation.js";
@@ -108,7 +108,7 @@ function formatPlanOutput(
     );
   if (format === "bom") {
     const addedPurchase = findAddedPurchase(planned, forecastGrowth(input, catalog, today).money);
-    return bomCsv(buildBom(planned, {addedPurchase}));
+    return renderBomCsv(buildBom(planned, {addedPurchase}));
   }
   const forecast = forecastWithBudget(input, catalog, today);
   if (format === "order") return formatOrderListCsv(planned, catalog, files.operations.orders, forecast, neededBy);

@@ -2,7 +2,7 @@
 
 import {greatest, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
-import {describeSwitch, optionalTierIds} from "../bom/switches.js";
+import {describeTierSwitch, optionalTierIds} from "../bom/switches.js";
 import type {Catalog} from "../catalog/tables.js";
 import {getPlannedHardware} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -154,7 +154,7 @@ function findMatchingChanges(
   rows: readonly GuideComparisonRow[]
 ): ScenarioInput {
   const missing = optionalTierIds.filter((id) => rows.some((row) => row.tier === id && row.guide && !row.calculated));
-  const switches = missing.map((id) => describeSwitch(id, calculated.plan, calculated.bom));
+  const switches = missing.map((id) => describeTierSwitch(id, calculated.plan, calculated.bom));
   const changes = switches.flatMap(({changes, lockedBecause}) => (lockedBecause ? [] : Object.entries(changes)));
 
   const members = countEtcdMembers(guide);

@@ -1,7 +1,7 @@
 // Sizes one scenario with both sizing methods, and pairs the tiers of the two BOMs.
 
 import {type Bom, buildBom, type TierId} from "../bom/bom.js";
-import {type BomGroup, type BomTotals, groupBom, sumLines} from "../bom/groups.js";
+import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {billTierGroups} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
@@ -37,7 +37,7 @@ export function buildGuideAndCalculatedDesigns(input: ScenarioInput, catalog: Ca
 function buildDesign(input: ScenarioInput, catalog: Catalog): SizedDesign {
   const planned = plan(input, catalog);
   const bom = buildBom(planned, {currency: getDisplayCurrency(input)});
-  return {plan: planned, bom, totals: sumLines(bom.lines)};
+  return {plan: planned, bom, totals: sumBomLines(bom.lines)};
 }
 
 /** Matches the BOM tiers of the guide's design with those of the calculated sizing, in BOM order. */

@@ -2,7 +2,7 @@
 
 import {greatest, max, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
-import {type BomGroup, sumLines} from "../bom/groups.js";
+import {type BomGroup, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {getRuleRow} from "../model/catalog-lookup.js";
 import {isRunByCloud, type Plan} from "../plan/plan.js";
@@ -99,7 +99,7 @@ function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Desi
   const {lines} = (isMissingFromGuide ? designs.guide : designs.calculated).bom;
   const placement = (text: string): DifferenceReason => ({kind: "placement", text: `${subject} ${text}.`});
   if (tier === "etcd") return placement("runs etcd on the control plane nodes");
-  const prometheus = sumLines(lines.filter(({role}) => role === "prometheus"));
+  const prometheus = sumBomLines(lines.filter(({role}) => role === "prometheus"));
   if (tier === "observability" && prometheus.vcpu) {
     const size = `${formatNumber(prometheus.vcpu)} vCPU and ${formatNumber(prometheus.memoryGiB)} GiB`;
     return placement(`includes Prometheus (${size}) in the Thanos row`);

@@ -1,8 +1,8 @@
 // Defines the rows that compare the options of a decision memo. The page and the exported memo share them.
 
 import {type Bom, buildBom} from "../bom/bom.js";
-import {diskPath} from "../bom/explain.js";
-import {type BomTotals, groupBom, sumLines} from "../bom/groups.js";
+import {buildDiskSpacePath} from "../bom/explain.js";
+import {type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {failureScopes} from "../failure/losses.js";
 import {failureScopeLabels} from "../failure/messages.js";
@@ -42,7 +42,7 @@ export function compareMemoOptions(
   currency: Currency,
   catalog: Catalog
 ): MemoOptionSection[] {
-  const totals = options.map((option) => sumLines(buildOptionBom(option, currency).lines));
+  const totals = options.map((option) => sumBomLines(buildOptionBom(option, currency).lines));
   const sections = [
     {name: "Inputs that differ", rows: settingRows(options, catalog)},
     {name: "Required today", rows: hardwareRows(options, totals)},
@@ -99,7 +99,7 @@ function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals
     total("VMs", "vms", "bought.totals.instances.plan"),
     total("vCPU", "vcpu", "bought.totals.vcpu.plan"),
     total("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
-    total("Disk (GiB)", "diskGiB", diskPath("")),
+    total("Disk (GiB)", "diskGiB", buildDiskSpacePath("")),
     total("Object storage (TB)", "objectTB", "totals.objectTB.plan")
   ];
   return rows.filter(hasValue);

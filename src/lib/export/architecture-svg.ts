@@ -1,9 +1,9 @@
 // Draws the architecture diagram as a standalone SVG for slides and print, with fixed light colors and no stylesheet.
 
 import {groups, max, sum} from "d3-array";
-import {type Architecture, cardTitle, type RegionBox} from "../bom/architecture.js";
-import {type BomLine, type TierId, tierName} from "../bom/bom.js";
-import {describeSizes, sumLines} from "../bom/groups.js";
+import {type ArchitectureDiagram, formatClusterCardTitle, type RegionBox} from "../bom/architecture.js";
+import {type BomLine, getTierName, type TierId} from "../bom/bom.js";
+import {describeBomLineSizes, sumBomLines} from "../bom/groups.js";
 import type {Plan} from "../plan/plan.js";
 import {describeDesign} from "../plan/summary.js";
 import {formatCount, formatNumber} from "../text/format.js";
@@ -34,7 +34,7 @@ interface Block {
 type Draw = (width: number) => Block;
 
 /** Returns the SVG markup of the architecture diagram, with a box per region and a square per VM. */
-export function renderArchitectureSvg(architecture: Architecture, plan: Plan, {hasTitle = true} = {}): string {
+export function renderArchitectureSvg(architecture: ArchitectureDiagram, plan: Plan, {hasTitle = true} = {}): string {
   const {global, regions} = architecture;
   const title = describeDesign(plan);
   const regionRows = chunk(regions.map(drawRegion), REGIONS_PER_ROW).map((zones) =>
@@ -56,12 +56,12 @@ export function renderArchitectureSvg(architecture: Architecture, plan: Plan, {h
   ].join("");
 }
 
-function drawGlobalTier({global, globalRegion}: Architecture): Draw {
+function drawGlobalTier({global, globalRegion}: ArchitectureDiagram): Draw {
   const cards = groups(global, ({tier}) => tier).map(([tier, lines]) => {
-    const {objectTB} = sumLines(lines);
+    const {objectTB} = sumBomLines(lines);
     const contents = tier && objectTB ? bar(getTierColor(tier)) : drawVmSquares(lines);
     const size = objectTB ? `${formatNumber(objectTB)} TB` : describeTotals(lines);
-    return box(colors.paper, [textLine(tier ? tierName(tier) : "", size), contents]);
+    return box(colors.paper, [textLine(tier ? getTierName(tier) : "", size), contents]);
   });
   return box(colors.zone, [textLine("Global tier", `Hosted in ${globalRegion}`), row(cards, cards.length)]);
 }
@@ -69,7 +69,7 @@ function drawGlobalTier({global, globalRegion}: Architecture): Draw {
 function drawRegion({name, cards, shared, lines, managedFrom, workloadClusters, machines}: RegionBox): Draw {
   const clusters = cards.map((card) => {
     const isGroup = card.ids.length > 1;
-    const title = isGroup ? `${cardTitle(card)} × ${card.ids.length}` : cardTitle(card);
+    const title = isGroup ? `${formatClusterCardTitle(card)} × ${card.ids.length}` : formatClusterCardTitle(card);
     const load = `${formatCount(card.workloadClusters, "clusters")}${isGroup ? " each" : ""}`;
     return box(colors.paper, [textLine(title, load), drawVmSquares(card.pools)]);
   });
@@ -82,14 +82,16 @@ function drawRegion({name, cards, shared, lines, managedFrom, workloadClusters, 
 }
 
 function describeTotals(lines: readonly BomLine[]): string {
-  const {vms, vcpu} = sumLines(lines);
+  const {vms, vcpu} = sumBomLines(lines);
   return `${formatCount(vms, "VMs")}, ${formatNumber(vcpu)} vCPU`;
 }
 
 function drawLegend(pools: readonly BomLine[]): Draw {
   const entries = groups(pools, ({tier}) => tier).flatMap(([tier, [first]]): Draw[] => {
     if (!tier || !first) return [];
-    const label = text(`${tierName(tier)}: ${describeSizes([first]).join()}`, SQUARE + 6, {fill: colors.soft});
+    const label = text(`${getTierName(tier)}: ${describeBomLineSizes([first]).join()}`, SQUARE + 6, {
+      fill: colors.soft
+    });
     return [() => ({markup: square(0, 3, getTierColor(tier)) + label, height: LINE_HEIGHT})];
   });
   return column(

@@ -1,20 +1,20 @@
 // Exports the BOM as CSV, with the same content as the table on screen.
 
-import {type Bom, type BomLine, tierName} from "../bom/bom.js";
+import {type Bom, type BomLine, getTierName} from "../bom/bom.js";
 import {type ColumnDefinitions, renderCsv} from "../text/columns.js";
 import type {Currency} from "../text/currency.js";
 
 /** Returns the BOM as CSV text, with one row per line and no totals. */
-export function bomCsv({lines, currency, scope}: Bom): string {
-  return renderCsv({Scope: () => scope, ...bomColumns(currency)}, lines);
+export function renderBomCsv({lines, currency, scope}: Bom): string {
+  return renderCsv({Scope: () => scope, ...buildBomColumns(currency)}, lines);
 }
 
 /** Returns the BOM columns that the CSV file and the order workbook's BOM sheet share. */
-export function bomColumns(currency: Currency): ColumnDefinitions<BomLine> {
+export function buildBomColumns(currency: Currency): ColumnDefinitions<BomLine> {
   return {
     Region: ({region}) => region,
     "Management cluster": ({managementCluster}) => managementCluster,
-    Tier: ({tier}) => (tier ? tierName(tier) : "Other costs"),
+    Tier: ({tier}) => (tier ? getTierName(tier) : "Other costs"),
     Component: ({component}) => component,
     Item: ({item}) => item,
     "Runs on": ({runsOn}) => runsOn,

@@ -2,7 +2,7 @@
 
 import {groups, sum} from "d3-array";
 import {type Bom, buildBom} from "../bom/bom.js";
-import {type BomTotals, groupBom, sumLines} from "../bom/groups.js";
+import {type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
 import {type ComparedPlan, comparedFigures, compareFailures, formatSharedTcoLabel} from "../compare/compare.js";
 import type {FailureScope} from "../failure/losses.js";
 import {buildHeadlineCostRows, findAddedPurchase} from "../growth/money.js";
@@ -81,7 +81,7 @@ function listMetrics(compared: readonly ComparedPlan[], currency: Currency): Met
   const boms = compared.map(({plan, money}) =>
     buildBom(plan, {currency, addedPurchase: findAddedPurchase(plan, money)})
   );
-  const totals = boms.map(({lines}) => sumLines(lines));
+  const totals = boms.map(({lines}) => sumBomLines(lines));
   const hasValues = ({values}: Metric) => values.some(Boolean);
 
   return [

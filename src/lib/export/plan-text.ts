@@ -1,9 +1,9 @@
 // Formats the report of `headroom plan --format table`.
 
 import {groups} from "d3-array";
-import {ADDED_PURCHASE_ID, type Bom, buildBom, costKeys} from "../bom/bom.js";
-import {requiredDiskGiB} from "../bom/disk-targets.js";
-import {type BomGroup, type BomTotals, describeSizes, groupBom, sumLines} from "../bom/groups.js";
+import {ADDED_PURCHASE_ID, type Bom, bomCostKeys, buildBom} from "../bom/bom.js";
+import {getRequiredDiskGiB} from "../bom/disk-targets.js";
+import {type BomGroup, type BomTotals, describeBomLineSizes, groupBom, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {getRoleDisplayName} from "../catalog/vocabulary.js";
 import {listUnpricedExclusions} from "../cost/cost.js";
@@ -125,17 +125,17 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: ForecastWi
     name,
     sizes.join("\n"),
     ...[totals.vms, totals.vcpu, totals.memoryGiB, totals.diskGiB].map(formatWhole),
-    ...costKeys.map((key) => formatCost(totals[key], bom.currency))
+    ...bomCostKeys.map((key) => formatCost(totals[key], bom.currency))
   ];
-  const groupRow = (group: BomGroup) => row(group.name, group.tier ? describeSizes(group.lines) : [], group);
+  const groupRow = (group: BomGroup) => row(group.name, group.tier ? describeBomLineSizes(group.lines) : [], group);
 
   const tierGroups = groupBom(bom, "tier");
   const today = tierGroups.filter(({key}) => key !== ADDED_PURCHASE_ID);
   const added = tierGroups.find(({key}) => key === ADDED_PURCHASE_ID);
   const rows = [
     ...today.map(groupRow),
-    row("Required today", [], sumLines(today.flatMap(({lines}) => lines))),
-    ...(added ? [groupRow(added), row("First order", [], sumLines(bom.lines))] : [])
+    row("Required today", [], sumBomLines(today.flatMap(({lines}) => lines))),
+    ...(added ? [groupRow(added), row("First order", [], sumBomLines(bom.lines))] : [])
   ];
 
   const countHeading = plan.cost && plan.cost.priceBook !== "onprem" ? "COUNT" : "VMs";
@@ -206,7 +206,8 @@ function requirementsSection(plan: Plan): string {
     formatWhole(line.nodes.plan || (line.instances ?? 0)),
     line.vcpu.plan ? formatNumber(line.vcpu.plan) : "",
     withUnit(line.memoryGiB.plan, "GiB"),
-    withUnit(line.objectTB?.plan, "TB") || withUnit(roundUpToOrderableDiskGiB(requiredDiskGiB(plan, line.id)), "GiB"),
+    withUnit(line.objectTB?.plan, "TB") ||
+      withUnit(roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, line.id)), "GiB"),
     line.storageClass ?? "",
     formatWhole(line.iops ?? 0),
     withUnit(line.latencyMs, "ms")
@@ -270,7 +271,7 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
 
   const components = groups(lines, ({role, component}) => (role ? getRoleDisplayName(role) : component));
   const rows = components.map(([name, componentLines]) => {
-    const {upfront, monthly} = sumLines(componentLines);
+    const {upfront, monthly} = sumBomLines(componentLines);
     const ids = new Set(componentLines.map(({id}) => id));
     const required = plan.bill.filter(({id}) => ids.has(id));
     const {machines, disks} = describeBillLinePurchases(plan, required);

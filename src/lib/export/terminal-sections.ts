@@ -1,7 +1,7 @@
 // Formats the sections and labels that several terminal reports share.
 
 import {buildBom} from "../bom/bom.js";
-import {sumLines} from "../bom/groups.js";
+import {sumBomLines} from "../bom/groups.js";
 import {formatLimitSubject, type LimitClass} from "../catalog/vocabulary.js";
 import {formatActionLine, scheduleActions} from "../growth/actions.js";
 import {formatForecastDate} from "../growth/dates.js";
@@ -114,7 +114,7 @@ export function formatPaymentsByYear(forecast: GrowthForecast): string {
 export function formatHardwareTotals(plan: Plan, servers = getPlannedHardware(plan).hosts?.plan): string {
   if (servers) return formatCount(servers, "servers");
 
-  const {vcpu, memoryGiB, diskGiB, objectTB} = sumLines(buildBom(plan).lines);
+  const {vcpu, memoryGiB, diskGiB, objectTB} = sumBomLines(buildBom(plan).lines);
   const objects = objectTB > 0 ? `, ${formatNumber(objectTB)} TB object storage` : "";
   return `${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM, ${formatNumber(diskGiB)} GiB disk${objects}`;
 }

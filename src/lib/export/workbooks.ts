@@ -12,7 +12,7 @@ import {listBillLinesUngrouped} from "../plan/roll-up.js";
 import {type ColumnDefinitions, keyColumnsByTitle} from "../text/columns.js";
 import {USD} from "../text/currency.js";
 import type {CsvCell} from "../text/format.js";
-import {bomColumns} from "./bom.js";
+import {buildBomColumns} from "./bom.js";
 import {buildCostTableRows, defineCostWorkbookSheet} from "./cost.js";
 import type {CostTableRow} from "./cost-lines.js";
 import type {DetailedBomRow} from "./detailed-bom.js";
@@ -67,7 +67,7 @@ export function buildOrderWorkbook(
     listBillLinesUngrouped(plan)
   );
   const bom = buildBom(plan, {currency: USD, addedPurchase: findAddedPurchase(plan, forecast.money)});
-  const bomRows = buildExcelRows({columns: bomColumns(USD), numberFormats: {}}, bom.lines);
+  const bomRows = buildExcelRows({columns: buildBomColumns(USD), numberFormats: {}}, bom.lines);
 
   const sheets = [
     buildListSheet("Order list", rowsInList("order")),

@@ -42,7 +42,7 @@ export const scaleTierPresets: readonly ScaleTierPreset[] = [
 export const openingScenario: ScenarioInput = xl.input;
 
 /** Removes the settings that still have the opening example's value from a scenario, and keeps the user's changes. */
-export function withoutExampleSettings(input: ScenarioInput): ScenarioInput {
+export function removeExampleSettings(input: ScenarioInput): ScenarioInput {
   const example: Readonly<Record<string, unknown>> = openingScenario;
   const {regions, ...others} = input;
   const changed = Object.fromEntries(Object.entries(others).filter(([key, value]) => value !== example[key]));
@@ -76,7 +76,7 @@ const replacedFields: readonly string[] = [
 ] satisfies (keyof ScenarioInput)[];
 
 /** Applies a preset to a scenario. It keeps the user's own regions if there are enough of them for the preset. */
-export function applyPreset(current: ScenarioInput, preset: ScenarioInput): ScenarioInput {
+export function applyScenarioPreset(current: ScenarioInput, preset: ScenarioInput): ScenarioInput {
   const retained = Object.fromEntries(Object.entries(current).filter(([key]) => !replacedFields.includes(key)));
   const customRegions = current.regions?.filter(({name}) => !threeRegions.some((region) => region.name === name)) ?? [];
   const [first] = customRegions;

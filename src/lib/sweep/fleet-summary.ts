@@ -1,7 +1,7 @@
 // Reduces the plan of one fleet size to the figures that the scale map shows.
 
 import {buildBom} from "../bom/bom.js";
-import {type BomTotals, sumLines} from "../bom/groups.js";
+import {type BomTotals, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {GuideTierId} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
@@ -47,7 +47,7 @@ export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPric
     closestLimit: closest?.label ?? "None",
     utilization: closest?.utilisation ?? 0,
     problem: describeProblem(planned, catalog),
-    bom: isPriced ? sumLines(buildBom(planned).lines) : undefined
+    bom: isPriced ? sumBomLines(buildBom(planned).lines) : undefined
   };
 }
 

@@ -1,6 +1,11 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {type Architecture, buildArchitecture, cardTitle, findBlastRadius} from "../../../src/lib/bom/architecture.js";
+import {
+  type ArchitectureDiagram,
+  buildArchitecture,
+  findRegionBlastRadius,
+  formatClusterCardTitle
+} from "../../../src/lib/bom/architecture.js";
 import {buildBom} from "../../../src/lib/bom/bom.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -8,7 +13,7 @@ import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {USD} from "../../../src/lib/text/currency.js";
 import {onprem} from "../../priced.js";
 
-function planArchitecture(input: ScenarioInput): Architecture {
+function planArchitecture(input: ScenarioInput): ArchitectureDiagram {
   const planned = plan(input, onprem);
   return buildArchitecture(planned, buildBom(planned, {currency: USD}));
 }
@@ -51,19 +56,19 @@ describe("management cluster card titles", () => {
     [["mc9", "mc10", "mc11"], "mc9–mc11"],
     [["mc1", "mc3", "mc4"], "mc1 and 2 more"]
   ])("abbreviates %j as %s", (ids, title) => {
-    expect(cardTitle({ids})).toBe(title);
+    expect(formatClusterCardTitle({ids})).toBe(title);
   });
 });
 
 describe("blast radius of a region failure", () => {
   test("is only the failed region's clusters in a regional layout", () => {
-    const blastRadius = findBlastRadius("eu", plan(xl, onprem), onprem);
+    const blastRadius = findRegionBlastRadius("eu", plan(xl, onprem), onprem);
     expect(blastRadius).toMatchObject({down: 600, unmanaged: 0, dependentRegions: [], losesGlobalTier: false});
     expect(blastRadius?.share).toBeCloseTo(1 / 3);
   });
 
   test("includes all other regions if a centralized layout loses its home region", () => {
-    expect(findBlastRadius("us-west", plan({...xl, layout: "multi"}, onprem), onprem)).toMatchObject({
+    expect(findRegionBlastRadius("us-west", plan({...xl, layout: "multi"}, onprem), onprem)).toMatchObject({
       down: 600,
       unmanaged: 1_200,
       share: 1,
@@ -73,6 +78,6 @@ describe("blast radius of a region failure", () => {
   });
 
   test("is undefined for an unknown region", () => {
-    expect(findBlastRadius("apac", plan(xl, onprem), onprem)).toBeUndefined();
+    expect(findRegionBlastRadius("apac", plan(xl, onprem), onprem)).toBeUndefined();
   });
 });

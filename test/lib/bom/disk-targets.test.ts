@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {findGuideDiskTargets, listDiskTargets} from "../../../src/lib/bom/disk-targets.js";
-import {diskSizePath, explainWithBom, guideTargetPath} from "../../../src/lib/bom/explain.js";
+import {buildDiskSizePath, buildGuideDiskTargetPath, explainWithBom} from "../../../src/lib/bom/explain.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {onprem} from "../../priced.js";
 import {buildPricedPlan} from "./plans.js";
@@ -20,7 +20,7 @@ describe("etcd disk targets from the scaling guide", () => {
   });
 
   test("cites the guide as the source of the IOPS target", () => {
-    expect(explainWithBom(xl, onprem, guideTargetPath("iops"))).toMatchObject({value: 5_000, source: "S001"});
+    expect(explainWithBom(xl, onprem, buildGuideDiskTargetPath("iops"))).toMatchObject({value: 5_000, source: "S001"});
   });
 });
 
@@ -33,6 +33,7 @@ describe("disk requirements list", () => {
   });
 
   test("explains each disk size with a matching value", () => {
-    for (const {line, sizeGiB} of disks) expect(explainWithBom(xl, onprem, diskSizePath(line.id)).value).toBe(sizeGiB);
+    for (const {line, sizeGiB} of disks)
+      expect(explainWithBom(xl, onprem, buildDiskSizePath(line.id)).value).toBe(sizeGiB);
   });
 });

@@ -1,7 +1,7 @@
 import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
-import {describeSizes, describeSpecification, groupBom, sumLines} from "../../../src/lib/bom/groups.js";
+import {describeBomLineSizes, describeVmSpecification, groupBom, sumBomLines} from "../../../src/lib/bom/groups.js";
 import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {bomScenarios, buildPricedPlan} from "./plans.js";
 
@@ -12,7 +12,7 @@ describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
     "grouping by %s includes each line once and preserves the totals",
     (by) => {
       const groups = groupBom(bom, by);
-      const total = sumLines(bom.lines);
+      const total = sumBomLines(bom.lines);
 
       expect(groups.flatMap(({lines}) => lines.map(({id}) => id)).sort()).toEqual(bom.lines.map(({id}) => id).sort());
       for (const key of ["vms", "vcpu", "memoryGiB", "diskGiB", "objectTB", "upfront", "monthly", "amortized"] as const)
@@ -46,13 +46,13 @@ describe("BOM line descriptions", () => {
   const line = {...(first as NonNullable<typeof first>), quantity: 3, vcpu: 4, memoryGiB: 16, diskGiB: 100};
 
   test("counts the VMs of each size", () => {
-    expect(describeSizes([line, {...line, item: "m6a.xlarge"}, line])).toEqual([
+    expect(describeBomLineSizes([line, {...line, item: "m6a.xlarge"}, line])).toEqual([
       "6 × 4 vCPU, 16 GiB",
       "3 × m6a.xlarge"
     ]);
   });
 
   test("includes the disk size in a VM's specification", () => {
-    expect(describeSpecification(line)).toBe("4 vCPU, 16 GiB, 100 GiB disk");
+    expect(describeVmSpecification(line)).toBe("4 vCPU, 16 GiB, 100 GiB disk");
   });
 });

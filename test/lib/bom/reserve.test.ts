@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
-import {sumLines} from "../../../src/lib/bom/groups.js";
+import {sumBomLines} from "../../../src/lib/bom/groups.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {findReservedPlan} from "../../../src/lib/growth/reserve.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -19,7 +19,7 @@ describe("hardware reserved for growth", () => {
     const plan = findReservedPlan(forecast);
     const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
 
-    expect(plan && sumLines(buildBom(plan).lines)).toMatchObject({
+    expect(plan && sumBomLines(buildBom(plan).lines)).toMatchObject({
       vcpu: reserved?.after.vcpu,
       memoryGiB: reserved?.after.memoryGiB,
       diskGiB: reservedDiskGiB

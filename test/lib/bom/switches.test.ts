@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
-import {describeSwitch, optionalTierIds, type TierSwitch} from "../../../src/lib/bom/switches.js";
+import {describeTierSwitch, optionalTierIds, type TierSwitch} from "../../../src/lib/bom/switches.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
@@ -10,7 +10,7 @@ import {aws, onprem} from "../../priced.js";
 
 function getSwitch(tier: TierId, input: ScenarioInput): TierSwitch {
   const planned = plan(input, input.provider === "aws" ? aws : onprem);
-  return describeSwitch(tier, planned, buildBom(planned, {currency: USD}));
+  return describeTierSwitch(tier, planned, buildBom(planned, {currency: USD}));
 }
 
 const fleets: Readonly<Record<string, ScenarioInput>> = {

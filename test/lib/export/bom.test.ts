@@ -1,14 +1,14 @@
 import {csvParse, sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
-import {bomCsv} from "../../../src/lib/export/bom.js";
+import {renderBomCsv} from "../../../src/lib/export/bom.js";
 import {bomScenarios, buildPricedPlan} from "../bom/plans.js";
 
 const parse = (csv: string) => csvParse(csv.slice(1));
 
 describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
   const plan = buildPricedPlan(input);
-  const rows = parse(bomCsv(buildBom(plan)));
+  const rows = parse(renderBomCsv(buildBom(plan)));
   const total = (column: string) => sum(rows, (row) => Number(row[column]));
   const [[code, rate] = ["USD", 1]] = Object.entries(input.currency ?? {});
 
@@ -40,7 +40,7 @@ describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
 describe("BOM CSV", () => {
   test("names the new servers that the VMs run on", () => {
     const plan = buildPricedPlan({clusters: 60, provider: "metal3"});
-    const [row] = parse(bomCsv(buildBom(plan)));
+    const [row] = parse(renderBomCsv(buildBom(plan)));
 
     expect(row?.Scope).toBe("Required today");
     expect(row?.["Runs on"]).toContain(`${plan.bought?.orders[0]?.count.plan} new servers in `);
@@ -48,7 +48,7 @@ describe("BOM CSV", () => {
 
   test.each(["=1+1", "+1+1", "-1+1", "@SUM(A1)"])("escapes the region name %s to prevent formula injection", (name) => {
     const {lines, currency} = buildBom(buildPricedPlan({clusters: 60}));
-    const [row] = parse(bomCsv({currency, scope: "", lines: lines.map((line) => ({...line, region: name}))}));
+    const [row] = parse(renderBomCsv({currency, scope: "", lines: lines.map((line) => ({...line, region: name}))}));
 
     expect(row?.Region).toBe(`'${name}`);
   });

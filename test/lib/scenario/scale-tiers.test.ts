@@ -3,10 +3,10 @@ import {plan} from "../../../src/lib/plan/plan.js";
 import {describeProblem} from "../../../src/lib/plan/summary.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {
-  applyPreset,
+  applyScenarioPreset,
   openingScenario,
-  scaleTierPresets,
-  withoutExampleSettings
+  removeExampleSettings,
+  scaleTierPresets
 } from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 
@@ -40,46 +40,48 @@ describe("scale tier presets", () => {
 describe("applying a scale tier preset", () => {
   test("keeps the provider and the currency", () => {
     const userSettings = {provider: "aws", currency: {EUR: 0.92}} as const;
-    expect(applyPreset({...userSettings, clusters: 90}, getPreset("large"))).toEqual({
+    expect(applyScenarioPreset({...userSettings, clusters: 90}, getPreset("large"))).toEqual({
       ...userSettings,
       ...getPreset("large")
     });
   });
 
   test("replaces all settings of the previous preset", () => {
-    expect(applyPreset(getPreset("xl"), getPreset("small"))).toEqual(getPreset("small"));
+    expect(applyScenarioPreset(getPreset("xl"), getPreset("small"))).toEqual(getPreset("small"));
   });
 
   test("drops a fixed design and a growth target", () => {
-    const applied = applyPreset({managementClusters: 2, layout: "regional", to: 200}, getPreset("xl"));
+    const applied = applyScenarioPreset({managementClusters: 2, layout: "regional", to: 200}, getPreset("xl"));
     expect(applied).toEqual(getPreset("xl"));
   });
 
   test("keeps the user's regions for a regional preset", () => {
     const regions = regionsNamed("dc1", "dc2");
-    expect(applyPreset({regions}, getPreset("xl")).regions).toEqual(regions);
+    expect(applyScenarioPreset({regions}, getPreset("xl")).regions).toEqual(regions);
   });
 
   test("replaces a single region for a regional preset", () => {
-    expect(applyPreset({regions: regionsNamed("dc1")}, getPreset("xl")).regions).toHaveLength(3);
+    expect(applyScenarioPreset({regions: regionsNamed("dc1")}, getPreset("xl")).regions).toHaveLength(3);
   });
 
   test("keeps the user's first region for a single-region preset", () => {
-    expect(applyPreset({regions: regionsNamed("dc1", "dc2")}, getPreset("small")).regions).toEqual(regionsNamed("dc1"));
+    expect(applyScenarioPreset({regions: regionsNamed("dc1", "dc2")}, getPreset("small")).regions).toEqual(
+      regionsNamed("dc1")
+    );
   });
 });
 
 describe("clearing the example's settings", () => {
   test("removes every setting of the unmodified example", () => {
-    expect(withoutExampleSettings(openingScenario)).toEqual({});
+    expect(removeExampleSettings(openingScenario)).toEqual({});
   });
 
   test("keeps the user's settings and regions", () => {
     const userSettings = {provider: "aws", etcdNodes: "shared", regions: regionsNamed("dc1", "dc2")} as const;
-    expect(withoutExampleSettings({...openingScenario, ...userSettings})).toEqual(userSettings);
+    expect(removeExampleSettings({...openingScenario, ...userSettings})).toEqual(userSettings);
   });
 
   test("keeps both the cluster and machine counts if either changed", () => {
-    expect(withoutExampleSettings({...openingScenario, clusters: 350})).toEqual({clusters: 350, machines: 45_000});
+    expect(removeExampleSettings({...openingScenario, clusters: 350})).toEqual({clusters: 350, machines: 45_000});
   });
 });

@@ -160,7 +160,7 @@ describe.each([
   });
 
   test("has the same line in the CSV", () => {
-    const rows = model.bomCsv(bom).trim().split(/\r?\n/);
+    const rows = model.renderBomCsv(bom).trim().split(/\r?\n/);
     const cells = rows.find((row) => row.includes("Log bucket"))?.split(",");
     expect(cells?.slice(1, 6)).toEqual(["global", "", "Log storage", "Log bucket", "Object storage"]);
     expect(cells?.slice(-6).map(Number)).toEqual([180, 0, 0, line?.upfront, line?.monthly, line?.amortized]);
@@ -178,7 +178,7 @@ describe("a log storage tier", () => {
   test("has a switch", () => {
     const planned = planFleet("", onprem);
     expect(model.optionalTierIds).toContain(LOGS);
-    expect(model.describeSwitch(LOGS, planned, model.buildBom(planned))).toEqual({
+    expect(model.describeTierSwitch(LOGS, planned, model.buildBom(planned))).toEqual({
       isOn: false,
       changes: {logStorage: true},
       lockedBecause: ""

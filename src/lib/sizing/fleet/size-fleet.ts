@@ -136,7 +136,8 @@ function collectDemand({sized, canary}: SizedFleet): FleetFigureValues["demand"]
   return defineLazyProperties(
     {},
     {
-      fleet: () => aggregateFleetDemand(sized.map(({fleetShare, sharedDemand}) => ({id: fleetShare.id, demand: sharedDemand()}))),
+      fleet: () =>
+        aggregateFleetDemand(sized.map(({fleetShare, sharedDemand}) => ({id: fleetShare.id, demand: sharedDemand()}))),
       managementClusters,
       ...(canary && {canary: canary.demand})
     }
