@@ -2,17 +2,18 @@
 
 import {sumBomLines} from "../../lib/bom/groups.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
+import {estimateWorkloadFees} from "../../lib/cost/workload-fees.js";
 import {formatShortMonth, monthsUntil} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
-import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
+import {formatCurrencyAmount, formatFractionalAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import {type BomTableState, buildCurrentAndBaselineBoms, mayOrderExtraHardware} from "../bom-table.js";
 import {renderDelta, renderMoneyDelta} from "../delta.js";
 import {deferred, type ElementChild, el} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
-import type {BackgroundResult} from "../live-plan.js";
+import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 
 /** Renders the management cluster count, compute, capacity runway and costs, each with its delta from the baseline. */
@@ -56,7 +57,8 @@ export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<
       renderMoneyDelta(total.monthly, totalBefore.monthly, currency)
     ],
     plan.scenario.priceBook === "onprem" ? "Power, rack space and support" : "Cloud charges",
-    total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`
+    total.amortized !== total.monthly && `Amortized monthly: ${money(total.amortized)}`,
+    describeWorkloadClusterCost(live)
   );
 
   return el(
@@ -69,6 +71,15 @@ export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<
     monthly,
     deferred(renderTcoFigure(view, budget), isCurrent)
   );
+}
+
+/** Describes the cost per hosted control plane, or the workload clusters' managed control plane fees, if either applies. */
+function describeWorkloadClusterCost({plan, catalog: {prices}, currency}: LivePlan): string | undefined {
+  if (plan.cost && plan.bill.some(({role}) => role === "hosted-control-planes"))
+    return `Amortized per cluster: ${formatFractionalAmount(plan.cost.perCluster.plan * currency.rate, currency)}`;
+
+  const fees = prices && estimateWorkloadFees(plan.scenario, prices);
+  return fees && `Excludes ${formatMoney(fees.monthly, currency)} in workload control plane fees`;
 }
 
 function renderFigure(name: string, value: ElementChild, ...notes: ElementChild[]): HTMLElement {

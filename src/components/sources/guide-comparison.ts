@@ -7,12 +7,14 @@ import {compareWithGuide, type GuideComparison, type GuideComparisonRow} from ".
 import {type BySizingMethod, type SizingMethod, sizingMethods} from "../../lib/compare/guide-designs.js";
 import type {DifferenceReason} from "../../lib/compare/guide-reasons.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
+import {formatGuideComparisonCsv} from "../../lib/export/guide-comparison.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import {deferred, type ElementChild, el} from "../dom.js";
+import {createButton, deferred, type ElementChild, el} from "../dom.js";
 import {registerPagePlan} from "../explain.js";
+import {downloadFile, formatDownloadFileName} from "../files.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
@@ -46,8 +48,18 @@ export function guideComparisonSection(
     el("p", "", el("b", "", result), " ", details.join(" ")),
     keyFigures(comparison, live, forecasts),
     mismatchNote(comparison),
-    comparisonTable(comparison)
+    comparisonTable(comparison),
+    el(
+      "p",
+      "",
+      createButton("Export comparison (CSV)", () => downloadComparison(comparison))
+    )
   );
+}
+
+function downloadComparison(comparison: GuideComparison): void {
+  const name = formatDownloadFileName("guide-comparison", comparison.calculated.plan.scenario, "csv");
+  downloadFile(name, formatGuideComparisonCsv(comparison), "text/csv");
 }
 
 function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Forecasts): HTMLElement {

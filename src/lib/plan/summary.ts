@@ -27,7 +27,7 @@ export function describeProblem(planned: Plan, catalog: Catalog): string {
 }
 
 /** Describes the limit that sets the number of management clusters, or else the closest limit. */
-export function describeConstraint({management, needed, limits, binding}: Plan): string {
+export function describeConstraint({scenario, management, needed, limits, binding}: Plan): string {
   const strictest = greatest(Object.values(needed), ({managementClusters}) => managementClusters);
   const deciding = limits.find(({id}) => id === strictest?.limit);
 
@@ -37,7 +37,13 @@ export function describeConstraint({management, needed, limits, binding}: Plan):
     return `The number of management clusters is determined by the limit on ${lowerFirst(deciding.label)}.`;
 
   const closest = limits.find(({id}) => id === binding);
-  return closest ? `Closest limit: ${lowerFirst(closest.label)}, ${formatPercent(closest.utilisation)} used.` : "";
+  if (!closest) return "";
+
+  const usage = `Closest limit: ${lowerFirst(closest.label)}, ${formatPercent(closest.utilisation)} used.`;
+  const isOnePerRegion = management.raised && !hasSeveralInRegion && !management.environments;
+  return isOnePerRegion && scenario.layout === "auto" && management.clusters > 1
+    ? `One management cluster is not enough, so Headroom plans one per region. ${usage}`
+    : usage;
 }
 
 /** Compares the plan with the other sizing method: the scaling guide for a calculated plan, and the reverse. */

@@ -1,0 +1,25 @@
+// Writes the comparison of the NKP scaling guide's design with calculated sizing as CSV.
+
+import {describeBomLineSizes} from "../bom/groups.js";
+import type {GuideComparison, GuideComparisonRow} from "../compare/guide-comparison.js";
+import type {SizingMethod} from "../compare/guide-designs.js";
+import {type ColumnDefinitions, renderCsv} from "../text/columns.js";
+
+/** Formats one row per BOM tier or other cost, with both designs side by side and the reasons why they differ. */
+export function formatGuideComparisonCsv(comparison: GuideComparison): string {
+  const {code} = comparison.guide.bom.currency;
+  const defineColumns = (method: SizingMethod, name: string): ColumnDefinitions<GuideComparisonRow> => ({
+    [`${name}: specification`]: (row) => (row.tier ? describeBomLineSizes(row[method]?.lines ?? []).join("; ") : ""),
+    [`${name}: vCPU`]: (row) => row[method]?.vcpu || "",
+    [`${name}: RAM (GiB)`]: (row) => row[method]?.memoryGiB || "",
+    [`${name}: monthly (${code})`]: (row) => row[method]?.monthly
+  });
+
+  const columns: ColumnDefinitions<GuideComparisonRow> = {
+    Component: ({name}) => name,
+    ...defineColumns("guide", `NKP guide (${comparison.scaleTier})`),
+    ...defineColumns("calculated", "Calculated"),
+    "Why they differ": ({reasons}) => reasons.map(({text}) => text).join(" ")
+  };
+  return renderCsv(columns, comparison.rows);
+}
