@@ -23,7 +23,9 @@ import {
   tenantIds
 } from "./vocabulary.js";
 
-/** Validates a Kubernetes object type with its count and size in etcd. A row with a provider applies only to it. */
+/**
+ * A table row for a Kubernetes object type, with its count and size in etcd. `provider` restricts it to one provider.
+ */
 export const objectKindSchema = createSourcedRowSchema({
   type: textCellSchema,
   provider: enumCellSchema(providers).nullable().default(null),
@@ -35,8 +37,11 @@ export const objectKindSchema = createSourcedRowSchema({
 });
 
 /**
- * Validates the disk write load of a tier. `bytes` is the volume per sample, per write, or per second for each node
- * that sends logs. Peak load is `times` the mean, in writes of `kBPerWrite` with a p99 latency of at most `writeMs`.
+ * A table row for the disk write load of a component such as Prometheus. `bytes` is the amount written per metric
+ * sample, per write, or per second for each node that sends logs.
+ *
+ * The peak load is the mean load multiplied by `times`. Each write is `kBPerWrite` in size and must have a p99 latency
+ * of at most `writeMs`.
  */
 export const diskWriteLoadSchema = createSourcedRowSchema({
   label: textCellSchema,
@@ -49,14 +54,17 @@ export const diskWriteLoadSchema = createSourcedRowSchema({
   why: textCellSchema
 });
 
-/** Validates a type that a provider's controller caches besides its own. A row without a provider applies to all. */
+/**
+ * A table row for a resource type, such as Machine, that an infrastructure provider's controller caches in addition to
+ * the provider's own types. A row without `provider` applies to every provider.
+ */
 export const cachedKindSchema = createSourcedRowSchema({
   type: textCellSchema,
   provider: enumCellSchema(providers).nullable().default(null),
   why: optionalTextCellSchema
 });
 
-/** Validates the number of series that kube-state-metrics exposes per object, and the conditions that they cover. */
+/** A table row for a resource type: its kube-state-metrics series per object, and its number of status conditions. */
 export const seriesPerObjectSchema = createSourcedRowSchema({
   type: textCellSchema,
   per: enumCellSchema(objectCountUnits),
@@ -66,9 +74,9 @@ export const seriesPerObjectSchema = createSourcedRowSchema({
 });
 
 /**
- * Validates an uncertain model parameter with low, likely and high values. It was measured from `measuredFrom` to
- * `measuredTo` (in `measuredUnit`), and results outside that range are extrapolated. `fittedTo` lists the IDs of the
- * measurements from which its value or bounds were derived.
+ * A table row for a model parameter with low, likely and high estimates. The parameter was measured at sizes from
+ * `measuredFrom` to `measuredTo`, and is extrapolated outside that range. `fittedTo` lists the IDs of the measurements
+ * that the estimates were derived from.
  */
 export const uncertainParameterSchema = createSourcedRowSchema({
   provider: providerCellSchema,
@@ -87,11 +95,14 @@ export const uncertainParameterSchema = createSourcedRowSchema({
   why: optionalTextCellSchema
 });
 
-/** Validates the footprint of a hosted control plane. If it varies with worker count, rows go from small to large. */
+/**
+ * A table row for the resources that one hosted control plane uses. If usage depends on the number of worker nodes, the
+ * table has one row per size, smallest first.
+ */
 export const hostedControlPlaneSchema = createSourcedRowSchema({
   flavour: enumCellSchema(hostedFlavours),
   label: textCellSchema,
-  /** The maximum worker count for this size. It is empty for the largest size. */
+  /** The most worker nodes that a control plane of this size supports. It is empty for the largest size. */
   workersTo: nullableCellSchema(integerCellSchema),
   pods: integerCellSchema,
   /** The number of pods that need their own cloud network interface. */
@@ -115,8 +126,9 @@ export const hostedControlPlaneSchema = createSourcedRowSchema({
 });
 
 /**
- * Validates the API load of another operator on the management cluster, such as Argo CD: mean object size, CRD count,
- * watches per workload cluster and write rates. Its CPU and memory are in the platform component with the same ID.
+ * A table row for the API server load that an operator such as Argo CD adds to the management cluster: mean object
+ * size, CRD count, watches per workload cluster and write rates. The operator's own CPU and memory are in the platform
+ * components table, under the same ID.
  */
 export const operatorApiLoadSchema = createSourcedRowSchema({
   id: enumCellSchema(tenantIds),
@@ -130,9 +142,10 @@ export const operatorApiLoadSchema = createSourcedRowSchema({
 });
 
 /**
- * Validates the largest published count of one object type in a single cluster. If `whole` is set, a complete
- * management cluster ran at that count or the vendor supports it, so a plan may use all of it. Otherwise only an API
- * server was tested, and a plan keeps a share in reserve.
+ * A table row for the most objects of one type that a published test ran in a single cluster.
+ *
+ * `whole` means that the test used a complete management cluster or that the vendor supports the count, so a plan may
+ * reach the full count. Otherwise only an API server was tested, and a plan keeps a safety margin.
  */
 export const largestTestedCountSchema = createSourcedRowSchema({
   id: enumCellSchema(["machine", ...tenantIds]),
@@ -148,13 +161,16 @@ export const largestTestedCountSchema = createSourcedRowSchema({
   why: textCellSchema
 });
 
-/** Validates a scaling limit. `mend` gives the remedy: more management clusters, different flags, or none. */
+/**
+ * A table row for a capacity limit, such as the etcd database size. `mend` says how to fix a plan that exceeds the
+ * limit: add management clusters, change flags, or nothing.
+ */
 export const scalingLimitSchema = createSourcedRowSchema({
   provider: providerCellSchema,
   label: textCellSchema,
-  /** The noun that follows the limit's number. The placeholder {of} stands for the resource type or controller. */
+  /** The text after the limit's value in messages, such as "{of} objects". {of} is a resource type or controller. */
   noun: textCellSchema,
-  /** The attribution that follows the limit's number in messages. */
+  /** The origin of the limit as messages state it, such as "recommended by Kubernetes". */
   by: textCellSchema,
   /** The message template for the limit's utilization, with the placeholders {demand}, {capacity} and {of}. */
   sentence: textCellSchema,
@@ -176,7 +192,7 @@ export const reconcilerSchema = createSourcedRowSchema({
   flag: textCellSchema
 });
 
-/** Validates a formula of the workload cluster model. The header of data/workload/figures.yaml explains the syntax. */
+/** A table row for one calculated quantity of a workload cluster. data/workload/figures.yaml documents the syntax. */
 export const workloadFigureSchema = z.strictObject({
   id: textCellSchema,
   field: textCellSchema.optional(),
@@ -185,7 +201,10 @@ export const workloadFigureSchema = z.strictObject({
   formula: textCellSchema
 });
 
-/** Validates a workload cluster limit. `demand` and `capacity` use the operand syntax of data/workload/figures.yaml. */
+/**
+ * A table row for a capacity limit of a workload cluster. `demand` and `capacity` refer to the two values to compare,
+ * in the syntax that data/workload/figures.yaml documents.
+ */
 export const workloadLimitSchema = z.strictObject({
   id: textCellSchema,
   label: textCellSchema,

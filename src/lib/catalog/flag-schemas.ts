@@ -20,8 +20,9 @@ import {
 import {capiComponents, platformIds, providers} from "./vocabulary.js";
 
 /**
- * Validates a flag or field that exists from version `since` up to, but not including, `removed`. A reintroduced flag
- * has one row per version range. `default` is empty if there is none, or if capi/flag-defaults.csv defines it.
+ * A table row for a component's flag or configuration field, which exists from version `since` up to, but not
+ * including, `removed`. A reintroduced flag has one row per version range. `default` is empty if the flag has no
+ * default, or if data/capi/flag-defaults.csv defines the default.
  */
 export const componentFlagSchema = createRowWithNoteSchema({
   component: enumCellSchema(configComponents),
@@ -41,7 +42,10 @@ export const changedFlagDefaultSchema = createSourcedRowSchema({
   default: textCellSchema
 });
 
-/** Validates an incorrect name from a guide. It is wrong always, or only in versions that lack or deprecate it. */
+/**
+ * A table row for a flag or service account name that a published guide gets wrong, with its replacement. Unless
+ * `always` is set, the name is wrong only in versions that lack or deprecate it.
+ */
 export const incorrectFlagSchema = createSourcedRowSchema({
   component: enumCellSchema(configComponents),
   what: enumCellSchema(["flag", "service-account"]),
@@ -53,7 +57,7 @@ export const incorrectFlagSchema = createSourcedRowSchema({
   correction: optionalTextCellSchema
 });
 
-/** Validates a feature gate or admission plugin that was added in version `since` and dropped in `removed`. */
+/** A table row for a feature gate or admission plugin that was added in version `since` and dropped in `removed`. */
 export const featureGateSchema = createSourcedRowSchema({
   component: enumCellSchema(configComponents),
   name: textCellSchema,
@@ -61,19 +65,22 @@ export const featureGateSchema = createSourcedRowSchema({
   removed: nullableCellSchema(versionCellSchema)
 });
 
-/** Validates an alias that identifies a component in program names, images, provider labels or configuration keys. */
+/**
+ * A table row for an alias that identifies a component in program names, images, provider labels or configuration keys.
+ */
 export const componentAliasSchema = z.strictObject({id: textCellSchema, component: enumCellSchema(configComponents)});
 
-/** Validates the oldest version whose flags are cataloged. The flags of earlier versions are unknown. */
+/** A table row for the oldest version of a component whose flags Headroom knows. */
 export const oldestCatalogedVersionSchema = createSourcedRowSchema({
   components: enumListCellSchema(configComponents),
   version: versionCellSchema
 });
 
 /**
- * Validates the allowed values of a flag, as bounds (in seconds for durations) or as a list. `above` names a flag that
- * it must exceed, written as --other, 1.2*--other, or =--other if they may be equal. `unless` names a feature gate that
- * lifts the bounds, such as EKS=false.
+ * A table row for the allowed values of a flag, as a list or as a minimum and maximum (in seconds for durations).
+ *
+ * `above` names another flag that this flag must exceed: `--other`, `1.2*--other`, or `=--other` if they may be equal.
+ * `unless` names a feature gate setting, such as `EKS=false`, under which the minimum and maximum do not apply.
  */
 export const flagRangeSchema = createSourcedRowSchema({
   components: enumListCellSchema(configComponents),
@@ -88,7 +95,10 @@ export const flagRangeSchema = createSourcedRowSchema({
   why: textCellSchema
 });
 
-/** Validates a minor version of a configured component. Kubernetes rows name the etcd version that kubeadm installs. */
+/**
+ * A table row for a minor version of Kubernetes, etcd, Thanos or kube-state-metrics. In Kubernetes rows, `etcd` is the
+ * etcd version that kubeadm installs.
+ */
 export const componentVersionSchema = createRowWithNoteSchema({
   component: enumCellSchema(["etcd", "kubernetes", "thanos", "kube-state-metrics"]),
   version: versionCellSchema,
@@ -98,8 +108,9 @@ export const componentVersionSchema = createRowWithNoteSchema({
 });
 
 /**
- * Validates how a controller manager is deployed in a range of minor versions. `metricsPort` is a port name, or a
- * number if the pod does not declare the port. `singletons` lists other objects that must exist only once.
+ * A table row for a controller manager's Deployment in a range of minor versions. `metricsPort` is a port name, or a
+ * number if the pod does not declare the port. `singletons` lists the manager's other objects that must not be
+ * duplicated.
  */
 export const managerDeploymentSchema = createRowWithNoteSchema({
   component: enumCellSchema(capiComponents),
@@ -111,7 +122,7 @@ export const managerDeploymentSchema = createRowWithNoteSchema({
   containerIndex: integerCellSchema,
   serviceAccount: textCellSchema,
   lease: textCellSchema,
-  /** The leases, as namespace/name, of companion controllers that act on the same machines. */
+  /** The leader election Leases (namespace/name) of other controllers that act on the same machines. */
   otherLeases: idListCellSchema,
   /** The argument that enables leader election in the upstream manifest. It is empty if the manifest passes none. */
   elects: optionalTextCellSchema,
@@ -125,40 +136,47 @@ export const managerDeploymentSchema = createRowWithNoteSchema({
   inShards: optionalTextCellSchema
 });
 
-/** Validates the version of an operator that a provider release requires but does not include, such as BMO. */
+/**
+ * A table row for the version of a separately installed operator, such as Bare Metal Operator, that a provider needs.
+ */
 export const requiredOperatorSchema = createSourcedRowSchema({
   component: enumCellSchema(capiComponents),
   version: versionCellSchema,
   operator: versionCellSchema
 });
 
-/** Validates the minimum Cluster API version that a provider requires, starting with the provider version `since`. */
+/**
+ * A table row for the minimum Cluster API version that a provider requires, starting with the provider version `since`.
+ */
 export const providerContractSchema = createSourcedRowSchema({
   component: enumCellSchema(capiComponents),
   since: versionCellSchema,
   capi: versionCellSchema
 });
 
-/** Validates the Kubernetes versions that a Cluster API minor version supports, and its end-of-support date. */
+/** A table row for the Kubernetes versions that a Cluster API minor version supports, and its end-of-support date. */
 export const capiSupportSchema = createSourcedRowSchema({
   capi: versionCellSchema,
   managementFrom: versionCellSchema,
   managementTo: versionCellSchema,
   workloadFrom: versionCellSchema,
   workloadTo: versionCellSchema,
-  /** The newer Kubernetes version that only the latest patch supports. It is never selected by default. */
+  /** A newer Kubernetes version that only the latest Cluster API patch supports. Headroom never defaults to it. */
   laterTo: nullableCellSchema(versionCellSchema),
   ended: nullableCellSchema(dateCellSchema)
 });
 
-/** Validates whether a provider's reconciler has one object per cluster or per machine, which sizes its workers. */
+/**
+ * A table row that says whether a provider's reconciler handles one object per cluster or per machine. The object count
+ * determines the reconciler's concurrency.
+ */
 export const providerReconcilerSchema = createSourcedRowSchema({
   component: enumCellSchema(capiComponents),
   reconciler: textCellSchema,
   counts: enumCellSchema(["cluster", "machine"])
 });
 
-/** Validates an add-on that a provider's clusters need, and how it is installed. `label` selects the clusters. */
+/** A table row for a provider's CNI, CCM or CSI add-on and how to install it. `label` selects the target clusters. */
 export const clusterAddonSchema = createRowWithNoteSchema({
   provider: enumCellSchema(providers),
   addon: enumCellSchema(["cni", "ccm", "csi"]),
@@ -172,11 +190,11 @@ export const clusterAddonSchema = createRowWithNoteSchema({
   release: optionalTextCellSchema,
   namespace: optionalTextCellSchema,
   versionVariable: optionalTextCellSchema,
-  /** The latest chart version when the row was last checked. If it is empty, clusters install the current latest. */
+  /** The latest chart version when the row was last checked. If it is empty, the chart version is not pinned. */
   version: optionalTextCellSchema
 });
 
-/** Validates a provider's cluster and machine resource kinds for a range of provider or Cluster API versions. */
+/** A table row for a provider's cluster and machine resource kinds for a range of provider or Cluster API versions. */
 export const infrastructureKindsSchema = createRowWithNoteSchema({
   provider: enumCellSchema(providers),
   by: enumCellSchema(["capi", "provider"]),
@@ -185,20 +203,22 @@ export const infrastructureKindsSchema = createRowWithNoteSchema({
   apiVersion: textCellSchema,
   clusterKind: textCellSchema,
   machineKind: textCellSchema,
-  /** The first minor version with the cluster template that a ClusterClass requires, if it is later than `since`. */
+  /** The first minor version that supports ClusterClass, if that is later than `since`. */
   classSince: nullableCellSchema(versionCellSchema)
 });
 
 const fieldMapSchema = z.record(z.string(), z.unknown());
 const stringMapSchema = z.record(z.string(), z.string());
 
-/** Validates a group of Kubernetes objects for the generated configuration, with placeholders for plan values. */
+/**
+ * A YAML entry for a group of Kubernetes objects for the generated configuration, with placeholders for plan values.
+ */
 export const objectTemplatesSchema = z.strictObject({
   id: textCellSchema,
   objects: z.array(z.union([fieldMapSchema, textCellSchema]))
 });
 
-/** Validates a ClusterClass patch, which writes a variable or a built-in cluster value into the templates. */
+/** A ClusterClass patch, which writes a variable or a built-in cluster value into the templates. */
 const classPatchSchema = z.strictObject({
   name: textCellSchema,
   variable: z.strictObject({description: textCellSchema, value: textCellSchema}).optional(),
@@ -211,18 +231,18 @@ const classPatchSchema = z.strictObject({
   )
 });
 
-/** Validates the edits to a provider's upstream clusterctl template. A `null` in `fields` removes that field. */
+/** The edits to a provider's upstream clusterctl template. A `null` in `fields` removes that field. */
 const upstreamTemplateSchema = z.strictObject({
   /** The first version whose template uses an external cloud provider instead of the in-tree one. */
   since: versionCellSchema.optional(),
   later: textCellSchema.optional(),
-  /** The only Cluster API resource version that the edits support. If it is absent, they support both versions. */
+  /** The Cluster API `apiVersion` that the edits require. If it is absent, they work with either `apiVersion`. */
   only: z.strictObject({api: textCellSchema, since: versionCellSchema.optional()}).optional(),
-  /** The variables that only this template requires. */
+  /** The variables that the user must set only if this upstream template is used. */
   asks: z.array(textCellSchema),
   /** The template variables that Headroom sets to a value or renames. */
   variables: stringMapSchema.default({}),
-  /** The variables that may be empty, each with the field to remove in that case, because the API server rejects it. */
+  /** Maps each optional variable to the field to remove if it is empty, because the API server rejects empty values. */
   optional: stringMapSchema.default({}),
   changes: z
     .array(
@@ -242,20 +262,20 @@ const upstreamTemplateSchema = z.strictObject({
   leftOut: z.array(z.strictObject({kind: textCellSchema, name: textCellSchema.optional()})).default([])
 });
 
-/** Validates the credentials of a provider's controller manager, which clusterctl writes into its manifests. */
+/** The credentials of a provider's controller manager, which clusterctl writes into its manifests. */
 const managerCredentialsSchema = z.strictObject({
   variables: z.array(textCellSchema),
   /** The nonsecret variables that the manifests also require. */
   others: z.array(textCellSchema).default([]),
   tools: z.array(textCellSchema).default([]),
   commands: z.array(textCellSchema),
-  /** The credentials that the manager uses in a local kind cluster, where it has no cloud role. */
+  /** The credentials for the controller manager while it runs in a local kind cluster, which has no cloud IAM role. */
   keysOfKind: textCellSchema.optional(),
   /** The Secret without which the manager cannot start or create machines. */
   secret: z.looseObject({name: textCellSchema})
 });
 
-/** Validates the templates and script fragments that create a provider's clusters and machines, by cluster kind. */
+/** A YAML entry with the manifest templates and shell snippets that create a provider's clusters and machines. */
 export const providerTemplateSchema = z.strictObject({
   id: textCellSchema,
   provider: enumCellSchema(providers),
@@ -273,7 +293,7 @@ export const providerTemplateSchema = z.strictObject({
   etcdDataDir: textCellSchema.optional(),
   setup: z.record(z.string(), fieldMapSchema).default({}),
   beside: z.array(fieldMapSchema).default([]),
-  /** The Secret with a cluster's provider credentials. It gets its own file so that the others can be kept in Git. */
+  /** The Secret with a cluster's provider credentials. It is written to a separate file to keep it out of Git. */
   credentials: fieldMapSchema.optional(),
   /** The objects that all clusters in a namespace share. */
   shared: z.array(fieldMapSchema).default([]),
@@ -287,7 +307,7 @@ export const providerTemplateSchema = z.strictObject({
   tools: z.array(textCellSchema).default([]),
   /** The environment variables that the provider's shell commands require. */
   asks: z.array(textCellSchema).default([]),
-  /** The per-cluster addresses that the README exports, if a cluster needs more than its API server address. */
+  /** The per-cluster addresses to export in the generated README, if the API server address alone is not enough. */
   addresses: textCellSchema.optional(),
   checks: textCellSchema.optional(),
   /** A command that prints the machine image, or prints nothing if the image does not exist. */
@@ -295,7 +315,7 @@ export const providerTemplateSchema = z.strictObject({
   signIn: textCellSchema.optional(),
   /** The commands that configure the controller manager after installation and after each upgrade. */
   afterInstall: textCellSchema.optional(),
-  /** A shell test for whether a namespace has capacity for a cluster's machines, and the message if none has. */
+  /** A shell test of whether a namespace has capacity for a cluster's machines, and the error if no namespace does. */
   room: z.strictObject({test: textCellSchema, otherwise: textCellSchema}).optional(),
   beforeCluster: textCellSchema.optional(),
   /** The CSI driver for a management cluster that Cluster API creates. */
@@ -312,12 +332,13 @@ export const providerTemplateSchema = z.strictObject({
       emptyVariables: z.array(textCellSchema).optional(),
       /** The IPAM provider that must be installed separately, starting with the provider version `since`. */
       ipam: z.strictObject({name: textCellSchema, namespace: textCellSchema, since: versionCellSchema}).optional(),
-      /** The location of the releases of the operator in operators.csv. Each release has an install.yaml. */
+      /** Where to download the operator that operators.csv lists. Each of its releases has an install.yaml. */
       operatorReleases: textCellSchema.optional()
     })
     .optional()
 });
 
+/** A YAML entry that says how to install a platform, such as Argo CD, on a management cluster. */
 export const platformSetupSchema = z.strictObject({
   id: enumCellSchema(platformIds),
   asks: z.array(textCellSchema).default([]),
@@ -334,6 +355,7 @@ export const platformSetupSchema = z.strictObject({
     .optional()
 });
 
+/** A YAML entry for a product that runs hosted or managed control planes, such as HyperShift or EKS. */
 export const controlPlaneProviderSchema = z.strictObject({
   id: textCellSchema,
   name: textCellSchema,
@@ -361,7 +383,10 @@ export const scriptVariableSchema = z.strictObject({
   elsewhere: falseByDefaultSchema
 });
 
-/** Validates a kube-state-metrics metric for Cluster API objects in a range of versions. Labels are name=path pairs. */
+/**
+ * A table row for a metric that kube-state-metrics exposes for Cluster API objects in a range of versions. Each entry
+ * in `labels` has the form `labelName=fieldPath`.
+ */
 export const stateMetricSchema = createRowWithNoteSchema({
   group: textCellSchema,
   object: textCellSchema,
@@ -377,7 +402,7 @@ export const stateMetricSchema = createRowWithNoteSchema({
   help: textCellSchema
 });
 
-/** Validates a setting in a generated configuration file, with placeholders for plan values. */
+/** A YAML entry for a setting in a generated configuration file, with placeholders for plan values. */
 export const generatedSettingSchema = z.strictObject({
   id: textCellSchema,
   component: enumCellSchema(configComponents),
@@ -391,6 +416,7 @@ export const generatedSettingSchema = z.strictObject({
   rule: textCellSchema.optional()
 });
 
+/** A table row for a default API Priority and Fairness priority level, with its concurrency shares. */
 export const priorityLevelSchema = createSourcedRowSchema({shares: integerCellSchema});
 
 export const dashboardPanelSchema = createSourcedRowSchema({

@@ -3,7 +3,7 @@
 import type {RuleRow} from "./schemas.js";
 import {capiComponents} from "./vocabulary.js";
 
-/** The components whose flags and fields the flag catalog lists. */
+/** The components whose flags and configuration fields Headroom knows. */
 export const configComponents = [
   ...capiComponents,
   "etcd",
@@ -25,14 +25,14 @@ export const configComponents = [
   "scale-test"
 ] as const;
 
-/** The flag catalog lists every flag of these components, so a flag that it lacks does not exist. */
+/** The components for which Headroom knows every flag, so that an unknown flag can be reported as invalid. */
 export const fullyCatalogedComponents = [...capiComponents, "etcd"] as const;
 
 export type ConfigComponent = (typeof configComponents)[number];
 
 type WithRules = {readonly tables: {readonly configRules: readonly RuleRow[]}};
 
-/** Returns the value of a parameter in data/flags/rules.csv. */
+/** Returns the value of a parameter for generated configuration, from data/flags/rules.csv. */
 export function getConfigRuleValue(context: WithRules, id: string): number {
   return getConfigRuleRow(context, id).value;
 }
@@ -44,7 +44,7 @@ export function getConfigRuleRow({tables}: WithRules, id: string): RuleRow {
 }
 
 /**
- * Returns a bundled script or manifest by its path.
+ * Returns a script from data/scripts or a manifest from data/manifests, given its relative file path.
  *
  * @throws Error if the file does not exist in data/
  */
@@ -54,7 +54,7 @@ export function getBundledFile<T>(files: Readonly<Record<string, T>>, path: stri
   return file;
 }
 
-/** Matches the comparison with a threshold at the end of an alert expression. */
+/** Matches the trailing comparison of a PromQL alert expression, such as "> 0.8". */
 export const ALERT_THRESHOLD_PATTERN = /(>=|<=|==|>|<) ([0-9.]+)$/;
 
 /** Returns the threshold at the end of an alert expression, or `undefined` if it has none, as in absent(up). */

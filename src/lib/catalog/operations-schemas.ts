@@ -12,7 +12,7 @@ import {
 } from "./read-table.js";
 import {demandFigureKeys, managedObjectCountKeys, providers, targetMetricIds} from "./vocabulary.js";
 
-/** The plan quantities that a provider limit can be checked against. A limit that names none is checked manually. */
+/** The quantities in a plan that Headroom can compare with a provider limit. Users check other limits by hand. */
 export const providerLimitQuantities = [
   "nodes-per-cluster",
   "database",
@@ -20,29 +20,32 @@ export const providerLimitQuantities = [
   "addresses",
   "prism-concurrency"
 ] as const;
-/** The resources that consume a quota, in total or per region. "calls" are the API calls per machine and resync. */
+/** The resources that count toward a provider quota. "calls" are the provider API calls per machine per resync. */
 const quotaConsumers = ["clusters", "balancers", "machines", "vcpu", "memoryGiB", "calls"] as const;
 export type QuotaConsumer = (typeof quotaConsumers)[number];
 const quotaCounts = quotaConsumers.flatMap((consumer) => [consumer, `${consumer}-per-region`] as const);
 const counts = [...providerLimitQuantities, ...quotaCounts] as const;
 
-/** A limit can be restricted to plans with managed workload or management control planes, or with neither. */
+/**
+ * The plans that a provider limit can be restricted to: those with managed control planes for the workload clusters,
+ * for the management cluster, or for neither.
+ */
 const managedScopes = ["clusters", "management", "none"] as const;
 
 const quotaRemedies = ["ask", "account", "resync"] as const;
 
-/** The optional plan features that a step or check can require, such as a self-managed control plane. */
+/** The plan features that a checklist step can depend on, such as a self-managed control plane. */
 export const optionalPlanFeatures = ["own-control-plane", "several-regions", "thanos"] as const;
 const requiredFeaturesSchema = idListCellSchema.pipe(z.array(enumCellSchema(optionalPlanFeatures)));
 
 const emptyOrOneOf = <const T extends readonly [string, ...string[]]>(values: T) =>
   z.union([z.literal(""), enumCellSchema(values)], {error: `must be empty or one of ${values.join(", ")}`});
 
-/** Builds a row schema with a `correction` column, which lists the IDs of the row's deviations from its source. */
+/** Builds a row schema with a `correction` column, which lists the data/corrections.yaml entries that apply to it. */
 const createCorrectedRowSchema = <T extends z.ZodRawShape>(columns: T) =>
   createSourcedRowSchema(columns).extend({correction: z.string().default("").pipe(idListCellSchema)});
 
-/** Validates a checklist of operational steps. A plan uses the checklist for its scale tier. */
+/** A table row for a checklist of operational steps. A plan uses the checklist for its scale tier. */
 export const checklistSchema = z.strictObject({id: textCellSchema, title: textCellSchema});
 
 export const checklistPhaseSchema = createCorrectedRowSchema({
@@ -51,7 +54,10 @@ export const checklistPhaseSchema = createCorrectedRowSchema({
   when: optionalTextCellSchema
 });
 
-/** Validates a checklist step. `text` is a template, `query` verifies the step, and `needs` lists required features. */
+/**
+ * A table row for a checklist step. `text` is a message template, `query` verifies the step, and `needs` lists the
+ * features that a plan must have for the step to apply.
+ */
 export const checklistStepSchema = createCorrectedRowSchema({
   phase: textCellSchema,
   title: textCellSchema,
@@ -62,10 +68,13 @@ export const checklistStepSchema = createCorrectedRowSchema({
   needs: requiredFeaturesSchema
 });
 
-/** Validates a step placeholder and its path in the plan. In the path, {mc} is the largest management cluster. */
+/**
+ * A table row that maps a placeholder in checklist text to the dotted path of a value in the plan, such as
+ * `totals.vcpu.plan`. In a path, {mc} stands for the largest management cluster.
+ */
 export const stepPlaceholderSchema = z.strictObject({id: textCellSchema, path: textCellSchema});
 
-/** Validates a Prometheus alerting rule. `needs` names what must be installed to provide its metrics. */
+/** A YAML entry for a Prometheus alerting rule. `needs` names what must be installed to provide its metrics. */
 export const alertRuleSchema = createCorrectedRowSchema({
   alert: textCellSchema.regex(/^[A-Z][A-Za-z]+$/, "must be a name such as EtcdDatabaseSizeHigh"),
   group: enumCellSchema(["etcd", "capi", "api", "prometheus"]),
@@ -84,7 +93,7 @@ export const diagnosticQuerySchema = createCorrectedRowSchema({
   look: textCellSchema
 });
 
-/** Validates a troubleshooting entry. `look` lists the queries that distinguish between its possible causes. */
+/** A YAML entry for a symptom, its cause and its fix. `look` lists the queries that help to identify the cause. */
 export const troubleshootingEntrySchema = createCorrectedRowSchema({
   symptom: textCellSchema,
   cause: textCellSchema,
@@ -100,12 +109,12 @@ export const knownFixSchema = createCorrectedRowSchema({
   note: optionalTextCellSchema
 });
 
-/** Validates a provider limit. A limit with a remedy is an account quota that each cluster or machine consumes. */
+/** A table row for a limit of an infrastructure provider. If `remedy` is set, the limit is an account quota. */
 export const providerLimitSchema = createCorrectedRowSchema({
   provider: enumCellSchema(providers),
   limit: textCellSchema,
   value: nullableCellSchema(quantityCellSchema),
-  /** The noun that follows the limit's number. */
+  /** The unit that messages show after the limit's value. */
   unit: optionalTextCellSchema,
   against: emptyOrOneOf(counts),
   /** The amount of quota that one cluster, machine, vCPU, GiB or API call consumes. */
@@ -123,7 +132,7 @@ export type ChecklistStepRow = z.infer<typeof checklistStepSchema>;
 export type AlertRow = z.infer<typeof alertRuleSchema>;
 export type ProviderLimitRow = z.infer<typeof providerLimitSchema>;
 
-/** Validates a health check's PromQL query, with its unit conversion and the value that its result is compared with. */
+/** A table row for a health check's PromQL query, with its unit and the value that its result is compared with. */
 export const healthCheckQuerySchema = createSourcedRowSchema({
   group: textCellSchema,
   label: textCellSchema,
@@ -141,7 +150,7 @@ export const healthCheckQuerySchema = createSourcedRowSchema({
   limit: optionalTextCellSchema,
   target: enumCellSchema(["", ...targetMetricIds]),
   check: optionalTextCellSchema,
-  /** The alert in data/operations that watches the same values. The health check also applies its threshold. */
+  /** The name of the Prometheus alert on the same metric. The health check also applies that alert's threshold. */
   alert: optionalTextCellSchema,
   input: optionalTextCellSchema,
   /** The evidence that the metric exists. */
@@ -149,7 +158,7 @@ export const healthCheckQuerySchema = createSourcedRowSchema({
   why: optionalTextCellSchema
 });
 
-/** Validates a fio benchmark option for one job or for all jobs. An option without a value is a switch. */
+/** A table row for an option of the fio disk benchmark, for one job or all jobs. Boolean options have no value. */
 export const fioOptionSchema = createSourcedRowSchema({
   job: enumCellSchema(["all", "etcd-wal", "concurrent"]),
   option: textCellSchema,
@@ -169,8 +178,9 @@ export type FioOption = z.infer<typeof fioOptionSchema>;
 const alternativesSchema = optionalTextCellSchema.transform((cell) => cell.split("|").filter(Boolean));
 
 /**
- * Validates the headings that identify a column of an imported list. `times` converts its numbers to Headroom's unit,
- * and `leftOutAt` lists the cell values that exclude a row.
+ * A table row for the headings that identify one column of an imported inventory, such as "name" or "cluster name". The
+ * column's numbers are multiplied by `times` to convert their unit. An inventory row is skipped if its value in this
+ * column is listed in `leftOutAt`.
  */
 export const importHeadingSchema = createSourcedRowSchema({
   list: textCellSchema,
@@ -180,5 +190,8 @@ export const importHeadingSchema = createSourcedRowSchema({
   leftOutAt: alternativesSchema
 });
 
-/** Validates a pattern that recognizes an item in a vendor quote. Size patterns capture a count and a size per unit. */
+/**
+ * A table row for a regular expression that recognizes a line item in a vendor's price quote. Patterns for hardware
+ * sizes capture a count and a size per unit.
+ */
 export const quoteItemPatternSchema = z.strictObject({id: textCellSchema, pattern: textCellSchema});

@@ -17,8 +17,9 @@ const createVersionedRowSchema = <T extends z.ZodRawShape>(columns: T) =>
   createSourcedRowSchema(columns).extend({version: textCellSchema, why: optionalTextCellSchema});
 
 /**
- * Validates a platform, with its components and the vendor's minimum vCPU, memory and worker count. `sizedBy` selects
- * what determines its node sizes: Cluster API demand alone, component requests, vendor-published sizes or measured use.
+ * A table row for a platform such as NKP, with its components and the vendor's minimum vCPU, memory and worker nodes.
+ * `sizedBy` says what its node sizes are based on: Cluster API's load alone, the components' resource requests, sizes
+ * that the vendor publishes, or measured usage.
  */
 export const platformSchema = createVersionedRowSchema({
   id: enumCellSchema(platformIds),
@@ -28,13 +29,19 @@ export const platformSchema = createVersionedRowSchema({
   vcpu: nullableCellSchema(integerCellSchema),
   memoryGiB: nullableCellSchema(integerCellSchema),
   workers: nullableCellSchema(integerCellSchema),
-  /** The vendor supports up to `clustersTo` and `machinesTo` per management cluster, according to `supportedIn`. */
+  /**
+   * The most workload clusters that the vendor supports per management cluster. `machinesTo` is the same limit for
+   * machines, and `supportedIn` cites the source.
+   */
   clustersTo: nullableCellSchema(integerCellSchema),
   machinesTo: nullableCellSchema(integerCellSchema),
   supportedIn: optionalTextCellSchema
 });
 
-/** Validates a component's resources per management cluster or node, plus those per workload cluster and object. */
+/**
+ * A table row for the resources of a platform component such as Velero: a base amount per management cluster or node,
+ * plus amounts per workload cluster and per object.
+ */
 export const platformComponentSchema = createVersionedRowSchema({
   id: enumCellSchema(componentIds),
   label: textCellSchema,
@@ -47,20 +54,25 @@ export const platformComponentSchema = createVersionedRowSchema({
   memoryGiBPerCluster: quantityCellSchema,
   coresPerObject: quantityCellSchema,
   memoryGiBPerObject: quantityCellSchema,
-  /** The object count from which the component runs all three replicas that its figures assume. Empty means always. */
+  /**
+   * The object count at which the component reaches the three replicas that this row's CPU and memory assume. If it is
+   * empty, the component always runs all of its replicas.
+   */
   replicasFrom: nullableCellSchema(integerCellSchema),
-  /** `timesLow` and `timesHigh` are the lowest and highest usage that others reported, as multiples of the figures. */
+  /** The lowest reported usage, as a multiple of this row's CPU and memory. `timesHigh` is the highest. */
   timesLow: quantityCellSchema,
   timesHigh: quantityCellSchema,
-  /** The notice `part-memory/ID` appears if the high memory estimate is more than this far above the likely one. */
+  /** The plan reports this component if its high memory estimate exceeds the likely estimate by more GiB than this. */
   warnsFromGiB: nullableCellSchema(quantityCellSchema),
-  /** The component that the demand model also sizes. The plan uses the larger of the two results. */
+  /**
+   * Set if Headroom also sizes this component from the fleet's load. The plan then uses the larger of the two sizes.
+   */
   standsFor: nullableCellSchema(enumCellSchema(["prometheus"])),
   measuredUnit: nullableCellSchema(enumCellSchema(["clusters", "objects"])),
   measuredTo: nullableCellSchema(integerCellSchema)
 });
 
-/** Validates a pod that caches every Secret or every object in its cluster, with its memory use per item in kB. */
+/** A table row for a pod that caches every Secret or every object in its cluster, with its memory per item in kB. */
 export const watcherPodSchema = createVersionedRowSchema({
   label: textCellSchema,
   components: enumListCellSchema(componentIds),
@@ -74,7 +86,7 @@ export const watcherPodSchema = createVersionedRowSchema({
   selector: textCellSchema
 });
 
-/** Validates a node size that a platform vendor publishes for fleets up to a given size. */
+/** A table row for a node size that a platform vendor publishes for fleets up to a given size. */
 export const vendorNodeSizeSchema = createVersionedRowSchema({
   label: textCellSchema,
   platform: enumCellSchema(platformIds),
@@ -87,7 +99,7 @@ export const vendorNodeSizeSchema = createVersionedRowSchema({
   storageGB: integerCellSchema
 });
 
-/** Validates the measured CPU and memory use of a whole management cluster at a given workload cluster count. */
+/** A table row for the measured CPU and memory use of a whole management cluster at a given workload cluster count. */
 export const measuredPlatformUsageSchema = createVersionedRowSchema({
   label: textCellSchema,
   platform: enumCellSchema(platformIds),

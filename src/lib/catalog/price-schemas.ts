@@ -18,10 +18,11 @@ import {
 import {commitmentTerms, confidenceLevels, continents, cpuArchitectures, priceUnits} from "./vocabulary.js";
 
 /**
- * Validates a price. `item` is the product, such as m6i.4xlarge or gp3/capacity, and `region` is a cloud region or
- * "all". A tiered price has one row per tier, which covers the units from `above` (exclusive) to `upTo`. Capacity is
- * priced per GiB, even if the provider writes GB. A derived price is an estimate, equal to `ratio` times the price
- * `ratioOf`. `asOf` is empty if the source is undated.
+ * A table row for a price. `item` is the product, such as m6i.4xlarge or gp3/capacity, and `region` is a cloud region
+ * or "all". `asOf` is empty if the source is undated. Storage is priced per GiB, even if the provider writes GB.
+ *
+ * A price with volume discounts has one row per price tier, covering the units from `above` (exclusive) to `upTo`. A
+ * price with a `ratio` is an estimate, calculated as `ratio` times the price whose ID is in `ratioOf`.
  */
 export const priceRowSchema = createRowWithNoteSchema({
   region: textCellSchema,
@@ -39,7 +40,7 @@ export const priceRowSchema = createRowWithNoteSchema({
   ratioOf: optionalTextCellSchema
 });
 
-/** Validates a cloud instance type. A vCPU is a hardware thread on x86 and a core on Arm. */
+/** A table row for a cloud instance type. A vCPU is a hardware thread on x86 and a core on Arm. */
 export const instanceTypeSchema = createRowWithNoteSchema({
   instance: textCellSchema,
   family: textCellSchema,
@@ -62,8 +63,8 @@ export const instanceTypeSchema = createRowWithNoteSchema({
 });
 
 /**
- * Validates a block volume type and its limits. `iopsBy` says how it gets more than `includedIops`: by paying for them
- * ("provisioned"), by adding `iopsPerGiB` for each GiB ("size"), or not at all ("fixed").
+ * A table row for a block volume type and its limits. `iopsBy` says how it gets more than `includedIops`: by paying for
+ * them ("provisioned"), by adding `iopsPerGiB` for each GiB ("size"), or not at all ("fixed").
  */
 export const volumeTypeSchema = createRowWithNoteSchema({
   label: textCellSchema,
@@ -97,7 +98,10 @@ export const priceRegionSchema = createSourcedRowSchema({
   isDefault: yesNoCellSchema
 });
 
-/** Validates an on-premises cost input or a traffic parameter, with its range. `likely` is the default value. */
+/**
+ * A table row for an input to on-premises or traffic costs, with low, likely and high estimates. The likely estimate is
+ * the default.
+ */
 export const costInputSchema = createSourcedRowSchema({
   label: textCellSchema,
   low: quantityCellSchema,

@@ -17,7 +17,7 @@ import {
 } from "./read-table.js";
 import {capiComponents, capiProducts, capiSettings} from "./vocabulary.js";
 
-/** Validates a size class from etcd's hardware guide. The largest class has no upper bounds. IOPS are concurrent. */
+/** A table row for a size class in etcd's hardware recommendations. The largest class has no upper bounds. */
 export const etcdHardwareClassSchema = createRowWithNoteSchema({
   id: enumCellSchema(["small", "medium", "large", "xlarge"]),
   clientsBelow: nullableCellSchema(integerCellSchema),
@@ -30,7 +30,7 @@ export const etcdHardwareClassSchema = createRowWithNoteSchema({
   exampleNodes: integerCellSchema
 });
 
-/** Validates a Kubernetes scalability threshold, such as the maximum number of pods per cluster. */
+/** A table row for a Kubernetes scalability threshold, such as the maximum number of pods per cluster. */
 export const kubernetesThresholdSchema = createRowWithNoteSchema({
   quantity: textCellSchema,
   scope: enumCellSchema(["cluster", "namespace", "node", "type", "object", "service"]),
@@ -38,7 +38,10 @@ export const kubernetesThresholdSchema = createRowWithNoteSchema({
   unit: textCellSchema
 });
 
-/** Validates a coefficient of Red Hat ACM's observability sizing formula. Volume rows also give a replica count. */
+/**
+ * A table row for a coefficient in Red Hat ACM's observability sizing formula. Rows for persistent volumes also give a
+ * replica count.
+ */
 export const acmCoefficientSchema = createRowWithNoteSchema({
   label: textCellSchema,
   value: signedCellSchema,
@@ -47,8 +50,9 @@ export const acmCoefficientSchema = createRowWithNoteSchema({
 });
 
 /**
- * Validates a controller default that applies from version `since` through every patch of `until`, or indefinitely if
- * `until` is empty. An empty `flag` means that the value is hard-coded. An empty `value` means no client-side limit.
+ * A table row for the default of a Cluster API controller setting. It applies from version `since` through every patch
+ * of `until`, or indefinitely if `until` is empty. An empty `flag` means that the setting is hard-coded. An empty
+ * `value` means that the controller has no client-side rate limit.
  */
 export const capiDefaultSchema = createRowWithNoteSchema({
   provider: providerCellSchema,
@@ -61,7 +65,7 @@ export const capiDefaultSchema = createRowWithNoteSchema({
   value: nullableCellSchema(quantityCellSchema)
 });
 
-/** Validates a minor release of Cluster API or of a provider. */
+/** A table row for a minor release of Cluster API or of a provider. */
 export const capiVersionSchema = createRowWithNoteSchema({
   component: enumCellSchema(capiProducts),
   version: versionCellSchema,
@@ -78,13 +82,16 @@ export const capiVersionSchema = createRowWithNoteSchema({
   needs: optionalTextCellSchema
 });
 
-/** Validates a Cluster API provider contract, with the release and date that remove it, if they are announced. */
+/** A table row for a Cluster API provider contract, with the release and date that remove it, if they are announced. */
 export const capiContractSchema = createSourcedRowSchema({
   endsWith: nullableCellSchema(versionCellSchema),
   endsOn: nullableCellSchema(dateCellSchema)
 });
 
-/** Validates a measured time to scale from one cluster count to another. Rows that report only a total start at 0. */
+/**
+ * A table row for a measured time to grow a fleet from one cluster count to another. `from` is 0 if the source reports
+ * only the total time.
+ */
 export const scaleOutMeasurementSchema = createRowWithNoteSchema({
   setup: textCellSchema,
   from: integerCellSchema,

@@ -1,4 +1,4 @@
-// Defines the row schemas of the general data tables: sources, the guide's tables, parameters and message templates.
+// Defines the row schemas of the general data tables: sources, the NKP scaling guide, parameters and message templates.
 
 import {z} from "zod";
 import {
@@ -18,7 +18,9 @@ import {
 } from "./read-table.js";
 import {billRoles, evidenceKinds, guideBillTableIds, guideTierIds, sitePageIds, targetMetricIds} from "./vocabulary.js";
 
-/** Validates a cited source. `date` is its publication date, if known, and `read` is the date it was last checked. */
+/**
+ * A table row for a cited source. `date` is its publication date, if known, and `read` is the date it was last checked.
+ */
 export const citedSourceSchema = z.strictObject({
   id: textCellSchema,
   provider: providerCellSchema,
@@ -32,7 +34,9 @@ export const citedSourceSchema = z.strictObject({
   note: optionalTextCellSchema
 });
 
-/** Validates the cluster and machine range of a scale tier. Upper bounds are inclusive, except for `machinesBelow`. */
+/**
+ * A table row for a scale tier's range of clusters and machines. Upper bounds are inclusive, except `machinesBelow`.
+ */
 export const scaleTierSchema = createSourcedRowSchema({
   id: enumCellSchema(guideTierIds),
   label: textCellSchema,
@@ -47,7 +51,7 @@ export const scaleTierSchema = createSourcedRowSchema({
   keyChallenge: textCellSchema
 });
 
-/** Validates a row of the guide's hardware tables. Sizes are per node, or per instance if the row has no nodes. */
+/** A row of the NKP scaling guide's hardware tables. Sizes are per node, or per instance if the row has no nodes. */
 export const guideBillRowSchema = createSourcedRowSchema({
   table: enumCellSchema(guideBillTableIds),
   role: enumCellSchema(["management-cluster", ...billRoles]),
@@ -69,7 +73,7 @@ export const guideBillRowSchema = createSourcedRowSchema({
   storageClass: optionalTextCellSchema
 });
 
-/** Validates a total as the guide prints it, for comparison with the sum of the guide's own rows. */
+/** A table row for a hardware total as printed in the NKP scaling guide, which may differ from the sum of its rows. */
 export const statedTotalSchema = createSourcedRowSchema({
   table: enumCellSchema([...guideBillTableIds, "xl-three-regions"]),
   row: textCellSchema,
@@ -80,7 +84,7 @@ export const statedTotalSchema = createSourcedRowSchema({
   correction: optionalTextCellSchema
 });
 
-/** Validates a published setting or performance target, in a normalized unit and in its original wording. */
+/** A table row for a published setting or performance target, in a normalized unit and in its original wording. */
 export const publishedSettingSchema = createSourcedRowSchema({
   component: enumCellSchema(["etcd", "kube-apiserver", "kube-scheduler"]),
   scope: enumListCellSchema([...guideTierIds, "all", "nodes>=1000"]),
@@ -93,7 +97,7 @@ export const publishedSettingSchema = createSourcedRowSchema({
   correction: optionalTextCellSchema
 });
 
-/** Validates a model parameter that has a single value, with its source and rationale. */
+/** A table row for a model parameter that has a single value, with its source and rationale. */
 export const ruleRowSchema = createSourcedRowSchema({
   label: textCellSchema,
   value: quantityCellSchema,
@@ -120,7 +124,9 @@ export const nkpEditionSchema = createSourcedRowSchema({
   per: enumCellSchema(["fleet", "management-cluster"])
 });
 
-/** Validates a reference point in the guide's control plane sizing tables. Sizes are per replica. */
+/**
+ * A table row for the control plane size that the NKP scaling guide gives for one fleet size. Sizes are per replica.
+ */
 export const controlPlaneSizePointSchema = createSourcedRowSchema({
   clusters: integerCellSchema,
   machines: integerCellSchema,
@@ -153,8 +159,8 @@ export const prismCentralSizeSchema = createSourcedRowSchema({
 });
 
 /**
- * Validates a group of measurements that the model does not predict. `rows` lists row IDs of `table`, with * as a
- * wildcard. It is empty if the entry covers only some aspects of rows that are otherwise compared.
+ * A table row for measurements that the model does not predict, with the reason. `rows` lists their row IDs in `table`,
+ * with * as a wildcard. `rows` is empty if the model predicts other aspects of the same measurements.
  */
 export const unpredictedMeasurementSchema = z.strictObject({
   id: textCellSchema,
@@ -167,7 +173,9 @@ export const unpredictedMeasurementSchema = z.strictObject({
 
 export const excludedCostSchema = z.strictObject({id: textCellSchema, item: textCellSchema, why: textCellSchema});
 
-/** Validates a correction to a source that is wrong, contradicts another, or names something that does not exist. */
+/**
+ * A YAML entry for a correction to a source that is wrong, contradicts another, or names something that does not exist.
+ */
 export const sourceCorrectionSchema = z.strictObject({
   id: textCellSchema.regex(
     /^[a-z0-9]+(-[a-z0-9]+)*$/,
@@ -208,7 +216,9 @@ export const clusterctlRateLimitSchema = createSourcedRowSchema({
 
 export type ClusterctlRateLimitRow = z.infer<typeof clusterctlRateLimitSchema>;
 
-/** Validates the rollout batch size for fleets of up to `clustersTo` clusters. The last row has no upper bound. */
+/**
+ * A table row for the rollout batch size for fleets of up to `clustersTo` clusters. The last row has no upper bound.
+ */
 export const rolloutBatchSchema = createSourcedRowSchema({
   label: textCellSchema,
   clustersTo: nullableCellSchema(integerCellSchema),
@@ -217,7 +227,7 @@ export const rolloutBatchSchema = createSourcedRowSchema({
   why: optionalTextCellSchema
 });
 
-/** Validates a check to run after each rollout batch, with its metric and its strict and lenient thresholds. */
+/** A table row for a check to run after each rollout batch, with its metric and its strict and lenient thresholds. */
 export const rolloutCheckSchema = createSourcedRowSchema({
   label: textCellSchema,
   unit: textCellSchema,
@@ -236,10 +246,10 @@ export const workloadPracticeSchema = createSourcedRowSchema({
   correction: optionalTextCellSchema
 });
 
-/** Validates a message template. `renderMessage()` in src/lib/text/message-template.ts describes the syntax. */
+/** A table row for a message template. `renderMessage()` in src/lib/text/message-template.ts describes the syntax. */
 export const messageTemplateSchema = z.strictObject({id: textCellSchema, text: textCellSchema});
 
-/** Validates the template of an item on the order list. */
+/** A table row with the text templates for one line item of a purchase order. */
 export const orderItemTemplateSchema = z.strictObject({
   id: textCellSchema,
   item: textCellSchema,
@@ -247,10 +257,13 @@ export const orderItemTemplateSchema = z.strictObject({
   unit: optionalTextCellSchema
 });
 
-/** Validates a notice template. Its ID is the notice code, optionally followed by a slash and a variant name. */
+/**
+ * A table row with the template of a warning or informational message about a plan. Its ID is the message's code,
+ * optionally followed by a slash and a variant name.
+ */
 export const noticeTemplateSchema = messageTemplateSchema.extend({
   level: enumCellSchema(["info", "warning"]),
-  /** The scenario field that resolves the notice. Like `source`, it is empty if it differs from plan to plan. */
+  /** The scenario field to change in response to the message. It is empty if the field depends on the plan. */
   field: optionalTextCellSchema,
   source: optionalTextCellSchema,
   /** The reason why the plan cannot be built, and what it requires instead. It is empty if the plan can be built. */

@@ -1,4 +1,4 @@
-// Checks the totals that the guide prints against the sums of its own hardware rows.
+// Checks the totals that the NKP scaling guide prints against the sums of its own hardware rows.
 
 import * as aq from "arquero";
 import type {GuideStatedTotal} from "./schemas.js";
@@ -14,7 +14,10 @@ interface AuditedTotal extends Pick<GuideStatedTotal, "id" | "table" | "row" | "
 
 const joinKeys = ["table", "row", "quantity"];
 
-/** Recomputes each total that the guide prints, and returns both values with a flag for whether they differ. */
+/**
+ * Recomputes each hardware total in the NKP scaling guide from the guide's own rows. Returns the printed total, the
+ * recomputed total and whether they differ.
+ */
 export function auditGuideTotals({bill, stated, rules}: Catalog): AuditedTotal[] {
   const rows = aq.from(bill.flatMap(computeRowTotals));
   const sumBounds = {low: (d: {low: number}) => aq.op.sum(d.low), high: (d: {high: number}) => aq.op.sum(d.high)};

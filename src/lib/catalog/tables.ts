@@ -11,15 +11,15 @@ import {freeformRowSchema, freeformSourcedRowSchema} from "./read-table.js";
 import * as reference from "./reference-schemas.js";
 import * as guide from "./schemas.js";
 
-/** The providers that must supply rows for a table: all of them, those with their own releases, or none. */
+/** Which providers must supply rows for a table: all, only those with their own releases ("versioned"), or none. */
 type RequiredProviders = "all" | "versioned" | "none";
 
 /** Describes where a data table is stored and how its rows are validated. */
 export interface DataTableDefinition<Row extends z.ZodType<{id: string}> = z.ZodType<{id: string}>> {
-  /** The path below data/. A path that starts with `providers/*` means that only providers supply rows. */
+  /** The file path, relative to data/. It starts with `providers/*` if all rows come from provider folders. */
   readonly file: string;
   readonly row: Row;
-  /** The providers that must add rows in a file of the same name. If it is absent, provider folders are not read. */
+  /** Which providers must add rows in a file of the same name. If it is absent, provider folders are not read. */
   readonly ofProviders?: RequiredProviders | undefined;
   /** The CSV files that make up the table, without their extension, if `file` is a directory. */
   readonly parts?: readonly string[];
@@ -33,7 +33,7 @@ function defineTable<Row extends DataTableDefinition["row"]>(
   return {file, row: schema, ofProviders: requiredProviders};
 }
 
-/** Every page loads these tables, which the sizing model requires. */
+/** The tables that the sizing model requires. Every page loads them. */
 export const modelTables = {
   sources: defineTable("sources.csv", guide.citedSourceSchema, "none"),
   tiers: defineTable("guide/tiers.csv", guide.scaleTierSchema),
@@ -81,7 +81,7 @@ export const modelTables = {
   }
 };
 
-/** No code reads specific columns of these tables. They are displayed as is, and tests compare the model with them. */
+/** The tables that the site displays as is and that tests compare the model with. The model does not read them. */
 const displayOnlyTables = {
   inMemoryProvider: defineTable("capi/in-memory-provider.csv", freeformSourcedRowSchema),
   creationWrites: defineTable("demand/creation-writes.csv", freeformSourcedRowSchema),
@@ -117,7 +117,7 @@ const displayOnlyTables = {
   thanosGuidance: defineTable("upstream/thanos-guidance.csv", freeformSourcedRowSchema)
 };
 
-/** These tables are only displayed, document corrections to sources, or serve the model of a single page. */
+/** The tables that sizing does not need: display-only data, source corrections and the workload cluster model. */
 export const referenceTables = {
   ...displayOnlyTables,
   corrections: defineTable("corrections.yaml", guide.sourceCorrectionSchema),
@@ -130,7 +130,7 @@ export const referenceTables = {
   notPredicted: defineTable("not-predicted.csv", guide.unpredictedMeasurementSchema)
 };
 
-/** These tables drive the generated configuration. Only the pages that generate configuration load them. */
+/** The tables from which deployment configuration is generated. Pages load them only if needed. */
 export const configTables = {
   flags: defineTable("flags/flags.csv", configuration.componentFlagSchema, "versioned"),
   changedDefaults: defineTable("flags/changed-defaults.csv", configuration.changedFlagDefaultSchema, "none"),
@@ -160,7 +160,7 @@ export const configTables = {
   configRules: defineTable("flags/rules.csv", guide.ruleRowSchema)
 };
 
-/** These tables hold runbooks, alerts and order texts. Only the pages that display them load them. */
+/** The tables of runbooks, alerts, purchase order text and inventory import rules. Pages load them only if needed. */
 export const operationsTables = {
   stepLists: defineTable("operations/lists.csv", operations.checklistSchema),
   phases: defineTable("operations/phases.csv", operations.checklistPhaseSchema),
@@ -187,8 +187,8 @@ export type LoadedTables<T extends Record<string, {row: z.ZodType}>> = {
 };
 
 /**
- * The catalog holds all data that the model needs. `version` is a hash of its source files. Pages add the scenario's
- * price book once it has loaded, and a plan has no cost without one.
+ * All data tables that the model needs. `version` is a hash of their files. `prices` is the scenario's price book,
+ * which is loaded separately. Without `prices`, plans have no costs.
  */
 export type Catalog = LoadedTables<typeof modelTables> & {
   readonly version: string;
@@ -206,11 +206,11 @@ export interface BundledManifest {
 }
 
 export type ConfigTables = LoadedTables<typeof configTables> & {
-  /** The files in data/scripts, keyed by relative path. `manifests` holds data/manifests in the same way. */
+  /** The text of each file in data/scripts, keyed by relative file path. */
   readonly scripts: Readonly<Record<string, string>>;
   readonly manifests: Readonly<Record<string, BundledManifest>>;
 };
 export type OperationsTables = LoadedTables<typeof operationsTables>;
 
-/** The tables that the Operations page loads, including the only reference table that it needs. */
+/** The tables that the Operations page loads: the operations tables and the Prism Central sizes. */
 export type OperationsPageTables = OperationsTables & Pick<ReferenceTables, "prismSizes">;

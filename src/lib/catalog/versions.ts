@@ -17,7 +17,9 @@ export const toMinorVersion = (version: string): string => version.split(".").sl
 /** Returns whether a version has no patch number, as in v1.13. */
 export const isMinorVersion = (version: string): boolean => version === toMinorVersion(version);
 
-/** Returns whether `version` is at least `minimum`. A `version` such as v1.7 stands for its latest patch. */
+/**
+ * Returns whether `version` is at least `minimum`. A `version` without a patch, such as v1.7, means its latest patch.
+ */
 export function isVersionAtLeast(version: string, minimum: string): boolean {
   return compareVersions(isMinorVersion(version) ? toMinorVersion(minimum) : minimum, version) <= 0;
 }
@@ -34,9 +36,11 @@ interface HasCapiDefaults {
 }
 
 /**
- * Returns the default of a controller setting in a given version. The result is `null` if there is no client-side
- * limit, and `undefined` if the version has no such setting. The core, control plane and bootstrap controllers use the
- * Cluster API version. A minor version such as v1.7 stands for its latest patch.
+ * Returns the default of a controller setting in a given version, `null` if the default is no client-side rate limit,
+ * or `undefined` if the version lacks the setting.
+ *
+ * For the core, control plane and bootstrap controllers, pass the Cluster API version. A version without a patch, such
+ * as v1.7, means its latest patch.
  */
 export function getControllerDefault(
   catalog: HasCapiDefaults,

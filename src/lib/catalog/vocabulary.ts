@@ -16,8 +16,8 @@ export const getProviderFacts = (provider: Provider): ProviderFacts => providerF
 type ProviderManager = Extract<(typeof providerFacts)[Provider], {manager: string}>["manager"];
 
 /**
- * These providers have their own controller manager and release versions. The in-memory provider ships with Cluster
- * API, and nothing is known about the generic provider "other".
+ * The providers that have their own controller manager and releases. This excludes the in-memory provider, which ships
+ * with Cluster API, and the generic provider "other".
  */
 export const providersWithManager = providers.filter((id) => getProviderFacts(id).manager);
 /** Returns the ID of a provider's controller manager, such as "capa", or `undefined` if it has none. */
@@ -25,7 +25,7 @@ export const getProviderManager = (provider: Provider): ProviderManager | undefi
   getProviderFacts(provider).manager as ProviderManager | undefined;
 export const providerManagers = providers.flatMap((id) => getProviderManager(id) ?? []);
 
-/** Maps each name that users type for a provider, or that starts its resource kinds, to the provider's ID. */
+/** Maps each alias of a provider, such as "pve" or the resource kind prefix "hcloud", to the provider's ID. */
 export const providersByAlias: ReadonlyMap<string, Provider> = new Map(
   providers.flatMap((id) =>
     [id.replace("-", ""), ...(getProviderFacts(id).alsoCalled ?? [])].map((alias) => [alias, id] as const)
@@ -39,12 +39,12 @@ export function findProviderFacts(name: string): ProviderFacts | undefined {
   return provider && getProviderFacts(provider);
 }
 
-/** The kinds of evidence behind a parameter, from most to least reliable. */
+/** The kinds of evidence behind a parameter, from most to least reliable. "guide" is the NKP scaling guide. */
 export const evidenceKinds = ["measured", "published", "guide", "estimate"] as const;
 
 export const guideTierIds = ["small", "medium", "large", "xl", "extreme"] as const;
 
-/** The BOM tiers, each with the roles of the BOM lines that belong to it. */
+/** The BOM tiers, such as Control plane or Thanos. `roles` lists the kinds of BOM line that belong to each one. */
 export const billTierGroups: readonly {
   readonly id: TierId;
   readonly name: string;
@@ -52,7 +52,7 @@ export const billTierGroups: readonly {
 }[] = bomTiers.map((tier) => ({id: tier.id, name: tier.name, roles: listTierRoles(tier)}));
 export const billRoles = billTierGroups.flatMap(({roles}) => roles);
 
-/** Returns the display name of a BOM role, capitalized for use as a label. */
+/** Returns the capitalized display name for the `role` of a BOM line. */
 export const getRoleDisplayName = (role: BillRole): string => getRoleDefinition(role).name;
 
 export const guideBillTableIds = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
@@ -100,7 +100,7 @@ export function getRowFilePath(table: string, row: object): string {
 
 export const platformIds = listKeys(platformNames);
 export type PlatformId = keyof typeof platformNames;
-/** Topics group small platform components so that they can be reported together. */
+/** The categories by which small platform components are grouped in reports. */
 export const componentTopics = [
   "console",
   "gitops",
@@ -111,6 +111,7 @@ export const componentTopics = [
   "kubernetes",
   "extra"
 ] as const;
+/** The groups in the breakdown of a management cluster's resources by component. */
 export const platformGroups = ["control-plane", "cluster-api", "monitoring", "platform", "node"] as const;
 
 /** The resource types that can manage workers: MachineDeployments, MachinePools or a cloud's managed node pools. */
@@ -131,7 +132,9 @@ export const objectCountUnitLabels = {
   poolMachine: "pool machine"
 } as const;
 export const objectCountUnits = listKeys(objectCountUnitLabels);
-/** Exceeding a hard limit causes failures. "advice" is a published soft limit, and "policy" is the user's own cap. */
+/**
+ * The kinds of capacity limit: "hard" causes failures, "advice" is a published soft limit, and "policy" is user-set.
+ */
 export const limitClasses = ["hard", "advice", "policy"] as const;
 export const controllerManagerNames = {
   core: "Core controller",
@@ -148,7 +151,7 @@ const limitSubjectNames: ReadonlyMap<string, string> = new Map([
   ["infrastructure", "infrastructure provider"]
 ]);
 
-/** Returns the display name of a limit's `of`, which is either a controller ID or the name of a resource type. */
+/** Returns the display name of the controller or resource type that a capacity limit applies to. */
 export function formatLimitSubject(subject: string): string {
   return limitSubjectNames.get(subject) ?? subject;
 }
@@ -173,11 +176,14 @@ export const limitClassLabels: Readonly<Record<LimitClass, string>> = {
 export type ControllerManagerId = (typeof controllerManagerIds)[number];
 
 /**
- * The controllers whose defaults the Cluster API tables list: the core managers, the provider managers and Metal3's
+ * The controllers whose default settings Headroom knows: the Cluster API and provider controller managers, and Metal3's
  * Bare Metal Operator (BMO). The in-memory provider is CAPIM up to Cluster API v1.9, and part of CAPD from v1.10.
  */
 export const capiComponents = ["core", "kcp", "cabpk", ...providerManagers, "bmo", "capim", "capd"] as const;
-/** The products that have their own release versions. Other controllers follow Cluster API, and BMO follows CAPM3. */
+/**
+ * The products that have their own version numbers: Cluster API and each provider. The remaining controllers use
+ * Cluster API's version, except Bare Metal Operator, which uses the Metal3 provider's.
+ */
 export const capiProducts = ["capi", ...providerManagers] as const;
 export const capiSettings = [
   "qps",
@@ -199,7 +205,7 @@ export type CapiSetting = (typeof capiSettings)[number];
 interface DemandFigureInfo {
   readonly label: string;
   readonly unit: string;
-  /** How the values of all management clusters combine into a fleet-wide value, or `null` if they do not. */
+  /** How to combine the management clusters' values into one for the fleet, or `null` if they cannot be combined. */
   readonly fleet: "sum" | "largest" | null;
   readonly group: "etcd" | "API server" | "Controllers" | "Metrics" | "Infrastructure";
 }
@@ -209,7 +215,10 @@ const defineSummedFigure = (group: DemandFigureInfo["group"], label: string, uni
 const definePerClusterFigure = (group: DemandFigureInfo["group"], label: string, unit: string) =>
   ({group, label, unit, fleet: null}) as const;
 
-/** Describes each resource demand that the model estimates. MB, GB and TB are decimal, and MiB and GiB are binary. */
+/**
+ * The label, unit and group of each load metric that the model estimates, such as etcd database size or API server
+ * memory. MB, GB and TB are decimal units, and MiB and GiB are binary.
+ */
 export const demandFigures = {
   objects: defineSummedFigure("etcd", "Objects", "objects"),
   customResources: defineSummedFigure("etcd", "Custom resources", "objects"),
@@ -250,7 +259,7 @@ export const demandFigures = {
 export type DemandFigure = keyof typeof demandFigures;
 export const demandFigureKeys = listKeys(demandFigures);
 
-/** The key of a demand figure that has a fleet-wide value. */
+/** The key of a load metric that can be combined across management clusters into one value for the fleet. */
 export type FleetWideFigureKey = {
   [K in DemandFigure]: (typeof demandFigures)[K]["fleet"] extends null ? never : K;
 }[DemandFigure];
@@ -258,7 +267,7 @@ export const fleetFigureKeys = demandFigureKeys.filter(
   (key): key is FleetWideFigureKey => demandFigures[key].fleet !== null
 );
 
-/** The demand figures that can be measured on a running management cluster without Prometheus. */
+/** The load metrics that can be measured on a running management cluster without Prometheus. */
 export const measurableFigures = [
   "etcdDbMB",
   "apiServerMemoryGB",
@@ -267,7 +276,7 @@ export const measurableFigures = [
   "controllerCores"
 ] as const satisfies readonly DemandFigure[];
 
-/** The counts of what a management cluster manages. They are inputs, but can be measured like demand figures. */
+/** The keys of the object counts of a management cluster. They are scenario inputs, but can also be measured. */
 export const managedObjectCountKeys = ["clusters", "machines", "machineDeployments", "controlPlaneMachines"] as const;
 
 export const commitmentTerms = ["on-demand", "1yr", "3yr"] as const;

@@ -6,9 +6,11 @@ import {memoize} from "./memoize.js";
 const TIE_TOLERANCE = 1e-14;
 
 /**
- * Splits an integer total in proportion to weights by the Sainte-Laguë method. Each weight first gets one unit. Each
- * further unit goes to the highest weight / (2 × units + 1), and ties go to the earlier weight. Raising the total never
- * lowers a share. If there are fewer units than weights, the largest weights get one unit each.
+ * Splits an integer total into integer parts in proportion to weights, by the Sainte-Laguë method. Raising the total
+ * never shrinks a part.
+ *
+ * Each part starts with one unit. Each further unit goes to the part with the highest weight / (2 × units + 1), and
+ * ties go to the earlier part. If there are fewer units than parts, the parts with the largest weights get one each.
  *
  * @param total A nonnegative integer.
  * @param weights Positive numbers.
@@ -31,7 +33,7 @@ function allocateToLargestWeights(total: number, weights: readonly number[]): nu
   return weights.map((_, index) => (recipients.has(index) ? 1 : 0));
 }
 
-/** Returns a lower bound on each share, so that a total of a million does not take a million iterations. */
+/** Returns the units that each part is certain to get, so that only the last few must be assigned one at a time. */
 function allocateGuaranteedShares(total: number, weights: readonly number[]): number[] {
   const totalWeight = weights.reduce((a, b) => a + b, 0);
   const quotient = Math.max(0, total - 2 * weights.length) / totalWeight;
@@ -48,7 +50,10 @@ function findNextRecipient(weights: readonly number[], shares: readonly number[]
   return best;
 }
 
-/** Returns a formula for the share at a zero-based index. Its operands are the total, followed by all weights. */
+/**
+ * Returns a formula that splits a total in proportion to weights and yields the part at the zero-based `index`. The
+ * formula's operands are the total, followed by all weights.
+ */
 export function createWeightedShareFormula(index: number, noun = "region"): Formula {
   return {
     prose: "apportioned",
@@ -65,7 +70,10 @@ export const apportionByWeightCached = memoize(
   (total, ...weights) => [weights.length, ...weights, total]
 );
 
-/** Returns a formula for the share at a zero-based index when a total is split evenly, with larger shares first. */
+/**
+ * Returns a formula that splits a total evenly and yields the part at the zero-based `index`. The first parts get the
+ * remainder, so 10 splits into 4, 3 and 3.
+ */
 export function createEvenShareFormula(index: number): Formula {
   return {
     names: ["total", "management clusters"],

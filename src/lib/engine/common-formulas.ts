@@ -56,7 +56,7 @@ export const ceilRatioFormula: Formula = {
   apply: (load, capacity) => Math.ceil(load / capacity)
 };
 
-/** Cloud providers bill a month as one twelfth of a 365-day year. */
+/** The hours in a month as cloud providers bill it: one twelfth of a 365-day year. */
 export const HOURS_PER_MONTH = 730;
 export const MONTHS_PER_YEAR = 12;
 
@@ -80,7 +80,7 @@ export function sumValues(label: string, unit: string, values: readonly Operand[
 
 type Identifiable = {readonly id: string} | {readonly name: string};
 
-/** Sums one value per item, or returns 0 for no items. Explanations identify each term by its item's ID or name. */
+/** Sums one value per item, or returns 0 for no items. The explanation labels each value with its item's ID or name. */
 export function sumValuesBy<Item extends Identifiable, T extends Operand>(
   label: string,
   unit: string,
@@ -96,11 +96,14 @@ export const applyPercentFormula = formula("{share}% × {total}");
 
 export const roundUpSizeFormula = formula("ceil({size})");
 
-/** Counts the nodes for a replicated load. The replicas are spread over all nodes, so the count grows one at a time. */
+/**
+ * Computes the nodes needed to run several replicas of a load, with at least one node per replica. Replicas share the
+ * nodes, so the result need not be a multiple of the replica count.
+ */
 export const replicatedNodeCountFormula = formula("max({replicas}, ceil({replicas} × {load} / {node capacity}))");
 
 /**
- * Counts the nodes for a replicated load without rounding up. Sizing by this count keeps nodes from shrinking as it
- * grows.
+ * Computes the same node count as `replicatedNodeCountFormula`, but without rounding up. Dividing the load by a rounded
+ * count would make every node smaller each time a node is added.
  */
 export const fractionalNodeCountFormula = formula("max({replicas}, {replicas} × {load} / {node capacity})");

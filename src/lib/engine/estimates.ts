@@ -1,6 +1,6 @@
 // Defines the two forms of an uncertain quantity: a low/likely/high estimate and a low/plan/high range.
 
-/** An estimate is a quantity that depends on uncertain parameters, with low ≤ likely ≤ high. */
+/** The low, likely and high estimates of an uncertain quantity, with low ≤ likely ≤ high. */
 export interface Estimate<V = number> {
   readonly low: V;
   readonly likely: V;
@@ -21,8 +21,8 @@ export function fixedEstimate<V>(value: V): Estimate<V> {
 }
 
 /**
- * A range is a BOM quantity with its low and high bounds. The planned value can exceed the likely value if the sizing
- * method or a minimum size requires more.
+ * A BOM quantity, as the value that the plan uses (`plan`) with a low and a high estimate. `plan` can exceed the likely
+ * estimate if the sizing method or a minimum size requires more.
  */
 export interface Range<V = number> {
   readonly low: V;
@@ -33,7 +33,7 @@ export interface Range<V = number> {
 export const rangeBounds = ["low", "plan", "high"] as const;
 export type RangeBound = (typeof rangeBounds)[number];
 
-/** Builds a range by calling a function for the low, plan and high bounds. */
+/** Builds a range by calling a function once each for "low", "plan" and "high". */
 export function buildRange<V>(value: (bound: RangeBound) => V): Range<V> {
   return {low: value("low"), plan: value("plan"), high: value("high")};
 }

@@ -23,7 +23,7 @@ interface Instruction {
 
 export const GB_PER_GIB = 1.073741824;
 const MB_PER_GIB = 1_073.741824;
-/** Rounding and comparisons ignore floating-point errors up to this size, so 3.0000000004 counts as 3. */
+/** The largest floating-point error that rounding and comparisons ignore, so that 3.0000000004 counts as 3. */
 const TOLERANCE = 1e-9;
 
 const add: Operator = (a, b) => a + b;
@@ -32,8 +32,8 @@ const divide: Operator = (a, b) => a / b;
 const ceil = (a: number) => Math.ceil(a - TOLERANCE) + 0; // Adding 0 turns −0 into 0.
 
 /**
- * This table gives each operator's precedence, where a higher number binds more tightly. All unary operators are
- * postfix. Unit conversions have the precedence of multiplication, so they convert the whole product before them.
+ * The operators and their precedence, where a higher number binds more tightly. All unary operators are postfix. Unit
+ * conversions have the precedence of multiplication, so they convert the whole product before them.
  */
 const operators: Readonly<Record<string, readonly [precedence: number, operator: Operator]>> = {
   "?": [1, (a, b, c) => (a ? b : c)],
@@ -65,13 +65,15 @@ const functions: Readonly<Record<string, Operator>> = {
   log2: Math.log2
 };
 
-/** A formula can end with a comma and one of these clauses, which is applied to its result. */
+/**
+ * The phrases that can end a formula after a comma, such as "to the cent". Each one applies to the formula's result.
+ */
 const trailingClauses: Readonly<Record<string, Operator>> = {
   "to the cent": roundToCents,
   "or 0 if the total is 0": (a) => (Number.isFinite(a) ? a : 0)
 };
 
-/** Applies an operator. The three most common operators are inlined, which halves their cost. */
+/** Applies an operator to its arguments. The three most common operators are inlined, which halves their run time. */
 function operate(operator: Operator, a: number, b: number, c: number): number {
   if (operator === multiply) return a * b;
   if (operator === add) return a + b;
@@ -170,7 +172,7 @@ function runInstructionOnSamples(
   }
 }
 
-/** Intermediate results reuse these buffers, one per register, to avoid an allocation per instruction. */
+/** Reusable buffers for intermediate results, one per register, which avoid an allocation per instruction. */
 const scratchColumns: Float64Array[] = [];
 
 function getScratchColumn(register: number, length: number): Float64Array {

@@ -4,18 +4,18 @@ import {type CompiledFormula, compileFormula, evaluateFormula} from "./formula-c
 import {memoize} from "./memoize.js";
 
 /**
- * A formula pairs a calculation with the text that explains it. A test evaluates the text and checks that it matches
- * the calculation, unless `prose` is set.
+ * A calculation together with the text that explanations show for it. Unless `prose` is set, a test evaluates the text
+ * and checks that it matches the calculation.
  */
 export interface Formula {
-  /** The kind of procedure, if the text describes it in words and cannot be evaluated as arithmetic. */
+  /** The kind of calculation, such as "looked-up". It is set only if the text is in words instead of arithmetic. */
   readonly prose?: ProcedureKind;
   /** Returns the formula text with the given operand names or values filled in. */
   readonly format: (...terms: string[]) => string;
   /** The operand names. A formula with any number of operands, such as a sum, has none. */
   readonly names: readonly string[];
   readonly apply: (...terms: number[]) => number;
-  /** Compiles the text for a number of operands. It is absent if `apply` is written by hand. */
+  /** Compiles the formula text for the given operand count. It is absent if `apply` is written by hand. */
   readonly calculation?: (operandCount: number) => CompiledFormula;
 }
 

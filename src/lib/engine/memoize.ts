@@ -17,7 +17,7 @@ function createNode<T>(): CacheNode<T> {
  * identity and held weakly, so their results are garbage-collected with them.
  *
  * @param getKeys Returns the cache keys for a call. By default, the keys are the arguments.
- * @param maxPrimitiveKeys When one key position exceeds this many primitive values, all of those entries are evicted.
+ * @param maxPrimitiveKeys The most primitive values to cache for one argument. Exceeding it evicts all of them.
  */
 export function memoize<Args extends unknown[], T>(
   compute: (...args: Args) => T,

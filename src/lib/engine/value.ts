@@ -20,18 +20,18 @@ export interface SampleColumn {
 }
 
 /**
- * An explanation tells where a number comes from: a scenario input (`field`), a cell of a data table (`cell`), or a
- * formula applied to other explanations (`terms`).
+ * Describes where a number comes from: a scenario input (`field`), a cell of a data table (`cell`), or a formula whose
+ * operands (`terms`) have explanations of their own.
  */
 export interface Explanation {
   readonly label: string;
-  /** The location, such as a BOM line, distinguishes values that have the same label. */
+  /** What the value belongs to, such as a BOM line. It distinguishes values that have the same label. */
   readonly place?: string | undefined;
   readonly value: number;
   readonly unit: string;
-  /** The formula, written with the names of its terms. */
+  /** The formula, written with the names of its operands. */
   readonly formula?: string;
-  /** The formula, written with the numeric values of its terms. */
+  /** The formula, written with the numeric values of its operands. */
   readonly substituted?: string;
   readonly terms?: readonly Explanation[];
   readonly field?: string;
@@ -50,15 +50,15 @@ export interface Explanation {
 }
 
 /**
- * A quantity in the model. Depending on the active evaluator, it is a plain number, an explanation tree or a column of
- * Monte Carlo samples. Model code is written once for all three.
+ * A quantity in the model, also called a model value. Depending on the active `Evaluator`, it is a plain number, an
+ * explanation tree or an array of Monte Carlo samples. The same model code works with all three.
  */
 export type Value = number | Explanation | SampleColumn;
 
 /** The type `T` with every nested `Value` replaced by a plain number. */
 export type Evaluated<T> = WithValueType<T, number>;
 
-/** The type `T` with every nested `Value` narrowed to `Kind`, the representation that one evaluator produces. */
+/** The type `T` with every nested `Value` narrowed to `Kind`, such as `number` or `Explanation`. */
 export type WithValueType<T, Kind extends Value> = [Value] extends [T]
   ? Kind | Exclude<T, Value>
   : T extends Leaf
@@ -77,7 +77,7 @@ type Leaf =
 /** An input to a formula: either a single value or an uncertain value with low and high bounds. */
 export type Operand = Value | Estimate<Value> | Range<Value>;
 
-/** The type of a formula's result. It is a range or an estimate if any operand is one, and otherwise a single value. */
+/** The result type of a formula: a `Range` or `Estimate` if any operand is one, and otherwise a single `Value`. */
 export type FormulaResult<Terms extends readonly Operand[]> = [Terms[number]] extends [Value]
   ? Value
   : [Operand] extends [Terms[number]]
@@ -93,8 +93,8 @@ export type FormulaTag = <Terms extends readonly Operand[]>(
 ) => FormulaResult<Terms>;
 
 /**
- * Evaluates a formula with the active evaluator and gives the result a label and a unit. Pass a shared formula with its
- * operands, or write the formula as a tagged template in which a name in braces can precede each operand.
+ * Calculates a labeled quantity from a formula, using the active evaluator. Either pass a `Formula` and its operands,
+ * or write the formula as a tagged template. In a template, `{name}` before an operand names it in explanations.
  *
  * @example
  * figure("Hours", "h")`{machines}${machines} × {seconds each}${seconds} / 3600`
@@ -112,7 +112,7 @@ export function figure(label: string, unit: string, formula?: Formula, ...terms:
     applyFormula(formulaFromTemplate(template), operands, label, unit);
 }
 
-/** Applies a formula once, or at the low, middle and high levels if any operand has bounds. */
+/** Applies a formula once, or three times (low, likely or planned, and high) if any operand is uncertain. */
 function applyFormula(formula: Formula, terms: readonly Operand[], label: string, unit: string): Operand {
   let isUncertain = false;
   let middleKey: "plan" | "likely" | undefined;
@@ -131,7 +131,7 @@ function applyFormula(formula: Formula, terms: readonly Operand[], label: string
   return middleKey === "plan" ? {low, plan: value, high} : {low, likely: value, high};
 }
 
-/** Returns each operand's value at one level. It overwrites a copy, because `push()` would over-allocate the array. */
+/** Returns each operand's low, likely or high value. It overwrites a copy, because `push()` would over-allocate. */
 function selectValuesAtLevel(terms: readonly Operand[], level: EstimateLevel): Value[] {
   const values = terms.slice();
   for (let index = 0; index < terms.length; index++) values[index] = selectValueAtLevel(terms[index] as Operand, level);
@@ -148,7 +148,7 @@ function selectValueAtLevel(term: Operand, level: EstimateLevel): Value {
 export const toEstimate = (term: Operand): Estimate<Value> =>
   hasBounds(term) && "likely" in term ? term : buildEstimate((level) => selectValueAtLevel(term, level));
 
-/** Converts an operand to a low/plan/high range. A single value is used for all three bounds. */
+/** Converts an operand to a low/plan/high range. A single value is used for all three. */
 export const toValueRange = (term: Operand): Range<Value> =>
   buildRange((bound) => selectValueAtLevel(term, estimateLevelByBound[bound]));
 
@@ -177,7 +177,7 @@ export function fromTable<R extends SourcedRow>(file: string, row: R, column: Nu
   return activeEvaluator.fromTable(file, row, column);
 }
 
-/** Tags a value with a location, such as a BOM line, so that explanations can tell same-label values apart. */
+/** Tags a value with what it belongs to, such as a BOM line, so that explanations can tell equal labels apart. */
 export function withLocation<T extends Operand>(location: string, term: T): FormulaResult<[T]>;
 export function withLocation(location: string, term: Operand): Operand {
   if (isNumberEvaluatorActive()) return term;
@@ -190,7 +190,7 @@ type Initializers<T> = {readonly [Key in keyof T]: () => T[Key]};
 
 /**
  * Adds properties that are computed on first access and then cached. They are enumerable, so serializing or copying the
- * object treats them as plain data. The object is modified in place and must not be shared yet.
+ * object treats them as plain data. `target` is modified in place, so no other code may hold a reference to it yet.
  */
 export function defineLazyProperties<Target extends object, Added extends object>(
   target: Target,
@@ -222,16 +222,17 @@ const getLazyDescriptor = memoize(
 );
 
 /**
- * Makes a control-flow decision from model values, such as which table row applies. `decide` must be pure, and its
- * results are compared by identity. In a simulation, samples with the same result are evaluated together.
+ * Calls `decide` with model values as plain numbers and returns its result. Use it for control flow, such as choosing a
+ * table row. `decide` must be pure. A Monte Carlo simulation groups the samples whose results are identical (`===`) and
+ * evaluates each group separately.
  */
 export function branchOn<T>(decide: (...numbers: number[]) => T, ...terms: Value[]): T {
   return activeEvaluator.branch(decide, terms);
 }
 
 /**
- * Makes a control-flow decision from all model values nested in an object. `decide` receives a copy with plain numbers,
- * and must not retain it because the copy is reused for every sample.
+ * Works like `branchOn()` for an object with nested model values. `decide` receives a copy of the object with plain
+ * numbers. It must not keep the copy, which is overwritten for each Monte Carlo sample.
  */
 export function branchOnFields<Structure extends object, T>(
   structure: Structure,
@@ -242,7 +243,7 @@ export function branchOnFields<Structure extends object, T>(
   return activeEvaluator.branch((...numbers) => decide(substitute(numbers)), terms);
 }
 
-/** Returns an object with every nested model value as a plain number. In a simulation, it uses one of the samples. */
+/** Replaces every model value nested in an object with a plain number. A Monte Carlo simulation uses one sample. */
 export function toRepresentativeNumbers<Structure extends object>(structure: Structure): Evaluated<Structure> {
   if (isNumberEvaluatorActive()) return structure as Evaluated<Structure>;
   const {terms, substitute} = extractValues(structure);
@@ -250,9 +251,9 @@ export function toRepresentativeNumbers<Structure extends object>(structure: Str
 }
 
 interface ExtractedValues<Structure> {
-  /** The explanations and sample columns that are nested in the object. */
+  /** The explanations and Monte Carlo sample arrays that are nested in the object. */
   readonly terms: Value[];
-  /** Replaces each term with a number. Every call overwrites and returns the same copy of the object. */
+  /** Returns the object with `numbers` in place of `terms`. Every call overwrites and returns the same copy. */
   readonly substitute: (numbers: readonly number[]) => Evaluated<Structure>;
 }
 
@@ -282,46 +283,49 @@ function isValue(value: object): value is Explanation | SampleColumn {
   return ("value" in value && "unit" in value) || ("values" in value && value.values instanceof Float64Array);
 }
 
-/** Returns a value as a plain number. In a simulation this branches: each distinct number is evaluated separately. */
+/**
+ * Returns a model value as a plain number. A Monte Carlo simulation then evaluates the calling code separately for each
+ * distinct number among the samples.
+ */
 export function toConcreteNumber(value: Value): number {
   const key = getValueCacheKey(value);
   return typeof key === "number" ? key : branchOn((number) => number, key);
 }
 
 /**
- * Returns whether a condition is certain to hold in every sample, without branching. Use it only to choose a shortcut
- * that gives the same result as the general case.
+ * Returns whether a condition is certain to hold in every Monte Carlo sample. Unlike `branchOn()`, it does not split
+ * the samples into groups, so use it only to choose a fast path that gives the same result as the general code.
  */
 export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...terms: Value[]): boolean {
   return activeEvaluator.holdsForAll(test, terms);
 }
 
 /**
- * Returns a value as a plain number without branching. In a simulation it returns one of the samples, so use it only
- * for messages and for results that need not vary between samples.
+ * Returns a model value as a plain number. A Monte Carlo simulation returns the value of just one sample, so use it
+ * only for messages and for results that need not vary between samples.
  */
 export function representativeNumber(value: Value): number {
   const key = getValueCacheKey(value);
   return typeof key === "number" ? key : activeEvaluator.pickRepresentative(key);
 }
 
-/** Returns the memoization key of a value: its number, or the sample column itself, which is compared by identity. */
+/** Returns the memoization key of a model value: its number, or its `SampleColumn`, which is compared by identity. */
 export function getValueCacheKey(value: Value): number | SampleColumn {
   return typeof value === "object" && "value" in value ? value.value : value;
 }
 
-/** An evaluator implements the model's primitive operations for one representation of values. */
+/** Implements the model's basic operations for one kind of `Value`: numbers, explanations or Monte Carlo samples. */
 export interface Evaluator<V = Value> {
   readonly fromScenario: (field: string, label: string, unit: string, value: number) => V;
   readonly fromTable: <R extends SourcedRow>(file: string, row: R, column: NumericColumnKey<R>) => V;
   readonly apply: (formula: Formula, terms: readonly V[], label: string, unit: string) => V;
   /** Tags a value with a location that explanations display. */
   readonly withLocation: (location: string, value: V) => V;
-  /** Calls `decide` with the terms as plain numbers and returns its decision. */
+  /** Calls `decide` with the given values as plain numbers and returns its result. */
   readonly branch: <T>(decide: (...numbers: number[]) => T, terms: readonly V[]) => T;
   /** Returns whether the condition is certain to hold in every sample. */
   readonly holdsForAll: (test: (...numbers: number[]) => boolean, terms: readonly V[]) => boolean;
-  /** Returns one representative sample of a column. */
+  /** Returns the value of one representative Monte Carlo sample. */
   readonly pickRepresentative: (column: SampleColumn) => number;
 }
 
@@ -355,7 +359,9 @@ export function withEvaluator<V extends Value, T>(evaluator: Evaluator<V>, run: 
   }
 }
 
-/** Returns the active evaluator. Include it in the key of any cache of model values, which are evaluator-specific. */
+/**
+ * Returns the active evaluator. Include it in cache keys, because each evaluator produces a different kind of value.
+ */
 export const getActiveEvaluator = (): Evaluator => activeEvaluator;
 
 /** Runs model code with the number evaluator, so that every value in the result is a plain number. */
@@ -363,7 +369,7 @@ export function evaluateAsNumbers<T>(run: () => T): Evaluated<T> {
   return withEvaluator(numberEvaluator, run);
 }
 
-/** Returns a function that computes a result on its first call and caches it, using the evaluator active right now. */
+/** Returns a function that calls `compute` once, on first use, with the evaluator that was active at creation. */
 export function lazy<T>(compute: () => T): () => T {
   const evaluator = activeEvaluator;
   let cached: {readonly value: T} | undefined;

@@ -16,26 +16,28 @@ export interface BillLineSpec {
   readonly vcpu: Range<Value>;
   readonly memoryGiB: Range<Value>;
   readonly storageGB: Range<Value>;
-  /** Each total is the size multiplied by the node count or instance count, whichever is larger. */
+  /**
+   * The vCPU, memory and disk of the whole BOM line: each size times the node or instance count, whichever is larger.
+   */
   readonly total: {readonly vcpu: Range<Value>; readonly memoryGiB: Range<Value>; readonly storageGB: Range<Value>};
   /**
-   * The vCPUs per node that must not be overcommitted, if other pods run next to etcd. If it is absent, this applies to
-   * all vCPUs of a control plane node.
+   * The vCPUs per node that must not be overcommitted, on a node that runs other pods next to etcd. If it is absent, no
+   * vCPU of a control plane node may be overcommitted.
    */
   readonly unsharedVcpu?: Value;
   readonly storageClass: string;
-  /** The sizing method that determined the line: the guide, or calculated demand if that requires more. */
+  /** The sizing method that determined this line: the NKP scaling guide ("guide") or calculated load ("demand"). */
   readonly basis: "guide" | "demand";
   readonly source: string;
 }
 
-/** A BOM line with its location and disk performance requirements, expressed in model values. */
+/** A BOM line with its region, management cluster and disk requirements. Its quantities are `Value`s, not numbers. */
 export interface BillLineValues extends BillLineSpec {
   readonly id: string;
   readonly region: string;
   readonly managementCluster: string | null;
   readonly instances?: Value;
-  /** The instance count with its bounds, for components that scale out instead of up. */
+  /** The low, planned and high instance counts, for components that scale out instead of up. */
   readonly instanceRange?: Range<Value>;
   readonly objectTB?: Range<Value>;
   /** The peak IOPS that each disk must sustain, or `null` if the line has no write load. */
@@ -52,7 +54,7 @@ export const GUIDE_BILL_FILE = "guide/bill.csv";
 
 type LineSizes = Pick<BillLineValues, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
 
-/** Builds the hardware specification for a row of the guide's BOM, with totals for `count` nodes or instances. */
+/** Builds a BOM line's hardware from a row of the NKP scaling guide, with totals for `count` nodes or instances. */
 export function createLineSpecFromGuideRow(row: GuideBillRow, sizes: LineSizes, count: Range<Value>): BillLineSpec {
   const {component, hostsEtcd, storageClass, source} = row;
   const role = row.role as BillRole;
@@ -98,7 +100,10 @@ export function filterBillLines(bill: readonly BillLine[], selector: string): Bi
   );
 }
 
-/** Builds a selector for `filterBillLines()`. It also escapes dots, because explanation paths are split at dots. */
+/**
+ * Builds a BOM line selector such as `role=etcd&region=us-east`. Dots are escaped, because selectors are embedded in
+ * dotted paths to plan values.
+ */
 export function buildLineSelector(conditions: Readonly<Record<string, string | readonly string[]>>): string {
   const encode = (value: string) => encodeURIComponent(value).replaceAll(".", "%2E");
   return Object.entries(conditions)
@@ -132,6 +137,6 @@ export interface Notice {
   /** The scenario field that the user can change to resolve the notice. */
   readonly field?: FieldKey;
   readonly source?: string;
-  /** The reason why the plan cannot be built as requested, and what it requires instead. It is absent otherwise. */
+  /** The reason why the plan cannot be built as requested, and what it requires. It is absent if it can be built. */
   readonly obstacle?: string;
 }

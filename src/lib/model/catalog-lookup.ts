@@ -6,7 +6,7 @@ import {buildEstimate, type Estimate} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {fromTable, type SourcedRow, type Value} from "../engine/value.js";
 
-/** Returns the low, likely and high cells of the table row with the given ID as an estimate. */
+/** Returns the low, likely and high estimates in the table row with the given ID. */
 export function lookUpEstimate<R extends SourcedRow & Estimate>(
   file: string,
   rows: readonly R[],
@@ -38,7 +38,7 @@ export function getRuleRow(catalog: Catalog, id: string): RuleRow {
   return getRowById(catalog.rules, id, "rules.csv");
 }
 
-/** Returns a parameter from data/rules.csv as a model value. */
+/** Returns a parameter from data/rules.csv as a `Value`, so that explanations can cite its row. */
 export function getRuleValue(catalog: Catalog, id: string): Value {
   return fromTable("rules.csv", getRuleRow(catalog, id), "value");
 }

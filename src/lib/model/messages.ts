@@ -11,7 +11,10 @@ export function formatMessage(catalog: Pick<Catalog, "sentences">, id: string, p
   return renderMessage(getRowById(catalog.sentences, id, "text/messages").text, params);
 }
 
-/** Builds a notice from its template in data/text/notices.csv. `overrides` replaces its level, field or source. */
+/**
+ * Builds a plan's warning or informational message from its template in data/text/notices.csv. `overrides` replaces the
+ * template's level, field or source.
+ */
 export function createNotice(
   {noticeTexts}: Pick<Catalog, "noticeTexts">,
   id: string,

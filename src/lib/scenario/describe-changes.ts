@@ -10,7 +10,10 @@ import {getAmountLabel} from "./forms/amount-labels.js";
 import {formatFieldForDisplay, serializeFieldValue} from "./link.js";
 import {completeScenario, pickNonDefaultFields} from "./scenario.js";
 
-/** Returns the settings that differ between two scenarios, omitting values that merely follow another setting. */
+/**
+ * Returns the settings that differ between two scenarios. Apart from the cluster and machine counts, a setting is
+ * omitted if it differs only because its default depends on another setting.
+ */
 export function findChangedSettings(baseline: ScenarioInput, input: ScenarioInput, catalog: Catalog): FieldKey[] {
   const before = completeScenario(baseline, catalog);
   const after = completeScenario(input, catalog);
@@ -40,7 +43,7 @@ function isSize(key: FieldKey): key is "clusters" | "machines" {
   return key === "clusters" || key === "machines";
 }
 
-/** Returns the value of a setting in words, without the syntax of links and flags. */
+/** Returns a setting's value as readable text, such as "on" or "us 70%, eu 30%". */
 export function describeSettingValue(key: FieldKey, scenario: Scenario): string {
   const value = scenario[key];
   if (typeof value === "boolean") return value ? "on" : "off";
@@ -68,7 +71,7 @@ function describeStructured(key: FieldKey, scenario: Scenario): string {
   return amounts.map(([name, amount]) => `${getAmountLabel(key, name)} ${formatExact(amount)}`).join(", ");
 }
 
-/** Lists names, with their shares unless all shares are equal. */
+/** Lists names with their percentages of the fleet, or only the names if all percentages are equal. */
 function describeShares(items: readonly {readonly name: string; readonly share?: number}[]): string {
   const isEven = new Set(items.map(({share}) => share)).size === 1;
   return items.map(({name, share = 0}) => (isEven ? name : `${name} ${formatPercent(share)}`)).join(", ");

@@ -80,14 +80,14 @@ export function createProfileDraft(drafts: readonly ProfileDraft[]): ProfileDraf
   };
 }
 
-/** The unvalidated text of a region or environment and its percentage share in a form. */
+/** The unvalidated text of a form row for a region or environment, with its percentage of the fleet. */
 export interface ShareDraft {
   readonly name: string;
   readonly percent: string;
   readonly priceRegion?: string;
 }
 
-/** Shares have two decimals, so three equal shares miss 100% by 0.01. This tolerance accepts such totals. */
+/** How far percentages may total from 100%. They have two decimals, so three equal ones total only 99.99%. */
 const TOLERANCE_PERCENT = 0.05;
 const EQUAL_SHARE_TOLERANCE = 2e-4;
 
@@ -95,7 +95,7 @@ export function toRegionDrafts(regions: readonly Region[]): ShareDraft[] {
   return toPercentDrafts(regions.map(({share, ...region}) => ({...region, weight: share})));
 }
 
-/** Converts drafts to regions. Shares are omitted if they are all equal apart from rounding. */
+/** Converts form rows to regions. Each region's `share` is omitted if all percentages are equal apart from rounding. */
 export function parseRegionDrafts(drafts: readonly ShareDraft[]): RegionInput[] {
   const total = sum(drafts, parsePercent);
   const isEven = drafts.every(
@@ -108,7 +108,7 @@ export function parseRegionDrafts(drafts: readonly ShareDraft[]): RegionInput[] 
   }));
 }
 
-/** Returns an error sentence if a share is missing or the shares do not total 100%, and otherwise `undefined`. */
+/** Returns an error sentence if a percentage is missing or the total is not 100%, and otherwise `undefined`. */
 export function findShareDraftProblem(drafts: readonly ShareDraft[]): string | undefined {
   const invalid = drafts.find((draft) => !(parsePercent(draft) > 0));
   if (invalid?.percent.trim() === "") return `Enter a share for ${invalid.name || "each region"}, such as 50%.`;
@@ -118,7 +118,7 @@ export function findShareDraftProblem(drafts: readonly ShareDraft[]): string | u
   return `Shares must add up to 100%. The current total is ${formatNumber(total)}%.`;
 }
 
-/** Rescales shares to 100% after a row is added or removed. A row without a share gets 1/n of the total. */
+/** Rescales percentages to total 100% after a row is added or removed. A row without a percentage gets 100/n. */
 export function rebalanceShares(drafts: readonly ShareDraft[]): ShareDraft[] {
   const withShare = drafts.filter((draft) => parsePercent(draft) > 0);
   const total = sum(withShare, parsePercent) || 1;

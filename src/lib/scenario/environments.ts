@@ -40,7 +40,7 @@ export function parseEnvironments(field: EnvironmentsField, text: string): Envir
   return checkEnvironments(field, environments);
 }
 
-/** Rounds a share to 12 significant digits, so that it survives a round trip through a percentage. */
+/** Rounds a fraction to 12 significant digits, so that converting it to a percentage and back does not change it. */
 const roundShare = (share: number) => Number(share.toPrecision(12));
 
 export function formatEnvironments(environments: readonly Environment[]): string {

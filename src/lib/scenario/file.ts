@@ -24,9 +24,9 @@ const firstPlanId = "headroom.plan/1";
 
 /**
  * Parses a scenario file, or extracts the scenario from a plan file. Omitted fields get the defaults of the version
- * that saved the file. A file without a schema is assumed to be handwritten and gets today's defaults.
+ * that saved the file. A file without a `schema` is assumed to be handwritten and gets the current defaults.
  *
- * @param catalog If it is passed, plan values that equal their derived defaults are omitted, so they stay derived.
+ * @param catalog If given, a plan file's fields that equal their calculated defaults are left unset.
  * @throws Error that names the invalid field and its allowed values
  */
 export function parseScenarioFile(text: string, catalog?: Catalog): LoadedScenario {
@@ -54,8 +54,8 @@ function checkVersion(version: unknown): number {
 }
 
 /**
- * Extracts the scenario from a plan file and resets derived values to automatic. A plan lists every field that existed
- * when it was written, so any missing field gets its legacy default.
+ * Extracts the scenario from a plan file, resetting the values that Headroom calculated to "auto". A plan file lists
+ * every field that existed when it was written, so a missing field gets its legacy default.
  */
 function extractPlanScenario({scenario, auto}: Readonly<Record<string, unknown>>, catalog?: Catalog): ScenarioInput {
   if (!isObject(scenario)) throw new Error("is a plan without a scenario field");
@@ -85,13 +85,15 @@ export function checkScenario(object: Readonly<Record<string, unknown>>): Scenar
 
 export const growthFileSchemaId = "headroom.growth-input/1";
 
-/** Growth files had no version up to this one, so a file without a version keeps its defaults. */
+/** The defaults version to assume for a growth file that states none. Later versions always state theirs. */
 const UNVERSIONED_GROWTH_FILE = 4;
 
 export interface GrowthFile {
   /** The settings in the file. */
   readonly input: ScenarioInput;
-  /** The growth defaults of the file's version that differ from today's. A scenario and flags override them. */
+  /**
+   * The growth defaults of the file's version that differ from the current ones. A scenario and flags override them.
+   */
   readonly defaults: ScenarioInput;
 }
 
@@ -130,7 +132,7 @@ export interface SavedScenarios {
   readonly scenarios: readonly SavedScenario[];
   /** The entries that could not be parsed. They are written back unchanged. */
   readonly unparsedEntries: readonly unknown[];
-  /** The error message if the stored text as a whole is invalid. The list must then not be overwritten. */
+  /** The error message if the stored text as a whole is invalid. Callers must not overwrite the text in that case. */
   readonly problem?: string;
 }
 
@@ -161,9 +163,9 @@ export function serializeSavedScenarios({scenarios, unparsedEntries: unread}: Sa
 }
 
 /**
- * Returns the saved list with one more scenario under a unique name. An identical entry is not added twice.
+ * Returns the saved scenarios with one added, under a unique name. An identical entry is not added twice.
  *
- * @throws Error if the list is full or the link is too long
+ * @throws Error if the list is full or the scenario's query string is too long
  */
 export function addSavedScenario(saved: SavedScenarios, {name, query}: SavedScenario): SavedScenarios {
   const {scenarios} = saved;

@@ -3,7 +3,7 @@
 
 import {type ScenarioInput, toFlagName} from "./fields.js";
 
-/** Maps each released flag name to its standard name. */
+/** Maps each legacy flag name to the name that help and output show. Both names work. */
 const standardFlags: ReadonlyMap<string, string> = new Map([
   ["book", "price-file"],
   ["centralise-metrics", "centralize-metrics"],
@@ -23,13 +23,13 @@ const standardFlags: ReadonlyMap<string, string> = new Map([
   ["upgrade-first", "upgrade-strategy"]
 ]);
 
-/** Maps each released keyword in a flag value to its standard form. */
+/** Maps each legacy keyword in a flag's value to the keyword that help and output show. */
 type KeywordMap = Readonly<Record<string, string>>;
 
 const nodeKeywords: KeywordMap = {own: "dedicated"};
 const priceKeywords: KeywordMap = {amortisation: "amortization", licence: "license", utilisation: "utilization"};
 
-/** Maps each released flag name to the keywords in its value that have a standard form. */
+/** The renamed keywords in each flag's value, keyed by the flag's legacy name. */
 const standardKeywords: ReadonlyMap<string, KeywordMap> = new Map([
   ["etcd-nodes", nodeKeywords],
   ["observability-nodes", nodeKeywords],
@@ -44,22 +44,22 @@ const standardKeywords: ReadonlyMap<string, KeywordMap> = new Map([
   ["uncertain", priceKeywords]
 ]);
 
-/** Returns the standard name of a flag, without hyphens in front, for its released name. */
+/** Converts a legacy flag name to the name that help shows: "own-hosts" becomes "existing-hosts". */
 export function toStandardFlagName(flag: string): string {
   return standardFlags.get(flag) ?? flag;
 }
 
-/** Returns the released name of a flag for either of its names. */
+/** Converts a flag name to the legacy name that the parsers expect: "existing-hosts" becomes "own-hosts". */
 export function toReleasedFlagName(flag: string): string {
   return [...standardFlags].find(([, standard]) => standard === flag)?.[0] ?? flag;
 }
 
-/** Rewrites the value of a flag with standard words, such as `dedicated` for `own`. */
+/** Replaces legacy keywords in a flag's value with the ones that help shows: "own" becomes "dedicated". */
 export function toStandardFlagValue(flag: string, value: string): string {
   return replaceWords(value, Object.entries(standardKeywords.get(flag) ?? {}));
 }
 
-/** Rewrites the value of a flag with the released words that the parsers expect. */
+/** Replaces keywords in a flag's value with the legacy ones that the parsers expect: "dedicated" becomes "own". */
 export function toReleasedFlagValue(flag: string, value: string): string {
   const pairs = Object.entries(standardKeywords.get(flag) ?? {});
   return replaceWords(

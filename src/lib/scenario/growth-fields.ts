@@ -6,7 +6,7 @@ const rate = decimalFieldKind(-99, 1_000, "%");
 const modeNames = {compound: "Compound", linear: "Linear", milestones: "Milestones"};
 const formerModeNames = {compound: "by a rate", linear: "by a number", milestones: "by milestones"};
 
-/** These fields describe fleet growth. The shorthand fields `to` and `growthPercent` take precedence over them. */
+/** The scenario fields that describe fleet growth. The shorthand fields `to` and `growthPercent` override them. */
 export const growthFields = {
   mode: defineField(
     "Growth",
@@ -51,7 +51,7 @@ export const growthFields = {
 
 export type GrowthFieldKey = keyof typeof growthFields;
 
-/** The default growth rate is a placeholder for users to replace. It has no source. */
+/** The default growth rate, in percent. It has no source and is only a placeholder for users to replace. */
 export const DEFAULT_GROWTH_PERCENT = 20;
 
 /** The fields that are specific to each growth mode. All other growth fields apply in every mode. */
@@ -65,7 +65,7 @@ export const fieldsByGrowthMode: Readonly<Record<(typeof growthFields.mode.optio
 export const isGrowthModeSpecific = (key: string): boolean =>
   Object.values(fieldsByGrowthMode).some((keys) => keys.includes(key));
 
-/** Returns the scenario field for a key in a `--growth` file or a `g.` link parameter, or `undefined` if unknown. */
+/** Returns the scenario field for a key in a `--growth` file or a `g.` URL parameter, or `undefined` if unknown. */
 export function findGrowthFieldKey(name: string): GrowthFieldKey | "purchaseMonths" | undefined {
   return name === "step" ? "purchaseMonths" : Object.hasOwn(growthFields, name) ? (name as GrowthFieldKey) : undefined;
 }

@@ -4,11 +4,12 @@ import type {ScenarioInput} from "./fields.js";
 import {buysServers, findScenarioProblem, getDefaultControlPlaneMachines, resolvePriceBookId} from "./scenario.js";
 
 /**
- * Each entry lists the defaults that were retired at the end of one version, starting with version 1. It also covers
- * fields that were added later, if their new default would change an older plan.
+ * The former defaults that old share links and files rely on. The first entry holds the defaults that changed after
+ * version 1, the second those that changed after version 2, and so on. An entry also lists a field that was added
+ * later, if that field's default would change an older plan.
  *
- * To change such a default, append an entry with the old value. New links and files then state the next version.
- * `prices` describes the server that a user's own server price referred to.
+ * To change a default, append an entry with its old value, which increments the defaults version. An entry's `prices`
+ * holds the size of the server that a user's server price override referred to.
  */
 const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {basis: "larger"}, // 1, from 22 November 2026
@@ -31,7 +32,7 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {controlPlaneMachines: 3} // 7, also for hosted control planes
 ];
 
-/** Up to version 5, these were the latest provider releases, and they defaulted to Cluster API v1.14. */
+/** The latest provider releases up to defaults version 5, in which they defaulted to Cluster API v1.14. */
 const latestProvidersInVersion5: Readonly<Record<string, string>> = {aws: "v2.11", gcp: "v1.12"};
 
 function getVersion5CapiDefault({
@@ -45,10 +46,10 @@ function getVersion5CapiDefault({
     : {};
 }
 
-/** The version number of the current defaults, which new links and files state. */
+/** The version number of the current scenario defaults. New share links and files record it. */
 export const CURRENT_DEFAULTS_VERSION = LEGACY_DEFAULTS.length + 1;
 
-/** The dates on which versions 1 and 2 were replaced. Their links and files state no version. */
+/** The dates on which defaults versions 1 and 2 were replaced. Their share links and files record no version. */
 export const legacyVersionEndDates = {1: "December 21, 2026", 2: "December 22, 2026"} as const;
 
 const version2Fields =
@@ -58,7 +59,7 @@ const version2Fields =
   seriesPerCluster upgradeWindowHours prismConcurrency prismCreateSeconds policyCap ipAddresses provisioningWindowHours priceBook
   commitment architecture managedControlPlane prices ownBook ownCosts regionRtt residency`.split(/\s+/);
 
-/** Returns whether version 1 or 2 could have written a scenario: it is nonempty and uses only fields that they had. */
+/** Returns whether a scenario is nonempty and uses only the fields that existed in defaults versions 1 and 2. */
 export function couldBeVersion1Or2(input: ScenarioInput): boolean {
   const keys = Object.keys(input);
   return keys.length > 0 && keys.every((key) => version2Fields.includes(key));
@@ -66,12 +67,12 @@ export function couldBeVersion1Or2(input: ScenarioInput): boolean {
 
 const SERVER_PRICE_ID = "onprem/server-usd";
 
-/** Returns the defaults of a version that differ from today's. */
+/** Returns the scenario defaults of an earlier version that differ from the current defaults. */
 export function getLegacyDefaults(version: number): ScenarioInput {
   return Object.assign({}, ...LEGACY_DEFAULTS.slice(version - 1).reverse());
 }
 
-/** Fills in omitted fields with the defaults of the given version, if they differ from today's and affect the plan. */
+/** Fills in omitted fields with an earlier version's defaults, where those defaults affect the plan. */
 export function applyLegacyDefaults(input: ScenarioInput, version: number): ScenarioInput {
   const retired = getLegacyDefaults(version);
   const {
@@ -99,7 +100,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
 }
 
 /**
- * Selects the on-premises price book for a cloud scenario that overrides an on-premises price and sets no price book.
+ * Switches a cloud scenario to the on-premises price book if it overrides an on-premises price and names no price book.
  * Any other scenario is returned as the same object.
  */
 export function withImpliedOnPremPriceBook(input: ScenarioInput): ScenarioInput {

@@ -39,32 +39,36 @@ import {
   resolvePriceBookId
 } from "./scenario.js";
 
-/** A scenario that was read from a link or file. */
+/** A scenario that was read from a share link or file. */
 export interface LoadedScenario {
   readonly input: ScenarioInput;
-  /** Other plausible interpretations, such as older defaults if the link or file does not state its version. */
+  /**
+   * Other scenarios that the share link or file could mean, such as one with older defaults if it states no version.
+   */
   readonly readings?: readonly ScenarioInterpretation[];
 }
 
-/** An alternative interpretation of a link or file, which the user can choose instead. */
+/** Another scenario that an ambiguous share link or file could mean, which the user can choose instead. */
 export interface ScenarioInterpretation {
   readonly input: ScenarioInput;
   /** The message that says when this interpretation applies and what differs. */
   readonly note: string;
   /** The label of the button that selects this interpretation. */
   readonly buttonLabel: string;
-  /** The JSON property that selects this interpretation in a scenario file. */
+  /** The JSON to add to a scenario file to select this interpretation, such as `"version": 2`. */
   readonly fileProperty: string;
 }
 
-/** A scenario parsed from a link, with one message for each parameter that was ignored or corrected. */
+/** A scenario parsed from a share link, with one message for each parameter that was ignored or corrected. */
 export interface ParsedScenarioLink extends LoadedScenario {
   readonly problems: readonly string[];
 }
 
 /**
- * Formats a scenario as a query string that states the defaults version and omits default values. The query is never
- * empty, because a URL without one opens an example. It always has `basis`, by which early releases recognize a link.
+ * Formats a scenario as the query string of a share link, with the defaults version and the nondefault fields.
+ *
+ * The query is never empty, because a URL without a query opens the example scenario. It always includes `basis`,
+ * because early releases recognize a share link by that parameter.
  */
 export function formatLink(input: ScenarioInput, catalog: Catalog): string {
   const changed = {basis: fields.basis.default, ...pickNonDefaultFields(input, catalog)};
@@ -74,7 +78,7 @@ export function formatLink(input: ScenarioInput, catalog: Catalog): string {
   return `?${parameters.join("&")}&v=${CURRENT_DEFAULTS_VERSION}`;
 }
 
-/** Formats a field's value in the syntax of links and flags. */
+/** Formats a field's value as it is written in URL parameters and CLI flags. */
 export function serializeFieldValue(key: FieldKey, input: ScenarioInput): string {
   if (key === "classes") return formatClusterProfiles(input.classes ?? []);
   if (key === "environments") return formatEnvironments(input.environments ?? []);
@@ -105,7 +109,10 @@ function encode(text: string): string {
     .replace(/%20/g, "+");
 }
 
-/** Parses a query string and never throws. Out-of-range numbers are clamped, and other invalid values use defaults. */
+/**
+ * Parses a share link's query string into a scenario, and never throws. Out-of-range numbers are clamped, and other
+ * invalid values fall back to their defaults.
+ */
 export function parseLink(query: string, catalog: Catalog): ParsedScenarioLink {
   const {input, problems, readings: alternatives} = parseFields(query, catalog);
 
@@ -128,7 +135,10 @@ export function parseLink(query: string, catalog: Catalog): ParsedScenarioLink {
   };
 }
 
-/** Parses all parameters except the `g.` growth settings, which every release wrote and so do not reveal a version. */
+/**
+ * Parses a query's scenario fields, except the `g.` growth parameters. Those are the same in every release, so they
+ * must not affect which defaults version is inferred.
+ */
 function parseFields(query: string, catalog: Catalog): ParsedScenarioLink {
   const parameters = listQueryParameters(query).filter(([name]) => !isPageParameter(name) && name !== "v");
   const {input, problems} = parseLinkParameters(parameters, "a scenario", findFieldKey, parseParameter);
@@ -150,8 +160,8 @@ function parseFields(query: string, catalog: Catalog): ParsedScenarioLink {
 }
 
 /**
- * Parses a link that Headroom itself wrote, such as a saved scenario or one side of a comparison. If such a link has
- * neither a basis nor a version, the first release wrote it, and that release's defaults apply.
+ * Parses a query string that Headroom itself wrote, such as a saved scenario. If it has neither a `basis` nor a `v`
+ * parameter, it comes from the first release, so the defaults of version 1 apply.
  */
 export function parseStoredLink(query: string, catalog: Catalog): ParsedScenarioLink {
   const link = parseLink(query, catalog);
@@ -164,13 +174,14 @@ export function hasBasisParameter(query: string): boolean {
   return listQueryParameters(query).some(([name]) => findFieldKey(name) === "basis");
 }
 
-/** Interprets a link without a version or basis using today's defaults, and offers version 1 as an alternative. */
+/** Applies the current defaults to a share link without `v` or `basis`, and offers version 1's as an alternative. */
 const interpretAsCurrentOrVersion1 = (original: ScenarioInput, catalog: Catalog) =>
   withAlternativeInterpretations(original, listLegacyAlternatives(original, original, 1, catalog));
 
 /**
- * Interprets an unversioned link with a basis, or an unversioned schema 2 file. Version 2 or 3 wrote it, so the version
- * 3 defaults apply and version 2 is offered as an alternative.
+ * Applies the defaults of version 3 to a scenario, and offers those of version 2 as an alternative. Use it for input
+ * that either version could have written: a share link with `basis` but no `v`, or a `headroom.scenario/2` file without
+ * `version`.
  */
 export function interpretAsVersion2Or3(original: ScenarioInput, catalog: Catalog): LoadedScenario {
   const input = applyLegacyDefaults(original, 3);
@@ -178,8 +189,9 @@ export function interpretAsVersion2Or3(original: ScenarioInput, catalog: Catalog
 }
 
 /**
- * Attaches alternative interpretations to a scenario. A cloud scenario that overrides an on-premises price gets
- * on-premises pricing only as an alternative, because the override may be left over from another provider.
+ * Returns a scenario together with the alternatives that the user can choose instead. If a cloud scenario overrides an
+ * on-premises price, on-premises pricing is added as an alternative. It is not applied automatically, because the
+ * override may be left over from another provider.
  */
 export function withAlternativeInterpretations(
   input: ScenarioInput,
@@ -200,7 +212,10 @@ export function withAlternativeInterpretations(
 /** These are the fields whose legacy defaults change a plan the most. */
 const highImpactFields = ["basis", "platform", "headroomPercent", "hosts", "priceBook"] as const;
 
-/** Returns the scenario as version 1 or 2 meant it, if that version could have written it and the plan would differ. */
+/**
+ * Returns the scenario with the defaults of version 1 or 2 as a one-item list. The list is empty if that version could
+ * not have written the scenario, or if its defaults make no major difference.
+ */
 function listLegacyAlternatives(
   original: ScenarioInput,
   newer: ScenarioInput,
@@ -246,16 +261,16 @@ const isPageParameter = (name: string) => /^[a-z]\./.test(name);
 
 export const listQueryParameters = (query: string): [name: string, value: string][] => [...new URLSearchParams(query)];
 
-/** The field values read from link parameters, with one message for each parameter that was ignored or corrected. */
+/** The field values read from URL parameters, with one message for each parameter that was ignored or corrected. */
 export interface ParsedLinkParameters<Input = Record<string, unknown>> {
   readonly input: Input;
   readonly problems: string[];
 }
 
 /**
- * Parses link parameters into field values, reporting unknown, repeated and invalid parameters instead of throwing.
+ * Parses URL parameters into field values, reporting unknown, repeated and invalid parameters instead of throwing.
  *
- * @param subject The owner of the fields, as in "is not a valid setting for a scenario".
+ * @param subject What the fields configure, such as "a scenario", for error messages.
  * @param prefix The text that precedes a field's key in messages, such as "w.".
  */
 export function parseLinkParameters<Key extends string>(
@@ -292,7 +307,7 @@ export function withPageParameters(link: string, parameters: string): string {
   return link ? `${link}&${parameters}` : `?${parameters}`;
 }
 
-/** Formats a field's value for display, adding the unit if the label lacks it: "5 min", "yes" or "36 edge (…)". */
+/** Formats a field's value for display, such as "5 min" or "yes". It adds the unit unless the field's label has it. */
 export function formatFieldForDisplay(key: FieldKey, input: ScenarioInput): string {
   const field: FieldDefinition = fields[key];
   const value: unknown = input[key];

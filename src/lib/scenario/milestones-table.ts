@@ -11,7 +11,7 @@ import {
 } from "../text/tables.js";
 import {MAX_MILESTONES, type MilestonesParseResult, milestoneColumns, parseMilestoneRows} from "./milestones.js";
 
-/** The machines column is optional, because the machine count can be derived from the cluster count. */
+/** The columns that a milestones table must have. The machine count is optional, because it can be derived. */
 const requiredColumns = ["date", "clusters"] as const;
 
 export const milestonesTableSpec: TableImportSpec = {

@@ -22,7 +22,7 @@ export const MAX_MILESTONES = fields.milestones.most;
 
 export const milestoneColumns = ["date", "clusters", "machines"] as const;
 
-/** Parses milestones in link syntax, such as "2027-01:300:6000,2027-07-15:400:8000". */
+/** Parses milestones as they are written in a URL or flag, such as "2027-01:300:6000,2027-07-15:400:8000". */
 export function parseMilestones(text: string): MilestonesParseResult {
   if (text === "") return {milestones: []};
   return parseMilestoneRows(

@@ -11,7 +11,7 @@ export interface InfrastructureOption {
   readonly input: ScenarioInput;
 }
 
-/** With these settings, the cloud runs the node pools and every control plane, including the management cluster's. */
+/** The settings with which the cloud manages the node pools and every control plane, even the management cluster's. */
 const allManaged = {workersIn: "managed-pools", controlPlaneMachines: 0, managedControlPlane: true} as const;
 
 export const infrastructureOptions: readonly InfrastructureOption[] = providers.flatMap((provider) => {
@@ -21,7 +21,10 @@ export const infrastructureOptions: readonly InfrastructureOption[] = providers.
   return [selfManaged, {id: service.toLowerCase(), name: `${name} with ${service}`, input: {provider, ...allManaged}}];
 });
 
-/** Returns the most specific option that matches a scenario. Profiles set their own control plane machine counts. */
+/**
+ * Returns the most specific infrastructure option that matches a scenario, such as "Azure with AKS" instead of "Azure".
+ * If the scenario has cluster profiles, its `controlPlaneMachines` is ignored, because each profile has its own.
+ */
 export function getInfrastructureOption(scenario: Scenario): InfrastructureOption {
   const settings: Readonly<Record<string, unknown>> = {
     ...scenario,

@@ -1,9 +1,9 @@
-// Defines an example fleet for each of the guide's five scale tiers, with the components that the guide recommends.
+// Defines an example fleet for each of the NKP scaling guide's five scale tiers, with the recommended components.
 
 import type {Region} from "./field-kinds.js";
 import type {ScenarioInput} from "./fields.js";
 
-/** An example scenario for one of the guide's scale tiers. */
+/** An example scenario for one of the NKP scaling guide's scale tiers, from Small to Extreme. */
 export interface ScaleTierPreset {
   readonly id: "small" | "medium" | "large" | "xl" | "extreme";
   readonly label: string;
@@ -38,10 +38,10 @@ export const scaleTierPresets: readonly ScaleTierPreset[] = [
   {id: "extreme", label: "Extreme", input: {clusters: 5_000, machines: 125_000, ...withGlobalTier}}
 ];
 
-/** The scenario that the site opens with if its address has no query. */
+/** The example scenario that the site shows if the URL has no query string. */
 export const openingScenario: ScenarioInput = xl.input;
 
-/** Removes the settings that still have the opening example's value from a scenario, and keeps the user's changes. */
+/** Returns a scenario without the settings that it inherited unchanged from the site's initial example scenario. */
 export function removeExampleSettings(input: ScenarioInput): ScenarioInput {
   const example: Readonly<Record<string, unknown>> = openingScenario;
   const {regions, ...others} = input;
@@ -60,7 +60,7 @@ function listNames(regions: readonly Region[]): string {
   return regions.map(({name}) => name).join();
 }
 
-/** These settings describe a fleet's size and design. A preset replaces them and keeps others, such as prices. */
+/** The settings for fleet size and architecture, which a preset replaces. Other settings, such as prices, are kept. */
 const replacedFields: readonly string[] = [
   "classes",
   "environments",
@@ -75,7 +75,10 @@ const replacedFields: readonly string[] = [
   "centraliseMetrics"
 ] satisfies (keyof ScenarioInput)[];
 
-/** Applies a preset to a scenario. It keeps the user's own regions if there are enough of them for the preset. */
+/**
+ * Applies a preset to a scenario, keeping regions that the user named. A single-region preset keeps the first of them.
+ * A multi-region preset keeps the current regions if the user named at least two.
+ */
 export function applyScenarioPreset(current: ScenarioInput, preset: ScenarioInput): ScenarioInput {
   const retained = Object.fromEntries(Object.entries(current).filter(([key]) => !replacedFields.includes(key)));
   const customRegions = current.regions?.filter(({name}) => !threeRegions.some((region) => region.name === name)) ?? [];

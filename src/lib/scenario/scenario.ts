@@ -17,7 +17,7 @@ import {
 } from "./fields.js";
 import {sumProfileTotals} from "./parse.js";
 
-/** Returns the default machine count for a fleet: the cluster count times the guide's machines per cluster. */
+/** Returns a fleet's default machine count: its cluster count times the NKP scaling guide's machines per cluster. */
 export function getDefaultMachineCount(clusters: number, catalog: Catalog): number {
   const density = catalog.rules.find(({id}) => id === "machines-per-cluster");
   if (!density) throw new Error("rules.csv: machines-per-cluster is missing");
@@ -39,12 +39,15 @@ export function completeScenario(original: ScenarioInput, catalog: Catalog): Sce
   return {...complete, clusters, machines, controlPlaneMachines} as Scenario;
 }
 
-/** Returns the default control plane machines per cluster, which is 0 for hosted control planes without profiles. */
+/**
+ * Returns the default number of control plane machines per workload cluster. It is 0 if the scenario uses hosted
+ * control planes and has no cluster profiles.
+ */
 export function getDefaultControlPlaneMachines({hostedControlPlanes = "managed", classes = []}: ScenarioInput): number {
   return hostedControlPlanes === "managed" || classes.length ? fields.controlPlaneMachines.default : 0;
 }
 
-/** Returns the default fleet size, which is the environments' total if they are sized by cluster count. */
+/** Returns the sum of the environments' cluster counts, or the default cluster count if they specify none. */
 const getDefaultClusterCount = ({environments = []}: ScenarioInput) =>
   sum(environments, ({clusters}) => clusters) || fields.clusters.default;
 
@@ -84,7 +87,10 @@ function fillDefaults(input: ScenarioInput): Record<string, unknown> {
   return scenario;
 }
 
-/** Removes fields that equal their derived defaults, so that they follow later changes to the fleet or provider. */
+/**
+ * Removes the fields that equal their calculated defaults, such as the machine count or price book, so that they are
+ * recalculated when the fleet or provider changes.
+ */
 export function withoutDerivedFields(planned: ScenarioInput, catalog: Catalog): ScenarioInput {
   const {clusters, machines, classes, provider, providerVersion} = planned;
   const derived = resolveDerivedChoices({...(provider && {provider}), ...(providerVersion && {providerVersion})});
@@ -97,7 +103,7 @@ export function withoutDerivedFields(planned: ScenarioInput, catalog: Catalog): 
   return machines === getDefaultMachineCount(clusters, catalog) ? omitFields(remaining, ["machines"]) : remaining;
 }
 
-/** A validation error for one field. The message is phrased to follow the field or flag name: "must be ...". */
+/** A validation error for one field. The message omits the field's name, as in "must be a number". */
 export interface FieldProblem {
   readonly field: FieldKey;
   readonly message: string;
@@ -134,7 +140,9 @@ function findEnvironmentReferenceProblem(input: ScenarioInput): FieldProblem | u
   return undefined;
 }
 
-/** Removes unknown regions and profiles from each environment. An environment with none left is unrestricted. */
+/**
+ * Removes unknown regions and profiles from each environment. If a list becomes empty, it no longer restricts anything.
+ */
 function withoutUnknownEnvironmentReferences(input: ScenarioInput): ScenarioInput {
   if (!input.environments?.length || !findEnvironmentReferenceProblem(input)) return input;
   const keepKnown = (key: "regions" | "classes", names: readonly string[] = []) => {
@@ -296,8 +304,9 @@ export function getCapiBuildVersion(provider: Provider, version: string): CapiVe
 const maintainedCapiVersions: readonly string[] = capiVersions.slice(-2);
 
 /**
- * Returns the default Cluster API version for a provider release, which is the version that it was built with. If that
- * is unmaintained, the provider's latest release gets the latest Cluster API, because only their contract must match.
+ * Returns the default Cluster API version for a provider release, which is normally the version that the release was
+ * built with. The latest Cluster API version is the default if that version is unknown, or if it is unmaintained and
+ * the release is the provider's latest. This is safe because only the provider contract must match.
  */
 export function getDefaultCapiVersion(provider: Provider, version: string): CapiVersion {
   const newest = capiVersions[capiVersions.length - 1] as CapiVersion;
@@ -315,7 +324,7 @@ export interface ScenarioPreset {
 
 const splitEvenly = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
-/** These example fleets serve as starting points. The committed baseline contains the plan for each of them. */
+/** The example fleets that users can start from. The repository keeps each one's plan as a regression baseline. */
 export const scenarioPresets: readonly ScenarioPreset[] = [
   {id: "one", label: "1 cluster", input: {clusters: 1, machines: 3}},
   {id: "small", label: "20 clusters", input: {clusters: 20}},

@@ -1,6 +1,6 @@
 // Chooses the range of a fleet slider.
 
-/** The stops of a slider: `min`, `min + step` and so on up to `max`. */
+/** The values that a slider can select: `min`, `min + step` and so on up to `max`. */
 export interface SliderRange {
   readonly min: number;
   readonly max: number;
@@ -8,10 +8,10 @@ export interface SliderRange {
 }
 
 const MAX_STOPS = 100;
-/** Even for a very small fleet, the slider extends at least to this value. */
+/** The smallest maximum that a slider can have, even for a very small fleet. */
 const MIN_UPPER_END = 10;
 
-/** Returns a range from about half to twice a value, within bounds. Its stops are round numbers. */
+/** Returns a slider range from about half to twice a value, within the given limits. Its steps are round numbers. */
 export function computeSliderRange(value: number, lowerBound: number, upperBound: number): SliderRange {
   const low = Math.max(lowerBound, value / 2);
   const high = Math.min(upperBound, Math.max(2 * value, MIN_UPPER_END));

@@ -21,20 +21,20 @@ export function getDisplayCurrency({currency = {}}: {readonly currency?: Readonl
   return {code: /^[a-z]{3}$/i.test(name) ? name.toUpperCase() : name, rate};
 }
 
-/** Formats an amount that is already in the currency, in whole units: "€1,234" or "CHF 1,234". */
+/** Formats an amount in whole currency units without converting it: "€1,234" or "CHF 1,234". */
 export function formatCurrencyAmount(amount: number, currency: Currency): string {
   const whole = Math.round(amount);
   return `${whole < 0 ? "−" : ""}${getCurrencyPrefix(currency)}${formatNumber(Math.abs(whole))}`;
 }
 
-/** Formats an amount that is already in the currency with decimals, two by default: "€4.26". */
+/** Formats a currency amount with decimals, two by default, without converting it: "€4.26". */
 export function formatFractionalAmount(amount: number, currency: Currency, formatDigits = formatTwoDecimals): string {
   const digits = formatDigits(Math.abs(amount));
   const isNegative = amount < 0 && /[1-9]/.test(digits);
   return `${isNegative ? "−" : ""}${getCurrencyPrefix(currency)}${digits}`;
 }
 
-/** Converts USD to the currency and formats the result in whole units. */
+/** Converts a USD amount to the given currency and formats it without decimals. */
 export function formatMoney(usd: number, currency: Currency): string {
   return formatCurrencyAmount(usd * currency.rate, currency);
 }

@@ -3,7 +3,7 @@
 import {upperFirst} from "./format.js";
 import {normalizePastedText} from "./parse.js";
 
-/** A parsed date (2027-01-31, 2027-01 or 2027, as precise as the input), or an error phrased to follow a field name. */
+/** A parsed date (2027-01-31, 2027-01 or 2027, as precise as the input), or an error such as "must be a date". */
 export type DateParseResult = {readonly date: string} | {readonly problem: string};
 
 interface DateOptions {
@@ -14,8 +14,9 @@ interface DateOptions {
 }
 
 /**
- * Returns a parser for the dates in one table column. A date such as 7/20/2026 establishes the order of day and month
- * for the whole column. If no date does, an ambiguous date such as 1/2/2027 is rejected with both interpretations.
+ * Returns a parser for the dates in one table column. An unambiguous date such as 7/20/2026 sets the order of day and
+ * month for the whole column. If the column has no such date, a date such as 1/2/2027 is rejected with an error that
+ * shows both possible meanings.
  */
 export function createDateColumnParser(
   column: readonly string[],
@@ -84,8 +85,8 @@ interface DateInterpretations {
   /** The order to assume unless another cell in the column contradicts it. */
   readonly defaultOrder?: "dayFirst";
   /**
-   * The meaning of a month name with a short number. "Jan 27" is either a month or a day without a year. "Okt 27" is a
-   * month as German Excel writes it, which implies that the rest of the column holds months too.
+   * How to read a month name followed by one or two digits. "Jan 27" is "either": January 2027 or January 27. "Okt 27"
+   * is a "month", as German Excel writes it, which implies that the rest of the column holds months too.
    */
   readonly short?: "month" | "either";
 }
@@ -124,7 +125,7 @@ function interpretDate(text: string): DateInterpretations {
 
 const toUnambiguous = (date: string | undefined): DateInterpretations => ({dayFirst: date, monthFirst: date});
 
-/** Each month lists its English name first, followed by its German names. Excel abbreviates März as Mrz. */
+/** The names of each month: English first, followed by German. Excel abbreviates März as Mrz. */
 const monthNames = [
   ["january", "januar", "jänner"],
   ["february", "februar"],

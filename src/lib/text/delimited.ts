@@ -1,7 +1,7 @@
 // Splits CSV and similar text into rows, using memory in proportion to the nonempty cells. CSV libraries build every
 // empty row and cell, so a 30 MB file of line breaks or commas would need gigabytes.
 
-/** A row with at least one nonempty cell. */
+/** A row of CSV or similar delimited text that has at least one nonempty cell. */
 export interface DelimitedRow {
   /** The row number that a spreadsheet shows, starting at 1. Empty rows count. */
   readonly number: number;
@@ -17,14 +17,14 @@ export interface DelimitedRows {
   readonly problem?: string;
 }
 
-/** The limit on cells in one table. Empty rows and empty cells at the end of a row do not count. */
+/** The maximum number of cells in an imported table. Empty rows and empty cells at the end of a row do not count. */
 export const MAX_TABLE_CELLS = 5_000_000;
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
 const QUOTE = 34;
 
-/** Returns the nonempty rows of a text. It stops after `maxRows + 1` rows, so the caller can detect an excess. */
+/** Splits delimited text into its nonempty rows. It stops after `maxRows + 1` rows, so callers can detect too many. */
 export function splitDelimitedRows(text: string, separator: string, maxRows = Number.POSITIVE_INFINITY): DelimitedRows {
   const separatorCode = separator.charCodeAt(0);
   const rows: DelimitedRow[] = [];

@@ -1,11 +1,11 @@
 // Formats numbers, quantities, money, durations, lists and CSV for display and export, in US English.
 
-/** Above this magnitude, a number with six decimals exceeds the precision of a double. */
+/** The largest magnitude to format without `Intl`. Above it, six decimals exceed the precision of a double. */
 const MAX_FAST_FORMAT_VALUE = 1e9;
 
 /**
  * Formats a number in the en-US style, such as "1,234.5", rounding halves away from zero. It uses `Intl` only for huge
- * or non-finite numbers, because loading `Intl` in Node takes as long as computing a plan.
+ * or non-finite numbers, because `Intl` is slow to load in Node.js.
  */
 export function formatDecimal(value: number, minDecimals: number, maxDecimals: number): string {
   if (!(Math.abs(value) < MAX_FAST_FORMAT_VALUE))
@@ -21,7 +21,7 @@ export function formatDecimal(value: number, minDecimals: number, maxDecimals: n
 const MAX_CACHED_NUMBERS = 5_000;
 const formattedNumbers = new Map<number, string>();
 
-/** Formats a number with thousands separators and up to two decimals. Results are cached, because pages repeat many. */
+/** Formats a number with thousands separators and up to two decimals. Results are cached. */
 export function formatNumber(value: number): string {
   const cached = formattedNumbers.get(value);
   if (cached !== undefined) return cached;
@@ -80,8 +80,8 @@ export function formatQuantity(value: number, unit: string, formatValue = format
 const SMALL_VALUE_THRESHOLD = 0.1;
 
 /**
- * Formats the value and unit of an explanation. Inputs keep all their digits, and small calculated values keep three
- * significant digits so that they never appear as 0.
+ * Formats a number and its unit for an explanation of a result. Inputs keep all their digits, and small calculated
+ * values keep three significant digits so that they never appear as 0.
  */
 export function formatExplanationValue({
   value,
@@ -97,7 +97,7 @@ export function formatExplanationValue({
   return formatQuantity(value, unit, Math.abs(value) < SMALL_VALUE_THRESHOLD ? formatSmallValue : formatNumber);
 }
 
-/** Formats minutes without a unit, as a whole number from 10 up and with two significant digits below that. */
+/** Formats a number of minutes without a unit: as a whole number if it is 10 or more, or else with two digits. */
 export function formatMinutes(minutes: number): string {
   return formatNumber(minutes >= 10 ? Math.round(minutes) : Number(minutes.toPrecision(2)));
 }
@@ -224,7 +224,7 @@ export function truncateProblemList(problems: readonly string[]): readonly strin
   return [...problems.slice(0, MAX_REPORTED_PROBLEMS), `and ${problems.length - MAX_REPORTED_PROBLEMS} more`];
 }
 
-/** Escapes an ID such as "eu.west" for use as one segment of a dot-separated explanation path. */
+/** Escapes an ID such as "eu.west" for use as one segment of a dotted path to a value in the plan. */
 export function escapePathSegment(id: string): string {
   return id.replaceAll("%", "%25").replaceAll(".", "%2E");
 }

@@ -11,27 +11,29 @@ export interface NumberParseOptions {
   readonly max?: number;
   /** The decimal separator that the surrounding table or file is known to use. */
   readonly decimal?: DecimalMark | undefined;
-  /** The origin of the text. If a program may have written it, the period in 43.125 is a decimal point. */
+  /** Who wrote the text. If it is "program", the period in 43.125 is a decimal point, not a thousands separator. */
   readonly written?: "typed" | "program";
   /** The unit that may accompany the number, such as GiB. For USD, a dollar sign is also accepted. */
   readonly unit?: string;
   /** Whether the number is a fraction that may be written as a percentage, so that "10%" means 0.1. */
   readonly percent?: boolean;
-  /** Whether the number is a percentage that is typically well above 1. A bare 0.2 is then ambiguous with 20%. */
+  /** Whether the number is a percentage that is usually well above 1. If so, "0.2" could mean 0.2% or 20%. */
   readonly percents?: boolean;
-  /** The requirement to state in error messages, such as "must be auto or a number". The default states the range. */
+  /**
+   * The requirement to state in error messages, such as "must be auto or a number". By default, they state the range.
+   */
   readonly takes?: string;
 }
 
 /**
- * A parsed number, or an error message phrased to follow the input's name. If the number is out of range, `nearest` is
- * the bound that it violates.
+ * A parsed number, or an error message such as "must be a number". If the number is out of range, `nearest` is the
+ * closest allowed value.
  */
 export type NumberParseResult = {readonly value: number} | {readonly problem: string; readonly nearest?: number};
 
 /**
- * Parses a number with a decimal point or comma, optional thousands separators and an optional unit. Text with two
- * possible values is rejected, even if only one is in range, and the error shows how to write each of them.
+ * Parses a number with a decimal point or comma, optional thousands separators and an optional unit. Ambiguous text,
+ * such as "1.500" for 1.5 or 1500, is rejected even if only one meaning is in range. The error shows how to write each.
  */
 export function parseLocalizedNumber(text: string, options: NumberParseOptions = {}): NumberParseResult {
   const candidates = listPossibleValues(text, options);
@@ -65,7 +67,7 @@ export function detectDecimalSeparator(cells: Iterable<string>): DecimalMark | u
 
 const oppositeMark: Readonly<Record<string, DecimalMark>> = {".": ",", ",": "."};
 
-/** Longer text is rejected without being parsed, which bounds the time spent on any input. */
+/** The longest text that is parsed as a number. Rejecting longer text limits the time spent on any input. */
 const MAX_NUMBER_LENGTH = 100;
 /** Matches digits with thousands separators and optional decimals, such as 1 500, 43,750 or 30.000,50. */
 const GROUPED_DIGITS = /^[1-9]\d{0,2}([ '.,])\d{3}(?:\1\d{3})*(?:(?!\1)([.,])\d*)?$/;

@@ -94,8 +94,8 @@ export function computeChecksum(text: string): string {
 }
 
 /**
- * Splits a comma-separated list into trimmed items, allowing a trailing separator. If commas occur only between digits,
- * semicolons, line breaks or tabs take precedence as the separator.
+ * Splits a comma-separated list into trimmed items, allowing a trailing separator. If every comma is between digits, as
+ * in "1,000; 2,000", the list is split at semicolons, line breaks or tabs instead, if it has any.
  */
 export function splitList(text: string): string[] {
   const list = text.trim().replace(/[、，]/g, ",");
@@ -105,7 +105,7 @@ export function splitList(text: string): string[] {
   return items.length > 1 && items.at(-1) === "" ? items.slice(0, -1) : items;
 }
 
-/** Joins items with commas. If an item contains a semicolon, a trailing comma makes `splitList()` keep it whole. */
+/** Joins items with commas. If an item contains a semicolon, it appends a comma so `splitList()` won't split there. */
 export function joinList(items: readonly string[]): string {
   return items.join(",") + (items.some((item) => item.includes(";")) ? "," : "");
 }
@@ -167,7 +167,7 @@ export function parseJson(text: string): unknown {
   return withErrorPrefix("is not valid JSON:", () => JSON.parse(text));
 }
 
-/** Runs a function and prefixes the message of any error with a name, such as a flag or file, unless it is empty. */
+/** Runs a function and prefixes the message of any error that it throws with a flag or file name, if one is given. */
 export function withErrorPrefix<Value>(name: string, run: () => Value): Value {
   try {
     return run();
@@ -176,7 +176,7 @@ export function withErrorPrefix<Value>(name: string, run: () => Value): Value {
   }
 }
 
-/** Returns the value of a parse result, or throws its problem as an error. */
+/** Returns the `value` of a parse result, or throws an error with its `problem` message. */
 export function valueOrThrow<Value>(result: {readonly value: Value} | {readonly problem: string}): Value {
   if ("problem" in result) throw new Error(result.problem);
   return result.value;

@@ -1,15 +1,15 @@
 // Rewrites the series selectors of PromQL queries.
 
 /**
- * Matches only the management cluster's own series. The agent in each workload cluster adds the label `cluster` to
- * every series that it forwards, and an empty value matches series without the label.
+ * A PromQL label matcher that selects only the management cluster's own series. It matches series without a `cluster`
+ * label, which the agent in each workload cluster adds to every series that it forwards.
  */
 export const LOCAL_SERIES_MATCHER = 'cluster=""';
 
 const STRING = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`/.source;
 const MATCHERS = `\\{(?:${STRING}|[^}"'\`])*\\}`;
 
-/** Tokens that can contain a word which is not a metric name. */
+/** Matches the PromQL tokens, such as strings and keywords, whose words must not be mistaken for metric names. */
 const NOT_A_SELECTOR = [
   STRING,
   /\[[^\]]*\]/.source, // a range or subquery
@@ -39,8 +39,8 @@ export function addLabelMatcher(query: string, matcher: string): string {
 }
 
 /**
- * Restricts a query to the management cluster's own series if the plan centralizes metrics. Other plans keep the query,
- * because an existing Prometheus may put a `cluster` label on its own series.
+ * Restricts a PromQL query to the management cluster's own series if the plan centralizes metrics. Otherwise it returns
+ * the query unchanged, because an existing Prometheus may put a `cluster` label on its own series.
  */
 export function excludeForwardedSeries(query: string, scenario: {readonly centraliseMetrics: boolean}): string {
   return scenario.centraliseMetrics ? addLabelMatcher(query, LOCAL_SERIES_MATCHER) : query;

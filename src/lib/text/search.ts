@@ -31,15 +31,15 @@ const splitIntoStems = (text: string) => (text.toLowerCase().match(/[\p{L}\d]+/g
 
 const FIELD_WEIGHTS = {title: 1.5, note: 1.5, text: 1};
 /**
- * These BM25 parameters penalize long documents only slightly (`b`), because page sections are much longer than table
- * rows. They give no minimum score (`d`) to a passing mention of a term.
+ * The BM25 ranking parameters. `b` is low so that page sections are not penalized for being much longer than table
+ * rows. `d` gives no minimum score to a passing mention of a search term.
  */
 const BM25_PARAMETERS = {k: 1.2, b: 0.3, d: 0};
-/** A word with synonyms scores fully for its synonym group, and this much more if the word itself matches. */
+/** The extra score for matching the exact word in the query, on top of the score for matching any of its synonyms. */
 const EXACT_WORD_WEIGHT = 0.3;
 /** The score multiplier for an entry whose title is exactly the query. */
 const TITLE_MATCH_BOOST = 2;
-/** Results that score no more than this fraction of the best result are dropped. */
+/** The cutoff for search results, as a fraction of the best score. Results at or below it are dropped. */
 const MIN_RELATIVE_SCORE = 0.2;
 
 /**
@@ -53,7 +53,9 @@ export function createSearchFunction<T extends SearchDocument>(
   const stopWords = new Set(ignored.map(stemWord));
   const synonymGroups = synonyms.map((group) => group.map((phrase) => ` ${splitIntoStems(phrase).join(" ")} `));
 
-  /** Returns the stems of a text, plus a term such as "#3" for each synonym group that the text mentions. */
+  /**
+   * Returns a text's search terms: its word stems, plus a token such as "#3" for each synonym group that it mentions.
+   */
   const extractTerms = (text: string) => {
     const stems = splitIntoStems(text);
     const line = ` ${stems.join(" ")} `;

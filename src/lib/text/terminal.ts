@@ -10,7 +10,7 @@ const COLUMN_GAP = "  ";
 /** The width below which wrapped text in a table column becomes hard to read. */
 const READABLE_WIDTH = 24;
 
-/** A line can break at any space except the one between a number and its unit. */
+/** Matches the spaces at which a line can break: all except those between a number and its unit. */
 const WORD_BREAK = /\n|(?<!\d) | (?!(?:[GMT]i?B|vCPU|ms)\b)/;
 
 /** Matches East Asian characters and emoji, which occupy two columns. */

@@ -16,8 +16,8 @@ const replicas = integerFieldKind(1, 100_000, "replicas");
 const percent = decimalFieldKind(0, 100, "%");
 
 /**
- * This table defines every input of the workload cluster model. The inputs are not part of the scenario, and links give
- * them the prefix "w.". An "auto" value is derived from the plan or from the other inputs.
+ * The definition of every input for sizing a single workload cluster. These inputs are not part of the scenario, and
+ * their URL parameters start with "w.". An "auto" value is derived from the plan or from the other inputs.
  */
 export const workloadFields = {
   nodes: defineField("cluster", "Nodes", integerFieldKind(1, 100_000, "nodes"), "auto")`
@@ -122,7 +122,7 @@ export function parseWorkloadParameters(query: string): ParsedLinkParameters<Wor
   return {input: input as WorkloadInput, problems};
 }
 
-/** Formats the nondefault inputs as link parameters, such as "w.nodes=500&w.pods=15000", or "" if there are none. */
+/** Formats the nondefault inputs as URL parameters, such as "w.nodes=500&w.pods=15000", or "" if there are none. */
 export function formatWorkloadParameters(input: WorkloadInput): string {
   return workloadFieldKeys
     .filter((key) => input[key] !== undefined && input[key] !== workloadFields[key].default)

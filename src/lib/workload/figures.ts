@@ -38,13 +38,15 @@ const ETCD_CLASSES_FILE = "upstream/etcd-hardware-classes.csv";
 
 /** Evaluates the formulas of the workload cluster model on demand. */
 export interface WorkloadCalculator {
-  /** Returns the figure with the given ID, such as "cluster.nodes". */
+  /** Calculates the quantity with the given ID in data/workload/figures.yaml, such as "cluster.nodes". */
   readonly evaluateFigure: (id: string) => WorkloadFigure;
-  /** Returns the value of an operand, which is a figure ID or a reference such as "set:cores". */
+  /**
+   * Returns the value of a formula operand: a quantity's ID, or a prefixed reference such as "set:cores" for an input.
+   */
   readonly resolveOperand: (text: string) => Operand;
 }
 
-/** Creates a calculator for one workload cluster. It computes each figure once, when the figure is first needed. */
+/** Creates a calculator for one workload cluster. It computes each quantity once, on first use. */
 export function createWorkloadCalculator(
   scenario: Scenario,
   settings: WorkloadSettings,
@@ -126,8 +128,9 @@ const parseFigureFormula = memoize((text: string) => {
 });
 
 /**
- * Computes the minutes that an HPA needs with its default behavior. Each period, scaling up doubles the replicas or
- * adds a fixed number of pods. Scaling down happens in one step after the stabilization window.
+ * Computes the minutes that a HorizontalPodAutoscaler with default behavior takes to reach the desired replicas. Each
+ * period, scaling up doubles the replicas or adds a fixed number of pods, whichever is more. Scaling down happens in
+ * one step after the stabilization window.
  */
 export const hpaScalingMinutesFormula: Formula = {
   prose: "searched",
@@ -142,7 +145,7 @@ export const hpaScalingMinutesFormula: Formula = {
   }
 };
 
-/** data/workload/figures.yaml refers to these formulas by their keys. */
+/** The formulas that data/workload/figures.yaml can refer to by name. */
 const namedFormulas: Readonly<Record<string, Formula>> = {
   ceilingOfRatio: ceilRatioFormula,
   paceByDefault: hpaScalingMinutesFormula,

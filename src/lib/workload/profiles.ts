@@ -4,7 +4,7 @@ import {greatest} from "d3-array";
 import type {ClusterProfile} from "../scenario/field-kinds.js";
 import type {WorkloadInput} from "./fields.js";
 
-/** Selects the average cluster of the fleet instead of a profile. */
+/** The special profile name that selects the fleet's average cluster. */
 export const FLEET_AVERAGE = "fleet-average";
 
 export function countProfileNodes({controlPlaneMachines, workers}: ClusterProfile): number {
@@ -12,15 +12,15 @@ export function countProfileNodes({controlPlaneMachines, workers}: ClusterProfil
 }
 
 /**
- * Returns the profile with the given name, or else the largest one, which is closest to the limits. The result is
- * `undefined` for the fleet average and for a fleet without profiles.
+ * Returns the cluster profile with the given name, or else the largest profile. Returns `undefined` if the name is
+ * `FLEET_AVERAGE` or there are no profiles.
  */
 export function findProfile(profiles: readonly ClusterProfile[], name: string): ClusterProfile | undefined {
   if (name === FLEET_AVERAGE) return undefined;
   return profiles.find((profile) => profile.name === name) ?? greatest(profiles, countProfileNodes);
 }
 
-/** Returns whether the user entered a node count, which takes precedence over a profile. */
+/** Returns whether the user entered a node count. An entered count overrides the selected cluster profile's size. */
 export function hasExplicitNodeCount({nodes}: WorkloadInput): boolean {
   return typeof nodes === "number";
 }

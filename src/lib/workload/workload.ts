@@ -24,22 +24,22 @@ interface WorkloadLimit extends Omit<ReferenceTables["workloadLimits"][number], 
   readonly status: UtilizationStatus;
 }
 
-/** The calculated figures and limits of one workload cluster, as model values. */
+/** The calculated quantities and capacity limits of one workload cluster, as `Value`s that can be explained. */
 export interface WorkloadClusterValues {
   readonly figures: Readonly<Record<string, WorkloadFigure>>;
-  /** The limits are sorted by utilization, highest first. Ties list hard limits before soft limits. */
+  /** The capacity limits, highest utilization first. In a tie, hard limits come before soft limits. */
   readonly limits: readonly WorkloadLimit[];
 }
 
-/** The calculated figures and limits of one workload cluster, as plain numbers. */
+/** The calculated quantities and capacity limits of one workload cluster, as plain numbers. */
 export type WorkloadClusterSizing = Evaluated<WorkloadClusterValues>;
 
-/** Sizes one workload cluster. Unless the input sets a node count, it has the plan's average number of machines. */
+/** Sizes one workload cluster. Its node count defaults to the fleet's average number of machines per cluster. */
 export function sizeWorkloadCluster(plan: Plan, input: WorkloadInput, tables: WorkloadTables): WorkloadClusterSizing {
   return evaluateAsNumbers(() => evaluateWorkloadCluster(plan, input, tables));
 }
 
-/** Sizes one workload cluster with the active evaluator. Explanation paths that start with "workload" refer to it. */
+/** Sizes one workload cluster like `sizeWorkloadCluster()`, but returns the active evaluator's `Value`s. */
 export function evaluateWorkloadCluster(
   plan: Plan,
   input: WorkloadInput,
@@ -76,7 +76,7 @@ export function evaluateWorkloadCluster(
 const getLikelyValue = ({figures}: WorkloadClusterSizing, id: string) => figures[id]?.likely ?? Number.NaN;
 
 /**
- * Explains the workload cluster value at a path such as `workload.dns.replicas.likely`.
+ * Returns the formula and sources of the value at a dotted path such as `workload.dns.replicas.likely`.
  *
  * @throws Error if the path does not lead to a number
  */
@@ -95,10 +95,10 @@ function getChild(parent: unknown, key: string): unknown {
   return Object.hasOwn(parent, key) ? (parent as Record<string, unknown>)[key] : undefined;
 }
 
-/** A cluster below this utilization could double in size, so it counts as far from its limits. */
+/** The utilization below which a cluster is described as far from its limits, because it could double in size. */
 const LOW_UTILIZATION = 0.5;
 
-/** Summarizes a workload cluster in a few sentences: its status, its main requirements and its closest limit. */
+/** Summarizes a workload cluster in a few sentences: its status, main requirements and most utilized capacity limit. */
 export function summarizeWorkloadCluster(
   workload: WorkloadClusterSizing,
   warnings: readonly ExtrapolationWarning[],
@@ -116,7 +116,7 @@ export function summarizeWorkloadCluster(
     formatMessage(catalog, "workload/needs", {
       pods: likely("cluster.pods"),
       apiServers: likely("controlPlane.apiServers"),
-      // The guide's rule gives fewer DNS replicas than were measured, so the larger count is used.
+      // The published rule gives fewer DNS replicas than were measured, so the larger count is used.
       dns: Math.max(likely("dns.replicas"), likely("dns.external")),
       range: likely("addresses.range")
     }),
@@ -131,7 +131,7 @@ export function summarizeWorkloadCluster(
   return messages.filter(Boolean).join(" ");
 }
 
-/** A warning that a workload cluster is larger than anything that a source tested. */
+/** A warning that a workload cluster is larger than a published test covered, so its results are extrapolated. */
 export interface ExtrapolationWarning {
   readonly id: string;
   readonly message: string;

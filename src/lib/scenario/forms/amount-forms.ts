@@ -45,9 +45,9 @@ interface ListOptions {
   readonly nameLabel: string;
   readonly valueLabel: string;
   readonly hint: string;
-  /** Returns the names that a row can have. */
+  /** Returns the options of the dropdown in which each row selects its name. */
   readonly names: (context: FormContext) => readonly FormOption[];
-  /** The value of a new row. A row without a value is ignored. */
+  /** The initial text of a new row's value. Rows with an empty value are ignored. */
   readonly initial?: string;
 }
 
@@ -102,7 +102,7 @@ function listQuotaOptions({scenario, catalog}: FormContext, byRegion: boolean): 
 
 export const hasQuotas = (context: FormContext): boolean => listQuotaOptions(context, false).length > 0;
 
-/** Lists each pair of regions once, in the order in which the scenario already names it. */
+/** Lists each pair of regions once, as "a/b". It uses "b/a" if the scenario's RTT setting already has that key. */
 function listRegionPairs({scenario: {regions, regionRtt}}: FormContext): FormOption[] {
   const pairs = cross(regions, regions).filter(([a, b]) => regions.indexOf(a) < regions.indexOf(b));
   return pairs.map(([{name: a}, {name: b}]) => [`${b}/${a}` in regionRtt ? `${b}/${a}` : `${a}/${b}`, `${a} and ${b}`]);
@@ -120,6 +120,7 @@ function listPriceOptions(book: PriceBook | undefined): FormOption[] {
   return [...prices, ...inputs];
 }
 
+/** The forms for the settings that map names to numbers, such as quotas and price overrides. */
 export const amountForms: Readonly<Record<FixedAmountsKey | ListKey, SettingForm>> = {
   free: createFixedForm("free", "Free capacity in each region with one host down (N+1). All values are optional."),
   machineSizes: createFixedForm(

@@ -2,7 +2,7 @@
 
 import {demandFigures, measurableFigures} from "../../catalog/vocabulary.js";
 
-/** The label of each name, for the settings with a fixed set of names. */
+/** The display label of each entry in the settings that map a fixed set of names to numbers. */
 export const amountLabels = {
   free: {vcpu: "vCPU", memoryGiB: "RAM (GiB)", diskTB: "Disk (TB)", hosts: "Hosts"},
   machineSizes: {
@@ -63,7 +63,7 @@ export const amountLabels = {
   oneTimeCosts: {network: "Network", racks: "Racks", installation: "Installation"}
 } satisfies Record<string, Readonly<Record<string, string>>>;
 
-/** Returns the label of a name in a setting, or the name itself if it has none. */
+/** Returns the display label of one entry in a name:number setting, or the entry's name if it has no label. */
 export function getAmountLabel(key: string, name: string): string {
   const labels: Readonly<Record<string, Readonly<Record<string, string>>>> = amountLabels;
   return Object.entries(labels[key] ?? {}).find(([other]) => other === name)?.[1] ?? name;

@@ -36,7 +36,7 @@ import {
 
 const asShareDrafts = (rows: readonly FormRow[]): ShareDraft[] => rows.map((row) => ({name: "", percent: "", ...row}));
 
-/** Scales the shares to 100%. A row without a share gets an equal part. */
+/** Rescales the rows' percentages to total 100%. A row without a percentage gets 100/n. */
 const rebalance = (rows: readonly FormRow[]): FormRow[] =>
   rebalanceShares(asShareDrafts(rows)).map((draft) => ({...draft}));
 
@@ -68,7 +68,7 @@ const regionsForm: SettingForm = {
   },
   toRows: ({scenario}) => toRegionDrafts(scenario.regions).map((draft) => ({...draft})),
 
-  /** A list that is pasted as a name becomes one row per region. */
+  /** Expands a list that was pasted into the name input into one row per region. */
   afterEdit(rows, index) {
     const name = rows[index]?.name ?? "";
     const parsed = /[,;]|^\d+$/.test(name) ? parseFieldText(fields.regions, name, "box") : undefined;
@@ -114,7 +114,9 @@ function followRenames(
   return Object.fromEntries(Object.entries(changes).filter(([, value]) => Object.keys(value).length));
 }
 
-/** Builds the first profile from the current fleet, so that adding it barely changes the plan. */
+/**
+ * Builds a cluster profile from the fleet's average cluster, so that adding the first profile barely changes the plan.
+ */
 function createFirstProfile({clusters, machines, controlPlaneMachines, machineDeployments}: Scenario): FormRow[] {
   const size = Math.round(machines / clusters);
   const controlPlane = size < controlPlaneMachines ? 1 : controlPlaneMachines;
@@ -224,7 +226,7 @@ const environmentsForm: SettingForm = {
       classes: joinCheckedValues(classes)
     })),
 
-  /** All environments are sized in the same unit. */
+  /** Applies the edited row's unit (percentage or cluster count) to every environment. */
   afterEdit: (rows, index) => rows.map((row) => ({...row, unit: rows[index]?.unit ?? "share"})),
   toChanges(rows) {
     const environments = rows.map(({name = "", sharesWith, regions, classes}, row) => {

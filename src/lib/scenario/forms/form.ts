@@ -11,15 +11,16 @@ import {validateFieldValue} from "../parse.js";
 /** The settings to change. A value of `undefined` resets a setting to its default. */
 export type ScenarioChanges = {readonly [Key in FieldKey]?: ScenarioInput[Key] | undefined};
 
+/** The scenario and data tables that a setting's form is rendered from. */
 export interface FormContext {
   readonly scenario: Scenario;
   /** The settings that the user has set. */
   readonly input: ScenarioInput;
-  /** The tables, with the scenario's price book once it has loaded. */
+  /** The data tables, including the scenario's price book once it has loaded. */
   readonly catalog: Catalog;
 }
 
-/** The text of each cell, by column name. */
+/** One row of a form, as the text of each input by column name. */
 export type FormRow = Readonly<Record<string, string>>;
 
 export type FormOption = readonly [value: string, text: string];
@@ -36,7 +37,7 @@ export interface FormColumn {
   readonly width?: number | "full";
 }
 
-/** Describes how rows are added and removed. */
+/** Describes how the user adds and removes the rows of a form. */
 export interface FormRowControls {
   /** The noun for one row, as in "Add region". */
   readonly noun: string;
@@ -49,17 +50,17 @@ export interface FormRowControls {
 
 export interface SettingForm {
   readonly label: string;
-  /** "inline" is one line next to the label, "table" has one heading per column, and "cards" labels every cell. */
+  /** "inline" is one line next to the label, "table" has one heading per column, and "cards" labels every input. */
   readonly layout: "inline" | "table" | "cards";
   readonly hint?: (context: FormContext) => string;
-  /** A form without a list has exactly one row. */
+  /** The controls for adding and removing rows. If it is absent, the form has exactly one row. */
   readonly list?: FormRowControls;
   readonly columns: (context: FormContext, rows: readonly FormRow[], index: number) => readonly FormColumn[];
   readonly toRows: (context: FormContext) => readonly FormRow[];
   /** Adjusts the other rows after the row at `index` was edited. */
   readonly afterEdit?: (rows: readonly FormRow[], index: number) => readonly FormRow[];
   /**
-   * Reads a table that was pasted into a cell. It replaces all rows.
+   * Parses a table that was pasted into an input, and returns the rows that replace all of the form's rows.
    *
    * @throws FormError if the table is invalid
    */
@@ -72,9 +73,9 @@ export interface SettingForm {
   readonly toChanges: (rows: readonly FormRow[], context: FormContext) => ScenarioChanges;
 }
 
-/** Reports invalid rows. The message is a full sentence that names the setting and the cause. */
+/** An error in a form's input. The message is a full sentence that names the setting and the cause. */
 export class FormError extends Error {
-  /** The cell at fault, if it is a single one. */
+  /** The row and column of the invalid input, if the error concerns only one input. */
   readonly cell: FormCellAddress | undefined;
 
   constructor(message: string, cell?: FormCellAddress) {
@@ -88,22 +89,22 @@ export interface FormCellAddress {
   readonly column: string;
 }
 
-/** Encodes the checked values of a checkbox column as cell text, one value per line. */
+/** Joins the checked values of a checkbox group into one string, with one value per line. */
 export const joinCheckedValues = (values: readonly string[] = []): string => values.join("\n");
 export const splitCheckedValues = (text = ""): string[] => text.split("\n").filter(Boolean);
 
 export const toFormOptions = (names: readonly string[]): FormOption[] => names.map((name) => [name, name]);
 
-/** Formats a number for a form cell. It pads exactly three decimals with a 0, so they are not read as thousands. */
+/** Formats a number for a form input. 43.125 becomes "43.1250", because its period could be a thousands separator. */
 export function formatNumberCell(value: number | undefined): string {
   return String(value ?? "").replace(/^-?[1-9]\d{0,2}\.\d{3}$/, "$&0");
 }
 
 /**
- * Returns the number in a cell, or `undefined` if the cell is empty.
+ * Parses the number in one input of a form, or returns `undefined` if the input is empty.
  *
- * @param subject The name of the setting and the cell, for error messages.
- * @throws FormError if the text is not a number within the bounds
+ * @param subject The name of the setting and the input, for error messages.
+ * @throws FormError if the text is not a number from `min` to `max`
  */
 export function parseNumberCell(
   rows: readonly FormRow[],
@@ -122,7 +123,8 @@ export function parseNumberCell(
 }
 
 /**
- * Returns the change that sets a field, after the same checks as for a scenario file. An empty value resets the field.
+ * Validates a field's new value as a scenario file would, and returns it as a scenario change. An empty list or object
+ * resets the field to its default.
  *
  * @throws FormError if the value is invalid
  */

@@ -6,7 +6,10 @@ import {DEFAULT_GROWTH_PERCENT} from "../growth-fields.js";
 
 export type GrowthModel = Scenario["mode"] | "target";
 
-/** Returns how the fleet grows. A target cluster count and an annual rate both take precedence over `mode`. */
+/**
+ * Returns how the fleet grows: "target" if the scenario sets a target cluster count, "compound" if it sets an annual
+ * growth rate, and otherwise the scenario's `mode`.
+ */
 export function getGrowthModel({to, growthPercent, mode}: Scenario): GrowthModel {
   if (to !== "none") return "target";
   return growthPercent === "auto" ? mode : "compound";

@@ -25,7 +25,7 @@ function toDays(count: number, unit: DurationUnit): number {
   return unit === "days" ? count : Math.ceil((count * DAYS_PER_YEAR) / unitsPerYear[unit]);
 }
 
-/** Expresses days in the largest unit that gives a whole number. */
+/** Converts a number of days to the largest time unit that gives a whole number. */
 export function convertDaysToLargestUnit(days: number): {count: number; unit: DurationUnit} {
   for (const unit of ["years", "months"] as const) {
     const count = Math.round((days * unitsPerYear[unit]) / DAYS_PER_YEAR);
@@ -71,11 +71,13 @@ const createPeriodColumn = (label: string): FormColumn => ({
   ]
 });
 
-/** A rate below 1 keeps its percent sign, because 0.5 alone could mean 50%. */
+/** Formats a growth percentage for an input. Below 1 it adds a percent sign, because 0.5 alone could mean 50%. */
 const formatRate = (percent: number): string =>
   formatNumberCell(percent) + (percent && Math.abs(percent) < 1 ? "%" : "");
 
-/** An annual rate is stored as `growthPercent`, and a monthly rate as `clustersPercent`. */
+/**
+ * The form for the growth rate. It stores an annual rate as `growthPercent`, and a monthly rate as `clustersPercent`.
+ */
 const growthRateForm: SettingForm = {
   label: "Growth rate (%)",
   layout: "inline",
@@ -141,6 +143,7 @@ const currencyForm: SettingForm = {
 
 const isUsd = (code = ""): boolean => ["", USD.code].includes(code.trim().toUpperCase());
 
+/** The forms for the settings that pair a value with a choice of unit, such as a growth rate per month or year. */
 export const unitForms = {
   objectRetentionDays: createRetentionForm("objectRetentionDays"),
   prometheusRetentionDays: createRetentionForm("prometheusRetentionDays"),
