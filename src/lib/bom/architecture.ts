@@ -19,12 +19,12 @@ export interface ClusterCard {
   readonly pools: readonly BomLine[];
 }
 
-/** A region in the architecture diagram, with its share of the fleet and the hardware that runs in it. */
+/** A region in the architecture diagram, with its workload clusters and the management hardware that runs there. */
 export interface RegionBox {
   readonly name: string;
   readonly workloadClusters: number;
   readonly machines: number;
-  /** The region that manages this region's workload clusters. */
+  /** The region whose management clusters manage this region's workload clusters. It can be this region itself. */
   readonly managedFrom: string;
   readonly cards: readonly ClusterCard[];
   /** The BOM lines in the region that belong to no management cluster, such as regional observability. */
@@ -35,12 +35,12 @@ export interface RegionBox {
 /** The BOM lines of a plan, grouped into the boxes of the architecture diagram. */
 export interface ArchitectureDiagram {
   readonly global: readonly BomLine[];
-  /** The region that hosts the global tier. */
+  /** The region that hosts the global tier, which is the services that all management clusters share. */
   readonly globalRegion: string;
   readonly regions: readonly RegionBox[];
 }
 
-/** Above this many management clusters in the fleet or in a region, clusters with the same hardware share a card. */
+/** The management cluster counts, per fleet and per region, above which identical clusters are merged into one card. */
 const MAX_CARDS = {fleet: 12, region: 4};
 
 /** Groups a BOM's lines into the global tier, regions and management clusters for the architecture diagram. */

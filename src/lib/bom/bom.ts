@@ -19,17 +19,19 @@ export type {TierId};
 export const bomCostKeys = ["upfront", "monthly", "amortized"] as const;
 export type BomCostKey = (typeof bomCostKeys)[number];
 
-/** The upfront payment, monthly payment and amortized monthly cost of a BOM line or group. */
+/** The upfront payment, monthly payment and amortized monthly cost of one or more BOM lines. */
 export type BomCosts = Readonly<Record<BomCostKey, number>>;
 
-/** One line of the BOM: a node pool, a bucket, or a cost that belongs to no tier. */
+/** One line of the BOM: a node pool, an object storage bucket, or a non-hardware cost such as a license. */
 export interface BomLine extends BomCosts {
-  /** The ID of the line in `plan.bill`, or of the cost that belongs to no tier. */
+  /** The ID of the matching entry in `plan.bill`, or of the non-hardware cost. */
   readonly id: string;
-  /** The name of the line's region. It is "global" for the global tier, and "" for a cost that belongs to no tier. */
+  /**
+   * The name of the line's region. It is "global" for services shared by all regions, and "" for a non-hardware cost.
+   */
   readonly region: string;
   readonly managementCluster: string;
-  /** The line's tier, or `undefined` for a cost that belongs to no tier, such as data transfer or licenses. */
+  /** The line's BOM tier, or `undefined` for a non-hardware cost, such as data transfer or licenses. */
   readonly tier: TierId | undefined;
   readonly role: BillRole | undefined;
   readonly component: string;
@@ -46,7 +48,7 @@ export interface BomLine extends BomCosts {
   readonly iops: number | undefined;
   /** The maximum p99 write latency of each disk, or `undefined` if there is no target. */
   readonly latencyMs: number | undefined;
-  /** A description of the on-premises servers that the line shares with its region, or "" in a cloud. */
+  /** The on-premises servers that run the line's VMs, such as "Existing hosts". It is "" in a cloud. */
   readonly runsOn: string;
 }
 
@@ -61,7 +63,7 @@ export interface Bom {
 export interface BomOptions {
   /** The currency of the costs. It defaults to the scenario's display currency. */
   readonly currency?: Currency;
-  /** The extra hardware that the forecast adds to the first order, beyond what today's plan requires. */
+  /** Extra hardware that the growth forecast recommends buying now, in addition to what today's fleet requires. */
   readonly addedPurchase?: AddedPurchase | undefined;
 }
 
@@ -74,7 +76,7 @@ export interface AddedPurchase {
 /** The ID of the BOM line for hardware that is bought upfront for future growth. */
 export const ADDED_PURCHASE_ID = "added-purchase";
 
-/** Builds a plan's BOM: its hardware lines, followed by the costs that belong to no tier. */
+/** Builds a plan's BOM: its hardware lines, followed by non-hardware costs such as data transfer and licenses. */
 export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
   const {currency = getDisplayCurrency(plan.scenario), addedPurchase} = options;
   const bought = new Map(plan.bought?.lines.map((line) => [line.lineId, line]));
@@ -100,7 +102,7 @@ export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
   return {lines: roundCosts([...hardware, ...others], currency.rate), currency, scope: "Required today"};
 }
 
-/** Returns the display name of the tier that a role belongs to. */
+/** Returns the display name of the BOM tier that contains a role, such as "Thanos" for "thanos-query". */
 export function getTierNameForRole(role: BillRole): string {
   return getTierForRole(role).name;
 }
@@ -172,7 +174,7 @@ function createCostOnlyLine(id: string, name: string, usd: BomCosts): BomLine {
 
 type MutableLine = {-readonly [Key in keyof BomLine]: BomLine[Key]};
 
-/** Converts the costs from USD and rounds them, so that each column adds up to its rounded total. */
+/** Converts each line's costs from USD and rounds them, so that each cost column adds up to its rounded total. */
 function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
   const rounded: MutableLine[] = lines.map((line) => ({...line}));
   const roundTotal = (key: BomCostKey) => Math.round(Number(sum(lines, (line) => line[key]).toFixed(2)) * rate);
@@ -188,7 +190,10 @@ function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
   return rounded;
 }
 
-/** Rounds the tiers to the total and then the lines to their tier, so that a tier costs the same in every table. */
+/**
+ * Rounds one cost column so that the lines add up to their BOM tier's subtotal, and the subtotals to `total`. A BOM
+ * tier therefore costs the same in every table.
+ */
 function roundColumn(lines: readonly MutableLine[], key: BomCostKey, rate: number, total: number): void {
   const tiers = [...group(lines, ({tier, id}) => tier ?? id).values()];
   const amounts = tiers.map((tier) => tier.map((line) => line[key] * rate));

@@ -1,4 +1,5 @@
-// Lists the size and performance that each kind of disk requires, and the guide's etcd disk targets for comparison.
+// Lists the size and performance that each kind of disk requires, and the NKP scaling guide's etcd disk targets for
+// comparison.
 
 import {greatest, groups, least, sum} from "d3-array";
 import type {PublishedSettingRow} from "../catalog/schemas.js";
@@ -20,7 +21,7 @@ export interface DiskTarget {
   readonly sizeGiB: number;
 }
 
-/** Returns one entry per component and disk specification. Components that store no data are left out. */
+/** Lists the disks to order, with one entry per component and disk specification. Stateless components are left out. */
 export function listDiskTargets(plan: Plan): DiskTarget[] {
   const required = new Map(plan.bill.map((line) => [line.id, line]));
   const disks = buildBom(plan).lines.flatMap((bomLine): DiskTarget[] => {
@@ -44,9 +45,11 @@ export function getRequiredDiskGiB({bought}: Plan, lineId: string): number {
   return vm?.disk?.sizeGiB.plan ?? vm?.systemDisk?.sizeGiB ?? 0;
 }
 
-/** The scaling guide's IOPS and fsync latency targets for etcd disks. */
+/** The NKP scaling guide's IOPS and fsync latency targets for etcd disks. */
 export interface GuideDiskTargets {
-  /** The scale tier whose targets apply. The guide has none above Large, so XL and Extreme use those of Large. */
+  /**
+   * The scale tier that the targets come from. XL and Extreme fleets use Large, the last scale tier with disk targets.
+   */
   readonly scaleTier: ScaleTierId;
   readonly iops: PublishedSettingRow | undefined;
   readonly latency: PublishedSettingRow | undefined;
@@ -54,7 +57,7 @@ export interface GuideDiskTargets {
 
 const GUIDE_SOURCE = "S001";
 
-/** Returns the guide's strictest etcd disk targets for a scale tier. It has no targets for other disks. */
+/** Returns the NKP scaling guide's strictest IOPS and fsync latency targets for etcd disks at a scale tier. */
 export function findGuideDiskTargets(tier: ScaleTierId, {settings}: Pick<Catalog, "settings">): GuideDiskTargets {
   const scaleTier = tier === "xl" || tier === "extreme" ? "large" : tier;
   const findRows = (metric: PublishedSettingRow["metric"]) =>

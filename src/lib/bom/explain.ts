@@ -1,4 +1,5 @@
-// Explains the BOM figures that are not in the plan itself: disks in orderable sizes, and the guide's disk targets.
+// Explains the BOM figures that are not in the plan itself: disks in orderable sizes, and the NKP scaling guide's disk
+// targets.
 
 import type {Catalog} from "../catalog/tables.js";
 import {DISK_STEP_GIB, roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
@@ -11,16 +12,22 @@ import {buildBom} from "./bom.js";
 import {findGuideDiskTargets, getRequiredDiskGiB} from "./disk-targets.js";
 import {sumBomLines} from "./groups.js";
 
-/** Returns the explanation path for the disk space of the BOM lines that match a selector, or of all lines. */
+/**
+ * Returns the dotted path that `explainWithBom()` takes to explain the total disk space of BOM lines. `condition`
+ * selects the lines, such as `role=etcd`, and defaults to all lines.
+ */
 export const buildDiskSpacePath = (condition = ""): string => `bom.${condition}.diskGiB`;
 
-/** Returns the explanation path for the size of one disk of a BOM line. */
+/** Returns the dotted path that `explainWithBom()` takes to explain the size of one disk of a BOM line. */
 export const buildDiskSizePath = (lineId: string): string => `bom.${lineId}.diskSizeGiB`;
 
-/** Returns the explanation path for one of the guide's etcd disk targets. */
+/** Returns the dotted path that `explainWithBom()` takes to explain an etcd disk target of the NKP scaling guide. */
 export const buildGuideDiskTargetPath = (metric: "iops" | "latency"): string => `bom.${metric}.guideTarget`;
 
-/** Explains the figure at a path. Paths that start with "bom." are handled here, and all others by `explain()`. */
+/**
+ * Explains the number at a dotted path, as `explain()` does. It also accepts paths that start with "bom.", which
+ * address disk sizes and disk targets that appear only in the BOM.
+ */
 export function explainWithBom(plan: Plan, catalog: Catalog, path: string): Explanation {
   const [, subject = "", figure] = /^bom\.(.*)\.(\w+)$/.exec(path) ?? [];
   if (figure === "diskGiB") return explainDiskSpace(plan, catalog, subject);

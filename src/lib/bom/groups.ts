@@ -7,7 +7,7 @@ import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatNumber} from "../text/format.js";
 import {type Bom, type BomCosts, type BomLine, getTierName, type TierId} from "./bom.js";
 
-/** The level at which the BOM table sums its lines. */
+/** How the BOM table groups its rows: by BOM tier, by region, or one row per BOM line. */
 export type BomGrouping = "tier" | "region" | "line";
 
 /** The total hardware and cost of a set of BOM lines. */
@@ -19,14 +19,14 @@ export interface BomTotals extends BomCosts {
   readonly objectTB: number;
 }
 
-/** A row of the BOM table, which sums the lines of one tier or region, or shows a single line. */
+/** A row of the BOM table: the sum of the lines in one BOM tier or region, or a single line. */
 export interface BomGroup extends BomTotals {
-  /** A key that identifies the group across plans, so that it can be compared with a baseline. */
+  /** A key that stays the same from plan to plan, so that the row can be matched with the baseline plan's row. */
   readonly key: string;
   readonly name: string;
   readonly tier: TierId | undefined;
   readonly lines: readonly BomLine[];
-  /** The selector for the group's lines in an explanation path, or "" for a cost that belongs to no tier. */
+  /** The filter, such as `role=etcd`, that selects these lines for `explain()`. It is "" for a non-hardware cost. */
   readonly condition: string;
   /** The highest per-disk IOPS target of the group's lines, or `undefined` if none has a target. */
   readonly iops: number | undefined;
@@ -48,7 +48,7 @@ export function sumBomLines(lines: readonly BomLine[]): BomTotals {
   };
 }
 
-/** Returns the groups of hardware, followed by one group for each cost that belongs to no tier. */
+/** Groups a BOM into table rows: the hardware grouped as `by` specifies, then one row for each non-hardware cost. */
 export function groupBom({lines}: Bom, by: BomGrouping): BomGroup[] {
   const hardware = lines.filter(({tier}) => tier !== undefined);
   const others = lines.flatMap((line) => (line.tier ? [] : createGroup(line.id, line.component, [line], "")));
@@ -73,7 +73,10 @@ const groupers: Readonly<Record<BomGrouping, (lines: readonly BomLine[]) => BomG
     lines.map((line) => createGroup(line.id, getBomLineName(line), [line], buildLineSelector({id: line.id}), line.tier))
 };
 
-/** Returns the display name of a BOM line: its tier in a management cluster, and its component anywhere else. */
+/**
+ * Returns the display name of a BOM line. Lines in a management cluster are named after their BOM tier, and all other
+ * lines after their component.
+ */
 export function getBomLineName({tier, component, managementCluster}: BomLine): string {
   return tier && managementCluster ? getTierName(tier) : component;
 }

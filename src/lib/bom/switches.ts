@@ -8,10 +8,10 @@ import {isAboveLargeTier} from "../sizing/base/guide.js";
 import {bomTiers, getTier, listTierRoles, type TierId} from "../tiers/registry.js";
 import type {Bom} from "./bom.js";
 
-/** The tiers that have a switch of their own. */
+/** The IDs of the BOM tiers that the user can turn on or off directly. */
 export const optionalTierIds: readonly TierId[] = bomTiers.filter((tier) => "setting" in tier.switch).map(({id}) => id);
 
-/** The state of a tier's switch in the architecture diagram. */
+/** The state of a BOM tier's on/off switch in the architecture diagram. */
 export interface TierSwitch {
   readonly isOn: boolean;
   /** The scenario changes that flip the switch. */
@@ -20,7 +20,9 @@ export interface TierSwitch {
   readonly lockedBecause: string;
 }
 
-/** Returns whether a tier is on, which settings flip it, and whether the user can do so. */
+/**
+ * Returns whether a BOM tier is on, the scenario changes that toggle it, and the reason if the user cannot toggle it.
+ */
 export function describeTierSwitch(id: TierId, plan: Plan, {lines}: Bom): TierSwitch {
   const {scenario} = plan;
   const tier = getTier(id);

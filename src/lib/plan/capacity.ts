@@ -23,7 +23,9 @@ import {managementNodeCount} from "../sizing/nodes/node-groups.js";
 import {placeManagementClusters, scaleScenario, splitFleet} from "../sizing/placement/placement.js";
 import {getPlannedHardware, type Plan, type PlannedHardware, plan} from "./plan.js";
 
-/** Returns whether a limit is in the given class or a stricter one, which is how --fail-on selects limits. */
+/**
+ * Returns whether a limit's class (hard, soft or policy) is `upTo` or stricter. `--fail-on` selects limits this way.
+ */
 export function isLimitInClassOrStricter(limit: Pick<PlanLimit, "class">, upTo: LimitClass): boolean {
   return limitClasses.indexOf(limit.class) <= limitClasses.indexOf(upTo);
 }
@@ -33,7 +35,10 @@ interface Hardware {
   readonly rows: readonly Evaluated<BillLineSpec>[];
 }
 
-/** Returns the utilization of every limit if a fleet of the given size runs on fixed nodes and management clusters. */
+/**
+ * Returns the utilization of every capacity limit when `clusters` workload clusters run on the given management
+ * hardware.
+ */
 export function evaluateLimitsOnHardware(
   scenario: Scenario,
   {managementClusters, rows}: Hardware,
@@ -67,7 +72,9 @@ export function evaluateLimitsOnHardware(
   });
 }
 
-/** A resource of a node pool, and the limit that is exceeded if the pool has too little of it. */
+/**
+ * Links the CPU or memory of a node pool to the ID of the capacity limit that is exceeded when the pool runs out of it.
+ */
 interface NodeResourceLimit {
   readonly nodes: "control plane" | "others";
   readonly resource: "vcpu" | "memoryGiB";
@@ -75,8 +82,8 @@ interface NodeResourceLimit {
 }
 
 /**
- * Returns a function that gives the vCPU or GiB that a node pool of the largest management cluster needs for a fleet
- * size.
+ * Returns a function from a workload cluster count to the total vCPU or memory (GiB) that one node pool of the largest
+ * management cluster needs.
  */
 function createRequirementEstimator(
   scenario: Scenario,
@@ -97,13 +104,13 @@ function createRequirementEstimator(
   };
 }
 
-/** A change that a node pool of a running management cluster needs in order to support the fleet. */
+/** A resize that a node pool of a running management cluster needs to support the fleet: more nodes or larger nodes. */
 export interface NodeUpgrade {
   /** The node pool as it is now. */
   readonly current: ExistingNodeGroup;
   /** The node pool after the change. */
   readonly needed: ExistingNodeGroup;
-  /** The resource that the pool lacks most. */
+  /** The resource, vCPU or memory, with the largest shortfall. */
   readonly resource: NodeResourceLimit["resource"] | undefined;
   /** The change, as an instruction for the user. */
   readonly what: string;
@@ -112,8 +119,8 @@ export interface NodeUpgrade {
 }
 
 /**
- * Returns an upgrade for each node pool that is too small for a plan's fleet: more workers, or larger control plane
- * nodes.
+ * Returns the resizes that existing node pools need to support a plan's fleet: more worker nodes, or larger control
+ * plane nodes. Pools that are already large enough are left out.
  */
 export function findRequiredNodeUpgrades(
   nodes: readonly ExistingNodeGroup[],
@@ -185,9 +192,11 @@ function growInHalfSteps(current: number, needed: number): number {
 const workerSizeRuleIds = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as const;
 
 /**
- * Returns a catalog whose default worker has the existing workers' size in one resource and a surplus of the other, so
- * that this resource alone decides the worker count. It also drops the vCPU of etcd's example machines, which assume
- * that nothing else runs on them. The API server CPU limit already leaves capacity for etcd.
+ * Returns a copy of the catalog whose default worker node matches the existing worker nodes in `resource` (vCPU or
+ * memory). The other resource is oversized, so that `resource` alone decides the worker node count.
+ *
+ * The copy also sets the vCPU of etcd's example machines to 0. Those examples assume dedicated machines, and the API
+ * server CPU limit already leaves capacity for etcd.
  */
 const withExistingWorkerSize = memoize(
   (resource: NodeResourceLimit["resource"], size: number | undefined, catalog: Catalog): Catalog => {
@@ -204,7 +213,7 @@ const withExistingWorkerSize = memoize(
   }
 );
 
-/** The limit that depends on each resource of the control plane nodes and of the workers. */
+/** The IDs of the capacity limits for CPU and memory, on control plane nodes and on worker nodes. */
 export const nodeResourceLimits: readonly NodeResourceLimit[] = [
   {nodes: "control plane", resource: "vcpu", limit: "api-cpu"},
   {nodes: "control plane", resource: "memoryGiB", limit: "api-memory"},
@@ -223,21 +232,23 @@ function sumPoolResource(rows: readonly Evaluated<BillLineSpec>[], {nodes, resou
 export interface OutgrownFleet {
   readonly clusters: number;
   readonly machines: number;
-  /** The limit that is exceeded. It is set only if no management cluster is added to resolve it. */
+  /** The capacity limit that this fleet exceeds. It is absent if the planner would add a management cluster instead. */
   readonly by?: PlanLimit;
   /** The number of management clusters that this fleet requires. */
   readonly takes: number;
 }
 
 /**
- * Returns the label for what happens when a plan is outgrown: a management cluster is added, or capacity is exceeded.
+ * Returns the label for the point at which a growing fleet outgrows its plan: "Next management cluster" if one would be
+ * added, or else "Capacity exceeded".
  */
 export function labelOutgrownEvent(outgrown: OutgrownFleet | null, {management}: Pick<Plan, "management">): string {
   return outgrown && outgrown.takes <= management.clusters ? "Capacity exceeded" : "Next management cluster";
 }
 
 /**
- * Returns the smallest fleet that a plan's management clusters cannot support, or `null` if every plannable fleet fits.
+ * Returns the smallest fleet that a plan's management clusters cannot support, or `null` if they support even the
+ * largest fleet that Headroom accepts.
  */
 export function findOutgrownFleet({room: headroom, scenario, management, limits}: Plan): OutgrownFleet | null {
   const {next} = headroom;
@@ -249,17 +260,19 @@ export function findOutgrownFleet({room: headroom, scenario, management, limits}
   return {clusters, machines: scaleScenario(scenario, clusters).machines, ...(limit && {by: limit}), takes: required};
 }
 
-/** The fleet sizes that a plan's hardware and its layout support. */
+/** How far a fleet can grow on its planned hardware, and how far before it needs another management cluster. */
 export interface PlanGrowthCapacity {
-  /** The largest number of workload clusters that needs no more hardware than the plan has. */
+  /** The largest number of workload clusters that the planned hardware supports as it is. */
   readonly bought: number;
-  /** The largest number of workload clusters that the plan's management clusters support. */
+  /**
+   * The largest number of workload clusters that the planned management clusters support if their nodes are scaled up.
+   */
   readonly layout: number;
-  /** The additional hardware that is required to reach the capacity of the layout. */
+  /** The hardware to add to the plan in order to support the number of workload clusters in `layout`. */
   readonly more: {readonly nodes: number; readonly vcpu: number; readonly memoryGiB: number};
 }
 
-/** Finds how far a fleet can grow on a plan's hardware, and how far on its management clusters with more hardware. */
+/** Finds how far a fleet can grow on its planned hardware, and how far before it needs another management cluster. */
 export function findPlanGrowthCapacity(
   {scenario, room: headroom, ...currentPlan}: Plan,
   catalog: Catalog

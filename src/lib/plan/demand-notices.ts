@@ -36,7 +36,12 @@ import {buildVersionNotices} from "./version-notices.js";
 
 type PlanWithoutNotices = Omit<PlanValues, "notices">;
 
-/** @param skipComparison whether to omit the comparison with the guide, which sizes the fleet a second time */
+/**
+ * Builds a plan's warnings and informational messages about exceeded capacity limits, provider quotas, extrapolation
+ * beyond benchmarks, and the model's assumptions.
+ *
+ * @param skipComparison whether to omit the comparison with the NKP scaling guide, which sizes the fleet again
+ */
 export function buildDemandNotices(
   plan: PlanWithoutNotices,
   {sized, bills, context}: FleetSizing,
@@ -70,6 +75,7 @@ export function buildDemandNotices(
   return notices.flatMap((notice) => notice || []);
 }
 
+/** Builds a warning for each capacity limit that the plan exceeds, with a remedy if there is one. */
 export function buildExceededLimitNotices({limits, scenario}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits
     .filter(({status}) => status === "over")
@@ -94,7 +100,7 @@ export function buildExceededLimitNotices({limits, scenario}: PlanWithoutNotices
     });
 }
 
-/** Reports the limits that are exceeded unless the flags in the generated configuration are set. */
+/** Reports each capacity limit that the plan meets only with the tuned flags in the generated configuration. */
 function checkRequiredFlags({limits}: PlanWithoutNotices, catalog: Catalog): Notice[] {
   return limits.flatMap(({id, withoutFlags, source}) => {
     if (withoutFlags?.status !== "over") return [];
@@ -124,8 +130,8 @@ function getLimitField(limit: string, catalog: Catalog): FieldKey {
 }
 
 /**
- * Explains why management clusters were added. With exactly one per region, the cause is the limit that a single
- * cluster for the whole fleet would exceed, however little each regional cluster uses.
+ * Explains why the planner added management clusters, naming the capacity limit that required them. If each region has
+ * exactly one, it names the limit that a single management cluster for the whole fleet would exceed.
  */
 function explainAddedClusters(
   {management, limits, scenario}: PlanWithoutNotices,
@@ -156,7 +162,9 @@ function explainAddedClusters(
   });
 }
 
-/** Returns the total usage of a limit over all management clusters, as a multiple of one cluster's usable capacity. */
+/**
+ * Returns how many management clusters' worth of a capacity limit the fleet uses, such as 2.4 for three at 80% each.
+ */
 function sumLimitUsage(limit: string, sized: readonly SizedManagementCluster[]): number {
   const usages = sized.flatMap(({limitUsages}) => limitUsages().filter(({row}) => row.id === limit));
   return usages.reduce((sum, {usableShare}) => sum + toConcreteNumber(usableShare), 0);
@@ -165,8 +173,8 @@ function sumLimitUsage(limit: string, sized: readonly SizedManagementCluster[]):
 const MAX_NAMED_CONSTANTS = 3;
 
 /**
- * Reports extrapolation beyond measurements: one notice per measured unit, and one if no fleet this large has been
- * measured. Constants that are estimates are skipped, because they are uncertain at every size.
+ * Reports where the plan goes beyond the benchmarks: one message per quantity (such as machines or series), and one if
+ * no fleet this large has been measured. Estimated constants are skipped, because they are uncertain at every size.
  */
 function checkExtrapolation(
   plan: PlanWithoutNotices,
@@ -200,7 +208,7 @@ function checkExtrapolation(
     : notices;
 }
 
-/** Reports how many times more hardware the guide recommends than calculated sizing, and which nodes cause the gap. */
+/** Reports the ratio of the NKP scaling guide's hardware to the calculated hardware, and which nodes cause the gap. */
 function compareGuideWithDemand({bases}: PlanWithoutNotices, bills: FleetSizing["bills"], catalog: Catalog) {
   const {value: threshold} = getRuleRow(catalog, "guide-above-demand");
   const vcpu = toConcreteNumber(bases.guide.vcpu.plan);
@@ -230,13 +238,19 @@ function countManagementClusters(bill: readonly BillLineValues[]): number {
   return new Set(bill.flatMap(({managementCluster}) => managementCluster?.match(/^mc\d+$/) ?? [])).size;
 }
 
-/** The node groups that are compared with the guide. The global tier and hosted control plane workers are excluded. */
+/**
+ * The node groups that are compared with the NKP scaling guide. The global tier and hosted control plane workers are
+ * excluded.
+ */
 const comparedNodeGroups: readonly {readonly name: string; readonly roles: readonly BillRole[]}[] = [
   {name: "the control plane and etcd", roles: ["control-plane", "etcd"]},
   {name: "the workers", roles: ["observability", "controllers", "platform"]}
 ];
 
-/** Returns the total vCPU of the control planes and of the workers, under the guide and under calculated sizing. */
+/**
+ * Returns the total vCPU of the control planes and of the workers, under the NKP scaling guide and under calculated
+ * sizing.
+ */
 function sumVcpuByNodeGroup(bills: FleetSizing["bills"]) {
   return comparedNodeGroups.map(({name, roles}) => {
     const sum = (bill: readonly BillLineValues[]) =>
@@ -274,7 +288,10 @@ function listControlPlaneSizes({classes, controlPlaneMachines}: Scenario): reado
   return classes.length ? classes.map((row) => row.controlPlaneMachines) : [controlPlaneMachines];
 }
 
-/** Reports that clusters without control plane machines are assumed to be cloud-managed, or that nothing is hosted. */
+/**
+ * Reports the assumption that a cloud runs the control plane of clusters without control plane machines. Also reports
+ * if hosted control planes are enabled but every cluster has its own control plane machines.
+ */
 function checkExternalControlPlanes({scenario}: PlanWithoutNotices, catalog: Catalog) {
   const isManaged = scenario.hostedControlPlanes === "managed";
   if (!listControlPlaneSizes(scenario).includes(0)) return !isManaged && createNotice(catalog, "nothing-hosted");
@@ -318,7 +335,10 @@ function checkHostedControlPlanes(
   return ids.map((id) => createNotice(catalog, id, params));
 }
 
-/** Warns that hosted control planes need more than planned if every cluster is just above one of the vendor's sizes. */
+/**
+ * Warns that hosted control planes may be undersized when the average cluster has just enough worker nodes to need the
+ * vendor's next larger control plane size.
+ */
 function checkHostedSize({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
   const size =
     bill.some(({role}) => role === "hosted-control-planes") && findUnderestimatedHostedSize({scenario, catalog});
@@ -328,7 +348,7 @@ function checkHostedSize({scenario, bill}: PlanWithoutNotices, catalog: Catalog)
   return createNotice(catalog, "hosted-between-sizes", {workers, size: label, cores, memoryGiB}, {source});
 }
 
-/** Reports that the fleet is small enough for three nodes that run everything. */
+/** Reports that the fleet is small enough for a three-node management cluster without separate worker nodes. */
 function checkSmallFleet({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
   const [only, ...others] = bill;
   const isAllInOne = only?.role === "control-plane" && !others.length && scenario.hosts === "existing";
@@ -353,7 +373,7 @@ function checkNodeMemory({platform, bill}: PlanWithoutNotices, catalog: Catalog)
   );
 }
 
-/** Warns that the series per cluster are estimated, because fleets of equal size can differ by a factor of ten. */
+/** Warns that the metric series per cluster are only an estimate, because fleets of equal size can differ tenfold. */
 function checkSeriesEstimate({scenario, totals}: PlanWithoutNotices, catalog: Catalog) {
   if (!scenario.centraliseMetrics || scenario.seriesPerCluster !== "auto") return undefined;
   return createNotice(catalog, "series-not-measured", {
@@ -409,8 +429,8 @@ function checkIgnoredShards({scenario: {shards}, management: {layout}}: PlanWith
 }
 
 /**
- * Reports that each management cluster needs its own vCenter or Prism Central, if a shared one would exceed its machine
- * limit. The plan's limit checks assume separate ones.
+ * Reports that each management cluster needs its own vCenter or Prism Central, if the fleet has too many machines for a
+ * shared instance. The plan's capacity checks already assume one instance per management cluster.
  */
 function checkSharedProviderLimit({scenario: {provider, machines}, management}: PlanWithoutNotices, catalog: Catalog) {
   const infrastructureManager = getProviderFacts(provider).maker;

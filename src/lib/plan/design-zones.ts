@@ -5,7 +5,10 @@ import type {ScenarioInput} from "../scenario/fields.js";
 import type {SliderRange} from "../scenario/slider-range.js";
 import {plan} from "./plan.js";
 
-/** A range of slider positions with the same number of management clusters. It ends where the next range starts. */
+/**
+ * A range of fleet sizes on a slider that all need the same number of management clusters. It runs from `from` to the
+ * start of the next range.
+ */
 export interface DesignZone {
   readonly from: number;
   readonly managementClusters: number;
@@ -14,16 +17,14 @@ export interface DesignZone {
 /** The quantity that a slider changes. "linked-clusters" changes the clusters and keeps the machines per cluster. */
 export type SliderKind = "clusters" | "linked-clusters" | "machines";
 
-/**
- * Returns the ranges of a slider in which the management cluster count is constant. It uses bisection, which assumes
- * that a larger fleet never needs fewer management clusters.
- */
+/** Divides a fleet size slider into ranges that each need the same number of management clusters. */
 export function findDesignZones(
   input: ScenarioInput & {readonly clusters: number; readonly machines: number},
   kind: SliderKind,
   {min, max, step}: SliderRange,
   catalog: Catalog
 ): DesignZone[] {
+  // The bisection assumes that a larger fleet never needs fewer management clusters.
   const zoneAt = (stop: number): DesignZone => {
     const from = min + stop * step;
     const clusters = kind === "machines" ? input.clusters : from;

@@ -25,7 +25,7 @@ import {buildPlan, type Plan, type PlanValues, plan} from "./plan.js";
  *   also works for `bought.role=etcd.vcpu.plan` and `cost.byLine.role=etcd.month.plan`.
  * - `cost.lines.like=mc1-etcd/compute.month.plan` sums the cost lines with the same purchase as the named line.
  * - `with:basis=guide.totals.nodes.plan` explains a number after changing one choice field of the scenario.
- * - `stated.<id>.low` sums the guide's rows for a total that the guide prints.
+ * - `stated.<id>.low` sums the NKP scaling guide's rows for a total that the NKP scaling guide prints.
  * - `rollout.<key>` explains a number in the plan's rollout estimate.
  *
  * @throws Error if the path does not lead to a number. The message names the invalid part.
@@ -101,7 +101,7 @@ function sumOver(
   );
 }
 
-/** Explains a `with:field=option` path by planning the same fleet with that option. */
+/** Explains a dotted path that starts with `with:field=option`, by planning the fleet again with that field changed. */
 function explainChanged(scenario: Scenario, catalog: Catalog, keys: readonly string[], path: string): Explanation {
   const [field = "", choice = ""] = (keys[0] ?? "").slice("with:".length).split("=");
   const known = Object.hasOwn(fields, field) ? fields[field as FieldKey] : undefined;
@@ -128,9 +128,10 @@ function requireExplanation(target: unknown, path: string): Explanation {
 }
 
 /**
- * Explains the sum of the guide's rows that corresponds to a total printed in the guide. `bound` is "low" or "high".
+ * Explains how the rows of a table in the NKP scaling guide add up, for comparison with the total printed there. `id`
+ * names the printed total, and `bound` selects the "low" or "high" end of its range.
  *
- * @throws Error if the total or the bound does not exist.
+ * @throws Error if `id` or `bound` is invalid.
  */
 export function explainGuideTotal(catalog: Catalog, id: string, bound: string): Explanation {
   const stated = catalog.stated.find((row) => row.id === id);
@@ -163,7 +164,7 @@ function computeRowTotal(row: GuideBillRow, {quantity}: GuideStatedTotal, end: "
 }
 
 /**
- * Returns the value at a path in a plan, whether the plan holds numbers or explanations.
+ * Returns the value at a dotted path in a plan, such as `totals.nodes.plan`. `keys` holds the path's segments.
  *
  * @throws Error if a key does not exist. The message names the key.
  */
@@ -181,7 +182,10 @@ export function resolvePlanPath(from: unknown, keys: readonly string[], path: st
   return value;
 }
 
-/** Resolves the next key and returns how many path segments it spans, because IDs such as m6i.4xlarge contain dots. */
+/**
+ * Looks up the next key of a dotted path, and returns its value and the number of segments consumed. An ID that
+ * contains dots, such as m6i.4xlarge, consumes several.
+ */
 function resolveNextKey(
   value: unknown,
   keys: readonly string[],
@@ -196,7 +200,10 @@ function resolveNextKey(
   return [undefined, 0];
 }
 
-/** Looks up one key: an object's property, a list entry's ID or index, or a target's role or metric. */
+/**
+ * Looks up one segment of a dotted path: an object's property, a list entry's ID or index, or a performance target's
+ * role or metric.
+ */
 function lookUpKey(value: unknown, segment: string): unknown {
   const key = unescapePathSegment(segment);
   if (Array.isArray(value)) return indexByName(value).get(key) ?? (/^\d+$/.test(key) ? value[Number(key)] : undefined);
@@ -206,7 +213,10 @@ function lookUpKey(value: unknown, segment: string): unknown {
 
 type Named = Partial<Readonly<Record<"id" | "lineId" | "role" | "metric", string>>>;
 
-/** Indexes a list by name. IDs take precedence over metrics, and metrics over roles. The first entry wins a tie. */
+/**
+ * Indexes a list's entries by ID, and performance targets also by metric and by role. If names collide, IDs win over
+ * metrics, metrics over roles, and earlier entries over later ones.
+ */
 const indexByName = memoize((list: readonly Named[]): Map<string, unknown> => {
   const names = new Map<string, unknown>();
   const add = (key: string | undefined, value: unknown) => {

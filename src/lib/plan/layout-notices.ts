@@ -21,6 +21,7 @@ import {
 type PlanLayout = Pick<FleetFigureValues, "scenario" | "management" | "tier">;
 type Check = (plan: PlanLayout, sizing: FleetSizing) => Notice | false | undefined;
 
+/** Builds the messages that explain a plan's layout and warn about requirements that the layout violates. */
 export const buildLayoutNotices = (plan: PlanLayout, sizing: FleetSizing): Notice[] =>
   checks.flatMap((check) => check(plan, sizing) || []);
 
@@ -111,7 +112,10 @@ function explainMultipleClusters(
   return scenario.regions.length > 1 && hostsControlPlanes(scenario) && createNotice(catalog, "several-as-hosted");
 }
 
-/** Warns if a subfleet has one management cluster although a staged upgrade or the tolerated outage requires two. */
+/**
+ * Warns if an environment has only one management cluster, but needs two for staged upgrades or to recover within the
+ * maximum outage time.
+ */
 function checkSecondCluster(_: PlanLayout, {subfleets, context: {catalog}}: FleetSizing) {
   const singleClusterSubfleet = subfleets.find(
     ({sized, context}) => sized.length === 1 && context.scenario.clusters > 1 && needsSecondManagementCluster(context)
@@ -142,7 +146,8 @@ function checkEnvironmentSizes(
 }
 
 /**
- * Returns whether many sites on unreliable links should pull their state from Git instead of being managed centrally.
+ * Returns whether to recommend pull-based GitOps over central management, which applies to fleets with many sites on
+ * unreliable network connections.
  */
 export const shouldUsePullBasedGitOps = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
   scenario.connection === "unsteady" &&

@@ -1,4 +1,4 @@
-// Collects all notices of a plan, and builds those about the guide, NKP editions and upgrades.
+// Collects all notices of a plan, and builds those about the NKP scaling guide, NKP editions and upgrades.
 
 import type {Catalog} from "../catalog/tables.js";
 import {getProviderFacts} from "../catalog/vocabulary.js";
@@ -19,7 +19,7 @@ import {buildDemandNotices, buildExceededLimitNotices} from "./demand-notices.js
 import {buildLayoutNotices} from "./layout-notices.js";
 import type {PlanValues} from "./values.js";
 
-/** The codes of the notices whose content also appears in the growth forecast's list of actions. */
+/** The codes of the plan's messages that the growth forecast's list of recommended actions already covers. */
 export const noticeCodesCoveredByActions: readonly string[] = ["quotas", "contract-ends", "flags-needed"];
 
 interface NoticeInput {
@@ -29,7 +29,7 @@ interface NoticeInput {
   readonly catalog: Catalog;
 }
 
-/** Returns a plan's sizing, layout and demand notices, warnings first. Cost notices are added separately. */
+/** Builds all of a plan's warnings and informational messages except those about cost, with the warnings first. */
 export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing, skipComparison = false): Notice[] {
   const {catalog} = sizing.context;
   const parts = sizing.sized.map(({fleetShare}) => toRepresentativeNumbers(fleetShare));
@@ -43,7 +43,7 @@ export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing,
   ]);
 }
 
-/** Returns only the notices that can make a plan infeasible, which is faster than building all notices. */
+/** Builds only the messages that can mark a plan as infeasible, which is faster than `buildPlanNotices()`. */
 export function buildBlockingNotices(plan: NoticeInput["plan"], sizing: FleetSizing): Notice[] {
   const {catalog} = sizing.context;
   return [
@@ -126,7 +126,8 @@ function checkEditionLimit({plan: {scenario}, parts, catalog}: NoticeInput) {
 }
 
 /**
- * Reports that vendor support for the NKP edition may require the guide's sizes, which calculated sizing does not use.
+ * Reports that vendor support for the chosen NKP edition may require the NKP scaling guide's node sizes instead of the
+ * calculated sizes.
  */
 function checkEditionSizing({plan: {scenario}, catalog}: NoticeInput) {
   const row =
@@ -171,7 +172,10 @@ function checkSharedPlatformNodes({plan: {bill}, catalog}: NoticeInput) {
   return bill.some(({role}) => role === "prometheus") && createNotice(catalog, "shared-platform-nodes");
 }
 
-/** Reports the surge capacity that an upgrade needs on existing hosts, and whether it exceeds the upgrade window. */
+/**
+ * Reports the surge machines that a fleet upgrade needs on existing hosts, and warns if the upgrade takes longer than
+ * the upgrade window.
+ */
 function checkUpgrades({plan: {scenario, ladder, management}, parts, catalog}: NoticeInput): Notice[] {
   const largest = parts.find(({id}) => id === ladder.largestManagementCluster);
   if (!largest) return [];

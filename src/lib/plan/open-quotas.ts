@@ -18,7 +18,8 @@ type Quotas = Pick<PlanValues, "scenario" | "quotas" | "uncheckedQuotas">;
 type QuotaUsage = Readonly<Record<"demand" | "capacity", Value>> & {readonly isEntered: boolean};
 
 /**
- * Returns the number of workload clusters already running: the entered count, the whole fleet if it was measured, or 0.
+ * Returns the number of workload clusters that already run: the count that the user entered, else the whole fleet if
+ * the scenario describes an existing management cluster, else 0.
  */
 const countRunningClusters = ({clusters, ownNodes, measured}: Scenario) =>
   ownNodes.workloadClusters ?? (Object.keys({...ownNodes, ...measured}).length ? clusters : 0);
@@ -34,8 +35,9 @@ const toLookupShortfall = ({noun, region, demand}: UncheckedQuotaValues): QuotaS
     : [{noun, region, demand: toConcreteNumber(demand), capacity: 0, isEntered: false, remedy: "look"}];
 
 /**
- * Returns one notice that lists the quotas to raise or look up, or `undefined` if there are none. Quotas that the
- * running fleet in `start` already exceeds are assumed to have been raised.
+ * Builds one message that lists the provider quotas to raise or look up, or returns `undefined` if there are none.
+ * `start` is the plan for today's fleet. Default quotas that its running clusters already exceed are assumed to have
+ * been raised.
  */
 export function buildQuotaNotice(plan: Quotas, catalog: Catalog, start = plan): Notice | undefined {
   const isOpen = (id: string) =>
@@ -65,7 +67,8 @@ export function buildQuotaNotice(plan: Quotas, catalog: Catalog, start = plan): 
 }
 
 /**
- * An entered quota name that the provider does not have, as an error message and the scenario field that contains it.
+ * The validation error for a quota name that the provider does not have, with the scenario field that contains the
+ * name.
  */
 export type UnknownQuotaName = {
   readonly field: "quota" | "quotaEach";
@@ -107,8 +110,8 @@ export function findUnknownQuotaName(
 }
 
 /**
- * A row of the quota table. The status "unchecked" means that the quota or its usage is unknown. "raised" means that
- * the running fleet exceeds the default, so the actual quota is unknown.
+ * A row of the provider quota table. Its status is "unchecked" if the quota or its usage is unknown, and "raised" if
+ * the running fleet already exceeds the default quota, which must therefore have been increased.
  */
 export interface QuotaTableRow extends Evaluated<UncheckedQuotaValues> {
   readonly capacity?: number;

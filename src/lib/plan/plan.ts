@@ -33,7 +33,10 @@ export function plan(scenario: ScenarioInput, catalog: Catalog): Plan {
   return evaluateAsNumbers(() => buildPlan(scenario, catalog));
 }
 
-/** Builds a plan with the current evaluator, so its values can be numbers, explanations or simulation samples. */
+/**
+ * Builds a plan like `plan()`, but leaves the choice of evaluator to the caller. Depending on the active evaluator,
+ * each value is a plain number, an explanation tree or a set of Monte Carlo samples.
+ */
 export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
   const scenario = completeScenario(input, catalog);
   const sizing = sizeFleet(scenario, catalog);
@@ -67,8 +70,8 @@ const isWarning = ({level}: Notice) => level === "warning";
 const sizingWarningsByPlan = new WeakMap<object, () => readonly Notice[]>();
 
 /**
- * Returns the warnings among a plan's notices, in the same order. It is much faster than reading `notices`, because it
- * skips the informational notices that require a second plan.
+ * Returns the warnings in `plan.notices`, in the same order. It is much faster than filtering `plan.notices`, because
+ * it skips informational messages that require planning the fleet a second time.
  */
 export function listPlanWarnings(plan: Plan, catalog: Catalog): Notice[] {
   const sizingWarnings = sizingWarningsByPlan.get(plan)?.();
@@ -86,7 +89,7 @@ export function listSizingWarnings(plan: Plan): readonly Notice[] {
   return sizingWarningsByPlan.get(plan)?.() ?? plan.notices.filter(isWarning);
 }
 
-/** The blocking notices of each plan, stored separately so that checking feasibility does not build all notices. */
+/** For each plan, the messages that can mark it as infeasible. They are cheaper to build than all of `plan.notices`. */
 const blockingNoticesByPlan = new WeakMap<object, () => readonly Notice[]>();
 
 /** Returns the reasons why a plan cannot be built as specified. The list is empty for a feasible plan. */
@@ -94,7 +97,8 @@ export const listInfeasibilityReasons = (plan: Pick<Plan, "notices">): string[] 
   (blockingNoticesByPlan.get(plan)?.() ?? plan.notices).flatMap(({obstacle}) => obstacle ?? []);
 
 /**
- * Returns a priced copy of a plan that was built without prices. `scenario` may differ only in fields that affect cost.
+ * Returns a priced copy of a plan that was built without prices. `scenario` may differ from `plan.scenario` only in
+ * fields that affect cost.
  */
 export function addPricesToPlan(plan: PlanValues, scenario: Scenario, catalog: Catalog): PlanValues {
   const copy: PlanValues = Object.defineProperties({} as PlanValues, Object.getOwnPropertyDescriptors(plan));
@@ -123,8 +127,8 @@ const liftMachineBenchmarkLimit = memoize((catalog: Catalog): Catalog => {
 });
 
 /**
- * Adds a notice, with the extra cost, if some management clusters exist only because larger ones were never
- * benchmarked.
+ * Returns `notices` with an added message if the plan has extra management clusters only because larger ones were never
+ * benchmarked. The message gives the cost of the extra clusters.
  */
 function addMeasurementLimitNotices(notices: readonly Notice[], current: PlanValues, catalog: Catalog): Notice[] {
   return notices.flatMap((notice) => {
@@ -159,15 +163,15 @@ function buildLadder(largest: FleetShare | undefined, {input, catalog}: SizingCo
 
 /** The total nodes, vCPU, memory and disk of a plan. */
 export interface PlannedHardware extends Readonly<Record<SizeDimension, Range>> {
-  /** The explanation path of each total. */
+  /** For each total, the dotted path to pass to `explain()`, such as `totals.vcpu`. */
   readonly paths: Readonly<Record<SizeDimension, string>>;
   /** The number of physical servers, if the plan buys any. */
   readonly hosts?: Range;
 }
 
 /**
- * Returns a plan's purchased hardware totals, or its required totals if it has no prices. Purchased totals are higher,
- * because instances come in fixed sizes and BOM lines that are pods also need machines to run on.
+ * Returns the total hardware that a plan buys or, if it has no prices, the total that it requires. The purchased total
+ * can exceed the required total, because instances come in fixed sizes and pod-based components need VMs to run on.
  */
 export function getPlannedHardware({bought, totals}: Pick<Plan, "bought" | "totals">): PlannedHardware {
   if (!bought) return {...totals, paths: buildTotalPaths("totals", "nodes")};
@@ -197,12 +201,14 @@ export function isRunByCloud(
   return scenario.managedControlPlane && cost !== undefined && cost.priceBook !== "onprem" && isCloudManagedRole(line);
 }
 
-/** Returns the demand of the plan's reference management cluster, which is the largest unless another was selected. */
+/**
+ * Returns the estimated load on the largest management cluster, or on the one selected with `withReferenceCluster()`.
+ */
 export function findLargestClusterDemand(plan: Pick<Plan, "demand" | "ladder">): ManagementClusterDemand | undefined {
   return listAllClusterDemands(plan).find(({id}) => id === plan.ladder.largestManagementCluster);
 }
 
-/** Returns the demand of every management cluster, with the canary last. */
+/** Returns the estimated load on each management cluster, with the canary management cluster last. */
 export const listAllClusterDemands = ({demand}: Pick<Plan, "demand">): ManagementClusterDemand[] =>
   demand.managementClusters.concat(demand.canary ?? []);
 
@@ -214,6 +220,9 @@ export const withReferenceCluster = (plan: Plan, id: string): Plan => ({
   ladder: {...plan.ladder, largestManagementCluster: id}
 });
 
-/** Returns whether a PromQL query can return data. Managed control planes do not expose etcd or scheduler metrics. */
+/**
+ * Returns whether the metrics in a PromQL query exist on the plan's management clusters. Managed control planes do not
+ * expose etcd or scheduler metrics.
+ */
 export const isMetricAvailable = (expr: string, {plan}: {readonly plan: Pick<Plan, "scenario">}): boolean =>
   !plan.scenario.managedControlPlane || !/\b(?:etcd|scheduler)_|"kube-scheduler"/.test(expr);

@@ -18,7 +18,10 @@ import {
 import {platformHasSeparateBackup} from "../sizing/placement/recovery-time.js";
 import {formatQuantity, formatRoundedNumber} from "../text/format.js";
 
-/** Returns notices where the largest management cluster exceeds the published or measured range of the platform. */
+/**
+ * Builds the messages about the platform, such as a warning that the largest management cluster exceeds the vendor's
+ * published sizes or the benchmarked range.
+ */
 export function buildPlatformNotices(sized: readonly SizedManagementCluster[], context: SizingContext): Notice[] {
   const {catalog} = context;
   const {row, components} = resolvePlatform(context);
@@ -65,9 +68,7 @@ export function buildPlatformNotices(sized: readonly SizedManagementCluster[], c
   return notices.flatMap((notice) => notice || []);
 }
 
-/**
- * Reports the fleet size at which the vendor's next published node size applies, since there are no sizes in between.
- */
+/** Reports the fleet size at which the nodes must jump to the platform vendor's next larger published size. */
 function checkNextVendorSize({id, label: platform}: PlatformRow, clusters: number, machines: number, catalog: Catalog) {
   const sizes = catalog.makerSizes.filter((size) => size.platform === id);
   const index = sizes.findIndex((size) => clusters <= size.clustersTo && machines <= size.machinesTo);

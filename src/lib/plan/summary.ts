@@ -8,7 +8,10 @@ import {formatCount, formatNumber, formatPercent, lowerFirst, upperFirst} from "
 import {describeInfeasibility} from "./headline.js";
 import {getPlannedHardware, type Plan, plan} from "./plan.js";
 
-/** Describes a plan's design, such as "1,800 clusters need 6 management clusters in 3 regions". */
+/**
+ * Describes how many management clusters a fleet needs, such as "1,800 clusters need 6 management clusters in 3
+ * regions".
+ */
 export function describeDesign({scenario, management}: Plan): string {
   const regions = management.regions.filter(({managementClusters}) => managementClusters > 0).length;
   const fleet = formatCount(scenario.clusters, "clusters");
@@ -26,7 +29,10 @@ export function describeProblem(planned: Plan, catalog: Catalog): string {
   return describeInfeasibility(planned, catalog) || (exceeded ? `Limit exceeded: ${formatLimitUsage(exceeded)}.` : "");
 }
 
-/** Describes the limit that sets the number of management clusters, or else the closest limit. */
+/**
+ * Describes the capacity limit that determines the number of management clusters or, if none does, the most utilized
+ * limit.
+ */
 export function describeConstraint({management, needed, limits, binding}: Plan): string {
   const strictest = greatest(Object.values(needed), ({managementClusters}) => managementClusters);
   const deciding = limits.find(({id}) => id === strictest?.limit);
@@ -40,7 +46,10 @@ export function describeConstraint({management, needed, limits, binding}: Plan):
   return closest ? `Closest limit: ${lowerFirst(closest.label)}, ${formatPercent(closest.utilisation)} used.` : "";
 }
 
-/** Compares the plan with the other sizing method: the scaling guide for a calculated plan, and the reverse. */
+/**
+ * Describes what the other sizing method would require: the NKP scaling guide if the plan uses calculated sizing, and
+ * vice versa.
+ */
 export function describeOtherSizing(planned: Plan, catalog: Catalog): string {
   const isGuide = planned.scenario.basis === "guide";
   const other = plan({...planned.scenario, basis: isGuide ? "demand" : "guide"}, catalog);

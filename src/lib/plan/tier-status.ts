@@ -22,20 +22,24 @@ import {
 } from "../tiers/registry.js";
 import {findLargestClusterDemand, isRunByCloud, type Plan} from "./plan.js";
 
-/** Why a tier is on or off, and how to enable it. */
+/** Why a BOM tier is on or off, and how to enable it. */
 export interface TierStatus {
   /** A sentence that explains why the tier is enabled or disabled. */
   readonly why: string;
   /** The scenario change that enables the tier, or null if it is already enabled or cannot be. */
   readonly input: ScenarioInput | null;
   /**
-   * The workload clusters per management cluster from which a rule enables the tier, at today's machines per cluster.
-   * It is null if the tier does not depend on load, or if the scenario, the guide or the cloud provider decides.
+   * The number of workload clusters per management cluster at which the BOM tier turns on automatically, assuming
+   * today's machines per cluster. It is null if load does not decide, as when the user, the NKP scaling guide or the
+   * cloud provider does.
    */
   readonly thresholdClusters: number | null;
 }
 
-/** Returns why a tier is on or off in a plan, with the threshold and the scenario change that enable it. */
+/**
+ * Returns why a BOM tier is on or off in a plan, the load at which it turns on, and the scenario change that enables
+ * it.
+ */
 export function explainTierStatus(tier: BomTier, planned: Plan, catalog: Catalog): TierStatus {
   if (tier.scope === "global") return explainGlobalTier(tier, planned, catalog);
 
@@ -51,7 +55,10 @@ function createStatus(reason: string, input: ScenarioInput | null, catalog: Cata
   return {why: formatMessage(catalog, `tier/${reason}`), input, thresholdClusters: null};
 }
 
-/** Returns the facts about a plan's layout that decide whether a global tier is enabled. */
+/**
+ * Collects the inputs that decide whether a global BOM tier, such as Thanos, is enabled: its setting and the plan's
+ * layout.
+ */
 export function buildTierRequest({management}: Plan, isRequested: boolean): TierRequest {
   return {
     isRequested,
@@ -63,7 +70,7 @@ export function buildTierRequest({management}: Plan, isRequested: boolean): Tier
 function explainGlobalTier(tier: GlobalBomTier, planned: Plan, catalog: Catalog): TierStatus {
   const {setting, decide} = getControllingSwitch(tier);
 
-  // The guide can add or omit a tier regardless of its setting, so the BOM shows whether it was requested.
+  // The NKP scaling guide can add or omit a tier regardless of its setting, so the BOM shows whether it was requested.
   const isOn = includesTier(planned.bill, tier.id);
   const {reason} = decide(buildTierRequest(planned, isOn));
   const canEnable = !isOn && decide(buildTierRequest(planned, true)).isOn;
@@ -108,7 +115,10 @@ function explainDedicatedNodes(
 
 type Check = Evaluated<ThresholdCheck>;
 
-/** Runs a tier's rules on the largest management cluster, with its clusters and machines multiplied by `scale`. */
+/**
+ * Decides whether a BOM tier would get dedicated nodes if the largest management cluster had `scale` times its current
+ * workload clusters and machines.
+ */
 function decideAtScale(
   scale: number,
   tier: DedicatedTierId,
@@ -125,7 +135,10 @@ function decideAtScale(
   });
 }
 
-/** Returns the multiple of today's fleet at which a load reaches its threshold, or `undefined` if it does not grow. */
+/**
+ * Returns the multiple of today's fleet size at which a load reaches its threshold, extrapolating from today's fleet
+ * and one twice as large. Returns `undefined` if the load does not grow.
+ */
 function findScaleAtThreshold({load, threshold, isPercent}: Check, doubled: Check): number | undefined {
   const slope = doubled.load - load;
   return slope > 0 ? 1 + ((isPercent ? threshold / 100 : threshold) - load) / slope : undefined;

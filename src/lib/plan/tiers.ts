@@ -31,7 +31,9 @@ export interface BomTierRow extends BillRollUp, TierStatus {
   readonly iops: number | null;
   readonly writeMBps: number | null;
   readonly latencyMs: number | null;
-  /** The effect on the whole plan of enabling the tier, or null if `input` is null. */
+  /**
+   * The hardware and cost that enabling the BOM tier would add, or null if it is already enabled or cannot be enabled.
+   */
   readonly added: PlanDifference | null;
 }
 
@@ -42,8 +44,8 @@ export interface OptionalTier extends BomTierRow {
 }
 
 /**
- * Returns one row per BOM tier. A disabled tier has zero totals and a quote for enabling it. Each quote builds another
- * plan, so do not call this on every step of a slider.
+ * Returns one table row per BOM tier. A disabled tier has zero totals and the estimated cost of enabling it. Each
+ * estimate builds another plan, so this is too slow to call while a slider is dragged.
  */
 export function buildTierRows(planned: Plan, catalog: Catalog): BomTierRow[] {
   const quotes = new Map<TierId, PlanDifference>();
@@ -65,8 +67,8 @@ export function buildTierRows(planned: Plan, catalog: Catalog): BomTierRow[] {
 }
 
 /**
- * Quotes every tier that a switch enables. A bucket that follows the switch gets its own cost, and the switch's tier
- * gets the rest. Both can cost nothing if the purchased servers have spare capacity.
+ * Estimates the hardware and cost of enabling a BOM tier. If that also enables a bucket, as Thanos does, the bucket's
+ * cost is reported separately. Either cost can be zero if the purchased servers have spare capacity.
  */
 function quoteSwitch(
   tier: BomTier,
@@ -78,7 +80,7 @@ function quoteSwitch(
   let rest = diffPlans(planned, enabled, catalog);
   const quotes = new Map<TierId, PlanDifference>();
 
-  // The guide can omit a tier whose setting is already on. The switch then adds no cost to split.
+  // The NKP scaling guide can omit a tier whose setting is already on. The switch then adds no cost to split.
   const isAlreadySet = tier.scope === "global" && planned.scenario[getControllingSwitch(tier).setting] === true;
   const buckets = bomTiers.filter((other) => other.switch.kind === "follows" && other.switch.tier === tier);
   for (const bucket of isAlreadySet ? [] : buckets) {
@@ -94,7 +96,7 @@ function quoteSwitch(
   return quotes.set(tier.id, rest);
 }
 
-/** Returns the disabled tiers that the user can enable, each with the hardware and cost that it would add. */
+/** Returns the disabled BOM tiers that the user can enable, each with the hardware and cost that it would add. */
 export const listOptionalTiers = (planned: Plan, catalog: Catalog): OptionalTier[] =>
   buildTierRows(planned, catalog).flatMap(({added, input, ...row}) => (added && input ? [{...row, added, input}] : []));
 
@@ -108,8 +110,8 @@ export interface ManagedControlPlaneQuote extends Pick<PlanDifference, "price"> 
 }
 
 /**
- * Quotes running the management clusters on the managed Kubernetes service of the plan's cloud. Returns `undefined` if
- * they already do, the cloud has no such service, or the plan has no prices.
+ * Estimates the change in cost if the management clusters ran on the cloud's managed Kubernetes service, such as EKS.
+ * Returns `undefined` if they already do, the cloud has no such service, or the plan has no prices.
  */
 export function quoteManagedControlPlane(planned: Plan, catalog: Catalog): ManagedControlPlaneQuote | undefined {
   const {scenario, cost} = planned;
@@ -127,7 +129,10 @@ export interface CanaryQuote {
   readonly text: string;
 }
 
-/** Quotes a canary. Returns `undefined` if the plan has one, has no prices, or the user has chosen an upgrade order. */
+/**
+ * Estimates the cost of adding a canary management cluster. Returns `undefined` if the plan already has a canary, the
+ * plan has no prices, or the user has chosen an upgrade order.
+ */
 export function quoteCanaryCluster(planned: Plan, catalog: Catalog): CanaryQuote | undefined {
   if (!planned.cost || planned.management.canary !== undefined || planned.scenario.upgradeFirst !== "auto")
     return undefined;
@@ -138,8 +143,8 @@ export function quoteCanaryCluster(planned: Plan, catalog: Catalog): CanaryQuote
 }
 
 /**
- * Describes the default platform and its share of the cost. Returns `undefined` if the user chose one or there is no
- * cost.
+ * Describes the platform that Headroom assumed by default, and the percentage of the cost that it causes. Returns
+ * `undefined` if the user chose a platform or the plan has no prices.
  */
 export function describeAssumedPlatformCost(planned: Plan, catalog: Catalog): string | undefined {
   const {scenario, platform, cost} = planned;

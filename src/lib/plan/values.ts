@@ -8,11 +8,14 @@ import type {ControlPlaneLadderSizing} from "../sizing/base/guide.js";
 import type {QuotaValues, UncheckedQuotaValues} from "../sizing/fleet/quotas.js";
 import type {FleetFigureValues} from "../sizing/fleet/size-fleet.js";
 
-/** A complete plan: sizing, quotas, cost and notices. Its JSON follows the schema headroom.plan/2. */
+/**
+ * A complete plan: sizing, quotas, cost, warnings and informational messages. Its JSON follows the schema
+ * headroom.plan/2.
+ */
 export interface PlanValues extends FleetFigureValues {
   /**
-   * Reference sizes from source S000's tables, for the whole fleet and the largest management cluster. The BOM ignores
-   * them.
+   * Control plane sizes from the tables of the article "Cluster API Scaling: Known Solutions", for the whole fleet and
+   * for the largest management cluster. They are for comparison only and do not affect the BOM.
    */
   readonly ladder: {
     readonly fleet: ControlPlaneLadderSizing;

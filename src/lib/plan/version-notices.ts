@@ -31,8 +31,8 @@ export function findProviderRelease(
 }
 
 /**
- * Returns the contract that the provider implements and the Cluster API release that drops it, or `undefined` if none
- * does.
+ * Returns the scheduled removal of the Cluster API contract version that the scenario's provider implements, or
+ * `undefined` if no removal is scheduled.
  */
 export function findProviderContractRemoval(
   scenario: CapiVersionSelection,
@@ -43,6 +43,7 @@ export function findProviderContractRemoval(
   return release && row?.endsWith ? {...row, name: release.name} : undefined;
 }
 
+/** Builds the messages about compatibility between the Cluster API version and the provider version. */
 export function buildVersionNotices(scenario: CapiVersionSelection, catalog: Catalog): Notice[] {
   const release = findProviderRelease(scenario, catalog);
   if (!release) return [];

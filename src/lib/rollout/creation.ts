@@ -31,7 +31,7 @@ interface CreationAtQpsLimit {
   readonly id: "default" | "tuned";
   readonly qps: Value;
   readonly minutes: Estimate<Value>;
-  /** The components whose QPS limit no flag can change in this version. */
+  /** The controller managers whose client QPS limit is hard-coded in the selected version. */
   readonly fixed: readonly CapiDefault["component"][];
 }
 
@@ -42,7 +42,8 @@ export interface RateLimitedCreation {
 }
 
 /**
- * Estimates the creation time at the slowest client's QPS limit, both by default and as tuned in Metal3's benchmark.
+ * Estimates the time to create all clusters when the lowest client QPS limit is the bottleneck. It gives one result for
+ * the default limits, and one for the raised limits in Metal3's benchmark.
  */
 export function estimateRateLimitedCreation(fleetShare: FleetShare, context: SizingContext): RateLimitedCreation {
   const {scenario, catalog} = context;
@@ -87,7 +88,10 @@ function listDefaultQpsRows(scenario: Scenario, catalog: Catalog): CapiDefault[]
 
 const programs = Object.entries({api: "API server", etcd: "etcd", ...controllerManagerNames});
 
-/** Counts the workers above the size at which a MachineDeployment's creation cost grows faster than linearly. */
+/**
+ * Counts the worker nodes beyond the contention threshold, which is the MachineDeployment size at which the CPU time to
+ * create machines starts to grow faster than linearly.
+ */
 export const contendedWorkerCountFormula = formula(
   "{clusters} × max(0, {workers} − {contention threshold} × max(1, {MachineDeployments}))"
 );
@@ -105,15 +109,14 @@ export interface CpuBoundCreation {
   readonly minutes: Estimate<Value>;
 }
 
-/**
- * Estimates the creation time if one control plane node does all the work. The benchmark used one node, and each
- * manager keeps a single connection, so one API server handles all of its calls.
- */
+/** Estimates the time to create all clusters when the CPU of one control plane node is the bottleneck. */
 export function estimateCpuBoundCreation(
   fleetShare: FleetShare,
   bill: readonly BillLineValues[],
   context: SizingContext
 ): CpuBoundCreation {
+  // The benchmark used one node. Each manager also keeps a single connection, so one API server handles all of its
+  // calls.
   const cpuSeconds = programs.map(([id, name]) =>
     estimateCreationLoad(
       {label: `${name} CPU time to create all machines`, unit: "s"},
@@ -170,20 +173,24 @@ interface CreationBottleneck {
 }
 
 /**
- * A possible bottleneck of cluster creation. "clients" means client rate limits, "controllers" the throughput in
- * Metal3's benchmark, and "cluster" the machines of one cluster that must be created in sequence.
+ * The ID of a possible bottleneck in creating clusters. "clients" is the client QPS limits, and "controllers" is the
+ * controller throughput in Metal3's benchmark. "cluster" is the wait for machines that a cluster must create one after
+ * another.
  */
 export type CreationBottleneckId = "clients" | "cpu" | "controllers" | "provider" | "cluster" | "control-planes";
 
 /** The time to create all clusters, and the bottleneck that determines it. */
 export interface CreationTime {
-  /** The time under each possible bottleneck. */
+  /** The creation time that each possible bottleneck would cause on its own. */
   readonly waits: readonly CreationBottleneck[];
   readonly minutes: Value;
   readonly slowest: CreationBottleneckId;
 }
 
-/** Returns the slowest bottleneck, which sets the creation time because all run in parallel. The first wins a tie. */
+/**
+ * Finds the bottleneck with the longest time. All work overlaps, so that time is also the total creation time. In a
+ * tie, the first bottleneck in the list is reported.
+ */
 export function findCreationBottleneck(waits: readonly CreationBottleneck[]): CreationTime {
   const minutes = waits.map((wait) => wait.minutes);
   const slowest = branchOn((...durations) => waits[durations.indexOf(Math.max(...durations))]?.id, ...minutes);
@@ -198,8 +205,8 @@ function estimateNodeJoinMinutes(context: SizingContext): Estimate<Value> {
 }
 
 /**
- * Estimates the minutes to create one cluster when nothing else is in progress, given that some of its machines must
- * wait for others. With several cluster profiles, the slowest one counts.
+ * Estimates the minutes to create one workload cluster on an idle management cluster. With several cluster profiles, it
+ * returns the time of the slowest profile.
  */
 export function estimateNewClusterMinutes(fleetShare: FleetShare, context: SizingContext): Estimate<Value> {
   const minutesPerMachine = estimateNodeJoinMinutes(context);
@@ -218,8 +225,8 @@ export function estimateNewClusterMinutes(fleetShare: FleetShare, context: Sizin
 }
 
 /**
- * Estimates the minutes to create all hosted control planes. Returns `undefined` if there are none or they are
- * parallel.
+ * Estimates the minutes to create all hosted control planes one after another. Returns `undefined` if none are hosted,
+ * or if the implementation creates them in parallel.
  */
 export function estimateHostedCreationMinutes(fleetShare: FleetShare, context: SizingContext): Value | undefined {
   const {scenario, catalog} = context;
@@ -234,7 +241,10 @@ export function estimateHostedCreationMinutes(fleetShare: FleetShare, context: S
   )`{control planes}${clusters} × {seconds per control plane}${secondsPerControlPlane} / 60`;
 }
 
-/** The provider's speed, and the time and IP addresses needed to create all machines of a management cluster. */
+/**
+ * The infrastructure provider's speed, with the hours and IP addresses that it needs to create all machines that one
+ * management cluster manages.
+ */
 export interface ProvisioningEstimate extends ProvisioningPace {
   /** The number of machines created per minute. */
   readonly perMinute: Value;
@@ -243,7 +253,8 @@ export interface ProvisioningEstimate extends ProvisioningPace {
 }
 
 /**
- * Estimates the time and IP addresses to provision a management cluster's machines. Source: S001, checklist (IP pools).
+ * Estimates the hours and IP addresses needed to provision all machines that one management cluster manages. Source:
+ * the NKP scaling guide, checklist (IP pools).
  */
 export function estimateProvisioning({machines}: FleetShare, context: SizingContext): ProvisioningEstimate {
   const {constant} = context;
@@ -255,7 +266,8 @@ export function estimateProvisioning({machines}: FleetShare, context: SizingCont
 }
 
 /**
- * Returns the combined provisioning pace of several management clusters, each of which runs its own provider manager.
+ * Returns the provisioning time per machine, and the concurrency summed over all management clusters. Each management
+ * cluster runs its own provider controller.
  */
 export function getCombinedProvisioningPace(
   scenario: Scenario,
@@ -269,7 +281,9 @@ export function getCombinedProvisioningPace(
   return {seconds, atOnce: figure(label, "machines", productFormula, count, atOnce)};
 }
 
-/** Computes the hours to provision machines at a given concurrency. Source: S001, Prism Central table. */
+/**
+ * Computes the hours to provision machines at a given concurrency. Source: the NKP scaling guide, Prism Central table.
+ */
 export const provisioningHoursFormula = formula("{machines} × {seconds per machine} / ({concurrency} × 3,600)");
 
 /** The machines per minute and total hours that result from a provisioning time and concurrency. */

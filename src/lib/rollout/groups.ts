@@ -23,7 +23,10 @@ export function listUpgradeGroups(fleetShare: FleetShare, context: SizingContext
     : [buildAverageGroup(fleetShare, context)];
 }
 
-/** Returns one group of average clusters. If machines are too few, the control plane gets them before the workers. */
+/**
+ * Returns one group in which every cluster has the average size. Its machines fill the control plane first, and the
+ * rest are worker nodes.
+ */
 function buildAverageGroup(fleetShare: FleetShare, {scenario}: SizingContext): UpgradeGroup {
   const input = (key: "controlPlaneMachines" | "machineDeployments", label: string, unit: string) =>
     fromScenario(key, label, unit, scenario[key]);
@@ -44,7 +47,9 @@ function buildAverageGroup(fleetShare: FleetShare, {scenario}: SizingContext): U
   };
 }
 
-/** Returns a profile's group, assuming that every management cluster has the fleet's mix of profiles. */
+/**
+ * Returns the group for one cluster profile, assuming that every management cluster has the fleet's mix of profiles.
+ */
 function buildProfileGroup(profile: ClusterProfile, fleetShare: FleetShare, {scenario}: SizingContext): UpgradeGroup {
   const input = (label: string, unit: string, number: number) =>
     fromScenario("classes", `${label} in profile ${profile.name}`, unit, number);

@@ -8,7 +8,7 @@ import {formatTruncatedList} from "../text/message-template.js";
 import {describeProvisioningPace, type RolloutEstimate} from "./rollout.js";
 import {describeUpgradeOverrun} from "./upgrade.js";
 
-/** The number of secondary bottlenecks to name. Two still fit on a phone screen. */
+/** The number of bottlenecks to name after the slowest one. It is low so that the summary fits on a phone screen. */
 const MAX_SECONDARY_BOTTLENECKS = 2;
 
 /** Summarizes the time to create the fleet, its bottlenecks, and whether an upgrade fits in the upgrade window. */

@@ -29,8 +29,8 @@ import {type CreationBatchPlan, estimateScaleOutTime, planCreationBatches, type 
 import {estimateUpgrade, type FleetUpgradeTotals, sumFleetUpgrades, type UpgradeEstimate} from "./upgrade.js";
 
 /**
- * The time to create and upgrade workload clusters. Management clusters work in parallel, so all properties except
- * `fleet` and `managedService` describe the largest one.
+ * The time to create and to upgrade workload clusters. Management clusters work in parallel, so the values describe the
+ * largest management cluster. Only `fleet` and `managedService` cover the whole fleet.
  */
 export interface RolloutValues {
   readonly managementCluster: string;
@@ -45,7 +45,9 @@ export interface RolloutValues {
   readonly newCluster: Estimate<Value>;
   readonly upgrade: UpgradeEstimate;
   readonly fleet: FleetUpgradeTotals;
-  /** The number of clusters on a managed Kubernetes service and the nodes of the largest, for checking its quotas. */
+  /**
+   * The number of workload clusters on a managed Kubernetes service such as EKS, and the node count of the largest one.
+   */
   readonly managedService: {readonly clusters: Value; readonly nodes: Value};
   readonly batches: CreationBatchPlan;
 }
@@ -61,7 +63,10 @@ export function estimateRollout(plan: Evaluated<RolloutInput>, catalog: Catalog)
   return evaluateAsNumbers(() => buildRolloutValues(plan, catalog));
 }
 
-/** Estimates a plan's rollout with the current evaluator, so the results can be numbers or explanations. */
+/**
+ * Estimates the time to create and upgrade a plan's workload clusters, like `estimateRollout()`. Each value is a plain
+ * number or an explanation tree, depending on the evaluator that the caller has activated.
+ */
 export function buildRolloutValues(plan: RolloutInput, catalog: Catalog): RolloutValues {
   const {scenario, management, bill, ladder} = plan;
   const fleetContext = createSizingContext(scenario, catalog);
@@ -103,15 +108,15 @@ export function buildRolloutValues(plan: RolloutInput, catalog: Catalog): Rollou
     newCluster,
     upgrade: estimateUpgrade(largest, context),
     fleet: sumFleetUpgrades(upgrades),
-    /** What a cloud's managed service runs, which is what its quotas count. */
+    /** The clusters and nodes that count toward the quotas of a managed Kubernetes service. */
     managedService: {clusters: countCloudManagedClusters(scenario), nodes: countManagedServiceNodes(scenario)},
     batches: planCreationBatches(largest, curve, context)
   };
 }
 
 /**
- * Returns the node count of the largest profile with a cloud-managed control plane, or the fleet's average without
- * profiles.
+ * Returns the node count of the largest workload cluster on a managed Kubernetes service. Without cluster profiles, it
+ * returns the fleet's average cluster size.
  */
 function countManagedServiceNodes({classes, machines, clusters}: Scenario): Value {
   const workers = classes.filter(hasNoControlPlaneMachines).map((profile) => profile.workers);
@@ -128,7 +133,8 @@ function countManagedServiceNodes({classes, machines, clusters}: Scenario): Valu
 }
 
 /**
- * Describes the assumed provisioning speed. Returns "" if the scenario sets the speed or the guide covers the provider.
+ * Describes the provisioning speed that Headroom assumed. Returns "" if the user set the speed, or if the NKP scaling
+ * guide covers the provider.
  */
 export function describeProvisioningPace(
   {provider, prismCreateSeconds}: Pick<Scenario, "provider" | "prismCreateSeconds">,

@@ -36,8 +36,8 @@ export interface CreationBatchPlan {
 const BATCHES_FILE = "rollout/batches.csv";
 
 /**
- * Plans the creation of clusters in batches, with a pause for health checks after each batch.
- * Source: S001's scale tests, and Metal3's times with raised rate limits.
+ * Plans the creation of clusters in batches, with a pause for health checks after each batch. Sources: the NKP scaling
+ * guide's scale tests, and Metal3's benchmark with raised rate limits.
  */
 export function planCreationBatches(
   fleetShare: FleetShare,
@@ -62,9 +62,8 @@ export function planCreationBatches(
 }
 
 /**
- * Plans the phase for one batch size. The last batch may be smaller, and a phase that the fleet does not reach has no
- * batches. The controllers and the provider work in parallel. Controller time comes from Metal3's benchmark of
- * single-machine clusters.
+ * Plans the phase of cluster creation that uses one batch size. The last batch may be smaller. The phase has no batches
+ * if earlier phases already created every cluster.
  */
 function planPhase(
   row: RolloutBatchRow,
@@ -73,6 +72,8 @@ function planPhase(
   {a, b}: ScaleOutCurve,
   context: SizingContext
 ): CreationBatchPhase {
+  // The controllers and the provider work in parallel. Controller time comes from Metal3's benchmark of single-machine
+  // clusters.
   const {seconds, atOnce} = getProvisioningPace(context);
   const cell = (column: "clustersTo" | "size" | "pauseSeconds") => fromTable(BATCHES_FILE, row, column);
   const reached = figure(`Clusters at the end of the phase (batches of ${row.size})`, "clusters");
@@ -106,7 +107,10 @@ const curveBetween = formula(
 
 export const METAL3_SCALE_OUT_FILE = "measurements/metal3-scale-out.csv";
 
-/** Returns the consecutive steps in which Metal3 reached 1,000 clusters with raised rate limits. Source: S003. */
+/**
+ * Returns the measurements from Metal3's run to 1,000 clusters with raised rate limits, in order. Source: the README of
+ * Metal3's scaling experiments.
+ */
 export function getTunedMetal3BenchmarkSteps({metal3ScaleOut}: Catalog): [ScaleOutRow, ...ScaleOutRow[]] {
   const [first, ...others] = metal3ScaleOut.filter(({setup}) => setup === "v3-tuned");
   if (!first) throw new Error(`${METAL3_SCALE_OUT_FILE}: v3-tuned is missing`);

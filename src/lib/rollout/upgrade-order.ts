@@ -22,8 +22,9 @@ export interface ManagementUpgradeStage {
 }
 
 /**
- * Returns the stages of a Cluster API upgrade in order: the canary, the non-production environments in reverse order,
- * the smallest production region or management cluster, and then the rest of production.
+ * Schedules a Cluster API upgrade across the management clusters. The canary goes first, then the non-production
+ * environments from last listed to first, then the smallest production region or management cluster, and finally the
+ * rest of production.
  */
 export function scheduleUpgradeStages(
   {management, demand}: UpgradeOrderInput,

@@ -26,19 +26,19 @@ export interface UpgradeEstimate {
   readonly minutesPerMachine: Estimate<Value>;
   /** The time to upgrade the slowest cluster. */
   readonly clusterHours: Estimate<Value>;
-  /** The number of clusters that must upgrade concurrently to finish within the window. */
+  /** The number of clusters that must upgrade concurrently to finish within the upgrade window. */
   readonly clustersAtOnce: Estimate<Value>;
   /** The number of extra machines that exist at the same time during the upgrade. */
   readonly surgeMachines: Estimate<Value>;
-  /** The extra machines if all clusters roll out at once, which some Cluster API upgrades have triggered. */
+  /** The number of surge machines if all clusters roll out at once, as has happened after some Cluster API upgrades. */
   readonly surgeOfAll: Estimate<Value>;
   /** The time that the provider needs to create all machines, regardless of how many clusters upgrade at once. */
   readonly providerHours: Value;
-  /** The number of machines that the provider must create concurrently to finish within the window. */
+  /** The number of machines that the provider must create concurrently to finish within the upgrade window. */
   readonly providerAtOnce: Value;
   /** The shortest possible upgrade window, set by the slowest cluster or by the provider. */
   readonly shortestHours: Estimate<Value>;
-  /** Whether the upgrade fits in the window, at the low, likely and high estimates. */
+  /** Whether the upgrade fits in the upgrade window, for each of the low, likely and high estimates of its duration. */
   readonly holds: Estimate<boolean>;
 }
 
@@ -46,8 +46,9 @@ export interface UpgradeEstimate {
 export type FleetUpgradeTotals = Pick<UpgradeEstimate, "clustersAtOnce" | "surgeMachines" | "surgeOfAll">;
 
 /**
- * Estimates a rolling upgrade that replaces every machine in a management cluster's share of the fleet.
- * Source: S004, node scaling; Cluster API's rollout with one surge machine.
+ * Estimates the duration, concurrency and surge machines of a rolling upgrade of every machine that one management
+ * cluster manages. Sources: "Container Orchestration System - Scaling Considerations", node scaling; Cluster API's
+ * rollout with one surge machine.
  */
 export function estimateUpgrade(fleetShare: FleetShare, context: SizingContext): UpgradeEstimate {
   const {scenario, catalog} = context;
@@ -115,7 +116,10 @@ export function sumFleetUpgrades(upgrades: readonly (UpgradeEstimate & {readonly
   };
 }
 
-/** Returns whether an upgrade fits in its window at all, some or none of the low, likely and high estimates. */
+/**
+ * Classifies whether an upgrade fits in the upgrade window: "holds" if the low, likely and high estimates of its
+ * duration all fit, "may hold" if only some fit, and "does not hold" if none fits.
+ */
 export function classifyUpgradeWindowFit({
   holds
 }: Pick<Evaluated<UpgradeEstimate>, "holds">): "holds" | "may hold" | "does not hold" {
@@ -123,7 +127,9 @@ export function classifyUpgradeWindowFit({
   return count === estimateLevels.length ? "holds" : count ? "may hold" : "does not hold";
 }
 
-/** Estimates a group's upgrade, using the fewest concurrent cluster upgrades that still finish within the window. */
+/**
+ * Estimates the upgrade of a group of identical clusters, at the lowest concurrency that fits in the upgrade window.
+ */
 function estimateGroupUpgrade(
   {id, clusters, controlPlaneMachines, workers, machineDeployments}: UpgradeGroup,
   minutesPerMachine: Estimate<Value>,
@@ -157,7 +163,7 @@ function estimateGroupUpgrade(
   };
 }
 
-/** Describes by how much an upgrade may exceed its window. Returns `undefined` if it fits at every estimate. */
+/** Describes how far an upgrade may overrun the upgrade window. Returns `undefined` if even the high estimate fits. */
 export function describeUpgradeOverrun(upgrade: UpgradeWindowFit, catalog: Catalog): string | undefined {
   const verdict = classifyUpgradeWindowFit(upgrade);
   if (verdict === "holds") return undefined;

@@ -2,7 +2,7 @@
 
 import type {DedicatedNodesContext, ThresholdCheck} from "./definition.js";
 
-/** Gives a tier dedicated nodes once it nearly fills a standard worker. */
+/** The rule that gives a BOM tier dedicated nodes once its load would nearly fill a default-size worker node. */
 export function checkWorkerFill({estimateWorkerFill, rule}: DedicatedNodesContext): ThresholdCheck {
   return {reason: "separate", load: estimateWorkerFill(), threshold: rule("own-nodes-from"), isPercent: true};
 }

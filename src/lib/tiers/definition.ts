@@ -5,8 +5,8 @@ import type {Estimate, Range} from "../engine/estimates.js";
 import type {Operand, Value} from "../engine/value.js";
 
 /**
- * A BOM tier. `Role` is the set of roles that its BOM lines can have, and `Setting` is the scenario field that switches
- * it on.
+ * The definition of a BOM tier, which is a section of the BOM such as Control plane or Thanos. `Role` lists the kinds
+ * of BOM line in the tier, and `Setting` is the scenario field that enables it.
  */
 export type TierDefinition<Role extends string = string, Setting extends string = string> =
   | ClusterTierDefinition<Role, Setting>
@@ -20,11 +20,11 @@ interface TierIdentity<Role extends string> {
   /** The color of the tier in the downloadable diagram. The site's theme colors are in src/style/tokens.css. */
   readonly color: `#${string}`;
   readonly roles: Readonly<Record<Role, RoleDefinition>>;
-  /** The scenario fields that the tier adds. Each becomes a flag, a link parameter and a control in Settings. */
+  /** The scenario fields that the BOM tier adds. Each becomes a CLI flag, a URL parameter and a control in Settings. */
   readonly settings?: Readonly<Record<string, object>>;
 }
 
-/** The label of one kind of BOM line, and the constraints on its VMs. */
+/** The definition of a role, which is one kind of BOM line such as "etcd": its label and the constraints on its VMs. */
 export interface RoleDefinition {
   readonly name: string;
   /** Whether the VMs run a Kubernetes control plane or etcd, and so need dedicated cores and host anti-affinity. */
@@ -36,8 +36,8 @@ export interface RoleDefinition {
 }
 
 /**
- * A node pool in each management cluster, priced as VMs with disks. Pools take load from each other, so
- * `sizeNodeGroupsByDemand()` sizes them together.
+ * A BOM tier that is a node pool in each management cluster, priced as VMs with disks. It has no sizing function,
+ * because load moves between pools and `sizeNodeGroupsByDemand()` therefore sizes them together.
  */
 export interface ClusterTierDefinition<Role extends string = string, Setting extends string = string>
   extends TierIdentity<Role> {
@@ -48,11 +48,14 @@ export interface ClusterTierDefinition<Role extends string = string, Setting ext
 
 interface GlobalTierIdentity<Role extends string> extends TierIdentity<Role> {
   readonly scope: "global";
-  /** Whether data/guide/bill.csv sizes the tier under the guide's sizing. If not, its size is always calculated. */
+  /**
+   * Whether the NKP scaling guide has sizes for this BOM tier in data/guide/bill.csv. If not, its size is always
+   * calculated.
+   */
   readonly isInGuide: boolean;
 }
 
-/** A service that all management clusters share, priced as VMs with disks. */
+/** A BOM tier for a service that all management clusters share, such as Thanos. It is priced as VMs with disks. */
 export interface GlobalVmTierDefinition<Role extends string = string, Setting extends string = string>
   extends GlobalTierIdentity<Role> {
   readonly storage: "block";
@@ -61,43 +64,57 @@ export interface GlobalVmTierDefinition<Role extends string = string, Setting ex
 }
 
 /**
- * A bucket that all management clusters share. A cloud charges for its capacity and requests. On premises, it uses the
- * hosts' disks or is bought by the TB.
+ * A BOM tier for an object storage bucket that all management clusters share. In a cloud, it is priced by capacity and
+ * requests. On premises, it uses the hosts' disks or is priced per TB.
  */
 export interface ObjectStorageTierDefinition<Role extends string = string, Setting extends string = string>
   extends GlobalTierIdentity<Role> {
   readonly storage: "object";
   readonly switch: SettingSwitch<Setting> | FollowerSwitch<Setting>;
-  /** The scenario field that holds the retention in days, if the diagram should show one. */
+  /**
+   * The scenario field that holds the bucket's retention in days. Omit it to show no retention in the architecture
+   * diagram.
+   */
   readonly retentionSetting?: Setting;
   readonly sizeBucket: (context: TierSizingContext) => BucketSize<Role>;
   readonly estimateRequests: (context: BucketUsageContext) => BucketRequests;
 }
 
-/** A switch that moves a tier from shared to dedicated nodes. Its setting is "auto", "own" or "shared". */
+/**
+ * A switch that moves a BOM tier from shared to dedicated nodes. Its setting is "auto", "own" (dedicated) or "shared".
+ */
 export interface DedicatedNodesSwitch<Setting extends string = string> {
   readonly kind: "dedicated-nodes";
   readonly setting: Setting;
-  /** With the setting on "auto", the tier gets dedicated nodes as soon as one rule reaches its threshold. */
+  /**
+   * The rules that apply when the setting is "auto". The BOM tier gets dedicated nodes once any rule reaches its
+   * threshold.
+   */
   readonly rules: readonly [DedicatedNodesRule, ...DedicatedNodesRule[]];
-  /** Whether a platform's measured usage already includes the tier. If so, the rules do not apply to that platform. */
+  /**
+   * Whether platform benchmarks already include this BOM tier's usage. If so, `rules` are skipped for platforms that
+   * are sized from benchmarks.
+   */
   readonly isInMeasuredUsage?: boolean;
 }
 
-/** Compares the load of one management cluster with the threshold at which a tier gets dedicated nodes. */
+/** A rule that returns a management cluster's load and the threshold at which a BOM tier gets dedicated nodes. */
 export type DedicatedNodesRule = (context: DedicatedNodesContext) => ThresholdCheck;
 
-/** The load of one management cluster, as a rule for dedicated nodes sees it. */
+/** The input of a `DedicatedNodesRule`: the load on one management cluster. */
 export interface DedicatedNodesContext extends Pick<ModelInputs, "rule"> {
   readonly clusters: Value;
   readonly machines: Value;
-  /** Returns the fraction of a standard worker that the tier would fill. */
+  /** Returns the fraction of a default-size worker node that the BOM tier would use. */
   readonly estimateWorkerFill: () => Value;
 }
 
 /** A load and the threshold that it is compared with. The load must grow linearly with the fleet. */
 export interface ThresholdCheck {
-  /** The message `tier/<reason>` explains why the tier is on. It can use {load}, {share} and {threshold}. */
+  /**
+   * The key of the message `tier/<reason>`, which tells the user why the BOM tier is on. The message can use the
+   * placeholders {load}, {share} and {threshold}.
+   */
   readonly reason: string;
   readonly load: Value;
   readonly threshold: Value;
@@ -105,42 +122,50 @@ export interface ThresholdCheck {
   readonly isPercent?: boolean;
 }
 
-/** A switch that a boolean scenario field controls. */
+/** A switch that turns a BOM tier on or off through a boolean scenario field. */
 export interface SettingSwitch<Setting extends string = string> {
   readonly kind: "setting";
   readonly setting: Setting;
   readonly decide: (request: TierRequest) => TierDecision;
-  /** Returns why the user cannot flip the switch, or "" if they can. Omit it if they always can. */
+  /** Returns why the user cannot toggle the switch, or "" if they can. Omit it for a switch that is never locked. */
   readonly describeLock?: (state: TierSwitchState) => string;
 }
 
-/** A switch that turns a bucket on and off with the tier that writes to it. List that tier first in the registry. */
+/**
+ * A switch that enables a bucket whenever `tier`, the BOM tier that writes to it, is enabled. In the registry, `tier`
+ * must come before the bucket.
+ */
 export interface FollowerSwitch<Setting extends string = string> {
   readonly kind: "follows";
   readonly tier: GlobalVmTierDefinition<string, Setting>;
 }
 
-/** The facts that decide whether a global tier is enabled. */
+/** The inputs that decide whether a global BOM tier, such as Thanos, is enabled. */
 export interface TierRequest {
-  /** Whether the tier's setting is on. */
+  /** Whether the user turned on the scenario field that enables the BOM tier. */
   readonly isRequested: boolean;
   readonly hasSeveralManagementClusters: boolean;
   readonly isHierarchical: boolean;
 }
 
-/** Whether a tier is enabled. The message `tier/<reason>` in data/text/messages explains why. */
+/** Whether a BOM tier is enabled, and why. `reason` selects the message `tier/<reason>` in data/text/messages. */
 export interface TierDecision {
   readonly isOn: boolean;
   readonly reason: string;
 }
 
-/** The state of a global tier in a finished plan. */
+/** The state of a global BOM tier in a finished plan, which decides whether its switch is locked. */
 export interface TierSwitchState extends TierRequest {
-  /** Whether the BOM has the tier. The guide can add or omit it regardless of the setting. */
+  /**
+   * Whether the BOM contains the tier. Sizing from the NKP scaling guide can add or omit it regardless of the user's
+   * setting.
+   */
   readonly isOn: boolean;
   readonly basis: "guide" | "demand" | "larger";
   readonly isAboveLargeScaleTier: boolean;
-  /** The text for a switch that the guide controls, or "" under calculated sizing. */
+  /**
+   * The text to show on a switch that is locked by sizing from the NKP scaling guide, or "" under calculated sizing.
+   */
   readonly guideLock: string;
 }
 
@@ -153,30 +178,33 @@ interface ModelInputs {
   readonly constant: (id: string) => Estimate<Value>;
 }
 
-/** The inputs for sizing a global tier. */
+/** The inputs for sizing a global BOM tier, such as Thanos. */
 export interface TierSizingContext extends ModelInputs {
   readonly isHierarchical: boolean;
   /** Returns the demand of all management clusters together. */
   readonly demand: () => Readonly<Record<"series" | "compactorDiskGB" | "objectStorageTB", Estimate<Value>>>;
-  /** Returns the smallest standard pool of workers. */
+  /** Returns the node count and node size of the smallest worker pool that Headroom plans. */
   readonly getMinimumWorkers: () => Readonly<Record<"nodes" | "vcpu" | "memoryGiB" | "storageGB", Value>>;
-  /** Returns the number of regional hubs, or `undefined` if the layout has none. */
+  /** Returns the number of regional observability hubs, or `undefined` if the layout has none. */
   readonly countHubs: () => Value | undefined;
 }
 
 interface LineIdentity<Role extends string> {
   readonly role: Role;
-  /** The load that the role's row in data/demand/disk-writes.csv converts to disk targets, if it has a row. */
+  /**
+   * The write load, such as samples per second, from which the disk's IOPS and throughput targets are computed. Set it
+   * only if the role has a row in data/demand/disk-writes.csv.
+   */
   readonly writeLoad?: Value;
 }
 
-/** The count and size of a component. It has one instance, unless `nodes`, `instances` or `hubs` is set. */
+/** The size of a component in a global BOM tier. It has one instance, unless `nodes`, `instances` or `hubs` is set. */
 export interface ComponentSize<Role extends string = string> extends LineIdentity<Role> {
   /** The node count, if the component is a Kubernetes node pool. */
   readonly nodes?: Value;
   /** The instance count, if the component runs as pods and scales out. */
   readonly instances?: Operand;
-  /** The hub count, if each regional hub runs one instance. */
+  /** The number of regional observability hubs, if each hub runs one instance of the component. */
   readonly hubs?: Value;
   readonly vcpu: Operand;
   readonly memoryGiB: Operand;
@@ -195,7 +223,7 @@ export interface BucketUsageContext extends ModelInputs {
   readonly managementClusters: Value;
   /** Returns the low, likely and high value of a row in data/prices/traffic.csv. */
   readonly traffic: (name: string) => Estimate<Value>;
-  /** Returns the total instances of a role in the BOM, as a figure with the given label. */
+  /** Returns the total number of instances of a role in the BOM. `label` names the result in explanations. */
   readonly countInstances: (label: string, role: string) => Value;
 }
 

@@ -30,9 +30,9 @@ function sizeBucket(context: TierSizingContext): BucketSize<"object-storage"> {
 }
 
 /**
- * Estimates the requests that Thanos sends. Reads scale with management clusters and retention, not with TB: each
- * Prometheus writes its own blocks, and the compactor and stores poll every block however small it is.
- * Source: Thanos, issue 2643.
+ * Estimates Thanos's monthly read and write requests to the bucket. Reads scale with management clusters and retention,
+ * not with stored TB, because the compactor and stores poll every block of every Prometheus, however small. Source:
+ * Thanos, issue 2643.
  */
 function estimateRequests(context: BucketUsageContext): BucketRequests {
   const {objectTB, managementClusters, input, rule, constant, traffic} = context;

@@ -31,33 +31,43 @@ type Intersection<Union> = (Union extends unknown ? (member: Union) => void : ne
   : never;
 
 export type TierId = Definition["id"];
+/** The kind of a BOM line, such as "control-plane" or "thanos-query". Each role belongs to one BOM tier. */
 export type BillRole = KeysOfEach<Definition["roles"]>;
 
-/** The ID of a tier that can run on either shared or dedicated nodes. It is also the tier's only role. */
+/**
+ * The ID of a BOM tier that can run on either shared or dedicated nodes. Such a tier has one role, with the same ID.
+ */
 export type DedicatedTierId = Extract<Definition, {switch: {kind: "dedicated-nodes"}}>["id"];
 
-/** The scenario fields that tiers refer to. A name that is not a field fails to compile where it is read. */
+/**
+ * The names of the scenario fields that BOM tiers refer to. A misspelled name causes a type error where the field is
+ * read.
+ */
 export type TierSettingKey =
   | Extract<Definition["switch"], {setting: string}>["setting"]
   | Extract<Definition, {retentionSetting: string}>["retentionSetting"];
 
-/** A tier in the registry. */
+/** The definition of a registered BOM tier, such as Control plane or Thanos. */
 export type BomTier = TierDefinition<string, TierSettingKey> & {readonly id: TierId};
 
-/** A registered tier that all management clusters share. */
+/** A BOM tier that all management clusters share, such as Thanos. */
 export type GlobalBomTier = Extract<BomTier, {scope: "global"}>;
 
-/** Every tier, in the order of the BOM. */
+/** All BOM tiers, in the order in which the BOM lists them. */
 export const bomTiers: readonly BomTier[] = definitions;
 
 export const globalBomTiers: readonly GlobalBomTier[] = bomTiers.filter((tier) => tier.scope === "global");
 
 type TierSettings = object & Intersection<Extract<Definition, {settings: object}>["settings"]>;
 
-/** The scenario fields that tier modules define. scenario/fields.ts includes them and checks their types. */
+/**
+ * The scenario fields that BOM tiers add. scenario/fields.ts merges them with the other fields and checks their types.
+ */
 export const tierSettings: TierSettings = Object.assign({}, ...bomTiers.map(({settings}) => settings));
 
-/** Returns the roles of a tier's BOM lines, in the order of the BOM. */
+/**
+ * Returns the roles in a BOM tier, such as "thanos-query" and "thanos-store", in the order in which the BOM lists them.
+ */
 export const listTierRoles = (tier: BomTier): BillRole[] => Object.keys(tier.roles) as BillRole[];
 
 const tiersById = Object.fromEntries(bomTiers.map((tier) => [tier.id, tier])) as Record<TierId, BomTier>;
@@ -74,12 +84,15 @@ export const getTierForRole = (role: BillRole): BomTier => tiersByRole[role];
 
 export const getRoleDefinition = (role: BillRole): RoleDefinition => rolesById[role];
 
-/** Returns whether any of the BOM lines belongs to a tier. */
+/** Returns whether any of `lines` belongs to the BOM tier `id`. */
 export function includesTier(lines: readonly {readonly role: BillRole}[], id: TierId): boolean {
   return lines.some(({role}) => getTierForRole(role).id === id);
 }
 
-/** Returns the switch that controls a global tier: its own, or that of the tier that it follows. */
+/**
+ * Returns the switch that enables a global BOM tier. For a bucket that depends on another tier, it returns that tier's
+ * switch.
+ */
 export function getControllingSwitch({switch: tierSwitch}: GlobalBomTier): SettingSwitch<TierSettingKey> {
   return tierSwitch.kind === "follows" ? tierSwitch.tier.switch : tierSwitch;
 }

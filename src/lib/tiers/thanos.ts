@@ -63,7 +63,7 @@ export function estimateFleetSampleRate({demand, input, rule}: TierSizingContext
     {replicas}${rule("prometheus-replicas")} × {samples/s per replica}${perReplica}`;
 }
 
-/** Sizes the Thanos instance of each regional hub. Only a hierarchical layout has hubs. */
+/** Sizes the Thanos instance in each regional observability hub. Only the hierarchical layout has hubs. */
 function sizeHubs(context: TierSizingContext): Component[] {
   const hubs = context.countHubs();
   if (hubs === undefined) return [];
@@ -72,7 +72,10 @@ function sizeHubs(context: TierSizingContext): Component[] {
   return [{role: "regional-observability", hubs, ...size, storageGB: context.rule("node-storage-floor")}];
 }
 
-/** Sizes Thanos Query and Store instances. Each holds a share of the series, and every series is on two instances. */
+/**
+ * Sizes the Thanos Query and Store instances. The metric series are sharded across them, with two copies of each
+ * series.
+ */
 function sizeQueryAndStore(sampleRate: Value, context: TierSizingContext): Component[] {
   const {rule} = context;
   const {series} = context.demand();

@@ -1,14 +1,26 @@
-// Describes how the sizing bases (calculated, the guide, or the larger of the two) differ for limits and notices.
+// Describes how the sizing bases (calculated, the NKP scaling guide, or the larger of the two) differ for limits and
+// notices.
 
 import type {Scenario} from "../../scenario/fields.js";
 
-/** The properties of a sizing basis. cluster/basis.ts defines how each basis builds its BOM lines. */
+/**
+ * How a sizing method (`scenario.basis`) affects capacity limits and warnings. cluster/basis.ts defines its BOM lines.
+ */
 interface Traits {
-  /** Whether the guide's scale tiers size the plan, in which case the guide's targets and notices apply. */
+  /**
+   * Whether the plan is sized from the NKP scaling guide's scale tiers, and so uses its performance targets and
+   * warnings.
+   */
   readonly usesScaleTiers: boolean;
-  /** Whether nodes grow with their load. If so, limits use the largest available node instead of the planned node. */
+  /**
+   * Whether nodes are resized to fit their load. If so, capacity limits are measured against the largest available node
+   * instead of the planned node.
+   */
   readonly nodesGrow: boolean;
-  /** Whether the plan models the platform. If not, the guide's cluster cap replaces the platform's limits. */
+  /**
+   * Whether the plan models the platform's components. If not, the NKP scaling guide's maximum cluster count replaces
+   * the platform vendor's limits.
+   */
   readonly hasPlatform: boolean;
 }
 

@@ -36,7 +36,10 @@ import {sumProfileTotals} from "../../scenario/parse.js";
 const CONSTANTS_FILE = "demand/constants.csv";
 const LIMITS_FILE = "limits.csv";
 
-/** The scenario and catalog of one plan, with accessors that return their numbers as explainable values. */
+/**
+ * The inputs of every sizing formula: a plan's scenario and data catalog, with accessors that record each number's
+ * source.
+ */
 export interface SizingContext {
   readonly scenario: Scenario;
   readonly catalog: Catalog;
@@ -51,7 +54,10 @@ export interface SizingContext {
   readonly input: (key: FieldKey) => Value;
 }
 
-/** Returns the lookups that do not depend on the scenario. They are cached per catalog and shared between plans. */
+/**
+ * Returns the accessors for constants, rules, limits and object counts. They are cached per catalog, so plans share
+ * them.
+ */
 const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBeforeV15: boolean) => ({
   constant: memoize((id: string) => getDemandConstant(resolveConstantId(id, isBeforeV15, catalog), catalog)),
   rule: memoize((id: string) => getRuleValue(catalog, id)),
@@ -59,7 +65,9 @@ const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBe
   getUnitCounts: memoize((provider: Provider) => computeUnitCounts(catalog, provider))
 }));
 
-/** Returns the sizing context of a scenario. All callers share one instance, so it can serve as a memoization key. */
+/**
+ * Returns the sizing context of a scenario. The same arguments return the same object, so it can be a memoization key.
+ */
 export const createSizingContext = memoize(
   (scenario: Scenario, catalog: Catalog): SizingContext => {
     const isBeforeV15 = isBeforeCapiV15(scenario.capiVersion);
@@ -76,7 +84,10 @@ export const createSizingContext = memoize(
 /** Returns whether a Cluster API version is older than v1.5, like the releases that Metal3 benchmarked in 2023. */
 export const isBeforeCapiV15 = memoize((capiVersion: string) => !isVersionAtLeast(capiVersion, "v1.5"));
 
-/** Returns the ID of a constant's row. Cluster API versions before v1.5 use its `-to-v1.4` variant if there is one. */
+/**
+ * Returns the ID of a constant's row in demand/constants.csv. For Cluster API before v1.5, it returns the row with the
+ * suffix `-to-v1.4` if that row exists.
+ */
 export function resolveConstantId(id: string, isBeforeV15: boolean, {constants}: Catalog): string {
   const baseId = id.replace(/-to-v1\.4$/, "");
   return (isBeforeV15 && constants.find((row) => row.id === `${baseId}-to-v1.4`)?.id) || baseId;
@@ -94,7 +105,10 @@ export function getDemandConstant(id: string, catalog: Catalog): Estimate<Value>
   return lookUpEstimate(CONSTANTS_FILE, catalog.constants, id);
 }
 
-/** Computes a demand figure from a formula or a tagged template, with the label and unit registered for its key. */
+/**
+ * Evaluates a formula for one demand metric, such as `etcdDbMB`, and attaches the metric's label and unit. Without
+ * `rule`, it returns a template tag that takes the formula inline.
+ */
 export function demandFigure(
   key: DemandFigure
 ): (template: TemplateStringsArray, ...terms: Operand[]) => Estimate<Value>;
@@ -135,7 +149,10 @@ export const getWorkloadWorkerVcpu = (context: SizingContext): Operand =>
     ? getWorkloadMachineSize("workerVcpu", context)
     : context.constant("vcpu-per-worker");
 
-/** A management cluster's share of the fleet, broken down into control plane machines, workers and their groups. */
+/**
+ * The workload clusters that one management cluster manages, with their control plane machines, worker nodes and
+ * MachineDeployments or machine pools.
+ */
 export interface ClusterLoad extends FleetShare {
   readonly controlPlaneMachines: Value;
   readonly workers: Value;
@@ -150,8 +167,9 @@ export interface ClusterLoad extends FleetShare {
 }
 
 /**
- * Breaks a share of the fleet down into control plane machines, workers and MachineDeployments or pools. Each share
- * has the same mix of cluster profiles as the fleet, so the counts can be fractional.
+ * Counts the control plane machines, worker nodes and MachineDeployments or machine pools that one management cluster
+ * manages. Counts can be fractional, because every management cluster is assumed to have the fleet's mix of cluster
+ * profiles.
  */
 export function computeClusterLoad(fleetShare: FleetShare, context: SizingContext): ClusterLoad {
   const {id, region, clusters, machines} = fleetShare;
@@ -164,12 +182,10 @@ export function computeClusterLoad(fleetShare: FleetShare, context: SizingContex
   return withPools({id, region, clusters, machines, controlPlaneMachines, workers, machineDeployments}, context);
 }
 
-/**
- * Counts control plane machines and MachineDeployments in a fleet without cluster profiles. The MachineDeployment cap
- * subtracts at most one control plane machine per cluster. Subtracting all of them would make demand fall when the
- * same machines are spread over more clusters.
- */
+/** Counts control plane machines and MachineDeployments in a fleet without cluster profiles. */
 function countUniformClusters({clusters, machines}: FleetShare, {input}: SizingContext) {
+  // MachineDeployments are capped at the machines left after subtracting at most one control plane machine per cluster.
+  // Subtracting all of them would make demand fall when the same machines are spread over more clusters.
   return {
     controlPlaneMachines: figure("Control plane machines", "machines")`
       min({machines}${machines}, {control plane machines per cluster}${input("controlPlaneMachines")}
@@ -215,7 +231,10 @@ export function countClustersInProfiles(
     × {matching fleet clusters}${total(`profiles ${profileDescription}`, profiles)}`;
 }
 
-/** Returns the load of the whole fleet, as if one management cluster managed all of it. */
+/**
+ * Returns the cluster, machine and MachineDeployment counts of the whole fleet, as if one management cluster managed
+ * it.
+ */
 export const computeFleetLoad = (context: SizingContext): ClusterLoad =>
   computeClusterLoad(
     {id: "fleet", region: "", clusters: context.input("clusters"), machines: context.input("machines")},
@@ -250,7 +269,9 @@ function withPools(load: ClusterLoad, {scenario, catalog}: SizingContext): Clust
   };
 }
 
-/** Returns the load with `machines` reduced to those that have a Machine object. Pool machines may have none. */
+/**
+ * Returns a copy of `load` that counts only machines with a Machine object. Machines in a machine pool may have none.
+ */
 export function restrictToMachineObjects(load: ClusterLoad): ClusterLoad {
   const {id, region, clusters, controlPlaneMachines, workers, machineDeployments, pools} = load;
   if (!pools) return load;
@@ -258,7 +279,7 @@ export function restrictToMachineObjects(load: ClusterLoad): ClusterLoad {
   return {id, region, clusters, machines, controlPlaneMachines, workers, machineDeployments, pools};
 }
 
-/** The size of a fleet, or of a share of it, in workload clusters and machines. */
+/** A number of workload clusters and the total number of their machines. */
 export interface ClusterAndMachineCounts {
   readonly clusters: Value;
   readonly machines: Value;
@@ -273,7 +294,9 @@ export interface FleetShare extends ClusterAndMachineCounts {
 
 type LoadUnit = (typeof objectCountUnits)[number];
 
-/** One value for each unit that objects are counted by, such as cluster, MachineDeployment or worker. */
+/**
+ * A value for each thing that adds Kubernetes objects: per cluster, per MachineDeployment, per worker node and so on.
+ */
 export type ValuePerLoadUnit = Readonly<Record<LoadUnit, Value>>;
 
 /** The objects, bytes and metric series that each cluster, machine or other unit adds to a management cluster. */
@@ -295,8 +318,8 @@ interface UnitCounts {
 const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
 
 /**
- * Returns the kB that an object kind stores per cluster, machine or other unit. A row with a count of zero gives the
- * bytes that its unit adds to an object of another row.
+ * Returns the kB that a row of object-kinds.csv adds per cluster, machine or other unit. A row with a count of zero
+ * adds no objects, but enlarges an existing object by its `bytes`.
  */
 export function computeObjectKindKB(row: ObjectKind): Value {
   const size = figure(`${row.type} size`, "kB");
@@ -304,7 +327,7 @@ export function computeObjectKindKB(row: ObjectKind): Value {
   return row.count ? size`(${fromTable(OBJECT_KINDS_FILE, row, "count")} × ${bytes}) / 1000` : size`${bytes} / 1000`;
 }
 
-/** Returns the bytes that an object kind stores per cluster, machine or other unit, as a plain number. */
+/** Returns the bytes that a row of object-kinds.csv adds per cluster, machine or other unit, as a plain number. */
 export const computeObjectKindBytes = ({count, bytes}: ObjectKind): number => (count || 1) * bytes;
 
 function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
@@ -339,7 +362,10 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
   }
 }
 
-/** Returns the number of clusters, machines, MachineDeployments and pools in a load, omitting units it does not use. */
+/**
+ * Returns the number of clusters, machines, and MachineDeployments or machine pools in `load`, keyed by unit. Units
+ * that do not apply are omitted.
+ */
 export function countLoadUnits(load: ClusterLoad): Partial<ValuePerLoadUnit> {
   const {clusters: cluster, controlPlaneMachines: controlPlaneMachine, pools} = load;
   if (!pools) return {cluster, machineDeployment: load.machineDeployments, controlPlaneMachine, worker: load.workers};
@@ -349,7 +375,10 @@ export function countLoadUnits(load: ClusterLoad): Partial<ValuePerLoadUnit> {
     : {cluster, controlPlaneMachine, managedPool: count};
 }
 
-/** Multiplies each per-unit count by the load's number of that unit and sums them. Pass a formula to convert units. */
+/**
+ * Totals a per-unit quantity for a management cluster, such as objects per cluster × clusters + objects per worker node
+ * × worker nodes. `rule` replaces the formula, for example to convert kB to MB.
+ */
 export function sumPerUnitCounts(
   {label, unit}: {label: string; unit: string},
   counts: ValuePerLoadUnit,
@@ -362,7 +391,7 @@ export function sumPerUnitCounts(
   return figure(label, unit, rule, ...terms);
 }
 
-/** Returns the object kinds that a provider's clusters create. The array is cached, so it can be a memoization key. */
+/** Returns the Kubernetes object kinds that exist for clusters on a provider. Repeated calls return the same array. */
 export const listProviderObjectKinds = memoize(
   ({objectKinds}: Pick<Catalog, "objectKinds">, provider: Provider): readonly ObjectKind[] =>
     objectKinds.filter((row) => row.provider === null || row.provider === provider)
@@ -372,7 +401,9 @@ function listProviderResourceKinds(catalog: Pick<Catalog, "objectKinds">, provid
   return listProviderObjectKinds(catalog, provider).filter((row) => row.provider === provider && row.customResource);
 }
 
-/** Returns the kinds that a provider's manager keeps in memory: its custom resources and the other kinds it caches. */
+/**
+ * Returns the object kinds that the infrastructure provider's controller caches, including its own custom resources.
+ */
 function listCachedKinds(
   catalog: Pick<Catalog, "objectKinds" | "cachedKinds">,
   provider: Provider

@@ -11,13 +11,16 @@ import {sumProfileTotals} from "../../scenario/parse.js";
 import {formatList} from "../../text/format.js";
 import {type ClusterAndMachineCounts, createSizingContext, type SizingContext} from "./context.js";
 
-/** Environments that share management clusters and are sized as a separate fleet. An unsplit fleet is named "". */
+/**
+ * A part of the fleet that has its own management clusters and is sized separately, such as the production environment.
+ * If the fleet is not split, its only subfleet is named "".
+ */
 export interface Subfleet {
   readonly name: string;
   readonly context: SizingContext;
 }
 
-/** An environment, or one customer's share of the production environment. */
+/** An environment, or the part of the production environment that belongs to one customer. */
 interface SubfleetMember extends Pick<Environment, "regions" | "classes"> {
   /** The environment or customer whose management clusters this member uses. */
   readonly owner: string;
@@ -39,7 +42,10 @@ export const hasCanaryCluster = (scenario: Scenario): boolean =>
   scenario.upgradeFirst === "canary" ||
   (scenario.upgradeFirst === "auto" && hasSeparatelyManagedEnvironments(scenario));
 
-/** Returns the subfleets that have separate management clusters, production first. Empty subfleets are omitted. */
+/**
+ * Splits a fleet into subfleets: the environments or customers that have their own management clusters. Production
+ * comes first, and subfleets without workload clusters are omitted.
+ */
 export const splitIntoSubfleets = (context: SizingContext): Subfleet[] =>
   hasEnvironmentsOrCustomers(context.scenario) ? buildSubfleets(context) : [{name: "", context}];
 
@@ -91,8 +97,8 @@ function listMembers({environments, customers}: Scenario): SubfleetMember[] {
 }
 
 /**
- * Returns each member's cluster count per profile. A profile is divided among the members that list it. If none does,
- * it goes to the members that list no profiles, or else to all members.
+ * Divides each cluster profile's workload clusters among the environments and customers (`members`) that list the
+ * profile. An unlisted profile goes to the members that list no profiles or, failing that, to all members.
  */
 function allocateProfiles(
   members: readonly SubfleetMember[],
@@ -128,7 +134,10 @@ function sumProfileLoad({
     : undefined;
 }
 
-/** Divides the clusters by weight. Each cluster gets one machine, and the remaining machines follow the clusters. */
+/**
+ * Divides the fleet's workload clusters among `owners` by weight. Each cluster gets one machine, and the remaining
+ * machines are divided in proportion to the cluster counts.
+ */
 function divideLoadByWeight(
   owners: readonly {name: string; weight: number}[],
   {input}: SizingContext
@@ -168,7 +177,7 @@ function divideLoadByWeight(
   });
 }
 
-/** Returns the regions of a subfleet with their shares, spreading each member over the regions that it runs in. */
+/** Returns the regions that a subfleet runs in, each with its fraction of the subfleet's workload clusters. */
 function computeRegionShares(
   members: readonly SubfleetMember[],
   getMemberSize: (member: SubfleetMember) => number,
@@ -187,7 +196,10 @@ function computeRegionShares(
   return regions.map((region) => ({...region, share: sizeIn(region) / total})).filter(({share}) => share > 0);
 }
 
-/** Creates the context of a subfleet. Its size stays linked to the fleet's inputs in explanations and simulations. */
+/**
+ * Creates the sizing context of a subfleet. Its cluster and machine counts remain formulas over the whole fleet's
+ * inputs, so explanations and simulations can trace them.
+ */
 function createSubfleetContext(
   load: ClusterAndMachineCounts,
   fields: Partial<Scenario>,
@@ -205,8 +217,8 @@ function createSubfleetContext(
 }
 
 /**
- * Creates the sizing context of the canary: the fleet's platform with one workload cluster and no headroom. Settings
- * and measurements that describe the full-size management clusters are reset.
+ * Creates the sizing context of the canary management cluster, which runs the fleet's platform with one workload
+ * cluster and no headroom. Settings and measurements meant for the other management clusters are reset.
  */
 export function createCanaryContext(context: SizingContext): SizingContext {
   const clusters = fromScenario("upgradeFirst", "Workload clusters managed by the canary", "clusters", 1);
@@ -231,7 +243,7 @@ export function createCanaryContext(context: SizingContext): SizingContext {
   );
 }
 
-/** Returns the context that sized a management cluster: that of the canary, its subfleet or the whole fleet. */
+/** Returns the sizing context of a management cluster: the canary's own, its subfleet's, or else the whole fleet's. */
 export function findManagementClusterContext(
   id: string,
   {environments}: {readonly environments?: readonly {readonly ids: readonly string[]}[]},

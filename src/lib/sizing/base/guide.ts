@@ -1,5 +1,5 @@
-// Reads sizes from the two guides: the scale tiers and BOM tables of the NKP scaling guide (source S001), and the
-// control plane sizing ladder (source S000).
+// Reads sizes from the two guides: the scale tiers and BOM tables of the NKP scaling guide, and the control plane
+// sizing tables of the article "Cluster API Scaling: Known Solutions".
 
 import type {ControlPlaneSizePoint, GuideBillRow, GuideTierRow, NkpEditionRow} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
@@ -24,22 +24,24 @@ import type {ClusterAndMachineCounts, SizingContext} from "./context.js";
 
 const TIERS_FILE = "guide/tiers.csv";
 
-/** The scale tier of a fleet in the NKP scaling guide, and the fleet's position within that tier. */
+/**
+ * A fleet's scale tier (Small to Extreme) in the NKP scaling guide, and where the fleet falls within that tier's range.
+ */
 export interface FleetScaleTier {
   readonly id: GuideTierId;
   readonly byClusters: GuideTierId;
   readonly byMachines: GuideTierId;
-  /** The fleet's position within its scale tier, from 0 to 1. It is always 1 in the Extreme tier. */
+  /** Where the fleet falls in its scale tier's range, from 0 (smallest) to 1 (largest). It is always 1 for Extreme. */
   readonly position: Value;
-  /** Whether the cluster count and the machine count fall into different tiers. The larger tier applies. */
+  /** Whether the cluster count and the machine count fall into different scale tiers. If so, the larger one applies. */
   readonly conflict: boolean;
-  /** Whether one more cluster or machine would change the tier. */
+  /** Whether one more cluster or machine would change the scale tier. */
   readonly boundary: boolean;
 }
 
 /**
- * Returns a fleet's scale tier: the larger of its tiers by clusters and by machines. Source: S001, Scale Tiers
- * Overview.
+ * Classifies a fleet into a scale tier by cluster count and by machine count, and selects the larger of the two.
+ * Source: the NKP scaling guide, Scale Tiers Overview.
  */
 export const classifyFleetScaleTier = memoize(({catalog, input}: SizingContext): FleetScaleTier => {
   const clusters = input("clusters");
@@ -63,7 +65,9 @@ export const classifyFleetScaleTier = memoize(({catalog, input}: SizingContext):
   };
 });
 
-/** Returns the scale tier of a fleet: the larger of its tier by clusters and its tier by machines. */
+/**
+ * Returns the ID of a fleet's scale tier. If its cluster and machine counts indicate different tiers, the larger wins.
+ */
 export function findScaleTier(
   {clusters, machines}: Pick<Scenario, "clusters" | "machines">,
   catalog: Catalog
@@ -77,7 +81,10 @@ function selectTier(clusters: number, machines: number, catalog: Catalog): Guide
 
 const unboundedTierFormula = formula("1, because the scale tier has no upper bound", "value", "lower bound");
 
-/** Returns a fleet's position within a scale tier, from 0 to 1, by clusters or machines, whichever is higher. */
+/**
+ * Returns where a fleet falls in a scale tier's range, from 0 (smallest) to 1 (largest). It uses the cluster count or
+ * the machine count, whichever gives the higher result.
+ */
 export function computePositionInScaleTier(tier: GuideTierRow, clusters: Value, machines: Value): Value {
   const share = (name: "clusters" | "machines", value: Value) => {
     const from = `${name}From` as const;
@@ -110,7 +117,7 @@ function takeLargerTier(a: GuideTierRow, b: GuideTierRow): GuideTierRow {
   return a.rank >= b.rank ? a : b;
 }
 
-/** The layout and number of management clusters that the guide recommends for an XL or Extreme fleet. */
+/** The layout and number of management clusters that the NKP scaling guide recommends for an XL or Extreme fleet. */
 export interface GuideLayoutAdvice {
   readonly isHierarchical: boolean;
   /** The management clusters required by the fleet's cluster count and by its machine count, in that order. */
@@ -118,8 +125,8 @@ export interface GuideLayoutAdvice {
 }
 
 /**
- * Returns the guide's layout recommendation, or `undefined` up to the Large tier, where it uses one management
- * cluster. Source: S001, XL and Extreme diagrams.
+ * Returns the layout and management cluster counts that the NKP scaling guide recommends in its XL and Extreme
+ * diagrams. Returns `undefined` for smaller fleets, for which it recommends one management cluster.
  */
 export function computeGuideLayoutAdvice(context: SizingContext): GuideLayoutAdvice | undefined {
   const {id} = classifyFleetScaleTier(context);
@@ -144,16 +151,19 @@ export const isAboveLargeTier = (tier: GuideTierId): tier is "xl" | "extreme" =>
 
 const EDITIONS_FILE = "guide/editions.csv";
 
-/** The guide table that sizes a management cluster, and the cluster's position (0 to 1) within the table's ranges. */
+/**
+ * The hardware table in the NKP scaling guide that applies to a management cluster. `position` interpolates each size
+ * in the table between its minimum (0) and maximum (1).
+ */
 export interface GuidePosition {
   readonly tier: Exclude<GuideTierId, "extreme">;
   readonly position: Value;
 }
 
 /**
- * Selects the guide table for one management cluster. Up to the Large tier, its own share of the fleet decides. In an
- * XL or Extreme fleet, a share of at least 167 clusters or 3,333 machines uses the XL regional table.
- * Source: S001; both thresholds are in rules.csv.
+ * Selects the NKP scaling guide's hardware table for one management cluster, from the clusters and machines that it
+ * manages. In an XL or Extreme fleet, the XL regional table applies from 167 clusters or 3,333 machines. Both
+ * thresholds come from the NKP scaling guide and are in rules.csv.
  */
 export function selectGuideTable(
   {clusters, machines}: ClusterAndMachineCounts,
@@ -189,7 +199,7 @@ export function selectGuideTable(
   };
 }
 
-/** Returns the distinct guide tables that size the management clusters, smallest first. */
+/** Returns the scale tiers of the given NKP scaling guide tables, without duplicates and smallest first. */
 export function listUsedGuideTables(tables: readonly GuidePosition[]): GuidePosition["tier"][] {
   const used = new Set<GuideTierId>(tables.map(({tier}) => tier));
   return guideTierIds.filter((id): id is GuidePosition["tier"] => used.has(id));
@@ -215,7 +225,9 @@ export function mapSizeDimensions<T>(compute: (column: SizeDimension) => T): Rea
   };
 }
 
-/** Returns the BOM lines of one management cluster from a guide table, including the NKP edition's overhead. */
+/**
+ * Builds one management cluster's BOM lines from a table in the NKP scaling guide, adding the NKP edition's overhead.
+ */
 export function buildGuideBillLines({tier, position}: GuidePosition, context: SizingContext): BillLineSpec[] {
   const overhead = computeEditionOverhead(context);
   const rows = context.catalog.bill.filter(({table}) => table === tier);
@@ -234,8 +246,8 @@ const interpolatedWithOverhead = formula(
 );
 
 /**
- * Returns a function that reads a size range from a guide row. The bounds come from the guide, and the planned value
- * is interpolated between them at `share` (0 to 1).
+ * Returns a function that reads one dimension, such as vCPU, from a row of the NKP scaling guide. The result has the
+ * row's low and high values, and a planned value interpolated between them at `share` (0 to 1).
  */
 export function createGuideRowSizer(
   row: GuideBillRow,
@@ -263,7 +275,8 @@ export function createGuideRowSizer(
 const withOverhead = formula("round({size} × (1 + {overhead percentage} / 100))");
 
 /**
- * Returns the NKP edition's overhead in percent, planned at the midpoint, or `undefined` if it has none. Source: S001.
+ * Returns the extra CPU and memory that the NKP edition needs, as a percentage range whose midpoint is the planned
+ * value. Returns `undefined` if the edition needs none. Source: the NKP scaling guide.
  */
 function computeEditionOverhead({scenario, catalog, rule}: SizingContext): Range<Value> | undefined {
   const row = findNkpEditionRow(scenario.edition, catalog);
@@ -283,7 +296,10 @@ export function findNkpEditionRow(edition: Scenario["edition"], catalog: Catalog
 
 const LADDER_FILE = "ladder/control-plane.csv";
 
-/** The replica count and resources of etcd or the API server, according to the control plane sizing ladder. */
+/**
+ * The replica count and resources of etcd or the API server, according to the article "Cluster API Scaling: Known
+ * Solutions".
+ */
 interface LadderReplicaSizing {
   readonly count: Value;
   readonly vcpu: Value;
@@ -292,11 +308,14 @@ interface LadderReplicaSizing {
   readonly totalMemoryGiB: Value;
 }
 
-/** The control plane sizes that the sizing tables of source S000 give for a fleet size. */
+/**
+ * The etcd, API server and controller sizes that the article "Cluster API Scaling: Known Solutions" gives for a fleet
+ * size.
+ */
 export interface ControlPlaneLadderSizing {
   /** Whether the fleet is smaller than the first table row, whose sizes are then used. */
   readonly clamped: boolean;
-  /** Whether the fleet exceeds the last table row. There, S000 gives no sizes and recommends sharding everything. */
+  /** Whether the fleet exceeds the last table row, beyond which the source gives no sizes and recommends sharding. */
   readonly sharded: boolean;
   readonly etcd: LadderReplicaSizing;
   readonly apiServer: LadderReplicaSizing;
@@ -312,8 +331,9 @@ export const oddInterpolationFormula = formula(
 );
 
 /**
- * Interpolates control plane sizes between the ladder's rows on a logarithmic scale, by clusters or machines,
- * whichever requires more. etcd members are rounded up to an odd number. Source: S000, Resource Sizing Tables.
+ * Interpolates etcd, API server and controller sizes on a logarithmic scale between the rows of the Resource Sizing
+ * Tables in the article "Cluster API Scaling: Known Solutions". It uses the cluster count or the machine count,
+ * whichever gives larger sizes. The etcd member count is rounded up to an odd number.
  */
 export function interpolateControlPlaneLadder(
   clusters: Value,
@@ -382,7 +402,10 @@ export const roundedInterpolationFormula = formula(
 
 const logPosition = formula("max(0, min(1, ln({value} / {lower bound}) / ln({upper bound} / {lower bound})))");
 
-/** Returns the index of the ladder row at or below a value, and the value's position (0 to 1) toward the next row. */
+/**
+ * Finds the two sizing table rows that a cluster or machine count falls between. Returns the index of the lower row,
+ * and how far the count is toward the upper row (0 to 1).
+ */
 function locateOnLadder(value: Value, column: "clusters" | "machines", catalog: Catalog) {
   const size = toConcreteNumber(value);
   const below = catalog.ladder.findLastIndex((rung) => rung[column] <= size);

@@ -30,19 +30,20 @@ interface ClusterLimitUsages {
   readonly uses: readonly LimitUsage[];
 }
 
-/** The number of management clusters that a class of limits requires. */
+/** The number of management clusters needed to satisfy one class of capacity limits: hard, soft or policy. */
 export interface RequiredManagementClusters {
   readonly managementClusters: Value;
   /** The ID of the limit that requires the most management clusters, or "" if the class has no such limit. */
   readonly limit: string;
 }
 
-/**
- * Rounds summed utilization up to a management cluster count: ten clusters at 95% need ten, one at 240% needs three.
- */
+/** Computes the management clusters needed from their total utilization, rounded up. For example, 240% needs three. */
 export const requiredClustersFormula = formula("max(1, ceil({total share of usable capacity}))");
 
-/** Returns each limit once, for the management cluster closest to it, sorted by descending utilization. */
+/**
+ * Returns one entry per capacity limit, for the management cluster with the highest utilization of that limit. The
+ * entries are sorted by descending utilization.
+ */
 export function summarizeFleetLimits(clusters: readonly ClusterLimitUsages[], context: SizingContext): LimitValues[] {
   const value = ({utilisation: utilization}: {utilisation: Value}) => representativeNumber(utilization);
   const usages = clusters.flatMap(({id, region, uses: usages}) => usages.map((usage) => ({id, region, use: usage})));
@@ -108,7 +109,8 @@ function formatNodeSizeSuffix({id}: ScalingLimitRow, scenario: Pick<Scenario, "b
 }
 
 /**
- * Returns the management clusters that a limit requires. Each serves one region, so regions are rounded up separately.
+ * Counts the management clusters needed to satisfy a capacity limit. Each management cluster serves one region, so the
+ * count is rounded up per region.
  */
 function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[]): Value {
   const needs = Array.from(group(items, ({region}) => region).values(), (inRegion) => {
@@ -119,7 +121,10 @@ function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[
   return sumValues(`Management clusters required in all regions: ${label}`, "clusters", needs);
 }
 
-/** Returns the management clusters that each class of limits requires, ignoring limits that a flag can raise. */
+/**
+ * Returns the number of management clusters needed to satisfy each class of capacity limits (hard, soft and policy).
+ * Limits that a command-line flag can raise are ignored.
+ */
 export function findRequiredClustersByLimitClass(
   limits: readonly LimitValues[],
   {catalog}: SizingContext
@@ -153,48 +158,60 @@ interface LimitCapacity {
   /** The resource type or controller manager that is measured, if the limit applies to each one separately. */
   readonly of: string;
   readonly capacity: Value;
-  /** The capacity minus headroom. Above this amount, an automatic plan adds a management cluster. */
+  /**
+   * The capacity minus headroom. If the management cluster count is automatic, exceeding this amount adds a cluster.
+   */
   readonly usable: Value;
   readonly unit: string;
-  /** The ID of the source that gives the capacity. */
+  /** The ID of the document or benchmark that the capacity comes from. */
   readonly source: string;
 }
 
-/** A limit and its usage in the management cluster closest to it, assuming the flags in the generated configuration. */
+/**
+ * A capacity limit and its usage on the management cluster that is closest to reaching it. The values assume the tuned
+ * flags in the generated configuration.
+ */
 export interface LimitValues extends LimitCapacity, LimitUtilization {
   readonly id: string;
   readonly label: string;
   readonly managementCluster: string;
   /** The noun phrase that follows the count, such as "Machine objects". */
   readonly noun: string;
-  /** The attribution of the limit, such as "recommended by Kubernetes" or "supported by Red Hat". */
+  /** A phrase that says who set the limit, such as "recommended by Kubernetes" or "supported by Red Hat". */
   readonly by: string;
   readonly class: LimitClass;
   /** The utilization at the low estimate of demand. */
   readonly low: Value;
   /** The utilization at the high estimate of demand. */
   readonly high: Value;
-  /** The utilization without the generated configuration's flags. It is present only if those flags raise the limit. */
+  /**
+   * The utilization at default flag values. It is present only if the generated configuration's flags raise the limit.
+   */
   readonly withoutFlags?: LimitUtilization;
   /** The number of management clusters that this limit requires, or null if adding more does not help. */
   readonly needs: Value | null;
 }
 
-/** A limit and its usage in a finished plan, with plain numbers. */
+/** A capacity limit and its usage in a finished plan, with plain numbers. */
 export type PlanLimit = Evaluated<LimitValues>;
 
 type LimitAttribution = Pick<ScalingLimitRow, "by" | "sentence">;
 
-/** One management cluster's demand on one limit. */
+/** How much of one capacity limit one management cluster uses. */
 export interface LimitUsage extends LimitCapacity {
   readonly demand: Estimate<Value>;
   readonly row: ScalingLimitRow;
-  /** The row that supplies the wording. For a limit on both object count and bytes, it is the closer of the two. */
+  /**
+   * The row of limits.csv whose text describes this usage. If both object count and total bytes are limited, it is the
+   * row of the more utilized limit.
+   */
   readonly wordingRow: ScalingLimitRow;
-  /** The attribution of the capacity and the template that describes the usage. */
+  /** Who set the limit, and the sentence template that describes the usage. */
   readonly attribution: LimitAttribution;
   readonly withoutFlags?: LimitUsage;
-  /** The ratio of demand to usable capacity. Above 1, an automatic plan adds management clusters. */
+  /**
+   * The ratio of demand to usable capacity. Above 1, the planner adds management clusters unless their count is fixed.
+   */
   readonly usableShare: Value;
 }
 
@@ -206,8 +223,8 @@ export const utilizationFormula: Formula = {
 };
 
 /**
- * Returns the capacity of a limit minus headroom. Headroom applies only to limits that more management clusters
- * relieve, and not to a policy cap, which may be used in full.
+ * Returns a limit's capacity minus headroom. No headroom is subtracted from a policy cap, or from a limit that adding
+ * management clusters does not relieve.
  */
 function computeUsableCapacity(
   {label, mend: remedy, class: limitClass}: ScalingLimitRow,
@@ -221,7 +238,10 @@ function computeUsableCapacity(
     {limit}${capacity} × (100 − {headroom percentage}${input("headroomPercent")}) / 100`;
 }
 
-/** Compares demand with the capacity of the limit `id`. By default, the usable capacity excludes the headroom. */
+/**
+ * Compares demand with the capacity of the limit `id`. Unless `usable` is given, usable capacity is capacity minus
+ * headroom.
+ */
 export function createLimitUsage(
   id: string,
   demand: Estimate<Value>,
@@ -266,8 +286,8 @@ export function selectByMaxValue<T>(items: readonly T[], value: (item: T) => Val
 export type UtilizationStatus = "ok" | "tight" | "over";
 
 /**
- * Returns the utilization ratio at which a limit becomes tight, which is where usage starts to consume the headroom.
- * With zero headroom, the threshold comes from rules.csv, so that there is still time to act.
+ * Returns the utilization ratio at which a limit's status becomes "tight", such as 0.8 with 20% headroom. With zero
+ * headroom, it returns a default from rules.csv, so that users are still warned before the limit is reached.
  */
 export function getTightUtilizationThreshold(
   {headroomPercent}: Pick<Scenario, "headroomPercent">,
@@ -282,12 +302,15 @@ export function classifyUtilization(utilization: number, tight: number): Utiliza
   return utilization < tight ? "ok" : "tight";
 }
 
-/** Returns whether a hard limit is exceeded and no flag can raise it. */
+/** Returns whether the plan exceeds a hard limit that no command-line flag can raise. */
 export function isFatalLimitBreach(limit: Pick<PlanLimit, "id" | "class" | "status">, catalog: Catalog): boolean {
   return limit.class === "hard" && limit.status === "over" && getLimitRow(limit.id, catalog).mend !== "flags";
 }
 
-/** Returns a scenario whose limits are measured against the actual node sizes instead of the largest available node. */
+/**
+ * Returns a scenario whose CPU and memory capacity limits use the actual node sizes instead of the largest available
+ * node.
+ */
 export function withFixedNodeSizes(scenario: Scenario): Scenario {
   return getSizingBasisTraits(scenario).nodesGrow ? {...scenario, basis: "larger"} : scenario;
 }
@@ -316,7 +339,7 @@ export const toNumericLimitUsage = ({sentence, demand, capacity}: LimitUsageText
 /** Below this utilization ratio, a plan is described as far from its limits. */
 const FAR_UTILIZATION = 0.5;
 
-/** The limit that a plan is closest to, with its status and a sentence that describes it. */
+/** A plan's most utilized capacity limit, with its status and a sentence that describes it. */
 export interface ClosestLimitAssessment {
   readonly status: UtilizationStatus;
   readonly nearest: PlanLimit | undefined;
@@ -324,10 +347,10 @@ export interface ClosestLimitAssessment {
 }
 
 /**
- * Finds the limit that a plan is closest to, assuming the flags in the generated configuration. If the database
- * exceeds the quota of the user's running etcd, that takes precedence.
+ * Finds a plan's most utilized capacity limit, assuming the tuned flags in the generated configuration. If the etcd
+ * database exceeds the quota of the user's existing etcd, that quota is reported instead.
  *
- * @param limits the plan's limits, sorted by descending utilization
+ * @param limits the plan's capacity limits, sorted by descending utilization
  */
 export function assessClosestLimit(
   limits: readonly PlanLimit[],

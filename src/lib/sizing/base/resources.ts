@@ -18,7 +18,10 @@ export function mapResources<T>(compute: (key: ResourceKey) => T): Resources<T> 
   return {vcpu: compute("vcpu"), memoryGiB: compute("memoryGiB")};
 }
 
-/** Builds a CPU figure and a memory figure. The callback receives a formula tag with the resource's label and unit. */
+/**
+ * Calls `build` once for CPU and once for memory. Each call gets a template tag that evaluates a formula and attaches
+ * the resource's label and unit.
+ */
 export function buildResourceFigures<T>(label: string, build: (tag: FormulaTag, key: ResourceKey) => T): Resources<T> {
   return mapResources((key) => build(figure(`${label}: ${resourceLabels[key]}`, resourceUnits[key]), key));
 }

@@ -1,4 +1,4 @@
-// Defines one sizing strategy for each basis: calculated sizing, the guide, and the larger of the two.
+// Defines one sizing strategy for each basis: calculated sizing, the NKP scaling guide, and the larger of the two.
 
 import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
@@ -16,18 +16,25 @@ import {raiseGuideRowsToDemand, raiseIopsTargetToDemand} from "../nodes/node-gro
 import {buildGlobalTierLines} from "./global-tiers.js";
 import {buildGuideGlobalTierLines, type GlobalTierInput} from "./shared-services.js";
 
-/** The inputs for sizing one management cluster. Demand is lazy, so only a strategy that reads it computes it. */
+/**
+ * The inputs for sizing one management cluster. `demand` is a function, so strategies that ignore it never compute it.
+ */
 interface Load {
   readonly table: GuidePosition;
   readonly demand: () => DemandValues;
   readonly calculatedRows: () => readonly BillLineSpec[];
 }
 
-/** The steps of sizing that differ between calculated sizing, the guide, and the larger of the two. */
+/**
+ * The sizing steps that depend on the sizing method: calculated, from the NKP scaling guide, or the larger of the two.
+ */
 export interface SizingStrategy {
   /** Returns the layout and management cluster count to start from, or `undefined` to start from the minimum. */
   readonly advice: (context: SizingContext) => GuideLayoutAdvice | undefined;
-  /** The conditions that add management clusters: an exceeded limit, or a cluster above the maximum size. */
+  /**
+   * The conditions that add management clusters: an exceeded capacity limit, or a management cluster above its maximum
+   * size.
+   */
   readonly scaleOutTriggers: readonly ("limits" | "size")[];
   readonly rows: (load: Load, context: SizingContext) => readonly BillLineSpec[];
   readonly targets: (
@@ -35,7 +42,7 @@ export interface SizingStrategy {
     load: Load,
     context: SizingContext
   ) => readonly PerformanceTargetValues[];
-  /** Returns the BOM lines of the global tier. */
+  /** Returns the BOM lines of the services that all management clusters share. */
   readonly globalTierLines: (fleet: GlobalTierInput, context: SizingContext) => BillLineValues[];
 }
 

@@ -26,7 +26,10 @@ function getWriteParameters(id: string, {catalog}: SizingContext) {
   return {row, cell: (column: Cell) => fromTable(DISK_WRITES_FILE, row, column)};
 }
 
-/** Estimates the disk requirements of a component in disk-writes.csv. `load` is samples per second or a node count. */
+/**
+ * Estimates the IOPS, throughput and latency that a component in disk-writes.csv requires of its disk. `load` is in
+ * samples per second for metrics, and in nodes for logs.
+ */
 export function estimateComponentDiskWrites(id: string, load: Value, context: SizingContext): DiskWriteRequirements {
   const {row, cell} = getWriteParameters(id, context);
   const writeMBps = figure(`${row.label}: peak write throughput`, "MB/s")`
@@ -70,7 +73,8 @@ function computeSamplesPerSecond(series: Value, {input}: SizingContext): Value {
 }
 
 /**
- * Returns a function that gives a BOM line's disk requirements, from the etcd, Prometheus and log store that it runs.
+ * Returns a function that estimates a BOM line's disk requirements by combining those of the components on its nodes:
+ * etcd, Prometheus and the log store.
  */
 export function createDiskWriteEstimator(
   rows: readonly BillLineSpec[],
@@ -104,7 +108,10 @@ export function createDiskWriteEstimator(
   };
 }
 
-/** Returns the series written on one node: one shard on a shared node, or all local shards on a dedicated node. */
+/**
+ * Returns the number of Prometheus series that one node writes. A shared node runs one shard, and a dedicated node can
+ * run several.
+ */
 function countSeriesPerNode({role, nodes}: BillLineSpec, demand: DemandValues, context: SizingContext): Value {
   const series = demand.series.likely;
   if (role !== "observability")
@@ -120,7 +127,10 @@ const writeMetrics = [
   ["write-p99", "latencyMs", "ms"]
 ] as const;
 
-/** Returns disk targets for each role, taken from its BOM line with the highest IOPS. etcd has separate targets. */
+/**
+ * Returns the disk IOPS, throughput and latency targets for each role, from the role's BOM line with the highest IOPS.
+ * Lines that run etcd are skipped, because `selectPerformanceTargets()` covers them.
+ */
 export function buildDiskWriteTargets(bill: readonly BillLineValues[]): PerformanceTargetValues[] {
   const lines = bill.filter(({hostsEtcd, iops}) => !hostsEtcd && iops !== null);
   return Array.from(group(lines, ({role}) => role)).flatMap(([role, roleLines]) => {

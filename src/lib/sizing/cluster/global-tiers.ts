@@ -19,7 +19,10 @@ import {
   hasOneManagementCluster
 } from "./shared-services.js";
 
-/** Returns the calculated BOM lines of those of the given tiers that the scenario enables. */
+/**
+ * Builds the BOM lines of global tiers, such as Thanos, under calculated sizing. Disabled entries of `tiers` are
+ * skipped.
+ */
 export function buildGlobalTierLines(
   tiers: readonly GlobalBomTier[],
   {management, demand}: GlobalTierInput,
@@ -58,7 +61,9 @@ function buildBucketLine(bucket: BucketSize, setting: string, context: SizingCon
   };
 }
 
-/** Returns one BOM line for a component, or one per hub if it runs in the regional hubs. */
+/**
+ * Builds the BOM lines of a global component: one line, or one per regional observability hub if it runs in the hubs.
+ */
 function buildComponentLines(
   size: ComponentSize,
   management: ManagementPlacement,
@@ -73,7 +78,9 @@ function buildComponentLines(
   }));
 }
 
-/** Returns the instances on each of a component's BOM lines, or `undefined` if the component is counted in nodes. */
+/**
+ * Returns the number of instances on each of a component's BOM lines, or `undefined` if the component is a node pool.
+ */
 function countInstancesPerLine(role: BillRole, {nodes, instances, hubs}: ComponentSize): Operand | undefined {
   if (nodes !== undefined) return undefined;
   const singleInstance = fromScenario("layout", "Single instance", "instances", 1);

@@ -49,7 +49,7 @@ import {getMaxNodeSize} from "../nodes/node-groups.js";
 import {countPrometheusShards} from "../nodes/node-sizes.js";
 import type {ManagementLayout} from "../placement/placement.js";
 
-/** The role, node count and node size of a BOM line, which is all that limit checks need. */
+/** The role, node count and node size of a BOM line, which are the only fields that capacity limit checks read. */
 export type SizedNodeGroup = Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
 
 interface LimitCheckInput {
@@ -61,12 +61,18 @@ interface LimitCheckInput {
   readonly context: SizingContext;
 }
 
-/** Returns the usage of the limits that adding management clusters relieves. These limits decide the cluster count. */
+/**
+ * Returns a management cluster's usage of the scale-out limits, which are the capacity limits that adding management
+ * clusters relieves.
+ */
 export function computeScaleOutLimitUsage(checkInput: LimitCheckInput): LimitUsage[] {
   return listScaleOutChecks(checkInput.context.catalog).flatMap(([, check]) => check(checkInput) ?? []);
 }
 
-/** Returns a management cluster's usage of every applicable limit, reusing the scale-out results if they are given. */
+/**
+ * Returns a management cluster's usage of every applicable capacity limit. To avoid repeating work, pass the result of
+ * `computeScaleOutLimitUsage()` as `scaleOutUsages`.
+ */
 export function computeLimitUsage(
   checkInput: LimitCheckInput,
   scaleOutUsages = computeScaleOutLimitUsage(checkInput)
@@ -140,7 +146,7 @@ function checkEtcdDatabase({demand, context}: LimitCheckInput): LimitUsage {
   };
 }
 
-/** Checks the series per Prometheus shard, not the total, because a large Prometheus is sharded. */
+/** Checks the series limit against one Prometheus shard instead of the total, because a large Prometheus is sharded. */
 function checkPrometheusSeries({demand, rows, context}: LimitCheckInput): LimitUsage {
   const shardCount = countPrometheusShards(demand, findPrometheusNodeRole(rows) === "observability", context);
   const seriesPerShard = figure(
@@ -158,8 +164,8 @@ function checkNamespaces({demand, layout, shards, context}: LimitCheckInput): Li
 const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");
 
 /**
- * Returns the node size that a limit is measured against. Under calculated sizing, nodes grow with their load, so it
- * is the largest available node. Otherwise, it is the planned node.
+ * Returns the node size that CPU and memory capacity limits are measured against: the largest available node under
+ * calculated sizing, and the planned node otherwise.
  */
 function getNodeSizeForLimits({vcpu, memoryGiB}: SizedNodeGroup, context: SizingContext): Resources {
   if (getSizingBasisTraits(context.scenario).nodesGrow) return getMaxNodeSize(context);
@@ -212,7 +218,7 @@ function checkClientQps({demand, context}: LimitCheckInput): LimitUsage | undefi
   return withFlags(usesWith("tunedQps"), usesWith("defaultQps"));
 }
 
-/** Returns the highest usage with tuned flags, with the highest usage at the default flags attached. */
+/** Returns the most utilized entry of `tuned`, with the most utilized entry of `untuned` as its `withoutFlags`. */
 function withFlags(tuned: readonly LimitUsage[], untuned: readonly LimitUsage[]): LimitUsage | undefined {
   if (!tuned.length) return undefined;
   const fullest = (uses: readonly LimitUsage[]) => selectByMaxValue(uses, ({usableShare}) => usableShare);
@@ -220,7 +226,8 @@ function withFlags(tuned: readonly LimitUsage[], untuned: readonly LimitUsage[])
 }
 
 /**
- * Checks the manager that is slowest to catch up after a restart, when it lists all objects at its client QPS limit.
+ * Checks that the slowest controller manager can catch up after a restart before its next resync. Catching up means
+ * listing all objects at the client QPS limit.
  */
 function checkRestartTime({demand, context}: LimitCheckInput): LimitUsage | undefined {
   const {limit, input, rule} = context;
@@ -269,7 +276,8 @@ function sumControllerAndPrometheusCores({prometheusCores, controllerCores}: Dem
 }
 
 /**
- * Creates a check of controller usage against its nodes with one down. It includes Prometheus if that shares the nodes.
+ * Creates a check of the controllers' CPU or memory against the capacity of their nodes with one node down. Prometheus
+ * is included if it runs on the same nodes.
  */
 function createControllerCheck(
   id: string,
@@ -293,7 +301,7 @@ function checkEtcdWrites({demand, context}: LimitCheckInput): LimitUsage {
   return createLimitUsage("etcd-writes", demand.peakWritesPerSecond, context.limit("etcd-writes"), "writes/s", context);
 }
 
-/** Creates a check of a provider's machine limit. Each management cluster has its own vCenter or Prism Central. */
+/** Creates a check of the machine limit of vCenter or Prism Central, assuming one instance per management cluster. */
 function createProviderMachineCheck(id: string): Check {
   return ({demand, context}) =>
     getProviderFacts(context.scenario.provider).maker?.limit === id
@@ -311,7 +319,10 @@ function checkNodesPerWorkloadCluster({demand, context}: LimitCheckInput): Limit
   return createLimitUsage(id, fixedEstimate(nodes), limit(id), "nodes", context);
 }
 
-/** Checks the scenario's cap on clusters per management cluster, or the guide's cap if the platform is not modeled. */
+/**
+ * Checks the user's cap on workload clusters per management cluster. If none is set, plans sized only from the NKP
+ * scaling guide are checked against the cap published there.
+ */
 function checkClusterCap({demand, fleetTier, context}: LimitCheckInput): LimitUsage | undefined {
   const {scenario, rule, limit, input} = context;
   const id = "clusters-per-management-cluster";
@@ -321,7 +332,7 @@ function checkClusterCap({demand, fleetTier, context}: LimitCheckInput): LimitUs
   return createLimitUsage(id, fixedEstimate(demand.clusters), cap, "clusters", context);
 }
 
-/** Creates a check of the platform vendor's supported maximum. It may be used in full, so no headroom applies. */
+/** Creates a check of the maximum clusters or machines that the platform vendor supports. No headroom is subtracted. */
 function createVendorSupportCheck(
   id: string,
   load: "clusters" | "machines",
@@ -345,7 +356,10 @@ function createVendorSupportCheck(
   };
 }
 
-/** Creates the check for a limit whose capacity is a scenario field. It applies only if that field is set. */
+/**
+ * Creates the check for a capacity limit whose value the user sets in the scenario. The check is skipped if it is
+ * unset.
+ */
 function createUserLimitChecks({id, field: key}: ScalingLimitRow): Checks {
   const field: FieldDefinition | undefined = fields[key as FieldKey];
   if (field?.type !== "number" || !field.caps) return [];
@@ -365,7 +379,9 @@ const LARGEST_RUNS_FILE = "demand/largest-runs.csv";
 /** The maximum object count and total size (MB) of one custom resource type. */
 interface PerTypeLimits {
   readonly count: number;
-  /** The largest benchmarked count. For types with one object per machine, it replaces both other limits. */
+  /**
+   * The largest benchmarked object count. For types with one object per machine, it replaces `count` and `megabytes`.
+   */
   readonly ofMachines?: number;
   readonly megabytes: number;
 }
@@ -378,7 +394,7 @@ interface ResourceType {
   readonly isOfMachines: boolean;
 }
 
-/** The custom resource type that is closest to a per-type limit. */
+/** The total object count or size of the custom resource type that is closest to a per-type limit. */
 export interface ResourceTypeUsage {
   readonly type: string;
   /** Whether the object count or the total size is closer to its limit. */
@@ -389,10 +405,7 @@ export interface ResourceTypeUsage {
   readonly isOfMachines: boolean;
 }
 
-/**
- * Finds the custom resource type that is closest to its limit on object count or total size. The search uses plain
- * numbers, and only the result is built as an explainable value.
- */
+/** Finds the custom resource type that is closest to its limit on object count or total size. */
 export function findResourceTypeClosestToLimit(
   load: ClusterLoad,
   maximums: PerTypeLimits,
@@ -432,8 +445,8 @@ export function findResourceTypeClosestToLimit(
 }
 
 /**
- * Returns the type closest to a limit, encoded as one number so that the evaluator can branch on it: twice the type's
- * index, plus 1 if its size is closer to the limit than its count.
+ * Finds the resource type that is closest to its count or size limit, and returns 2 × its index, plus 1 for the size
+ * limit. The result is encoded because `branchOnFields()` branches on a single value.
  */
 function encodeClosestType(
   types: readonly ResourceType[],
@@ -485,7 +498,7 @@ const findLargestBenchmark = (kind: string, {catalog}: SizingContext) =>
 
 /**
  * Compares an object count with the largest count that a benchmark has run successfully. Returns `undefined` if no
- * benchmark for this kind exceeds the recommended limit.
+ * benchmark of `kind` has gone beyond the published recommendation.
  */
 export function compareObjectCountWithBenchmark(
   kind: string,
@@ -500,11 +513,10 @@ export function compareObjectCountWithBenchmark(
   return createLimitUsage("objects-per-type", fixedEstimate(objects), capacity, "objects", context, details);
 }
 
-/**
- * Checks the resource type that is closest to its count or size limit. Another operator's objects count as one type,
- * because nearly all of them are, such as Argo CD Applications. A benchmark of a count also covers those objects' size.
- */
+/** Checks the custom resource type that is closest to its limit on object count or total size. */
 function checkObjectsPerType(checkInput: LimitCheckInput): LimitUsage | undefined {
+  // Another operator's objects count as one type, because nearly all of them are, such as Argo CD Applications. A
+  // benchmark of an object count also covers the size of those objects.
   const byCount = "objects-per-type";
   const byBytes = "bytes-per-type";
   const {demand, context} = checkInput;
@@ -524,7 +536,7 @@ function checkObjectsPerType(checkInput: LimitCheckInput): LimitUsage | undefine
   return {...found, row: getLimitRow(byCount, context.catalog)};
 }
 
-/** Checks the total of all custom resources, because they share one etcd regardless of which operator defines them. */
+/** Checks the total number of custom resources from all operators, because they share one etcd. */
 function checkCustomResources({demand, context}: LimitCheckInput): LimitUsage {
   return createLimitUsage(
     "custom-resources",

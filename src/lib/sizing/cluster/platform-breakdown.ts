@@ -74,9 +74,12 @@ export interface PlatformBreakdown {
   readonly name: string;
   /** The vendor's minimum resources for one management cluster, or null if none is published. */
   readonly minimum: (Resources & {readonly source: string}) | null;
-  /** The components. The difference between their sum and the nodes' capacity is headroom. */
+  /** The resources of each component. Node capacity beyond their sum is headroom. */
   readonly parts: readonly PlatformPart[];
-  /** The minutes Argo CD needs to sync all applications, at its default client QPS and at 200. Null without Argo CD. */
+  /**
+   * The minutes that Argo CD needs to sync all applications, at its default client QPS and at 200 QPS. It is null if
+   * the platform has no Argo CD.
+   */
   readonly syncMinutes: {readonly byDefault: Estimate<Value>; readonly tuned: Estimate<Value>} | null;
 }
 
@@ -130,7 +133,9 @@ function estimateArgoSyncMinutes(
   return {byDefault: minutes("argo-sync"), tuned: minutes("argo-sync-tuned")};
 }
 
-/** Returns the vendor's minimum resources. If they depend on fleet size, the largest management cluster decides. */
+/**
+ * Returns the platform vendor's minimum CPU and memory. If they depend on load, it uses the largest management cluster.
+ */
 function getVendorMinimum(
   {row}: ResolvedPlatform,
   clusterNodes: readonly ClusterNodes[],
@@ -174,7 +179,9 @@ interface ClusterWithPlatform extends ClusterNodes {
   readonly context: SizingContext;
 }
 
-/** Management clusters with equal shares of the fleet have the same `rows`, so their components are listed once. */
+/**
+ * A memoized `listComponents()`. Management clusters with the same load share their `rows`, and therefore one result.
+ */
 const listComponentsCached = memoize(listComponents, ({rows, demand}, platform, context) => [
   rows,
   platform,
@@ -219,8 +226,8 @@ function listControlPlaneComponents(details: ClusterWithPlatform): PlatformPart[
 }
 
 /**
- * Lists Cluster API's managers and their monitoring. Monitoring is omitted if the platform's measured usage includes
- * it.
+ * Lists the resources of Cluster API's controller managers and of Prometheus. Prometheus is omitted if the platform's
+ * benchmarked usage already includes it.
  */
 function listClusterApiComponents({demand, rows, platform, context}: ClusterWithPlatform): PlatformPart[] {
   const role = findControllerRole(rows);
@@ -283,7 +290,7 @@ function sumEtcdUsage({demand, rows, context}: ClusterWithPlatform): Resources<O
   return multiplyByNodes("All etcd members", sumNodes(members), perNode);
 }
 
-/** Returns the requests of kube-controller-manager and kube-scheduler, which request no memory. */
+/** Returns the total requests of kube-controller-manager and kube-scheduler. They request CPU but no memory. */
 function sumSchedulerAndManagerRequests({rows, context}: ClusterWithPlatform): Resources<Operand> {
   const perNode = {
     vcpu: context.rule("control-plane-request"),
@@ -304,7 +311,10 @@ function sumPerNodeRequests(
   );
 }
 
-/** Returns the platform's own usage: the vendor's or measured total, minus the components that the total includes. */
+/**
+ * Returns the platform's CPU and memory that are not itemized elsewhere: its published or benchmarked total, minus the
+ * `others` that this total includes.
+ */
 function computePlatformRemainder(
   others: readonly PlatformPart[],
   {demand, platform, context}: ClusterWithPlatform

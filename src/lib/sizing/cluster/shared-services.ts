@@ -1,4 +1,5 @@
-// Builds the guide's BOM lines for the global tier, which serves all management clusters, and places regional hubs.
+// Builds the NKP scaling guide's BOM lines for the global tier, which serves all management clusters, and places
+// regional hubs.
 
 import type {BillRole} from "../../catalog/vocabulary.js";
 import {apportionByWeight} from "../../engine/apportion.js";
@@ -31,14 +32,17 @@ import type {FleetDemand} from "../demand/demand.js";
 import type {ManagementPlacement} from "../placement/placement.js";
 import {noDiskWriteRequirements} from "./disk-writes.js";
 
-/** The placement and total demand of the management clusters, from which the global tier is sized. */
+/** The inputs for sizing the services that all management clusters share: the clusters' placement and total demand. */
 export interface GlobalTierInput {
   readonly management: ManagementPlacement;
   readonly parts: readonly FleetShare[];
   readonly demand: () => FleetDemand;
 }
 
-/** Returns whether a BOM has a federation controller ("hierarchical"), a fleet controller ("fleet") or neither. */
+/**
+ * Returns which central controller a BOM contains: a federation controller ("hierarchical"), a fleet controller
+ * ("fleet") or "none".
+ */
 export function classifyGlobalTier({
   bill
 }: {
@@ -52,9 +56,9 @@ export const hasOneManagementCluster = ({clusters}: ManagementPlacement): boolea
   branchOn((count) => count < 2, clusters);
 
 /**
- * Returns the guide's global tier: a fleet controller if there are several management clusters, plus federated
- * observability above the Large scale tier.
- * Source: S001, Fleet Controller, Federated Observability and Extreme tables.
+ * Builds the BOM lines of the shared services that the NKP scaling guide prescribes for several management clusters: a
+ * fleet controller and, above the Large scale tier, federated observability. Source: its Fleet Controller, Federated
+ * Observability and Extreme tables.
  */
 export function buildGuideGlobalTierLines(
   {management, parts: fleetShares}: GlobalTierInput,
@@ -93,7 +97,7 @@ export function buildGuideGlobalTierLines(
   ];
 }
 
-/** The ID of a BOM line, and where it runs. */
+/** The ID of a BOM line, and the region and management cluster that it runs in. */
 export interface LineLocation {
   readonly id: string;
   readonly region: string;
@@ -111,7 +115,10 @@ function createGuideLineBuilder(position: Value, context: SizingContext) {
   };
 }
 
-/** Builds a BOM line at a location. Without `instances`, the line is counted in nodes. */
+/**
+ * Builds a BOM line in the given region and management cluster. Its totals are multiplied by `instances` if that is
+ * given, and otherwise by its node count.
+ */
 export function buildLineAt(
   place: LineLocation,
   instances: Operand | undefined,
@@ -125,14 +132,17 @@ export function buildLineAt(
 
 const onePerLineFormula = formula("1, listed on one BOM line per instance", "count");
 
-/** Returns the one instance on a BOM line. `instanceCount` is the total if each instance has a separate line. */
+/**
+ * Returns the instance count of a single-instance BOM line, which is always 1. If a component has one such line per
+ * instance, pass their total as `instanceCount` so that the explanation shows it.
+ */
 export function describeInstanceCount(component: string, singleInstance: Value, instanceCount?: Value): Value {
   return instanceCount === undefined
     ? singleInstance
     : figure(`${component}: instances`, "instances", onePerLineFormula, instanceCount);
 }
 
-/** Returns the location of each hub. Regions get hubs in proportion to their management clusters. */
+/** Assigns regional observability hubs to regions, in proportion to each region's management clusters. */
 export function distributeHubs({regions}: ManagementPlacement, hubs: Value): LineLocation[] {
   const shares = regions.map(({managementClusters}) => toConcreteNumber(managementClusters) || Number.MIN_VALUE);
   const hubsByRegion = apportionByWeight(toConcreteNumber(hubs), shares);
@@ -143,8 +153,8 @@ export function distributeHubs({regions}: ManagementPlacement, hubs: Value): Lin
 }
 
 /**
- * Counts observability hubs: one per region and at least three, capped at the management clusters. Source: S001,
- * Extreme.
+ * Counts the regional observability hubs: one per region and at least three, but no more than there are management
+ * clusters. Source: the NKP scaling guide, Extreme scale tier.
  */
 export function countHubs({regions, clusters}: ManagementPlacement, context: SizingContext): Value {
   const {rule} = context;
@@ -159,7 +169,10 @@ const interpolatedScaled = formula(
   "round(({low} + {position} × ({high} − {low})) × max(1, {clusters} / {rated clusters}))"
 );
 
-/** Returns the guide's object storage line. If `clusters` is given, storage grows once they exceed the row's rating. */
+/**
+ * Builds the object storage BOM line from the NKP scaling guide. If `clusters` exceeds the cluster count that the
+ * published size covers, the storage is scaled up in proportion.
+ */
 function buildGuideObjectStorageLine(position: Value, context: SizingContext, clusters?: Value): BillLineValues {
   const {catalog, rule} = context;
   const row = getRowById(catalog.bill, "federated/object-storage", GUIDE_BILL_FILE);

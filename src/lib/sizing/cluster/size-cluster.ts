@@ -32,33 +32,44 @@ import {getSizingStrategy} from "./basis.js";
 import {createDiskWriteEstimator, type DiskWriteRequirements} from "./disk-writes.js";
 import {computeLimitUsage, computeScaleOutLimitUsage, estimateControlPlaneMemoryGiB} from "./limit-usage.js";
 
-/** A management cluster sized for its share of the fleet. Its function properties are computed on first use. */
+/**
+ * A management cluster, sized for the workload clusters that it manages. Its functions compute their results on first
+ * use.
+ */
 export interface SizedManagementCluster {
   readonly fleetShare: FleetShare;
-  /** The sizing context of the subfleet that this management cluster belongs to. */
+  /** The sizing context of the environment or fleet that this management cluster belongs to. */
   readonly context: SizingContext;
   readonly table: GuidePosition;
   readonly demand: () => DemandValues;
-  /** Returns the same figures as `demand` without copying them, so the ID and region may be another cluster's. */
+  /**
+   * A faster `demand` that skips copying. Identical management clusters share the result, so ignore its ID and region.
+   */
   readonly sharedDemand: () => DemandValues;
-  /** Returns the BOM lines under calculated sizing, regardless of the scenario's sizing basis. */
+  /** Returns the BOM lines under calculated sizing, whichever sizing method the scenario selects. */
   readonly calculatedRows: () => readonly BillLineSpec[];
-  /** Returns the BOM lines under the scenario's sizing basis. */
+  /** Returns the BOM lines under the sizing method that the scenario selects. */
   readonly rows: () => readonly BillLineSpec[];
   readonly rowsWithDisks: () => readonly (BillLineSpec & DiskWriteRequirements)[];
   readonly targets: () => readonly PerformanceTargetValues[];
   readonly limitUsages: () => readonly LimitUsage[];
-  /** Returns the usage of only those limits that adding management clusters relieves. */
+  /** Returns the usage of only those capacity limits that adding management clusters relieves. */
   readonly scaleOutUsages: () => readonly LimitUsage[];
-  /** The cluster's load relative to the maximum size of a management cluster. Above 1, the plan adds clusters. */
+  /**
+   * The load as a fraction of the most that one management cluster may carry. Above 1, the planner adds management
+   * clusters.
+   */
   readonly sizeRatio: Value;
-  /** Whether the nodes were enlarged to match the standard management cluster. */
+  /**
+   * Whether the nodes were enlarged to match a fully loaded management cluster, so that the region's clusters are
+   * uniform.
+   */
   readonly isStandard?: boolean;
 }
 
 type LayoutSetting = Pick<ManagementPlacement, "layout" | "shards">;
 
-/** Sizes one management cluster. `known` supplies results that should be used instead of being computed. */
+/** Sizes one management cluster. Pass already computed results in `known` to skip computing them again. */
 function sizeOneCluster(
   fleetShare: FleetShare,
   setting: LayoutSetting,
@@ -103,17 +114,24 @@ function sizeOneCluster(
   };
 }
 
-/** Regions with at least this many management clusters use the standard size. For two, it would double the cost. */
+/**
+ * The number of management clusters in a region at which all of them are sized for full load, to keep them identical.
+ * Doing so with only two would double the cost.
+ */
 const MIN_STANDARDIZED_CLUSTERS = 3;
 
-/** The standard management cluster, and whether the plan's management clusters should be built to its size. */
+/**
+ * A fully loaded management cluster to use as a template, and whether the plan's management clusters should match it.
+ */
 export interface StandardClusterSizing {
   readonly getCluster: () => SizedManagementCluster;
-  /** Whether to use the standard size. It applies only if limits require this many management clusters. */
+  /**
+   * Whether to match the template. It is false if the plan has more management clusters than capacity limits require.
+   */
   readonly applies: boolean;
 }
 
-/** Sizes a management cluster for each share of the fleet. Equal shares are sized once and reuse the result. */
+/** Sizes one management cluster for each entry of `fleetShares`. Entries with the same load are sized only once. */
 export function sizeManagementClusters(
   fleetShares: readonly FleetShare[],
   {layout, shards}: LayoutSetting,
@@ -149,21 +167,25 @@ export function sizeManagementClusters(
   return fleetShares.map((fleetShare) => sizedByShare.get(fleetShare) as SizedManagementCluster);
 }
 
-/** The number of scenario variants, and of shares per variant, whose sized clusters are kept. It bounds the memory. */
+/** The maximum number of distinct scenario settings for which sized management clusters are cached. */
 const MAX_CACHED_SETTINGS = 16;
+/** The maximum number of sized management clusters that are cached for each distinct set of scenario settings. */
 const MAX_CACHED_SHARES = 500;
 
 /**
- * Sizes the management cluster for one share, or reuses that of an earlier plan. Forecasts, capacity searches and
- * layout comparisons plan many fleets that split into the same shares. Only plain numbers are reused, because
- * explanations and samples belong to one plan. The caller must set the result's `fleetShare` and `context`.
+ * Sizes one management cluster, reusing the result of an earlier plan with the same load and settings. The caller must
+ * overwrite `fleetShare` and `context` in the result, because they may belong to that earlier plan.
  */
 function sizeShare(fleetShare: FleetShare, setting: LayoutSetting, context: SizingContext): SizedManagementCluster {
+  // Forecasts, capacity searches and layout comparisons plan many fleets that split into the same loads. Only plain
+  // numbers are reused, because explanations and samples belong to one plan.
   const isPlainNumbers = getActiveEvaluator() === (numberEvaluator as unknown);
   return (isPlainNumbers ? getCachedSizer(context) : sizeOneCluster)(fleetShare, setting, context);
 }
 
-/** Returns the cache for a context's settings. The outer cache avoids serializing a scenario for each share. */
+/**
+ * Returns a memoized `sizeOneCluster()` for a context's settings. The settings are serialized only once per context.
+ */
 const getCachedSizer = memoize((context: SizingContext) =>
   createCachedSizer(context.catalog, serializeClusterSettings(context))
 );
@@ -179,18 +201,20 @@ const createCachedSizer = memoize(
   MAX_CACHED_SETTINGS
 );
 
-/**
- * Serializes everything besides its share that affects a management cluster's size. The layout and regions only decide
- * the shares. The fleet size matters only through its scale tier, and as the total of the cluster profiles.
- */
+/** Returns a cache key for the scenario settings that affect a management cluster's size, other than its own load. */
 function serializeClusterSettings(context: SizingContext): string {
+  // The layout and regions only decide how the fleet is divided. The fleet size matters only through its scale tier,
+  // and as the total of the cluster profiles.
   const {scenario} = context;
   const fleetSize = !scenario.classes.length && {clusters: 0, machines: 0};
   const settings = {...scenario, ...fleetSize, layout: 0, managementClusters: 0, regions: 0};
   return JSON.stringify([classifyFleetScaleTier(context).id, settings]);
 }
 
-/** Returns a cluster with its load relative to the standard one. It is cached so that its identity can be a key. */
+/**
+ * Returns a copy of `sized` whose `sizeRatio` is its load relative to the fully loaded cluster `standard`. The same
+ * arguments return the same object, so later caches can use it as a key.
+ */
 const measureAgainstStandard = memoize(
   (sized: SizedManagementCluster, standard: SizedManagementCluster): SizedManagementCluster => ({
     ...sized,
@@ -198,10 +222,15 @@ const measureAgainstStandard = memoize(
   })
 );
 
-/** The layout setting and context are not keys, because `actual` was sized for equivalent ones. */
+/**
+ * Enlarges a management cluster to match a fully loaded one, caching the result by those two clusters. The other
+ * arguments are not cache keys, because `actual` was already sized with equivalent ones.
+ */
 const raiseToStandardSizeCached = memoize(raiseToStandardSize, (actual, standard) => [actual, standard]);
 
-/** Returns the first of several equal shares, labeled so that explanations show it represents all of them. */
+/**
+ * Returns the first of several identical loads, labeled in explanations as "one of N identical management clusters".
+ */
 function pickRepresentative([first, ...others]: readonly [FleetShare, ...FleetShare[]]): FleetShare {
   if (!others.length) return first;
   const place = `one of ${others.length + 1} identical management clusters`;
@@ -238,8 +267,9 @@ function raiseToStandardSize(
 }
 
 /**
- * Sizes the standard management cluster: one filled to its usable capacity, at the machines per cluster in rules.csv.
- * Its size does not depend on the fleet size, so a growing fleet adds identical clusters and never needs less hardware.
+ * Sizes a fully loaded management cluster, at the typical machines per cluster in rules.csv. It is the template for
+ * regions with many management clusters. Its size does not depend on the fleet size, so a growing fleet adds identical
+ * clusters and never needs less hardware.
  */
 export const sizeStandardManagementCluster = memoize(
   (context: SizingContext): SizedManagementCluster => {
@@ -258,13 +288,18 @@ export const sizeStandardManagementCluster = memoize(
   16
 );
 
-/** The API server loads that bound a management cluster's size. Workers can be added and Prometheus can be sharded. */
+/**
+ * The demands that determine a management cluster's maximum size: API server and etcd memory, and API server CPU. Other
+ * demands do not, because worker nodes can be added and Prometheus can be sharded.
+ */
 const sizeDrivers = [
   (demand: DemandValues) => estimateControlPlaneMemoryGiB(demand),
   ({apiServerCores}: DemandValues) => apiServerCores
 ];
 
-/** Scales a management cluster's load so that it uses all usable capacity of its tightest scale-out limit. */
+/**
+ * Scales a management cluster's load up or down until its most utilized scale-out limit is at 100% of usable capacity.
+ */
 function scaleToLimit(
   cluster: SizedManagementCluster,
   size: (load: ClusterAndMachineCounts) => SizedManagementCluster
@@ -283,7 +318,7 @@ function scaleToLimit(
   });
 }
 
-/** Returns a cluster's API server load relative to the standard management cluster. Above 1, it is larger. */
+/** Returns the ratio of a management cluster's API server load to that of the fully loaded cluster `standard`. */
 function compareWithStandard(actual: DemandValues, standard: DemandValues): Value {
   const likely = sizeDrivers.map((load) => [load(actual).likely, load(standard).likely]);
   const shares = likely.map((both) =>
@@ -293,7 +328,8 @@ function compareWithStandard(actual: DemandValues, standard: DemandValues): Valu
 }
 
 /**
- * Returns whether the standard management cluster's workers can run this cluster's controllers, metrics and platform.
+ * Returns whether the controllers, monitoring and platform of `actual` fit on the worker nodes of the fully loaded
+ * cluster `standard`.
  */
 function fitsStandard(actual: DemandValues, standard: DemandValues, used: Value, context: SizingContext): boolean {
   const platform = resolvePlatform(context);
@@ -314,7 +350,8 @@ function fitsStandard(actual: DemandValues, standard: DemandValues, used: Value,
 }
 
 /**
- * Returns the larger of a standard and a calculated BOM line. Workers that fit keep the standard count, CPU and memory.
+ * Merges a BOM line with the fully loaded cluster's line, taking the larger value in each dimension. If `fits` is true,
+ * platform workers keep the fully loaded cluster's node count, CPU and memory.
  */
 function mergeWithStandardLine(standard: BillLineSpec, actual: BillLineSpec, fits: boolean): BillLineSpec {
   const {nodes, vcpu, memoryGiB} = standard;

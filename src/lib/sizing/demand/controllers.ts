@@ -61,7 +61,10 @@ export interface ControllerResourceDemand {
   readonly operators: readonly PodDemand<OperatorId>[];
 }
 
-/** The resources of each Cluster API controller manager, with the totals that nodes are sized for. */
+/**
+ * The CPU and memory of each Cluster API controller manager (`pods`), and their totals including related operators
+ * (`sizes`).
+ */
 export interface ControllerPodDemand {
   readonly pods: readonly PodDemand<ControllerManagerId>[];
   readonly sizes: ControllerResourceDemand;
@@ -111,7 +114,10 @@ export interface ControllerActivity {
   readonly reconcilers: readonly ReconcilerDemand[];
 }
 
-/** Estimates the CPU and memory of Cluster API's controller managers and related operators. Sources: S002, S003. */
+/**
+ * Estimates the CPU and memory of Cluster API's controller managers and related operators. Sources: Metal3's "Scaling
+ * to 1000 clusters" and the README of Metal3's scaling experiments.
+ */
 export function estimateControllerPods(load: ClusterLoad, context: SizingContext): ControllerPodDemand {
   const reconciles = computeProviderReconcileRate(load, context);
   const pods = controllerManagerIds.map((id) => estimateManagerPod(id, reconciles, load, context));
@@ -130,7 +136,8 @@ export function estimateControllerPods(load: ClusterLoad, context: SizingContext
 }
 
 /**
- * Estimates the managers' reconcile rates, API calls and restart times. Sources: S002 and Cluster API's flag defaults.
+ * Estimates the managers' reconcile rates, API calls and restart times. Sources: Metal3's "Scaling to 1000 clusters"
+ * and Cluster API's flag defaults.
  */
 export function estimateControllerActivity(
   pods: readonly PodDemand<ControllerManagerId>[],
@@ -164,7 +171,7 @@ export function estimateControllerActivity(
 export const resyncRateFormula = formula("{objects} / ({sync period in minutes} × 60)");
 
 /**
- * Computes the reconciler workers needed to stay at the target utilization (Little's law), but at least the default.
+ * Computes the concurrency that keeps a reconciler at its target utilization (Little's law), but at least its default.
  */
 export const reconcilerConcurrencyFormula = formula(
   "max({default}, ceil({reconciles/s} × {seconds per reconcile} / {target utilization}%))"
@@ -200,7 +207,7 @@ function countReconciledObjects({counts, id}: ReconcilerRow, load: ClusterLoad):
   return sumValues(`Reconciled objects (${id})`, "objects", [load.clusters, load.machineDeployments]);
 }
 
-/** The unit that each manager's steady-state CPU is proportional to. */
+/** What each controller manager's steady-state CPU scales with: clusters, machines or reconciles. */
 const steadyCpuUnits = {core: "cluster", kcp: "cluster", cabpk: "machine", infrastructure: "reconcile"} as const;
 
 function estimateManagerPod(
@@ -250,7 +257,10 @@ export function estimateManagerMemoryGiB(load: ClusterLoad, context: SizingConte
   return controllerManagerIds.map((id) => estimatePeakMemory(id, load, context));
 }
 
-/** Returns whether a manager reconciles whole clusters. Only those have measurements of working memory and restarts. */
+/**
+ * Returns whether a controller manager reconciles whole clusters, as the core and kubeadm control plane managers do.
+ * Working memory and restart time have been measured only for these two.
+ */
 const reconcilesClusters = (id: ControllerManagerId) => id === "core" || id === "kcp";
 
 const peakMemory = formula(
@@ -258,8 +268,8 @@ const peakMemory = formula(
 );
 
 /**
- * Estimates a manager's peak memory in GiB, reached while creating clusters or after starting. Its limit must cover
- * this.
+ * Estimates a controller manager's peak memory in GiB, which it reaches while creating clusters or just after starting.
+ * The container's memory limit must cover this peak.
  */
 function estimatePeakMemory(id: ControllerManagerId, load: ClusterLoad, context: SizingContext): Estimate<Value> {
   const {constant} = context;
@@ -271,8 +281,8 @@ function estimatePeakMemory(id: ControllerManagerId, load: ClusterLoad, context:
 }
 
 /**
- * Estimates a manager's cache in MiB. The provider's depends on its objects; the others cache all clusters and
- * machines.
+ * Estimates the memory (MiB) of a controller manager's object cache. It scales with the size of the cached objects for
+ * the infrastructure provider, and with the cluster and machine counts for the other managers.
  */
 function estimateCacheMemory(
   id: ControllerManagerId,
@@ -298,7 +308,8 @@ export const restartMinutesFormula = variadicFormula(
 );
 
 /**
- * Estimates the minutes a restarted manager needs to reconcile all existing objects, or null if it was never measured.
+ * Estimates the minutes that a restarted controller manager needs to reconcile all existing objects. Returns null for
+ * managers whose restart has not been measured.
  */
 function estimateRestartMinutes(
   id: ControllerManagerId,
@@ -376,8 +387,8 @@ const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiCom
 );
 
 /**
- * Returns the newest release's default QPS, which came from scale tests, as a minimum for older releases. It applies
- * to Cluster API's own managers from the Medium scale tier on; otherwise the list is empty.
+ * Returns the newest Cluster API release's default client QPS, to use as a minimum when tuning older releases. That
+ * default came from scale tests. The list is empty for separately versioned providers and for the Small scale tier.
  */
 function listNewerQpsDefaults(id: ControllerManagerId, context: SizingContext): Value[] {
   const component = resolveManagerComponent(id, context.scenario);
@@ -388,7 +399,8 @@ function listNewerQpsDefaults(id: ControllerManagerId, context: SizingContext): 
 }
 
 /**
- * Returns the rate of the provider's reconciles that call the API server: those of its clusters, machines and pools.
+ * Returns the infrastructure provider's reconciles per second that call the API server. Only reconciles of clusters,
+ * machines and machine pools do.
  */
 function computeProviderApiReconcileRate(load: ClusterLoad, context: SizingContext): Value {
   const pools = load.pools ? [load.pools.count] : [];
@@ -408,8 +420,8 @@ function computeResyncRate(label: string, objects: Value, manager: ControllerMan
 }
 
 /**
- * Returns the component in capi/flag-defaults.csv that implements a manager, or `undefined` for an unknown provider.
- * The in-memory provider has been part of CAPD since v1.10.
+ * Returns the name under which capi/flag-defaults.csv lists a controller manager, such as "core" or "capd". Returns
+ * `undefined` for an unknown provider. The in-memory provider has been part of CAPD since Cluster API v1.10.
  */
 export function resolveManagerComponent(
   manager: ControllerManagerId,
@@ -428,7 +440,10 @@ export function isInfrastructureProviderComponent(component: string): boolean {
   return isVersionedSeparatelyFromCapi(component) || component === "capim" || component === "capd";
 }
 
-/** Returns a manager's sync period in minutes: the scenario's value, or controller-runtime's default if it is fixed. */
+/**
+ * Returns a controller manager's sync period in minutes: the scenario's value, or controller-runtime's default if the
+ * manager has no way to change it.
+ */
 function syncPeriod(manager: ControllerManagerId, context: SizingContext): Value {
   const fixed = manager === "infrastructure" && getProviderFacts(context.scenario.provider).hasFixedSyncPeriod;
   return (fixed ? getFlagDefault(manager, "sync-period-min", context) : undefined) ?? context.input("syncPeriodMin");
@@ -475,7 +490,8 @@ export function resolveComponentVersion(
 }
 
 /**
- * Returns the load that a manager watches. The control plane manager sees only clusters with control plane machines.
+ * Returns the clusters and machines that a controller manager watches. The kubeadm control plane manager watches only
+ * clusters that have control plane machines.
  */
 function getWatchedLoad(manager: ControllerManagerId, load: ClusterLoad, {scenario}: SizingContext): ClusterLoad {
   const {classes, controlPlaneMachines} = scenario;
@@ -529,7 +545,10 @@ export interface ProvisioningPace {
   readonly atOnce: Value;
 }
 
-/** Returns the provisioning time and concurrency for one management cluster, from the scenario or published figures. */
+/**
+ * Returns the provisioning time per machine and the concurrency of one management cluster. Values in the scenario
+ * override the published defaults.
+ */
 export function getProvisioningPace({
   scenario,
   catalog
@@ -561,10 +580,13 @@ const createOperatorUsageFormula = (divisor: number) =>
 const operatorMemoryFormula = createOperatorUsageFormula(1024);
 const operatorCoresFormula = createOperatorUsageFormula(1000);
 
-/** Computes the cores of an operator whose CPU usage has a ceiling, regardless of its load. */
+/** Computes an operator's CPU usage in cores: base usage plus usage per unit, up to a fixed maximum. */
 const cappedOperatorCoresFormula = formula("min({base usage} + {usage per unit} × {units}, {maximum}) / 1000");
 
-/** Estimates the additional operators. Metal3's operators scale with hosts, and Kamaji with hosted control planes. */
+/**
+ * Estimates the CPU and memory of operators that run alongside Cluster API. Metal3's operators scale with bare-metal
+ * hosts, and Kamaji scales with hosted control planes.
+ */
 function estimateOperators(load: ClusterLoad, context: SizingContext): PodDemand<OperatorId>[] {
   const {constant, scenario} = context;
   const operator = (

@@ -105,7 +105,7 @@ interface LongTermMetricsDemand {
   readonly compactorDiskGB: Estimate<Value>;
 }
 
-/** The estimated load on one management cluster. Most figures have a low, a likely and a high value. */
+/** The estimated load on one management cluster. Most fields have a low, a likely and a high estimate. */
 export interface DemandValues
   extends ClusterLoad,
     ControlPlaneDemand,
@@ -123,14 +123,14 @@ export interface DemandValues
 /** The estimated load on one management cluster, with plain numbers. */
 export type ManagementClusterDemand = Evaluated<DemandValues>;
 
-/** The demand figures combined over all management clusters. */
+/** The estimated load on all management clusters combined. */
 export type FleetDemand = Readonly<Record<FleetWideFigureKey, Estimate<Value>>>;
 
-/** The demand figures that node sizing does not need, and that are therefore computed on first access. */
+/** The demand fields that are computed on first access, because node sizing does not need them. */
 type LazyDemandKey = keyof ControllerActivity | keyof InfrastructureDemand | keyof LongTermMetricsDemand | "shards";
 
 /**
- * Estimates the load that a share of the fleet puts on its management cluster.
+ * Estimates the load on one management cluster from the workload clusters and machines that it manages.
  *
  * @param nodes the number of nodes in the management cluster itself
  */
@@ -173,7 +173,7 @@ export function estimateClusterDemand(fleetShare: FleetShare, nodes: Value, cont
   });
 }
 
-/** Multiplies modeled figures by the calibration factors that were measured on a running management cluster. */
+/** Multiplies the estimated demand by the calibration factors that were measured on a running management cluster. */
 function applyCalibration<Sized extends Pick<DemandValues, MeasurableFigure>>(
   demand: Sized,
   {scenario}: SizingContext
@@ -187,22 +187,28 @@ function applyCalibration<Sized extends Pick<DemandValues, MeasurableFigure>>(
   return measured.length ? {...demand, ...Object.fromEntries(measured)} : demand;
 }
 
-/** Returns the same demand under the ID and region of another management cluster with an equal share of the fleet. */
+/** Relabels an estimated load with the ID and region of another management cluster that has the same load. */
 export function reassignDemandToCluster(demand: DemandValues, fleetShare: FleetShare): DemandValues {
   const {id, region, clusters} = fleetShare;
   const isAssigned = demand.id === id && demand.region === region && demand.clusters === clusters;
   return isAssigned ? demand : {...resolveLazyDemand(demand), ...fleetShare};
 }
 
-/** Reads the lazy figures once, because copying plain properties is much faster than copying getters. */
+/**
+ * Returns a cached copy of `demand` with every lazy field evaluated. Plain properties are much faster to copy than
+ * getters.
+ */
 const resolveLazyDemand = memoize((demand: DemandValues): DemandValues => ({...demand}));
 
-/** Counts the shards needed for pairs of load and capacity per shard, taking the highest result. */
+/** Counts the shards needed: the highest ceil(load / capacity per shard) among the given pairs, and at least 1. */
 const shardCountFormula = variadicFormula(
   (...terms) => `max(1, ${formatOperandGroups(2, terms, (load, capacity) => `ceil(${load} / ${capacity})`).join(", ")})`
 );
 
-/** Counts shards by clusters. The high estimate also keeps each resource type within the per-namespace object limit. */
+/**
+ * Estimates the number of namespace shards from the workload cluster count. The high estimate adds shards if a resource
+ * type would exceed the per-namespace object limit.
+ */
 function estimateShards({clusters, machines}: ClusterLoad, {rule, limit}: SizingContext): Estimate<Value> {
   const byClusters = [clusters, rule("clusters-per-shard")];
   const strict = demandFigure("shards", shardCountFormula, ...byClusters, machines, limit("objects-per-namespace"));
@@ -210,9 +216,9 @@ function estimateShards({clusters, machines}: ClusterLoad, {rule, limit}: Sizing
 }
 
 /**
- * Combines the demand of all management clusters. Most figures are summed, and some use the maximum. For example, the
- * Thanos Compactor processes one Prometheus's blocks at a time, so it needs disk only for the largest. Each figure
- * is combined on first use, because sizing reads only a few and some are slow to estimate.
+ * Combines the estimated load of all management clusters. Most fields are summed, but some take the maximum, such as
+ * the disk of the Thanos Compactor, which processes one Prometheus's blocks at a time. Each field is computed on first
+ * access, because some are slow and sizing reads only a few.
  */
 export function aggregateFleetDemand(
   parts: readonly {readonly id: string; readonly demand: DemandValues}[]
@@ -230,7 +236,10 @@ export function aggregateFleetDemand(
 
 const measuredAs = {objects: "objects", series: "series", "database MB": "etcdDbMB"} as const;
 
-/** Returns the highest value of a unit among the management clusters, with its explanation path. */
+/**
+ * Returns the highest value of a quantity, such as machines or series, on any management cluster, with the dotted path
+ * to that value in the plan.
+ */
 function findMaxInUnit(unit: NonNullable<UncertainParameterRow["measuredUnit"]>, parts: readonly DemandValues[]) {
   const isCount = unit === "clusters" || unit === "machines";
   const values = parts.map((fleetShare) => ({
@@ -245,18 +254,21 @@ type PlanWithDemand = {
   readonly demand: {readonly managementClusters: readonly DemandValues[]};
 };
 
-/** A demand constant, and how a plan compares with the range over which the constant was measured. */
+/** A constant of the demand model, and whether a plan goes beyond the range in which the constant was measured. */
 export interface MeasuredRangeComparison {
   readonly constant: UncertainParameterRow;
-  /** The plan's highest value in the measured unit and its explanation path, or null if the constant has no range. */
+  /**
+   * The plan's highest value of the measured quantity, such as machines, and the dotted path to that value in the plan.
+   * It is null if the constant has no measured range.
+   */
   readonly here: {readonly value: number; readonly path: string} | null;
   /** Whether the plan uses the constant above its measured range. */
   readonly beyond: boolean;
 }
 
 /**
- * Compares a plan with the measured range of every demand constant. A constant for an operator or a Cluster API
- * version that the plan does not use is never reported as exceeded.
+ * Checks, for each constant of the demand model, whether the plan goes beyond the range in which it was measured.
+ * Constants for operators or Cluster API versions that the plan does not use are never flagged.
  */
 export function compareWithMeasuredRanges(
   {demand: {managementClusters: parts}, scenario}: PlanWithDemand,
@@ -473,8 +485,8 @@ function estimateApiServerDemand(
 }
 
 /**
- * Computes the heap (MB) of cached objects. Custom resources are decoded once per served version; built-in objects
- * once.
+ * Computes the API server heap (MB) used by cached objects. A custom resource is decoded once per served API version,
+ * and a built-in object only once.
  */
 export const decodedObjectHeapFormula = variadicFormula(
   (versions, kBPerUnit, custom, other, native, tenants) =>
@@ -505,7 +517,10 @@ function estimateCachedObjectHeap(
   return figure("Decoded objects and watches", "MB")`${decoded} + ${watches}`;
 }
 
-/** Counts the retained writes of a burst: a share of all writes, capped at those made within the retention period. */
+/**
+ * Counts the writes from a provisioning burst that are still retained. At most the writes of one retention period
+ * count.
+ */
 const storedWrites = formula(
   "min([{retained share} × ]{writes}, {writes/s} × {retention in seconds})",
   "writes",
@@ -553,8 +568,8 @@ export const prometheusDiskGBFormula = formula(
 );
 
 /**
- * Computes the memory (GB) for a number of series. The churn factor covers recently ended series that are still in
- * memory.
+ * Computes the memory (GB) needed for a number of metric series. The churn factor adds series that ended recently but
+ * are still in memory.
  */
 export const seriesMemoryGBFormula = formula(
   "{base memory in MB} / 1000 + {kB per series} × {series}[ × {churn factor}] / 10^6"
@@ -605,7 +620,10 @@ function estimateLongTermMetrics(
   };
 }
 
-/** Returns the series counts scraped within a management cluster: Cluster API objects, its components and its nodes. */
+/**
+ * Returns the number of metric series from each source in a management cluster: Cluster API objects, the cluster's own
+ * components, and its nodes.
+ */
 export function listScrapedSeriesCounts(
   capiSeries: Estimate<Value>,
   nodes: Value,
@@ -636,11 +654,12 @@ export function estimateWorkloadClusterSeries(load: ClusterLoad, context: Sizing
 const ACM_OBSERVABILITY_FILE = "upstream/acm-observability.csv";
 
 /**
- * Estimates workload cluster series from Red Hat's figures for filtered metrics, interpolating between the published
- * one-node and six-node clusters. Each control plane counts as one machine without pods, so that spreading the same
- * machines over more clusters never lowers the result.
+ * Estimates the workload clusters' metric series by interpolating between Red Hat's published counts of filtered series
+ * for a one-node and a six-node cluster.
  */
 function estimateSeriesFromClusterSize(load: ClusterLoad, context: SizingContext): Operand {
+  // Each control plane counts as one machine without pods, so that spreading the same machines over more clusters never
+  // lowers the result.
   const {scenario, catalog, constant} = context;
   const {clusters, workers, controlPlaneMachines} = load;
   const row = (id: string) =>
@@ -668,7 +687,8 @@ function estimateSeriesFromClusterSize(load: ClusterLoad, context: SizingContext
 }
 
 /**
- * Returns the average series per workload cluster if metrics were centralized: the scenario's value, or an estimate.
+ * Returns the average metric series that a workload cluster would send to centralized monitoring: the scenario's value,
+ * or else an estimate.
  */
 export function estimateSeriesPerWorkloadCluster(scenario: Scenario, catalog: Catalog): number {
   const {likely} = evaluateAsNumbers(() => {

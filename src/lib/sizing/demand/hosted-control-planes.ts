@@ -41,7 +41,8 @@ const labels = {
 } as const;
 
 /**
- * Returns one hosted control plane's pods, cores or other resource: the scenario's value, or else the published one.
+ * Returns the pods, cores or other resource that one hosted control plane needs. The scenario's value overrides the
+ * vendor's published value.
  */
 export function getPerHostedControlPlaneValue(
   figure: Exclude<keyof typeof labels, "nodeVolumes">,
@@ -78,13 +79,15 @@ const hostedColumns = {
 } as const;
 
 /**
- * Computes the total requests of hosted control planes whose size depends on their cluster's worker count.
+ * Computes the total CPU or memory requests of hosted control planes, which vendors size by the cluster's worker node
+ * count.
  *
- * The operands are the clusters, the workers and the smallest size's request. Each larger size adds three more: its
- * request, the request of a cluster just above the previous size, and the previous size's maximum worker count.
+ * The first three operands are the cluster count, the worker node count and the request of the smallest size. Each
+ * larger size adds three operands: its request, the request of a cluster that just exceeds the previous size, and the
+ * maximum worker nodes of the previous size.
  *
- * Between two sizes, the result grows with the workers, because a fleet with that average has clusters of both sizes.
- * Spreading the same workers over more clusters therefore never lowers it.
+ * If the average cluster falls between two sizes, the fleet is assumed to mix both, so the total rises gradually.
+ * Spreading the same worker nodes over more clusters therefore never lowers the total.
  */
 const tieredRequestsFormula = variadicFormula((clusters = "", workers = "", first = "", ...larger) => {
   const inSize = (size = "", passed = "", bound = "") =>
@@ -155,8 +158,8 @@ function findSizeForWorkers(
 }
 
 /**
- * Returns the vendor's control plane size for a cluster with the average worker count, if the plan provides much less
- * by assuming a mix of two sizes. Otherwise returns `undefined`.
+ * Detects when hosted control planes may be undersized, because the plan assumes a mix of two vendor sizes although the
+ * average cluster needs the larger one. Returns that larger size, or `undefined` if the shortfall is small.
  */
 export function findUnderestimatedHostedSize(
   context: Pick<SizingContext, "scenario" | "catalog">
@@ -171,7 +174,10 @@ export function findUnderestimatedHostedSize(
   return (previous.cores * workers) / previous.workersTo < 0.8 * size.cores ? size : undefined;
 }
 
-/** Sizes a hosted control plane worker. If its volume limit caps the control planes, it shrinks to what they need. */
+/**
+ * Sizes a worker node for hosted control planes. If its limit on attached volumes restricts how many control planes it
+ * can run, its CPU and memory are reduced to match.
+ */
 function sizeHostedNode(context: SizingContext) {
   const {rule, catalog, scenario} = context;
   const row = catalog.rolloutConstants.find(({id}) => id === `node-volumes-${scenario.provider}`);
@@ -208,8 +214,8 @@ function sizeHostedNode(context: SizingContext) {
 }
 
 /**
- * Counts the nodes that a load fills. During upgrades, surge pods use the headroom and add nodes only if they exceed
- * it.
+ * Computes the fractional number of nodes needed for a resource total. Surge pods during upgrades use the headroom
+ * first, and add nodes only if they exceed it.
  */
 const nodeCountFormula = formula(
   "{total} / (max(1, {node capacity})[ × min({target utilization}%, 1 / (1 + {surge}))])"
@@ -277,7 +283,10 @@ export function computeHostedResourceLoads(
 
 const component = "Hosted control plane workers";
 
-/** Returns the workers that the scarcest resource requires, plus one spare. Source: OKD, hosted control planes. */
+/**
+ * Counts the worker nodes for hosted control planes: enough for the scarcest resource, plus one spare. Source: OKD
+ * documentation, hosted control planes.
+ */
 export function countHostedControlPlaneNodes(loads: readonly HostedResourceLoad[]): Value {
   const fractionalNodes = figure(
     "Nodes required for hosted control planes",

@@ -48,12 +48,14 @@ export interface PlatformComponent {
   readonly watchers: readonly WatcherPodRow[];
 }
 
-/** A platform with the components that the scenario enables, and the requests that do not depend on the fleet. */
+/** A platform with its enabled components, and the resource requests that do not depend on the fleet size. */
 export interface ResolvedPlatform {
   readonly row: PlatformRow;
   /** The components that run once per management cluster, except Prometheus. */
   readonly components: readonly PlatformComponent[];
-  /** The platform's own Prometheus, if it has one. Its size also depends on the estimated demand. */
+  /**
+   * The Prometheus that the platform bundles, if any. Its requests are a minimum that the estimated demand can raise.
+   */
   readonly prometheus: PlatformComponent | undefined;
   /** The components that run on every node. */
   readonly onNodes: readonly PlatformComponent[];
@@ -65,7 +67,10 @@ export interface ResolvedPlatform {
   readonly storageGB: Value;
 }
 
-/** Returns the scenario's platform. "auto" resolves to the provider's platform in the chosen edition, or to Argo CD. */
+/**
+ * Returns the ID of the scenario's platform. "auto" resolves to the infrastructure provider's own platform in the
+ * chosen edition, such as NKP on Nutanix, or else to Argo CD.
+ */
 export function resolvePlatformId({platform, provider, edition}: Scenario): PlatformId {
   if (platform !== "auto") return platform;
   const entered = getProviderFacts(provider).platform ?? "argo-cd";
@@ -80,7 +85,10 @@ export const resolvePlatform = memoize(buildPlatform, ({scenario, catalog}) => [
   scenario.tenants
 ]);
 
-/** Lists the enabled components. Built-in ones are omitted if the platform's overall size already includes them. */
+/**
+ * Lists the IDs of the enabled platform components. A bundled component is omitted if the platform's published or
+ * benchmarked total already includes it.
+ */
 function listEnabledComponentIds({components, tenants}: Scenario, {sizedBy, components: builtInIds}: PlatformRow) {
   const isSummed = sizedBy === "requests";
   return componentIds.filter((id) => {
@@ -192,7 +200,10 @@ export function estimateComponentRequests(
 
 const isGitops = (id: string) => id === "argo-cd" || id === "flux";
 
-/** Scales benchmarked memory per object by the scenario's objects per application, or by its custom object size. */
+/**
+ * Scales a component's benchmarked memory per object to the scenario: by objects per application for Argo CD and Flux,
+ * and by object size for a custom operator.
+ */
 function scaleMemoryPerObject(id: string, measured: Value, context: SizingContext): Value {
   if (id !== "own" && !isGitops(id)) return measured;
   const customOperatorRow = getRowById(context.catalog.tenants, "own", TENANTS_FILE);
@@ -210,8 +221,8 @@ function scaleMemoryPerObject(id: string, measured: Value, context: SizingContex
 }
 
 /**
- * Counts the objects that a pod watches: all objects, or only Secrets. Hosted control planes add about one Secret per
- * pod.
+ * Counts the objects that a platform pod watches, which are either all objects or only Secrets. The Secrets include
+ * about one per hosted control plane pod.
  */
 export function countWatchedObjects({watches}: WatcherPodRow, load: HubLoad, context: SizingContext): Value {
   if (watches === "objects") return load.objects.likely;
@@ -245,7 +256,10 @@ function estimateRequestsWithCaches(
   };
 }
 
-/** Estimates a component's CPU and memory requests as low, likely and high values, or as single values if certain. */
+/**
+ * Estimates a component's CPU and memory requests. Each is a low, likely and high estimate, or one value if it is
+ * exact.
+ */
 export function estimateComponentRequestRange(
   component: PlatformComponent,
   load: HubLoad,
@@ -265,8 +279,8 @@ export function estimateComponentRequestRange(
 }
 
 /**
- * Returns the objects that a component stores on the management cluster per workload cluster, or null if it stores
- * none. The scenario's value applies first. Argo CD and Flux default to the number of applications per cluster.
+ * Returns how many objects a platform component stores per workload cluster, or null if it stores none. Unless the
+ * scenario sets the count, Argo CD and Flux store one object per application.
  */
 export function getComponentObjectsPerCluster(id: string, context: SizingContext): Value | null {
   const {scenario, input} = context;
@@ -296,8 +310,9 @@ export function sumPlatformRequests(platform: ResolvedPlatform, load: HubLoad, c
 }
 
 /**
- * Returns the CPU and memory to reserve for the platform on shared nodes: its requests plus headroom, but at least
- * the capacity of the vendor's minimum workers with one down. Returns `undefined` if it has no components.
+ * Returns the CPU and memory to reserve for the platform on shared nodes: its requests plus headroom. The result is at
+ * least the capacity of the vendor's minimum worker pool with one node down. Returns `undefined` if the platform has no
+ * components.
  */
 export function computePlatformReservation(load: HubLoad, context: SizingContext): Resources | undefined {
   const platform = resolvePlatform(context);
@@ -334,7 +349,8 @@ export interface OtherOperatorDemand {
 }
 
 /**
- * Sums the load of operators other than Cluster API and of hosted control planes. Returns null if there are neither.
+ * Sums the etcd and API server load from hosted control planes and from operators other than Cluster API. Returns null
+ * if the plan has neither.
  */
 export function estimateOtherOperatorDemand(load: ClusterLoad, context: SizingContext): OtherOperatorDemand | null {
   const operators = listOtherOperatorLoads(load, context);
@@ -392,7 +408,10 @@ const hourlyWrites = variadicFormula(
   ["hourly writes per object", "objects", "hourly writes per cluster", "clusters"]
 );
 
-/** Estimates one operator's load from its row in tenants.csv, which the scenario can override for custom operators. */
+/**
+ * Estimates one operator's objects, watches and writes from its row in tenants.csv. For a custom operator, the scenario
+ * can override that row.
+ */
 function estimateOperatorLoad(
   id: OperatorLoad["id"],
   countPerCluster: Value,

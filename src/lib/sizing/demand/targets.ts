@@ -91,9 +91,10 @@ interface TargetCandidate {
 }
 
 /**
- * Selects the strictest value of each target among S000, S001 and upstream, unless upstream shows that the guides'
- * value is invalid. Under calculated sizing, upstream values take precedence over the guides. The XL tier uses the
- * Large tier's etcd settings, because the guide gives none for it.
+ * Builds the etcd and API server performance targets. Each takes the strictest value among upstream documentation, the
+ * NKP scaling guide and the article "Cluster API Scaling: Known Solutions", unless upstream shows that value to be
+ * invalid. Calculated sizing prefers upstream values where they exist. The XL scale tier uses Large's etcd settings,
+ * because none are published for XL.
  */
 function buildTargets(
   tier: GuideTierId,
@@ -177,8 +178,8 @@ function readStorageCandidates(metric: TargetMetricId, row: StorageRow | undefin
 }
 
 /**
- * Derives the heartbeat interval or election timeout from the RTT, replacing upstream's minimum in the alternatives.
- * Source: etcd, tuning.
+ * Adjusts etcd's heartbeat interval or election timeout target for the network round-trip time. The adjusted value also
+ * replaces upstream's minimum in `alternatives`. Source: etcd documentation, tuning.
  */
 function adjustForRtt(target: PerformanceTargetValues, {rule, input}: SizingContext): PerformanceTargetValues {
   const {metric, source} = target;
@@ -211,7 +212,7 @@ function addQuotaAlarm(target: PerformanceTargetValues, {catalog, rule}: SizingC
   return [target, {...target, metric: "quota-alarm", value, source, alternatives: [alternative]}];
 }
 
-/** Returns the value of the target for a metric, or `undefined` if there is no such target or its value is text. */
+/** Returns the value of a metric's performance target, or `undefined` if the metric has no numeric target. */
 export function findNumericTarget<Target extends Pick<PerformanceTargetValues, "metric" | "value">>(
   targets: readonly Target[],
   metric: TargetMetricId
@@ -220,6 +221,7 @@ export function findNumericTarget<Target extends Pick<PerformanceTargetValues, "
   return typeof value === "string" ? undefined : (value as Exclude<Target["value"], string> | undefined);
 }
 
+/** Returns the dotted path to a performance target in the plan, such as `targets.etcd.iops`. */
 export const buildTargetExplanationPath = ({role, metric}: Pick<PerformanceTargetValues, "role" | "metric">): string =>
   `targets.${role}.${metric}`;
 
@@ -246,7 +248,7 @@ const getCachedTargets = memoize(
   200
 );
 
-/** Returns the etcd and API server targets for a guide table and cluster count. Results are cached across plans. */
+/** Returns the etcd and API server performance targets for a scale tier and a workload cluster count. */
 export function selectPerformanceTargets(
   tier: GuidePosition["tier"],
   clusters: Value,

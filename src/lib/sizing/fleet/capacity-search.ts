@@ -7,16 +7,21 @@
 import {fields} from "../../scenario/fields.js";
 import {isWithinUsableCapacity} from "./cluster-count.js";
 
-/** The largest fleet that can be planned. A search returns this count if nothing runs out. */
+/**
+ * The largest number of workload clusters that Headroom can plan. A capacity search returns it if no limit is reached.
+ */
 export const MAX_CLUSTERS = fields.clusters.max;
 
-/** Galloping multiplies its step by this factor after each test, so it spans any fleet size in fewer than ten tests. */
+/** The factor by which an exponential search grows its step. It reaches any fleet size in fewer than ten steps. */
 const GALLOP_FACTOR = 4;
 
-/** Demand is nearly linear and a few interpolations usually suffice. After this many, the search bisects instead. */
+/**
+ * The number of interpolation steps after which a search switches to bisection. Demand is nearly linear, so a few steps
+ * usually suffice.
+ */
 const MAX_INTERPOLATIONS = 8;
 
-/** This margin keeps floating-point error from rounding an exact cluster count down. */
+/** A small amount added before rounding a cluster count down, so that floating-point error cannot turn 100 into 99. */
 const ROUNDING_MARGIN = 1e-9;
 
 /** Returns whether a fleet with the given number of workload clusters exceeds capacity. */
@@ -30,7 +35,7 @@ export interface CapacityBounds {
   readonly exceeds: number | undefined;
 }
 
-/** Returns the largest count that could still fit. */
+/** Returns the largest cluster count that the search has not yet ruled out. */
 function highestCandidate({exceeds}: CapacityBounds): number {
   return exceeds === undefined ? MAX_CLUSTERS : exceeds - 1;
 }
@@ -65,7 +70,7 @@ export function findCapacityByBisection(exceedsAt: CapacityTest, knownBounds: Ca
   return bounds.fits;
 }
 
-/** The starting point of a galloping search. All values are numbers of workload clusters. */
+/** The starting point of an exponential search. All values are numbers of workload clusters. */
 interface GallopStart {
   /** A count that is known to fit. */
   readonly fits: number;
@@ -76,8 +81,8 @@ interface GallopStart {
 }
 
 /**
- * Finds the largest cluster count that fits when no upper bound is known. The search moves away from a guess in growing
- * steps until it has passed the capacity, and then bisects.
+ * Finds the largest cluster count that fits by exponential search, for use when no upper bound is known. It moves away
+ * from a guess in growing steps until it passes the capacity, and then bisects.
  */
 export function findCapacityByGalloping(exceedsAt: CapacityTest, {fits, guess, firstStep}: GallopStart): number {
   let bounds: CapacityBounds = {fits, exceeds: undefined};
@@ -97,7 +102,7 @@ export type UtilizationById = ReadonlyMap<string, number>;
 /** The utilization at one cluster count. */
 interface UtilizationSample {
   readonly clusters: number;
-  /** The utilization is `undefined` if the fleet exceeds capacity in a way that no ratio measures. */
+  /** The utilization of each resource, or `undefined` if the fleet does not fit for a reason other than utilization. */
   readonly utilization: UtilizationById | undefined;
 }
 
@@ -140,7 +145,10 @@ export function findCapacityByInterpolation(
   }
 }
 
-/** Estimates the count at which the first resource is full, or returns `undefined` if the samples define no line. */
+/**
+ * Extrapolates from two samples to the cluster count at which the first resource reaches 100% utilization. Returns
+ * `undefined` if the larger sample has no finite utilization.
+ */
 function estimateCapacity(smaller: UtilizationSample, larger: UtilizationSample): number | undefined {
   if (!larger.utilization) return undefined;
 

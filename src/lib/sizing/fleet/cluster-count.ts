@@ -21,19 +21,24 @@ import {
   splitFleet
 } from "../placement/placement.js";
 
-/** Returns a copy of a context with some scenario fields replaced. Its `input()` still returns the original values. */
+/**
+ * Returns a copy of a sizing context with some fields of `scenario` replaced. The copy's `input()` accessor ignores the
+ * overrides.
+ */
 export const withScenarioOverrides = (context: SizingContext, overrides: Partial<Scenario>): SizingContext => ({
   ...context,
   scenario: {...context.scenario, ...overrides}
 });
 
-/** Sizes a subfleet, adding management clusters until no limit requires more. */
+/** Sizes a fleet or one of its environments with the fewest management clusters that satisfy the capacity limits. */
 export function solveClusterCount(context: SizingContext): SizedSubfleet {
   const standard = lazy(() => sizeStandardManagementCluster(context));
   return addClustersUntilWithinLimits(sizeAtClusterCount(standard, context), standard);
 }
 
-/** Resizes a subfleet with more management clusters until it is within its limits or no more can be added. */
+/**
+ * Adds management clusters to an already sized fleet until it satisfies the capacity limits or no more can be added.
+ */
 export function addClustersUntilWithinLimits(
   planned: SizedSubfleet,
   standard: () => SizedManagementCluster
@@ -44,16 +49,21 @@ export function addClustersUntilWithinLimits(
     : addClustersUntilWithinLimits(sizeAtClusterCount(standard, planned.context, nextCount), standard);
 }
 
-/** A subfleet sized at one management cluster count. */
+/**
+ * The sized management clusters of a subfleet, which is the whole fleet or an environment that is managed separately.
+ */
 export interface SizedSubfleet {
   readonly management: ManagementTopology;
-  /** Each management cluster's share of the subfleet, in the same order as `sized`. */
+  /** The workload clusters and machines that each management cluster manages, in the same order as `sized`. */
   readonly parts: FleetShare[];
   readonly sized: SizedManagementCluster[];
   readonly context: SizingContext;
 }
 
-/** Places and sizes a subfleet at `solvedCount` management clusters, or at the initial count if that is omitted. */
+/**
+ * Distributes `solvedCount` management clusters over the regions and sizes them. Without `solvedCount`, it uses the
+ * count that the scenario and the sizing method call for before capacity limits are checked.
+ */
 export function sizeAtClusterCount(
   getStandard: () => SizedManagementCluster,
   context: SizingContext,
@@ -71,7 +81,10 @@ export function sizeAtClusterCount(
   return {management, parts, sized, context};
 }
 
-/** Returns whether limits require at least the placed number of management clusters, whether it is solved or fixed. */
+/**
+ * Returns whether capacity limits require all of the planned management clusters. If the user fixed the count, it is
+ * compared with the count that the planner would choose.
+ */
 function isCountRequiredByLimits({raised, clusters}: ManagementPlacement, context: SizingContext): boolean {
   if (context.scenario.managementClusters === "auto") return raised;
   if (holdsForAllSamples((count) => count === 1, clusters)) return false;
@@ -81,7 +94,10 @@ function isCountRequiredByLimits({raised, clusters}: ManagementPlacement, contex
   );
 }
 
-/** Returns whether `reason` may add management clusters. It never may if the scenario or its layout fixes the count. */
+/**
+ * Returns whether the planner may add management clusters when a capacity limit ("limits") or the maximum management
+ * cluster size ("size") is exceeded. It is always false if the scenario or its layout fixes the count.
+ */
 export function canScaleOutFor(reason: "limits" | "size", context: SizingContext): boolean {
   const {managementClusters, layout} = context.scenario;
   const isFixed = managementClusters !== "auto" || layout === "single" || layout === "sharded";
@@ -132,7 +148,7 @@ interface UsesInRegion {
   readonly uses: readonly {readonly id: string; readonly usableShare: number}[];
 }
 
-/** Returns the management clusters that the most demanding limit requires, rounding up each region separately. */
+/** Returns the number of management clusters that the tightest capacity limit requires, rounded up per region. */
 function computeRequiredCount(parts: readonly UsesInRegion[]): number {
   const requiredByLimit = new Map<string, number>();
   for (const inRegion of group(parts, ({region}) => region).values()) {
@@ -145,7 +161,10 @@ function computeRequiredCount(parts: readonly UsesInRegion[]): number {
   return Math.max(...requiredByLimit.values());
 }
 
-/** Returns a lower bound on the count: per region, one cluster or as many as its clusters or Machine objects fill. */
+/**
+ * Returns a lower bound on the management cluster count. Each region needs at least one, and more if its workload
+ * clusters or Machine objects exceed the maximum for one management cluster.
+ */
 function computeMinCountBySize({regions}: ManagementPlacement, context: SizingContext): number {
   const hasMachineObjects = context.scenario.workersIn === "machine-deployments";
   const regionLoads = regions.map(({workloadClusters: clusters, machines}) => ({

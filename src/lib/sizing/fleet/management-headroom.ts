@@ -25,27 +25,45 @@ import {
 } from "./cluster-count.js";
 import type {SizedFleet} from "./subfleets.js";
 
-/** The capacity of a plan's management clusters, at the current number of machines per workload cluster. */
+/**
+ * How many workload clusters a plan's management clusters can support, at the current machines per workload cluster.
+ */
 export interface ManagementHeadroom {
-  /** The percentage of every limit that stays unused. */
+  /** The headroom: the percentage of every capacity limit that is kept unused. */
   readonly freePercent: Value;
-  /** The largest number of workload clusters that the management clusters support with that headroom. */
+  /**
+   * The largest number of workload clusters that the management clusters support while keeping `freePercent` unused.
+   */
   readonly clusters: Value;
-  /** What one more workload cluster requires, or `null` if every plannable fleet fits. */
+  /**
+   * What happens when the fleet grows beyond `clusters`, or `null` if even the largest fleet that Headroom accepts
+   * fits.
+   */
   readonly next: NextStep | null;
 }
 
 interface NextStep {
-  /** The required number of management clusters. It is unchanged if the number is fixed or if more would not help. */
+  /**
+   * The number of management clusters after capacity is exceeded. It equals today's number if the user fixed that
+   * number or if adding management clusters would not help.
+   */
   readonly managementClusters: Value;
-  /** The ID of the limit that is reached. It is empty if the cause is cluster size or a rule of the guide. */
+  /**
+   * The ID of the capacity limit that is reached. It is "" if the cause is the maximum management cluster size or a
+   * rule in the NKP scaling guide.
+   */
   readonly limit: string;
 }
 
-/** The management cluster's size and the guide's rules are not limits, so they are reported with an empty ID. */
+/**
+ * The limit ID reported when growth is stopped by the maximum management cluster size or a rule in the NKP scaling
+ * guide.
+ */
 const NO_LIMIT_ID = "";
 
-/** Returns the formula that explains a capacity in workload clusters, which is found by a search. */
+/**
+ * Creates a formula that returns `count`, a capacity in workload clusters found by a search, and describes that search.
+ */
 export function createCapacityFormula(count: number): Formula {
   return {
     prose: "searched",
@@ -56,7 +74,10 @@ export function createCapacityFormula(count: number): Formula {
   };
 }
 
-/** Returns the capacity of a plan's management clusters. The search sizes several fleets, so it runs on first use. */
+/**
+ * Returns how many workload clusters a plan's management clusters can support. The result is computed on first access,
+ * because the search sizes several fleets.
+ */
 export function computeManagementHeadroom(planned: SizedFleet): ManagementHeadroom {
   const {context, management} = planned;
   const {input} = context;
@@ -95,11 +116,17 @@ const countManagementClusters = ({management}: SizedSubfleet) => representativeN
 
 interface CapacitySearchResult {
   readonly clusters: number;
-  /** Computes what one more workload cluster requires, or returns `undefined` if every plannable fleet fits. */
+  /**
+   * Computes the management cluster count and the limit reached at one workload cluster beyond capacity. Returns
+   * `undefined` if even the largest fleet that Headroom accepts fits.
+   */
   readonly next: () => {readonly managementClusters: number; readonly limit: string} | undefined;
 }
 
-/** Searches for the capacity, starting from the current utilization. Each environment keeps its management clusters. */
+/**
+ * Searches for the largest number of workload clusters that fits without adding a management cluster to any
+ * environment.
+ */
 function searchCapacity(
   {context: {scenario, catalog}, subfleets}: SizedFleet,
   utilization: UtilizationById | undefined
@@ -140,8 +167,9 @@ interface InstalledSubfleet {
 }
 
 /**
- * Returns the highest utilization of each limit that no flag can raise, and of the maximum cluster size. Returns
- * `undefined` if a placement rule already requires more management clusters than are installed.
+ * Returns the highest utilization of each capacity limit on any management cluster, including the maximum management
+ * cluster size. Limits that a flag can raise are left out. Returns `undefined` if the layout alone requires more
+ * management clusters than the current plan has.
  */
 function measureUtilization(subfleets: readonly InstalledSubfleet[]): UtilizationById | undefined {
   const utilization = new Map<string, number>();

@@ -55,7 +55,7 @@ interface QuotaPlace {
   readonly utilisation: Value;
   readonly status: UtilizationStatus;
   /**
-   * The number of the first workload cluster that exceeds the quota. It is above the maximum fleet size if none does.
+   * The smallest workload cluster count that exceeds the quota. If no count does, it is above the maximum fleet size.
    */
   readonly endsAt: Value;
 }
@@ -79,7 +79,8 @@ export interface QuotaValues extends QuotaPlace {
 export type ProviderQuota = Evaluated<QuotaValues>;
 
 /**
- * A quota that cannot be checked, because its size is unknown or the plan does not model its usage (`demand` is null).
+ * A provider quota that cannot be checked, because its size or its usage is unknown. In the latter case, `demand` is
+ * null.
  */
 export interface UncheckedQuotaValues extends Pick<QuotaValues, "id" | "label" | "noun" | "region" | "source"> {
   readonly demand: Value | null;
@@ -98,7 +99,8 @@ type RegionalManagementUsage = {readonly region: string} & Readonly<
 type SizedPlan = Pick<FleetFigureValues, "scenario" | "management" | "bill">;
 
 /**
- * Returns the management plane's totals per region. It is empty if the plane is priced outside the fleet's provider.
+ * Sums the management plane's clusters, machines, vCPU and memory by region, for checking provider quotas. Returns an
+ * empty list if the management plane does not run on the fleet's infrastructure provider.
  */
 export function sumManagementPlaneByRegion({scenario, management, bill}: SizedPlan): RegionalManagementUsage[] {
   if (getProviderPriceBookId(scenario.provider) !== scenario.priceBook) return [];
@@ -201,7 +203,10 @@ function checkQuota(row: ProviderLimitRow, consumers: readonly QuotaConsumers[],
 const isPositive = (count: number) => count > 0;
 const getConsumerKind = ({against}: ProviderLimitRow) => against.replace("-per-region", "") as QuotaConsumer;
 
-/** Counts the workload cluster units that consume a quota, such as clusters, machines, load balancers or vCPU. */
+/**
+ * Counts what the workload clusters consume of the resource that a quota limits: clusters, machines, load balancers,
+ * vCPU or memory.
+ */
 function countConsumingUnits(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): Value {
   const {id, clusters, machines} = place;
   const consumerKind = getConsumerKind(row);
@@ -231,7 +236,10 @@ function countConsumingClusters({managed, unit}: ProviderLimitRow, place: QuotaC
   return figure(`Clusters with their own ${unit}`, "clusters", clampedDifferenceFormula, place.clusters, place.managed);
 }
 
-/** Returns the quota that `count` units consume. For an API rate quota, the calls are spread over the sync period. */
+/**
+ * Returns how much of a quota `count` clusters, machines or other units use. For an API rate quota, their calls are
+ * averaged over the sync period.
+ */
 function computeUsage(row: ProviderLimitRow, consumerName: string, count: Value, context: SizingContext): Value {
   const entered = context.scenario.quotaEach[row.id];
   const usagePerUnit =
@@ -244,7 +252,10 @@ function computeUsage(row: ProviderLimitRow, consumerName: string, count: Value,
     : usageFigure`{usage per unit}${usagePerUnit} × {units}${count}`;
 }
 
-/** Returns the quota consumed by the management plane, by an empty account, and by machine provisioning. */
+/**
+ * Returns the quota usage that does not come from running workload clusters: the management plane, the account's
+ * default resources, and API calls to provision machines.
+ */
 function computeOtherUsage(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): Value {
   const appliesToManagement = !row.managed || (row.managed === "clusters") === context.scenario.managedControlPlane;
   const consumerKind = getConsumerKind(row);
@@ -292,7 +303,10 @@ interface QuotaDemand {
   readonly isEntered: boolean;
 }
 
-/** Returns the demand on a quota and its size: the value entered for the region or for all regions, or the default. */
+/**
+ * Returns a quota's usage and size in one region or account. The size is the user's value for that region, else the
+ * user's value for all regions, else the provider's default.
+ */
 function computeQuotaDemand(row: ProviderLimitRow, place: QuotaConsumers, context: SizingContext): QuotaDemand {
   const {quota} = context.scenario;
   const count = countConsumingUnits(row, place, context);
@@ -310,8 +324,8 @@ function computeQuotaDemand(row: ProviderLimitRow, place: QuotaConsumers, contex
 }
 
 /**
- * Compares demand with a quota. To find the first cluster that exceeds it, all clusters are assumed to use equal
- * amounts.
+ * Computes a quota's utilization, and the workload cluster count at which it is exceeded. That count assumes that every
+ * workload cluster uses the same amount.
  */
 function compareWithQuota(
   row: ProviderLimitRow,
@@ -336,12 +350,15 @@ function compareWithQuota(
   const remaining = representativeNumber(capacity) - representativeNumber(otherUsage);
   return {
     place: {id, demand, capacity, isEntered, utilisation: utilization, status, endsAt},
-    /** The share that workload clusters use of the quota that remains after other usage. */
+    /** The workload clusters' usage, as a fraction of the quota that is left after all other usage. */
     filled: remaining > 0 ? representativeNumber(workloadUsage) / remaining : Number.MAX_VALUE
   };
 }
 
-/** Returns the provider manager's sync period in minutes. Some providers cap it below the scenario's sync period. */
+/**
+ * Returns the sync period of the infrastructure provider's controller in minutes: the scenario's value, capped at the
+ * provider's maximum if it has one.
+ */
 function resyncMinutes({scenario, input, rule}: SizingContext): Value {
   const {syncPeriodRule, manager} = getProviderFacts(scenario.provider);
   if (!syncPeriodRule) return input("syncPeriodMin");
@@ -360,8 +377,8 @@ export interface QuotaShortfall extends Pick<ProviderQuota, "noun" | "capacity" 
 type QuotaScenario = Pick<Scenario, "provider" | "regions" | "syncPeriodMin">;
 
 /**
- * Describes how to resolve quota shortfalls, with one sentence per region and remedy. Of the quotas that require more
- * accounts, only the one that requires the most is mentioned, because that many accounts also satisfy the others.
+ * Describes how to resolve quota shortfalls, with one sentence per region and remedy. If several quotas require
+ * additional accounts, only the quota that requires the most accounts is mentioned.
  */
 export function formatQuotaShortfalls(
   quotas: readonly QuotaShortfall[],

@@ -41,7 +41,7 @@ import type {ManagementTopology} from "../placement/placement.js";
 import {computeManagementHeadroom, type ManagementHeadroom} from "./management-headroom.js";
 import {type SizedFleet, sizeAllSubfleets} from "./subfleets.js";
 
-/** The sizing results of a plan, before prices, quotas and notices are added. */
+/** The sizing results of a plan, before prices, quotas and warnings are added. */
 export interface FleetFigureValues {
   readonly schema: "headroom.plan/2";
   readonly dataVersion: string;
@@ -49,24 +49,30 @@ export interface FleetFigureValues {
   readonly tier: FleetScaleTier;
   readonly management: ManagementTopology;
   readonly bill: readonly BillLineValues[];
-  /** The components that run on the management clusters. It is absent when the guide alone sizes the plan. */
+  /**
+   * The components that run on the management clusters. It is absent if the plan is sized only from the NKP scaling
+   * guide.
+   */
   readonly platform?: PlatformBreakdown;
   readonly totals: BillTotals;
-  /** The hardware totals under the guide's sizing and under calculated sizing, regardless of the plan's basis. */
+  /**
+   * The hardware totals under both sizing methods, the NKP scaling guide and calculated sizing, whichever the plan
+   * uses.
+   */
   readonly bases: Readonly<Record<SizingBasis, BillTotals>>;
   readonly demand: {
     readonly fleet: FleetDemand;
     readonly managementClusters: readonly DemandValues[];
     readonly canary?: DemandValues;
   };
-  /** Each limit, for the management cluster closest to it, sorted by descending utilization. */
+  /** Each capacity limit on the management cluster that is closest to reaching it, sorted by descending utilization. */
   readonly limits: readonly LimitValues[];
-  /** The ID of the limit with the highest utilization. */
+  /** The ID of the capacity limit with the highest utilization. */
   readonly binding: string;
-  /** The number of management clusters that each class of limits requires. */
+  /** The number of management clusters needed to satisfy each class of capacity limits: hard, soft and policy. */
   readonly needed: Readonly<Record<LimitClass, RequiredManagementClusters>>;
   readonly room: ManagementHeadroom;
-  /** The performance targets of the largest management cluster, ranked by guide table and then by cluster count. */
+  /** The performance targets, such as etcd fsync latency, for the largest management cluster. */
   readonly targets: readonly PerformanceTargetValues[];
 }
 
@@ -75,11 +81,12 @@ export type FleetFigures = Evaluated<FleetFigureValues>;
 
 type SizingBasis = "guide" | "demand";
 
-/** The sizing results of a fleet, with the intermediate state that notices need. */
+/** The sizing results of a fleet, with the intermediate results that are needed to build its warnings. */
 export interface FleetSizing {
   readonly figures: FleetFigureValues;
   /**
-   * The BOMs under the guide's sizing and under calculated sizing. They are lazy, because simulations never need them.
+   * Functions that return the BOM under each sizing method. They compute it on demand, because simulations never need
+   * it.
    */
   readonly bills: Readonly<Record<SizingBasis, () => readonly BillLineValues[]>>;
   readonly sized: readonly SizedManagementCluster[];
@@ -88,7 +95,8 @@ export interface FleetSizing {
 }
 
 /**
- * Sizes the management plane of a fleet. The cluster count is solved immediately, and other results on first access.
+ * Sizes the management plane of a fleet. The management cluster count is computed immediately, and all other results on
+ * first access.
  */
 export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
   const context = createSizingContext(scenario, catalog);
@@ -161,7 +169,10 @@ function buildBill(
   return [...clusterLines, ...globalLines.map((line) => withEtcdTargets(line, management.clusters, context))];
 }
 
-/** Returns a scenario's BOM without disk write requirements, which would force a guide plan to estimate demand. */
+/**
+ * Builds a scenario's BOM without IOPS or latency requirements. Omitting them lets sizing from the NKP scaling guide
+ * skip the demand estimate.
+ */
 function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): BillLineValues[] {
   const managed = sizeAllSubfleets(createSizingContext(scenario, catalog));
   return buildBill(managed, collectDemand(managed), (cluster) =>
@@ -169,7 +180,7 @@ function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): BillL
   );
 }
 
-/** Returns the largest management cluster, ranked by guide table, then workload clusters, then machines. */
+/** Returns the largest management cluster, comparing scale tier first, then workload clusters, then machines. */
 export function findLargestManagementCluster(
   sized: readonly SizedManagementCluster[]
 ): SizedManagementCluster | undefined {
@@ -217,7 +228,8 @@ function sumBill(bill: readonly BillLineValues[]): BillTotals {
 }
 
 /**
- * Adds disk targets to a global tier etcd. It stores only the management clusters, so the Small tier's targets apply.
+ * Adds etcd disk targets to a global BOM line that runs etcd. That etcd tracks only the management clusters, so the
+ * targets of the Small scale tier apply.
  */
 function withEtcdTargets(line: BillLineValues, managementClusters: Value, context: SizingContext): BillLineValues {
   if (!line.hostsEtcd) return line;
@@ -225,7 +237,8 @@ function withEtcdTargets(line: BillLineValues, managementClusters: Value, contex
 }
 
 /**
- * Returns whether a plan includes Thanos. From the Large tier on, the guide (S001) deploys it even without a BOM line.
+ * Returns whether a plan includes Thanos. Plans sized from the NKP scaling guide include it from the Large scale tier
+ * up, even if their BOM has no Thanos line.
  */
 export function usesThanos({scenario, tier, bill}: Pick<FleetFigures, "scenario" | "tier" | "bill">): boolean {
   const isImpliedByGuide = getSizingBasisTraits(scenario).usesScaleTiers && tier.id !== "small" && tier.id !== "medium";

@@ -23,15 +23,21 @@ import {
 } from "../placement/placement.js";
 import {type SizedSubfleet, solveClusterCount, withScenarioOverrides} from "./cluster-count.js";
 
-/** All management clusters of a fleet, sized and numbered across its subfleets. */
+/** All sized management clusters of a fleet, numbered consecutively across its environments. */
 export interface SizedFleet extends Omit<SizedSubfleet, "management"> {
   readonly management: ManagementTopology;
-  /** The subfleets that have separate management clusters. An unsplit fleet has exactly one. */
+  /**
+   * The parts of the fleet, such as environments, that have their own management clusters. An unsplit fleet has one
+   * entry.
+   */
   readonly subfleets: readonly SizedSubfleet[];
   readonly canary: SizedManagementCluster | undefined;
 }
 
-/** Sizes the management clusters of every subfleet. A canary, if any, goes in the first management cluster's region. */
+/**
+ * Sizes all management clusters of a fleet, separately for each environment or customer that has its own. The canary
+ * management cluster, if any, is placed in the same region as the first management cluster.
+ */
 export function sizeAllSubfleets(context: SizingContext): SizedFleet {
   const {scenario} = context;
   const definitions = splitIntoSubfleets(context);
@@ -60,14 +66,15 @@ export function sizeAllSubfleets(context: SizingContext): SizedFleet {
 }
 
 /**
- * Solves each subfleet. A fixed management cluster count is the total for all subfleets, and each gets at least one.
- * Starting from the counts that they require, clusters are added to the most loaded subfleet, or removed where that
- * leaves the lowest load, until the total matches.
+ * Sizes the management clusters of each subfleet. If the user fixed the management cluster count, that total is divided
+ * among the subfleets, with at least one each.
  */
 function solveEachSubfleet(
   subfleets: readonly Subfleet[],
   {managementClusters: fixedCount, layout}: Scenario
 ): SizedSubfleet[] {
+  // Start from the count that each subfleet requires. Until the total matches, add a management cluster to the most
+  // loaded subfleet, or remove one where that leaves the lowest load.
   const required = subfleets.map(({context}) => solveClusterCount(context));
   if (fixedCount === "auto" || layout === "single" || layout === "sharded") return required;
 
@@ -98,7 +105,10 @@ function solveEachSubfleet(
   });
 }
 
-/** Merges subfleets and numbers their management clusters consecutively. The first non-single layout is reported. */
+/**
+ * Merges sized subfleets into one fleet and numbers their management clusters consecutively. The merged layout is that
+ * of the first subfleet whose layout is not "single".
+ */
 function mergeSubfleets(
   solved: readonly SizedSubfleet[],
   definitions: readonly Subfleet[],

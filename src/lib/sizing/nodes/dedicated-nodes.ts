@@ -9,13 +9,16 @@ import type {DemandValues} from "../demand/demand.js";
 import {resolvePlatform} from "../demand/platform.js";
 import {type DedicatedTierSelection, workerFillRatio} from "./node-sizes.js";
 
-/** Whether a tier gets dedicated nodes, and why. */
+/** Whether a BOM tier, such as etcd, gets dedicated nodes, and why. */
 export interface DedicatedNodesDecision extends TierDecision {
-  /** Returns the load and threshold of each rule. The list is empty if the scenario chose the placement. */
+  /** Returns the load and threshold of each rule for dedicated nodes. The list is empty if the user made the choice. */
   readonly listChecks: () => readonly ThresholdCheck[];
 }
 
-/** Decides whether a tier gets dedicated nodes: as the scenario chooses, or else once a rule reaches its threshold. */
+/**
+ * Decides whether a BOM tier gets dedicated nodes. The user's setting wins. On "auto", the tier gets them once its load
+ * reaches the threshold of any of its rules.
+ */
 export function decideDedicatedNodes(
   tier: DedicatedTierId,
   demand: DemandValues,
@@ -46,7 +49,7 @@ function hasReachedThreshold({load, threshold, isPercent}: ThresholdCheck): bool
   return branchOn(isPercent ? isAtLeastPercent : isAtLeast, load, threshold);
 }
 
-/** Returns which tiers of a management cluster get dedicated nodes. */
+/** Decides whether each of etcd, observability and the controllers gets dedicated nodes in a management cluster. */
 export function selectDedicatedTiers(demand: DemandValues, context: SizingContext): DedicatedTierSelection {
   const isDedicated = (tier: DedicatedTierId) => decideDedicatedNodes(tier, demand, context).isOn;
   return {

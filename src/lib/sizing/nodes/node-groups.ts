@@ -1,5 +1,5 @@
 // Assembles the node groups of one management cluster into BOM lines, combining calculated sizes with those from the
-// guide, the platform vendor and benchmarks.
+// NKP scaling guide, the platform vendor and benchmarks.
 
 import type {MeasuredPlatformUsageRow, VendorNodeSizeRow} from "../../catalog/platform-schemas.js";
 import {getPriceTablePath} from "../../catalog/price-books.js";
@@ -61,9 +61,9 @@ const isAtMost = (lower: number, upper: number) => lower <= upper;
 type NodeGroupIdentity = Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
 
 /**
- * Returns the BOM lines of a management cluster under calculated sizing. Without dedicated nodes, etcd runs on the
- * control plane, as in kubeadm, and other tiers run on the workers. No line is smaller than the platform vendor's
- * published size or the platform's measured usage.
+ * Builds a management cluster's BOM lines from its estimated load. Unless they have dedicated nodes, etcd runs on the
+ * control plane nodes, and the controllers and Prometheus run on the worker nodes. Nodes are never smaller than the
+ * platform vendor's published size or the platform's benchmarked usage.
  */
 export function sizeNodeGroupsByDemand(
   demand: DemandValues,
@@ -126,15 +126,16 @@ export function sizeNodeGroupsByDemand(
 }
 
 /**
- * Enlarges the guide's BOM lines where demand requires more, spreading the load over the guide's minimum node count.
- * A node group that hosts another tier carries both loads. The control plane hosts etcd up to the Medium tier. The
- * controllers run on the observability nodes in Small, and on the platform nodes in XL.
+ * Enlarges BOM lines from the NKP scaling guide wherever the estimated load needs more. The load is spread over each
+ * line's minimum node count.
  */
 export function raiseGuideRowsToDemand(
   rows: readonly BillLineSpec[],
   demand: DemandValues,
   context: SizingContext
 ): BillLineSpec[] {
+  // A node group that hosts another tier carries both loads. The control plane hosts etcd up to the Medium scale tier.
+  // The controllers run on the observability nodes in Small, and on the platform nodes in XL.
   const {rule} = context;
   const maxNodeSize = {vcpu: rule("node-vcpu-cap"), memoryGiB: rule("node-memory-cap")};
   const dedicated = rows.some(({role}) => role === "controllers");
@@ -192,7 +193,10 @@ function buildCalculatedLine(
   return createLineSpecWithTotals({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
 }
 
-/** Returns a BOM line with the larger of two lines' values in every dimension, keeping low ≤ plan ≤ high. */
+/**
+ * Merges two BOM lines by taking the larger node count, vCPU, memory and disk. Each range stays ordered from low to
+ * high.
+ */
 export function takeLargerBillLine(guide: BillLineSpec, demand: BillLineSpec): BillLineSpec {
   const isEnough = (column: SizeDimension, bound: keyof Range) =>
     holdsForAllSamples(isAtMost, demand[column][bound], guide[column][bound]);
@@ -221,7 +225,9 @@ export function takeLargerBillLine(guide: BillLineSpec, demand: BillLineSpec): B
   return {...createLineSpecWithTotals(guide, ranges, ranges.nodes), basis, source};
 }
 
-/** Returns the management cluster node count that demand estimates assume for lease renewals and node metrics. */
+/**
+ * Returns the assumed number of nodes in a management cluster, used to estimate its lease renewals and node metrics.
+ */
 export function managementNodeCount(context: SizingContext): Value {
   const {rule} = context;
   return sumValues("Management nodes", "nodes", [getEtcdMemberCount(context), rule("controller-nodes")]);
@@ -236,7 +242,8 @@ export function getMaxNodeSize({scenario, catalog, rule}: SizingContext): Resour
 }
 
 /**
- * Returns the targets with the IOPS target raised to etcd's estimated write load, if that exceeds the published value.
+ * Returns the performance targets with the etcd IOPS target raised, if necessary, to cover etcd's estimated peak
+ * writes.
  */
 export function raiseIopsTargetToDemand(
   targets: readonly PerformanceTargetValues[],
@@ -289,7 +296,10 @@ export function lookUpVendorNodeSize(
   return {nodes: cell("nodes"), vcpu: size("vcpu"), memoryGiB: size("memoryGiB"), storageGB: cell("storageGB")};
 }
 
-/** Estimates a platform's total CPU and memory usage as a fixed percentage of the nodes that its vendor recommends. */
+/**
+ * Estimates a platform's total CPU and memory usage as a fixed percentage of the capacity of its vendor's recommended
+ * nodes.
+ */
 export function estimateVendorPlatformUsage(
   id: PlatformId,
   load: ClusterAndMachineCounts,
@@ -347,8 +357,8 @@ function isPlatformOnControlPlane(platform: ResolvedPlatform, context: SizingCon
 }
 
 /**
- * Enlarges a node group to the vendor's published size, or to the platform's measured usage with one node down.
- * `others` holds the requests that the vendor's or the measured figures do not include.
+ * Enlarges a node group to the platform vendor's published size, or to fit the platform's benchmarked usage with one
+ * node down. `otherRequests` adds the pods that the published size or benchmark does not cover.
  */
 function applyVendorSizing(
   calculated: NodeGroupSize,

@@ -53,12 +53,18 @@ export type NodeGroupSize<T = Operand> = Readonly<Record<SizeDimension, T>>;
 /** The inputs for sizing one node group of a management cluster. */
 export interface NodeSizingInput {
   readonly row: Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
-  /** The guide's minimum node count for this group. If it is set, the load is spread over that many nodes. */
+  /**
+   * The NKP scaling guide's minimum node count for this group. If set, the load is divided by this count to size each
+   * node.
+   */
   readonly guideMinNodes?: Value;
-  /** The platform's requests plus headroom, if they run on the controllers' nodes instead of platform workers. */
+  /**
+   * The CPU and memory to reserve for the platform, including headroom. It is set only if the platform shares the
+   * controllers' nodes.
+   */
   readonly platformReservation?: Resources | undefined;
   readonly maxNodeSize: Resources;
-  /** The tiers that run on dedicated nodes, and therefore add no load to shared nodes. */
+  /** The BOM tiers that run on dedicated nodes, and therefore add no load to shared nodes. */
   readonly dedicated?: DedicatedTierSelection;
   readonly demand: DemandValues;
   readonly context: SizingContext;
@@ -72,7 +78,7 @@ export function getEtcdMemberCount({scenario, rule, input}: SizingContext): Valu
   return scenario.etcdMembers === "auto" ? rule("control-plane-nodes") : input("etcdMembers");
 }
 
-/** Returns the CPU and memory of a standard worker that pods may use, after per-node overhead and headroom. */
+/** Returns the CPU and memory that pods may use on a default-size worker node, after per-node overhead and headroom. */
 function allocatableOnWorker({eachNode}: ResolvedPlatform, context: SizingContext): Resources {
   const standardSize = defaultWorkerSize(context);
   const headroomPercent = context.input("headroomPercent");
@@ -88,11 +94,11 @@ function allocatableOnWorker({eachNode}: ResolvedPlatform, context: SizingContex
 const allocatableFormula = formula("({node size} − {per-node overhead}) × (1 − {headroom}%)");
 
 interface TierLoad extends Resources {
-  /** The number of nodes that share the load. If it is omitted, the whole load is compared with one worker. */
+  /** The number of nodes that the load is divided across. If it is omitted, the load is not divided. */
   readonly nodes?: Value;
 }
 
-/** Returns the likely CPU and memory that a tier requests in one management cluster. */
+/** Returns the likely estimate of the CPU and memory that a BOM tier requests in one management cluster. */
 function estimateTierLoad(tier: DedicatedTierId, demand: DemandValues, context: SizingContext): TierLoad {
   switch (tier) {
     case "controllers":
@@ -120,16 +126,15 @@ function estimateTierLoad(tier: DedicatedTierId, demand: DemandValues, context: 
 }
 
 /**
- * Returns the fraction of a worker that a tier fills, by CPU or memory, whichever is higher.
- * `checkWorkerFill()` compares it with the `own-nodes-from` rule.
- *
- * The load of the controllers and of Prometheus is divided by their node count, so that their dedicated nodes free
- * about as many workers as they add. etcd's load is deliberately not divided: the result is the total of all members,
- * despite the label's "per node". Three members therefore move out when each fills about a third of the threshold.
- * No reason is recorded, but the argument for dividing does not apply to etcd, which leaves the control plane and
- * frees no workers.
+ * Returns the fraction of a worker node's CPU or memory, whichever is higher, that a BOM tier would use. Above a
+ * threshold, `checkWorkerFill()` moves the tier to dedicated nodes.
  */
 export function workerFillRatio(tier: DedicatedTierId, demand: DemandValues, context: SizingContext): Value {
+  // The load of the controllers and of Prometheus is divided by their node count, so that their dedicated nodes free
+  // about as many workers as they add. etcd's load is deliberately not divided: the result is the total of all members,
+  // despite the label's "per node". Three members therefore move out when each fills about a third of the
+  // `own-nodes-from` threshold. No reason is recorded, but the argument for dividing does not apply to etcd, which
+  // leaves the control plane and frees no workers.
   const platform = resolvePlatform(context);
 
   // Without a platform, Prometheus is almost alone on its workers and they grow with it,
@@ -162,7 +167,7 @@ function allocatableOnMetricsNode(context: SizingContext): Resources {
   );
 }
 
-/** Counts dedicated Prometheus nodes. Two nodes grow until they reach the maximum size, and then nodes are added. */
+/** Counts the dedicated Prometheus nodes: two, or more if the load exceeds two nodes of the maximum size. */
 function countPrometheusNodes(
   demand: MetricsDemand,
   context: SizingContext,
@@ -176,15 +181,15 @@ function countPrometheusNodes(
 }
 
 /**
- * Returns the number of Prometheus shards. On shared workers, each shard must fit on one worker. On dedicated nodes,
- * there is no sharding while two nodes can each hold all series. Beyond that, there are as many shards as nodes and
- * each node runs two shard replicas, so an odd number of nodes is fully used.
+ * Returns the number of Prometheus shards. On shared worker nodes, it is the fewest shards that each fit on one node.
+ * On dedicated nodes, it is 1 if each of two nodes can hold all series, and otherwise one shard per node.
  */
 export function countPrometheusShards(
   demand: MetricsDemand,
   isOnDedicatedNodes: boolean,
   context: SizingContext
 ): Value {
+  // With one shard per dedicated node, each node runs two shard replicas, so an odd number of nodes is fully used.
   const {limit, rule, input} = context;
   const maxSeries = figure("Max. series per Prometheus shard", "series")`
     {soft limit}${limit("series")} × (1 − {headroom}${input("headroomPercent")}%)`;
@@ -205,7 +210,10 @@ export function countPrometheusShards(
     : nodes;
 }
 
-/** Computes one dimension of a node group from a formula or a tagged template, labeled with the group's name. */
+/**
+ * Evaluates a formula for a node group's node count, vCPU, memory or disk, and labels the result with the group's name.
+ * Without `rule`, it returns a template tag that takes the formula inline.
+ */
 function dimensionFigure(group: NodeSizingInput, column: SizeDimension): FormulaTag;
 function dimensionFigure<T extends readonly Operand[]>(
   group: NodeSizingInput,
@@ -259,11 +267,12 @@ const requiredMemoryFormula = variadicFormula(
 const perNodeLoadFormula = formula("ceil({total} / ({nodes} − 1)[ + {per-node overhead}]), sized for N+1");
 
 /**
- * Computes the N+1 vCPU per node with stacked etcd. etcd's vCPU is that of an example machine, so it is not rounded up.
+ * Computes the vCPU per control plane node with stacked etcd and one node down (N+1). It rounds to the nearest vCPU
+ * instead of up, because etcd's part is already the size of a whole example machine.
  */
 const perNodeLoadWithEtcdFormula = formula("round({total} / ({nodes} − 1) + {etcd vCPU}), sized for N+1");
 
-/** Counts the nodes of the maximum size that can carry a load with one node down, subject to a minimum count. */
+/** Counts the maximum-size nodes needed to carry a load with one node down. The result is at least a given minimum. */
 export const nodeCountAtMaxSizeFormula: Formula = {
   names: ["minimum nodes", "total", "largest node size", "per-node overhead"],
   format: (nodes, shared, cap, fixed) =>
@@ -272,14 +281,19 @@ export const nodeCountAtMaxSizeFormula: Formula = {
     cap > fixed ? Math.max(nodes, Math.ceil(shared / (cap - fixed) - 1e-9) + 1) : nodes
 };
 
-/** Counts the maximum-size nodes for a load with one node down, rounded up to an odd number for etcd quorum. */
+/**
+ * Counts the maximum-size nodes needed to carry a load with one node down, rounded up to an odd number for etcd quorum.
+ */
 export const oddNodeCountAtMaxSizeFormula: Formula = {
   names: nodeCountAtMaxSizeFormula.names,
   format: (...terms) => `next odd(${nodeCountAtMaxSizeFormula.format(...terms)})`,
   apply: (...terms) => roundUpToOdd(nodeCountAtMaxSizeFormula.apply(...(terms as [number, number, number, number])))
 };
 
-/** Sizes control plane nodes to carry the API server load with one node down. `members` fixes the node count. */
+/**
+ * Sizes control plane nodes to carry the API server load with one node down. If `members` (the number of stacked etcd
+ * members) is given, it is used as the node count.
+ */
 export function sizeControlPlaneNodes(group: NodeSizingInput, members?: Value): NodeGroupSize {
   const {row, demand, context} = group;
   const {rule, limit} = context;
@@ -374,7 +388,10 @@ function sizeDiskWithVolumes(group: NodeSizingInput, volumes: Operand): Operand 
   return dimensionFigure(group, "storageGB", maxFormula, rule("node-storage-floor"), both);
 }
 
-/** Counts the nodes for the Prometheus replicas. A replica needs several if its load exceeds the maximum node size. */
+/**
+ * Counts the nodes needed for all Prometheus replicas. A replica that exceeds the maximum node size spans several
+ * nodes.
+ */
 function countReplicaNodes(group: NodeSizingInput, need: Resources<Operand>): Operand {
   const nodes = mapResources(
     (key) => dimensionFigure(group, "nodes")`
@@ -384,7 +401,7 @@ function countReplicaNodes(group: NodeSizingInput, need: Resources<Operand>): Op
   return dimensionFigure(group, "nodes", maxFormula, nodes.vcpu, nodes.memoryGiB);
 }
 
-/** Sizes nodes that each run one Prometheus replica and, if `withControllers` is set, also share the controllers. */
+/** Sizes nodes that each run one Prometheus replica. If `withControllers` is true, they also run the controllers. */
 export function sizeSharedMetricsNodes(group: NodeSizingInput, withControllers: boolean): NodeGroupSize {
   const metrics = computePrometheusReplicaCapacity(group);
   const capacity = computeControllerCapacity(group);
@@ -430,7 +447,10 @@ export function sizeDedicatedPrometheusNodes(group: NodeSizingInput): NodeGroupS
   };
 }
 
-/** Sizes the workers of a cluster without platform components. They run the tiers that have no dedicated nodes. */
+/**
+ * Sizes the worker nodes of a management cluster that has no platform components. They run the controllers and
+ * Prometheus, unless those have dedicated nodes.
+ */
 export function sizeWorkersWithoutPlatform(group: NodeSizingInput): NodeGroupSize {
   const {dedicated, context} = group;
   if (!dedicated?.observability) return sizeSharedMetricsNodes(group, !dedicated?.controllers);
@@ -447,8 +467,8 @@ export function getMinimumWorkerGroup({rule}: SizingContext): NodeGroupSize<Valu
 }
 
 /**
- * Returns the requests of the controllers and of monitoring, for those that run on shared nodes. Monitoring is omitted
- * if the platform's measured usage already includes it.
+ * Returns the CPU and memory requests of the controllers and of Prometheus, omitting either if it has dedicated nodes.
+ * Prometheus is also omitted if the platform's benchmarked usage already includes it.
  */
 export function listSharedNodeRequests(
   {demand, context, dedicated}: NodeSizingInput,
@@ -468,11 +488,13 @@ const enlargedWorkerCountFormula = formula(
   `max(ceil({minimum workers} / {size multiplier}), ceil(${workerLoadExpression} / {size multiplier}) + 1)`
 );
 
-/** Computes a worker's disk: its base disk plus its share of the platform's volumes. */
+/** Computes a worker node's disk size: its base disk plus an equal part of the platform's persistent volumes. */
 const diskWithVolumes = formula("{base disk} + ceil({platform volumes} / {workers})");
 const enlargedDiskFormula = formula("({base disk} + ceil({platform volumes} / {workers})) × {size multiplier}");
 
-/** Sizes platform workers: enough standard workers for all requests and per-node overhead, plus one spare. */
+/**
+ * Sizes the platform's worker pool: enough default-size nodes for all requests and per-node overhead, plus one spare.
+ */
 export function sizePlatformWorkers(group: NodeSizingInput, platform: ResolvedPlatform): NodeGroupSize {
   const {demand, context} = group;
   const {rule} = context;
@@ -510,11 +532,11 @@ export function sizePlatformWorkers(group: NodeSizingInput, platform: ResolvedPl
 }
 
 /**
- * Sizes a compact cluster for a small fleet on existing hosts: one node per etcd member, each running everything.
- * The load fits with one node down, and also with headroom when all nodes are up. The nodes grow with the fleet
- * toward the total size of a separate control plane and workers.
+ * Sizes a compact management cluster for a small fleet on existing hosts, in which every node runs the control plane,
+ * etcd and the platform. The load fits with one node down, and with headroom when all nodes are up. As the fleet grows,
+ * the total size approaches that of a separate control plane and worker pool.
  *
- * @returns `undefined` if the fleet or platform requires a separate control plane and workers
+ * @returns `undefined` if the fleet or platform requires a separate control plane and worker pool
  */
 export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlatform): NodeGroupSize | undefined {
   const {demand, context} = group;
@@ -588,15 +610,15 @@ export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlat
 }
 
 /**
- * Returns how many times the standard size a worker must be to hold the largest controller pod. The result is a power
- * of two, like instance sizes. It uses only the likely estimate, so a higher estimate never results in fewer nodes.
- * Prometheus is ignored, because it is sharded or moved to dedicated nodes instead.
+ * Returns the factor (1, 2, 4 and so on) by which the default worker node must grow to hold the largest controller pod.
  */
 function workerSizeMultiplier(
   {demand, context, maxNodeSize, dedicated}: NodeSizingInput,
   standardSize: Value,
   capacity: Value
 ): Value {
+  // Powers of two match instance sizes. Only the likely estimate is used, so a higher estimate never results in fewer
+  // nodes. Prometheus is ignored, because it is sharded or moved to dedicated nodes instead.
   if (dedicated?.controllers) return fromScenario("controllerNodes", "Worker size multiplier", "", 1);
   const managers = [
     ...estimateManagerMemoryGiB(restrictToMachineObjects(demand), context),
@@ -613,7 +635,8 @@ type EtcdClass = Catalog["etcdClasses"][number];
 const ETCD_CLASSES_FILE = "upstream/etcd-hardware-classes.csv";
 
 /**
- * Returns the smallest of etcd's example hardware classes that covers a database size and request rate, or the largest.
+ * Returns the smallest example machine in etcd's hardware guide that supports a database size and request rate. If none
+ * does, it returns the largest.
  */
 export function findEtcdHardwareClass(
   databaseMB: number,
@@ -654,7 +677,7 @@ function selectEtcdVcpu({demand, context: {catalog}}: NodeSizingInput): Estimate
   });
 }
 
-/** Returns the Prometheus volume size in whole GB, such that the retained data fills only the target share of it. */
+/** Returns the Prometheus volume size in whole GB: the retained data divided by the target disk utilization. */
 export function sizePrometheusVolumeGB<Retained extends Operand>(
   retainedGB: Retained,
   {rule}: Pick<SizingContext, "rule">
@@ -671,8 +694,8 @@ export function sizePrometheusVolumeGB(retainedGB: Operand, {rule}: Pick<SizingC
 }
 
 /**
- * Returns the total monitoring requests: the estimated demand, or the platform's Prometheus requests if they are
- * higher.
+ * Returns the total CPU and memory requests of Prometheus and kube-state-metrics. The estimate is raised to the
+ * requests of the platform's bundled Prometheus if those are higher.
  */
 export function estimateMonitoringRequests(
   {prometheus}: ResolvedPlatform,

@@ -29,9 +29,12 @@ export interface ManagementPlacement {
   readonly regions: readonly ManagedRegion[];
   /** The number of controller namespace shards in each management cluster. It is 1 unless the layout is sharded. */
   readonly shards: Value;
-  /** Whether management clusters were added to stay within a limit or within the maximum cluster size. */
+  /** Whether management clusters were added to stay within a capacity limit or the maximum management cluster size. */
   readonly raised: boolean;
-  /** The subfleets with separate management clusters, if the fleet is split. `regions` then holds their totals. */
+  /**
+   * The groups of environments that have their own management clusters. It is absent if the fleet is not split. If it
+   * is present, `regions` holds the totals of all groups.
+   */
   readonly environments?: readonly ManagedEnvironment[];
 }
 
@@ -41,11 +44,14 @@ interface ManagedEnvironment extends Pick<ManagementPlacement, "layout" | "regio
   readonly ids: readonly string[];
 }
 
-/** The final placement of a plan's management clusters, including the canary. */
+/** The final layout and regions of a plan's management clusters, including the canary management cluster. */
 export interface ManagementTopology extends ManagementPlacement {
-  /** The distinct guide tables that size the management clusters, smallest first. */
+  /**
+   * The scale tiers of the NKP scaling guide that the management clusters fall into, without duplicates and smallest
+   * first.
+   */
   readonly sizedAs: readonly Exclude<GuideTierId, "extreme">[];
-  /** The region of the canary management cluster, if there is one. The BOM includes it, but `clusters` does not. */
+  /** The region of the canary management cluster, if any. The canary is in the BOM but is not counted in `clusters`. */
   readonly canary?: string;
 }
 
@@ -62,7 +68,10 @@ export interface ManagedRegion extends RegionLoad {
   readonly managedFrom: string;
 }
 
-/** Resolves the layout. It is "single" unless the guide, the cluster count or a requirement calls for more clusters. */
+/**
+ * Resolves the "auto" layout. The result is "single" unless the NKP scaling guide, the management cluster count or a
+ * requirement such as data residency calls for several management clusters.
+ */
 function resolveLayout(
   context: SizingContext,
   count: Scenario["managementClusters"],
@@ -78,7 +87,8 @@ function resolveLayout(
 }
 
 /**
- * Returns whether a data residency rule applies outside the first region, where a single management cluster would run.
+ * Returns whether any region other than the first has a data residency requirement. A single management cluster runs in
+ * the first region, so it would violate that requirement.
  */
 export function hasResidencyOutsideFirstRegion({residency, regions}: Pick<Scenario, "residency" | "regions">): boolean {
   return residency.length > 0 && regions.slice(1).some(({name}) => residency.includes(name));
@@ -96,7 +106,10 @@ export function hostsControlPlanes(scenario: Scenario): boolean {
 const needsClusterPerRegion = (scenario: Scenario) =>
   scenario.regions.length > 1 && (!scenario.remoteManagement || hostsControlPlanes(scenario));
 
-/** Returns whether a staged upgrade or the tolerated outage requires at least two management clusters. */
+/**
+ * Returns whether at least two management clusters are needed, for staged upgrades or to recover within the maximum
+ * outage time.
+ */
 export const needsSecondManagementCluster = (context: SizingContext): boolean =>
   context.scenario.upgradeFirst === "part" || restoreExceedsOutageBudget(context);
 
@@ -182,7 +195,10 @@ function computeInitialCount(advice: GuideLayoutAdvice | undefined, context: Siz
     : initialCount`${minimumCount}`;
 }
 
-/** Distributes management clusters in proportion to the regions' shares, or puts all in the first region. */
+/**
+ * Distributes management clusters over the regions in proportion to each region's fraction of the fleet. In a
+ * single-region layout, all go in the first region.
+ */
 function distributeManagementClusters(
   layout: ManagementLayout,
   clusters: Value,
@@ -217,7 +233,10 @@ function distributeManagementClusters(
   }));
 }
 
-/** Divides clusters and machines among regions by their shares. A region that gets no clusters gets no machines. */
+/**
+ * Divides workload clusters and machines among regions, in proportion to each region's `share`. A region that gets no
+ * clusters gets no machines.
+ */
 export function distributeFleetAcrossRegions(
   regions: Scenario["regions"],
   fleet: ClusterAndMachineCounts
@@ -240,7 +259,10 @@ export function distributeFleetAcrossRegions(
   });
 }
 
-/** Returns the load per region. It is cached, because it is the same for every management cluster count tried. */
+/**
+ * Returns the workload clusters and machines in each region. The result is cached, because the planner needs it for
+ * every management cluster count that it tries.
+ */
 const getRegionLoads = memoize(({scenario, input}: SizingContext) =>
   distributeFleetAcrossRegions(scenario.regions, {clusters: input("clusters"), machines: input("machines")})
 );
@@ -253,7 +275,10 @@ function allocateToRegions(total: number, regions: Scenario["regions"]): readonl
   return apportionByWeightCached(total, ...regions.map(({share}) => share));
 }
 
-/** Returns the index of a region's managing region: itself, else the closest earlier one, else the first later one. */
+/**
+ * Returns the index of the region that manages region `index`. A region with management clusters manages itself. Any
+ * other is managed from the nearest earlier region in the list that has some, or else from the first later one.
+ */
 function findManagingRegionIndex(index: number, countsByRegion: readonly number[]): number {
   for (let i = index; i >= 0; i--) if (countsByRegion[i]) return i;
   return countsByRegion.findIndex(Boolean);
@@ -266,7 +291,8 @@ function countShards(layout: ManagementLayout, {scenario: {shards}, rule, input}
 }
 
 /**
- * Returns each management cluster's share of the fleet. Shares within a region are as even as possible, largest first.
+ * Divides the fleet's workload clusters and machines among the management clusters. Within a region, the split is as
+ * even as possible, with the largest part first.
  */
 export function splitFleet({
   regions,
@@ -298,15 +324,18 @@ export function splitFleet({
     : regions.flatMap(splitRegion);
 }
 
-/** Lists the regions, once per subfleet, because a region can be managed locally in one and remotely in another. */
+/**
+ * Lists each region with the region that it is managed from. In a split fleet, a region appears once per environment,
+ * because each environment can manage it from a different region.
+ */
 export const listManagedRegions = <Region>(management: {
   readonly regions: readonly Region[];
   readonly environments?: readonly {readonly regions: readonly Region[]}[];
 }): readonly Region[] => management.environments?.flatMap(({regions}) => regions) ?? management.regions;
 
 /**
- * Resizes a scenario to a cluster count, keeping its machines per cluster or its mix of cluster profiles. If the
- * profiles would exceed the maximum machine count, they are replaced with uniform clusters at that maximum.
+ * Returns a copy of a scenario with `clusters` workload clusters, keeping its machines per cluster or its mix of
+ * cluster profiles. If that would exceed the maximum machine count, the copy has that maximum and no profiles.
  */
 export function scaleScenario(scenario: Scenario, clusters: number): Scenario {
   const {max} = fields.machines;

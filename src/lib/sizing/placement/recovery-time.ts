@@ -14,9 +14,9 @@ import {resolvePlatformId} from "../demand/platform.js";
 import {managementNodeCount} from "../nodes/node-groups.js";
 
 /**
- * Estimates the minutes to detect a failure and restore the failed management clusters. Each restore is assumed to be
- * as large as the largest of them, and each survivor runs one restore at a time. If none survives, replacements are
- * built first, in parallel.
+ * Estimates the minutes to detect a failure and restore the failed management clusters onto the surviving ones. Each
+ * survivor runs one restore at a time, and every restore is assumed to be the size of `largest`. If no management
+ * cluster survives, replacements are built first, in parallel.
  */
 export function estimateRecoveryMinutes(
   largest: DemandValues,
@@ -47,7 +47,10 @@ export function estimateRecoveryMinutes(
   return sumValues("RTO (response and recovery time)", "min", [input("reactionMinutes"), recoveryTime]);
 }
 
-/** Computes the seconds to reconcile all restored objects. After one sync period, resyncs add to the remaining work. */
+/**
+ * Computes the seconds to reconcile all restored objects. If that takes longer than one sync period, periodic resyncs
+ * add further work.
+ */
 export const initialReconcileSecondsFormula = formula(
   "{reconcile seconds} + {resync overhead} × max(0, {reconcile seconds} − {sync period in minutes} × 60)"
 );
@@ -69,7 +72,10 @@ function estimateInitialReconcileSeconds(load: DemandValues, context: SizingCont
   );
 }
 
-/** Returns whether the platform needs its own restore, in addition to Cluster API's, and the catalog has data on it. */
+/**
+ * Returns whether the platform has its own backup to restore in addition to Cluster API's objects. It is false for
+ * platforms without restore data in the catalog.
+ */
 export const platformHasSeparateBackup = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
   catalog.layoutConstants.some(({id}) => id === `${resolvePlatformId(scenario)}-objects`);
 
@@ -83,7 +89,10 @@ function estimatePlatformRestoreMinutes({clusters}: DemandValues, context: Sizin
   return [restoring, constant("reconnect")];
 }
 
-/** Estimates the minutes to restore objects with sequential API calls, bound by the client rate limit or by latency. */
+/**
+ * Estimates the minutes to restore objects with sequential API calls, limited by the client rate limit or by call
+ * latency.
+ */
 function estimateRestoreMinutes(label: string, objects: Operand, {scenario, catalog}: SizingContext): Estimate<Value> {
   const constant = (id: string) => getLayoutConstant(id, catalog);
   const qps = fromTable("layouts/clusterctl.csv", findClusterctlRateLimit(scenario.capiVersion, catalog), "qps");
@@ -111,7 +120,10 @@ export function estimateSingleClusterRecoveryMinutes(context: SizingContext): Es
   );
 }
 
-/** Returns whether rebuilding a single management cluster would likely take longer than the tolerated outage. */
+/**
+ * Returns whether the likely estimate of the time to rebuild a single management cluster exceeds the maximum outage
+ * time.
+ */
 export function restoreExceedsOutageBudget(context: SizingContext): boolean {
   const {outageMinutes} = context.scenario;
   return (
