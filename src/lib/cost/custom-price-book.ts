@@ -59,9 +59,11 @@ export interface LoadedCustomPriceBook {
 }
 
 /**
- * Applies the user's CSV to a price book. A known ID overrides a price or parameter, and a new ID adds a price. The
- * first row for a new instance type needs vcpu and memory_gib. The first row for a new region needs continent, latitude
- * and longitude.
+ * Merges the user's price CSV into a price book. A row with a known ID overrides that price or cost parameter, and a
+ * row with a new ID adds a price.
+ *
+ * The first row for a new instance type needs the columns vcpu and memory_gib. The first row for a new region needs
+ * continent, latitude and longitude.
  *
  * @throws Error that lists up to ten problems, each with its row and column
  */
@@ -92,7 +94,7 @@ export function loadCustomPriceBook(
   return {book: {...book, own: name, version: `${base.version}+${computeChecksum(text)}`}, unread};
 }
 
-/** Applies the user's CSV to a price book and returns only the resulting book. Throws if the CSV is invalid. */
+/** Merges the user's price CSV into a price book like `loadCustomPriceBook`, but returns only the merged book. */
 export function parseCustomPriceBook(...args: Parameters<typeof loadCustomPriceBook>): PriceBook {
   return loadCustomPriceBook(...args).book;
 }
@@ -137,7 +139,7 @@ function overrideParameter(row: CustomPriceRow, input: CostInputRow): CostInputR
   return {...input, low, likely, high, date, why, ...origin};
 }
 
-/** Reads the date, confidence, source and note of a row. A changed price does not inherit them from the old price. */
+/** Reads a CSV row's date, confidence, source and note. Missing values come from `known` if the price is unchanged. */
 function readProvenance(
   row: CustomPriceRow,
   known: Pick<PriceRow, "asOf" | "confidence" | "source" | "note">,
@@ -155,7 +157,10 @@ function readProvenance(
   };
 }
 
-/** Builds the final price book. A derived price keeps its value but loses its ratio if its base price changed. */
+/**
+ * Converts a draft to a price book. If a price was derived from another that has changed, it keeps its amount but is no
+ * longer marked as derived.
+ */
 function buildPriceBook({base, prices, inputs, shapes, regions}: PriceBookDraft): PriceBook {
   const before = new Map([...base.instances, ...base.services].map(({id, usd}) => [id, usd]));
   const rows = [...prices.values()].map((price) => {
@@ -173,7 +178,7 @@ function buildPriceBook({base, prices, inputs, shapes, regions}: PriceBookDraft)
   };
 }
 
-/** Applies the user's CSV to a built-in price book. Returns the built-in book if the CSV is invalid for it. */
+/** Merges the user's price CSV into a built-in price book. Returns the book unchanged if the CSV has errors. */
 export function applyCustomPriceBookIfValid(text: string, base: PriceBook, name: string): PriceBook {
   try {
     return {...parseCustomPriceBook(text, base), own: name};
@@ -186,11 +191,11 @@ export function applyCustomPriceBookIfValid(text: string, base: PriceBook, name:
 export interface PriceTableEntry extends Pick<PriceRow, "id" | "asOf" | "confidence" | "kind" | "source" | "note"> {
   /** The name of the priced item or of the parameter. */
   readonly what: string;
-  /** The region, term and price tier as display text. It is "" for a parameter. */
+  /** The region, commitment term and price tier as display text. It is "" for a cost parameter. */
   readonly where: string;
-  /** The price region, or "all" for a parameter and for a price that applies everywhere. */
+  /** The price book region, such as us-east-1. It is "all" for a cost parameter or a price that applies everywhere. */
   readonly region: string;
-  /** The price, or the parameter's likely value, in `unit`. */
+  /** The price, or the likely estimate of a cost parameter, in `unit`. */
   readonly usd: number;
   /** The plausible range of a parameter, or `null` for a price. */
   readonly span: {readonly low: number; readonly high: number} | null;
@@ -232,7 +237,7 @@ function toParameterEntry(row: CostInputRow, stale: boolean): PriceTableEntry {
  * Returns a warning if a price is at least 100 times higher or lower than the known price, which suggests a misplaced
  * decimal separator. Returns `undefined` if the price is plausible.
  *
- * @param owner the possessive that introduces the known price in the warning, such as "Headroom's"
+ * @param owner whose price the known price is, as worded in the warning, such as "Headroom's"
  */
 export function describeSuspiciousPrice(
   {what, where, usd: known, unit}: PriceTableEntry,
@@ -281,7 +286,7 @@ type PriceFilter = keyof typeof priceFilterLabels;
 
 /** The parts of a price book that a plan uses. */
 export interface PriceBookUsage {
-  /** The price regions that the fleet's regions map to. */
+  /** The price book regions whose prices the fleet uses. */
   readonly regions: ReadonlySet<string>;
   /** The IDs of the prices in the plan's cost lines. */
   readonly used: ReadonlySet<string>;
@@ -289,7 +294,7 @@ export interface PriceBookUsage {
   readonly changed: ReadonlySet<string>;
 }
 
-/** Collects the price regions and price IDs that a plan uses or overrides. */
+/** Collects the price book regions and price IDs that a plan uses, and the price IDs that it overrides. */
 export function collectPriceBookUsage(scenario: Scenario, book: PriceBook, cost: Cost | undefined): PriceBookUsage {
   const names = [GLOBAL_REGION, ...scenario.regions.map(({name}) => name)];
   return {
@@ -299,7 +304,7 @@ export function collectPriceBookUsage(scenario: Scenario, book: PriceBook, cost:
   };
 }
 
-/** Returns the price entries that match the filter and every search term. Used and overridden prices come first. */
+/** Keeps the entries that match the filter and every search word, with the plan's used and overridden prices first. */
 export function filterPriceTableEntries(
   entries: readonly PriceTableEntry[],
   {search, filter, use}: {readonly search: string; readonly filter: PriceFilter; readonly use: PriceBookUsage}

@@ -11,8 +11,8 @@ import {detectNumberFormat, normalizeColumnName, readTextTable, type TableImport
 import {customPriceSource} from "./pricing.js";
 
 /**
- * The columns of a price book CSV. `low`, `likely` and `high` apply to cost parameters, and the columns after them
- * describe new instance types and regions.
+ * The type of each column of a price book CSV. `low`, `likely` and `high` hold a cost parameter's estimates. The
+ * columns from `vcpu` on describe new instance types and regions.
  */
 const columnKinds = {
   id: "text",
@@ -42,7 +42,7 @@ const columnKinds = {
 export type CustomPriceColumn = keyof typeof columnKinds;
 export const customPriceColumns = Object.keys(columnKinds) as CustomPriceColumn[];
 
-/** The numeric columns, whose cells are examined together to detect the file's decimal separator. */
+/** The numeric columns of a price book CSV, from which the file's decimal separator is detected. */
 const numberColumns = customPriceColumns.filter((column) => columnKinds[column] === "number");
 
 /** The rules that recognize the header row of a price book CSV. */
@@ -68,7 +68,10 @@ function matchColumns(header: readonly string[], row: number): (CustomPriceColum
 const MAX_CHARACTERS = 2_000_000;
 const MAX_ROWS = 20_000;
 
-/** The ratio at which a price is suspicious. Cents mistaken for dollars give 100, and a misread comma gives 1,000. */
+/**
+ * A price is suspicious if it is this many times higher or lower than the known price. Cents mistaken for dollars give
+ * a factor of 100, and a misread comma gives 1,000.
+ */
 const SUSPICIOUS_PRICE_RATIO = 100;
 
 /** Returns whether a price is at least 100 times higher or lower than a known price. */
@@ -80,7 +83,7 @@ export function isPriceSuspicious(usd: number, known: number): boolean {
 /** The number and date conventions detected in a file. */
 interface FileFormat {
   readonly numbers: Pick<NumberParseOptions, "decimal" | "written">;
-  /** The decimal separator that usually goes with the file's field separator. The file may use the other one. */
+  /** The decimal separator to try for an ambiguous number: "." in a comma-separated file, and otherwise ",". */
   readonly defaultDecimal: "." | ",";
   readonly parseDate: (text: string) => DateParseResult;
 }
@@ -115,9 +118,10 @@ export class CustomPriceRow {
   }
 
   /**
-   * Parses a cell as a non-negative number. Returns `null` if the cell is empty or invalid.
+   * Parses a CSV cell as a non-negative number. Returns `null` if the cell is empty or invalid.
    *
-   * @param known the built-in value; an ambiguous number uses the default decimal separator if the result is near it
+   * @param known the built-in value. An ambiguous number such as 1,500 is read with the default decimal separator, and
+   *   accepted only if it is within a factor of 100 of the built-in value.
    */
   quantity(column: CustomPriceColumn, options: NumberParseOptions = {}, known = 0): number | null {
     const text = this.text(column);
@@ -169,7 +173,7 @@ export class CustomPriceRow {
     return this.report(column, `must be one of ${values.join(", ")}, got ${JSON.stringify(text)}`);
   }
 
-  /** Reports every non-empty cell that differs from its expected value. */
+  /** Reports a problem for every non-empty cell that differs from the value in `known`. */
   agree(known: Partial<Record<CustomPriceColumn, string | number | null>>): void {
     for (const [column, value] of Object.entries(known) as [CustomPriceColumn, string | number | null][]) {
       const text = this.text(column);
@@ -237,7 +241,7 @@ const removeFormulaGuard = (cell: string) => cell.replace(/^'(?=[=+\-@])/, "");
 export interface PriceBookDraft {
   readonly base: PriceBook;
   readonly prices: Map<string, PriceRow>;
-  /** The ID of the price for each combination of region, item, term and tier. */
+  /** The ID of the price for each combination of region, item, commitment term and price tier. */
   readonly subjects: Map<string, string>;
   readonly inputs: Map<string, CostInputRow>;
   readonly shapes: Map<string, InstanceTypeRow>;
@@ -257,7 +261,10 @@ export function createPriceBookDraft(base: PriceBook): PriceBookDraft {
   };
 }
 
-/** Returns whether a price is for an instance. Hourly services, such as control-plane/standard, contain a slash. */
+/**
+ * Returns whether a price is for a cloud instance: it is hourly, and its item has no slash, unlike an hourly service
+ * such as control-plane/standard.
+ */
 export const isInstancePrice = ({unit, item}: {readonly unit: string; readonly item: string}): boolean =>
   unit === "USD/h" && !item.includes("/");
 
@@ -282,7 +289,7 @@ export function addCustomPrice(row: CustomPriceRow, id: string, draft: PriceBook
   draft.prices.set(id, price);
 }
 
-/** Returns the key that must be unique among prices: the region, item, term and tier. */
+/** Returns the key that must be unique among prices: the region, item, commitment term and price tier. */
 const getPriceKey = ({region, item, term, above}: PriceRow) => `${region} ${item} ${term} ${above}`;
 
 function readPrice(row: CustomPriceRow, id: string): PriceRow {

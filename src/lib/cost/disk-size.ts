@@ -6,7 +6,7 @@ import type {ProvisionedLine} from "./purchase-summary.js";
 export const DISK_STEP_GIB = 10;
 
 /**
- * Rounds a disk up to a multiple of 10 GiB. A power of two stays as it is, because some clouds sell it as a fixed size.
+ * Rounds a disk size up to a multiple of 10 GiB. Powers of two are kept, because some clouds sell them as fixed sizes.
  */
 export function roundUpToOrderableDiskGiB(sizeGiB: number): number {
   return Number.isInteger(Math.log2(sizeGiB)) ? sizeGiB : DISK_STEP_GIB * Math.ceil(sizeGiB / DISK_STEP_GIB);
@@ -17,7 +17,7 @@ export function computeDiskPerVmGiB({disk, systemDisk}: ProvisionedLine): number
   return sum([disk?.sizeGiB.plan ?? 0, systemDisk?.sizeGiB ?? 0], roundUpToOrderableDiskGiB);
 }
 
-/** Returns the disk space to order for all VMs of some lines, in GiB. */
+/** Returns the total disk space to order for all VMs of the given BOM lines, in GiB. */
 export function computeTotalDiskGiB(lines: readonly ProvisionedLine[]): number {
   return sum(lines, (line) => line.count.plan * computeDiskPerVmGiB(line));
 }

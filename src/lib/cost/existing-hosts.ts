@@ -24,10 +24,12 @@ import {createPricingContext, getCostParameter, type PricingContext} from "./pri
 import type {ProvisionedHardware} from "./purchase-summary.js";
 import {computeHostSpec, getServerParameter, type HostSpec, listServerModels} from "./servers.js";
 
-/** A resource that hosts can run out of. "hosts" means the separate hosts that etcd anti-affinity requires. */
+/**
+ * A resource that hosts can run out of. "hosts" is the host count itself, as each etcd member needs a separate host.
+ */
 export type HostResource = "vcpu" | "memoryGiB" | "storageGB" | "objectTB" | "hosts";
 
-/** The VMs' use of one host resource, and the capacity that remains for them with one host down. */
+/** How much of one host resource the VMs use, and how much is available to them with one host down. */
 export interface HostResourceUsage {
   readonly of: HostResource;
   readonly used: number;
@@ -37,7 +39,10 @@ export interface HostResourceUsage {
 /** Returns the use of a host resource as a fraction of its capacity. */
 export const computeHostUtilization = ({used, capacity}: HostResourceUsage): number => used / (capacity || 1e-9);
 
-/** The result of fitting a plan's VMs on existing hosts. For a whole plan, it describes the region that fits worst. */
+/**
+ * Whether a plan's VMs fit on the user's existing hosts. For a whole plan, fields that are not totals describe the
+ * region that lacks the most hosts.
+ */
 export interface ExistingHostFit {
   readonly region: string;
   /** The number of hosts in the region, or 0 if the scenario gives only their free capacity. */
@@ -48,7 +53,7 @@ export interface ExistingHostFit {
    * The capacity for VMs in all regions, with one host down in each. `storageGB` is `null` if no disk size is given.
    */
   readonly free: {readonly vcpu: number; readonly memoryGiB: number; readonly storageGB: number | null};
-  /** The use and capacity of each resource whose size the scenario gives. */
+  /** The use and capacity of each host resource. Resources whose capacity the user did not enter are omitted. */
   readonly uses: readonly HostResourceUsage[];
   readonly fits: boolean;
   /** Whether all VMs still fit with one host down. */
@@ -59,7 +64,9 @@ export interface ExistingHostFit {
   readonly more: number;
   /** The name of the resource that falls short, such as "memory", or "" if the VMs fit with one host down. */
   readonly lack: string;
-  /** Whether the hosts' disks also hold the object storage in every region. It never fits on disks of unknown size. */
+  /**
+   * Whether the hosts' disks also have space for the object storage in every region. Disks of unknown size have none.
+   */
   readonly objectsFit: boolean;
   /** The price of one additional host in USD. */
   readonly usd: number;
@@ -72,7 +79,10 @@ export function hasExistingHostInventory({priceBook, hosts, ownHosts, free}: Sce
   return priceBook === "onprem" && hosts === "existing" && Object.keys({...ownHosts, ...free}).length > 0;
 }
 
-/** Checks whether a plan fits on the existing hosts. Returns `undefined` if the scenario describes or uses none. */
+/**
+ * Checks whether a plan's VMs fit on the existing hosts. Returns `undefined` unless the scenario both uses existing
+ * hosts and gives their sizes or free capacity.
+ */
 export function checkExistingHostFit(plan: HostedPlan, catalog: Catalog): ExistingHostFit | undefined {
   const regionFits = checkExistingHostFitByRegion(plan, catalog);
   const worst = greatest(regionFits, ({more, fitsWithOneLost}) => more + Number(!fitsWithOneLost));
@@ -90,7 +100,11 @@ export function checkExistingHostFit(plan: HostedPlan, catalog: Catalog): Existi
   };
 }
 
-/** Checks each region's VMs against its existing hosts, plus the number of hosts that `added` gives for the region. */
+/**
+ * Checks whether each region's VMs fit on its existing hosts.
+ *
+ * @param added the number of hosts to add to the existing ones before the check, by region name
+ */
 export function checkExistingHostFitByRegion(
   plan: HostedPlan,
   catalog: Catalog,
@@ -141,7 +155,7 @@ export interface RegionVmLoad {
   readonly memoryGiB: number;
   readonly storageGB: number;
   readonly objectTB: number;
-  /** The size of the largest anti-affinity group. */
+  /** The number of VMs in the largest anti-affinity group, each of which needs a separate host. */
   readonly members: number;
 }
 
@@ -191,12 +205,12 @@ interface HostGroupValues {
 
 type HostDimension = "cores" | "memoryGiB" | "diskGB";
 type HostGroup = Evaluated<HostGroupValues>;
-/** Host groups ordered from largest to smallest. Additional hosts have the largest size. */
+/** Groups of existing hosts, with the largest host size first. Any hosts that are added have that size. */
 type HostGroups = readonly [HostGroup, ...HostGroup[]];
 
 /**
- * Describes a group of existing hosts, using the price book for sizes that the scenario omits. An additional host costs
- * as much as the cheapest server that is at least as large.
+ * Computes the capacity of a group of existing hosts and the price of one more. Sizes that the user omitted come from
+ * the price book. The price is that of the cheapest server model that is at least as large.
  */
 function describeHostGroup(
   {hosts = 0, usedPercent = 0, cpuPercent = usedPercent, cores, memoryGiB, diskTB}: NamedAmounts,
@@ -230,7 +244,7 @@ function describeHostGroup(
   };
 }
 
-/** Compares the load with the free capacity that the user entered. Each added host adds its allocatable capacity. */
+/** Checks a region's VMs against the free capacity that the user entered, plus the capacity of `added` new hosts. */
 function checkFreeCapacity(load: RegionVmLoad, added: number, [{allocatable}]: HostGroups, {free}: Scenario) {
   const given = [
     {of: "vcpu", used: load.vcpu, free: free.vcpu, each: Math.floor(allocatable.cores * load.vcpuPerCore)},
@@ -268,7 +282,7 @@ const MAX_HOSTS = 5_000;
  * hosts.
  *
  * @param added the number of additional hosts of the largest size
- * @param lost the group in which one host is down
+ * @param lost the host group in which one host is down
  */
 function computeAvailableCapacity(sizes: HostGroups, added: number, lost?: HostGroup): HostPool[] {
   const countRunning = (size: HostGroup) => size.hosts + (size === sizes[0] ? added : 0) - Number(size === lost);
@@ -292,10 +306,10 @@ function computeAvailableCapacity(sizes: HostGroups, added: number, lost?: HostG
 }
 
 /**
- * Packs the VMs and tests the loss of each host size, because the host with the most memory may not have the most
- * cores.
+ * Checks whether a region's VMs can be bin-packed onto its hosts with any one host down, and counts the hosts needed.
  */
 function checkPacking(load: RegionVmLoad, added: number, sizes: HostGroups) {
+  // The failure of each host size is tested, because the host with the most memory may not have the most cores.
   const [{hasDisk}] = sizes;
   const vms = hasDisk ? load.vms : load.vms.map((vm) => ({...vm, diskGB: 0}));
   // etcd members may share a host until the failed host is back.

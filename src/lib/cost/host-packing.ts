@@ -38,7 +38,10 @@ export function isControlPlaneOrEtcdRole(role: BillRole): boolean {
   return getRoleDefinition(role).isControlPlane === true;
 }
 
-/** Returns whether a role's VM can be split into smaller VMs. The guide sizes these roles as a whole cluster. */
+/**
+ * Returns whether a role's VM can be split into smaller VMs. That is true of roles for which the NKP scaling guide
+ * gives one size for a whole cluster.
+ */
 export function canSplitRoleAcrossVms(role: BillRole): boolean {
   return getRoleDefinition(role).isDivisible === true;
 }
@@ -47,7 +50,10 @@ export function isObjectStorageLine({role}: Pick<BillLineValues, "role">): boole
   return getTierForRole(role).storage === "object";
 }
 
-/** Returns whether object storage is bought separately by the TB. Without a price per TB, it runs on the hosts. */
+/**
+ * Returns whether on-premises object storage is bought by the TB, which is so if it has a price per TB. Otherwise it
+ * runs on the same hosts as the VMs.
+ */
 export function isObjectStorageExternal(pricing: PricingContext): boolean {
   return branchOn((usd) => usd > 0, getCostParameter("onprem/object-usd-per-tb-month", pricing));
 }
@@ -69,7 +75,8 @@ export function getCpuOvercommitRatios(pricing: PricingContext): CpuOvercommitRa
 }
 
 /**
- * Converts a VM's vCPU to physical cores. etcd and control planes have their own overcommit ratio; other pods do not.
+ * Converts a VM's vCPU to physical cores. The vCPU of etcd and control planes use the `critical` overcommit ratio, and
+ * all others use the `other` ratio.
  */
 export function convertVcpuToCores(
   {role, unsharedVcpu}: {readonly role: BillRole; readonly unsharedVcpu?: number | undefined},
@@ -80,7 +87,10 @@ export function convertVcpuToCores(
   return dedicatedVcpu / critical + (vcpu - dedicatedVcpu) / other;
 }
 
-/** Builds the VMs of a BOM line at one bound. A divisible VM that is too large for a host is split into equal parts. */
+/**
+ * Builds the VMs for a BOM line's low, planned or high estimate. A VM that is too large for a host is split into equal
+ * VMs if its role allows that.
+ */
 export function buildVmGroup(
   line: LineSizing,
   bound: RangeBound,
@@ -104,7 +114,7 @@ export function buildVmGroup(
   };
 }
 
-/** Returns the fewest equal parts that each fit on a host, or 1 if that would take an unreasonable number. */
+/** Returns the fewest equal VMs into which a VM must be split to fit on a host, or 1 if that exceeds `MAX_PARTS`. */
 function countParts(cores: number, memoryGiB: number, host: HostResources): number {
   const parts = Math.max(1, countHostsForLoad(cores, host.cores), countHostsForLoad(memoryGiB, host.memoryGiB));
   return parts <= MAX_PARTS ? parts : 1;
@@ -160,7 +170,10 @@ export function getHostPackingSettings(
   return {host: {cores, memoryGiB, diskGB, drivesGB, iops}, overcommit: getCpuOvercommitRatios(pricing)};
 }
 
-/** Describes why a line's VMs are too large for a host. Returns `undefined` if they fit even at the high bound. */
+/**
+ * Returns message parameters that say why a BOM line's VMs are too large for a host, or `undefined` if they fit even in
+ * the high estimate.
+ */
 const findOversize = memoizeByLineSize((billLine, setting: HostPackingSettings): MessageParams | undefined => {
   const numbers = {line: pickLineSizing(billLine), setting};
   const oversizeAt = ({line, setting}: Evaluated<typeof numbers>, bound: RangeBound) =>
@@ -182,14 +195,16 @@ export function filterLinesHostedInRegion(
   return isExternal ? regionLines.filter((line) => !isObjectStorageLine(line)) : regionLines;
 }
 
-/** VMs get vCPU in pairs, because a core has two threads. */
+/** The vCPU of an on-premises VM is a multiple of this number, because a core has two threads. */
 const VCPU_STEP = 2;
-/** All but the smallest cloud instances have a multiple of 4 GiB, so on-premises VMs use the same step. */
+/**
+ * The memory of an on-premises VM is a multiple of this many GiB, as it is for all but the smallest cloud instances.
+ */
 const GIB_STEP = 4;
 
 /**
- * Rounds a BOM line up to realistic on-premises VM sizes. Stateless VMs get a boot disk, while the data disks of other
- * VMs already include space for the operating system.
+ * Rounds a BOM line's vCPU and memory up to realistic on-premises VM sizes, and adds a boot disk to stateless VMs.
+ * Other VMs get no boot disk, because their data disks include space for the operating system.
  */
 export function roundUpToVmSizes(line: BillLineValues, pricing: PricingContext): BillLineValues {
   return isObjectStorageLine(line) ? withObjectStorageDisk(line) : {...line, ...computeVmSizes(line, pricing)};
@@ -213,7 +228,9 @@ const computeVmSizes = memoizeByLineSize((line, {catalog}: PricingContext) => {
   };
 });
 
-/** Gives an object storage line the host disk space that it occupies. Other lines are returned unchanged. */
+/**
+ * Returns an object storage BOM line with `storageGB` set to the host disk space it needs. Other lines are unchanged.
+ */
 export function withObjectStorageDisk(line: BillLineValues): BillLineValues {
   const {objectTB, total} = line;
   const tier = getTierForRole(line.role);
@@ -241,32 +258,35 @@ export const vcpuPerVmFormula = (parts: number): Formula => roundUpToStep(VCPU_S
 /** Builds the formula for the memory of each VM when a node is split into `parts` VMs, in multiples of 4 GiB. */
 export const memoryPerVmFormula = (parts: number): Formula => roundUpToStep(GIB_STEP, parts);
 
-/** The constraints that can determine the host count, in tie-breaking order. "disk" covers both capacity and IOPS. */
+/** The constraints that can determine the host count, in tie-breaking order. "disk" covers both disk space and IOPS. */
 const hostReasons = ["cpu", "memory", "disk", "anti-affinity"] as const;
 export type HostCountConstraint = (typeof hostReasons)[number];
 
-/** Above this many hosts, spreading VMs is slow, and saving one host changes the total by only a few percent. */
+/**
+ * The most hosts for which packing also tries to spread VMs evenly. With more hosts, spreading is slow, and saving one
+ * host changes the total by only a few percent.
+ */
 const MAX_SPREAD_HOSTS = 30;
-/** Spreading places VMs one at a time, so it is skipped above this many VMs. */
+/** The most VMs for which packing also tries to spread VMs evenly, which places them one at a time. */
 const MAX_SPREAD_VMS = 5_000;
 
 /** The result of packing VMs onto identical hosts. */
 export interface HostPacking extends HostCountLowerBound {
   /** The number of hosts, excluding spares. */
   readonly hosts: number;
-  /** The number of hosts that fragmentation adds to the largest single requirement. */
+  /** The number of extra hosts that fragmentation requires, beyond the minimum for the VMs' total load. */
   readonly gaps: number;
   /** The VMs on each host and the capacity that is left. */
   readonly rooms: readonly HostBin[];
 }
 
 /**
- * Packs VMs onto identical hosts. It starts with the host count that the total load requires and adds 1% at a time
- * until the VMs fit. The result is deterministic.
+ * Bin-packs VMs onto identical hosts, and returns the number of hosts and the placement. The result is deterministic.
  *
- * @throws Error if a VM does not fit on an empty host, which callers can check first with `misfit`
+ * @throws Error if a VM does not fit on an empty host, which `findOversizedVmResource` detects in advance
  */
 export function packVmsOntoHosts(vms: readonly VmGroup[], host: HostResources): HostPacking {
+  // Start with the host count that the total load requires, and add 1% at a time until the VMs fit.
   const {needs, reason} = countHostsByLoad(vms, host);
   const lowerBound = needs[reason];
   const sorted = sortLargestFirst(vms, host);
@@ -287,9 +307,9 @@ export function packVmsOntoHosts(vms: readonly VmGroup[], host: HostResources): 
   return {hosts, needs, reason, gaps: hosts - lowerBound, rooms: bins};
 }
 
-/** A lower bound on the host count, derived from the total load. */
+/** The minimum number of hosts for the VMs' total load, ignoring fragmentation. */
 export interface HostCountLowerBound {
-  /** The number of hosts that each constraint requires by itself. */
+  /** The number of hosts that each constraint, such as CPU or memory, requires by itself. */
   readonly needs: Readonly<Record<HostCountConstraint, number>>;
   /** The constraint that requires the most hosts. Ties go to the first in `hostReasons`. */
   readonly reason: HostCountConstraint;
@@ -306,7 +326,9 @@ export function countHostsByLoad(vms: readonly VmGroup[], host: HostResources): 
 export type HostPool = HostResources & {readonly hosts: number};
 
 /**
- * Returns whether VMs fit on hosts of mixed sizes. `sizes` lists the largest first, but small hosts are filled first.
+ * Returns whether VMs can be bin-packed onto hosts of mixed sizes. The smallest hosts are filled first.
+ *
+ * @param sizes the host pools, with the largest host size first
  */
 export function canFitVmsOnHosts(vms: readonly VmGroup[], sizes: readonly HostPool[]): boolean {
   const [largest] = sizes;
@@ -320,7 +342,10 @@ function placeWithFallback(vms: readonly VmGroup[], largest: HostResources, size
   return placeVms(vms, largest, sizes) ?? (canSpread ? placeVms(vms, largest, sizes, true) : undefined);
 }
 
-/** Returns the resource in which a VM exceeds an empty host, with the host's maximum, or `undefined` if the VM fits. */
+/**
+ * Returns message parameters for the resource that makes a VM too large for an empty host: the VM's amount and the
+ * host's capacity (`most`). Returns `undefined` if the VM fits.
+ */
 export function findOversizedVmResource(
   {cores, memoryGiB, diskGB, iops}: VmGroup,
   host: HostResources
@@ -360,7 +385,9 @@ function countHostsByConstraint(vms: readonly VmGroup[], host: HostResources): R
 export const sumVmResource = (vms: readonly VmGroup[], size: keyof HostResources): number =>
   vms.reduce((total, vm) => total + vm.count * vm[size], 0);
 
-/** Returns a number of hosts that no packing of the machines can go below. It is much cheaper than a packing. */
+/**
+ * Returns the minimum number of hosts for the VMs' total load. It ignores fragmentation, so it is faster than packing.
+ */
 export function computeMinHostCount(vms: readonly VmGroup[], host: HostResources): number {
   return Math.max(...Object.values(countHostsByConstraint(vms, host)));
 }
@@ -372,7 +399,9 @@ const recentPackings: {
   readonly packing: HostPacking;
 }[] = [];
 
-/** Packs VMs like `packVmsOntoHosts`, but caches recent results, because regions and bounds often have the same VMs. */
+/**
+ * Packs VMs like `packVmsOntoHosts`, but caches recent results, because regions and estimates often have the same VMs.
+ */
 export function packVmsCached(vms: readonly VmGroup[], host: HostResources): Omit<HostPacking, "rooms"> {
   const recent = recentPackings.find((other) => isSameSize(other.host, host) && areSameVms(other.vms, vms));
   if (recent) return recent.packing;
@@ -408,7 +437,7 @@ export interface VmGroup extends HostResources {
   readonly count: number;
 }
 
-/** The resources that a host offers or a VM uses. Disks are pooled, so a VM can also use those of other hosts. */
+/** The resources that a host offers or a VM uses. Storage is pooled across hosts, so a VM's disk can span several. */
 export interface HostResources {
   readonly cores: number;
   readonly memoryGiB: number;
@@ -433,7 +462,9 @@ function sortLargestFirst(vms: readonly VmGroup[], host: HostResources): VmGroup
   );
 }
 
-/** A group of hosts that run the same VMs. Grouping keeps packing fast, since even huge plans have few VM sizes. */
+/**
+ * A group of hosts that each run the same set of VMs. Packing works on such groups instead of single hosts, for speed.
+ */
 interface HostBin {
   hosts: number;
   /** The free cores on each host. */
@@ -453,7 +484,7 @@ function countFittingVms({hosts, cores, memoryGiB, machines}: HostBin, vm: VmGro
   return machines.some((other) => other.vm.group === vm.group) ? 0 : 1;
 }
 
-/** Returns the index of the first of the emptiest hosts that can take a machine, or -1. */
+/** Returns the index of the emptiest host group that has space for a VM, or -1. Ties go to the first. */
 function findEmptiest(bins: readonly HostBin[], vm: VmGroup, host: HostResources): number {
   let emptiest = -1;
   let maxFree = Number.NEGATIVE_INFINITY;
@@ -470,7 +501,9 @@ function findEmptiest(bins: readonly HostBin[], vm: VmGroup, host: HostResources
 
 /**
  * Assigns VMs to hosts, or returns `undefined` if a VM does not fit. By default it fills one host after another.
- * Spreading can need fewer hosts: three large VMs and three with anti-affinity then take three hosts instead of four.
+ *
+ * With `shouldSpread`, each VM goes to the emptiest host, which can save hosts. For example, three large VMs and three
+ * VMs with anti-affinity then need three hosts instead of four.
  */
 function placeVms(
   vms: readonly VmGroup[],

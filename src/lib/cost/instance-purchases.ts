@@ -33,7 +33,8 @@ import {
 /** One billable item of a cloud instance, with the formula for its quantity. */
 export interface BillableInstanceItem {
   /**
-   * The item's name, such as "compute", "capacity" or "iops". It is unique per BOM line and ends the cost line's ID.
+   * The item's name, such as "compute", "capacity" or "iops". It is unique per BOM line and is the suffix of the cost
+   * line's ID.
    */
   readonly part: string;
   readonly kind: CostKind;
@@ -43,11 +44,11 @@ export interface BillableInstanceItem {
   readonly each: number;
   /** The formula for the total quantity. Its first operand is the node count. */
   readonly rule: Formula;
-  /** The names of the formula's remaining operands. */
+  /** The names of the operands that `rule` takes after the node count. */
   readonly terms: readonly ("storageGB" | "systemGB" | "iops")[];
 }
 
-/** Lists the billable items of an instance candidate: its hours and its volumes by price tier. The result is cached. */
+/** Lists what a cloud bills for an instance: its hours, and its volumes in each price tier. The result is cached. */
 export const listBillableInstanceItems = memoize(findPurchases, (candidate) => [candidate]);
 
 type Tier = Pick<PriceRow, "above" | "upTo">;
@@ -128,7 +129,7 @@ function listDataDiskPurchases(
   return [...capacity, ...iops];
 }
 
-/** Builds one purchase for each price tier in use. Tiers after the first get a numbered suffix. */
+/** Builds one billable item for each price tier in use. Names after the first get a suffix, as in "iops-tier-1". */
 function buildTierPurchases(
   itemName: string,
   rows: readonly PriceRow[],
@@ -146,15 +147,16 @@ function buildTierPurchases(
     .filter(({each}) => each > 0);
 }
 
-/** Returns the number of nodes or workload instances in a BOM line at one bound. */
+/** Returns the low, planned or high estimate of a BOM line's node count, or its replica count if it is a workload. */
 export function getLineNodeCount(line: BillLineValues, bound: RangeBound): Value {
   return getNodeOrInstanceCount(line)[bound];
 }
 
 /**
- * Builds one cost line for each billable item of a BOM line. A higher bound may buy a larger instance or disk with the
- * same payment option. An item that only the high bound buys, such as an extra volume or a higher price tier, has a
- * quantity of 0 at the other bounds.
+ * Builds one cost line for each billable item of a BOM line, with low, planned and high amounts.
+ *
+ * The high estimate may use a larger instance or disk than the planned one. An item that only the high estimate needs,
+ * such as an extra volume or price tier, has a quantity of 0 in the other estimates.
  */
 export function priceBillableInstanceItems(
   line: BillLineValues,
@@ -217,8 +219,8 @@ function computeUnitPrice({row, offer}: BillableInstanceItem, pricing: PricingCo
 }
 
 /**
- * Returns the USD due at the start of the term, or `null` if the plan pays monthly. A monthly bound uses the plan's
- * amount.
+ * Returns the USD due at the start of the commitment term, or `null` if the planned instance is paid monthly. If only
+ * the low or high estimate is paid monthly, that estimate repeats the planned amount.
  */
 function computeUpfront(
   bought: Range<BillableInstanceItem>,

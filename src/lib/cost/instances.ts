@@ -48,7 +48,9 @@ export interface DiskChoice {
   readonly usdPerMonth: number;
 }
 
-/** An instance type and its disks that meet a node's requirements. One node takes `parts` such instances. */
+/**
+ * An instance type and disks that meet a node's requirements. `parts` is the number of instances that make up a node.
+ */
 export interface InstanceCandidate {
   readonly instance: string;
   readonly parts: number;
@@ -59,7 +61,7 @@ export interface InstanceCandidate {
   readonly system: DiskChoice | null;
   /** The ID of the instance's price in the price book. */
   readonly priceId: string;
-  /** Whether the price is for a shorter commitment than the scenario requests. */
+  /** Whether the price is for a shorter commitment term than requested, because the requested term has no price. */
   readonly shorterTerm: boolean;
   readonly allUpfront: boolean;
   /** The cost of one node, including its disks, in USD per month. */
@@ -72,7 +74,7 @@ interface Rejection {
   readonly reason: string;
 }
 
-/** The instance type chosen for a BOM line at each bound, with the alternatives that were considered. */
+/** The instance types chosen for a BOM line's low, planned and high estimates, and the alternatives considered. */
 export interface BomLineInstanceFit {
   readonly lineId: string;
   readonly region: string;
@@ -80,7 +82,7 @@ export interface BomLineInstanceFit {
   readonly chosen: Readonly<Record<(typeof rangeBounds)[number], InstanceCandidate>>;
   /** The next cheapest instance types that also meet the requirements. */
   readonly runnersUp: readonly InstanceCandidate[];
-  /** Up to five instance types that do not meet the requirements, with the nearest miss first. */
+  /** Up to five instance types that do not meet the requirements, starting with the one that comes closest. */
   readonly rejected: readonly Rejection[];
   /** The vCPU and memory per node that are paid for but not required. */
   readonly stranded: {readonly vcpu: number; readonly memoryGiB: number};
@@ -116,7 +118,10 @@ function getRequirementsKey({
   return `${vcpu} ${memoryGiB} ${storageGB} ${systemGB} ${iops} ${writeMBps} ${latencyMs} ${critical} ${divisible}`;
 }
 
-/** Searches the market. A divisible node that exceeds every instance is split into the fewest equal parts that fit. */
+/**
+ * Finds the cheapest instance on offer for a node. If none is large enough and the node is `divisible`, the node is
+ * split across the fewest equal instances that fit.
+ */
 function searchMarket(need: InstanceRequirements, market: InstanceMarket): InstanceSearchResult {
   for (let parts = 1; parts <= (need.divisible ? MAX_PARTS : 1); parts++) {
     const perInstance = divideRequirements(need, parts);
@@ -132,13 +137,14 @@ function divideRequirements(need: InstanceRequirements, parts: number): Instance
   return {...need, ...share, writeMBps: writeMBps / parts, iops: iops === null ? null : iops / parts};
 }
 
-/** Returns the cheapest candidates. Offers are sorted by price, so the search stops once no offer can rank. */
+/** Returns the few cheapest combinations of instance type and disks that meet the requirements, cheapest first. */
 function findCandidates(
   need: InstanceRequirements,
   market: InstanceMarket,
   parts: number,
   similarTo?: InstanceCandidate
 ): InstanceCandidate[] {
+  // Offers are sorted by price, so the search stops at the first one that costs more than the last runner-up.
   const suitable = listDisks(need, market.volumes);
   const data = similarTo
     ? suitable.filter(({volume}) => getVolumeFamily(volume, market) === getVolumeFamily(similarTo.disk.volume, market))
@@ -168,7 +174,7 @@ function findCandidates(
   });
 }
 
-/** Returns whether an instance has enough vCPU and memory, and dedicated cores if the node is critical. */
+/** Returns whether an instance has enough vCPU and memory, and dedicated cores if it is for etcd or a control plane. */
 function isLargeEnough({vcpu, memoryGiB, critical}: InstanceRequirements, shape: InstanceTypeRow): boolean {
   return shape.vcpu >= vcpu && shape.memoryGiB >= memoryGiB && !(critical && shape.sharedCores);
 }
@@ -177,14 +183,14 @@ function isSimilar({shape, row}: InstanceOffer, {vcpu, memoryGiB, allUpfront}: I
   return shape.vcpu >= vcpu && shape.memoryGiB >= memoryGiB && row.allUpfront === allUpfront;
 }
 
-/** Returns the family of a volume type. All fixed-size disks belong to one family. */
+/** Returns "fixed" for any volume type that is sold in fixed sizes, and otherwise the volume type's own name. */
 function getVolumeFamily(name: string, {volumes}: InstanceMarket): string {
   return volumes.some((priced) => priced.name === name && priced.disk.length) ? "fixed" : name;
 }
 
 /**
- * Finds the cheapest instance for larger requirements that resembles a candidate: at least as large, with the same
- * split, disk family and payment option. Returns `undefined` if there is none.
+ * Finds the cheapest instance that meets larger requirements and is similar to `candidate`, or `undefined`. Similar
+ * means at least as large, with the same number of instances per node, kind of disk and payment option.
  */
 export function findSimilarLargerInstance(
   candidate: InstanceCandidate,
@@ -195,7 +201,9 @@ export function findSimilarLargerInstance(
   return findCandidates(divideRequirements(need, parts), market, parts, candidate)[0];
 }
 
-/** Resizes a candidate's data disk for smaller requirements, keeping its instance type, split and volume type. */
+/**
+ * Shrinks an instance candidate's data disk to fit smaller requirements, without changing its instance or volume type.
+ */
 export function resizeCandidateDisk(
   candidate: InstanceCandidate,
   need: InstanceRequirements,
@@ -208,18 +216,18 @@ export function resizeCandidateDisk(
   return {...candidate, disk: smaller, usdPerMonth: usdPerMonth + parts * (smaller.usdPerMonth - disk.usdPerMonth)};
 }
 
-/** An instance type with its price under the scenario's commitment. */
+/** An instance type with its price for the scenario's commitment term. */
 export interface InstanceOffer {
   readonly shape: InstanceTypeRow;
   readonly row: PriceRow;
-  /** Whether the price is for a shorter commitment than the scenario requests. */
+  /** Whether the price is for a shorter commitment term than requested, because the requested term has no price. */
   readonly shorterTerm: boolean;
   /** Whether a sustained use discount applies. */
   readonly discounted: boolean;
   readonly usdPerMonth: number;
 }
 
-/** The instances and volumes on sale in one price region under the scenario's terms. */
+/** The instance types and volume types on sale in one cloud region, with the scenario's commitment and discount. */
 export interface InstanceMarket {
   readonly book: PriceBook;
   readonly region: string;
@@ -232,7 +240,8 @@ export interface InstanceMarket {
 }
 
 /**
- * Returns the instances and volumes on sale in a price region. It is cached because each slider step needs it again.
+ * Returns the instance types and volume types on sale in a cloud region, with their prices. The result is cached,
+ * because the site replans on every input change.
  */
 export const getInstanceMarket = memoize(
   buildMarket,
@@ -270,7 +279,10 @@ function compareShapes(a: InstanceTypeRow, b: InstanceTypeRow): number {
   return a.vcpu - b.vcpu || a.memoryGiB - b.memoryGiB || (a.id < b.id ? -1 : 1);
 }
 
-/** Finds an instance's price for a term, falling back to shorter terms so that a longer commitment never costs more. */
+/**
+ * Finds an instance's price for a commitment term. If the term has no price, it uses the next shorter term that has
+ * one, so that a longer commitment never costs more.
+ */
 function findInstancePrice(book: PriceBook, region: string, instance: string, term: Commitment) {
   for (let length = commitmentTerms.indexOf(term); length >= 0; length--) {
     const row = findPriceTiers(book, region, instance, commitmentTerms[length])[0];
@@ -312,8 +324,8 @@ function sizeDisk(need: InstanceRequirements, priced: PricedVolume): DiskChoice 
 }
 
 /**
- * Returns whether a volume misses the p99 latency target, judged by the high end of its published write latency. A
- * volume with no published latency is accepted with a warning, but one without guaranteed IOPS is rejected.
+ * Returns whether a volume type is too slow for a node's p99 write latency target, judged by its highest published
+ * latency. A type without guaranteed IOPS is too slow. A type without a published latency is not, but causes a warning.
  */
 function isTooSlow({latencyMs}: InstanceRequirements, {volume}: PricedVolume): boolean {
   if (latencyMs === null) return false;
@@ -321,8 +333,8 @@ function isTooSlow({latencyMs}: InstanceRequirements, {volume}: PricedVolume): b
 }
 
 /**
- * Returns whether a volume's included throughput is sufficient; extra throughput is never bought. If none is included,
- * throughput scales with IOPS up to the volume's maximum.
+ * Returns whether the throughput included in a volume's price meets a node's peak write rate; extra throughput is never
+ * bought. For a type whose throughput scales with IOPS instead, its maximum throughput is used.
  */
 function hasEnoughThroughput(
   {writeMBps = 0}: InstanceRequirements,
@@ -351,12 +363,15 @@ export function computeMinVolumeGiBForIops(iops: number, {volume}: Pick<PricedVo
   return Math.max(minGiB, Math.ceil((iopsBy === "size" ? iops - includedIops : iops) / perGiB));
 }
 
-/** Returns whether an instance's limit on volume IOPS is high enough. An unpublished limit is assumed to be. */
+/** Returns whether an instance type supports the required volume IOPS. Returns true if its maximum is unpublished. */
 function supportsVolumeIops({iops}: InstanceRequirements, {volumeIops}: InstanceTypeRow): boolean {
   return iops === null || volumeIops === null || volumeIops >= iops;
 }
 
-/** Returns whether an instance's local NVMe can hold the data. Temporary disks and unpublished IOPS do not qualify. */
+/**
+ * Returns whether an instance's local NVMe has the required size and IOPS. Temporary disks never qualify, and disks
+ * with unpublished IOPS do not meet an IOPS target.
+ */
 function localDiskFits({storageGB, iops}: InstanceRequirements, shape: InstanceTypeRow): boolean {
   if (shape.localDisk !== "nvme" || (shape.localDiskGB ?? 0) < storageGB) return false;
   return iops === null || (shape.localIops ?? -1) >= iops;
@@ -444,8 +459,8 @@ export function computeQuantityInTier(quantity: number, {above, upTo}: Pick<Pric
 const MAX_REJECTIONS = 5;
 
 /**
- * Lists the instances that miss the requirements most narrowly, with reasons. It includes instances that would have
- * been cheaper than the chosen one if their local disks had qualified.
+ * Lists the rejected instance types that came closest to the requirements, each with a reason. It includes types that
+ * would have been cheaper than the chosen one if their local disks had qualified.
  */
 function listRejections(need: InstanceRequirements, market: InstanceMarket, chosen?: InstanceCandidate): Rejection[] {
   const suitableVolumes = market.volumes.filter((priced) => sizeDisk(need, priced)).map(({name}) => name);
@@ -457,7 +472,10 @@ function listRejections(need: InstanceRequirements, market: InstanceMarket, chos
   }));
 }
 
-/** Scores a miss as the largest ratio of required to available resources, 1 for a missing feature, or 0 for a match. */
+/**
+ * Scores how far an instance type falls short: the largest ratio of required to available resources, 1 if it only lacks
+ * a feature such as dedicated cores, or 0 if it meets the requirements.
+ */
 function scoreMiss(
   need: InstanceRequirements,
   {shape, usdPerMonth}: InstanceOffer,

@@ -55,7 +55,9 @@ export type PricedInfrastructure = PricedLines & {
   readonly hosts: readonly RegionServerPurchase[];
 };
 
-/** Summarizes the instances or VMs that a priced plan provisions. Orders and totals are computed on first access. */
+/**
+ * Lists the cloud instances or VMs that a priced plan provisions. `orders` and `totals` are computed on first access.
+ */
 export function summarizePurchases(
   plan: CostablePlan,
   cost: PricedInfrastructure,
@@ -94,7 +96,7 @@ function listServerOrders({lines, hosts}: PricedInfrastructure, pricing: Pricing
   return [{id: "host", count, cores, memoryGiB}];
 }
 
-/** Groups cloud instances by type and on-premises VMs by size. Types that only the high bound uses are not ordered. */
+/** Counts the cloud instances to order by type, or the on-premises VMs by size, using the planned type or size. */
 function listInstanceOrders(lines: readonly BoughtLineValues[]): HardwareOrder[] {
   const formatSize = ({vcpu, memoryGiB}: BoughtLineValues) =>
     `${formatNumber(representativeNumber(vcpu.plan))} vCPU, ${formatNumber(representativeNumber(memoryGiB.plan))} GiB`;
@@ -115,7 +117,7 @@ function listInstanceOrders(lines: readonly BoughtLineValues[]): HardwareOrder[]
 
 const storageOfDisks = variadicFormula((...terms) => `${GB_PER_GIB} × (${sumOfProductsFormula.format(...terms)})`);
 
-/** Totals the VM count, vCPU, memory and disk space of provisioned lines. */
+/** Totals the VM count, vCPU, memory and disk space that are provisioned for the given BOM lines. */
 export function sumProvisionedHardware(lines: readonly BoughtLineValues[]): ProvisionedHardwareValues["totals"] {
   if (!lines.length) return createEmptyTotals();
 
@@ -248,7 +250,7 @@ function listOnPremVms(plan: CostablePlan, cost: PricedInfrastructure, pricing: 
   });
 }
 
-/** Returns each BOM line's share of the servers bought for its region, as a fractional number of servers. */
+/** Divides a region's new servers among its BOM lines. Returns a fractional number of servers for each BOM line ID. */
 function allocateServerShares(
   region: string,
   lines: readonly BillLineValues[],
@@ -299,7 +301,9 @@ function countVmsPerNode(line: LineSizing, setting: Evaluated<HostPackingSetting
   return units > 0 ? buildVmGroup(line, bound, setting).count / units : 1;
 }
 
-/** Whether a disk meets its line's performance targets. It is "unknown" if the disk's write latency is unpublished. */
+/**
+ * Whether a disk meets its BOM line's IOPS and latency targets. It is "unknown" if its write latency is unpublished.
+ */
 type TargetsMet = "met" | "missed" | "unknown";
 
 /** The data disk that is provisioned for each VM of a BOM line. */
@@ -324,7 +328,7 @@ interface BoughtLineValues {
   readonly managementCluster: string | null;
   /** The cloud instance type, or `virtual machine` on premises. */
   readonly item: string;
-  /** The instance type at the high bound, which differs from `item` if that type is too small there. */
+  /** The instance type for the high estimate. It differs from `item` if the planned type would be too small. */
   readonly itemAtHigh: string;
   readonly count: Range<Value>;
   readonly vcpu: Range<Value>;
@@ -333,7 +337,7 @@ interface BoughtLineValues {
   readonly memoryGiB: Range<Value>;
   readonly disk: ProvisionedDisk | null;
   readonly systemDisk: SystemDisk | null;
-  /** The line's share of on-premises hosts as a fractional host count, such as 0.4. It is `null` in a cloud. */
+  /** How many on-premises hosts the BOM line accounts for, such as 0.4. It is `null` in a cloud. */
   readonly hosts: Range<Value> | null;
 }
 
@@ -364,7 +368,7 @@ export type ProvisionedHardware = Evaluated<ProvisionedHardwareValues>;
 /** The VMs that are provisioned for one BOM line, evaluated to plain numbers. */
 export type ProvisionedLine = Evaluated<BoughtLineValues>;
 
-/** The display labels for hardware totals. Nodes are called VMs both in a cloud and on premises. */
+/** The display labels for hardware totals. `nodes` is labeled "VMs" both in a cloud and on premises. */
 export const hardwareTotalLabels = {
   hosts: "New servers",
   nodes: "VMs",
@@ -373,7 +377,7 @@ export const hardwareTotalLabels = {
   storageGB: "Total disk"
 } as const;
 
-/** A change in the number of cloud instances of one type. `added` is negative if instances are replaced. */
+/** A change in the number of cloud instances of one type. `added` is negative if instances are removed. */
 export interface InstanceCountChange {
   readonly item: string;
   /** @TJS-type integer */

@@ -22,7 +22,7 @@ import {
 export interface HostSpec {
   readonly cores: Value;
   readonly memoryGiB: Value;
-  /** The usable disk space in GB, after replication and the fill limit. */
+  /** The usable disk space in GB, allowing for replication and the maximum fill ratio. */
   readonly diskGB: Value;
   /** The usable hard drive space for object storage in GB, or 0 if the host has no hard drives. */
   readonly drivesGB: Value;
@@ -30,7 +30,7 @@ export interface HostSpec {
   readonly watts: Value;
 }
 
-/** The parameters that differ between server models. All other parameters are shared. */
+/** The names of the cost parameters that differ between server models. All other cost parameters are shared. */
 const sizedInputs = ["server-usd", "cores", "memory-gib", "disk-tb"] as const;
 
 /** Returns a cost parameter for a server model such as "one-socket". The default model is "". */
@@ -40,7 +40,7 @@ export function getServerParameter(name: string, size: string, pricing: PricingC
 }
 
 /**
- * Lists the server models that a plan may buy. There is only one if the catalog fixes the model, or if the user
+ * Lists the server models that a plan may buy. The list has a single entry after `withFixedServerModel`, or if the user
  * overrides the default server's price or size.
  */
 export function listServerModels({book, scenario}: PricingContext): readonly string[] {
@@ -57,7 +57,10 @@ export function listServerModels({book, scenario}: PricingContext): readonly str
   return prices.map(({id}) => id.split("/").slice(1, -1).join());
 }
 
-/** Returns a catalog that can only buy one server model, so that later purchases match earlier ones. It is cached. */
+/**
+ * Returns a catalog that offers only the given server model, so that later purchases match earlier ones. The result is
+ * cached.
+ */
 export const withFixedServerModel = memoize((server: string | undefined, catalog: Catalog): Catalog => {
   const {prices} = catalog;
   if (server === undefined || !prices) return catalog;
@@ -66,10 +69,13 @@ export const withFixedServerModel = memoize((server: string | undefined, catalog
 
 const allocatableCapacity = formula("max(0, {total} − {storage controller} − {hypervisor})");
 
-/** The usable GB of a host's disks after replication and the fill limit. Every block has at least one replica. */
+/** The formula for a host's usable disk space in GB, allowing for replication and the maximum fill ratio. */
 const usableDisk = formula("{raw TB} × 1000 / max(1, {replicas}) × {maximum fill ratio}");
 
-/** The average power draw of a host in watts. The formula is ours; the coefficients are from Cloud Carbon Footprint. */
+/**
+ * The formula for a host's average power draw in watts. It is Headroom's own, with coefficients from the Cloud Carbon
+ * Footprint project.
+ */
 const hostWatts = formula(
   "{cores} × {threads per core} × ({idle W} + min(1, {CPU utilization}) × ({busy W} − {idle W})) + {GiB} × {W/GiB} + {TB} × {W/TB}"
 );
@@ -124,7 +130,9 @@ export function getHardDriveSpec(pricing: PricingContext): Equipment {
   return {price: input("drives-usd"), watts, support: input("support-rate")};
 }
 
-/** Returns annual support as a fraction of a server's price. The user's rate takes precedence over the model's rate. */
+/**
+ * Returns annual support as a fraction of a server's price: the user's rate if set, or else the server model's rate.
+ */
 function getSupportRate(size: string, pricing: PricingContext): Value {
   const [, defaultRow] = findCostParameterRow("onprem/support-rate", pricing.book);
   const modelRateId = `onprem/${size}/support-rate`;
@@ -196,7 +204,7 @@ function computeMonthlyCost(
   );
 }
 
-/** The region that equipment is installed in. `place` is the region's position in the fleet, starting at 1. */
+/** The region that equipment is installed in. `place` is its index in the scenario's list of regions, starting at 1. */
 type Site = {readonly place: number; readonly region: string};
 
 /** Builds the cost lines for a region's servers: licenses, depreciation, support, electricity and rack space. */
@@ -266,7 +274,9 @@ interface HostLine extends Pick<CostLineValues, "id" | "region" | "kind" | "item
   readonly priced: string;
 }
 
-/** Builds a regional cost line whose provenance comes from an `onprem/` parameter. */
+/**
+ * Builds a cost line for a region's on-premises equipment, citing the source and date of an `onprem/` cost parameter.
+ */
 export function createOnPremCostLine(
   {priced, ...fields}: HostLine,
   price: Value,

@@ -26,7 +26,7 @@ import {
   priceTieredUsage
 } from "./pricing.js";
 
-/** A BOM line that uses cloud services, with the price region (`place`) that it is priced in. */
+/** A BOM line that uses cloud services, with the price book region (`place`) whose prices apply. */
 interface ServiceUsage {
   readonly line: BillLineValues;
   readonly plan: CostablePlan;
@@ -50,7 +50,7 @@ const priceService = (
 
 const monthlyHours = (what: string, count: Value) => figure(`Hours per month (${what})`, "h")`{count}${count} × 730 h`;
 
-/** Prices the capacity of a bucket, and the requests that its tier estimates. */
+/** Prices a BOM line's cloud object storage: its capacity, and its estimated read and write requests. */
 export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: Range<Value>): CostLineValues[] {
   const {line, place, pricing} = usage;
   const {reads, writes} = estimateBucketRequests(usage, objectTB);
@@ -90,8 +90,8 @@ function estimateBucketRequests({line, plan, pricing}: ServiceUsage, objectTB: R
 }
 
 /**
- * Prices a managed control plane. The extended support fee replaces the standard fee. The fee for a larger tier is
- * added on top, for management clusters only.
+ * Prices a managed control plane. With extended support, that fee replaces the standard fee. Management clusters also
+ * pay the fee of a higher service tier if the scenario selects one.
  */
 export function priceManagedControlPlane(usage: ServiceUsage): CostLineValues[] {
   const {extendedSupport, controlPlaneTier: tier} = usage.pricing.scenario;
@@ -106,8 +106,8 @@ export function priceManagedControlPlane(usage: ServiceUsage): CostLineValues[] 
 }
 
 /**
- * Prices a management cluster's load balancers, NAT gateways and their public addresses. A managed control plane
- * includes its load balancer. Hosted control planes either have one each or share one.
+ * Prices a management cluster's load balancers, NAT gateways and their public addresses. A managed control plane's load
+ * balancer costs nothing extra. Hosted control planes have either one load balancer each or a shared one.
  */
 export function priceCloudNetworking(usage: ServiceUsage): CostLineValues[] {
   const {role, managementCluster} = usage.line;

@@ -27,7 +27,8 @@ import {
 /** The GiB per month that one region sends to another. If `from` equals `to`, the traffic is between zones. */
 interface Flow {
   /**
-   * An ID such as region2/upload. It uses the region's number because names may contain characters that paths cannot.
+   * An ID such as region2/upload. It uses the region's number, because a region's name may not be valid in a dotted
+   * path to a value in the plan.
    */
   readonly id: string;
   readonly from: string;
@@ -74,8 +75,8 @@ const findManagementClusters = (name: string, {demand}: CostablePlan) =>
   demand.managementClusters.filter(({region}) => region === name);
 
 /**
- * Lists the traffic between a region and the global tier. Only raw samples are uploaded, which is free within a region.
- * Thanos Query fetches recent samples from each Prometheus.
+ * Lists the traffic between a region and the global tier: metrics uploads, Thanos queries to each Prometheus, and fleet
+ * controller traffic. Only raw samples are uploaded, and uploads within a region are free.
  */
 function listGlobalTierTraffic(site: RegionContext): Traffic[] {
   const {plan, region, first, managers, catalog} = site;
@@ -132,7 +133,7 @@ function listCrossZoneTraffic(site: RegionContext): Traffic[] {
   return [["etcd", replication], scrapes];
 }
 
-/** Lists the watch and metrics traffic from a region's workload clusters to each region that manages some of them. */
+/** Lists the API watch and metrics traffic from a region's workload clusters to the regions that manage them. */
 function listWorkloadTraffic(site: RegionContext): Traffic[] {
   const {plan, region, scenario} = site;
   const byManagingRegion = groups(listManagedRegions(plan.management), ({managedFrom}) => managedFrom);
@@ -179,11 +180,13 @@ function sumScrapedSeries(managers: readonly DemandValues[], {context}: RegionCo
   );
 }
 
-/** Returns the cross-zone share of some traffic, assuming that senders and receivers are spread evenly over zones. */
+/**
+ * Returns the GiB of traffic that cross zones, assuming that senders and receivers are spread evenly over the zones.
+ */
 const computeCrossZoneShare = (gib: Operand, {catalog}: RegionContext) => figure("Cross-zone traffic", "GiB")`
   {GiB}${gib} × ({zones}${getLayoutConstant("sites", catalog).likely} − 1) / {zones}`;
 
-/** Converts a number of series to GiB per month. Every Prometheus replica receives every sample. */
+/** Returns the GiB per month that the samples of a number of Prometheus series generate, counting every replica. */
 const computeSampleTraffic = (label: string, series: Operand, bytes: Operand, {context}: RegionContext) => figure(
   `${label} per month`,
   "GiB"
@@ -238,7 +241,10 @@ function reportUnpricedFlow(
   return {lineId: id, region: from, message, field};
 }
 
-/** Returns the price item for traffic between two price regions. Traffic within one price region is cross-zone. */
+/**
+ * Returns the kind of data transfer between two cloud regions: cross-zone if they are the same region, and otherwise
+ * cross-region or cross-continent.
+ */
 function getTransferItem(from: string, to: string, {book}: PricingContext): TransferItem {
   if (from === to) return "transfer/zone";
   const findContinent = (name: string) => book.regions.find(({region}) => region === name)?.continent;

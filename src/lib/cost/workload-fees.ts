@@ -9,13 +9,13 @@ import {findPriceRegion, findPriceTiers} from "./pricing.js";
 
 export interface WorkloadFees {
   readonly clusters: number;
-  /** The total fee in USD per month, at the list price of the standard tier. */
+  /** The total fee in USD per month, at the list price of the cloud's standard control plane. */
   readonly monthly: number;
 }
 
 /**
- * Estimates the monthly fees for the workload clusters' managed control planes. Returns `undefined` if no cluster has
- * one, or if the price book is not that of the fleet's provider.
+ * Estimates the monthly fees for the workload clusters' managed control planes, such as those of EKS. Returns
+ * `undefined` if no workload cluster has a managed control plane, or if the price book is for another provider.
  */
 export function estimateWorkloadFees(scenario: Scenario, book: PriceBook): WorkloadFees | undefined {
   if (scenario.provider !== book.id) return undefined;

@@ -24,13 +24,13 @@ const REGIONS_PER_ROW = 3;
 const LEGEND_COLUMNS = 3;
 const CHARACTER_WIDTH = 7.5;
 
-/** A block is a piece of the drawing whose origin is at its top left corner. */
+/** A piece of SVG markup and its height in pixels. Its origin is its top left corner. */
 interface Block {
   readonly markup: string;
   readonly height: number;
 }
 
-/** Draws a block that fits the given width in pixels. */
+/** A function that renders a piece of SVG to fit the given width in pixels. */
 type Draw = (width: number) => Block;
 
 /** Returns the SVG markup of the architecture diagram, with a box per region and a square per VM. */
@@ -100,7 +100,7 @@ function drawLegend(pools: readonly BomLine[]): Draw {
   );
 }
 
-/** Draws one square per VM, wrapping at the width. A large pool is one square with its count. */
+/** Draws one square per VM, wrapping at the available width. A large node pool gets one square and its VM count. */
 function drawVmSquares(lines: readonly BomLine[]): Draw {
   return (width) => {
     let x = 0;

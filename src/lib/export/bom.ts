@@ -4,12 +4,12 @@ import {type Bom, type BomLine, getTierName} from "../bom/bom.js";
 import {type ColumnDefinitions, renderCsv} from "../text/columns.js";
 import type {Currency} from "../text/currency.js";
 
-/** Returns the BOM as CSV text, with one row per line and no totals. */
+/** Formats the BOM as CSV, with one row per BOM line and no totals. */
 export function renderBomCsv({lines, currency, scope}: Bom): string {
   return renderCsv({Scope: () => scope, ...buildBomColumns(currency)}, lines);
 }
 
-/** Returns the BOM columns that the CSV file and the order workbook's BOM sheet share. */
+/** Returns the BOM's columns for the CSV file and for the BOM sheet of the purchase order workbook. */
 export function buildBomColumns(currency: Currency): ColumnDefinitions<BomLine> {
   return {
     Region: ({region}) => region,

@@ -18,7 +18,9 @@ import {
 import {formatNumber, joinParagraphs, upperFirst} from "../text/format.js";
 import {formatTerminalTable, formatTitledSection, type TerminalTableRow, wrapText} from "../text/terminal.js";
 
-/** The report puts the differences in a separate table above this many scenarios, so that it fits the terminal. */
+/**
+ * The most scenarios whose values and differences fit a terminal in one table. With more, differences get their own.
+ */
 const MAX_SCENARIOS_IN_ONE_TABLE = 3;
 
 const failureTitles: Readonly<Record<FailureScope, string>> = {
@@ -35,7 +37,7 @@ const hardwareNames = {
   objectTB: "Object storage (TB)"
 } as const;
 
-/** A metric is one row of the report, with a value per scenario. Money is in whole units of the display currency. */
+/** One row of the comparison report, with a value per scenario. Money is in whole units of the display currency. */
 interface Metric {
   readonly group: string;
   readonly name: string;
@@ -43,7 +45,7 @@ interface Metric {
   readonly isMoney?: boolean;
 }
 
-/** Formats a summary of each scenario and a table of their metrics. Letters stand in for the scenario names. */
+/** Formats a terminal report with a summary of each scenario and a table that compares them, labeled A, B and so on. */
 export function formatComparisonReport(compared: readonly ComparedPlan[]): string {
   const currency = getDisplayCurrency(compared[0]?.plan.scenario ?? {});
   const letters = compared.map((_, index) => String.fromCharCode("A".charCodeAt(0) + index));
@@ -76,7 +78,7 @@ function summarize({name, plan, catalog, money}: ComparedPlan, currency: Currenc
   return lines.join("\n");
 }
 
-/** Returns the hardware and cost totals, then each tier, then each kind of failure. */
+/** Lists the rows of the comparison: hardware and cost totals, then each BOM tier, then each kind of failure. */
 function listMetrics(compared: readonly ComparedPlan[], currency: Currency): Metric[] {
   const boms = compared.map(({plan, money}) =>
     buildBom(plan, {currency, addedPurchase: findAddedPurchase(plan, money)})

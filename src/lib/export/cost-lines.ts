@@ -11,25 +11,25 @@ import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 import {formatDecimal, formatPrice, formatUnitPrice} from "../text/format.js";
 import {formatRegionList} from "./detailed-bom.js";
 
-/** A row of the cost table is either one line item or the total. All amounts are in USD. */
+/** A row of the cost table: either one cost line or the total. All amounts are in USD. */
 export interface CostTableRow {
-  /** The line item is undefined in the total row. */
+  /** The cost line, or `undefined` in the total row. */
   readonly line?: CostLine;
-  /** This is the amortized monthly cost. */
+  /** The amortized monthly cost. */
   readonly month: number;
   readonly upfront?: number;
-  /** This is the recurring monthly payment, which excludes amortized upfront costs. */
+  /** The recurring monthly payment, which excludes amortized upfront costs. */
   readonly eachMonth?: number;
-  /** The group is set if a page merges identical line items into this row. */
+  /** The combined values of identical cost lines, if a page merges them into this row. */
   readonly alike?: MergedCostLines;
 }
 
-/** A group of identical line items that is displayed as one row has these combined values. */
+/** The combined values of identical cost lines that are displayed as one row. */
 interface MergedCostLines {
   readonly count: number;
   readonly regions: readonly string[];
   readonly quantity: CostLine["quantity"];
-  /** This is the explanation path of the group. */
+  /** The dotted path to these cost lines in the plan, for looking up how their cost is calculated. */
   readonly path: string;
 }
 

@@ -7,9 +7,7 @@ import {type BillRollUp, describeBillLinePurchases} from "../plan/roll-up.js";
 import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 import {formatList} from "../text/format.js";
 
-/**
- * A row of the detailed BOM is one BOM line, a group of identical lines, or a cost without hardware, such as traffic.
- */
+/** A row of the detailed BOM: one BOM line, a group of identical lines, or a cost without hardware, such as traffic. */
 export interface DetailedBomRow {
   readonly line: Pick<BillLine, "id" | "component"> & Partial<BillLine>;
   readonly lines: readonly BillLine[];
@@ -28,21 +26,23 @@ export function formatRegionList(regions: readonly string[], {scenario}: Plan): 
 const perUnitColumn = (key: "vcpu" | "memoryGiB" | "iops" | "latencyMs", title: string) =>
   defineColumn<DetailedBomRow>({title, path: ({line}) => `bill.${line.id}.${key}`}, ({line}) => line[key]);
 
-/** Creates a column that shows the required total of a row. */
+/** Creates a column that shows the total vCPU or memory that a row requires. */
 const requiredTotalColumn = (key: "vcpu" | "memoryGiB", title: string) =>
   defineColumn<DetailedBomRow>({title, path: totalPath(`total.${key}`)}, ({sum}) => sum[key]);
 
-/** Creates a column that shows the purchased total of a row. */
+/** Creates a column that shows the total vCPU or memory that is provisioned for a row. */
 const purchasedTotalColumn = (key: "vcpu" | "memoryGiB", title: string) =>
   defineColumn<DetailedBomRow>({title, path: totalPath(key, "bought")}, ({sum}) => sum.bought?.[key]);
 
-/** Returns a function that gives the explanation path of one of a row's totals. */
+/** Returns a function that gives the dotted path in the plan to one of a row's totals, such as its vCPU. */
 const totalPath =
   (key: string, list = "bill") =>
   (row: DetailedBomRow) =>
     `${list}.${row.sum.condition}.${key}`;
 
-/** Returns the columns of the detailed BOM. Disk sizes in GB have no title, so they are only in the CSV file. */
+/**
+ * Returns the columns of the detailed BOM. Columns without a title, such as disk sizes in GB, appear only in the CSV.
+ */
 export function buildDetailedBomColumns(plan: Plan): ColumnDefinitions<DetailedBomRow> {
   return {
     line: ({line}) => line.id,

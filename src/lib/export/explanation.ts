@@ -5,10 +5,12 @@ import type {Explanation} from "../model/explanation.js";
 import {formatExplanationValue} from "../text/format.js";
 import {preventLineBreaks, wrapText} from "../text/terminal.js";
 
-/** Deeper levels of an explanation are indented no further, which leaves space for their text. */
+/** The deepest level of indentation in an explanation tree. Deeper levels stay at it, to leave space for their text. */
 const MAX_INDENT_LEVELS = 30;
 
-/** Formats an explanation as an indented tree. A term that occurs several times is expanded only the first time. */
+/**
+ * Formats how a number is calculated as an indented tree. A value used several times is expanded only the first time.
+ */
 export function formatExplanationTree(root: Explanation, {sources}: Pick<Catalog, "sources">): string {
   const explained = new Set<Explanation>();
 
@@ -30,7 +32,7 @@ export function formatExplanationTree(root: Explanation, {sources}: Pick<Catalog
   return formatTerm(root, 0).join("\n");
 }
 
-/** Serializes an explanation as JSON. A term that occurs several times lists its `terms` only the first time. */
+/** Serializes how a number is calculated as JSON. A value used several times lists its operands (`terms`) only once. */
 export function formatExplanationJson(explanation: Explanation): string {
   const explained = new Set<unknown>();
   const expandOnce = (term: Explanation): Explanation => {
@@ -42,7 +44,7 @@ export function formatExplanationJson(explanation: Explanation): string {
   return JSON.stringify(expandOnce(explanation), null, 2);
 }
 
-/** Returns the serializable fields of a term. A formula's result has a `toJSON()` that hides its internal state. */
+/** Returns the serializable fields of one node of an explanation tree, using its `toJSON()` to hide internal state. */
 const toPlainTerm = (term: Explanation & {toJSON?(): Explanation}): Explanation => term.toJSON?.() ?? term;
 
 /** Returns the source of a parameter or the name of an input, or "" for a calculated value. */

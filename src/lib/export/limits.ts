@@ -7,7 +7,7 @@ import {formatPercent, formatRoundedNumber} from "../text/format.js";
 
 const limitPath = (key: string) => (limit: PlanLimit) => `limits.${limit.id}.${key}`;
 
-/** The limits table has these columns on the page and in the CSV file. Columns without a title are only in the CSV. */
+/** The columns of the capacity limits table. Columns without a title appear only in the CSV file, not on the page. */
 export const limitTableColumns: ColumnDefinitions<PlanLimit> = {
   limit: ({id}) => id,
   label: defineColumn({title: "Limit"}, ({label}) => label),
@@ -40,7 +40,7 @@ export const limitTableColumns: ColumnDefinitions<PlanLimit> = {
 const quotaPath = (key: string) => (line: QuotaTableRow) =>
   `${line.status === "unchecked" ? "uncheckedQuotas" : "quotas"}.${line.id}.${key}`;
 
-/** The quota table has these columns on the page and in the CSV file. Columns without a title are only in the CSV. */
+/** The columns of the provider quota table. Columns without a title appear only in the CSV file, not on the page. */
 export const quotaTableColumns: ColumnDefinitions<QuotaTableRow> = {
   quota: ({id}) => id,
   label: defineColumn({title: "Quota"}, ({label}) => label),

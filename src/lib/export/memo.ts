@@ -8,7 +8,7 @@ import {convertDollarAmountsInText, formatMoney, getDisplayCurrency} from "../te
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../text/format.js";
 
 /**
- * Lays out a decision memo as rows of spreadsheet cells.
+ * Converts a decision memo, which compares plan options and records the selected one, to rows of spreadsheet cells.
  *
  * @param reason The user's rationale for the selected option, or "" to omit that row.
  * @param budget The P90 budget of the selected option in USD.

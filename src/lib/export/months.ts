@@ -8,10 +8,7 @@ const monthPath = (path: string) => (month: GrowthMonth) => `growth.${month.flee
 const purchasedColumn = (key: "vcpu" | "memoryGiB", headings: {title: string}) =>
   defineColumn({...headings, path: monthPath(`bought.totals.${key}`)}, ({plan}) => getPlannedHardware(plan)[key]);
 
-/**
- * The forecast table has these columns on the page and in the CSV file.
- * Columns without a title are only in the CSV.
- */
+/** The columns of the monthly forecast table. Columns without a title appear only in the CSV file, not on the page. */
 export const forecastMonthColumns: ColumnDefinitions<GrowthMonth> = {
   date: defineColumn({title: "Date"}, ({fleet}) => fleet.date),
   clusters: defineColumn({title: "Clusters"}, ({fleet}) => fleet.clusters),

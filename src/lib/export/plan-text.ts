@@ -66,17 +66,17 @@ import {
   terminalLimitTypeLabels
 } from "./terminal-sections.js";
 
-/** These options control how much the terminal report of a plan shows. */
+/** Options for how much the terminal report of a plan shows. */
 export interface PlanReportOptions {
-  /** If true, the report also includes the action plan, per-node sizing, optional tiers, all limits and notes. */
+  /** Whether to add the action plan, per-node sizing, optional BOM tiers, all capacity limits and notes. */
   readonly details?: boolean | undefined;
 }
 
-/** This notice says that the plan stays within its limits only with the generated configuration. */
+/** The code of the note that says that the plan stays within its limits only with the generated controller flags. */
 const FLAGS_NEEDED = "flags-needed";
 
 /**
- * Formats the summary, BOM, cost, closest limits and warnings of a plan for a terminal, at most 100 columns wide.
+ * Formats a plan's summary, BOM, cost, first bottlenecks and warnings for a terminal, at most 100 columns wide.
  *
  * @param forecast The growth forecast. If it is omitted, the report covers only the current fleet.
  */
@@ -158,7 +158,7 @@ function formatWhole(amount: number): string {
   return amount ? formatNumber(Math.round(amount)) : "";
 }
 
-/** Formats an amount that is already in the currency, and leaves zero blank. */
+/** Formats an amount that is already converted to `currency`, or returns "" for zero. */
 function formatCost(amount: number, currency: Currency): string {
   return amount ? formatCurrencyAmount(amount, currency) : "";
 }

@@ -24,7 +24,7 @@ const PERCENTILE_HEADINGS = ["PLAN", "P10", "P50", "P90"];
 type FormatValue = (value: number) => string;
 
 /**
- * Formats the simulated results, limit utilization and sensitivity analysis for a terminal.
+ * Formats a terminal report of a Monte Carlo simulation: results, limit utilization and sensitivity analysis.
  *
  * @param analyzed The name and unit of the result that the sensitivity analysis is about.
  */

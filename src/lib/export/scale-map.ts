@@ -5,7 +5,7 @@ import type {FleetSummary} from "../sweep/fleet-summary.js";
 import {type Currency, convertDollarAmountsInText} from "../text/currency.js";
 import {type CsvCell, formatCsv, formatScaleTierName} from "../text/format.js";
 
-/** Formats the scale map as CSV, with one row per fleet size and costs in the given currency. */
+/** Formats the scale map, a chart of plans by cluster and machine count, as CSV with one row per fleet size. */
 export function formatScaleMapCsv(summaries: readonly FleetSummary[], currency: Currency): string {
   const columns: Readonly<Record<string, (summary: FleetSummary) => CsvCell>> = {
     Clusters: ({clusters}) => clusters,

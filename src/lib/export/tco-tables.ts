@@ -4,7 +4,7 @@ import type {Catalog} from "../catalog/tables.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import {buildCashFlow, buildHeadlineCostRows} from "../growth/money.js";
 
-/** A cost forecast holds the cost totals and payments of a growing fleet, and its P90 budget in USD if simulated. */
+/** The cost totals and payments of a growth forecast, and its P90 budget in USD if that was simulated. */
 export interface ForecastPaymentsAndBudget extends Pick<GrowthForecast, "money" | "payments"> {
   readonly budget?: number | undefined;
 }

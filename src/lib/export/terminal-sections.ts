@@ -15,7 +15,7 @@ import {type Currency, convertDollarAmountsInText, formatMoney, getDisplayCurren
 import {formatCount, formatNumber, formatUsd, upperFirst} from "../text/format.js";
 import {formatBulletList, formatTerminalTable, formatTitledSection, wrapText} from "../text/terminal.js";
 
-/** A terminal report takes a growth forecast together with its P90 budget in USD, if that was simulated. */
+/** A growth forecast together with its P90 budget in USD, if that was simulated. */
 export type ForecastWithBudget = GrowthForecast & {readonly budget?: number | undefined};
 
 export const terminalLimitTypeLabels: Readonly<Record<LimitClass, string>> = {
@@ -30,7 +30,7 @@ export const terminalLimitStatusLabels: Readonly<Record<UtilizationStatus, strin
   over: "exceeded"
 };
 
-/** Returns the name of a limit, with the object kind or controller that it applies to. */
+/** Returns the name of a capacity limit, with the object kind or controller that it applies to. */
 export function formatLimitName({label, of}: {readonly label: string; readonly of?: string | null}): string {
   return of ? `${label} (${formatLimitSubject(of)})` : label;
 }
@@ -40,12 +40,12 @@ export function formatProbability(probability: number): string {
   return `${formatNumber(Number((100 * probability).toFixed(1)))}%`;
 }
 
-/** Returns the currency in which a report on the forecast shows money. */
+/** Returns the currency in which a forecast's costs are displayed. */
 export function getForecastCurrency({growth}: GrowthForecast): Currency {
   return getDisplayCurrency(growth.scenario);
 }
 
-/** Formats notices as a bullet list, with amounts converted to the currency and each code in brackets. */
+/** Formats warnings or notes as a bullet list, with USD amounts converted to `currency` and each code in brackets. */
 export function formatNoticeList(
   notices: readonly {readonly code: string; readonly message: string}[],
   currency: Currency
@@ -55,7 +55,10 @@ export function formatNoticeList(
   );
 }
 
-/** Returns the warnings that growth adds, each with its month. Quota requests are part of the action plan instead. */
+/**
+ * Lists the warnings that arise as the fleet grows, each with its start date. Quota warnings are left to the action
+ * plan.
+ */
 export function listForecastWarnings({warnings}: GrowthForecast): {code: string; message: string}[] {
   return warnings
     .filter(({code}) => code !== "quotas")
@@ -77,7 +80,8 @@ export function formatActionPlanSection(forecast: GrowthForecast): string {
 }
 
 /**
- * Returns the headline costs in unrounded USD. Converting them before rounding gives the amounts that the site shows.
+ * Returns the upfront, monthly and amortized monthly cost and the TCO, in USD. They are unrounded, so that converting
+ * them to another currency gives the same amounts as the site.
  */
 export function getHeadlineCostsUsd(money: CostSummary): Readonly<Record<HeadlineCostRow["id"], number>> {
   return {start: money.atStart, month: money.eachMonth, amortized: money.amortizedMonthly, total: money.tco};
@@ -120,8 +124,8 @@ export function formatHardwareTotals(plan: Plan, servers = getPlannedHardware(pl
 }
 
 /**
- * Returns the "Reserve now" line: the capacity to set aside or the servers to order so that growth is covered.
- * Returns undefined if nothing is reserved for growth, as in a cloud.
+ * Formats the report line "Reserve now", which gives the hardware to set aside or order today to cover growth. Returns
+ * `undefined` if nothing is reserved for growth, as in a cloud.
  */
 export function formatReserveNowLine(forecast: GrowthForecast): string | undefined {
   const reserve = describeInitialReservation(forecast);
@@ -134,7 +138,10 @@ export const CLOSEST_LIMITS_TITLE = "Limits you will reach first (if no capacity
 
 const MIN_CLOSEST_LIMITS = 5;
 
-/** Returns the first few limits that the fleet would reach, and all that it reaches within the planning horizon. */
+/**
+ * Returns the first few capacity limits that the fleet would reach, and all that it reaches within the planning
+ * horizon.
+ */
 function selectClosestLimits(rows: readonly HeadroomRow[]): HeadroomRow[] {
   return rows.filter(({runsOut}, index) => index < MIN_CLOSEST_LIMITS || runsOut);
 }
@@ -153,7 +160,9 @@ export function formatClosestLimitsTable(rows: readonly HeadroomRow[], endDate?:
   return formatTerminalTable(["RESOURCE", "USED TODAY", forecastHeading, "MAX. FLEET SIZE", "STATUS"], cells);
 }
 
-/** Formats a bullet list that explains how the usable amount of each of the closest limits is derived. */
+/**
+ * Formats a bullet list that explains how each of the capacity limits that the fleet will reach first is calculated.
+ */
 export function formatClosestLimitsNotes(rows: readonly HeadroomRow[]): string {
   return formatBulletList(selectClosestLimits(rows).flatMap(({name, note}) => (note ? `${name}: ${note}` : [])));
 }

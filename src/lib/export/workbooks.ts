@@ -44,7 +44,9 @@ export function buildCostWorkbook(
   return writeExcelFile([sheet, ...buildSummarySheets(plan, catalog, permalink, costForecast)]).toBlob();
 }
 
-/** Builds the order workbook. Its first sheet lists only what a vendor delivers; other costs and the BOM follow. */
+/**
+ * Builds the purchase order workbook. Its first sheet lists what to order from vendors; other costs and the BOM follow.
+ */
 export function buildOrderWorkbook(
   permalink: string,
   displayedColumns: ColumnDefinitions<DetailedBomRow>,

@@ -35,7 +35,9 @@ export interface RoleShortfall extends HardwareAmounts {
 /** The hardware that the management plane lacks after a failure. A surplus in one role does not offset another role. */
 export interface HardwareShortfall extends HardwareAmounts {
   readonly byRole: readonly RoleShortfall[];
-  /** The cloud instances to start, with negative counts for those they replace. It is empty on premises or unpriced. */
+  /**
+   * The cloud instances to add, with negative counts for those they replace. It is empty on premises or without prices.
+   */
   readonly machines: readonly InstanceCountChange[];
 }
 
@@ -64,8 +66,8 @@ export function sumRoleShortfalls(
 }
 
 /**
- * Computes the hardware shortfall after failover by comparing the surviving hardware with the post-failover plan. Each
- * role is compared separately, so hardware that is no longer needed does not offset a shortfall.
+ * Computes the hardware that the surviving management plane lacks to run the plan after failover. Each role is compared
+ * separately, so a surplus in one role does not offset a shortfall in another.
  *
  * @param lostRegion the failed region, or `undefined` if only a management cluster failed
  */
@@ -119,7 +121,9 @@ function hostsSuffice(before: PlanValues, after: PlanValues, lostRegion: string 
   return needed.every(({region, hosts}) => region !== lostRegion && hosts.plan <= inRegion(region));
 }
 
-/** Computes the hardware shortfall after a zone failure. Each BOM line tolerates one lost node (N+1), but no more. */
+/**
+ * Computes the hardware that is missing after a zone failure: the nodes that each BOM line loses beyond its one spare.
+ */
 export function computeZoneFailureShortfall(region: string, plan: PlanValues, catalog: Catalog): HardwareShortfall {
   const machines: InstanceCountChange[] = [];
   const lacking = plan.bill.flatMap((line): RoleShortfall[] => {
@@ -143,8 +147,8 @@ export function computeZoneFailureShortfall(region: string, plan: PlanValues, ca
 }
 
 /**
- * Returns the provisioned amount or the cost of a BOM line. A managed control plane counts as no hardware, and a plan
- * without prices uses the required amount instead.
+ * Returns a BOM line's provisioned nodes, vCPU or memory, or its monthly cost. A managed control plane counts as no
+ * hardware. If the plan has no prices, the required hardware is returned instead of the provisioned hardware.
  */
 function getLineAmount(amount: Amount, line: BillLineValues, plan: PlanValues): Value {
   const unit = units[amount];
@@ -161,7 +165,10 @@ function getLineAmount(amount: Amount, line: BillLineValues, plan: PlanValues): 
     : line.total[amount].plan;
 }
 
-/** Returns a change in the count of a BOM line's cloud instance type, or nothing on premises or without prices. */
+/**
+ * Returns a one-item list that adds `added` instances of a BOM line's cloud instance type. The list is empty on
+ * premises or without prices.
+ */
 function toInstanceChanges(line: BillLineValues, plan: PlanValues, added: number): InstanceCountChange[] {
   const machines = plan.bought?.lines.find(({lineId}) => lineId === line.id);
   return !machines || machines.hosts || isRunByCloud(line, plan) ? [] : [{item: machines.item, added}];

@@ -160,7 +160,7 @@ function sumLoads(
   };
 }
 
-/** Returns a load of zero clusters and zero machines. */
+/** Returns a count of zero workload clusters and zero machines. */
 export const createEmptyClusterLoad = (): ClusterAndMachineCounts => sumLoads("affected", []);
 
 /** Finds the management cluster with the most workload clusters. Ties go to the most machines, then to the first. */
@@ -172,7 +172,9 @@ const findLargestCluster = (managementClusters: readonly DemandValues[]) =>
       toConcreteNumber(a.machines) - toConcreteNumber(b.machines)
   );
 
-/** Moves clusters with hosted control planes from unmanaged to down, even though their machines keep running. */
+/**
+ * Counts unmanaged workload clusters as down if their hosted control planes fail, although their machines keep running.
+ */
 function withHosted(
   down: ClusterAndMachineCounts,
   unmanaged: ClusterAndMachineCounts,

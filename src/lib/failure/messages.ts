@@ -13,8 +13,8 @@ import type {HardwareShortfall, LimitExceededAfterFailover} from "./capacity.js"
 import {type FailureBlastRadiusValues, type FailureScope, failureScopes, losesHostedControlPlanes} from "./losses.js";
 
 /**
- * The possible outcomes of a failure for the management plane, from best to worst: it keeps running, it fails over on
- * existing hardware, it fails over with more hardware, failover would exceed a hard limit, or it needs a restore.
+ * The possible outcomes of a failure for the management plane, from best to worst. It keeps running, fails over on the
+ * surviving hardware, fails over only if hardware is added, would exceed a hard limit, or needs a restore from backup.
  */
 export const failureOutcomes = ["goes-on", "taken-over", "taken-over-with-more", "beyond-limits", "restored"] as const;
 export type FailureOutcome = (typeof failureOutcomes)[number];
@@ -26,12 +26,14 @@ export interface FailureConsequence {
   /** The regions in which the missing hardware is bought, or `undefined` if all regions have the same prices. */
   readonly places: readonly string[] | undefined;
   readonly recoveryMinutes: Estimate<Value>;
-  /** The number of management clusters that can take over. */
+  /** The number of surviving management clusters that can take over the workload clusters. */
   readonly failoverClusters: number;
   /** The number of management clusters that rebuild the lost workload clusters. */
   readonly rebuildingClusters: number;
   readonly over: readonly LimitExceededAfterFailover[];
-  /** The number of workload clusters that are down and may not be rebuilt in another region. */
+  /**
+   * The number of workload clusters that are down and that data residency rules prevent from moving to another region.
+   */
   readonly stranded: Value;
 }
 
@@ -70,17 +72,17 @@ export interface FailureAnalysis {
   readonly note: string;
 }
 
-/** The noun phrase for each failure scope, for use in sentences. */
+/** The name of each failure domain for use in a sentence, such as "a zone". */
 export const failureScopeLabels = {
   site: "a zone",
   "management-cluster": "a management cluster",
   region: "a region"
 } as const;
 
-/** The text fields of a failure row. */
+/** The text fields of the analysis of one failure. */
 export type FailureDescription = Pick<FailureRowValues, "message" | "stops" | "takes" | "exceeds">;
 
-/** Describes a failure: what stops, what failover requires and which clusters cannot move. */
+/** Describes a failure in words: what stops, what failover requires and which clusters must stay in their region. */
 export function describeFailure(
   loss: FailureBlastRadiusValues,
   consequence: FailureConsequence,
@@ -149,7 +151,10 @@ function describeGlobalTierLoss(
   ];
 }
 
-/** Describes the failover. If a region's clusters all went down with it, failover only starts once they are rebuilt. */
+/**
+ * Describes a failover in words: its outcome, the hardware it requires and the limits it exceeds. If only workload
+ * clusters inside a failed region are affected, the text says that they must be rebuilt first.
+ */
 function describeFailover(
   loss: FailureBlastRadiusValues,
   consequence: FailureConsequence,
@@ -183,7 +188,8 @@ function describeFailover(
 }
 
 /**
- * Returns the message parameters for missing hardware and its monthly cost. Larger VMs may suffice without new nodes.
+ * Returns the message parameters for the hardware that failover lacks and its monthly cost. The hardware may be only
+ * vCPU or RAM, if larger VMs suffice.
  */
 function describeMissingHardware(
   {nodes, vcpu, memoryGiB, machines, month}: HardwareShortfall,
@@ -223,8 +229,8 @@ export function describeFailureTolerance(failure: Pick<FailureAnalysis, "rows">,
 }
 
 /**
- * Explains why the remaining management clusters cannot take over after a failure with their hardware and within their
- * limits. Returns "" if the management clusters are N+1.
+ * Explains why the management clusters are not N+1: after a failure, the survivors would lack hardware, exceed a limit
+ * or need a restore from backup. Returns "" if they are N+1.
  */
 export function describeRedundancyGap(failure: Pick<FailureAnalysis, "rows">, catalog: Catalog): string {
   const row = findWorstFailure(failure, "management-cluster");
@@ -243,8 +249,8 @@ export function describeRedundancyGap(failure: Pick<FailureAnalysis, "rows">, ca
 }
 
 /**
- * Returns whether the management plane tolerates a failure: "yes", "no", or only with "more" hardware. Returns
- * undefined if the hardware is sufficient but failover exceeds a limit, which is reported separately.
+ * Returns whether the management plane tolerates a failure: "yes", "no", or "more" if hardware must be added. Returns
+ * `undefined` if the hardware is sufficient but failover exceeds a limit, which is reported separately.
  */
 function judgeTolerance(row: FailureRow): "yes" | "more" | "no" | undefined {
   if (getEffectiveFailureOutcome(row) === "taken-over-with-more") return "more";
@@ -271,18 +277,22 @@ export function formatFailureSummary(failure: FailureRow, catalog: Catalog): str
   return phrases.filter(Boolean).join("; ");
 }
 
-/** Returns the failure with the largest blast radius in a scope. Ties go to the first. */
+/**
+ * Returns the zone, management cluster or region failure (`scope`) with the largest blast radius. Ties go to the first.
+ */
 export function findLargestBlastRadius(losses: readonly FailureBlastRadius[], scope: FailureScope): FailureBlastRadius {
   return findWorstInScope(losses, scope, (a, b) => a.clusterShare - b.clusterShare);
 }
 
-/** Returns the largest number of workload clusters that a single failure in a scope takes down. */
+/**
+ * Returns the most workload clusters that the failure of one zone, management cluster or region (`scope`) takes down.
+ */
 export const countMaxClustersDown = (losses: readonly FailureBlastRadius[], scope: FailureScope): number =>
   findWorstInScope(losses, scope, (a, b) => a.down.clusters - b.down.clusters).down.clusters;
 
 /**
- * Returns the failure with the worst outcome in a scope. Ties go to the most exceeded limits, then the most missing
- * vCPU.
+ * Returns the zone, management cluster or region failure (`scope`) with the worst outcome. Ties go to the failure that
+ * exceeds the most limits, and then to the one that lacks the most vCPU.
  */
 export function findWorstFailure({rows}: Pick<FailureAnalysis, "rows">, scope: FailureScope): FailureRow {
   const rank = ({outcome}: FailureRow) => failureOutcomes.indexOf(outcome);
@@ -303,8 +313,8 @@ function findWorstInScope<L extends FailureBlastRadius>(
 }
 
 /**
- * Returns the outcome that all views show for the clusters that are still running. It can differ from `outcome`: a
- * region failure may leave no clusters to fail over, and lost hosted control planes always need a restore from backup.
+ * Returns the outcome of a failure for the workload clusters that keep running, which is the outcome shown to users. It
+ * differs from the row's `outcome` if no cluster needs to fail over, or if hosted control planes must be restored.
  */
 export function getEffectiveFailureOutcome({survived, outcome, unmanaged}: FailureRow): FailureOutcome {
   if (survived) return unmanaged.clusters ? outcome : "goes-on";
@@ -312,7 +322,10 @@ export function getEffectiveFailureOutcome({survived, outcome, unmanaged}: Failu
   return isFromBackups ? "restored" : outcome;
 }
 
-/** Returns whether the running clusters can be managed again without a restore, possibly with more hardware. */
+/**
+ * Returns whether the workload clusters that keep running can be managed again without a restore from backup, even if
+ * hardware must be added. Returns false if failover would exceed a hard limit.
+ */
 export function recoversWithoutRestore(row: FailureRow): boolean {
   return !["beyond-limits", "restored"].includes(getEffectiveFailureOutcome(row));
 }

@@ -21,10 +21,10 @@ import {formatDuration, upperFirst} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
 import {getLayoutLabel} from "./compare.js";
 
-/** One possible answer to a layout question. */
+/** One possible answer to a question that determines the layout, such as "What is your management plane RTO?". */
 interface Choice {
   readonly id: string;
-  /** Whether the scenario currently gives this answer. */
+  /** Whether this is the scenario's current answer. */
   readonly isGiven: boolean;
   /** The scenario changes that select this answer. */
   readonly changes: ScenarioInput;
@@ -121,7 +121,7 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
 /** The settings that let the answers determine the layout and the number of management clusters. */
 const automaticLayout = {layout: "auto", managementClusters: "auto"} as const;
 
-/** The effect on the plan of giving a different answer to a layout question. */
+/** How the plan would change if the user gave a different answer to one of the questions that determine the layout. */
 export interface AlternativeAnswerEffect {
   /** The scenario changes that select the answer. */
   readonly changes: ScenarioInput;
@@ -133,7 +133,7 @@ export interface AlternativeAnswerEffect {
   readonly month: number | undefined;
 }
 
-/** One layout question with its possible answers. */
+/** A question that determines the layout, such as "Can clusters be managed from another region?", with its answers. */
 export interface LayoutQuestion {
   readonly id: string;
   readonly question: string;
@@ -150,30 +150,37 @@ export interface LayoutQuestion {
 /** One row of the table that compares pull-based GitOps at edge sites with central management. */
 export interface EdgeSiteComparisonRow {
   readonly name: string;
-  /** The text for sites that pull their configuration, without a management cluster. */
+  /** The table cell for sites that pull their configuration, without a management cluster. */
   readonly pull: string;
-  /** The text for sites that a management cluster connects to. */
+  /** The table cell for sites that a central management cluster connects to. */
   readonly reach: string;
 }
 
-/** A recommended layout, with the questions and the rule that lead to it. */
+/** A recommended layout of the management clusters, with the questions and answers that lead to it. */
 export interface LayoutAdvice {
-  /** The recommended layout, or "none" if the sites should pull their configuration instead. */
+  /** The recommended layout, or "none" if edge sites should use pull-based GitOps instead of a management cluster. */
   readonly layout: string;
   readonly management: Plan["management"];
   readonly sentence: string;
-  /** The scenario changes that adopt the advice, or `null` if the user has not fixed the layout or cluster count. */
+  /**
+   * The scenario changes that reset the layout and management cluster count to "auto", or `null` if both already are.
+   */
   readonly changes: typeof automaticLayout | null;
   readonly questions: readonly LayoutQuestion[];
   /** A description of the rule that determines the number of management clusters. */
   readonly rule: string;
   /** A note on what an optional fleet controller would cost, or "" if it does not apply. */
   readonly fleetController: string;
-  /** The comparison for edge sites. It is empty unless the sites have unreliable connections. */
+  /**
+   * The comparison of pull-based GitOps with central management. It is empty unless sites have unreliable connections.
+   */
   readonly sites: readonly EdgeSiteComparisonRow[];
 }
 
-/** Recommends a layout from the scenario's five answers, and prices every alternative answer. */
+/**
+ * Recommends a layout of the management clusters from the scenario's requirements for remote management, production,
+ * RTO, isolation and upgrades. It also estimates the cost of changing each requirement.
+ */
 export function recommendLayout(input: ScenarioInput, catalog: Catalog): LayoutAdvice {
   const planWithChanges = (changes: ScenarioInput) => plan({...input, ...automaticLayout, ...changes}, catalog);
   const advised = planWithChanges({});
@@ -228,7 +235,7 @@ export function recommendLayout(input: ScenarioInput, catalog: Catalog): LayoutA
   };
 }
 
-/** Whether another answer to a question would change the plan's management clusters or its cost. */
+/** Returns whether a different answer to a layout question would change the plan's management clusters or its cost. */
 export function doesQuestionAffectPlan({answers}: LayoutQuestion, catalog: Catalog): boolean {
   const unchanged = formatMessage(catalog, "layout-advice/same");
   return answers.some(

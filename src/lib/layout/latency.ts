@@ -15,7 +15,7 @@ import {classifyGlobalTier} from "../sizing/cluster/shared-services.js";
 import {listManagedRegions} from "../sizing/placement/placement.js";
 import {formatRoundedNumber} from "../text/format.js";
 
-/** The round-trip time between two regions, and whether it is set, estimated from their places, or not known at all. */
+/** The round-trip time between two regions, and whether it was entered, estimated from distance or is a default. */
 export interface RegionRttValues {
   readonly a: string;
   readonly b: string;
@@ -26,9 +26,9 @@ export interface RegionRttValues {
 type Place = Pick<PriceRegionRow, "id" | "latitude" | "longitude" | "source" | "section" | "kind">;
 
 /**
- * Returns the RTT between two regions in ms. It uses the scenario's value if there is one, then an estimate from the
- * distance between their price regions, and otherwise a default. Regions that share a price region get the default,
- * because their distance is unknown.
+ * Returns the RTT between two regions in ms: the value that the user entered, or else an estimate from the distance
+ * between the cloud regions whose prices they use. It is a default if a location is unknown or both use the same
+ * region.
  */
 export function getRttBetweenRegions(a: string, b: string, scenario: Scenario, catalog: Catalog): RegionRttValues {
   const enteredMs = scenario.regionRtt[`${a}/${b}`] ?? scenario.regionRtt[`${b}/${a}`];
@@ -58,7 +58,7 @@ export function listRegionPairRtts(scenario: Scenario, catalog: Catalog): Region
   return names.flatMap((a, index) => names.slice(index + 1).map((b) => getRttBetweenRegions(a, b, scenario, catalog)));
 }
 
-/** Finds a region's location. Returns `undefined` if it uses the default price region, which implies no location. */
+/** Finds a region's coordinates in the price book, or returns `undefined` if the book does not recognize the region. */
 function locateRegion(name: string, {regions}: Scenario, prices: PriceBook | undefined): Place | undefined {
   const region = regions.find((region) => region.name === name);
   const found = region && prices && mapToPriceRegion(region, prices);
@@ -81,11 +81,13 @@ export interface ManagementLink {
   readonly from: string;
   readonly to: string;
   readonly rtt: RegionRttValues;
-  /** Whether the RTT exceeds the recommended maximum. No maximum is published for links from the global tier. */
+  /** Whether the RTT exceeds the recommended maximum. It is always false from the global tier, which has no maximum. */
   readonly tooLong: boolean;
 }
 
-/** Lists the cross-region links from the global tier to management clusters, and from those to workload clusters. */
+/**
+ * Lists the cross-region connections from the global tier to management clusters, and from those to workload clusters.
+ */
 export function listManagementLinks(
   plan: PlanValues,
   rtts: readonly RegionRttValues[],
@@ -100,7 +102,7 @@ export function listManagementLinks(
   return [...toLinks(listGlobalTierPairs(plan), Infinity), ...toLinks(listRemoteManagementPairs(plan), advised)];
 }
 
-/** Lists the region pairs from the global tier, which runs in the first region, to remote management clusters. */
+/** Lists a [from, to] pair from the global tier's region to each other region that has management clusters. */
 function listGlobalTierPairs({management, scenario, bill}: PlanValues): [string, string][] {
   if (classifyGlobalTier({bill}) === "none") return [];
   const home = scenario.regions[0]?.name ?? "";

@@ -43,7 +43,7 @@ const MIN_CENTRALIZED_CLUSTERS = 2;
 interface LayoutInput {
   readonly input: ScenarioInput;
   readonly plan: Plan;
-  /** Whether a second region was assumed, because the layout needs several and the fleet has only one. */
+  /** Whether a second region was made up, because the layout needs several regions and the fleet has only one. */
   readonly hypothetical: boolean;
 }
 
@@ -89,11 +89,11 @@ export function planInLayout(
   return {input: scaledOut, plan: plan(scaledOut, catalog), hypothetical};
 }
 
-/** Splits a region into two equal halves with the same prices. The second gets the name that the form would give it. */
+/** Splits a region into two equal halves with the same prices. The second gets a default name such as "region-2". */
 const splitRegion = (first: Region): Region[] =>
   [first.name, first.name === "region-2" ? "region-3" : "region-2"].map((name) => ({...first, name, share: 0.5}));
 
-/** The figures that the layout comparison shows in addition to each layout's plan. */
+/** The blast radii and cross-region latencies that the layout comparison shows next to each layout's plan. */
 export interface LayoutFigures {
   /** The blast radius of each failure. The slower failover analysis is in `analyzeFailures`. */
   readonly losses: FailureBlastRadiusValues[];
@@ -120,7 +120,8 @@ export function computeLayoutFigures(plan: PlanValues, catalog: Catalog): Layout
 const disqualifyingWarnings = ["edition-limit", "edition-fleet-management", "hosted-from-afar"];
 
 /**
- * Returns one sentence on why a plan is infeasible or not recommended, or "" if it works. User-set limits are ignored.
+ * Returns one sentence on why a plan is infeasible or not recommended, or "" if it is neither. Exceeding a limit that
+ * the user set does not count.
  */
 export function describeLayoutRejection(plan: Plan): string {
   const [why = ""] = splitSentences(findRejectionMessage(plan) ?? "");
@@ -139,7 +140,8 @@ function findRejectionMessage(plan: Plan): string | undefined {
 type ScoredLayout = Pick<LayoutOption, "plan" | "losses">;
 
 /**
- * Returns whether a layout is no better than another in cost, management cluster blast radius and region blast radius.
+ * Returns whether a layout is no better than `other` on all of three measures: cost, the blast radius of a management
+ * cluster failure, and the blast radius of a region failure.
  */
 export function isLayoutDominatedBy(option: ScoredLayout, other: ScoredLayout): boolean {
   const priced = option.plan.cost !== undefined && other.plan.cost !== undefined;

@@ -21,7 +21,8 @@ import {
 } from "./list.js";
 
 /**
- * Parses a table with one row per cluster or cluster profile. Returns the profiles and notes on any adjustments.
+ * Parses a table with one row per cluster, or per group of same-size clusters, into cluster profiles. It also returns
+ * notes on any adjustments.
  *
  * @throws Error whose message is meant to follow the file name
  */
@@ -81,7 +82,7 @@ function parseProfile({name, cell, number}: InventoryRow, hasRoles: boolean): Cl
   return {name, clusters: count("clusters") ?? 1, controlPlaneMachines, workers, machineDeployments};
 }
 
-/** Makes profile names short and unique, and removes the commas and colons that separate profiles in a link. */
+/** Makes profile names short and unique, and removes commas and colons, which are separators in a share link. */
 function withValidNames(classes: readonly ClusterProfile[]): ClusterProfile[] {
   const taken: string[] = [];
   return classes.map((row) => {

@@ -18,7 +18,7 @@ export interface MergedClusterProfiles {
 
 /**
  * Merges cluster profiles until at most `maxProfiles` remain, preserving the total number of clusters, machines and
- * MachineDeployments. Profiles with the closest size ratio merge first, so a single large cluster stays separate.
+ * MachineDeployments. The most similar sizes merge first, so an unusually large cluster stays separate.
  */
 export function mergeClusterProfiles(rows: readonly ClusterProfile[], maxProfiles: number): MergedClusterProfiles {
   const sorted = sort(rows, ...perClusterCounts.map((key) => (row: ClusterProfile) => row[key]));
@@ -51,7 +51,10 @@ function distance(a: Group, b: Group): number {
   return size(b) - size(a);
 }
 
-/** Rounds the mean counts by the largest remainder method, which preserves the total and splits at most one group. */
+/**
+ * Rounds each group's mean workers or MachineDeployments to an integer without changing the fleet's total, by the
+ * largest remainder method. At most one group is split in two.
+ */
 function roundMeans(key: "workers" | "machineDeployments", groups: readonly Group[]): Group[] {
   let remaining = Math.round(sum(groups, (group) => group.clusters * (group[key] % 1)));
   const roundedUp = new Map<Group, number>();

@@ -14,7 +14,10 @@ import {
   type TableImportSpec
 } from "../text/tables.js";
 
-/** The tables in data/lists, which are only loaded when the user imports a file. */
+/**
+ * The lookup tables for importing cluster lists, host lists and vendor quotes, such as known column headings. They come
+ * from data/lists, and are loaded only when the user imports a file.
+ */
 export type ListImportTables = Pick<OperationsTables, "headings" | "quoted" | "listSentences">;
 
 /** A scenario value that was imported from a file, with notes that tell the user how the file was interpreted. */
@@ -25,7 +28,7 @@ export interface ImportedList<T> {
 
 /** One data row of an imported table. */
 export interface InventoryRow {
-  /** The row's position in the file, for use in messages. */
+  /** The row's location in the file, as text for messages. */
   readonly place: string;
   readonly name: string;
   /** Returns a cell's text, or "" if the table has no such column. */
@@ -39,7 +42,7 @@ export interface InventoryRow {
 /** The data rows of an imported table. */
 export interface InventoryTable {
   readonly rows: InventoryRow[];
-  /** Messages that list the skipped rows. */
+  /** Messages that tell the user which rows were skipped. */
   readonly notes: string[];
   /** Returns whether the table has a column. */
   readonly has: (column: string) => boolean;
@@ -51,11 +54,11 @@ type MatchedColumn = ListImportTables["headings"][number] & {readonly at: number
 /** The rules that recognize the header row and the columns of an imported table. */
 export interface InventoryTableForm extends TableImportSpec {
   readonly most: number;
-  /** Matches header cells to columns. If two headings name one column, the first in headings.csv wins. */
+  /** Matches header cells to known columns. If two headings mean the same column, the first in headings.csv wins. */
   readonly columnsIn: (cells: readonly string[]) => Map<string, MatchedColumn>;
 }
 
-/** Each kind of list must have one of these column sets. data/lists/headings.csv maps common headings to columns. */
+/** For each kind of imported table, the alternative sets of columns, one of which it must have in full. */
 const requiredColumns = {
   classes: [["controlPlaneMachines", "workers"], ["machines"]],
   ownHosts: [["cores", "memoryGiB"]],
@@ -65,7 +68,7 @@ type ListKind = keyof typeof requiredColumns;
 
 const MAX_ROWS = 50_000;
 
-/** Formats one of the messages about imported lists. */
+/** Formats a note or error about an imported cluster list, host list or vendor quote, given its message ID. */
 export const formatListImportMessage = (
   {listSentences}: ListImportTables,
   id: string,
@@ -74,7 +77,7 @@ export const formatListImportMessage = (
 
 const normalizeHeading = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%]/gu, "");
 
-/** Builds the rules that recognize the header row and the columns of a cluster list, host list or quote. */
+/** Builds the rules that recognize the header row and the columns of a cluster list, host list or vendor quote. */
 export function buildInventoryTableForm(list: ListKind, tables: ListImportTables): InventoryTableForm {
   const known = tables.headings.flatMap((row) =>
     row.headings.map((heading) => ({...row, heading: normalizeHeading(heading)}))
@@ -95,8 +98,8 @@ export function buildInventoryTableForm(list: ListKind, tables: ListImportTables
 }
 
 /**
- * Parses an imported table into rows. Total rows and rows that a column value excludes are skipped and listed in
- * `notes`.
+ * Parses an imported cluster list, host list or vendor quote into rows. It skips total rows and rows with a value that
+ * data/lists/headings.csv excludes, and lists them in `notes`.
  *
  * @throws Error whose message is meant to follow the file name
  */

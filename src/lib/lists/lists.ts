@@ -22,7 +22,7 @@ export interface ImportedScenarioField {
 }
 
 /**
- * Imports one scenario field from a file's table and validates it.
+ * Imports a scenario's cluster profiles, existing hosts or growth milestones from a file, and validates them.
  *
  * @throws Error whose message is meant to follow the file name
  */

@@ -18,7 +18,7 @@ const CORES_ID = "onprem/cores";
 const MAX_NAME_LENGTH = 500;
 const MAX_LINES = 20;
 
-/** The prices that a vendor's quote suggests. */
+/** The price overrides that a hardware vendor's quote implies, for the user to accept. */
 export interface QuoteSuggestions {
   /** Messages that tell the user which price IDs each row matches. */
   readonly lines: string[];
@@ -31,14 +31,14 @@ interface QuoteItem {
   readonly name: string;
   readonly count: number;
   readonly usd: number;
-  /** The amount that the item supplies of each parameter it mentions, such as cores, by parameter ID. */
+  /** The quantities that the item's description mentions, such as its cores, by cost parameter ID. */
   readonly amounts: ReadonlyMap<string, number>;
 }
 
 /**
- * Matches the rows of a vendor's quote to price IDs, and totals the most expensive server with its components. The
- * prices are only suggestions, because the server's row may already include the components. Returns `undefined` if the
- * text is not a quote.
+ * Parses a hardware vendor's quote, and suggests price overrides from its most expensive server plus the components.
+ * They are only suggestions, because the server's price may already include the components. Returns `undefined` if the
+ * text is not a vendor's quote.
  *
  * @throws Error that names the row and column of an invalid number
  */
@@ -89,7 +89,8 @@ function parseQuoteItem({place, name, number}: InventoryRow, tables: ListImportT
 }
 
 /**
- * Returns whether an item is a component. A row that mentions a server counts if it lists memory or disks but no cores.
+ * Returns whether an item in a vendor's quote is a part of a server, such as memory. An item whose name mentions a
+ * server is a part if it lists memory or disks but no cores.
  */
 function isServerComponent({amounts}: QuoteItem): boolean {
   return amounts.has(SERVER_PRICE_ID) ? amounts.size > 1 && !amounts.has(CORES_ID) : amounts.size > 0;

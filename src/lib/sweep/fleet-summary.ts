@@ -8,34 +8,34 @@ import {type Plan, plan} from "../plan/plan.js";
 import {describeProblem} from "../plan/summary.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 
-/** A fleet size, which is one point on the scale map. */
+/** A fleet's cluster and machine count, which is one point on the scale map (the chart of plans by fleet size). */
 export interface FleetPoint {
   readonly clusters: number;
   readonly machines: number;
 }
 
-/** The figures that the scale map shows for one fleet size. */
+/** The results that the scale map shows for the plan of one fleet size. */
 export interface FleetSummary extends FleetPoint {
   readonly tier: GuideTierId;
   readonly managementClusters: number;
   /** The name of the limit with the highest utilization. */
   readonly closestLimit: string;
   readonly utilization: number;
-  /** Why the plan cannot be built or exceeds a limit; "" if it can be built. */
+  /** Why the plan is infeasible or exceeds a limit, or "" if neither is the case. */
   readonly problem: string;
   /** The BOM's totals in the display currency; `undefined` if the plan was not priced. */
   readonly bom: BomTotals | undefined;
 }
 
-/** Returns the settings that all fleets on a map share: everything except the fleet's size and its cluster profiles. */
+/** Returns a scenario without its cluster count, machine count and cluster profiles, which the scale map varies. */
 export function withoutFleetSize({clusters, machines, classes, ...settings}: ScenarioInput): ScenarioInput {
   return settings;
 }
 
 /**
- * Reduces a plan to the figures that the scale map shows.
+ * Reduces a plan to the results that the scale map shows, such as its management cluster count and first bottleneck.
  *
- * @param isPriced whether to include the BOM, which doubles the time that a plan takes
+ * @param isPriced whether to include the BOM totals, which doubles the time to plan a fleet
  */
 export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPriced: boolean): FleetSummary {
   const closest = planned.limits.find(({id}) => id === planned.binding);
@@ -51,10 +51,10 @@ export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPric
   };
 }
 
-/** A fleet to plan. Its cluster profiles, if any, add up to its size. */
+/** The size of a fleet to plan, with optional cluster profiles that add up to that size. */
 export type FleetInput = FleetPoint & Pick<ScenarioInput, "classes">;
 
-/** Plans each fleet with the same settings. */
+/** Plans each fleet size with the same settings, and returns the results that the scale map shows. */
 export function summarizeFleets(
   settings: ScenarioInput,
   fleets: readonly FleetInput[],

@@ -9,7 +9,7 @@ import {splitList, throwInvalidValue, valueOrThrow} from "../text/parse.js";
 
 export const MAX_SWEEP_SCENARIOS = 1_000_000;
 
-/** The scenarios of a sweep: every combination of its axes' values. The last axis varies fastest. */
+/** The scenarios of a parameter sweep: every combination of the values of its axes. The last axis varies fastest. */
 export interface SweepGrid {
   readonly axes: readonly SweepAxis[];
   readonly fixed: ScenarioInput;
@@ -64,12 +64,12 @@ export interface SweepAxis {
   readonly requestedCount: number;
 }
 
-/** The name of the sweep flag that varies the number of equal regions. */
+/** The name of the `headroom sweep` flag that varies the number of regions, which split the fleet equally. */
 export const REGIONS_COUNT_FLAG = "regions-count";
 
 const regionsCount: NumberField = {...fields.clusters, unit: "regions", max: fields.regions.most};
 
-/** Returns whether a flag's text is a list or range of values. Only number, choice and switch fields can be swept. */
+/** Returns whether a CLI flag's value is a list or range to sweep. Only number, choice and boolean fields qualify. */
 export function isSweepAxisText({type}: FieldDefinition, text: string): boolean {
   if (type === "number" && text.includes("..")) return true;
   return (type === "number" || type === "choice" || type === "switch") && /[,;]/.test(text);
@@ -88,7 +88,7 @@ export function parseSweepAxis(key: FieldKey, text: string, field: FieldDefiniti
   return {key, flag: toFlagName(key), text, points, requestedCount: range?.asked ?? values.length};
 }
 
-/** Parses a list or range of region counts into a sweep axis whose values are sets of equal regions. */
+/** Parses a list or range of region counts into a sweep axis. Each count becomes that many equally sized regions. */
 export function parseRegionCountAxis(text: string): SweepAxis {
   const axis = parseSweepAxis("regions", text, regionsCount);
   return {
@@ -109,15 +109,15 @@ function parseValueList(field: FieldDefinition, text: string): unknown[] {
   return items.map((item) => valueOrThrow(parseFieldText(field, item)));
 }
 
-/** Returns whether commas could be thousands separators, as in 1,500, with a result that is valid for the field. */
+/** Returns whether text such as 1,500 could be either a list or one valid number with a thousands separator. */
 function isAmbiguous({min, max}: NumberField, text: string): boolean {
   return text.includes(",") && !text.includes(";") && "value" in parseLocalizedNumber(text, {whole: true, min, max});
 }
 
-/** The number of decimal places in the values of a fractional field. */
+/** The number of decimal places in a range's values, unless the scenario field is an integer. */
 const DECIMALS = 3;
 const RANGE = /^((?:[^,/]|,\d{3})+?)\.\.((?:[^,/]|,\d{3})+)(?:\/(lin|log)?(\d+))?$/;
-/** The limit for a logarithmic range. Exact roots take under a second for 1,000 points, but minutes for 10,000. */
+/** The most values in a logarithmic range. Computing 1,000 exactly takes under a second, but 10,000 takes minutes. */
 const MAX_LOG_POINTS = 1_000;
 
 /**
@@ -163,8 +163,8 @@ function parseRangeEnd(field: NumberField, text: string): number {
 type Spacing = "lin" | "log";
 
 /**
- * Generates linearly or logarithmically spaced values, including both ends. Values are rounded half up, and duplicates
- * are removed. It uses integer arithmetic, so that every machine produces the same values.
+ * Generates `count` linearly or logarithmically spaced values from `from` to `to` inclusive. Values are rounded half
+ * up, and duplicates are removed. It uses integer arithmetic, so that every computer produces the same values.
  *
  * @param from at least 0, or above 0 for log spacing, with at most `decimals` decimal places
  * @param to at least `from`, with at most `decimals` decimal places
@@ -190,10 +190,9 @@ function interpolateLinear(from: bigint, to: bigint, step: bigint, last: bigint)
   return (2n * (from * last + (to - from) * step) + last) / (2n * last);
 }
 
-/**
- * Interpolates geometrically. Floating point gives a first guess, and exact powers correct it to the nearest integer.
- */
+/** Returns the integer nearest to the point `step / last` of the way from `from` to `to` on a log scale. */
 function interpolateLog(from: bigint, to: bigint, step: bigint, last: bigint): bigint {
+  // Floating point gives a first guess, and exact integer powers correct it.
   const power = (from ** (last - step) * to ** step) << last;
   let point = BigInt(Math.round(Number(from) * (Number(to) / Number(from)) ** (Number(step) / Number(last))));
   while ((2n * point + 1n) ** last <= power) point += 1n;

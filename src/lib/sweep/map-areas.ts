@@ -7,7 +7,7 @@ import type {FleetSummary} from "./fleet-summary.js";
 
 export type MapColorMode = "count" | "limit" | "cost";
 
-/** A labeled, colored area of the scale map. */
+/** A labeled, colored area of the scale map, in which all fleet sizes have a similar result. */
 export interface MapArea {
   /** The text on the map. Plans with the same label form one area. */
   readonly label: string;
@@ -15,7 +15,7 @@ export interface MapArea {
   readonly shortLabel?: string;
   /** The legend entry, which neighboring areas may share. */
   readonly legend: string;
-  /** The position on the sequential color scale, from 0 to 5; `undefined` for a category. */
+  /** The step on the sequential color scale, from 0 to 5, or `undefined` if the areas are unordered categories. */
   readonly level?: number;
 }
 
@@ -25,10 +25,10 @@ export type MapAreaClassifier = (summary: FleetSummary) => MapArea;
 const LEVELS = 6;
 
 /**
- * Groups plans by their number of management clusters. The colors step with the number of regions, as the count usually
- * does.
+ * Creates a classifier that groups plans by management cluster count. With several regions, the color changes at
+ * multiples of the region count, because management clusters are usually added in every region at once.
  *
- * @param mergesLargest whether all counts that have the darkest color form one area, which takes fewer plans
+ * @param mergesLargest whether all counts in the highest color band form one area, so that fewer fleets need planning
  */
 export function createClusterCountClassifier(regions: number, mergesLargest: boolean): MapAreaClassifier {
   const bounds = regions > 1 ? [1, regions, 2 * regions, 3 * regions, 4 * regions] : [1, 2, 3, 5, 10];
@@ -45,13 +45,14 @@ export function createClusterCountClassifier(regions: number, mergesLargest: boo
   };
 }
 
-/** Creates a classifier that groups plans by the limit with the highest utilization. */
+/** Creates a classifier that groups plans by the capacity limit with the highest utilization. */
 export function createClosestLimitClassifier(): MapAreaClassifier {
   return ({closestLimit}) => ({label: closestLimit, legend: closestLimit});
 }
 
 /**
- * Groups priced plans by amortized monthly cost, in round bands that divide the samples' range evenly on a log scale.
+ * Creates a classifier that groups plans into bands of amortized monthly cost. The band limits are round numbers,
+ * evenly spaced on a log scale between the cheapest and the most expensive of `samples`.
  */
 export function createCostBandClassifier(samples: readonly FleetSummary[], currency: Currency): MapAreaClassifier {
   const getMonthlyCost = ({bom}: FleetSummary) => Math.max(1, bom?.amortized ?? 0);

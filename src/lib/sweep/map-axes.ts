@@ -4,7 +4,7 @@ import {extent, range, tickStep} from "d3-array";
 import {fields} from "../scenario/fields.js";
 import type {FleetPoint} from "./fleet-summary.js";
 
-/** The grid lines along each axis, in ascending order. */
+/** The cluster counts and machine counts at the scale map's grid lines, in ascending order. */
 export interface MapAxes {
   readonly clusters: readonly number[];
   readonly machines: readonly number[];
@@ -12,25 +12,28 @@ export interface MapAxes {
 
 type Dimension = keyof MapAxes;
 
-/** The grid lines within each power of ten, in tenths. Machines have more, because they usually decide the design. */
+/**
+ * The grid lines within each power of ten, in tenths: 15 stands for 1.5, 15, 150 and so on. The machine axis has more
+ * lines, because the machine count usually determines the sizing.
+ */
 const logSteps: Readonly<Record<Dimension, readonly number[]>> = {
   clusters: [10, 15, 20, 30, 40, 50, 70],
   machines: [10, 12, 15, 20, 25, 30, 40, 50, 60, 70, 80, 90]
 };
 
-/** The range that shows all five scale tiers. */
+/** The default range of each axis, which covers all five scale tiers of the NKP scaling guide. */
 const defaultRange: Readonly<Record<Dimension, {readonly from: number; readonly to: number}>> = {
   clusters: {from: 5, to: 10_000},
   machines: {from: 100, to: 250_000}
 };
 
 const CLOSE_UP_CELLS = 16;
-/** The close-up extends this share of the fleet's size beyond each end of the growth path. */
+/** The margin around the forecast fleet sizes in the zoomed-in map, as a fraction of the largest size. */
 const CLOSE_UP_MARGIN = 0.15;
-/** The close-up of a very small fleet still extends this many clusters and machines beyond it. */
+/** The smallest margin around the forecast fleet sizes in the zoomed-in map, in clusters or machines. */
 const MIN_CLOSE_UP_MARGIN = 3;
 
-/** Returns the logarithmic axes of the whole map. They stay the same unless a fleet lies outside the default range. */
+/** Returns the logarithmic axes of the full scale map. They cover a default range, extended to include all `fleets`. */
 export function computeFullMapAxes(fleets: readonly FleetPoint[]): MapAxes {
   const computeStops = (dimension: Dimension): number[] => {
     const {max} = fields[dimension];
@@ -47,7 +50,10 @@ export function computeFullMapAxes(fleets: readonly FleetPoint[]): MapAxes {
   return {clusters: computeStops("clusters"), machines: computeStops("machines")};
 }
 
-/** Returns the linear axes of the close-up around a growth path. The baseline is included if it is nearby. */
+/**
+ * Returns the linear axes of the scale map when zoomed in on a fleet's forecast sizes (`path`). They also cover the
+ * `baseline` fleet that the user compares with, if it is within a factor of two of today's size.
+ */
 export function computeCloseUpAxes(path: readonly FleetPoint[], baseline: FleetPoint): MapAxes {
   const [today = baseline] = path;
   const isNearby = (dimension: Dimension) => Math.abs(Math.log2(baseline[dimension] / today[dimension])) <= 1;

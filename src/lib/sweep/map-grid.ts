@@ -13,22 +13,22 @@ export interface MapCellPosition {
 
 export interface MapCell extends MapCellPosition {
   /**
-   * The plan that gives the cell its color. Inside a uniform block it is a corner's plan, so its figures are not the
-   * cell's.
+   * The plan summary that determines the map cell's color. Its numbers may be for a nearby fleet size, because a block
+   * of cells with the same color shares the plan at one corner.
    */
   readonly sample: FleetSummary;
 }
 
 export interface MapGrid {
   readonly cells: readonly MapCell[];
-  /** The fleets to plan next. The cells are final once there are none. */
+  /** The fleet sizes that must be planned to refine the map. If the list is empty, `cells` is final. */
   readonly missing: readonly FleetPoint[];
 }
 
-/** The first and last grid line of a block along one axis. */
+/** The indexes of the first and last grid line of a block of map cells, along one axis. */
 type Span = readonly [from: number, to: number];
 
-/** The coarse grid has blocks of this many cells along each axis. */
+/** The number of map cells along each side of a block, before blocks are subdivided. */
 const BLOCK_CELLS = 4;
 
 /** Returns a cache key for a fleet size, such as "100/2000". */
@@ -36,20 +36,20 @@ export function getFleetSizeKey({clusters, machines}: FleetPoint): string {
   return `${clusters}/${machines}`;
 }
 
-/** Returns the fleet where two grid lines cross, or the nearest valid one: every cluster has at least one machine. */
+/** Returns the fleet size where two grid lines cross, with the cluster count capped at the machine count. */
 export function getFleetAtGridPoint(axes: MapAxes, {column, row}: MapCellPosition): FleetPoint {
   const machines = Math.max(1, axes.machines[row] ?? 1);
   const clusters = Math.max(1, axes.clusters[column] ?? 1);
   return {clusters: Math.min(clusters, machines), machines};
 }
 
-/** Whether a cell is on the map and contains a fleet with at least as many machines as clusters. */
+/** Returns whether a cell is on the scale map and contains a fleet with at least as many machines as clusters. */
 export function isValidMapCell(axes: MapAxes, {column, row}: MapCellPosition): boolean {
   const isOnMap = column > 0 && column < axes.clusters.length && row > 0 && row < axes.machines.length;
   return isOnMap && (axes.machines[row] ?? 0) > (axes.clusters[column - 1] ?? 0);
 }
 
-/** Returns the cell that contains a point, or `undefined` if there is none. */
+/** Returns the scale map cell that contains a fleet size, or `undefined` if there is none. */
 export function findMapCell(axes: MapAxes, {clusters, machines}: FleetPoint): MapCellPosition | undefined {
   const findStopIndex = (stops: readonly number[], value: number) =>
     value === stops[0] ? 1 : bisectLeft(stops, value);
@@ -58,10 +58,10 @@ export function findMapCell(axes: MapAxes, {clusters, machines}: FleetPoint): Ma
 }
 
 /**
- * Fills the grid as far as the known plans allow. Plan the missing fleets and call it again for the next level of
- * detail.
+ * Assigns the plans computed so far to the scale map's cells, and lists the fleet sizes to plan next (`missing`). Plan
+ * those and call it again to refine the map.
  *
- * @param lookUp returns the plan of a fleet if it is known
+ * @param lookUp returns a fleet's plan summary if it has been computed
  * @param classify returns the same text for plans that look the same on the map
  */
 export function fillMapGrid(
@@ -96,7 +96,7 @@ export function fillMapGrid(
   return {cells, missing: [...missing.values()]};
 }
 
-/** Returns the fleets at the corners of the coarse blocks, which every map needs. */
+/** Lists the fleet sizes to plan first for a scale map: those at the corners of its largest blocks of cells. */
 export function listCoarseGridFleets(axes: MapAxes): readonly FleetPoint[] {
   const nothingKnown = () => undefined;
   return fillMapGrid(axes, nothingKnown, () => "").missing;

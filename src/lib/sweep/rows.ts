@@ -190,7 +190,7 @@ export function createSweepPlanner(
   };
 }
 
-/** One of `of` contiguous slices of a sweep grid. `index` starts at 1. */
+/** One of the contiguous slices into which a sweep is split, such as 2 (`index`) of 4 (`of`). `index` starts at 1. */
 export interface SweepShard {
   readonly index: number;
   readonly of: number;

@@ -52,7 +52,7 @@ export function comparePriceBooks(
   });
 }
 
-/** Returns the same fleet with the prices of another book, in that book's nearest regions. */
+/** Returns the scenario with another price book, and with each region priced as that book's nearest region. */
 export function moveToPriceBook(input: ScenarioInput, book: PriceBook, books: readonly PriceBook[]): ScenarioInput {
   const {regions} = input;
   return {
@@ -63,7 +63,7 @@ export function moveToPriceBook(input: ScenarioInput, book: PriceBook, books: re
   };
 }
 
-/** The cost of a fleet under one cloud commitment. */
+/** The cost of a fleet under one cloud commitment, such as on-demand or a 3-year term. */
 export interface CommitmentComparison extends Pick<Cost, "month" | "year" | "upfront" | "eachMonth"> {
   readonly commitment: Commitment;
   /** The amortized saving over on-demand pricing, in USD per month. */
@@ -104,8 +104,8 @@ export function describeMetricsCostOptions({scenario}: Pick<Plan, "scenario">, c
 }
 
 /**
- * Replaces each price region of another provider with the nearest region in `book`. A price region that no book knows
- * is left unchanged, and so has no price. The on-premises book has no regions.
+ * Replaces each region's `priceRegion` from another cloud with the nearest region in `book`. It is left unchanged if no
+ * price book knows it, or if `book` is on premises and so has no regions.
  */
 function mapRegionsToBook(book: PriceBook, regions: readonly Region[], books: readonly PriceBook[]): readonly Region[] {
   return regions.map((region) => {
@@ -120,7 +120,9 @@ function findPriceRegionInBook(book: PriceBook, name: string, books: readonly Pr
   return place && findNearestPlace(place, book.regions)?.region;
 }
 
-/** Counts the hardware threads that a plan pays for: cloud instances, new servers or its share of existing hosts. */
+/**
+ * Counts the hardware threads that a plan pays for: in cloud instances, new servers or the used part of existing hosts.
+ */
 function countHardwareThreads(
   {orders, lines}: Pick<ProvisionedHardware, "orders" | "lines">,
   pricing: Evaluated<PricingContext>

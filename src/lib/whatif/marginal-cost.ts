@@ -14,15 +14,15 @@ export interface MarginalCost {
   readonly monthly: number;
   readonly amortized: number;
   readonly addedManagementClusters: number;
-  /** The smallest fleet that needs another management cluster; `undefined` if none is added. */
+  /** The smallest workload cluster count that needs another management cluster, or `undefined` if none is added. */
   readonly threshold: number | undefined;
-  /** The label of a limit that only the larger fleet exceeds. */
+  /** The label of a capacity limit that the fleet exceeds only after the clusters are added. */
   readonly exceededLimit: string | undefined;
 }
 
 /**
- * Returns the cost of the next 100 clusters of the same size, or `undefined` without prices or at the largest fleet
- * size.
+ * Returns the extra cost of adding 100 workload clusters of the current size. Returns `undefined` if the plan has no
+ * prices or the fleet already has the maximum cluster count.
  */
 export function computeMarginalCost(input: ScenarioInput, catalog: Catalog): MarginalCost | undefined {
   const current = plan(input, catalog);
