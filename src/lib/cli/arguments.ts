@@ -28,23 +28,26 @@ import {suggestClosestName} from "./suggest.js";
 type FlagValue<Key extends CliFlagKey> =
   (typeof cliFlagDefinitions)[Key] extends CliFlagDefinition<infer Value> ? Value : never;
 
-/** Each parsed flag is stored under its key. Flags that can be repeated hold a list of files. */
+/** The parsed value of each flag, by its camelCase name. A repeatable flag holds a list of file paths. */
 type FlagValues = {
   readonly [Key in CliFlagKey]?: Key extends "cluster" | "fio" | "prometheus" | "objects" ? string[] : FlagValue<Key>;
 };
 
-/** A parsed command line holds the command name, its arguments and the values of its flags. */
+/** A parsed command line: the command name, its arguments and the values of its flags. */
 export interface ParsedCommand extends FlagValues {
   readonly name: string;
-  /** These are the positional arguments: the files for `compare`, the path for `explain`, or the topic for `help`. */
+  /**
+   * The positional arguments: files for `compare`, a dotted path such as `totals.nodes.plan` for `explain`, or a topic
+   * for `help`.
+   */
   readonly words: readonly string[];
-  /** These scenario settings were set by flags. They override the settings in a scenario file. */
+  /** The scenario settings given as flags. They override the settings in a scenario file. */
   readonly input: ScenarioInput;
-  /** These are the settings that `sweep` varies, each with its list of values. */
+  /** The settings that `headroom sweep` varies, each with its list of values. */
   readonly axes: readonly SweepAxis[];
-  /** This maps each list setting that was given as a file, such as `classes`, to the path of that file. */
+  /** The file path for each list setting that was given as a file instead of inline, such as `--classes fleet.csv`. */
   readonly lists?: Readonly<Partial<Record<ImportableFieldKey, string>>>;
-  /** The user typed these flags by their older names, so error messages use those names too. */
+  /** The renamed flags that the user typed by their former names. Error messages repeat the name that was typed. */
   readonly releasedNames?: readonly string[];
 }
 
@@ -53,14 +56,14 @@ const flagsByName = new Map<string, CliFlagDefinition & {readonly key: string}>(
 );
 const findFieldKey = (flag: string) => fieldKeys.find((key) => toFlagName(key) === flag);
 
-/** This matches a spreadsheet file, "-" or a path such as /dev/fd/63, but never an inline list of profiles or hosts. */
+/** Matches a flag value that names a file: a spreadsheet, "-" for standard input, or a path such as /dev/fd/63. */
 const TABLE_FILE = /\.(?:csv|tsv|txt|xlsx)(?:\.gz)?$|^-$|^[^:/]*\/[^:]*$/i;
 
-/** This matches inline milestones such as 2027-01:300:6000, as opposed to a file name. */
+/** Matches milestones that are given inline, such as 2027-01:300:6000, rather than as a file name. */
 const INLINE_MILESTONES = /^$|^\d[^/\\]*:/;
 
 export interface ParseArgumentsOptions {
-  /** If standard output is a terminal, the default format is a table. */
+  /** Whether standard output is a terminal, in which case the default output format is a table. */
   readonly isTerminal?: boolean;
 }
 
@@ -102,7 +105,7 @@ export function parseArguments(
 }
 
 /**
- * Returns the flag for a setting, such as "--price-file", spelled as the user typed it or else by its standard name.
+ * Returns a setting's flag, such as "--price-file". A renamed flag keeps its former name if the user typed that name.
  */
 export function formatFlagAsTyped(key: string, {releasedNames = []}: Pick<ParsedCommand, "releasedNames">): string {
   const flag = toFlagName(key);
@@ -122,13 +125,13 @@ function rejectUsage(problem: string | undefined, name: string): void {
   throw new Error(`${problem}${problem.endsWith("?") ? "" : "."} See "${help}".`);
 }
 
-/** A flag as it appears on the command line has not been validated yet. */
+/** One flag as it appears on the command line, before validation. */
 interface GivenFlag {
-  /** The flag is identified by this name, under which it was first released. */
+  /** The flag's original name, which identifies it internally even if the flag was later renamed. */
   readonly flag: string;
-  /** The user typed this name, which can be an alias. */
+  /** The name that the user typed, which can be an alias of `flag`. */
   readonly typed: string;
-  /** The value is undefined if none was given. */
+  /** The flag's unparsed value, or undefined if none was given. */
   readonly text: string | undefined;
 }
 
@@ -200,7 +203,10 @@ function findCommandsForFlag(flag: string): readonly string[] | undefined {
   return flagsByName.get(flag)?.commands;
 }
 
-/** Pipelines pass some flags to every command, so the cluster command ignores them. */
+/**
+ * Returns whether a command accepts a flag but ignores it. `headroom cluster` ignores the flags that CI pipelines pass
+ * to every command.
+ */
 function isIgnored(flag: string, name: string): boolean {
   return name === "cluster" && ["format", "book", "fail-on"].includes(flag);
 }
@@ -227,7 +233,7 @@ function describeUnknownFlag(typed: string, name: string): string {
   return `unknown flag --${typed}${suggestion ? `. Did you mean --${toStandardFlagName(suggestion)}?` : ""}`;
 }
 
-/** Parses the value of one flag, and returns the properties of the command that it changes. */
+/** Parses one flag's value, and returns the `ParsedCommand` properties that the flag sets. */
 function readFlag(flag: string, text: string, command: ParsedCommand): Partial<ParsedCommand> {
   const {name, input, axes} = command;
   if (flag === REGIONS_COUNT_FLAG) return {axes: [...axes, parseRegionCountAxis(text)]};
@@ -248,7 +254,9 @@ function readFlag(flag: string, text: string, command: ParsedCommand): Partial<P
   return {input: {...input, [key]: valueOrThrow(parseFieldText(fields[key], text))}};
 }
 
-/** Returns the flags on the command line that work with only one output format. */
+/**
+ * Lists the given flags that require a specific output format, each with that format. For example, --rows requires CSV.
+ */
 function impliedFormats({neededBy, rows, details}: ParsedCommand): {flag: string; format: string}[] {
   return [
     ...(neededBy ? [{flag: "--needed-by", format: "order"}] : []),
@@ -270,7 +278,7 @@ function findConflict(command: ParsedCommand): string | undefined {
   return conflictChecks[name]?.(command);
 }
 
-/** Each of these flags cannot be combined with --job for the given reason. */
+/** The flags that cannot be combined with --job, each with the reason for the error message. */
 const jobConflicts = {
   shard: "each pod runs its own shard",
   out: "the pods write to the volume claim",
@@ -281,7 +289,7 @@ const jobConflicts = {
 const firstGiven = <Key extends CliFlagKey>(command: ParsedCommand, ...keys: Key[]) =>
   keys.find((key) => command[key] !== undefined);
 
-/** Each command has its own check for missing and conflicting flags. */
+/** The check for missing and conflicting flags, by command name. Each returns an error message or undefined. */
 const conflictChecks: Readonly<Record<string, (command: ParsedCommand) => string | undefined>> = {
   config({out, check, diff, format}) {
     if (diff === "") return "--diff requires a directory name";

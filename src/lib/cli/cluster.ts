@@ -33,7 +33,8 @@ interface SnapshotContext {
 }
 
 /**
- * Reads usage snapshots from files and directories, oldest first. Other files are skipped with a warning.
+ * Reads the snapshots of a running management cluster from files and directories, and returns them oldest first. A file
+ * in a directory is skipped with a warning if it is not a snapshot.
  *
  * @throws Error with a one-line message that names the file and the problem.
  */
@@ -68,8 +69,9 @@ export function readSnapshotFiles(paths: readonly string[], files: CliEnvironmen
 }
 
 /**
- * Derives a scenario from usage snapshots, applies the scenario file and flags over it, and reports any flag that
- * differs from the snapshot. The fleet continues to grow at its observed rate unless the file or a flag sets growth.
+ * Builds a scenario from snapshots of a running management cluster, then overrides it with the scenario file and flags.
+ * Warns about each flag that differs from the latest snapshot. Unless the file or a flag sets growth, the scenario uses
+ * the growth rate observed across the snapshots.
  */
 export function deriveScenarioFromSnapshots(
   snapshots: readonly SnapshotWithFileName[],

@@ -68,7 +68,7 @@ export async function runConfigCommand(call: CommandContext): Promise<PartialCom
   };
 }
 
-/** Reports what `--out DIRECTORY --force` would change. */
+/** Reports how regenerating the configuration would change the files in a directory, without writing anything. */
 async function diffFolder(
   directory: string,
   context: FleetConfigContext,
@@ -127,7 +127,7 @@ function parseVersionFlags(command: ParsedCommand, tables: ConfigTables): Select
   return Object.fromEntries(versions);
 }
 
-/** Validates the component flags in the file that --check names. */
+/** Validates the flags of etcd, Kubernetes and Cluster API components in the file given to --check. */
 async function checkFile(
   {format}: ParsedCommand,
   file: string,
@@ -149,7 +149,10 @@ async function checkFile(
   return {output, over: result.wrong ? `${file}: ${formatCount(result.wrong, noun)}` : ""};
 }
 
-/** Lists the components whose version a flag sets. These take precedence over a version named in the checked file. */
+/**
+ * Lists the components whose version was set by a flag such as --etcd-version. `config --check` prefers these versions
+ * to any that the checked file names.
+ */
 function listExplicitVersions({
   etcdVersion: etcd,
   kubernetesVersion: kubernetes,

@@ -14,25 +14,25 @@ import type {TableImportSpec} from "../text/tables.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {ExitCode} from "./exit-codes.js";
 
-/** A command's result tells the entry point what to print and which exit code to use. */
+/** The result of a CLI command: what to print and which exit code to use. */
 export interface CommandResult {
-  /** This text goes to standard output. */
+  /** The text for standard output. */
   readonly output: string;
-  /** This message says which check failed, and goes to standard error. It is "" if the command succeeded. */
+  /** The message for standard error that names the failed check, or "" if the command succeeded. */
   readonly over: string;
-  /** The process exits with this code if a check failed. The default is the code for an exceeded limit. */
+  /** The exit code to use if a check failed. The default is 3. */
   readonly exitCode?: ExitCode;
-  /** Output that is too large to hold in memory is streamed instead. */
+  /** Output to write line by line, for results that are too large to hold in memory. */
   readonly stream?: StreamedOutput;
 }
 
-/** A command handler returns only the parts of the result that it needs. The others default to empty. */
+/** The result that a command handler returns. An omitted output or failure message defaults to "". */
 export type PartialCommandResult = Partial<CommandResult>;
 
 /** Serializes a value as indented JSON with a trailing newline. */
 export const formatJsonOutput = (value: object): string => `${JSON.stringify(value, null, 2)}\n`;
 
-/** Commands perform all I/O through this interface, so that tests can replace it. */
+/** The file, network and clock access that CLI commands use. Tests substitute their own implementation. */
 export interface CliEnvironment {
   /** Reads a table from a delimited text file, or from the workbook sheet that has the expected columns. */
   readonly readTable: (file: string, form: TableImportSpec) => Promise<TableFileContents>;
@@ -45,13 +45,13 @@ export interface CliEnvironment {
   /** Serves the built site until the process exits, and returns its URL. */
   readonly serve: (address: {readonly port: number; readonly host: string}) => Promise<string>;
   readonly runSweep: SweepRunner;
-  /** This is the current date in UTC, in ISO format. */
+  /** The current ISO date, in UTC. */
   readonly today: string;
   /** Prints a warning or progress message to standard error. */
   readonly say: (message: string) => void;
   /** Reads a text file, or standard input if the name is "-". */
   readonly read: (file: string, maxBytes?: number) => string;
-  /** Loads the component flags and templates from which configuration is generated. */
+  /** Loads the data for `headroom config`: the known component flags and the file templates. */
   readonly loadConfigTables: () => ConfigTables;
   readonly operations: Pick<OperationsTables, "alerts" | "queries" | "orders" | keyof ListImportTables>;
   /** Reads the configuration files below a directory, keyed by their relative paths. */
@@ -60,36 +60,39 @@ export interface CliEnvironment {
   readonly readIfPresent: (directory: string, path: string) => string | undefined;
   /** Lists the paths of the files in a directory, or returns undefined if the path is not a readable directory. */
   readonly listFiles: (path: string) => readonly string[] | undefined;
-  /** Writes files below a directory, which must be empty unless forced. Returns the backup folder, if it made one. */
+  /**
+   * Writes files to a directory, which must be empty unless `force` is set. Returns the name of the folder that holds
+   * backups of the replaced files, or undefined if no backup was made.
+   */
   readonly write: (directory: string, files: readonly ConfigFile[], force: boolean) => string | undefined;
 }
 
-/** A running sweep yields its output lines, and counts the rows and errors that it has produced so far. */
+/** The output lines of a running `headroom sweep`, with counts of the rows and errors so far. */
 export type SweepOutput = Pick<SweepLineStream, "rows" | "errors"> & Pick<StreamedOutput, "lines">;
 
 /** Plans every scenario of a sweep and returns the output lines, possibly using several threads. */
 export type SweepRunner = (sweep: SweepJob, format: SweepFormat) => SweepOutput;
 
-/** Streamed output is written line by line while it is being calculated. */
+/** Command output that is written line by line as it is calculated. */
 export interface StreamedOutput {
   readonly lines: Iterable<string> | AsyncIterable<string>;
-  /** The lines go to the file that `out` names, or to standard output if it is undefined. */
+  /** The flags that select the destination: the file named by `out`, or else standard output. */
   readonly to: Pick<ParsedCommand, "out" | "force" | "parquet">;
   /** Returns the messages to print to standard error after the last line. */
   readonly notes: () => readonly string[];
-  /** Returns true, after the last line, if every row failed. */
+  /** Returns whether every row failed. Call it only after the last line has been read. */
   readonly failed?: () => boolean;
 }
 
-/** A price list client downloads instance prices from one cloud's public API. */
+/** A client that downloads instance prices from one cloud's public API. */
 export interface PriceListClient {
   readonly name: string;
-  /** This is the default URL, which --from can override. */
+  /** The default URL of the price list, which --from can override. */
   readonly address: string;
   readonly read: (request: PriceListRequest) => Promise<CloudListPrice[]>;
 }
 
-/** A price list request asks for the prices of the given instance types in one cloud region. */
+/** A request for the prices of the given instance types in one cloud region. */
 export interface PriceListRequest {
   readonly region: string;
   readonly shapes: readonly InstanceTypeRow[];
@@ -98,13 +101,13 @@ export interface PriceListRequest {
   readonly download: {readonly headers: Readonly<Record<string, string>>; readonly say: (message: string) => void};
 }
 
-/** A cloud's price list has one such price for each instance type and commitment term. */
+/** A cloud's list price for one instance type and commitment term. */
 export interface CloudListPrice {
   readonly instance: string;
   readonly term: Commitment;
-  /** The price is in USD per hour. An upfront payment is divided by the hours in its term. */
+  /** The price in USD per hour. An upfront payment is spread over the hours of the commitment term. */
   readonly usd: number;
   readonly allUpfront: boolean;
-  /** This is the ISO date on which the list was published or the price took effect. */
+  /** The ISO date on which the list was published or the price took effect. */
   readonly asOf: string;
 }

@@ -12,7 +12,7 @@ import {formatLimitUsage} from "../sizing/base/limits.js";
 import {escapeMarkdown, formatCount, formatUsd} from "../text/format.js";
 import type {FailOnConditions} from "./flags.js";
 
-/** The exit codes are a released interface. data/text/help.txt documents what each one means. */
+/** The exit code for each way a command can end. The codes must not change; data/text/help.txt documents them. */
 const exitCodes = {done: 0, nothingDone: 1, badInput: 2, failed: 3, nothingChecked: 4} as const;
 
 export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
@@ -21,8 +21,8 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes];
 export const getExitCode = (outcome: keyof typeof exitCodes): ExitCode => exitCodes[outcome];
 
 /**
- * Describes why the amortized monthly cost fails a limit in USD. A BOM with unpriced items also fails, because its cost
- * is unknown. Returns undefined if the cost is within the limit, or if there is no limit or no cost.
+ * Returns an error message if the amortized monthly cost exceeds `maxUsdPerMonth`, or cannot be checked because a BOM
+ * item has no price. Returns undefined if the check passes or either argument is undefined.
  */
 export function describeCostLimitFailure(
   cost: Pick<Cost, "month" | "unpriced"> | undefined,
@@ -40,7 +40,7 @@ export function describeCostLimitFailure(
   return `cannot check the limit of ${formatUsd(maxUsdPerMonth)}/month because ${itemCount} ${unpriced.length === 1 ? "has" : "have"} no price: ${first.message.replace(/\.$/, "")}`;
 }
 
-/** --fail-on checks either a single plan or one month of a forecast, whose `cost` includes earlier purchases. */
+/** A plan that --fail-on checks. For a forecast month, `fleet` gives the date and `cost` includes earlier purchases. */
 interface CheckedPlan {
   readonly plan: Plan;
   readonly fleet?: {readonly date: string};
@@ -54,7 +54,10 @@ interface CheckContext {
 
 const FAILURE_PREFIX = "check failed: ";
 
-/** Lists the failed --fail-on conditions in one line, each with the first month it fails. Returns "" if all pass. */
+/**
+ * Returns one line that lists the --fail-on checks that failed, or "" if all passed. For a forecast, it also gives the
+ * first month in which each check fails.
+ */
 export function describeFailedChecks(
   months: readonly CheckedPlan[],
   catalog: Catalog,

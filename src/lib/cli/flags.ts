@@ -17,21 +17,27 @@ export const cliCommandNames = "plan compare layouts explain risk grow sweep con
   " "
 );
 
-/** A flag definition says which commands accept the flag, how its value is parsed, and what the help shows. */
+/** The definition of one flag: the commands that accept it, its parser and its help text. */
 export interface CliFlagDefinition<Value = unknown> {
-  /** The help shows this placeholder, or "" for a switch. FILE also accepts "-", and FILE... can be repeated. */
+  /**
+   * The placeholder for the flag's value in the help, or "" for a boolean flag. "FILE" means that the flag also accepts
+   * "-" for standard input, and "FILE..." means that it can be repeated.
+   */
   readonly value: string;
   readonly commands: readonly string[];
   /** Parses the flag's value, or throws an Error whose message is printed after the flag's name. */
   readonly read: (text: string, command: string) => Value;
-  /** If the flag accepts only fixed values, this lists them for each command. */
+  /** The allowed values by command name, for a flag that accepts only a fixed set. */
   readonly words?: Readonly<Record<string, readonly string[]>>;
   readonly help: string;
-  /** This replaces `help` for the commands in which the flag means something else. */
+  /** Help text that replaces `help` for specific commands, by command name. */
   readonly helpByCommand?: Readonly<Record<string, string>>;
 }
 
-/** Returns a template tag that turns help text into a flag definition. `commandList` is separated by spaces. */
+/**
+ * Returns a tag function for template literals that builds a flag definition with the literal as its help text.
+ * `commandList` holds the space-separated names of the commands that accept the flag.
+ */
 const defineFlag =
   <Value>(read: CliFlagDefinition<Value>["read"], value: string, commandList: string) =>
   ([help = ""]: TemplateStringsArray): CliFlagDefinition<Value> => ({
@@ -65,7 +71,7 @@ const formats = {
 const rowTables = {grow: ["months", "purchases", "payments"], risk: ["results", "parameters", "tornado"]} as const;
 const scripts = {verify: ["fio", "promql", "kubectl"], cluster: ["script"]} as const;
 
-/** `headroom risk --outcome` can analyze these results, as well as the utilization of any limit. */
+/** The plan results that `headroom risk --outcome` accepts, in addition to `limit/ID` for a limit's utilization. */
 export const riskOutcomeNames = ["month", "nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const;
 
 const readDraws = (given: string) => valueOrThrow(parseSimulationSetting("draws", given));
@@ -75,8 +81,8 @@ const SINGLE_SCENARIO_COMMANDS = "plan layouts explain risk grow sweep config ve
 const PRICED_COMMANDS = "plan compare layouts explain risk grow sweep";
 
 /**
- * This table defines every flag that is not a scenario setting. The flag's name is its key in kebab-case, and a parsed
- * command holds the value under the same key. help.ts fills in the ((placeholders)) in the help text.
+ * The definition of every flag that is not a scenario setting, keyed by its camelCase name: `failOn` is --fail-on.
+ * help.ts fills in the ((placeholders)) in the help text.
  */
 export const cliFlagDefinitions = {
   scenario: textFlag("FILE", SINGLE_SCENARIO_COMMANDS)`Scenario or plan saved as JSON. Flags override its values.`,
@@ -256,9 +262,9 @@ function readUncertainRanges(given: string): DistributionOverrides {
   return Object.fromEntries(ranges);
 }
 
-/** These are the parsed conditions of --fail-on. The command exits with status 3 if the plan meets any of them. */
+/** The parsed conditions of --fail-on. The command exits with status 3 if the plan meets any of them. */
 export interface FailOnConditions {
-  /** The plan fails if it exceeds a limit of this class or of a stricter class. */
+  /** The least strict class of limit that fails the check when exceeded. From strictest: hard, soft, policy. */
   readonly limit?: LimitClass;
   readonly quota?: true;
   readonly usdPerMonth?: number;

@@ -24,7 +24,7 @@ type Key = CliFlagKey | FieldKey;
 
 const fleetFlags: readonly Key[] = ["clusters", "machines", "provider", "platform", "regions", "scenario"];
 
-/** The help of each command lists these flags first. */
+/** The flags that each command's help lists first, by command name. */
 const commonFlags: Readonly<Record<string, readonly Key[]>> = {
   plan: [...fleetFlags, "growthPercent", "centraliseMetrics", "format", "details", "failOn"],
   grow: [...fleetFlags, "growthPercent", "to", "by", "horizon", "format", "rows", "failOn"],
@@ -40,14 +40,14 @@ const commonFlags: Readonly<Record<string, readonly Key[]>> = {
   serve: ["port", "host", ...fleetFlags]
 };
 
-/** The CLI help appends these notes to the setting descriptions that it shares with the site. */
+/** Extra sentences that the CLI help appends to a setting's description, which it otherwise shares with the site. */
 const commandLineNotes: Readonly<Partial<Record<FieldKey, string>>> = {
   clustersPercent:
     "Set the period with --per. For an annual rate, you can use --growth-percent instead, which takes precedence.",
   ownHosts: "The utilization applies to memory, disk and CPU, unless you set CPU separately with the cpuPercent key."
 };
 
-/** These descriptions replace the site's text for settings where that text does not apply to the CLI. */
+/** CLI-only descriptions for the settings whose description on the site does not apply to the CLI. */
 const commandLineHelp: Readonly<Partial<Record<FieldKey, string>>> = {
   basis:
     'Sizing method. Use demand to size for the expected load, guide for the sizes in the unofficial NKP scaling guide ("NKP guide"), or larger for the higher of the two on each BOM line.',
@@ -57,10 +57,10 @@ const commandLineHelp: Readonly<Partial<Record<FieldKey, string>>> = {
     "Name of a price book that was imported in the web UI. This flag records only the name. To load the prices, use --price-file."
 };
 
-/** Flag descriptions start at this column. */
+/** The terminal column at which flag descriptions start. */
 const DESCRIPTION_COLUMN = 32;
 
-/** These values replace the ((placeholders)) in the help text. */
+/** The values for the ((placeholders)) in the help text. */
 const placeholders = {
   ...DEFAULT_VERSION_DESCRIPTIONS,
   parts: ["", "all: All optional files.", ...OPTIONAL_FILE_GROUPS.map(({name, about}) => `${name}: ${about}.`)].join(
@@ -128,9 +128,9 @@ function describeFlags(command: string): string {
   );
 }
 
-/** A help entry holds the text that is printed for one flag. */
+/** The help text for one flag. */
 interface HelpEntry {
-  /** The flag's value is shown as this placeholder, which is "" if the flag has no value. */
+  /** The placeholder for the flag's value, such as "FILE", or "" if the flag takes no value. */
   readonly value: string;
   readonly sentences: readonly (string | false | undefined)[];
 }
@@ -238,7 +238,7 @@ function describeRange(field: NumberField): string {
   return `Range: ${field.min} to ${field.max}.`;
 }
 
-/** Returns an option as the user types it, with its label on the site if the two differ: "demand (Calculated)". */
+/** Formats an allowed flag value for the help, adding the site's label if it differs: "demand (Calculated)". */
 function nameOption(option: string, {words: labels}: ChoiceField, flag: string): string {
   const name = toStandardFlagValue(flag, option);
   const label = labels?.[option];

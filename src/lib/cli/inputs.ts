@@ -22,32 +22,32 @@ import {formatFlagAsTyped, type ParsedCommand} from "./arguments.js";
 import type {CliEnvironment} from "./environment.js";
 
 /**
- * Every command handler receives this context, which holds the parsed command line and access to its inputs.
- * Its functions throw an Error with a one-line message that names the invalid flag or file.
+ * The parsed command line and input loaders that every command handler receives. On bad input, the loaders throw an
+ * Error with a one-line message that names the flag or file.
  */
 export interface CommandContext {
-  /** The command's `input` includes the settings from --growth and from list files. */
+  /** The parsed command line. Its `input` also includes settings read from files, such as --growth and --classes. */
   readonly command: ParsedCommand;
   readonly catalog: Catalog;
   readonly files: CliEnvironment;
-  /** Planning starts from this ISO date, which is --today or else the current date. */
+  /** The ISO date to plan from: the value of --today, or else the current date. */
   readonly today: string;
   /** Loads a price book, with any custom prices from --price-file applied. */
   readonly loadPriceBook: (id: PriceBookId) => Promise<PriceBook>;
-  /** These are the usage snapshots that --cluster names, oldest first. */
+  /** The snapshots of a running management cluster that --cluster names, oldest first. */
   readonly snapshots: readonly SnapshotWithFileName[];
   /** Returns the catalog together with the price book that a scenario uses. */
   readonly loadPricedCatalog: (input: ScenarioInput) => Promise<Catalog>;
   /** Applies the flags over a saved scenario, and validates the result. */
   readonly withFlags: (saved: ScenarioInput) => ScenarioInput;
   /**
-   * Throws if --prices names an ID that is not in the given price book, or by default in any price book. An unknown ID
-   * in a flag is a typo, whereas links and files can legitimately contain prices for another book.
+   * Throws if --prices names an ID that the given price book lacks. Without `bookId`, every price book is searched.
+   * Only flags are checked for such typos, because share links and files may hold prices for other price books.
    */
   readonly rejectUnknownPrice: (input: ScenarioInput, bookId?: PriceBookId) => Promise<void>;
 }
 
-/** Reads the growth file, list files and usage snapshots that a command names, and returns the command's context. */
+/** Reads the files given to --growth, --cluster and list flags such as --classes, and returns the command's context. */
 export async function createCommandContext(
   parsedCommand: ParsedCommand,
   catalog: Catalog,
@@ -156,7 +156,10 @@ async function readGrowthFile(file: string | undefined, files: CliEnvironment): 
   return growth;
 }
 
-/** Returns the settings from flags and list files, applied over `saved`. Milestones imply the milestones mode. */
+/**
+ * Returns `saved` overridden by the scenario flags, reading any that name a file, such as --classes. Giving milestones
+ * implies `--mode milestones`.
+ */
 async function readFlagInput(
   command: ParsedCommand,
   saved: ScenarioInput,
@@ -180,7 +183,9 @@ async function readFlagInput(
   return {...withMode(saved), ...withMode(flagInput)};
 }
 
-/** Loads a built-in price book and applies --price-file. Warns about implausible prices unless they are confirmed. */
+/**
+ * Loads a built-in price book and applies --price-file. Warns about implausible prices not listed in --confirm-prices.
+ */
 async function loadBook(id: PriceBookId, command: ParsedCommand, files: CliEnvironment): Promise<PriceBook> {
   const {book: file, input, confirmPrices: confirmed = []} = command;
   const builtIn = await files.book(id);
@@ -199,8 +204,8 @@ async function loadBook(id: PriceBookId, command: ParsedCommand, files: CliEnvir
 }
 
 /**
- * Reads a custom price book.
- * If the file is a vendor quote instead, the error suggests the equivalent --prices flag.
+ * Reads the user's price book from a file. If the file is a hardware vendor's price quote instead, throws an error that
+ * suggests the equivalent --prices flag.
  */
 async function readCustomBook(
   flag: string,

@@ -54,8 +54,7 @@ const MAX_NAMED_PRICES = 5;
 const roundPrice = (usd: number) => Math.round(usd * 1e6) / 1e6;
 
 /**
- * Updates a region's built-in prices from the downloaded list.
- * Returns the rows, and notes on changed or missing prices.
+ * Returns a region's instance price rows with the downloaded prices, and notes on prices that changed or are missing.
  */
 function updateRegionPrices({instances}: PriceBook, region: string, listed: readonly CloudListPrice[], source: string) {
   const listedByKey = new Map(listed.map((price) => [`${price.instance} ${price.term}`, price]));

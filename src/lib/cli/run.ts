@@ -37,7 +37,7 @@ import {
   resolveSimulationSettings
 } from "./inputs.js";
 
-/** Each command has one handler. Less common handlers are imported on demand, so that `plan` starts quickly. */
+/** The handler of each command. Less common handlers are imported on demand, so that `plan` starts quickly. */
 const handlers: Readonly<Record<string, (call: CommandContext) => Promise<PartialCommandResult>>> = {
   plan: runPlan,
   compare: runCompare,

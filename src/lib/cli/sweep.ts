@@ -41,7 +41,7 @@ export async function runSweepCommand(call: CommandContext): Promise<PartialComm
   return {stream: {lines, notes, failed: () => rows() > 0 && errors() === rows(), to: command}};
 }
 
-/** Loads every price book that a sweep uses. Unless a book is named, each provider uses its default book. */
+/** Loads every price book that a sweep needs: those that the user named, or else each provider's default. */
 async function loadSweepBooks(
   {axes, fixed}: SweepGrid,
   {loadPriceBook: book}: CommandContext
@@ -56,11 +56,11 @@ async function loadSweepBooks(
   return new Map(await Promise.all([...new Set(ids)].map(async (id) => [id, await book(id)] as const)));
 }
 
-/** Kubernetes allows this many completions in an Indexed Job that sets backoffLimitPerIndex but no maxFailedIndexes. */
+/** The most completions that Kubernetes allows in an Indexed Job with backoffLimitPerIndex but no maxFailedIndexes. */
 const MAX_COMPLETIONS = 100_000;
 const SUBDOMAIN = /^(?=.{1,253}$)[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
 
-/** These settings come from --job, --parallelism, --image and --claim. */
+/** The settings of a sweep's Kubernetes Job, from --job, --parallelism, --image and --claim. */
 interface JobSettings {
   readonly shards: number;
   readonly parallelism: number;

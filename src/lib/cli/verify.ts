@@ -25,7 +25,7 @@ import {formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeFailedChecks, formatFailedChecksMarkdown, getExitCode} from "./exit-codes.js";
 import {type CommandContext, readScenarioFromFile, resolveCommandScenario} from "./inputs.js";
 
-/** Runs `headroom verify`. If no fleet size is given, it plans the fleet that the measurements describe. */
+/** Runs `headroom verify`, the health check. If no fleet size is given, it is inferred from the measurements. */
 export async function runVerifyCommand(call: CommandContext): Promise<PartialCommandResult> {
   const {command, files, snapshots: looks, today} = call;
   const {format, print, failOn, managementCluster} = command;

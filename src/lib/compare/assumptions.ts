@@ -24,7 +24,7 @@ export interface AssumptionGroup {
   readonly assumptions: readonly Assumption[];
 }
 
-/** The entries for growth and for the forecast replace these settings and those of the growth models. */
+/** The growth settings that are not listed individually, because `growthAssumptions` summarizes them. */
 const growthKeys: readonly FieldKey[] = ["to", "growthPercent", "by", "mode", "start", "horizon"];
 
 const isOnPremises = ({priceBook}: Scenario) => priceBook === "onprem";
@@ -33,7 +33,7 @@ const hasThanos = ({centraliseMetrics}: Scenario) => centraliseMetrics;
 const hasOneProfile = ({classes}: Scenario) => classes.length === 0;
 const hasGitOps = (scenario: Scenario) => resolvePlatformId(scenario) !== "cluster-api";
 
-/** Settings that affect only some plans. Where such a setting has no effect, its default is not listed. */
+/** For each setting that affects only some plans, a test of whether it affects a given scenario. */
 const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
   remoteManagement: ({regions}) => regions.length > 1,
   controlPlaneMachines: hasOneProfile,
@@ -57,10 +57,7 @@ const conditions: Partial<Record<FieldKey, (scenario: Scenario) => boolean>> = {
   extendedSupport: ({managedControlPlane}) => managedControlPlane
 };
 
-/**
- * Returns every setting that has a value and affects the plan, by group. Settings that are unset or on Auto are left
- * out.
- */
+/** Lists the settings that affect a plan, by group, for a printout. Settings that are unset or "auto" are left out. */
 export function listAssumptions(scenario: Scenario, catalog: Catalog, today: string): AssumptionGroup[] {
   const changed = pickNonDefaultFields(scenario, catalog);
 
@@ -85,7 +82,9 @@ export function listAssumptions(scenario: Scenario, catalog: Catalog, today: str
   });
 }
 
-/** Formats the value of a setting for a reader, with regions as a list and the platform that Auto selects. */
+/**
+ * Formats a setting's value for display. Regions become a list, and an "auto" platform becomes the resolved platform.
+ */
 export function formatSetting(key: FieldKey, scenario: Scenario): string {
   if (key === "platform") return getOptionLabel(fields.platform, resolvePlatformId(scenario));
   if (key === "regions") return formatRegions(scenario);

@@ -1,4 +1,4 @@
-// Compares several plans figure by figure: their totals, roles, BOM lines and worst failures.
+// Compares several plans metric by metric: their totals, node roles, BOM lines and worst failures.
 
 import {commitmentLabels} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
@@ -36,7 +36,7 @@ export interface ComparedPlan {
   readonly money?: CostSummary | undefined;
 }
 
-/** The label and unit of each figure that can be compared, in display order. */
+/** The label and unit of each metric on which plans can be compared, in display order. */
 export const comparedFigures = {
   managementClusters: {label: "Management clusters", unit: ""},
   hosts: {label: hardwareTotalLabels.hosts, unit: ""},
@@ -62,7 +62,7 @@ export const comparedFigures = {
   missingUsdPerMonth: {label: "Amortized monthly cost of the shortfall", unit: "USD/month"}
 } as const;
 
-/** The key of a figure that can be compared across plans. */
+/** The key of a metric on which plans can be compared, such as "vcpu". */
 export type ComparedFigure = keyof typeof comparedFigures;
 
 type FigureReaders<Source> = {readonly [Figure in ComparedFigure]?: (source: Source) => Range | number | undefined};
@@ -105,17 +105,17 @@ function amountFigures<Source>(
   );
 }
 
-/** One figure across all compared plans, with each plan's value and its difference from the first plan. */
+/** One metric across all compared plans, with each plan's value and its difference from the first plan. */
 export interface ComparedRow {
   readonly level: "total" | "role" | "line" | "failure";
-  /** The ID of the role, BOM line, shared cost or failure scope. It is empty for totals. */
+  /** What the row is about: the ID of a node role, BOM line, fleet-wide cost or failure scope. It is "" for totals. */
   readonly id: string;
   readonly figure: ComparedFigure;
   readonly values: readonly (Range | undefined)[];
   readonly deltas: readonly (number | undefined)[];
 }
 
-/** Returns every comparison row: totals, roles, BOM lines, costs over the planning horizon, and failures. */
+/** Compares plans on every metric: totals, node roles, BOM lines, costs over the planning horizon, and failures. */
 export function comparePlansInFull(compared: readonly ComparedPlan[]): ComparedRow[] {
   const plans = compared.map(({plan}) => plan);
   return [
@@ -128,7 +128,7 @@ export function comparePlansInFull(compared: readonly ComparedPlan[]): ComparedR
 /** Compares the hardware and cost totals of several plans. */
 export const compareTotals = (plans: readonly Plan[]): ComparedRow[] => buildRows("total", "", totalFigures, plans);
 
-/** Compares the hardware and cost of several plans in total, by role and by BOM line. */
+/** Compares the hardware and cost of several plans in total, by node role and by BOM line. */
 export function comparePlanHardwareAndCost(plans: readonly Plan[]): ComparedRow[] {
   const roleRows = [...billRoles, ...fleetWideCostKinds].flatMap((id) => {
     const role = billRoles.find((candidate) => candidate === id);
@@ -166,7 +166,7 @@ export function compareFailures(compared: readonly ComparedPlan[]): ComparedRow[
   });
 }
 
-/** Builds a row for each figure that is above zero in at least one plan. */
+/** Builds a comparison row for each metric that is above zero in at least one plan. */
 function buildRows<Source>(
   level: ComparedRow["level"],
   id: string,
@@ -186,7 +186,7 @@ function withDeltas(row: Omit<ComparedRow, "deltas">): ComparedRow {
   return {...row, deltas: row.values.map((value) => Math.round(((value?.plan ?? 0) - base) * 1e6) / 1e6)};
 }
 
-/** Rounds costs to whole USD for display, so that the costs of the roles still add up to their total. */
+/** Rounds the costs in comparison rows to whole USD, keeping the sum of the per-role costs equal to the total. */
 export function roundCostRows(rows: readonly ComparedRow[]): ComparedRow[] {
   const parts = rows.filter(({level, figure}) => level === "role" && figure === "usdPerMonth");
   const exact = (figure: ComparedFigure, index: number) =>
@@ -211,8 +211,8 @@ export function roundCostRows(rows: readonly ComparedRow[]): ComparedRow[] {
 const isUsd = (figure: ComparedFigure): boolean => comparedFigures[figure].unit.startsWith("USD");
 
 /**
- * Returns the totals for display, in whole USD and with the costs in their standard order. The TCO is the only total
- * over the horizon, and is split into depreciation and payments if a plan uses existing hosts.
+ * Compares the hardware totals, costs and TCO of several plans for display, with costs rounded to whole USD. If a plan
+ * uses existing hosts, extra rows split the TCO into depreciation and payments.
  */
 export function summarizeTotals(compared: readonly ComparedPlan[]): ComparedRow[] {
   const rows = [...compareTotals(compared.map(({plan}) => plan)), ...buildRows("total", "", horizonFigures, compared)];
@@ -230,7 +230,9 @@ export function formatSharedTcoLabel(compared: readonly Pick<ComparedPlan, "mone
   return horizons.every((months) => months === first) ? tcoLabel(first) : `TCO (${horizons.join(" / ")} months)`;
 }
 
-/** Returns the heading of a row. It includes the unit, except for costs, whose values have a dollar sign. */
+/**
+ * Returns the row heading for a metric, such as "Disk (GB)". Cost headings have no unit, because their values show "$".
+ */
 export function formatComparedFigureName(
   figure: ComparedFigure,
   compared: readonly Pick<ComparedPlan, "money">[]
@@ -240,7 +242,7 @@ export function formatComparedFigureName(
   return unit && !isUsd(figure) ? `${label} (${unit})` : label;
 }
 
-/** Formats a value of a row: "$1,234" for costs and "1,234" for everything else. */
+/** Formats a metric's value: "$1,234" for costs and "1,234" for everything else. */
 export function formatComparedValue(figure: ComparedFigure, value: number): string {
   return isUsd(figure) ? formatUsd(value) : formatNumber(value);
 }
@@ -259,7 +261,10 @@ export function formatDeltaWithPercent(
   return `${sign}${write(Math.abs(delta))}${share}`;
 }
 
-/** Returns a notice if the plans use different price books or versions, since price dates could explain a cost gap. */
+/**
+ * Returns a warning if the plans use different price books or price book versions, or else `undefined`. Their costs may
+ * then differ only because the prices do.
+ */
 export function findMixedPricesNotice(compared: readonly ComparedPlan[], catalog: Catalog): Notice | undefined {
   const priced = compared.flatMap(({name, plan: {cost}}) => (cost ? {name, cost} : []));
   if (new Set(priced.map(({cost}) => `${bookName(cost)} ${cost.bookVersion}`)).size < 2) return undefined;
@@ -271,18 +276,20 @@ export function findMixedPricesNotice(compared: readonly ComparedPlan[], catalog
 
 const bookName = ({ownBook, priceBook}: Cost) => ownBook || getOptionLabel(fields.priceBook, priceBook);
 
-/** Names the prices behind a cost: the price book and, for a cloud, its regions and commitment. */
+/** Names the price book that a cost was calculated from and, for a cloud, the regions and commitment term. */
 export function describePriceSource(cost: Cost): string {
   if (cost.priceBook === "onprem") return bookName(cost);
   return `${bookName(cost)} (${formatTruncatedList(listPurchaseRegions(cost))}), ${commitmentLabels[cost.commitment]}`;
 }
 
-/** A decision memo starts with at most this many layouts, because more would make the choice harder. */
+/**
+ * The most layouts that a decision memo initially compares, including the current one. More would make choosing harder.
+ */
 const MAX_LAYOUT_OPTIONS = 3;
 
 /**
- * Returns the current scenario and its best alternative layouts, skipping any that is worse in both cost and blast
- * radius.
+ * Returns the given scenario, followed by up to two copies with the best alternative layouts. A layout is skipped if
+ * another is at least as good in both cost and blast radius.
  */
 export function shortlistLayouts(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
   const options = planAllLayouts(input, catalog);

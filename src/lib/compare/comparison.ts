@@ -1,4 +1,4 @@
-// Defines a comparison of scenarios, as it is stored in a link.
+// Defines a comparison of scenarios, as it is stored in a share link.
 
 import type {Plan} from "../plan/plan.js";
 import {fields, type ScenarioInput} from "../scenario/fields.js";
@@ -13,12 +13,12 @@ export interface ScenarioComparison {
   readonly reason: string;
 }
 
-/** The letters that identify the compared scenarios in links and tables. */
+/** The letters that identify the compared scenarios in share links and tables. */
 export const comparisonLetters = ["a", "b", "c", "d", "e"] as const;
 /** The maximum number of scenarios in a comparison. */
 export const MAX_COMPARED_SCENARIOS = comparisonLetters.length;
 
-/** The maximum length, in characters, of the reason for a selection. */
+/** The maximum length, in characters, of the user's stated reason for selecting a scenario. */
 export const MAX_REASON_LENGTH = 600;
 
 /** Returns the name under which a scenario is saved: its own name, or else its size and layout. */

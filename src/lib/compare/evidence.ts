@@ -18,7 +18,8 @@ export interface MeasuredEvidence extends Estimate {
   /** Whether the measurement is within the predicted range, or `null` if the prediction is a single number. */
   readonly within: boolean | null;
   /**
-   * The measurement's role. Only "checked" validates the model; "fitted" calibrated it, and "shown" is for reference.
+   * How the measurement is used: "checked" validates the model, "fitted" calibrated it, and "shown" is only for
+   * reference.
    */
   readonly checks: "checked" | "fitted" | "shown";
   readonly source: string;
@@ -32,7 +33,10 @@ export function formatPredictionError(percent: number): string {
   return `${rounded > 0 ? "+" : rounded < 0 ? "−" : ""}${Math.abs(rounded)}%`;
 }
 
-/** Returns a sentence that counts how many measurements are within their predicted range, fitted or only shown. */
+/**
+ * Returns a sentence that counts the measurements that fall within their predicted range, those that calibrated the
+ * model, and those listed only for reference.
+ */
 export function summarizeEvidenceCounts(
   rows: readonly Pick<MeasuredEvidence, "checks" | "within">[],
   catalog: Pick<Catalog, "sentences">

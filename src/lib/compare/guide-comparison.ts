@@ -1,4 +1,4 @@
-// Compares the guide's design for a fleet with its calculated sizing, BOM tier by BOM tier.
+// Compares the NKP scaling guide's design for a fleet with Headroom's calculated design, one BOM tier at a time.
 
 import {greatest, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
@@ -28,34 +28,41 @@ import {
   shortenPlatformLabel
 } from "./guide-reasons.js";
 
-/** One BOM tier in both designs, with the reasons why they differ. */
+/** One BOM tier as sized by the NKP scaling guide and by Headroom's calculation, with the reasons why they differ. */
 export interface GuideComparisonRow extends TierPair {
   readonly reasons: readonly DifferenceReason[];
 }
 
-/** A difference in what the two designs deliver, which keeps the comparison from being like for like. */
+/**
+ * A reason why the NKP scaling guide's design and the calculated design are not like for like, such as different etcd
+ * member counts.
+ */
 export interface DesignMismatch {
   readonly kind: "components" | "etcd-members" | "limit" | "platform";
   readonly text: string;
 }
 
-/** The guide's design and the calculated sizing for one fleet, with their differences explained. */
+/** The NKP scaling guide's design and Headroom's calculated design for one fleet, with their differences explained. */
 export interface GuideComparison extends BySizingMethod<SizedDesign> {
   /** The name of the fleet's scale tier, such as "XL". */
   readonly scaleTier: string;
-  /** The result, and then the sentences that support it. */
+  /** Sentences that summarize the comparison, starting with the overall difference in vCPU and cost. */
   readonly summary: readonly string[];
   readonly clusterCountReasons: readonly DifferenceReason[];
   readonly rows: readonly GuideComparisonRow[];
   readonly mismatches: readonly DesignMismatch[];
-  /** The settings that give the calculated sizing the guide's components and etcd members; empty if it has them. */
+  /**
+   * The scenario changes that would give the calculated design the same components and etcd member count as the NKP
+   * scaling guide's design. It is empty if there is nothing to change.
+   */
   readonly matchingChanges: ScenarioInput;
 }
 
 /**
- * Sizes a scenario with both methods, regardless of which one it selects. All other settings apply to both designs.
+ * Sizes a scenario both by the NKP scaling guide and by calculated load, and explains the differences. The scenario's
+ * own choice of sizing method is ignored.
  *
- * @param evidence the measurements that the reasons may cite
+ * @param evidence the benchmark measurements that the explanations may cite
  */
 export function compareWithGuide(
   input: ScenarioInput,

@@ -1,4 +1,4 @@
-// Sizes one scenario with both sizing methods, and pairs the tiers of the two BOMs.
+// Sizes one scenario by the NKP scaling guide and by calculated load, and pairs the tiers of the two BOMs.
 
 import {type Bom, buildBom, type TierId} from "../bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
@@ -10,7 +10,7 @@ import {getDisplayCurrency} from "../text/currency.js";
 
 export const sizingMethods = ["guide", "calculated"] as const;
 export type SizingMethod = (typeof sizingMethods)[number];
-/** A pair of values, one for the guide's design and one for the calculated sizing. */
+/** One value per sizing method: the NKP scaling guide and Headroom's calculation. */
 export type BySizingMethod<Value> = Readonly<Record<SizingMethod, Value>>;
 
 /** The plan, BOM and totals that one sizing method produces. */
@@ -20,13 +20,16 @@ export interface SizedDesign {
   readonly totals: BomTotals;
 }
 
-/** One BOM tier, or one cost that belongs to no tier. A side is `undefined` if that design does not have it. */
+/**
+ * One BOM tier, or one cost outside any BOM tier, under both sizing methods. `guide` or `calculated` is `undefined` if
+ * that method's BOM lacks it.
+ */
 export interface TierPair extends BySizingMethod<BomGroup | undefined> {
   readonly name: string;
   readonly tier: TierId | undefined;
 }
 
-/** Plans a scenario once by the guide and once by calculated sizing. */
+/** Plans a scenario twice: sized by the NKP scaling guide, and sized by calculated load. */
 export function buildGuideAndCalculatedDesigns(input: ScenarioInput, catalog: Catalog): BySizingMethod<SizedDesign> {
   return {
     guide: buildDesign({...input, basis: "guide"}, catalog),
@@ -40,7 +43,9 @@ function buildDesign(input: ScenarioInput, catalog: Catalog): SizedDesign {
   return {plan: planned, bom, totals: sumBomLines(bom.lines)};
 }
 
-/** Matches the BOM tiers of the guide's design with those of the calculated sizing, in BOM order. */
+/**
+ * Pairs each BOM tier of the NKP scaling guide's design with the same BOM tier of the calculated design, in BOM order.
+ */
 export function pairTiers(designs: BySizingMethod<SizedDesign>): TierPair[] {
   const guideGroups = groupBom(designs.guide.bom, "tier");
   const calculatedGroups = groupBom(designs.calculated.bom, "tier");

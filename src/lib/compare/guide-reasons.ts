@@ -1,4 +1,4 @@
-// Explains why the guide's design and the calculated sizing differ. Every reason is derived from the two plans.
+// Explains why the NKP scaling guide's design and the calculated design differ, using only data from the two plans.
 
 import {greatest, max, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
@@ -12,7 +12,7 @@ import {formatCount, formatList, formatNumber, formatPercent, formatRoundedNumbe
 import type {MeasuredEvidence} from "./evidence.js";
 import type {BySizingMethod, SizedDesign, TierPair} from "./guide-designs.js";
 
-/** One explanation for a difference between the guide's design and the calculated sizing. */
+/** One explanation for a difference between the NKP scaling guide's design and the calculated design. */
 export interface DifferenceReason {
   readonly kind: "count" | "scope" | "placement" | "redundancy" | "load" | "measurement" | "estimate";
   readonly text: string;
@@ -23,7 +23,10 @@ export interface DifferenceReason {
 type Designs = BySizingMethod<SizedDesign>;
 type PlatformPart = NonNullable<Plan["platform"]>["parts"][number];
 
-/** What a design lacks without each of these tiers. Without any other tier, its pods run on other nodes. */
+/**
+ * The BOM tiers that add a feature, each with the feature's name. Other BOM tiers only give existing pods dedicated
+ * nodes.
+ */
 const capabilities: Readonly<Partial<Record<TierId, string>>> = {
   "hosted-control-planes": "nodes for hosted control planes",
   fleet: "fleet controller",
@@ -31,10 +34,10 @@ const capabilities: Readonly<Partial<Record<TierId, string>>> = {
   "object-storage": "long-term metrics storage"
 };
 
-/** Returns whether a tier adds a feature, as opposed to giving dedicated nodes to pods that would run anyway. */
+/** Returns whether a BOM tier adds a feature, as Thanos does, rather than giving existing pods dedicated nodes. */
 export const isCapabilityTier = (tier: TierId): boolean => tier in capabilities;
 
-/** Returns what a tier provides, as a noun phrase for use in a sentence. */
+/** Names the feature that a BOM tier adds, such as "fleet-wide metrics", for use in a sentence. */
 export function describeTierCapability(tier: TierId): string {
   return tier === "fleet" ? "a fleet controller" : (capabilities[tier] ?? tier);
 }
@@ -44,13 +47,13 @@ export function shortenPlatformLabel(label: string): string {
   return label.replace(/^GitOps with /, "");
 }
 
-/** Returns the etcd members of the largest management cluster, or 0 if a cloud provider runs etcd. */
+/** Returns the etcd member count of the largest management cluster, or 0 if a cloud provider runs etcd. */
 export function countEtcdMembers({plan}: SizedDesign): number {
   const lines = plan.bill.filter((line) => line.hostsEtcd && line.managementCluster && !isRunByCloud(line, plan));
   return max(lines, ({nodes}) => nodes.plan) ?? 0;
 }
 
-/** Explains how each design arrives at its number of management clusters. */
+/** Explains how the NKP scaling guide and Headroom's calculation each arrive at their number of management clusters. */
 export function explainClusterCount({guide, calculated}: Designs, catalog: Catalog): DifferenceReason[] {
   const reason = (text: string): DifferenceReason => ({kind: "count", text});
   if (guide.plan.scenario.managementClusters !== "auto")
@@ -71,7 +74,7 @@ export function explainClusterCount({guide, calculated}: Designs, catalog: Catal
   return [reason(guideRule), reason(calculatedRule)];
 }
 
-/** Explains why one BOM tier differs between the designs, citing a measurement if there is one. */
+/** Explains why the two sizing methods size one BOM tier differently, citing a benchmark measurement if one exists. */
 export function explainTierDifference(
   row: TierPair,
   designs: Designs,
@@ -127,7 +130,9 @@ function explainRedundancy(guide: BomGroup, calculated: BomGroup, designs: Desig
   return {kind: "redundancy", text};
 }
 
-/** States what the calculated sizing runs on a tier, and how much of the guide's nodes that would use. */
+/**
+ * States a BOM tier's calculated CPU and memory load, also as a percentage of what the NKP scaling guide provisions.
+ */
 function explainLoad(
   calculated: BomGroup,
   guide: BomGroup | undefined,
@@ -178,7 +183,7 @@ function explainGlobalTier(
   return undefined;
 }
 
-/** For each tier, the benchmark that matters most and the ids of its measurements. */
+/** The most relevant benchmark for each BOM tier: the measured component, and a pattern for its measurement IDs. */
 const benchmarks: Readonly<Partial<Record<TierId, {readonly subject: string; readonly ids: RegExp}>>> = {
   "control-plane": {subject: "one API server", ids: /^capi-.*-api-server-memory$/},
   etcd: {subject: "one etcd member", ids: /^capi-.*-etcd-memory$/},
@@ -186,7 +191,7 @@ const benchmarks: Readonly<Partial<Record<TierId, {readonly subject: string; rea
   observability: {subject: "Prometheus", ids: /^prometheus-load-.*-memory$/}
 };
 
-/** Cites the highest memory use that was measured for a tier, or says that the tier has no benchmark. */
+/** Cites the highest memory use that was measured for a BOM tier, or says that its usage is only estimated. */
 function citeEvidence(
   tier: TierId,
   {platform}: Plan,

@@ -7,8 +7,8 @@ import {quoteForMessage} from "../text/parse.js";
 import {comparisonLetters, MAX_COMPARED_SCENARIOS, MAX_REASON_LENGTH, type ScenarioComparison} from "./comparison.js";
 
 /**
- * Formats a comparison as a URL query, such as "?a=clusters=300&b=clusters=300;layout=multi". Each scenario is written
- * as in its own link, with semicolons in place of ampersands.
+ * Formats a comparison as a URL query, such as "?a=clusters=300&b=clusters=300;layout=multi". Each lettered parameter
+ * holds one scenario's own URL query, with semicolons in place of ampersands.
  */
 export function formatComparison({scenarios, pick, reason}: ScenarioComparison, catalog: Catalog): string {
   const parts = scenarios.map(
@@ -20,22 +20,25 @@ export function formatComparison({scenarios, pick, reason}: ScenarioComparison, 
 }
 
 /**
- * Escapes a scenario's link for use as a parameter value. Its percent escapes are escaped again, but spaces are not.
+ * Escapes a scenario's URL query so that it can be nested in a query parameter: "%" becomes "%25" and "&" becomes ";".
  */
 function escapeLink(link: string): string {
   return link.slice(1).replaceAll("%", "%25").replaceAll("&", ";");
 }
 
-/** The result of parsing a comparison link. */
+/** The result of parsing the URL query of a scenario comparison. */
 export interface ParsedComparison {
   readonly comparison: ScenarioComparison;
   /** A message for each part of the query that was ignored or changed. */
   readonly problems: readonly string[];
-  /** The alternative interpretations of ambiguous values, with one list per scenario. */
+  /** For each scenario, the other ways in which its ambiguous values could have been interpreted. */
   readonly readings: readonly (readonly ScenarioInterpretation[])[];
 }
 
-/** Parses a comparison from a URL query, and never throws. A query without lettered parameters has no scenarios. */
+/**
+ * Parses a comparison from a URL query, with one scenario in each of the parameters `a`, `b` and so on. It never
+ * throws.
+ */
 export function parseComparison(query: string, catalog: Catalog): ParsedComparison {
   const entries = [...new URLSearchParams(query)];
   const getParameter = (name: string) => entries.find(([other]) => other === name)?.[1];

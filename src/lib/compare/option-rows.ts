@@ -26,7 +26,7 @@ export interface MemoOptionRow {
   readonly values: readonly (number | string)[];
   /** Whether the values are whole amounts in the display currency. */
   readonly isMoney?: boolean;
-  /** The path that explains the value in each option's plan. */
+  /** The dotted path to the value in each option's plan, such as `cost.month.plan`, used to show its formula. */
   readonly path?: string | undefined;
 }
 
@@ -70,7 +70,10 @@ function buildOptionBom({plan, money}: MemoOption, currency: Currency): Bom {
 
 const hasValue = ({values}: MemoOptionRow) => values.some(Boolean);
 
-/** The layout and the management cluster count have rows of their own, which show what Auto results in. */
+/**
+ * Builds a row for each setting that differs between the options. The layout and management cluster count are skipped,
+ * because `hardwareRows` shows their resolved values.
+ */
 function settingRows(options: readonly MemoOption[], catalog: Catalog): MemoOptionRow[] {
   const plans = options.map(({plan}) => plan);
   const keys = findDifferingSettings(plans, catalog).filter((key) => key !== "layout" && key !== "managementClusters");
@@ -105,7 +108,10 @@ function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals
   return rows.filter(hasValue);
 }
 
-/** Returns the standard costs in their standard order, followed by the figures that explain the TCO. */
+/**
+ * Builds the rows for upfront, monthly and amortized monthly cost and TCO, plus depreciation and final-month cost if
+ * relevant.
+ */
 function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], {rate}: Currency): MemoOptionRow[] {
   const row = (name: string, values: readonly number[], path?: string): MemoOptionRow => ({
     name,
@@ -162,7 +168,10 @@ function capacityRows(options: readonly MemoOption[]): MemoOptionRow[] {
   ];
 }
 
-/** Returns the fleet size at which each option is outgrown, under the name of what happens then. */
+/**
+ * Builds the row that shows the fleet size at which each option is outgrown, with a heading such as
+ * "Next management cluster".
+ */
 export function buildOutgrownRow(options: readonly MemoOption[]): MemoOptionRow {
   const [name = "", ...others] = new Set(options.map(({next}) => next));
   return {name: others.length ? "Next management cluster" : name, values: options.map(({lasts}) => upperFirst(lasts))};

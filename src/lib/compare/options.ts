@@ -16,9 +16,9 @@ import {MAX_COMPARED_SCENARIOS} from "./comparison.js";
 /** The scenarios that a decision memo can include. */
 export interface MemoCandidates {
   readonly baseline: ScenarioInput;
-  /** The scenarios that were saved for comparison or came with the link, the oldest first. */
+  /** The scenarios that the user saved for comparison or opened from a share link, oldest first. */
   readonly alternatives: readonly ScenarioInput[];
-  /** The scenario in the input bar. */
+  /** The scenario that the user is currently editing. */
   readonly current: ScenarioInput;
 }
 
@@ -27,19 +27,21 @@ export interface ArrangedOptions {
   readonly inputs: readonly ScenarioInput[];
   /** The index of the current scenario. */
   readonly selected: number;
-  /** The number of alternatives that did not fit. */
+  /** The number of alternatives that were left out to stay within `MAX_COMPARED_SCENARIOS`. */
   readonly omitted: number;
 }
 
-/** Returns a text that identifies a scenario's plan and forecast. The name and the display currency change neither. */
+/**
+ * Returns a key that is equal for scenarios with the same plan and forecast. It ignores the name and display currency.
+ */
 function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
   return formatLink({...pinStartDate(input, catalog, today), name: "", currency: {}}, catalog);
 }
 
 /**
- * Orders the options as they came about: the baseline, the alternatives, then the current what-if. A scenario appears
- * once, at its first position, so saving or selecting an option does not move it. The oldest alternatives give way if
- * there are too many.
+ * Orders a decision memo's scenarios: the baseline, the saved alternatives, then the scenario being edited. Duplicates
+ * keep only their first occurrence, so that saving or selecting a scenario does not move it. If there are too many
+ * scenarios, the oldest alternatives are dropped.
  */
 export function arrangeMemoOptions(
   {baseline, alternatives, current}: MemoCandidates,
@@ -62,8 +64,8 @@ export function arrangeMemoOptions(
 }
 
 /**
- * A saved scenario names its start month and is complete. Alternatives in older links do not, and share the page's
- * growth settings.
+ * Fills in an alternative's missing growth settings from the current scenario if the alternative has no start date.
+ * Only alternatives from older share links lack a start date.
  */
 function inheritGrowthSettings(current: ScenarioInput, alternative: ScenarioInput): ScenarioInput {
   if (alternative.start) return alternative;
@@ -72,8 +74,8 @@ function inheritGrowthSettings(current: ScenarioInput, alternative: ScenarioInpu
 }
 
 /**
- * Returns the settings in which any plan differs from the first. The start date counts only if the plans that set it
- * disagree.
+ * Returns the settings in which any plan differs from the first. An automatic start date is not treated as differing
+ * from an explicit one, unless nothing else differs.
  */
 export function findDifferingSettings(plans: readonly Plan[], catalog: Catalog): FieldKey[] {
   const [baseline = {}, ...others] = plans.map(({scenario}) => scenario);
@@ -86,12 +88,12 @@ export function findDifferingSettings(plans: readonly Plan[], catalog: Catalog):
   return fieldKeys.filter((key) => changed.has(key));
 }
 
-/** The settings that tell options apart best come first. */
+/** The settings to try first when naming a memo's options, the most distinguishing first. */
 const namingOrder: readonly FieldKey[] = ["clusters", "regions", "provider", "basis", "layout", "platform"];
 
 /**
- * Names each plan by the fewest settings that tell it from the others: "350 clusters, 2 regions" and "600 clusters, 3
- * regions". A name that the user gave to only one plan is used as it is.
+ * Names each plan by the settings that distinguish it from the others, such as "350 clusters, 2 regions". A plan keeps
+ * the name that the user gave it if that name is unique.
  */
 export function nameMemoOptions(plans: readonly Plan[], catalog: Catalog): string[] {
   const differing = findDifferingSettings(plans, catalog);

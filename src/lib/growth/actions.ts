@@ -41,13 +41,21 @@ export interface OutlookMonth {
   readonly clusters: number;
   readonly machines: number;
   readonly managementClusters: number;
-  /** The resources that the pods request, including headroom. It is `undefined` if the guide sizes the plan. */
+  /**
+   * The resources that the pods request, including headroom. It is `undefined` for plans sized by the NKP scaling
+   * guide.
+   */
   readonly needed: Omit<HardwareSize, "storageGB"> | undefined;
   /** The total size of the nodes in the month's plan. */
   readonly planned: HardwareSize;
-  /** The available capacity: free N+1 capacity on known hosts, or else the running, reserved or planned nodes. */
+  /**
+   * The hardware that is available. This is the first of these that applies: the free N+1 capacity of the hosts that
+   * the user listed, the running cluster's nodes, the reserved capacity, or the planned nodes.
+   */
   readonly has: HardwareSize;
-  /** The most utilized limit that no flag can raise. Its `utilisation` is a ratio. */
+  /**
+   * The most utilized capacity limit, excluding those that a component flag can raise. Its `utilisation` is a ratio.
+   */
   readonly limit: {readonly id: string; readonly label: string; readonly utilisation: number} | undefined;
   /** The amortized cost of the month in USD, or `undefined` without prices. */
   readonly usd: number | undefined;
@@ -65,7 +73,10 @@ export interface GrowthOutlook {
   readonly total: number | undefined;
   /** The payments within the horizon, or `undefined` without prices. */
   readonly money: CostSummary | undefined;
-  /** How the initial fleet fits on the existing hosts and when it outgrows them, or `undefined` if none are given. */
+  /**
+   * How the initial fleet fits on the existing hosts and when it outgrows them, or `undefined` if the user listed no
+   * hosts.
+   */
   readonly hosts: (ExistingHostFit & {readonly tooFewFrom: string | undefined}) | undefined;
 }
 
@@ -154,11 +165,14 @@ export interface GrowthAction {
   readonly why: string;
   /** The ID of the resource or limit that runs out without the action. It is empty if nothing runs out. */
   readonly reason: string;
-  /** The explanation path of the number that triggers the action. It is empty if no single number does. */
+  /**
+   * The dotted path to the forecast value that triggers the action, such as `growth.12.management.clusters`. It is ""
+   * if no single value does.
+   */
   readonly path: string;
 }
 
-/** An action before its text is formatted. Its `id`, or else its `kind`, selects the messages. */
+/** An action before its text is formatted. The message templates are looked up by `id`, which defaults to `kind`. */
 interface Task {
   readonly kind: GrowthAction["kind"];
   readonly id?: string;
@@ -237,7 +251,9 @@ export function formatActionDeadline({date}: Pick<GrowthAction, "date">, today: 
 const withoutLeadTime = (date: string) => ({date, orderBy: date, late: false});
 const vcpuPathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
 
-/** Returns the task to provision the initial hardware in a cloud, where the forecast has no purchase for it. */
+/**
+ * Returns the task to provision the initial cloud instances, which the forecast's list of purchases does not include.
+ */
 function initialOrderTasks({months: [now], purchases}: GrowthForecast): Task[] {
   if (!now?.plan.bought || purchases[0]?.month === 0) return [];
   const {date, clusters} = now.fleet;
@@ -315,7 +331,9 @@ function shortageTasks(
   return isTooSmall ? [{kind: "order", id: "larger-hosts", deadline: due, params: {}, shortage, path}] : [];
 }
 
-/** Returns the tasks for a purchase. At the start, additional hosts are ordered separately from the reservation. */
+/**
+ * Returns the tasks for a purchase. In month 0, reserving capacity and ordering additional hosts are separate tasks.
+ */
 function purchaseTasks(
   purchase: GrowthPurchase,
   forecast: GrowthForecast,
@@ -357,7 +375,10 @@ function purchaseTasks(
   return hosts.length ? [task("order", describePurchase(purchase, catalog), shortage), reservation] : [reservation];
 }
 
-/** Returns the placeholders that explain why the first reservation exceeds today's hardware, or none if it does not. */
+/**
+ * Returns the message parameters that explain why the first capacity reservation is larger than today's requirement.
+ * Returns an empty object if it is not larger.
+ */
 function describeReservedGrowth({reserved, lastsTo}: GrowthPurchase, months: readonly GrowthMonth[]): MessageParams {
   const {plan} = months[0] as GrowthMonth;
   const {vcpu, memoryGiB} = getPlannedHardware(plan);
@@ -405,7 +426,10 @@ function firstWorkerTasks({months}: GrowthForecast): Task[] {
   ];
 }
 
-/** Returns the task that states the upgrade order, if the user chose one or the environments imply one. */
+/**
+ * Returns the task that states the order in which to upgrade the management clusters. There is no task unless the user
+ * chose an order or split the fleet into environments.
+ */
 function upgradeOrderTasks({months: [now], catalog}: GrowthForecast): Task[] {
   const hasUpgradeOrder = now && (now.plan.management.environments || now.plan.scenario.upgradeFirst !== "auto");
   const steps = hasUpgradeOrder && describeUpgradeStages(now.plan, catalog).join(", then ");
@@ -434,7 +458,10 @@ export interface GrowthSummary {
   readonly room: HeadroomForecast;
 }
 
-/** Returns the outlook, action plan and headroom of a scenario, or `undefined` if it does not specify any growth. */
+/**
+ * Returns a scenario's monthly hardware and cost, action plan and remaining capacity, or `undefined` if it specifies no
+ * growth.
+ */
 export function summarizeGrowth(scenario: Scenario, catalog: Catalog, today: string): GrowthSummary | undefined {
   if (!specifiesGrowth(scenario)) return undefined;
   const forecast = forecastGrowth(scenario, catalog, today);

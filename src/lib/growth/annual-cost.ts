@@ -63,7 +63,7 @@ export function forecastAnnualCosts({months, payments, money, catalog}: GrowthFo
 
 const getYear = (date: string): string => date.slice(0, 4);
 
-/** The yearly amounts of one cost and their total, in whole units of the display currency. */
+/** The amount of one cost component in each year and in total, rounded to whole units of the display currency. */
 export interface AnnualAmounts {
   readonly years: readonly number[];
   readonly total: number;
@@ -73,8 +73,8 @@ export interface AnnualAmounts {
 export type AnnualCosts = Readonly<Record<TcoPart | "tco", AnnualAmounts>>;
 
 /**
- * Converts the years to whole amounts in a currency. The years add up to each total, and the parts add up to the TCO.
- * Recurring payments absorb the rounding, so that the other totals equal the key figures.
+ * Converts annual costs to a currency and rounds them, so that the years still add up to each total and the components
+ * to the TCO. Rounding differences go into the recurring payments, so that the other totals match the cost summary.
  */
 export function roundAnnualCosts({money, years}: CostForecast, {rate}: Currency): AnnualCosts {
   const roundPart = (part: TcoPart, total: number): AnnualAmounts => {
@@ -93,7 +93,7 @@ export function roundAnnualCosts({money, years}: CostForecast, {rate}: Currency)
   return {upfront, later, recurring, depreciation, tco: {years: totals, total: tco}};
 }
 
-/** Rounds amounts so that they add up to a total. A year without a cost stays at zero, unless no year has one. */
+/** Rounds yearly amounts so that they add up to `total`. Zero amounts stay zero, unless all amounts are zero. */
 function roundToTotal(amounts: readonly number[], total: number): number[] {
   const indexes = [...amounts.keys()];
   const used = amounts.some(Boolean) ? indexes.filter((index) => amounts[index]) : indexes;

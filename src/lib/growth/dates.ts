@@ -40,7 +40,7 @@ function toEpochMs(date: string): number {
   return Date.parse(`${date}T00:00:00Z`);
 }
 
-/** Formats the month of an ISO date where space is tight: "Feb 2028". */
+/** Formats an ISO date with an abbreviated month name, such as "Feb 2028". */
 export function formatShortMonth(date: string): string {
   return formatForecastDate(date.slice(0, "2028-02-01".length)).replace(/^(\w{3})\w*/, "$1");
 }

@@ -20,8 +20,8 @@ export function monthlyDepreciation(plan: Plan, catalog: Catalog): number {
 }
 
 /**
- * Returns the fraction of the load that fits on the existing hosts. Hosts added for the rest are purchases and count in
- * full.
+ * Returns the fraction of the load that fits on the existing hosts. Only this fraction is depreciated, because the
+ * hosts bought for the rest are counted at their purchase price.
  */
 function shareOnExistingHosts(plan: Plan, catalog: Catalog): number {
   const shares = checkExistingHostFitByRegion(plan, catalog).map(({uses}) => {

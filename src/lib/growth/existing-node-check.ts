@@ -13,7 +13,9 @@ import {formatPercent} from "../text/format.js";
 import {formatForecastDate} from "./dates.js";
 import {computeCurrentHeadroom, type HeadroomForecast, type HeadroomRow} from "./headroom/table.js";
 
-/** Describes two node configurations for comparison, leaving out a role if it is the same in both. */
+/**
+ * Returns a description of each of two node configurations. Workers or control plane nodes are omitted if they match.
+ */
 export function describeNodeDifference(
   a: Scenario["ownNodes"],
   b: Scenario["ownNodes"],
@@ -27,14 +29,17 @@ export function describeNodeDifference(
   return differing.length === 1 && differing[0]?.every(Boolean) ? differing[0] : describeBoth({});
 }
 
-/** Returns the usage of the running etcd's quota if the plan would raise it, or else `undefined`. */
+/**
+ * Returns etcd's usage against its current storage quota if the plan recommends a larger quota, or else `undefined`.
+ */
 function findRaisableEtcdQuota({limits}: Plan): PlanLimit["withoutFlags"] {
   const {capacity = 0, withoutFlags} = limits.find(({id}) => id === "etcd-db") ?? {};
   return withoutFlags && withoutFlags.capacity < capacity ? withoutFlags : undefined;
 }
 
 /**
- * Returns a warning, with a trailing space, if etcd exceeds the alarm level of a quota that can be raised, or else "".
+ * Returns a warning if the etcd database is above the alarm threshold of its current storage quota and the plan
+ * recommends a larger quota. Otherwise returns "". The warning ends with a space, so that it can precede other text.
  */
 export function describeEtcdQuotaAlarm(plan: Plan, catalog: Catalog): string {
   const quota = findRaisableEtcdQuota(plan);
@@ -48,16 +53,18 @@ export interface ExistingNodeVerdict {
   readonly enough: boolean;
   /** The number of workload clusters that the nodes support. */
   readonly clusters: number;
-  /** The date on which the nodes run out, or `undefined` if they are already too small or last through the forecast. */
+  /**
+   * The date on which the fleet outgrows the nodes. It is `undefined` if it already has, or never does in the forecast.
+   */
   readonly until: string | undefined;
   readonly sentence: string;
   readonly room: readonly HeadroomRow[];
 }
 
 /**
- * Checks how many workload clusters a scenario's existing nodes support. An etcd quota that can be raised does not
- * depend on the nodes, so it is reported separately. Pass a forecast's headroom to also get the date on which they run
- * out.
+ * Checks how many workload clusters the nodes of a running management cluster support. An etcd storage quota that can
+ * be raised is reported separately, because it does not depend on the nodes. To also get the date on which the fleet
+ * outgrows the nodes, pass the result of `forecastHeadroom()`.
  */
 export function checkExistingNodeCapacity(
   plan: Plan,
@@ -87,8 +94,8 @@ export function checkExistingNodeCapacity(
 }
 
 /**
- * Recommends node changes so that a running cluster supports its fleet and no measured limit is near. It adds workers,
- * or enlarges the control plane nodes in steps of half their current size.
+ * Recommends node changes so that a running management cluster supports its fleet with no measured usage close to a
+ * capacity limit. It adds worker nodes, or enlarges the control plane nodes in steps of half their current size.
  */
 export function recommendNodeUpgrades(
   plan: Plan,

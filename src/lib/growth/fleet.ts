@@ -10,7 +10,8 @@ import {scaleScenario} from "../sizing/placement/placement.js";
 import {addDays, addMonths, daysBetween, firstOfNextMonth, monthsUntil} from "./dates.js";
 
 /**
- * A scenario's growth fields with defaults and shortcuts resolved. `step` is the number of months a purchase covers.
+ * A scenario's growth settings with defaults applied and shorthand fields, such as `to` and `growthPercent`, converted
+ * to a growth mode and rate. `step` is the number of months of growth that each purchase covers.
  */
 export type GrowthSettings = Pick<Scenario, Exclude<GrowthFieldKey, "startsOnDelivery">> & {
   readonly clustersPercent: number;
@@ -22,7 +23,7 @@ export interface ResolvedGrowth {
   readonly scenario: Scenario;
   /** The ISO date of month 0, in UTC. */
   readonly start: string;
-  /** Today's ISO date. An order that was due before it is late. */
+  /** Today's ISO date. A purchase order whose deadline is earlier is marked late. */
   readonly today: string;
   readonly settings: GrowthSettings;
   /** Whether the default growth rate is used because the scenario specifies none. */
@@ -61,7 +62,9 @@ export function resolveGrowthSettings(scenario: Scenario, today: string): Resolv
   return {scenario, start, today, isAssumed: !specifiesGrowth(scenario), settings};
 }
 
-/** Returns a scenario that names its start month, so that its deadlines stay the same whenever it is opened. */
+/**
+ * Returns a copy of a scenario with an explicit start date, so that its deadlines do not move when it is opened later.
+ */
 export function pinStartDate(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
   return {...input, start: resolveGrowthSettings(completeScenario(input, catalog), today).start};
 }
@@ -72,8 +75,9 @@ export function computeDeliveryDate({priceBook, leadMonths, leadDays}: Scenario,
 }
 
 /**
- * Returns the earliest date on which the fleet can start, which is after delivery if servers are bought. A scenario
- * with target dates counts from today instead, and its first order covers the growth until delivery.
+ * Returns the earliest date on which the fleet can start: the delivery date if it waits for new servers, or else today.
+ * A scenario with a target size or milestones always starts from today, and its first purchase covers the growth until
+ * delivery.
  */
 function findEarliestStart(scenario: Scenario, today: string): string {
   const {startsOnDelivery, hosts, ownNodes, to, mode} = scenario;
@@ -97,7 +101,8 @@ export const findGrowthField = (
 export const specifiesGrowth = (input: ScenarioInput): boolean => findGrowthField(input) !== undefined;
 
 /**
- * Gives a scenario without a fleet size the size of its first milestone, and starts it there if that is in the future.
+ * Uses the first growth milestone as the fleet size if the scenario gives no size. If that milestone is in the future
+ * and no start date is set, its date also becomes the start date.
  */
 export function defaultToFirstMilestone(input: ScenarioInput, today: string): ScenarioInput {
   const {mode, start = "auto", milestones: [first] = []} = input;
@@ -166,7 +171,10 @@ export function withFleetSize(scenario: Scenario, {clusters, machines, classes}:
   return {...scenario, clusters, machines, classes};
 }
 
-/** Returns the cluster profiles if they still add up to the fleet, and an empty list if machines grew separately. */
+/**
+ * Returns the cluster profiles for a projected fleet. The list is empty if machines did not grow in proportion to
+ * clusters, because the profiles would no longer add up to the fleet.
+ */
 function selectProfiles(
   scenario: Scenario,
   proportional: Scenario,
@@ -237,7 +245,7 @@ export function subtractLeadTime(
 export interface OrderDeadline {
   readonly month: number;
   readonly date: string;
-  /** The date minus the hardware lead time. */
+  /** The last day to order: `date` minus the hardware lead time. */
   readonly orderBy: string;
   readonly late: boolean;
 }

@@ -54,7 +54,10 @@ import {
   scheduleOrders
 } from "./purchases.js";
 
-/** The plans, purchases and payments of a growing fleet. The properties from `limits` on are computed on first use. */
+/**
+ * The monthly plans, purchases and payments of a growing fleet. `limits` and the properties below it are computed
+ * lazily.
+ */
 export interface GrowthForecast {
   readonly growth: ResolvedGrowth;
   readonly catalog: Catalog;
@@ -62,21 +65,24 @@ export interface GrowthForecast {
   readonly months: readonly GrowthMonth[];
   /** Plans a fleet of any size with the forecast's settings and server model, and caches the result. */
   readonly planFleet: FleetPlanner;
-  /** Like `planFleet`, but faster because it does not check the server model. Do not read the result's cost. */
+  /**
+   * A faster `planFleet` that skips checking whether the VMs fit the server model. The cost in its result is
+   * unreliable.
+   */
   readonly sizeFleet: FleetPlanner;
   readonly orders: readonly InventoryOrder[];
   /** The additions of management clusters, one per month and region. */
   readonly rises: readonly RegionScaleOut[];
   readonly purchases: readonly GrowthPurchase[];
   readonly payments: readonly PeriodPayments[];
-  /** The headline costs, or `undefined` without prices. */
+  /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
   readonly money: CostSummary | undefined;
   readonly limits: readonly LimitTimeline[];
   readonly tiers: readonly ScaleTierChange[];
   /** The first addition of management clusters, or `undefined` if there is none within the horizon. */
   readonly moreManagers: FirstScaleOut | undefined;
   readonly warnings: readonly ForecastWarning[];
-  /** The quota requests among `warnings`. They are much cheaper to compute than the others. */
+  /** The subset of `warnings` that ask for a provider quota increase. It is much faster to compute than `warnings`. */
   readonly quotaWarnings: readonly ForecastWarning[];
   readonly notices: readonly GrowthNotice[];
 }
@@ -84,9 +90,9 @@ export interface GrowthForecast {
 /** Returns the plan for a fleet of the given size. */
 type FleetPlanner = (fleet: FleetSize) => Plan;
 
-/** The deadline of a change whose hardware may have been ordered with an earlier purchase. */
+/** The order deadline for the hardware that a design change needs, which an earlier purchase may already include. */
 interface PurchaseDeadline extends OrderDeadline {
-  /** The number of the purchase that provides the hardware, or `null` if existing capacity is enough. */
+  /** The sequence number of the purchase that provides the hardware, or `null` if existing capacity is enough. */
   readonly purchase: number | null;
 }
 
@@ -111,7 +117,10 @@ interface FirstScaleOut extends OrderDeadline {
   readonly to: number;
   /** The IDs of the limits that would be exceeded without the increase. */
   readonly limits: readonly string[];
-  /** A sentence that explains why the existing clusters cannot grow instead. It is empty if size is not a cause. */
+  /**
+   * A sentence that explains why the existing management clusters cannot be enlarged instead. It is "" unless their
+   * size is a cause of the increase.
+   */
   readonly size: string;
 }
 
@@ -233,9 +242,9 @@ const getServerModel = ({cost}: Plan) => cost?.hosts[0]?.server;
 type FleetPlanners = Pick<GrowthForecast, "planFleet" | "sizeFleet">;
 
 /**
- * Returns the functions that plan a scenario at any fleet size and cache the result. Every plan uses the server model
- * of the scenario's own fleet, because operators expand with the model that they already have. If a VM does not fit on
- * that model, `planFleet` chooses another.
+ * Returns cached functions that plan a scenario at any fleet size. They keep the server model chosen for the initial
+ * fleet, because operators expand with the model that they already have. `planFleet` switches to another server model
+ * only if a VM does not fit.
  */
 const createFleetPlanners = memoize(buildFleetPlanners, (scenario, catalog) => [catalog, JSON.stringify(scenario)], 1);
 
@@ -262,8 +271,8 @@ export function planForecastMonth(month: number, growth: ResolvedGrowth, catalog
 }
 
 /**
- * Returns the first month that adds management clusters, or `undefined` if none does. That month's plan already
- * includes them, so the causes are found by sizing its fleet with the previous count.
+ * Returns the first month that adds management clusters and the reasons for adding them, or `undefined` if no month
+ * does.
  */
 function firstScaleOut(
   months: readonly GrowthMonth[],
@@ -279,6 +288,8 @@ function firstScaleOut(
 
   const rise = rises.find(({month}) => month === index);
   const {layout, clusters: from} = before.plan.management;
+  // This month's plan already has the added management clusters, so size its fleet with the previous count to find the
+  // causes.
   const {figures, sized} = evaluateAsNumbers(() =>
     sizeFleet({...after.plan.scenario, layout, managementClusters: from}, catalog)
   );
@@ -308,7 +319,7 @@ function findScaleTierChanges(
   });
 }
 
-/** Lists when each region needs more management clusters. Clusters are never removed, so only new highs count. */
+/** Lists each month in which a region needs more management clusters than in any earlier month. */
 function findRegionScaleOuts(
   months: readonly GrowthMonth[],
   purchases: readonly GrowthPurchase[],
@@ -327,7 +338,10 @@ function findRegionScaleOuts(
   );
 }
 
-/** Returns the deadline for a change in a month. It is that of the purchase which provides the hardware, if any. */
+/**
+ * Returns the order deadline for the hardware that a month needs. If a purchase already covers that month, its deadline
+ * is used.
+ */
 function findPurchaseDeadline(
   fleet: MonthlyFleet,
   purchases: readonly GrowthPurchase[],
@@ -362,8 +376,8 @@ function collectWarnings([start, ...later]: readonly GrowthMonth[], catalog: Cat
 const QUOTA_WARNING_CODE = "quotas";
 
 /**
- * Returns one quota increase request, sized for the largest fleet and dated to the first month that needs it. A running
- * fleet is assumed to have the quotas that it already uses.
+ * Returns at most one request to raise provider quotas, sized for the largest fleet and dated to the first month that
+ * needs an increase. A running fleet is assumed to already have enough quota for its current usage.
  */
 function collectQuotaRequests(months: readonly GrowthMonth[], catalog: Catalog): ForecastWarning[] {
   const requests = months.flatMap(({fleet, plan}) => {
@@ -383,8 +397,8 @@ function collectQuotaRequests(months: readonly GrowthMonth[], catalog: Catalog):
 }
 
 /**
- * Explains a number in a forecast month's plan, given a path such as `growth.12.totals.nodes.plan`. A path without the
- * `growth` prefix refers to the current plan.
+ * Returns the formula and sources behind a number in a forecast, given a dotted path such as
+ * `growth.12.totals.nodes.plan` for month 12. A path without the `growth` prefix refers to the current plan.
  *
  * @throws Error if the path does not exist. The message names the invalid segment.
  */

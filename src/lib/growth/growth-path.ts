@@ -14,24 +14,28 @@ export interface PlannedMonth {
   readonly machines: number;
   readonly tier: GuideTierId;
   readonly managementClusters: number;
-  /** Why the plan cannot be built or exceeds a limit; "" if it can be built. */
+  /** Why the month's plan is infeasible or exceeds a capacity limit, or "" if neither applies. */
   readonly problem: string;
 }
 
-/** A notable month of a forecast, with a short description of what changes in it. */
+/** An entry in a fleet's growth timeline: a month, and a short text such as "Enters the Large tier". */
 export interface GrowthEvent extends PlannedMonth {
   readonly text: string;
 }
 
 /**
- * Returns the fleet of each month up to the planning horizon. It plans nothing, so it is fast enough for every frame.
+ * Returns the fleet size in each month up to the planning horizon. It sizes no hardware, so it is fast enough to call
+ * on every animation frame.
  */
 export function projectMonthlyFleets(scenario: Scenario, today: string): MonthlyFleet[] {
   const growth = resolveGrowthSettings(scenario, today);
   return range(growth.settings.horizon + 1).map((month) => fleetAtMonth(month, growth));
 }
 
-/** Returns the first month, the last month, and each month between them in which something changes. */
+/**
+ * Returns timeline entries for the first and last month, and for each month in which the scale tier or management
+ * cluster count changes or a capacity limit becomes exceeded.
+ */
 export function findGrowthEvents(months: readonly PlannedMonth[]): GrowthEvent[] {
   return months.flatMap((month, index) => {
     const before = months[index - 1];
@@ -49,8 +53,8 @@ export function findGrowthEvents(months: readonly PlannedMonth[]): GrowthEvent[]
 }
 
 /**
- * Completes "Your fleet …" with the next change that requires action: "needs 3 more management clusters in August
- * 2028".
+ * Describes the next change that requires action, as a phrase to follow "Your fleet". For example:
+ * "needs 3 more management clusters in August 2028".
  */
 export function describeNextChange(months: readonly PlannedMonth[]): string {
   const [first] = months;

@@ -25,19 +25,24 @@ export interface LimitTimeline {
   readonly last: number;
   /** The highest utilization in any month. */
   readonly most: number;
-  /** The first month in which the limit is near or exceeded, or `undefined` if there is none. */
+  /** The first month in which usage is close to or over the limit, or `undefined` if there is none. */
   readonly tight: LimitCrossing | undefined;
   /** The first month in which the limit is exceeded, or `undefined` if there is none. */
   readonly over: LimitCrossing | undefined;
-  /** The first month in which the limit would be exceeded without the plan's tuning flags. */
+  /**
+   * The first month in which the limit would be exceeded if the component flags that the plan recommends were not set.
+   */
   readonly unset: LimitCrossing | undefined;
   /** Whether the limit is still exceeded in the last month, despite any added management clusters or larger nodes. */
   readonly staysOver: boolean;
-  /** The kind of change that relieves the limit. */
+  /** The remedy for exceeding the limit, such as setting component flags or adding management clusters. */
   readonly mend: ScalingLimitRow["mend"];
 }
 
-/** Follows every limit through a forecast. Exceeded limits come first, then near ones, then the most utilized. */
+/**
+ * Returns the utilization of every scaling limit over a forecast. Exceeded limits come first, then nearly exceeded
+ * ones, then the rest by peak utilization.
+ */
 export function buildLimitTimelines(
   months: readonly GrowthMonth[],
   growth: ResolvedGrowth,
@@ -128,7 +133,7 @@ export interface ForecastPercentileBands {
   readonly limits?: Readonly<Record<string, readonly PercentileBand[]>>;
 }
 
-/** Adds the cost of unused servers and commitments to simulated cost bands, which cover only what each plan uses. */
+/** Adds the cost of unused servers and commitments to simulated cost percentiles, which otherwise omit it. */
 export function addIdleCostToBands(
   bands: ForecastPercentileBands,
   months: readonly GrowthMonth[]

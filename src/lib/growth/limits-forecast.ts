@@ -25,10 +25,9 @@ export interface LimitsPageMonth {
 
 /** The months in which one limit is approached and exceeded. */
 export interface LimitCrossingDates extends Pick<LimitTimeline, "id" | "label" | "last" | "mend"> {
-  /**
-   * The first month in which the limit is near, and the first in which it is exceeded; `undefined` if there is none.
-   */
+  /** The first month in which usage is close to the limit, or `undefined` if there is none. */
   readonly nearFrom: string | undefined;
+  /** The first month in which the limit is exceeded, or `undefined` if there is none. */
   readonly overFrom: string | undefined;
 }
 
@@ -39,14 +38,16 @@ export interface LimitsPageForecast {
   readonly months: readonly LimitsPageMonth[];
   /** The limits over time, including the effect of the management clusters that the plan adds. */
   readonly limits: readonly LimitCrossingDates[];
-  /** The capacity of each resource, assuming that nothing is added after the first order. */
+  /** The capacity of each resource, assuming that nothing is added after the first purchase. */
   readonly resources: readonly HeadroomRow[];
   readonly orders: readonly GrowthAction[];
 }
 
 const orderKinds: readonly GrowthAction["kind"][] = ["order", "reserve", "management-clusters"];
 
-/** Extracts the monthly utilization, limit crossings and orders that the Limits page shows. */
+/**
+ * Extracts what the Limits page shows: monthly utilization, when each limit is reached, and what to order or reserve.
+ */
 export function buildLimitsPageForecast(forecast: GrowthForecast): LimitsPageForecast {
   const months = forecast.months.map(({fleet, plan, paid}): LimitsPageMonth => {
     const {vcpu, memoryGiB} = getPlannedHardware(plan);

@@ -23,17 +23,15 @@ export {formatTcoLabel as tcoLabel};
 export interface CostSummary {
   /** The upfront payment for servers, prepaid commitments and one-time costs. */
   readonly atStart: number;
-  /** The part of the upfront payment that is for one-time costs entered in the scenario. */
+  /** The part of `atStart` that is for one-time costs that the user entered. */
   readonly ownAtStart: number;
-  /** The recurring payment in the first month, without any share of the upfront payment. */
+  /** The recurring payment in the first month, excluding amortization of the upfront payment. */
   readonly eachMonth: number;
   /** The recurring payment at the planning horizon. */
   readonly lastMonth: number;
-  /**
-   * The first month's payments plus hardware and prepayments spread over their term. It equals the plan's `cost.month`.
-   */
+  /** The first month's recurring payment plus amortized hardware and prepayments. It equals the plan's `cost.month`. */
   readonly amortizedMonthly: number;
-  /** The part of each recurring payment that is for costs entered in the scenario. */
+  /** The part of each monthly payment that is for recurring costs that the user entered. */
   readonly ownEachMonth: number;
   /** The sum of all recurring payments before the planning horizon. */
   readonly allMonths: number;
@@ -56,14 +54,14 @@ export interface CostSummary {
   /** Whether the plan runs on premises, so that recurring payments include operating the hosts. */
   readonly isOnHosts: boolean;
   readonly lacksLicences: boolean;
-  /** Whether servers are bought, and no price of their network was entered. */
+  /** Whether the plan buys servers but omits their networking cost, because the user has not entered it. */
   readonly lacksNetwork: boolean;
-  /** The number of initial servers that are for growth which comes before a second order could arrive. */
+  /** How many of the initial servers are bought for growth that occurs before a second purchase could be delivered. */
   readonly forGrowth: number;
 }
 
 /**
- * Computes the headline costs of a forecast, or returns `undefined` without prices.
+ * Computes a forecast's upfront cost, monthly cost and TCO, or returns `undefined` without prices.
  *
  * @param payments the upfront payment, followed by the payments of each calendar year
  */
@@ -107,7 +105,7 @@ export function summarizeForecastCosts(
 const countServers = (assets: readonly CommittedAsset[]) =>
   sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
 
-/** Returns the servers and drives that a month buys in addition to those in the cost of its plan. */
+/** Lists the servers and drives that are bought in a month but are not included in the cost of that month's plan. */
 export function listAssetsBeyondPlan({begun, plan: {cost}}: GrowthMonth): CommittedAsset[] {
   return (cost?.priceBook === "onprem" ? begun : []).flatMap((asset) => {
     const planned = cost?.hosts.find(({region}) => region === asset.region);
@@ -116,12 +114,16 @@ export function listAssetsBeyondPlan({begun, plan: {cost}}: GrowthMonth): Commit
   });
 }
 
-/** Returns the depreciation in whole USD, rounded so that the rounded payments and it add up to the rounded TCO. */
+/**
+ * Returns the depreciation in whole USD, as the rounded TCO minus the rounded payments so that displayed totals add up.
+ */
 export function roundDepreciation({total, tco}: Pick<CostSummary, "total" | "tco">): number {
   return Math.round(tco) - Math.round(total);
 }
 
-/** One headline cost in whole USD. Each note is one or more complete sentences. */
+/**
+ * One row of the cost summary, such as the upfront cost or the TCO, in whole USD. Each note consists of full sentences.
+ */
 export interface HeadlineCostRow {
   readonly id: "start" | "month" | "amortized" | "total";
   readonly name: string;
@@ -130,8 +132,8 @@ export interface HeadlineCostRow {
 }
 
 /**
- * Returns the upfront, monthly and amortized monthly cost and the TCO, in that order. The P90 budget is a note on the
- * TCO.
+ * Returns the cost summary rows: upfront, monthly, amortized monthly and TCO. If `budget` is given, a note on the TCO
+ * row states it as the P90 budget.
  */
 export function buildHeadlineCostRows(
   money: CostSummary,
@@ -184,8 +186,8 @@ export type CashFlowRow = {
 };
 
 /**
- * Returns the payments by year, then their total. Rows and columns add up because recurring payments absorb the
- * rounding.
+ * Returns cash flow rows for the upfront payment, each year and the total. Rounding differences go into the recurring
+ * payments, so that rows and columns add up.
  */
 export function buildYearlyPaymentRows(payments: readonly PeriodPayments[]): CashFlowRow[] {
   const [start, ...rows] = buildPaymentRows(payments);
@@ -207,7 +209,7 @@ export function buildYearlyPaymentRows(payments: readonly PeriodPayments[]): Cas
   });
 }
 
-/** Returns the cash flow table: the payments by year, and the totals that lead from all payments to the TCO. */
+/** Returns the cash flow table: the payments by year, then rows for total payments, any depreciation, and the TCO. */
 export function buildCashFlow(
   payments: readonly PeriodPayments[],
   money: CostSummary
@@ -232,13 +234,17 @@ export function buildCashFlow(
 }
 
 /**
- * Returns the upfront USD for hosts that the plan's own cost omits: additions to existing hosts, or servers for growth.
+ * Returns the upfront cost in USD of hosts that are bought at the start but omitted from `plan.cost`. These are hosts
+ * that supplement the existing ones, or servers bought early for growth.
  */
 export function computeAddedHostCost({cost}: Pick<Plan, "cost">, money: CostSummary | undefined): number {
   return money && cost?.priceBook === "onprem" ? exactCostSumFormula.apply(money.atStart, -cost.upfront.plan) : 0;
 }
 
-/** Returns the hardware that the first order has in addition to today's plan, or `undefined` if there is none. */
+/**
+ * Returns the name and cost of the hosts that are bought at the start but omitted from `plan.cost`, or `undefined` if
+ * there are none.
+ */
 export function findAddedPurchase(plan: Pick<Plan, "cost">, money: CostSummary | undefined): AddedPurchase | undefined {
   const usd = computeAddedHostCost(plan, money);
   if (!usd) return undefined;

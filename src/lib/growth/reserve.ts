@@ -45,8 +45,8 @@ export function describeInitialReservation({
 }
 
 /**
- * Returns the largest plan that the first purchase or reservation covers, or `undefined` if nothing is reserved for
- * growth.
+ * Returns the plan of the largest fleet that the first purchase or reservation supports, or `undefined` if that
+ * purchase covers only today's fleet.
  */
 export function findReservedPlan(forecast: GrowthForecast): Plan | undefined {
   if (!describeInitialReservation(forecast)) return undefined;

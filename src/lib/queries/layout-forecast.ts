@@ -29,7 +29,7 @@ export interface LayoutColumn extends Pick<LayoutOption, "id" | "isCurrent" | "h
   readonly regions: readonly number[];
   /** The scenario changes that select this layout. */
   readonly changes: ScenarioInput;
-  /** The reason why the layout does not work now or at the planning horizon. It is empty if the layout works. */
+  /** Why the layout is not viable, either now or at the planning horizon. It is "" if the layout is viable. */
   readonly fault: string;
   /** A description of the hardware to acquire at the start and by the planning horizon. */
   readonly buy: string;
@@ -39,33 +39,40 @@ export interface LayoutColumn extends Pick<LayoutOption, "id" | "isCurrent" | "h
   readonly monthlyUsd: number | undefined;
   readonly clusterFailure: FailureSummary;
   readonly regionFailure: FailureSummary;
-  /** The share of workload clusters that the worst region failure affects. */
+  /** The fraction of workload clusters that the worst region failure affects. */
   readonly regionShare: number;
 }
 
 /** The comparison of a fleet's layouts up to the planning horizon. */
 export interface LayoutForecasts {
-  /** The current layout, followed by the other layouts that work. */
+  /** The current layout, followed by the other viable layouts. */
   readonly columns: readonly LayoutColumn[];
-  /** The design of the other sizing method: the guide's, or the calculated one if the plan follows the guide. */
+  /**
+   * The same fleet sized by the method that the plan does not use: the NKP scaling guide, or else calculated sizing.
+   */
   readonly otherSizing: LayoutColumn;
   readonly clusters: number;
   readonly months: number;
   /** The planning horizon, formatted for display. */
   readonly date: string;
   readonly caption: string;
-  /** The sentences that explain why the other layouts do not work. */
+  /** The sentences that explain why the layouts missing from `columns` are not viable. */
   readonly faults: string;
   /** The text that compares the current layout with its best alternative. */
   readonly sentence: string;
 }
 
-/** A layout that was considered. It has a column only if it works or is the current layout. */
+/**
+ * A layout that was considered for the comparison table. `column` is set only if it is viable or the current layout.
+ */
 interface LayoutCandidate extends Pick<LayoutColumn, "name" | "fault"> {
   readonly column?: LayoutColumn;
 }
 
-/** Compares the current layout with every other layout that works up to the planning horizon. */
+/**
+ * Compares the current layout's cost and blast radius with those of every layout that stays viable through the
+ * forecast.
+ */
 export function forecastLayouts(input: ScenarioInput, catalog: Catalog, today: string): LayoutForecasts {
   // If the layout is on Auto, it may change during this forecast.
   const currentForecast = forecastGrowth(input, catalog, today);
@@ -118,7 +125,7 @@ export function forecastLayouts(input: ScenarioInput, catalog: Catalog, today: s
   };
 }
 
-/** Returns why a layout does not work now or at the planning horizon, or "" if it works. */
+/** Returns why a layout is not viable, either now or at the planning horizon, or "" if it is viable. */
 function findLayoutFault({input, plan}: LayoutOption, catalog: Catalog, today: string): string {
   const growth = resolveGrowthSettings(completeScenario(input, catalog), today);
   return (
@@ -195,7 +202,7 @@ function buildColumn(
 export interface FailureSummary {
   readonly down: number;
   readonly unmanaged: number;
-  /** The minutes until all running clusters are managed again; 0 if none lose their management. */
+  /** The minutes until all running workload clusters are managed again, or 0 if none become unmanaged. */
   readonly recoveryMinutes: number;
 }
 
@@ -204,7 +211,8 @@ function summarizeFailure({down, unmanaged, recoveryMinutes}: FailureRow): Failu
 }
 
 /**
- * Describes the servers to buy, or else the capacity to reserve or instances to run, now and by the planning horizon.
+ * Describes the hardware that a layout needs now and by the planning horizon: servers to buy, host capacity to reserve,
+ * or cloud instances to run.
  */
 function describePurchases(forecast: GrowthForecast, plan: Plan, catalog: Catalog): string {
   const servers = (until: number) =>
@@ -227,7 +235,8 @@ function describePurchases(forecast: GrowthForecast, plan: Plan, catalog: Catalo
 }
 
 /**
- * Compares the current layout with the cheapest alternative that costs less, or else one with a smaller blast radius.
+ * Returns text that compares the current layout with the cheapest one. If the current layout is the cheapest, it is
+ * compared with the cheapest layout that has a smaller regional blast radius.
  */
 function compareWithBestAlternative(
   [current, ...others]: readonly LayoutColumn[],

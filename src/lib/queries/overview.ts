@@ -1,4 +1,4 @@
-// Computes the parts of the Overview that take many plans. They run in a worker, the forecast first.
+// Computes the slow parts of the Overview page. They run in a Web Worker, starting with the forecast.
 
 import type {AddedPurchase} from "../bom/bom.js";
 import {analyzeFailures} from "../failure/failure.js";
@@ -23,12 +23,13 @@ import type {Scenario} from "../scenario/fields.js";
 
 /** The capacity, cost and action plan that the Overview page shows. */
 export interface OverviewForecast extends Pick<HeadroomForecast, "enough" | "months" | "shortages"> {
-  /** The headline costs, or `undefined` without prices. */
+  /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
   readonly money: CostSummary | undefined;
   readonly addedPurchase: AddedPurchase | undefined;
   readonly reserve: InitialReservation | undefined;
   /**
-   * The fleet that `reserve` covers and the server model that it is planned on, from which a page can build its BOM.
+   * The scenario and server model of the largest fleet that `reserve` supports. A page uses them to build that fleet's
+   * BOM.
    */
   readonly reservedFor: {readonly scenario: Scenario; readonly server: string | undefined} | undefined;
   readonly actions: readonly GrowthAction[];
@@ -58,17 +59,20 @@ export function buildOverviewForecast(forecast: GrowthForecast): OverviewForecas
 /** The secondary results of the Overview page, which are computed after the forecast. */
 export interface OverviewDetails {
   readonly utilization: readonly HeadroomRow[];
-  /** What switching a tier on would add, in words, by the id of each tier that is off. */
+  /** The added cost of enabling each disabled BOM tier, as display text, by BOM tier ID. */
   readonly tierPrices: Readonly<Record<string, string>>;
   readonly managed: ManagedControlPlaneQuote | undefined;
   readonly canary: CanaryQuote | undefined;
-  /** Which platform is assumed; `undefined` if the user chose one. */
+  /**
+   * Text that names the platform assumed by default and its part of the cost, or `undefined` if the user chose a
+   * platform.
+   */
   readonly platform: string | undefined;
   /** Which failures the management plane tolerates. */
   readonly resilience: string;
 }
 
-/** Computes the utilization, optional tier prices and failure tolerance for the Overview page. */
+/** Computes the utilization, the cost of optional BOM tiers and the failure tolerance for the Overview page. */
 export function computeOverviewDetails(forecast: GrowthForecast): OverviewDetails {
   const {catalog} = forecast;
   const {plan} = forecast.months[0] as GrowthMonth;

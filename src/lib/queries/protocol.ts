@@ -1,4 +1,4 @@
-// Defines the queries that pages send to the planning worker, and the type of each result.
+// Defines the queries that pages send to the planning Web Worker, and the type of each result.
 
 import type {PriceBookId} from "../catalog/price-books.js";
 import type {CostForecast} from "../growth/annual-cost.js";
@@ -16,7 +16,10 @@ import type {MarginalCost} from "../whatif/marginal-cost.js";
 import type {LayoutForecasts} from "./layout-forecast.js";
 import type {OverviewDetails, OverviewForecast} from "./overview.js";
 
-/** The scenario, uncertainty and prices that a query applies to. It is plain data, because it is sent to a worker. */
+/**
+ * The scenario, simulation settings and prices for a query. It holds only plain data, because it is sent to a Web
+ * Worker.
+ */
 export interface QueryContext {
   readonly input: ScenarioInput;
   /** A URL query with the simulation settings. Any other parameters in it are ignored. */
@@ -25,7 +28,7 @@ export interface QueryContext {
   readonly book?: {readonly id: PriceBookId; readonly own?: {readonly name: string; readonly text: string}};
 }
 
-/** A request to the planning worker. `about` selects the calculation. */
+/** A request to the Web Worker that runs slow planning calculations. `about` selects the calculation. */
 export type PlannerQuery =
   | {readonly about: "fleets"; readonly fleets: readonly FleetInput[]; readonly isPriced: boolean}
   | {readonly about: "risk"}
@@ -39,7 +42,10 @@ export type PlannerQuery =
 
 interface BudgetQuery extends DatedQuery {
   readonly about: "budget";
-  /** The headline costs of the same scenario, if another worker has them. They save a second forecast. */
+  /**
+   * The scenario's cost summary, if another Web Worker has already computed it. Passing it avoids repeating the
+   * forecast.
+   */
   readonly money?: GrowthForecast["money"];
 }
 
@@ -47,15 +53,17 @@ interface DatedQuery {
   readonly today: string;
 }
 
-/** The name of a calculation that the planning worker can run. */
+/** The name of a calculation that the planning Web Worker can run. */
 export type PlannerQueryKind = PlannerQuery["about"];
 
-/** The simulation results that the worker returns, without the plan and parameters that a page already has. */
+/**
+ * The simulation results that the Web Worker returns. They omit the plan and parameters, which the page already has.
+ */
 export type RiskSummary = Omit<RiskReport, "plan" | "parameters">;
 
-/** The result type of each kind of worker query. */
+/** The result type of each kind of Web Worker query. */
 export interface PlannerQueryResults {
-  /** The simulation results, with a message for each of the user's ranges that does not apply to the plan. */
+  /** The simulation results, and a message for each user-defined parameter range that was ignored as invalid. */
   readonly risk: {readonly risk: RiskSummary; readonly problems: readonly string[]};
   readonly outcome: OutcomeSensitivity;
   readonly growth: GrowthRisk;
@@ -71,14 +79,14 @@ export interface PlannerQueryResults {
   readonly limits: LimitsPageForecast;
 }
 
-/** The display name and unit of a simulation outcome. */
+/** The display name and unit of a simulated result, such as vCPU or monthly cost. */
 export interface OutcomeLabel {
   readonly outcome: SimulationOutcome;
   readonly name: string;
   readonly unit: string;
 }
 
-/** The display names and units of the plan results that can be analyzed. */
+/** The display names and units of the plan results that a sensitivity analysis can examine. */
 export const planResultLabels = [
   {outcome: "month", name: "Amortized monthly", unit: "USD a month"},
   {outcome: "nodes", name: "Nodes required", unit: "nodes"},
@@ -89,7 +97,7 @@ export const planResultLabels = [
   {outcome: "managementClusters", name: "Management clusters", unit: "management clusters"}
 ] as const satisfies readonly OutcomeLabel[];
 
-/** Lists the outcomes that a simulation has values for: the plan's results, followed by its limits. */
+/** Lists the results available for sensitivity analysis: hardware and cost totals, then each limit's utilization. */
 export function listAvailableOutcomes({results, limits}: Pick<RiskSummary, "results" | "limits">): OutcomeLabel[] {
   const available = planResultLabels.filter(
     ({outcome}) => outcome === "managementClusters" || results[outcome] !== undefined

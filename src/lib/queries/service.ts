@@ -1,4 +1,4 @@
-// Answers the queries that pages send to the planning worker. Each calculation's code is loaded on first use.
+// Answers the queries that pages send to the planning Web Worker. Each calculation's code is loaded on first use.
 
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
@@ -17,7 +17,7 @@ interface CatalogLoaders {
   readonly book: (id: PriceBookId) => Promise<PriceBook>;
 }
 
-/** The service that runs slow calculations for the pages, normally inside a worker. */
+/** The service that runs slow calculations for the pages, normally inside a Web Worker. */
 export interface PlannerQueryService {
   /**
    * Runs one query against a scenario.
@@ -76,7 +76,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
   return {answer: answer as PlannerQueryService["answer"]};
 }
 
-/** The latest forecast is cached, because a page sends several queries about the same scenario. */
+/** Runs `forecastGrowth` and caches the latest result, because a page sends several queries about the same scenario. */
 const forecastCached = memoize(
   (input: QueryContext["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
   (input, catalog, today) => [catalog, JSON.stringify([input, today])],

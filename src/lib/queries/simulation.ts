@@ -17,7 +17,9 @@ import type {PlannerQuery, PlannerQueryKind, PlannerQueryResults, QueryContext} 
 export interface ScenarioSimulation {
   readonly catalog: Catalog;
   readonly run: RiskSimulation;
-  /** Returns the plans at both ends of each parameter's range, computing them on first use. */
+  /**
+   * Returns the plans at each parameter's low and high value, for the tornado chart. They are computed on first use.
+   */
   readonly ends: () => RangeEndPlans;
   /** The user's distributions that apply to the plan. */
   readonly marks: DistributionOverrides;
@@ -27,7 +29,7 @@ export interface ScenarioSimulation {
 
 type GrowthQuery = PlannerQuery & {readonly about: "growth"};
 
-/** Simulates a scenario with the uncertainty settings of its link. */
+/** Runs the Monte Carlo simulation of a scenario, with the simulation settings from the context's URL query. */
 export function simulateScenario({input, uncertainty}: QueryContext, catalog: Catalog): ScenarioSimulation {
   const {uncertainty: requested} = parseUncertainty(uncertainty);
   const planned = plan(input, catalog);
@@ -48,7 +50,10 @@ export function answerSimulationQuery(
   return {risk, problems};
 }
 
-/** A forecast needs fewer simulations than a single plan, because every month reuses the same samples. */
+/**
+ * The most simulations to run per forecast month. A forecast needs fewer than a single plan does, because every month
+ * reuses the same samples.
+ */
 const MAX_GROWTH_SIMULATIONS = 500;
 
 function answerGrowthQuery({today}: GrowthQuery, {catalog, run, marks}: ScenarioSimulation): GrowthRisk {

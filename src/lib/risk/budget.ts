@@ -13,14 +13,14 @@ import {defaultSimulationSettings, listSimulationParameters, type SimulationSett
 import {type SimulatedCosts, simulateCosts} from "./simulate.js";
 import {roundSimulatedValue, summarizeSamples} from "./summary.js";
 
-/** The parts of a forecast that the budget needs. A worker that is given `money` need not plan every month. */
+/**
+ * The parts of a forecast that the P90 budget is computed from. It needs only the cost summary, not the monthly plans.
+ */
 export type BudgetInput = Pick<GrowthForecast, "growth" | "money" | "catalog">;
 
 /**
- * Returns the P90 budget in USD: the TCO that 90% of simulations stay below, to three digits and never below the plan's
- * TCO. It is `undefined` without prices. Only the first and the last month are simulated. Each simulation scales the
- * plan's purchases, monthly payments and depreciation by how much those two months differ from the plan. New servers
- * keep the plan's model and packing gaps.
+ * Returns the P90 budget in USD, which is the TCO that 90% of simulations stay below, or `undefined` without prices.
+ * The budget is rounded to three significant digits and is never below the planned TCO.
  */
 export function simulateP90Budget(
   {growth, money, catalog}: BudgetInput,
@@ -28,6 +28,9 @@ export function simulateP90Budget(
 ): number | undefined {
   if (!money) return undefined;
 
+  // Simulate only the first and last month. Each simulation then scales the planned purchases, monthly payments and
+  // depreciation by its ratio to the plan in those two months. New servers keep the planned server model and the
+  // planned capacity lost to fragmentation.
   const ends = [0, money.months].map((month) => {
     const {scenario, cost} = planForecastMonth(month, growth, catalog);
     const fixedCatalog = withFixedPacking(cost?.hosts, catalog);

@@ -10,26 +10,36 @@ import {fields, type Scenario} from "../scenario/fields.js";
 import {linearInterpolationFormula, roundedInterpolationFormula} from "../sizing/base/guide.js";
 import type {SimulationParameter, UncertainField} from "./parameters.js";
 
-/** A model value across simulations: one number if it is the same in all of them, or else a column of values. */
+/** A model value across simulations: one number if it is the same in all of them, or else one value per simulation. */
 export type SampledValue = number | SampleColumn;
 
-/** A choice with more operands than this selects instances or packs hosts, which is slow enough to be worth caching. */
+/**
+ * The most operands that a branch can have before its results are cached. Branches with more operands select instance
+ * types or pack hosts, which is slow.
+ */
 const MAX_UNCACHED_OPERANDS = 6;
 
-/** One evaluation of the model over a batch of simulations. */
+/**
+ * One vectorized evaluation of the model over a batch of simulations. If they branch differently, the largest group
+ * continues and the others are deferred to later runs.
+ */
 export interface ColumnRun {
   readonly evaluator: Evaluator<SampledValue>;
-  /** Returns the positions of the simulations that have taken the majority branch at every choice so far. */
+  /**
+   * Returns the batch indexes of the simulations that are still in this run, having always taken the most common
+   * branch.
+   */
   readonly active: () => Int32Array;
-  /** Returns the positions of the simulations that must be run again, grouped by the branch that they took. */
+  /** Returns the batch indexes of the simulations that must be run again, grouped by the branch that they took. */
   readonly deferred: () => readonly Int32Array[];
 }
 
 /**
- * Starts evaluating the model over columns. A value that is the same in all simulations stays a plain number, and each
- * formula is computed only once for the same operands.
+ * Starts a vectorized evaluation of the model, in which each uncertain number is an array with one value per
+ * simulation. A value that is the same in all simulations stays a plain number. Each formula is computed only once for
+ * the same operands.
  *
- * @param leaves creates the readers for scenario inputs and table cells, which return sampled values as columns
+ * @param leaves creates the functions that read scenario inputs and data table values, substituting sampled values
  * @param draws the number of simulations in the run
  */
 export function startColumnRun(
@@ -51,7 +61,7 @@ export function startColumnRun(
   const apply: ApplyFormula = (formula, operands) =>
     operands.every(isNumber) ? formula.apply(...operands) : computeCached(formula, operands);
 
-  /** Continues with the simulations that make the most common choice, and defers the others. */
+  /** Returns the branch that most simulations take, and defers the simulations that take any other. */
   const followMajority = <T>(choiceAt: (draw: number) => T): T => {
     const firstChoice = choiceAt(active[0] as number);
     const firstDissenter = active.findIndex((draw, index) => index > 0 && choiceAt(draw) !== firstChoice);
@@ -111,7 +121,9 @@ function fillColumn(
   else for (const draw of active) out[draw] = apply(...numbers(draw));
 }
 
-/** Returns a reader for the operands of one simulation. It reuses a single array to avoid allocations. */
+/**
+ * Returns a function that gives a simulation's operand values. To avoid allocations, every call returns the same array.
+ */
 function createOperandReader(operands: readonly SampledValue[]): (draw: number) => number[] {
   const numbers = operands.map((operand) => (isNumber(operand) ? operand : 0));
   const columns = operands.flatMap((operand, position) =>
@@ -136,7 +148,7 @@ function createChoiceReader<T>(
   return columns.every((values) => hasRepeats(values, active)) ? memoize(choice, valuesAt, Infinity) : choice;
 }
 
-/** This many simulations are sampled to decide whether the values of a column repeat. */
+/** The number of simulations to inspect when deciding whether sampled values repeat enough to be worth caching. */
 const REPEAT_SAMPLE_SIZE = 64;
 
 function hasRepeats(values: Float64Array, active: Int32Array): boolean {
@@ -152,7 +164,8 @@ const levels: readonly string[] = ["low", "likely", "high"];
 const rangeColumn = /^(nodes|vcpu|memoryGiB|storageGB|objectTB|overhead)(Low|High)$/;
 
 /**
- * Creates readers for scenario inputs and table cells that substitute sampled values for the uncertain parameters.
+ * Creates the functions through which the model reads scenario inputs and data table values during a simulation. For an
+ * uncertain parameter, they return its sampled values.
  *
  * @param density the machines per cluster, or `undefined` if the scenario sets its own machine count
  * @param value returns the sampled value of the parameter at an index

@@ -11,11 +11,14 @@ export type PertDistribution = {readonly kind: "pert"} & Estimate;
 /** A distribution that is defined by its 10th, 50th and 90th percentiles. */
 type PercentileDistribution = {readonly kind: "quantiles"} & Readonly<Record<"p10" | "p50" | "p90", number>>;
 
-/** A range whose high end exceeds its low end by more than this factor is sampled on a logarithmic scale. */
+/** The ratio of high to low estimate above which a model constant is sampled on a logarithmic scale. */
 const LOG_SCALE_RATIO = 10;
-/** PERT gives the most likely value four times the weight of each end. */
+/** The weight that PERT gives the most likely value, relative to the lowest and highest values. */
 const PERT_WEIGHT = 4;
-/** The density is treated as linear within each of this many cells, which is accurate to a millionth of the range. */
+/**
+ * The number of intervals in the piecewise linear approximation of the PERT density. It is accurate to a millionth of
+ * the range.
+ */
 const CELLS = 400;
 const LOGIT_OF_P90 = Math.log(9);
 
@@ -35,7 +38,7 @@ export function getDistributionPoints(distribution: Distribution): [number, numb
     : [distribution.p10, distribution.p50, distribution.p90];
 }
 
-/** Returns an error message if a distribution's points are missing or unordered, or else `undefined`. */
+/** Returns an error message if a distribution's three values are incomplete or not ascending, or else `undefined`. */
 export function findDistributionProblem(distribution: Distribution): string | undefined {
   const names = distribution.kind === "pert" ? ["low", "likely", "high"] : ["P10", "P50", "P90"];
   const points = getDistributionPoints(distribution);
@@ -63,8 +66,8 @@ export function computeQuantiles(distribution: Distribution, probabilities: Floa
 }
 
 /**
- * Returns the quantiles of a model constant. If its range spans orders of magnitude, PERT applies to the logarithm.
- * Otherwise the high end, which is often a single old measurement, would outweigh the most likely value.
+ * Returns the quantiles of a model constant. A range that spans orders of magnitude is sampled on a logarithmic scale,
+ * so that its high estimate, often a single old measurement, does not outweigh the likely estimate.
  */
 export function computeConstantQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
   if (
@@ -81,8 +84,8 @@ export function computeConstantQuantiles(distribution: Distribution, probabiliti
 }
 
 /**
- * Returns the quantiles of a price, with the most likely price as the median. A price can rise further than it can
- * fall, but most buyers pay the likely price, so a plan at likely prices should be in the middle of its simulations.
+ * Returns the quantiles of a price, adjusted so that the likely estimate is the median. Most buyers pay the likely
+ * price, so half of the simulations should fall below it even though prices can rise further than they can fall.
  */
 export function computePriceQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
   if (distribution.kind === "quantiles" || isSingleValued(distribution))
@@ -130,13 +133,16 @@ function pertQuantiles({low, likely, high}: PertDistribution, probabilities: Flo
   return values;
 }
 
-/** The cell boundaries between 0 and 1. They are closer together near the ends, where the density can be steep. */
+/**
+ * The boundaries of the intervals that divide 0 to 1. They are closer together near 0 and 1, where the density can be
+ * steep.
+ */
 const boundaries = Float64Array.from({length: CELLS + 1}, (_, index) => Math.sin((Math.PI * index) / (2 * CELLS)) ** 2);
 
 /** The logarithm of each boundary x. The boundaries are symmetric, so reading backward gives the logarithm of 1 - x. */
 const logBoundaries = boundaries.map(Math.log);
 
-/** Tabulates the density x^p (1 - x)^q and its cumulative probability at each cell boundary. */
+/** Tabulates the PERT density x^p (1 - x)^q and its cumulative probability at each interval boundary. */
 function tabulatePert(mode: number): {density: Float64Array; cumulative: Float64Array} {
   const p = PERT_WEIGHT * mode;
   const q = PERT_WEIGHT * (1 - mode);
@@ -163,7 +169,8 @@ function logOfPower(power: number, log: number): number {
 }
 
 /**
- * Returns the fraction of a cell's width at which a probability is reached, if the density is linear within the cell.
+ * Returns how far into an interval, from 0 to 1, the cumulative probability reaches `probability`. The density is
+ * linear between `from` and `to`.
  */
 function solveWithinCell(probability: number, from: number, to: number): number {
   const slope = to - from;

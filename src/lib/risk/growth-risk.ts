@@ -26,11 +26,14 @@ import {
 import type {LimitBreachProbability} from "./summary.js";
 import {computeProbability, summarizeSamples} from "./summary.js";
 
-/** At most this many months are simulated, because the months between them are close to their neighbors. */
+/**
+ * The most forecast months to simulate. Longer forecasts skip months, because neighboring months have similar results.
+ */
 const MAX_SIMULATED_MONTHS = 25;
 
 /**
- * Simulates the given forecast months. Each simulation keeps its parameter values, so a high growth rate stays high.
+ * Simulates the given forecast months. Each simulation uses the same sampled parameter values, such as the growth rate,
+ * in every month.
  */
 export function simulateForecastMonths<Results>(
   months: readonly number[],
@@ -58,7 +61,7 @@ export interface GrowthRisk {
   readonly bands: ForecastPercentileBands;
   /** The limits that any simulation exceeds, starting with the most likely to be exceeded by the planning horizon. */
   readonly over: readonly LimitBreachProbability[];
-  /** The probability that the fleet is in another scale tier at the planning horizon. */
+  /** The probability that the fleet's scale tier at the planning horizon differs from its scale tier at the start. */
   readonly otherTier: number;
 }
 
@@ -90,7 +93,7 @@ export function listGrowthRateParameters(growth: ResolvedGrowth, marks: Distribu
   });
 }
 
-/** Lists the growth rates that the growth model uses, except those that follow another rate. */
+/** Lists the growth rate settings that the growth mode uses, except a machine growth rate that is set to "auto". */
 function listGrowthRates({settings}: ResolvedGrowth) {
   return growthRateFields.filter((key) => fieldsByGrowthMode[settings.mode].includes(key) && settings[key] !== "auto");
 }
@@ -111,7 +114,8 @@ interface SampledFleet {
 type FleetSampler = (month: number) => SampledFleet;
 
 /**
- * Samples the initial fleet and its growth rates. Returns `undefined` if both are certain or the fleet has profiles.
+ * Returns a function that gives each simulation's fleet size in a month. Returns `undefined` if neither the initial
+ * size nor the growth rate is uncertain, or if the fleet is defined by cluster profiles.
  */
 function createFleetSampler(
   growth: ResolvedGrowth,

@@ -1,4 +1,4 @@
-// Parses the uncertainty settings of a link: the number of simulations, the seed and the user's parameter ranges.
+// Parses the simulation settings in a URL query: the number of simulations, the seed and the user's parameter ranges.
 
 import {type NumberParseResult, parseLocalizedNumber} from "../text/numbers.js";
 import type {Distribution} from "./distributions.js";
@@ -9,13 +9,13 @@ const bounds = {draws: {min: 100, max: 100_000}, seed: {min: 0, max: 999_999}};
 
 type RiskField = keyof typeof bounds;
 
-/** The uncertainty settings of a link, and a message for each setting that was ignored. */
+/** The simulation settings parsed from a URL query, and a message for each setting that was ignored. */
 export interface ParsedUncertainty {
   readonly uncertainty: SimulationSettings;
   readonly problems: readonly string[];
 }
 
-/** Parses the `u.*` parameters of a URL query and ignores all others. It never throws. */
+/** Parses the simulation settings in a URL query, which are the parameters that start with `u.`. It never throws. */
 export function parseUncertainty(query: string): ParsedUncertainty {
   const overrides: Record<string, Distribution> = {};
   const numbers = {draws: defaultSimulationSettings.draws, seed: defaultSimulationSettings.seed};

@@ -43,7 +43,8 @@ export function parseDistribution(text: string, id = ""): ParsedDistribution {
 }
 
 /**
- * Parses one value of a parameter. "10%" is 0.1 for a share but 10 for a growth rate, and "1,500" is 1500 for a count.
+ * Parses one number in a parameter's unit. "10%" is 0.1 for a fraction but 10 for a growth rate, and "1,500" is 1500
+ * for a count.
  */
 function parseParameterValue(text: string, id: string, options: NumberParseOptions): NumberParseResult {
   if (isFractionParameter(id)) return parseLocalizedNumber(text, {...options, percent: true, min: 0, max: 1});
@@ -74,7 +75,8 @@ export function findOverrideProblem(
 }
 
 /**
- * Resolves the ID of a growth rate or scenario input, which may not be listed as a parameter until it is overridden.
+ * Returns the scenario field that a parameter ID such as "input/clusters" or "growth/clustersPercent" refers to. It
+ * also finds fields that are not listed as parameters until the user gives them a range.
  */
 function resolveFieldParameter(id: string): {readonly enters: Extract<ParameterTarget, {field: string}>} | undefined {
   const rate = growthRateFields.find((field) => id === `growth/${field}`);
@@ -89,7 +91,10 @@ export interface ValidatedDistributions {
   readonly problems: readonly string[];
 }
 
-/** Drops the user's distributions that name an unknown parameter or are out of bounds. */
+/**
+ * Returns the user's valid distributions, and a message for each one that names an unknown parameter or is out of
+ * range.
+ */
 export function filterValidDistributions(
   overrides: DistributionOverrides,
   parameters: readonly SimulationParameter[]

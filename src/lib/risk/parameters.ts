@@ -1,4 +1,5 @@
-// Lists the parameters that a simulation can vary: model constants, the guide's ranges, prices and scenario inputs.
+// Lists the parameters that a simulation can vary: model constants, the size ranges in the NKP scaling guide, prices
+// and scenario inputs.
 
 import {greatest} from "d3-array";
 import {fractionalCostInputIds} from "../catalog/price-books.js";
@@ -23,8 +24,11 @@ export const parameterKinds = ["constant", "guide", "price", "input", "growth"] 
 type ParameterKind = (typeof parameterKinds)[number];
 
 /**
- * The place where a sampled parameter is substituted into the model. It replaces a table value, selects a position from
- * 0 to 1 in a range of the guide, multiplies all prices of a price book, or replaces a scenario input or growth rate.
+ * How a sampled parameter is applied to the model, selected by `way`:
+ * - "value" replaces a value in a data table.
+ * - "share" picks a point in a size range from the NKP scaling guide, from 0 (low) to 1 (high).
+ * - "factor" multiplies all prices in the price book.
+ * - "input" and "growth" replace a scenario input or a growth rate.
  */
 export type ParameterTarget =
   | {readonly way: "value" | "share"; readonly row: SourcedRow}
@@ -88,7 +92,10 @@ export const growthRateFields = ["clustersPercent", "machinesPercent", "clusters
 /** The name of a growth setting for which the user can give a distribution. */
 export type GrowthRateField = (typeof growthRateFields)[number];
 
-/** Returns the allowed range of a parameter: its field's range, 0 to 1 for a share, or else any nonnegative number. */
+/**
+ * Returns a parameter's allowed range: that of its scenario field, 0 to 1 for a fraction, or else any nonnegative
+ * number.
+ */
 export function getParameterBounds({enters}: Pick<SimulationParameter, "enters">): {
   readonly min: number;
   readonly max: number;
@@ -100,7 +107,7 @@ export function getParameterBounds({enters}: Pick<SimulationParameter, "enters">
 
 const shareConstants: readonly string[] = ["history-share", "manager-memory-at-rest"];
 
-/** Returns whether a parameter is a fraction from 0 to 1. Constant and price IDs are accepted without their prefix. */
+/** Returns whether a parameter is a fraction from 0 to 1. The ID may omit its "constant/" or "price/" prefix. */
 export function isFractionParameter(id: string): boolean {
   const rowId = id.replace(/^(?:constant|price)\//, "");
   return id.startsWith("guide/") || fractionalCostInputIds.includes(rowId) || shareConstants.includes(rowId);
@@ -109,10 +116,10 @@ export function isFractionParameter(id: string): boolean {
 const PRICE_LEVEL = "price-level";
 
 /**
- * Lists every parameter that can be uncertain in a scenario, with the user's distribution or else the catalog's.
- * Certain parameters are included with a single-value distribution, so that the user can override them.
+ * Lists every parameter that a simulation of a scenario can vary, with the user's distribution or else the default one.
+ * Parameters without uncertainty are included as fixed values, so that the user can give them a range.
  *
- * @param figures the sized plan, which determines the most likely position in each range of the guide
+ * @param figures the sized plan, which determines the most likely value in each size range of the NKP scaling guide
  */
 export function listSimulationParameters(
   figures: FleetFigures,
@@ -155,7 +162,7 @@ function createParameter(row: ParameterRow, kind: ParameterKind, enters: Paramet
   return {id: `${kind}/${id}`, kind, label, unit, spread: distribution, source, section, why, whole, enters};
 }
 
-/** Creates the parameter for a scenario input or growth rate. Its value is certain until the user gives it a range. */
+/** Creates the simulation parameter for a scenario input or growth rate, with its distribution fixed at `value`. */
 export function createFieldParameter(
   enters: Extract<ParameterTarget, {readonly field: string}>,
   value: number
@@ -207,7 +214,10 @@ function positionsIn({scenario, tier, demand}: FleetFigures, catalog: Catalog): 
   };
 }
 
-/** Lists the price parameters. Server and traffic prices vary separately, while a cloud's list prices move together. */
+/**
+ * Lists the price parameters. Each server and traffic price varies independently, while one factor scales all of a
+ * cloud's list prices.
+ */
 function priceParameters({priceBook}: Scenario, {prices: book, spreads}: Catalog): SimulationParameter[] {
   if (book?.id !== priceBook) return [];
   const inputs = [...(priceBook === "onprem" ? book.host : []), ...book.traffic];
@@ -219,7 +229,7 @@ function priceParameters({priceBook}: Scenario, {prices: book, spreads}: Catalog
   ];
 }
 
-/** Lists the scenario inputs as parameters. A field that is on Auto is included only if the user gave it a range. */
+/** Lists the scenario inputs as parameters. An input set to "auto" is included only if the user gave it a range. */
 function inputParameters(scenario: Scenario, overrides: DistributionOverrides): SimulationParameter[] {
   const fieldsWithValue = uncertainFields.filter(
     (field) => scenario[field] !== "auto" || Object.hasOwn(overrides, `input/${field}`)

@@ -39,7 +39,7 @@ export interface LimitRisk {
   readonly id: string;
   readonly label: string;
   readonly class: LimitClass;
-  /** The utilization in the plan itself, as a ratio. */
+  /** The utilization in the plan without simulation, as a ratio. */
   readonly plan: number;
   readonly utilisation: Summary;
   /** The probability that the limit is exceeded. */
@@ -66,9 +66,11 @@ export interface RiskReport {
   readonly otherTier: number;
   /** The probability of a management cluster count other than the plan's. */
   readonly otherManagementClusters: number;
-  /** The probability that the limits of each class require more management clusters than the plan has. */
+  /**
+   * For each limit class, such as hard, the probability that its limits require more management clusters than planned.
+   */
   readonly needMore: Readonly<Record<LimitClass, number>>;
-  /** The share of simulations whose cost omits an item that has no price. */
+  /** The fraction of simulations whose cost omits an item that has no price. */
   readonly incomplete: number;
 }
 
@@ -80,7 +82,8 @@ export interface RiskSimulation {
 }
 
 /**
- * Samples a plan's uncertain parameters and plans each sample. The same input, catalog and seed give the same result.
+ * Runs a Monte Carlo simulation of a plan and summarizes the results. It is deterministic for a given input, catalog
+ * and seed.
  */
 export function simulatePlanRisk(
   input: ScenarioInput,

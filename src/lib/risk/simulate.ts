@@ -49,7 +49,7 @@ export type SimulatedResultKey = (typeof simulatedResultKeys)[number];
 export interface SimulationInputs {
   readonly count: number;
   readonly parameters: readonly SimulationParameter[];
-  /** Returns the value in each simulation of the parameter at an index. */
+  /** Returns one parameter's value in every simulation, given its index in `parameters`. */
   readonly getValues: (parameter: number) => Float64Array;
 }
 
@@ -60,7 +60,7 @@ export interface SimulatedPlans {
   readonly results: Readonly<Record<SimulatedResultKey, Float64Array>>;
   /** The utilization of each limit by its ID. It is NaN in simulations to which the limit does not apply. */
   readonly utilisation: ReadonlyMap<string, Float64Array>;
-  /** The number of management clusters that the limits of each class require. */
+  /** For each limit class, such as hard, the number of management clusters needed to stay within its limits. */
   readonly needed: Readonly<Record<LimitClass, Float64Array>>;
   /** The most utilized limit, as an index into `limitIds`. */
   readonly binding: Int16Array;
@@ -71,7 +71,7 @@ export interface SimulatedPlans {
   readonly used: ReadonlySet<number>;
 }
 
-/** A smaller group of simulations is planned one at a time, because evaluating columns would not be faster. */
+/** The smallest group of simulations that is evaluated together. For fewer, planning one at a time is just as fast. */
 const MIN_BATCH_SIZE = 3;
 
 /** Plans every simulation. Each result equals what `plan()` returns for the same parameter values. */
@@ -91,8 +91,8 @@ export function simulatePlans(input: ScenarioInput, catalog: Catalog, draws: Sim
 export type SimulatedCosts = Pick<SimulatedPlans["results"], (typeof simulatedCostKeys)[number]>;
 
 /**
- * Returns only the costs of every simulation. It is faster than `simulatePlans`, because checking the limits splits the
- * simulations into more groups.
+ * Returns the costs of every simulation. It is faster than `simulatePlans`, because it skips the capacity limit checks,
+ * whose branches split the simulations into many small batches.
  */
 export function simulateCosts(input: ScenarioInput, catalog: Catalog, draws: SimulationInputs): SimulatedCosts {
   const empty = () => new Float64Array(draws.count);
@@ -112,7 +112,7 @@ type RecordResults<Results> = (
 
 /**
  * Plans all simulations together, one formula at a time. Simulations that take another branch, such as a different
- * tier, instance type or host count, are deferred and planned as a group of their own.
+ * scale tier, instance type or host count, are deferred and planned as a group of their own.
  *
  * @returns the indexes of the parameters that the plans depend on
  */
@@ -168,12 +168,17 @@ function runSimulations<Results>(
   return used;
 }
 
-/** The number evaluator also works on sampled values, because in a single simulation all of them are plain numbers. */
+/**
+ * The evaluator for a single simulation. It is the plain number evaluator, because each sampled value is then one
+ * number.
+ */
 const singleSimulationEvaluator = numberEvaluator as unknown as Evaluator<SampledValue>;
 const applyInNumbers = (formula: Formula, operands: readonly SampledValue[]) =>
   formula.apply(...(operands as readonly number[]));
 
-/** Copies the values of a group of simulations into a column, or returns one number if they are all equal. */
+/**
+ * Copies one parameter's values for a group of simulations into `target`, or returns one number if they are all equal.
+ */
 function gatherColumn(values: Float64Array, group: Int32Array, target: SampleColumn): SampledValue {
   for (let position = 0; position < group.length; position++)
     target.values[position] = values[group[position] as number] as number;
@@ -262,11 +267,11 @@ function computePlanCosts(figures: FleetFigureValues, catalog: Catalog): Omit<Si
 /** Parameter values that were sampled at random from a seed. */
 export interface ParameterSample extends SimulationInputs {
   readonly seed: number;
-  /** Returns the rank, starting at 0, of each simulation's value of the parameter at an index. */
+  /** Returns the rank of one parameter's value in every simulation, starting at 0, given the parameter's index. */
   readonly getRanks: (parameter: number) => Uint32Array;
 }
 
-/** Samples the parameters. Each is sampled on first use, because a plan depends on only some of them. */
+/** Takes `count` random samples of each parameter. Sampling is lazy, because a plan depends on only some parameters. */
 export function sampleParameters(
   parameters: readonly SimulationParameter[],
   count: number,
@@ -276,7 +281,10 @@ export function sampleParameters(
   return {count, seed, parameters, getValues: (index) => draw(index).values, getRanks: (index) => draw(index).ranks};
 }
 
-/** Samples are cached, because moving a slider changes the distribution of only a few parameters. */
+/**
+ * Samples one parameter and caches the result, because an input change affects the distributions of only a few
+ * parameters.
+ */
 const sampleParameterCached = memoize(
   (parameter: SimulationParameter, seed: number, count: number) =>
     sampleParameter(parameter, sampleLatinHypercube(parameter.id, seed, count)),
@@ -310,14 +318,14 @@ function clampToBounds(quantiles: Float64Array, parameter: SimulationParameter):
 
 /** A Latin hypercube sample of one parameter, which divides the probability range into equal strata. */
 export interface LatinHypercubeSample {
-  /** The stratum of each simulation, starting at 0. */
+  /** The index of the stratum that each simulation uses, starting at 0. */
   readonly ranks: Uint32Array;
   /** The probability in [0, 1) that is sampled from each stratum, in ascending order. */
   readonly shares: Float64Array;
 }
 
 /**
- * Draws a Latin hypercube sample for one parameter, using each stratum once. The random stream is seeded with the
+ * Returns a Latin hypercube sample for one parameter, using each stratum once. The random generator is seeded with the
  * parameter's name, so adding or removing a parameter does not change the samples of the others.
  */
 export function sampleLatinHypercube(name: string, seed: number, draws: number): LatinHypercubeSample {

@@ -37,20 +37,26 @@ export interface ResourceGauge {
   readonly id: string;
   /** The region or resource that distinguishes gauges with the same ID. */
   readonly scope: string;
-  /** The kind selects the messages `room/KIND`, `room-note/KIND` and `room-lack/KIND`. */
+  /** The type of resource, which selects the message templates `room/KIND`, `room-note/KIND` and `room-lack/KIND`. */
   readonly kind: "hosts" | "apart" | "objects" | "machines" | "limit" | "quota" | "account" | "size";
   /** The values for the placeholders in the gauge's messages. */
   readonly params: MessageParams;
   readonly unit: string;
   readonly used: number;
-  /** The capacity is `undefined` if sizing rules decide it. It then equals the usage of the largest fleet that fits. */
+  /**
+   * The usable capacity, or `undefined` if the resource has no fixed capacity, as with the nodes of a BOM tier. Callers
+   * then use the resource's usage at the largest fleet size that fits.
+   */
   readonly capacity: number | undefined;
   readonly isShort: boolean;
 }
 
 const units: Record<string, string> = {nodes: "", vcpu: "vCPU", memoryGiB: "GiB", storageGB: "GB", objectTB: "TB"};
 
-/** Creates a gauge per host resource. If VMs do not fit only because of packing gaps, the fullest resource is short. */
+/**
+ * Creates a gauge for each host resource, such as CPU or memory. If the VMs do not fit only because of fragmentation,
+ * the most utilized resource is marked as insufficient.
+ */
 function createHostGauges(
   uses: readonly HostResourceUsage[],
   areShort: boolean,
@@ -73,7 +79,7 @@ function createHostGauges(
   );
 }
 
-/** Measures a plan's usage of the existing hosts, including the given number of added hosts in each region. */
+/** Measures a plan's usage of the existing hosts plus `added`, the number of extra hosts bought in each region. */
 export function measureExistingHosts(
   planned: Plan,
   added: HardwareInventory["hosts"],
@@ -97,7 +103,10 @@ export function measureObjectStorage(planned: Plan, catalog: Catalog): ResourceG
   );
 }
 
-/** Measures a plan's usage of purchased servers. Object storage uses their hard drives, or else shares their disks. */
+/**
+ * Measures a plan's usage of purchased servers. Object storage counts against their dedicated hard drives if they have
+ * any, and otherwise against the disks that the VMs use.
+ */
 export function measurePurchasedServers(
   planned: Plan,
   inventory: HardwareInventory,
@@ -139,7 +148,7 @@ export function measurePurchasedServers(
 /** Returns the BOM tier that a node role belongs to. */
 export const getBomTierForRole = (role: BillRole): TierId => getTierForRole(role).id;
 
-/** Returns the installed tier whose nodes run a role. A role without dedicated nodes runs on a shared tier. */
+/** Returns the BOM tier whose nodes run a role's pods: the role's own tier if it is installed, or else a shared one. */
 function findHostingTier(role: BillRole, installedTiers: ReadonlySet<TierId>): TierId | undefined {
   const shared = ["platform", "controllers", "control-plane"] as const;
   return [getBomTierForRole(role), ...(role === "etcd" ? shared.toReversed() : shared)].find((id) =>
@@ -147,7 +156,10 @@ function findHostingTier(role: BillRole, installedTiers: ReadonlySet<TierId>): T
   );
 }
 
-/** Returns what the pods on a tier's nodes request of a resource, or the BOM's total if requests are not modeled. */
+/**
+ * Sums the pod requests for one resource on a BOM tier's nodes. Returns the nodes' total size if requests are not
+ * modeled.
+ */
 function sumRequests(
   tier: TierId,
   resource: InventoryResource,
@@ -189,7 +201,10 @@ function createNodeGauge(
   };
 }
 
-/** Measures a plan's usage of each tier's nodes, for nodes that are cloud instances or reserved on existing hosts. */
+/**
+ * Measures a plan's usage of each BOM tier's nodes. It applies to cloud instances and to VMs reserved on existing
+ * hosts.
+ */
 export function measureTierNodes(planned: Plan, inventory: HardwareInventory, catalog: Catalog): ResourceGauge[] {
   const {countedResources: counted} = inventory;
   if (!counted.length) return [];
@@ -230,7 +245,8 @@ export function measureTierNodes(planned: Plan, inventory: HardwareInventory, ca
 }
 
 /**
- * Measures the nodes of hosted control planes, which also run out of pods or volumes. The fullest resource is first.
+ * Measures the usage of the nodes that run hosted control planes, including pod and volume counts. The most utilized
+ * resource comes first.
  */
 function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): ResourceGauge[] {
   const contextAt = (id: string) =>
@@ -246,7 +262,10 @@ function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): Resour
   );
 }
 
-/** Returns the tables without the rule that runs a small fleet's platform on the control plane nodes. */
+/**
+ * Returns a copy of the catalog that plans worker nodes for every fleet size. By default, a small fleet's platform runs
+ * on the control plane nodes.
+ */
 const withWorkersAtAnySize = memoize(
   (catalog: Catalog): Catalog => ({
     ...catalog,
@@ -282,7 +301,8 @@ export function measureExistingNodes(
 }
 
 /**
- * Measures a plan against the usable share of each scaling limit that no flag can raise.
+ * Measures a plan's usage of each scaling limit, against the limit minus headroom. Limits that a component flag can
+ * raise are skipped.
  *
  * @param useCurrentEtcdQuota whether to apply the etcd quota of the running cluster instead of the planned one
  */
@@ -340,7 +360,10 @@ export function measureProviderQuotas(planned: Plan): ResourceGauge[] {
   );
 }
 
-/** Measures the size of the largest management cluster, which can force a scale-out before any limit does. */
+/**
+ * Returns a gauge of the workload clusters on the largest management cluster. This size alone can require another
+ * management cluster before any scaling limit is reached.
+ */
 export function measureManagementClusterSize(planned: Plan, isShort: boolean): ResourceGauge {
   const used = findLargestClusterDemand(planned)?.clusters ?? 0;
   const params = {several: planned.management.clusters > 1};

@@ -23,7 +23,7 @@ import {
   type ResourceGauge
 } from "./gauges.js";
 
-/** The capacity of one kind that is installed from some month until the next purchase or change replaces it. */
+/** The installed capacity of one kind, such as hardware or provider quota, until a purchase or change replaces it. */
 export interface InstalledCapacity {
   /** The month in which the capacity is installed, or `undefined` if it exists before the forecast starts. */
   readonly since: number | undefined;
@@ -31,13 +31,16 @@ export interface InstalledCapacity {
   readonly isShort: (planned: Plan) => boolean;
   /** Returns how much of each installed resource a plan uses. */
   readonly gauges: (planned: Plan) => readonly ResourceGauge[];
-  /** Whether nothing of this kind can run out, so that a search need not plan any fleet. */
+  /** Whether this capacity can never run out, which lets a capacity search skip it. */
   readonly isUnlimited?: boolean;
   /** The node upgrades that provide this capacity. They are set only for a running management cluster. */
   readonly changes?: readonly NodeUpgrade[];
 }
 
-/** The kinds of capacity that can run out. If several run out at the same cluster count, the first is reported. */
+/**
+ * The kinds of capacity that can run out: management clusters, scaling limits, the etcd storage quota, hardware, object
+ * storage and provider account quotas. If several run out at the same fleet size, the first one listed is reported.
+ */
 export const capacityKinds = ["management", "limits", "quota", "hardware", "objects", "account"] as const;
 export type CapacityKind = (typeof capacityKinds)[number];
 
@@ -80,7 +83,9 @@ export function buildCapacityTimelines(forecast: GrowthForecast, catalog: Catalo
   };
 }
 
-/** Plans a scenario with a given layout and number of management clusters, even if the fleet requires more. */
+/**
+ * Plans a scenario with a given layout and management cluster count, even if the fleet needs more management clusters.
+ */
 export function planWithFixedClusterCount(
   {layout, clusters}: Plan["management"],
   scenario: Plan["scenario"],
@@ -89,7 +94,10 @@ export function planWithFixedClusterCount(
   return plan({...scenario, layout, managementClusters: clusters}, catalog);
 }
 
-/** Returns the management clusters that exist before any action: the one that is running, or else the plan's. */
+/**
+ * Returns the management clusters at the start of a forecast: the single running cluster if the scenario lists its
+ * nodes, or else those in the plan.
+ */
 export function getInitialManagementClusters({scenario, management}: Plan, catalog: Catalog): Plan["management"] {
   const outgrowsRunningCluster = listExistingNodeGroups(scenario).length > 0 && management.clusters > 1;
   return outgrowsRunningCluster
@@ -134,7 +142,10 @@ function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catal
   });
 }
 
-/** Lists the hardware over time. A running cluster's nodes count until the fleet needs a second management cluster. */
+/**
+ * Lists the installed hardware over time. A running management cluster's own nodes are used until the fleet needs a
+ * second management cluster, and the forecast's purchases after that.
+ */
 function buildHardwareTimeline(forecast: GrowthForecast, catalog: Catalog): InstalledCapacity[] {
   const {growth, months, orders} = forecast;
   const [start] = months;
@@ -174,7 +185,8 @@ function buildHardwareTimeline(forecast: GrowthForecast, catalog: Catalog): Inst
 }
 
 /**
- * Lists the nodes of a running cluster over time. An upgrade at the start covers that month, and a later one a year.
+ * Lists a running management cluster's nodes and their upgrades over time. An upgrade in month 0 is sized for that
+ * month, and a later upgrade is sized for the next 12 months.
  */
 function buildNodeTimeline(
   initialNodes: readonly ExistingNodeGroup[],

@@ -29,12 +29,15 @@ import {
   type InstalledCapacity
 } from "./installed-capacity.js";
 
-// Capacity that outlasts the forecast is searched for by galloping, starting at these multiples of the largest fleet in
-// the forecast. They are heuristics for keeping the number of plans low.
+// If no forecast month exceeds a capacity, an exponential search finds the fleet size that does. Its first guess and
+// step are these multiples of the forecast's largest fleet. They are heuristics for keeping the number of plans low.
 const FIRST_GUESS_FACTOR = 1.25;
 const FIRST_STEP_FACTOR = 0.5;
 
-/** The largest fleet that one kind of installed capacity supports, and the resource that runs out beyond it. */
+/**
+ * The largest fleet that the installed hardware, management clusters or quotas support, and the resource that runs out
+ * next.
+ */
 export interface CapacityCeiling {
   readonly kind: CapacityKind;
   /** The largest number of workload clusters that fits. */
@@ -43,7 +46,10 @@ export interface CapacityCeiling {
   readonly reason: string;
   /** A clause that names what runs out, such as "memory runs out". */
   readonly lack: string;
-  /** A sentence that compares the demand of one more cluster with the capacity. It is empty if no figures apply. */
+  /**
+   * A sentence that compares the capacity with the demand at `clusters + 1`. It is "" if there are no numbers to
+   * compare.
+   */
   readonly detail: string;
 }
 
@@ -53,9 +59,11 @@ export interface CapacityShortage extends CapacityCeiling {
   readonly date: string;
 }
 
-/** One kind of capacity as it is installed before the forecast starts, measured against the first month's fleet. */
+/**
+ * One kind of capacity, such as hardware, as installed at the start of a forecast, and the fleet size that it supports.
+ */
 export interface InitialCapacity {
-  /** Returns the utilization gauges for the fleet when it is scaled to a number of clusters. */
+  /** Returns each resource's usage and capacity with the fleet scaled to the given number of workload clusters. */
   readonly gaugesAt: (clusters: number) => readonly ResourceGauge[];
   /** The largest number of workload clusters that fits, or `MAX_CLUSTERS` if this capacity never runs out. */
   readonly maxClusters: number;
@@ -63,18 +71,24 @@ export interface InitialCapacity {
   readonly findReason: () => string;
 }
 
-/** The capacity questions that can be asked about one forecast. */
+/** Cached lookups of how many workload clusters a forecast's installed capacity supports, and when it runs out. */
 export interface HeadroomSearch {
   /** The capacity that is installed over time, for each kind. */
   readonly timelines: CapacityTimelines;
-  /** The scenario that is scaled to find the capacity at the start. */
+  /** The first month's scenario, which is scaled to other cluster counts to find the initial capacity. */
   readonly initialTemplate: Scenario;
-  /** Returns the lowest ceiling before anything is added, or `undefined` if every plannable fleet fits. */
+  /**
+   * Returns the largest fleet that the initial capacity supports and its bottleneck, or `undefined` if even
+   * `MAX_CLUSTERS` fits.
+   */
   readonly initialCeiling: () => CapacityCeiling | undefined;
   readonly initialCapacity: (kind: CapacityKind) => InitialCapacity;
-  /** Returns the shortages that begin in a month, the lowest ceiling first. */
+  /** Returns the shortages that begin in a month, starting with the one that supports the fewest workload clusters. */
   readonly shortagesIn: (month: number) => readonly CapacityShortage[];
-  /** Returns the capacity in clusters once a month's actions are done, or `null` if every plannable fleet fits. */
+  /**
+   * Returns how many workload clusters fit after a month's purchases and changes, or `null` if even `MAX_CLUSTERS`
+   * fits.
+   */
   readonly capacityIn: (month: number) => number | null;
 }
 
@@ -82,20 +96,26 @@ export interface HeadroomSearch {
 interface SearchState {
   readonly forecast: GrowthForecast;
   readonly timelines: CapacityTimelines;
-  /** Returns the scenario to scale when testing other cluster counts in a month. It sets the machines per cluster. */
+  /**
+   * Returns the scenario to scale to other cluster counts for a month. It has that month's ratio of machines to
+   * clusters.
+   */
   readonly templateFor: (month: GrowthMonth) => Scenario;
   /** Returns the same probe for the same arguments, so that its results are reused. */
   readonly probeFor: (kind: CapacityKind, installed: InstalledCapacity, template: Scenario) => CapacityProbe;
 }
 
-/** A probe tests one installed capacity against one scenario at different cluster counts, and caches what it finds. */
+/** A cached test of whether one installed capacity supports a scenario at different workload cluster counts. */
 interface CapacityProbe {
   readonly kind: CapacityKind;
   readonly installed: InstalledCapacity;
   readonly template: Scenario;
   readonly planAt: (clusters: number) => Plan;
   readonly exceedsAt: CapacityTest;
-  /** Returns the bounds that follow from the forecast's months. They are cheap, because those plans already exist. */
+  /**
+   * Returns the largest cluster count known to fit and the smallest known not to. It is fast, because it tests only the
+   * forecast's existing monthly plans.
+   */
   readonly forecastBounds: () => CapacityBounds;
   /** Returns the largest number of workload clusters that fits. */
   readonly maxClusters: () => number;
@@ -182,7 +202,10 @@ function probeAfterActions(state: SearchState, kind: CapacityKind, month: Growth
   return state.probeFor(kind, installed as InstalledCapacity, state.templateFor(month));
 }
 
-/** Tests the fleets of the months in which a capacity is installed, up to and including the month that replaces it. */
+/**
+ * Returns the largest cluster count that fits a capacity and the smallest that does not. It tests only the forecast
+ * months from the capacity's installation through its replacement.
+ */
 function findForecastBounds({forecast, timelines, templateFor}: SearchState, probe: CapacityProbe): CapacityBounds {
   const timeline = timelines[probe.kind];
   const successor = timeline[timeline.indexOf(probe.installed) + 1];
@@ -209,8 +232,9 @@ function findMaxClusters(state: SearchState, probe: CapacityProbe): number {
 }
 
 /**
- * Returns the capacity of the management clusters if the hardware runs out at the same count, or else `undefined`.
- * That is the common case if both run out in the same month, and it saves a search that has to price every plan.
+ * Returns the cluster count at which the management clusters are full if the hardware runs out at the same count, or
+ * else `undefined`. The counts usually match if both run out in the same month, so this check avoids a slower hardware
+ * search that prices every plan.
  */
 function findSharedCeiling(
   state: SearchState,
@@ -227,10 +251,12 @@ function findSharedCeiling(
   return !hardware.exceedsAt(clusters) && hardware.exceedsAt(clusters + 1) ? clusters : undefined;
 }
 
-/** Finds the largest cluster count for a capacity that no month of the forecast exceeds. */
+/**
+ * Finds the largest number of workload clusters that a capacity supports, if no forecast month exceeds that capacity.
+ */
 function searchBeyondForecast(state: SearchState, probe: CapacityProbe, fits: number): number {
   // Adding a management cluster spreads the load, so a larger fleet can fit where a smaller one did not. Test the point
-  // at which the management clusters are full first, because galloping could skip it.
+  // at which the management clusters are full first, because the exponential search could skip it.
   if (probe.kind !== "management") {
     const finalManagement = state.timelines.management.at(-1) as InstalledCapacity;
     const fullAt = state.probeFor("management", finalManagement, probe.template).maxClusters();
@@ -250,7 +276,9 @@ interface LowestCapacity {
   readonly clusters: number;
 }
 
-/** Returns the capacity that runs out first, or `undefined` if none does. The earlier probe wins a tie. */
+/**
+ * Returns the probe that supports the fewest workload clusters, or `undefined` if none runs out. The first wins a tie.
+ */
 function findLowestCapacity(probes: readonly CapacityProbe[], month: GrowthMonth): LowestCapacity | undefined {
   let lowest: LowestCapacity | undefined;
   for (const probe of probes) {
@@ -260,7 +288,7 @@ function findLowestCapacity(probes: readonly CapacityProbe[], month: GrowthMonth
   return lowest;
 }
 
-/** Returns a probe's capacity if it is below the lowest so far, or else `undefined`. It searches only if it must. */
+/** Returns how many workload clusters a probe supports if that is fewer than `lowest` does, or else `undefined`. */
 function findCapacityBelow(
   probe: CapacityProbe,
   lowest: LowestCapacity | undefined,
@@ -302,7 +330,10 @@ function findShortages(state: SearchState, index: number): CapacityShortage[] {
   return shortages.sort((a, b) => a.clusters - b.clusters);
 }
 
-/** Holds the bottleneck names separately, because a `CapacityCeiling` is part of the released JSON. */
+/**
+ * The bottleneck name of each `CapacityCeiling`. It is not a property, because that would change the public JSON
+ * output.
+ */
 const bottlenecks = new WeakMap<CapacityCeiling, () => string>();
 
 /** Returns the resource that limits capacity as a noun phrase, such as "platform worker CPU". */
@@ -310,7 +341,9 @@ export function getBottleneck(ceiling: CapacityCeiling): string | undefined {
   return bottlenecks.get(ceiling)?.();
 }
 
-/** Creates a ceiling whose description is computed on first use, because it requires two more plans. */
+/**
+ * Creates a `CapacityCeiling`. Its bottleneck description is computed lazily, because that requires two extra plans.
+ */
 function createCeiling(probe: CapacityProbe, clusters: number, month: GrowthMonth, catalog: Catalog): CapacityCeiling {
   const description = lazy(() => {
     const fitting = probe.planAt(Math.max(1, clusters));
@@ -362,7 +395,10 @@ function describeBottleneck(
   };
 }
 
-/** Returns the first tier that has dedicated nodes only in the larger plan, or `undefined` if there is none. */
+/**
+ * Returns the first BOM tier that has dedicated nodes in the larger plan but not the smaller, or `undefined` if none
+ * does.
+ */
 function findNewTier(smaller: Plan, larger: Plan): string | undefined {
   const existingTiers = smaller.bill.map(({role}) => getBomTierForRole(role));
   return larger.bill.map(({role}) => getBomTierForRole(role)).find((tier) => !existingTiers.includes(tier));

@@ -21,16 +21,18 @@ import {measureScalingLimits, type ResourceGauge} from "./gauges.js";
 import {getInitialManagementClusters, planWithFixedClusterCount} from "./installed-capacity.js";
 import {type CapacityShortage, createHeadroomSearch, formatGaugeValue, type InitialCapacity} from "./search.js";
 
-/** A forecast without growth needs a start date, but its capacity does not depend on it. */
+/** A placeholder for today's date in a forecast without growth, whose capacity does not depend on the date. */
 const ARBITRARY_DATE = "2000-01-01";
 
-/** A limit's slope is measured between the current fleet and one this many times as large, to even out rounding. */
+/**
+ * How many times larger the second fleet is when estimating a limit's usage per cluster. A wide gap evens out rounding.
+ */
 const SLOPE_SAMPLE_FACTOR = 4;
 
-/** When galloping for a hardware resource, the first step is this fraction of the count that is known to fit. */
+/** The first step of the exponential search for hardware capacity, as a fraction of the cluster count known to fit. */
 const HARDWARE_STEP_FRACTION = 0.25;
 
-/** A resource or limit that can run out if nothing is bought or built after the start. */
+/** One row of the headroom table: a resource or limit, its usage, and when it runs out if no capacity is added. */
 export interface HeadroomRow {
   /** The ID of the resource, such as "hosts/memoryGiB" or "machines/platform", or the ID of a limit. */
   readonly id: string;
@@ -42,7 +44,7 @@ export interface HeadroomRow {
   readonly capacity: number;
   /** The usage at the planning horizon, or `null` if there is no forecast. */
   readonly later: number | null;
-  /** The number of workload clusters that the resource supports, or `null` if it supports every plannable fleet. */
+  /** The number of workload clusters that the resource supports, or `null` if it supports even `MAX_CLUSTERS`. */
   readonly clusters: number | null;
   /** The date of the first month in which the resource runs out, or `null` if it lasts through the forecast. */
   readonly runsOut: string | null;
@@ -50,7 +52,7 @@ export interface HeadroomRow {
 
 /** The capacity of a management plane at the start of a forecast and in each of its months. */
 export interface HeadroomForecast {
-  /** The capacity in workload clusters if nothing is added after the start, or `null` if every plannable fleet fits. */
+  /** The number of workload clusters that fit if no capacity is added, or `null` if even `MAX_CLUSTERS` fits. */
   readonly enough: number | null;
   /** The resources and limits, in the order in which they run out. */
   readonly rows: readonly HeadroomRow[];
@@ -75,13 +77,13 @@ export function forecastHeadroom(forecast: GrowthForecast): HeadroomForecast {
   );
 }
 
-/** Returns the headroom of a scenario's current fleet, ignoring its growth settings. */
+/** Returns the usage and remaining capacity of each resource for a scenario's current fleet, ignoring growth. */
 export function computeCurrentHeadroom(scenario: Scenario, catalog: Catalog): HeadroomForecast {
   const withoutGrowth: Scenario = {...scenario, to: "none", by: "none", mode: "compound", horizon: 0};
   return forecastHeadroom(forecastGrowth(withoutGrowth, catalog, ARBITRARY_DATE));
 }
 
-/** Returns the gauges of the fleet when it is scaled to a number of workload clusters. */
+/** Returns each resource's usage and capacity with the fleet scaled to the given number of workload clusters. */
 type GaugeReader = InitialCapacity["gaugesAt"];
 
 /** One resource and the number of workload clusters that it supports, which is `MAX_CLUSTERS` if it never runs out. */
@@ -91,12 +93,17 @@ interface ResourceCapacity {
   readonly maxClusters: number;
 }
 
-/** The results of the headroom search that every row must agree with. */
+/**
+ * The cluster capacities that the headroom search already found. Table rows reuse them, so that the two never disagree.
+ */
 interface KnownCeilings {
   readonly currentClusters: number;
   /** The number of workload clusters at which the initial management clusters are full. */
   readonly managementCapacity: number;
-  /** The capacity of the resources that limit the management clusters and the whole plan, by resource ID. */
+  /**
+   * The workload cluster capacity, by resource ID, of the management clusters' bottleneck and the whole plan's
+   * bottleneck.
+   */
   readonly byResource: ReadonlyMap<string, number>;
 }
 
@@ -127,7 +134,9 @@ function buildRows(forecast: GrowthForecast): HeadroomRow[] {
     .map((resource) => buildRow(resource, forecast));
 }
 
-/** Lists the resources that the current fleet uses, and the bottlenecks that appear only once it reaches a ceiling. */
+/**
+ * Lists the IDs of the resources that the current fleet uses, plus any bottleneck that appears only in a larger fleet.
+ */
 function listResourceIds(gaugesAt: GaugeReader, {currentClusters, byResource}: KnownCeilings): string[] {
   const current = gaugesAt(currentClusters);
   const bottlenecks = [...byResource.values()]
@@ -183,7 +192,7 @@ function findLimitCapacity(gaugesAt: GaugeReader, id: string, currentClusters: n
   return findCapacityByGalloping(exceedsAt, {fits: currentClusters, guess, firstStep: 1});
 }
 
-/** Finds the capacity of each hardware resource or quota. All of them fit up to the capacity of their kind. */
+/** Finds how many workload clusters each hardware resource or provider quota supports. */
 function measureHardware({gaugesAt, maxClusters: fits}: InitialCapacity, known: KnownCeilings): ResourceCapacity[] {
   const {currentClusters, managementCapacity, byResource} = known;
   const runsOutBeforeManagement = fits < managementCapacity;
@@ -205,7 +214,8 @@ function measureHardware({gaugesAt, maxClusters: fits}: InitialCapacity, known: 
 }
 
 /**
- * Builds a resource's row. If the resource has several gauges, such as one per region, it shows the first to run out.
+ * Builds a resource's row of the headroom table. For a resource measured per region, it shows the region that runs out
+ * first.
  */
 function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: GrowthForecast): HeadroomRow {
   const {months, catalog} = forecast;
@@ -238,7 +248,7 @@ function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: Growt
   };
 }
 
-/** The text of the cells in one row of the headroom table. */
+/** The display text of each column in one row of the headroom table. */
 export interface HeadroomCells {
   /** The current usage and the capacity, such as "12 of 64 GiB". */
   readonly now: string;
