@@ -1,4 +1,4 @@
-// Writes the column headings and messages for importing cluster lists, host lists and quotes as JSON for the site.
+// Writes the column headings and messages for importing cluster lists, host lists and vendor quotes as JSON.
 
 import {loadBuiltInTables} from "./tables.js";
 

@@ -1,4 +1,4 @@
-// Writes the text templates of the order list as JSON for the site.
+// Writes the text templates of the hardware order list as JSON for the site.
 
 import {loadBuiltInTables} from "./tables.js";
 

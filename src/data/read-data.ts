@@ -2,7 +2,10 @@
 
 import {readdirSync, readFileSync} from "node:fs";
 
-/** This must be a variable, because Vite rewrites a literal `new URL(…, import.meta.url)` to a browser URL. */
+/**
+ * The URL of this module. It is kept in a variable, because Vite rewrites a literal `new URL(…, import.meta.url)` to a
+ * browser URL.
+ */
 const moduleUrl = import.meta.url;
 
 /** Returns the text of a file, given its path relative to data/. */

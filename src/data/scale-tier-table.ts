@@ -16,7 +16,7 @@ const rowSchema = z.strictObject({
   tier: z.enum(guideTierIds),
   method: z.enum(methods),
   managementClusters: z.int().positive(),
-  /** This says why the plan exceeds a limit, or is "" if it does not. */
+  /** Why the plan exceeds a capacity limit, or "" if it exceeds none. */
   problem: z.string(),
   etcdIops: z.int().positive(),
   etcdLatencyMs: z.number().positive(),
@@ -25,19 +25,23 @@ const rowSchema = z.strictObject({
   memoryGiB: z.number().positive(),
   diskGiB: z.number().positive(),
   objectTB: z.number().nonnegative(),
-  /** Costs are in USD and keep their cents, so that converting them gives the same amount as on the Overview. */
+  /**
+   * The upfront cost in USD. Costs are not rounded to dollars, so that currency conversion gives the same amounts as on
+   * the Overview page.
+   */
   upfront: z.number().nonnegative(),
   monthly: z.number().positive(),
   amortized: z.number().positive()
 });
 
-/** A row gives the hardware and cost of one scale tier's example fleet under one sizing method. */
+/** The hardware and cost for the example fleet of one scale tier (Small to Extreme), under one sizing method. */
 export type ScaleTierRow = z.infer<typeof rowSchema>;
 
 type Line = Record<"quantity" | "vcpu" | "memoryGiB" | "diskGiB" | "objectTB", number>;
 
 /**
- * Plans the example fleet of every scale tier with both sizing methods, and returns a row for each plan.
+ * Returns the rows of the table on the Scale map page. The example fleet of each scale tier gets two rows: one sized
+ * from its calculated load, and one sized by the NKP scaling guide.
  *
  * @param catalog The tables with the on-premises price book.
  * @throws ZodError if a value is missing or implausible, which fails the build.

@@ -65,7 +65,7 @@ const milestoneSchema = z.strictObject({
   machines: z.int().min(1).max(fields.machines.max).optional()
 });
 
-/** Returns the schema of one setting: its JSON type, refined by the validation that JSON Schema cannot express. */
+/** Returns the Zod schema of one setting, which checks its JSON type and then applies Headroom's own validation. */
 function fieldSchema(key: FieldKey): z.ZodType {
   const field: FieldDefinition = fields[key];
   return buildTypeSchema(field)

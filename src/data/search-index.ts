@@ -13,20 +13,23 @@ import {formatExact, formatQuantity} from "../lib/text/format.js";
 import type {SearchDocument, SearchVocabulary} from "../lib/text/search.js";
 import {readDataFile} from "./read-data.js";
 
-/** A search entry is one result that the site's search can show. */
+/** One result that the site's search can show. */
 export interface SearchEntry extends SearchDocument {
-  /** The result is labeled with this page title, or with "Setting". */
+  /** The label that tells where the result is: the title of its page, or "Setting". */
   readonly place: string;
-  /** This URL is relative to the site root. It can name a row after its section: "pages/limits.html#limits:etcd-db". */
+  /**
+   * The result's URL, relative to the site root. A table row's id can follow the section, as in
+   * "pages/limits.html#limits:etcd-db".
+   */
   readonly address: string;
-  /** If the result is a setting, this is its key. The user edits it without leaving the current page. */
+  /** The key of the setting, if the result is a setting. The user can edit such a result without leaving the page. */
   readonly field?: FieldKey;
 }
 
 /** The search index holds all entries, together with the synonyms and stop words for queries. */
 export type SearchIndex = SearchVocabulary & {readonly entries: readonly SearchEntry[]};
 
-/** Pages and sections rank above table rows. Model parameters rank last, because users rarely search for them. */
+/** The ranking weight of each kind of result. Model parameters rank last, because users rarely search for them. */
 const weights = {section: 2, fault: 1.3, setting: 1, row: 0.7, constant: 0.35};
 
 /** Builds the site's search index from the sections of each page's Markdown, the settings, and the table rows. */
@@ -43,7 +46,9 @@ const getPageName = (path: string) => path.replace("pages/", "") || "index";
 
 type EntryLocation = Pick<SearchEntry, "place" | "address">;
 
-/** Returns the page title and URL of a section such as "cost#books" or "index", following it if it has moved. */
+/**
+ * Returns the page title and URL of a section such as "cost#books". A section that has moved resolves to its new page.
+ */
 function locateSection(section: string, row = ""): EntryLocation {
   const [name, id = ""] = resolveMovedSection(section.replace(/^index/, "")).split("#");
   const page = sitePages.find(({path}) => getPageName(path) === (name || "index"));
@@ -79,7 +84,8 @@ function buildSectionEntries(): SearchEntry[] {
 const moduleUrl = import.meta.url;
 
 /**
- * Extracts a page's static text: its prose, and the capitalized captions, column names and labels in its code cells.
+ * Extracts the searchable text of a page: its prose, and the captions, column names and labels in its Observable cells.
+ * Only strings that start with a capital letter are taken from those cells.
  */
 function extractStaticText(markdown: string): string {
   const matches = markdown.matchAll(/(?:^|["`>])([A-Z][^"`<>$\n{}]+)|[{ ]([A-Z]\w+): /gm);

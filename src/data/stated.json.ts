@@ -1,4 +1,4 @@
-// Writes the audit of the guide's stated totals as JSON for the site.
+// Writes the audit of the totals printed in the NKP scaling guide as JSON for the site.
 
 import {auditGuideTotals} from "../lib/catalog/stated-totals.js";
 import {loadBuiltInTables} from "./tables.js";

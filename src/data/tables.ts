@@ -10,13 +10,16 @@ import {listDataTemplates, readDataFile} from "./read-data.js";
 
 let cachedTables: Promise<CatalogBundle> | undefined;
 
-/** Loads and validates the catalog, reference and operations tables. Later calls return the cached result. */
+/**
+ * Loads and validates the built-in data: the model's catalog, the reference tables and the operations tables. Later
+ * calls return the cached result.
+ */
 export function loadBuiltInTables(): Promise<CatalogBundle> {
   cachedTables ??= loadCatalog(readDataFile);
   return cachedTables;
 }
 
-/** Loads and validates a built-in price book. */
+/** Loads and validates a built-in price book, which holds the prices of one cloud or of on-premises hardware. */
 export const loadBuiltInPriceBook = (id: PriceBookId): Promise<PriceBook> => loadPriceBook(id, readDataFile);
 
 /** Loads the queries, scripts and messages with which the health check measures a running cluster. */

@@ -4,12 +4,12 @@ import {copyFileSync, lstatSync, mkdirSync, readdirSync, readFileSync, writeFile
 import {dirname, join} from "node:path";
 import type {ConfigFile} from "../lib/operations/config/config-file.js";
 
-/** Backups are stored in this subdirectory of the output directory. */
+/** The subdirectory of the output directory in which backups are stored. */
 export const BACKUP_DIRECTORY = ".headroom-backups";
 
 /**
- * Copies each existing file whose text is about to change into a new numbered folder. Returns that folder relative to
- * the directory, or undefined if no file changes.
+ * Backs up the existing files that are about to be overwritten with different text, into a new numbered folder. Returns
+ * that folder's path relative to the output directory, or undefined if no file would change.
  */
 export function backUpFiles(
   directory: string,

@@ -2,13 +2,13 @@
 
 import {getErrorMessage} from "../lib/text/parse.js";
 
-/** These options control the timeout, retries and progress messages of a download. */
+/** The timeout, retry and progress reporting options of a download. */
 export interface DownloadOptions {
-  /** The request fails if the server sends no data for this many milliseconds. */
+  /** The idle timeout in milliseconds. A request fails if the server sends no data for longer. */
   readonly idleMs?: number;
-  /** A request is retried this many times after a transient failure. */
+  /** The maximum number of retries after transient failures. */
   readonly retries?: number;
-  /** The first retry waits this many milliseconds, and each later retry waits twice as long. */
+  /** The delay before the first retry, in milliseconds. It doubles for each later retry. */
   readonly pauseMs?: number;
   readonly headers?: Readonly<Record<string, string>>;
   /** Reports progress and retries to the user. */
@@ -19,7 +19,7 @@ const defaults = {idleMs: 30_000, retries: 4, pauseMs: 1_000, headers: {}} as co
 
 const MAX_PAUSE_MS = 60_000;
 
-/** A transient failure, such as a busy server, is retried. `pauseMs` is the delay that the server requested. */
+/** A failure that is worth retrying, such as a busy server. `pauseMs` is the delay that the server requested. */
 class TransientError extends Error {
   constructor(
     message: string,
@@ -48,8 +48,8 @@ export async function downloadJson(url: URL, options: DownloadOptions): Promise<
 }
 
 /**
- * Streams a text to `collect` line by line, so that it is never held in memory, and returns what `collect` returns.
- * An interrupted download restarts from the beginning.
+ * Downloads a text and streams its lines to `collect`, so that the whole text is never in memory. Returns the result of
+ * `collect`. An interrupted download restarts from the beginning.
  *
  * @throws Error with a one-line message that names the URL and the failure.
  */

@@ -19,8 +19,10 @@ const notFoundReasons = {
 } as const;
 
 /**
- * Describes why a file or directory could not be read or written, for use after the path that the user typed. The
- * system's message is not used because it can name another path, such as a temporary file. Other errors are unchanged.
+ * Describes why a file or directory could not be read or written, as a phrase to print after its path. An error that is
+ * not from the file system keeps its own message.
+ *
+ * Node's message is not used as is, because it can name a path that the user did not type, such as a temporary file.
  */
 export function describeFileError(error: unknown, action: keyof typeof notFoundReasons): string {
   if (!(error instanceof Error)) return String(error);

@@ -10,19 +10,22 @@ import {countSweepScenarios} from "../lib/sweep/grid.js";
 import {type SweepFormat, type SweepJob, type SweepShard, streamSweepOutput} from "../lib/sweep/rows.js";
 import type {SweepBatchRequest, SweepBatchResult} from "./sweep-worker.js";
 
-/** A batch of this size keeps messages infrequent, without leaving workers idle for long at the end. */
+/**
+ * The number of scenarios sent to a worker thread at once. Larger batches need fewer messages, but leave threads idle
+ * for longer at the end.
+ */
 const ROWS_PER_BATCH = 500;
-/** A sweep with fewer rows finishes on one thread before the workers could start. */
+/** The fewest scenarios for which worker threads are used. A smaller sweep finishes before the threads could start. */
 const MIN_PARALLEL_ROWS = 4_000;
-/** Each worker has this many batches queued, so that it stays busy while earlier batches are being written. */
+/** The number of batches queued per worker thread, which keeps it busy while earlier results are being written. */
 const QUEUED_BATCHES_PER_WORKER = 4;
 
-/** The compiled worker script does not exist when the CLI runs from source. */
+/** The path of the compiled worker thread script. The file does not exist when the CLI runs from source. */
 const workerScript = fileURLToPath(new URL("sweep-worker.js", import.meta.url));
 
 /**
- * Plans a sweep on all cores. The output is identical to that of a single thread. A sharded sweep uses only one core,
- * because its shards are expected to run in parallel already.
+ * Plans every scenario in a parameter sweep on all CPU cores, with the same output as a single thread. A sweep that is
+ * split into shards uses one core, because the shards are expected to run in parallel already.
  */
 export function runSweepInParallel(sweep: SweepJob, format: SweepFormat): SweepOutput {
   const size = countSweepScenarios(sweep.grid);
@@ -42,7 +45,7 @@ export function runSweepInParallel(sweep: SweepJob, format: SweepFormat): SweepO
   return {lines: lines(), rows: () => rows, errors: () => errors};
 }
 
-/** Distributes the batches to the workers in round-robin order, and yields the results in sequence. */
+/** Distributes batches of scenarios to the worker threads in round-robin order, and yields the results in sequence. */
 async function* runBatches(workerData: object, count: number, cores: number): AsyncGenerator<SweepBatchResult> {
   const workers = Array.from({length: cores}, () => startWorker(workerData));
   const pending: Promise<SweepBatchResult>[] = [];

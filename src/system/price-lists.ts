@@ -7,7 +7,7 @@ import type {Commitment} from "../lib/catalog/vocabulary.js";
 import type {CloudListPrice, PriceListClient, PriceListRequest} from "../lib/cli/environment.js";
 import {downloadJson, downloadLines} from "./download.js";
 
-/** Each cloud has a client for its public price list, which expects the format that the cloud documents. */
+/** The client for each cloud's public pricing API. Each client expects the response format that its cloud documents. */
 export const priceListClients: Readonly<Record<CloudWithPublicPriceList, PriceListClient>> = {
   azure: {
     name: "Azure Retail Prices",
@@ -28,12 +28,15 @@ export const priceListClients: Readonly<Record<CloudWithPublicPriceList, PriceLi
 
 const HOURS_PER_TERM = {"1yr": 8_760, "3yr": 26_280} as const;
 
-/** Pagination stops after this many pages, in case the pages link to each other in a loop. */
+/** The maximum number of result pages to fetch, in case the pages link to each other in a loop. */
 const MAX_PAGES = 200;
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** Returns the rows of a page. It throws on an unexpected format, which would otherwise look like an empty list. */
+/**
+ * Returns the rows in one page of an API response. Throws on an unexpected format, so that it is not mistaken for no
+ * rows.
+ */
 function readRows(page: unknown, key: string, address: string): Json[] {
   const rows = (page as Json | null)?.[key];
   if (!Array.isArray(rows))
@@ -43,7 +46,9 @@ function readRows(page: unknown, key: string, address: string): Json[] {
 
 const asString = (value: unknown) => (typeof value === "string" ? value : "");
 
-/** Keeps only the most recent price for each instance type and term. */
+/**
+ * Keeps only the most recent price for each instance type and commitment term, such as on-demand or 1-year reserved.
+ */
 function keepLatest(prices: readonly CloudListPrice[]): CloudListPrice[] {
   const found = new Map<string, CloudListPrice>();
   for (const price of prices) {
@@ -54,7 +59,7 @@ function keepLatest(prices: readonly CloudListPrice[]): CloudListPrice[] {
   return [...found.values()];
 }
 
-/** One request asks for at most this many instance types, which limits the length of its URL. */
+/** The maximum number of instance types per Azure request, which keeps the URL short enough. */
 const AZURE_TYPES_PER_REQUEST = 12;
 
 async function readAzure(request: PriceListRequest): Promise<CloudListPrice[]> {
@@ -76,7 +81,10 @@ async function readAzure(request: PriceListRequest): Promise<CloudListPrice[]> {
   return keepLatest(prices);
 }
 
-/** Returns the URL of the next page, or undefined after the last. Only the link's query is used, so mirrors work. */
+/**
+ * Returns the URL of the next result page, or undefined after the last page. Only the query string is taken from the
+ * response, so that requests to a mirror stay on the mirror.
+ */
 function nextPage(link: string, address: string): URL | undefined {
   if (!link) return undefined;
   const url = new URL(address);
@@ -101,8 +109,8 @@ function parseAzurePrice(item: Json, {today}: PriceListRequest): CloudListPrice[
 }
 
 /**
- * Every standard Linux row contains these strings.
- * Other rows are not parsed, as a region has hundreds of megabytes.
+ * The strings that every standard Linux row of the AWS price list contains. Rows without them are skipped unparsed,
+ * because one region's list has hundreds of megabytes.
  */
 const AWS_LINUX_MARKERS = ['"Compute Instance"', '"Linux"', '"Shared"', '"Used"'];
 
@@ -157,7 +165,9 @@ function parseAwsPrice(row: Readonly<Record<string, string>>, asOf: string): Clo
   return [{instance, term, usd: usd / HOURS_PER_TERM[term], allUpfront: true, asOf}];
 }
 
-/** Google charges this hourly rate per vCPU or GiB of a machine family. `regions` counts the regions it applies to. */
+/**
+ * Google Cloud's hourly price per vCPU or GiB of a machine family. `regions` is the number of regions that it covers.
+ */
 interface Rate {
   readonly usd: number;
   readonly regions: number;
@@ -197,7 +207,10 @@ async function readGoogle({region, shapes, address, download}: PriceListRequest)
     );
 }
 
-/** These match "N2D AMD Instance Core running in Americas" and "Commitment v1: N2D AMD Cpu in Americas for 1 Year". */
+/**
+ * The patterns for Google Cloud SKU descriptions, such as "N2D AMD Instance Core running in Americas" and "Commitment
+ * v1: N2D AMD Cpu in Americas for 1 Year".
+ */
 const GOOGLE_SKU_PATTERNS = [
   /^(\w+)(?: AMD| Arm)? Instance (Core|Ram) running in /,
   /^Commitment v\d+: (\w+)(?: AMD| Arm)? (Cpu|Ram) in /

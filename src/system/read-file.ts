@@ -9,7 +9,10 @@ import {decodeTableFile} from "../lib/text/table-file.js";
 import type {TableImportSpec} from "../lib/text/tables.js";
 import {describeFileError} from "./file-failure.js";
 
-/** All reads share this buffer. A pipe returns small chunks, which are copied so that none retains a large buffer. */
+/**
+ * The buffer that all reads share. Each chunk is copied out of it, so that a small chunk from a pipe does not retain a
+ * large buffer.
+ */
 const readBuffer = Buffer.allocUnsafe(1_000_000);
 
 /**
@@ -36,7 +39,7 @@ function readContent(path: string, maxBytes: number): Buffer {
   return isGzip(bytes) ? decompress(bytes, maxBytes) : bytes;
 }
 
-/** This file name stands for standard input. */
+/** The file name that stands for standard input. */
 export const STDIN_FILE_NAME = "-";
 let stdinCache: Buffer | undefined;
 

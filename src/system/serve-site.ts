@@ -13,7 +13,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   ".json": "application/json",
   ".txt": "text/plain; charset=utf-8"
 };
-/** Files in these directories have a content hash in their names, so browsers can cache them indefinitely. */
+/** Matches the URL paths of files with a content hash in their names, which browsers can cache indefinitely. */
 const HASHED_PATH = /^\/_(file|import|node|observablehq)\//;
 const POLICY_FILE = "content-security-policy.txt";
 

@@ -3,13 +3,13 @@
 import {type MessagePort, parentPort, workerData} from "node:worker_threads";
 import {type SweepFormat, type SweepJob, type SweepShard, streamSweepOutput} from "../lib/sweep/rows.js";
 
-/** The main thread sends this message to request one batch. The worker replies on `port`. */
+/** The message that asks a worker thread to plan one batch of a sweep's scenarios. The thread replies on `port`. */
 export interface SweepBatchRequest {
   readonly shard: SweepShard;
   readonly port: MessagePort;
 }
 
-/** A finished batch holds the formatted rows, and counts how many rows there are and how many failed. */
+/** A worker thread's reply: the formatted output rows of one batch, with the counts of all rows and of failed rows. */
 export interface SweepBatchResult {
   readonly text: string;
   readonly rows: number;

@@ -8,8 +8,10 @@ import {pipeline} from "node:stream/promises";
 const ALREADY_EXISTS = "already exists. Choose another name, or add --force to overwrite it.";
 
 /**
- * Streams lines to a temporary file, and renames it when it is complete. The temporary name includes the host and
- * process ID, so that concurrent attempts at the same shard do not collide. Without `force`, the first to finish wins.
+ * Streams lines to a temporary file, and renames it to the target when it is complete. If several processes write the
+ * same target without `force`, the first to finish wins.
+ *
+ * The temporary name includes the host name and process ID, so that those processes do not collide.
  *
  * @throws Error with a one-line message if writing fails or is interrupted. The temporary file is then removed.
  */

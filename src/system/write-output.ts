@@ -4,14 +4,14 @@ import {Readable} from "node:stream";
 import {pipeline} from "node:stream/promises";
 import {describeFileError} from "./file-failure.js";
 
-/** This error means that standard output cannot be written, as opposed to the user's input being invalid. */
+/** An error in writing to standard output, as opposed to an error in the user's input. */
 export class StdoutWriteError extends Error {}
 
 /**
  * Streams text to standard output, waiting for a slow reader. If the reader closes the pipe, as `head` does, the
  * remaining text is dropped without an error.
  *
- * @throws OutputError with a one-line message if writing fails, for example because the disk is full.
+ * @throws StdoutWriteError with a one-line message if writing fails, for example because the disk is full.
  */
 export async function writeToStdout(texts: Iterable<string> | AsyncIterable<string>): Promise<void> {
   try {

@@ -5,7 +5,7 @@ import {existsSync, renameSync, rmSync} from "node:fs";
 const PACKAGE = "@duckdb/node-api";
 
 /**
- * Checks that a Parquet file can be written next to a sweep's CSV file, so that problems surface before the sweep runs.
+ * Checks that a sweep's CSV output can be converted to Parquet, so that problems surface before the sweep runs.
  *
  * @returns A function that writes the Parquet file. Call it when the CSV file is complete.
  * @throws Error with a one-line message if the file already exists or DuckDB is not installed.

@@ -43,20 +43,23 @@ import type {HealthCheckMessages} from "./health-check/tables.js";
 /** A change that a running management cluster needs, with the setting to change and the command that does it. */
 export interface ClusterRemediation {
   /**
-   * The category of a change that the growth forecast also schedules. A change without a category is due immediately.
+   * What the remediation changes: the etcd quota, the nodes or the controller flags. The growth forecast can set a due
+   * date for these kinds. A remediation without a kind is due immediately.
    */
   readonly kind?: "quota" | "nodes" | "flags";
   readonly problem: string;
   readonly setting: string;
   readonly value: string;
   /**
-   * The shell command, or "" for a manual change such as adding nodes. It has no comments, which some interactive
-   * shells reject.
+   * The shell command, or "" for a manual change such as adding nodes. The command contains no `#` comments, because
+   * some interactive shells reject them.
    */
   readonly command: string;
 }
 
-/** The configuration tables provide the target settings, and the health check tables provide the messages. */
+/**
+ * The data for building remediations: the configuration tables for target settings, and the health check's messages.
+ */
 type Tables = ConfigTables & HealthCheckMessages;
 
 const QUOTA_FLAG = "--quota-backend-bytes";
@@ -69,8 +72,8 @@ const raiseQuota = (quota: number) =>
   `cd /etc/kubernetes && sudo cp manifests/etcd.yaml . && sudo sed -i -e '/${QUOTA_FLAG}=/d' -e 's/^\\( *\\)- etcd$/&\\n\\1- ${QUOTA_FLAG}=${quota}/' etcd.yaml && sudo mv etcd.yaml manifests/`;
 
 /**
- * Returns the steps for an etcd that is at least half full: defragment it, raise its quota, and make the quota survive
- * upgrades.
+ * Returns the remediations for an etcd database that fills at least half of its quota. The first is to defragment it.
+ * If the quota is below the planned quota, the others raise it and preserve it across upgrades.
  */
 function remediateEtcd(
   snapshot: ClusterSnapshot,
@@ -123,7 +126,8 @@ const toNodeRemediation = ({
 });
 
 /**
- * Returns remediations for tight or exceeded limits that larger nodes, controller flags or a higher quota cannot fix.
+ * Returns remediations for capacity limits that are nearly reached or exceeded. It skips the limits that larger nodes,
+ * controller flags or a higher etcd quota would fix.
  */
 function remediateLimits(
   limits: readonly PlanLimit[],
@@ -169,7 +173,8 @@ function providerLabel(component: CapiComponent, {scenario}: Pick<Plan, "scenari
 }
 
 /**
- * Builds a configuration context for the running versions, and uses the planned version for any that the catalog lacks.
+ * Builds the inputs for generating configuration for the versions that the cluster runs. If the catalog does not list a
+ * running version, the planned version is used instead.
  */
 function buildRunningContext({managers}: ClusterSnapshot, plan: Plan, catalog: Catalog, tables: Tables): ConfigContext {
   const {scenario} = plan;
@@ -198,8 +203,8 @@ interface RunningController {
 }
 
 /**
- * Returns the running controllers whose version matches the context, because flags for another version can prevent
- * startup.
+ * Pairs each running controller with its planned settings. A controller is skipped if its minor version differs from
+ * the version in `context`, because flags for another version can prevent it from starting.
  */
 function runningManagers(managers: readonly SnapshotController[], context: ConfigContext): RunningController[] {
   return tuneControllers(context).flatMap((tuned) => {
@@ -211,8 +216,8 @@ function runningManagers(managers: readonly SnapshotController[], context: Confi
 }
 
 /**
- * Enables leader election for a controller with several replicas, which could otherwise assign one host to two
- * machines.
+ * Returns a remediation that enables leader election on a controller with several replicas. Without leader election,
+ * two replicas could assign the same host to two machines.
  */
 function remediateLeaderElection(
   {own: {copies: replicas, flags}, tuned}: RunningController,
@@ -226,7 +231,7 @@ function remediateLeaderElection(
   return [{problem, ...withFlags(tuned, [{name, value: true}])}];
 }
 
-/** Raises the QPS, concurrency and sync period flags that are lower than the fleet requires. */
+/** Returns a remediation that raises a controller's QPS, concurrency and sync period flags to the planned values. */
 function remediateFlags(
   {own: controller, tuned}: RunningController,
   context: ConfigContext,
@@ -268,10 +273,10 @@ const CORE_PROVIDER_ARGUMENTS: Readonly<Record<string, string>> = {
   "infrastructure-docker": "--infrastructure docker"
 };
 
-/** On these platforms, the user installs Cluster API. Other platforms bundle it. */
+/** The platforms on which the user installs Cluster API. All other platforms bundle Cluster API. */
 const SELF_INSTALLED_PLATFORMS: readonly ClusterSnapshot["platform"][] = ["cluster-api", "flux", "argo-cd"];
 
-/** Returns the upgrade path to the newest Cluster API version that supports a Kubernetes version. */
+/** Returns the Cluster API versions to upgrade through, ending with the newest that supports the Kubernetes version. */
 function findUpgradePath(capi: string, kubernetes: string, context: ConfigContext): string[] {
   const next = capiVersions
     .filter((version) => compareVersions(version, capi) > 0)
@@ -283,8 +288,10 @@ function findUpgradePath(capi: string, kubernetes: string, context: ConfigContex
 }
 
 /**
- * Returns the flag changes, and an upgrade if Cluster API has reached end of life. An upgrade resets manually set
- * flags, so it comes first and the flags target the new version. If the upgrade is blocked, it comes last.
+ * Returns the controller flag changes, plus a Cluster API upgrade if the running version has reached end of life.
+ *
+ * The upgrade comes first, because it resets manually set flags, and the flag changes then target the new version. If
+ * the cluster cannot be upgraded to a supported version yet, the upgrade comes last.
  */
 function remediateVersion(
   snapshot: ClusterSnapshot,
@@ -347,18 +354,18 @@ export interface ClusterAssessment {
   /** The date on which the nodes run out of capacity, if it is known. */
   until?: string | undefined;
   sentence: string;
-  /** The usage and capacity of each resource and limit. */
+  /** The usage and capacity of each node resource and capacity limit. */
   room: readonly HeadroomRow[];
   /** The changes to make, in order. */
   mends: ClusterRemediation[];
 }
 
 /**
- * Assesses whether a running management cluster is large enough for a plan, and lists the changes that it needs. They
- * are ordered so that no step has to be repeated and none prevents a controller from starting.
+ * Assesses whether a running management cluster is large enough for a plan, and lists the changes that it needs. The
+ * changes are ordered so that none has to be repeated and none prevents a controller from starting.
  *
  * @param today the ISO date that determines which versions have reached end of life
- * @param limits the limits as measured on the cluster
+ * @param limits the plan's capacity limits, evaluated with the usage measured on the cluster
  */
 export function assessRunningCluster(
   snapshot: ClusterSnapshot,

@@ -9,7 +9,10 @@ import {estimateObservedGrowth, toLinearGrowthSettings} from "./observed-growth.
 
 export type {LoadedFiles};
 
-/** Returns the fleet, nodes and versions that the files show, and the growth rate if several snapshots show one. */
+/**
+ * Infers scenario settings from health check files: the fleet size, nodes and versions, and also the growth rate if
+ * there are enough snapshots.
+ */
 export function detectScenarioFromFiles(files: LoadedFiles, tables: HealthCheckData, catalog: Catalog): ScenarioInput {
   const {own: snapshot, looks: snapshots, answers = []} = files;
   if (!snapshot) return inferFleetFromMetrics(answers, tables.queries, catalog);

@@ -17,8 +17,8 @@ import type {HealthCheckData} from "./health-check/tables.js";
 import {getReviewRuleValue} from "./observed-growth.js";
 
 /**
- * Returns one sentence, with the likely cause, for each difference between a snapshot and its baseline plan. Resource
- * usage is compared with the model for the actual fleet, so that a change in fleet size does not count twice.
+ * Returns one sentence, with the probable cause, for each difference between a cluster snapshot and the plan that the
+ * cluster was deployed from.
  */
 export function describeBaselineDifferences(
   snapshot: ClusterSnapshot,
@@ -26,6 +26,8 @@ export function describeBaselineDifferences(
   catalog: Catalog,
   tables: HealthCheckData
 ): string[] {
+  // Resource usage is compared with the estimate for the actual fleet, so that a change in fleet size does not count
+  // twice.
   const {
     measured: factors = {},
     ownNodes = {},

@@ -14,6 +14,7 @@ import type {HealthCheckData} from "./health-check/tables.js";
 const MS_PER_DAY = 86_400_000;
 const DAYS_PER_MONTH = 365.25 / 12;
 
+/** Returns a parameter from data/verify/rules.csv, such as the number of months of snapshots to analyze. */
 export const getReviewRuleValue = ({reviewRules}: HealthCheckData, id: string): number =>
   getRowById(reviewRules, id, "verify/rules.csv").value;
 export const countDaysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
@@ -51,8 +52,8 @@ interface Interval {
 }
 
 /**
- * Returns the intervals in which many clusters were added or removed at once, as in a merger or migration. At least
- * three intervals are needed to tell a jump from typical growth.
+ * Returns the intervals between snapshots in which many clusters were added or removed at once, as in a migration. At
+ * least three intervals are needed to tell such a jump from typical growth.
  */
 function findJumps(intervals: readonly Interval[], tables: HealthCheckData): Interval[] {
   const typicalRate = intervals.length > 2 ? (median(intervals, ({change, months}) => change / months) ?? 0) : 0;
@@ -76,14 +77,15 @@ function findJumps(intervals: readonly Interval[], tables: HealthCheckData): Int
 const t90 = (degrees: number) => 1.2816 + 0.8466 / degrees + 0.5709 / degrees ** 2 + 0.3787 / degrees ** 3;
 
 /**
- * Fits a metric as a random walk with drift, plus measurement noise in each snapshot. Ranges are P10 to P90. A single
- * interval gives no variance, so the uncertainty is then assumed to equal the growth rate.
+ * Estimates a metric's growth rate and future values, with ranges from P10 to P90. The metric is modeled as a random
+ * walk with drift, plus measurement noise in each snapshot.
  */
 function fitTrend(
   {id, label, unit, noisePercent}: HealthCheckData["trends"][number],
   intervals: readonly Interval[],
   now: number
 ): MetricTrend {
+  // A single interval gives no variance, so the uncertainty is then assumed to equal the growth rate.
   const months = sum(intervals, (interval) => interval.months);
   const rate = sum(intervals, ({change}) => change) / months;
   const degrees = intervals.length - 1;
@@ -128,8 +130,8 @@ export interface ObservedGrowth {
 }
 
 /**
- * Estimates each metric's growth from the last year of snapshots, given oldest first. A metric has no trend if its
- * snapshots cover too short a period.
+ * Estimates each metric's growth from the last year of snapshots, which must be sorted oldest first. A metric is
+ * omitted if its snapshots cover too short a period.
  */
 export function estimateObservedGrowth(history: readonly ClusterSnapshot[], tables: HealthCheckData): ObservedGrowth {
   const last = history.at(-1) as ClusterSnapshot;
@@ -185,7 +187,10 @@ export function estimateObservedGrowth(history: readonly ClusterSnapshot[], tabl
 export const computeRelativeMonthlyGrowth = ({perMonth, now}: MetricTrend, end: keyof Estimate = "likely"): number =>
   perMonth[end] / now || 0;
 
-/** Returns whether one metric's relative growth exceeds another's, even at the least favorable ends of their ranges. */
+/**
+ * Returns whether `trend` clearly grows faster than `other` in percentage terms: its low estimate must exceed the
+ * other's high estimate.
+ */
 export const growsFasterThan = (trend: MetricTrend, other: MetricTrend): boolean =>
   computeRelativeMonthlyGrowth(trend, "low") > computeRelativeMonthlyGrowth(other, "high");
 
@@ -193,8 +198,8 @@ export const getClusterAndMachineTrends = ({trends}: ObservedGrowth): (MetricTre
   ["clusters", "machines"].map((name) => trends.find(({id}) => id === name));
 
 /**
- * Returns the machine count trend if it clearly grows faster than the cluster count, and otherwise the cluster count
- * trend.
+ * Returns the trend that represents fleet growth. This is the cluster count, unless the machine count clearly grows
+ * faster.
  */
 export function findLeadingFleetTrend(growth: ObservedGrowth): MetricTrend | undefined {
   const [clusters, machines] = getClusterAndMachineTrends(growth);
@@ -209,6 +214,7 @@ export function findTrendsOutgrowingFleet(growth: ObservedGrowth): MetricTrend[]
   );
 }
 
+/** Describes the monthly growth of a metric, such as etcd size, that is growing faster than the fleet. */
 export const describeExcessGrowth = ({id, unit, perMonth}: MetricTrend, tables: HealthCheckData): string =>
   formatMessage(tables, `faster-what/${id}`, {unit, more: roundToThreeDigits(perMonth.likely)});
 

@@ -4,7 +4,7 @@ import {formatClosestLimitsWithNotes} from "../export/growth.js";
 import {escapeMarkdown, formatAlignedTable, joinParagraphs} from "../text/format.js";
 import {type ClusterReview, formatStepReason, formatTrendRow} from "./review.js";
 
-/** A pull request comment lists at most this many steps. */
+/** The maximum number of recommended actions in the Markdown report, which is meant for a pull request comment. */
 const MAX_MARKDOWN_STEPS = 3;
 
 /** Formats a cluster review as full text for a terminal, or as shorter Markdown for a pull request comment. */

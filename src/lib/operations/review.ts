@@ -38,7 +38,7 @@ interface ReviewContext {
   readonly catalog: Catalog;
   readonly tables: ConfigTables & HealthCheckData;
   readonly today: string;
-  /** The limits as measured in the newest snapshot. */
+  /** The plan's capacity limits, evaluated with the usage in the newest snapshot. */
   readonly limits?: readonly PlanLimit[] | undefined;
   /** The baseline plan that the cluster was deployed from. */
   readonly madeBy?: Plan | undefined;
@@ -57,19 +57,24 @@ interface ReviewStep {
 
 /** The assessment of a running management cluster, with its recent changes, growth outlook and recommended actions. */
 export interface ClusterReview extends ClusterAssessment {
-  /** The most important finding. A current shortage takes precedence over the growth outlook. */
+  /** The most important finding: a current capacity shortage if there is one, and otherwise the growth outlook. */
   heading: string;
   /** The sentences that follow the heading. */
   lead: string;
   /** The ISO date of the last month in the forecast. */
   end: string | undefined;
-  /** The title for `changes`, with the previous snapshot's date, or `undefined` if there is only one snapshot. */
+  /**
+   * The heading above `changes`, which includes the previous snapshot's date, or `undefined` if there is only one
+   * snapshot.
+   */
   since: string | undefined;
   /** Sentences that describe the changes since the previous snapshot. */
   changes: string[];
   pace: ObservedGrowth;
   steps: ReviewStep[];
-  /** Sentences that describe the differences from the baseline plan, if one was given. */
+  /**
+   * Sentences that describe how the cluster differs from the plan that it was deployed from, if that plan was supplied.
+   */
   differences: string[];
 }
 
@@ -235,7 +240,8 @@ function findGrowthOutliers(
 }
 
 /**
- * Updates the headroom rows of resources that outgrow the fleet with their observed growth, and sorts by run-out date.
+ * Updates the capacity table with the observed growth of resources that outgrow the fleet, and sorts its rows by the
+ * date on which each resource runs out.
  */
 function applyObservedGrowth(rows: readonly HeadroomRow[], outliers: readonly GrowthOutlier[]): HeadroomRow[] {
   const updated = rows.map((row) => {
@@ -247,13 +253,13 @@ function applyObservedGrowth(rows: readonly HeadroomRow[], outliers: readonly Gr
   return outliers.length ? sort(updated, ({runsOut}) => runsOut ?? undefined) : updated;
 }
 
-/** Returns the reason for a step as a full sentence. The name etcd stays lowercase. */
+/** Capitalizes the reason for a recommended action and ends it with a period. A leading "etcd" stays lowercase. */
 export function formatStepReason(why: string): string {
   const sentence = why.startsWith("etcd") ? why : upperFirst(why);
   return sentence.endsWith(".") ? sentence : `${sentence}.`;
 }
 
-/** Formats a metric's trend as table cells, keyed by column heading. */
+/** Formats a metric's growth trend as a table row, keyed by column heading. */
 export function formatTrendRow({
   label,
   unit,
@@ -272,9 +278,11 @@ export function formatTrendRow({
 }
 
 /**
- * Merges the cluster's remediations with the actions that growth requires, ordered by date. A change that is in both
- * gets the growth action's date, and also its wording if no command applies it. Flag commands are valid only for
- * today's fleet and versions, so they are omitted if the change is due later.
+ * Merges the fixes that the cluster needs with the actions that the growth forecast schedules, ordered by due date.
+ *
+ * A change that appears in both lists gets the forecast's date. It also gets the forecast's wording, unless it has a
+ * command. Commands that change controller flags are omitted if they are not due yet, because they are valid only for
+ * today's fleet and versions.
  */
 function scheduleSteps(
   remediations: readonly ClusterRemediation[],

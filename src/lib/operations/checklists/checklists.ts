@@ -16,7 +16,10 @@ interface ChecklistStep {
   title: string;
   /** The shell command or PromQL query for the task, or `undefined` if it has neither. */
   command: string | undefined;
-  /** The instructions, split into segments. A segment that shows a number from the plan has its explanation path. */
+  /**
+   * The instructions, split into segments. If a segment shows a number from the plan, `path` is the dotted path to that
+   * number, which lets the page show its formula.
+   */
   text: {text: string; path: string | undefined}[];
 }
 
@@ -32,7 +35,10 @@ interface Checklist {
   groups: ChecklistGroup[];
 }
 
-/** Returns a plan's three checklists: the action plan for its scale tier, testing, and scaling in phases (S000). */
+/**
+ * Returns a plan's three checklists: the actions for its scale tier, the tests to run, and the phases of scaling up.
+ * Source: "Cluster API Scaling: Known Solutions, Fixes & Best Practices".
+ */
 export function buildChecklists(plan: Plan, tables: OperationsTables, catalog: Catalog): Checklist[] {
   const resolveValue = createStepValueResolver(plan, tables, catalog);
   const findQuery = (id: ChecklistStepRow["query"]) => {
@@ -75,13 +81,17 @@ function appliesTo(plan: Plan, {provider, needs}: Pick<ChecklistStepRow, "provid
 }
 
 /**
- * Returns the storage key for a scenario's checked steps. It includes the scale tier, whose steps are specific to it.
+ * Returns the browser storage key under which a scenario's completed checklist steps are saved. The key includes the
+ * scale tier, because each scale tier has different steps.
  */
 export function getChecklistStorageKey({scenario, tier}: Pick<Plan, "scenario" | "tier">): string {
   return `ticks.1.${tier.id}.${encodeURIComponent(scenario.name)}`;
 }
 
-/** Parses the stored ids of checked steps. Returns an empty set if the text is not a JSON array. */
+/**
+ * Parses the saved ids of the checklist steps that the user has completed. Returns an empty set if the text is not a
+ * JSON array.
+ */
 export function parseCheckedSteps(text: string | null): ReadonlySet<string> {
   const ids = tryParseJson(text ?? "");
   return new Set(Array.isArray(ids) ? ids.filter((id) => typeof id === "string") : []);

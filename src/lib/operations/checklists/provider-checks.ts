@@ -10,7 +10,7 @@ import {classifyUtilization, getTightUtilizationThreshold} from "../../sizing/ba
 import {formatQuantity} from "../../text/format.js";
 import {createPlanValueLookup, type PlanValueLookup} from "./values.js";
 
-/** Statuses are listed from most to least urgent. `look` means that the user must check the limit manually. */
+/** The statuses of a provider check, from most to least urgent. `look` means that the user must check manually. */
 const statusOrder = ["over", "tight", "ok", "look"] as const;
 
 /** The result of comparing a plan's demand with one limit of its infrastructure provider. */
@@ -26,8 +26,8 @@ export interface ProviderCheck {
 type LimitEvaluator = (path: string | undefined, capacity: number | null) => Pick<ProviderCheck, "demand" | "status">;
 
 /**
- * Checks a plan against the limits of its provider, Prism Central and the NKP edition, and returns exceeded limits
- * first. Account quotas are not included, because `plan.quotas` lists them.
+ * Checks a plan against the limits of its infrastructure provider, Nutanix Prism Central and the NKP edition. Exceeded
+ * limits come first. Cloud account quotas are not checked here; see `plan.quotas`.
  */
 export function checkProviderLimits(
   plan: Plan,
@@ -67,16 +67,21 @@ function checkLimit(row: ProviderLimitRow, plan: Plan, evaluate: LimitEvaluator)
   };
 }
 
-/** Returns whether a limit applies. A managed service's limits apply only if the plan uses that service. */
+/**
+ * Returns whether a provider limit applies to the plan. For example, an EKS limit applies only if the plan uses EKS.
+ */
 function isUsed({managed}: ProviderLimitRow, {scenario}: Plan, valueAt: PlanValueLookup): boolean {
   if (managed === "management") return scenario.managedControlPlane;
   return managed === "" || Boolean(valueAt("rollout.managedService.clusters"));
 }
 
-/** Returns the factor from a limit's unit to the plan's unit: database size is limited in GB but planned in MB. */
+/** Returns the factor that converts a provider limit to the plan's unit: 1,000 for database size (GB to MB), else 1. */
 const unitFactor = ({against}: ProviderLimitRow) => (against === "database" ? 1_000 : 1);
 
-/** Selects the Prism Central size by VM count, because the scale tiers do not match its sizes. Source: S001. */
+/**
+ * Returns the Prism Central size that the plan's VM count requires. The scale tier is not used, because scale tiers do
+ * not line up with Prism Central sizes. Source: the NKP scaling guide.
+ */
 function checkPrismSize(
   plan: Plan,
   sizes: OperationsPageTables["prismSizes"],
@@ -111,13 +116,14 @@ function checkEdition(row: NkpEditionRow, plan: Plan, evaluate: LimitEvaluator, 
 const largestClusterPath = ({ladder}: Plan) => `demand.managementClusters.${ladder.largestManagementCluster}`;
 
 /**
- * Returns the explanation path of the demand that a limit applies to, or `undefined` if the plan does not model it. A
- * managed service's limit counts only the clusters that the service runs.
+ * Returns the dotted path to the plan value that a provider limit restricts, such as `rollout.provisioning.addresses`,
+ * or `undefined` if the plan has no such value.
  */
 function findDemandPath(
   {against, managed}: Pick<ProviderLimitRow, "against" | "managed">,
   plan: Plan
 ): string | undefined {
+  // A managed service's limit counts only the clusters that the service runs.
   const largest = largestClusterPath(plan);
   const paths: Readonly<Record<(typeof providerLimitQuantities)[number], string>> = {
     "nodes-per-cluster":

@@ -13,15 +13,17 @@ import {findClusterctlRateLimit} from "../../sizing/placement/recovery-time.js";
 import {formatPercent} from "../../text/format.js";
 import type {MessageParamValue} from "../../text/message-template.js";
 
-/** The value of a placeholder in a checklist step. A number also has its explanation path. */
+/** The value of a placeholder in a checklist step. A number from the plan also has its dotted path in the plan. */
 interface StepValue {
   readonly filling: MessageParamValue;
   readonly path?: string;
 }
 
 /**
- * Returns a function that resolves a checklist placeholder by name. A numeric name is a cluster count milestone, which
- * resolves to `false` unless the fleet is larger than that count.
+ * Returns a function that gives the value of a named placeholder in a checklist step.
+ *
+ * A numeric name such as "500" is a milestone in clusters. It resolves to 500 if the fleet has more than 500 clusters,
+ * and otherwise to `false`.
  */
 export function createStepValueResolver(
   plan: Plan,
@@ -41,7 +43,10 @@ export function createStepValueResolver(
   };
 }
 
-/** Returns the placeholder values that have no explanation path. Names that start with "if" are conditions. */
+/**
+ * Returns the values of the placeholders that are not looked up by a dotted path in the plan. Names that start with
+ * "if" are Boolean conditions.
+ */
 function buildNamedValues(
   plan: Plan,
   valueAt: PlanValueLookup,
@@ -83,12 +88,15 @@ function expandPath(template: string, plan: Plan): string {
   );
 }
 
-/** Returns the number or string at an explanation path, or `undefined` if the plan has none there. */
+/**
+ * Returns the plan's number or string at a dotted path such as `scenario.clusters`, or `undefined` if there is none.
+ */
 export type PlanValueLookup = (path: string) => string | number | undefined;
 
 /**
- * Returns a function that reads a plan's values by explanation path. The rollout is computed on first use. The function
- * returns `undefined` for a missing value, such as the node count of dedicated etcd in a plan without it.
+ * Returns a function that reads a value from the plan by its dotted path, such as `scenario.clusters`. A missing value
+ * gives `undefined`, such as the dedicated etcd node count in a plan with stacked etcd. Values under `rollout` are
+ * computed on first use.
  */
 export function createPlanValueLookup(plan: Plan, catalog: Catalog): PlanValueLookup {
   const getRollout = memoize(() => ({rollout: estimateRollout(plan, catalog)}));

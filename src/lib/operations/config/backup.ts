@@ -40,8 +40,8 @@ const restoreProgram = ({versions}: FleetConfigContext) =>
   compareVersions(versions.etcd, "v3.5") < 0 ? "etcdctl" : "etcdutl";
 
 /**
- * Generates the snapshot and restore scripts for self-managed etcd. A restore forms a new cluster from all members, and
- * bumps the revision beyond any that a client has seen.
+ * Generates the snapshot and restore scripts for self-managed etcd. The restore script rebuilds the etcd cluster on all
+ * members, and raises the etcd revision above any that a client has seen.
  */
 function generateEtcdBackup(context: FleetConfigContext): ConfigFile[] {
   const {value, why, source} = getConfigRuleRow(context, "restore-revisions");
@@ -58,10 +58,10 @@ function generateEtcdBackup(context: FleetConfigContext): ConfigFile[] {
 const CHARTS_LEASE = "caaph-system/controller-leader-election-caaph";
 
 /**
- * Returns the controllers' leader election leases as NAMESPACE/NAME.
+ * Returns the controllers' leader election Leases as NAMESPACE/NAME. Taking over a Lease pauses its controller but
+ * keeps the webhooks running, which every change to a Cluster API object requires.
  *
- * Holding a lease pauses reconciliation but keeps the webhooks running, which every change to a Cluster API object
- * requires. The webhook-only instance in a sharded layout does not reconcile, so its lease is omitted. Source:
+ * With sharded controllers, the instance that only serves webhooks is omitted, because it reconciles nothing. Source:
  * client-go, tools/leaderelection.
  */
 function listLeases(context: FleetConfigContext): string[] {
@@ -77,9 +77,11 @@ function listLeases(context: FleetConfigContext): string[] {
 }
 
 /**
- * Generates the restore instructions. Clusters must be compared, by the provider ID that Machines and nodes share,
- * before the controllers resume, because the control plane controller removes etcd members that have no Machine.
- * Source: Cluster API, reconcileEtcdMembers; the Cluster API book, contracts.
+ * Generates the README that explains how to restore a backup.
+ *
+ * It tells the user to match Machines to nodes by provider ID before resuming the controllers, because the control
+ * plane controller removes etcd members that have no Machine. Source: Cluster API, reconcileEtcdMembers; the Cluster
+ * API book, contracts.
  */
 function generateBackupReadme(context: FleetConfigContext, includeComparison: boolean): ConfigFile {
   const params = {

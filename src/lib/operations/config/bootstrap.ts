@@ -28,8 +28,8 @@ type ManagementMachineParams = Record<
 >;
 
 /**
- * Describes the largest management cluster as a control plane and one worker group. Every node in a group gets the size
- * of that group's largest node.
+ * Returns the node counts and node sizes of the largest management cluster as template parameters, for a control plane
+ * and a single worker group. If the BOM has several node sizes for a group, the largest is used.
  */
 export function buildManagementMachineParams(context: FleetConfigContext): ManagementMachineParams {
   const allLines = listLargestClusterBillLines(context);
@@ -56,8 +56,9 @@ export function buildManagementMachineParams(context: FleetConfigContext): Manag
 }
 
 /**
- * Returns the size of the management cluster to bootstrap, or `undefined` if Cluster API cannot create it. For example,
- * clusterctl cannot move objects to shards, and provider templates do not support external etcd.
+ * Returns the replica counts of the management cluster to bootstrap, or `undefined` if Cluster API cannot create that
+ * cluster. For example, clusterctl cannot move objects to sharded controllers, and provider templates do not support
+ * external etcd.
  */
 export function findBootstrapClusterSize(context: FleetConfigContext): ClusterSize | undefined {
   const {controlCount: controlPlaneMachines, workerCount} = buildManagementMachineParams(context);

@@ -63,7 +63,7 @@ export interface ConfigSetting {
   readonly why: string;
   /** The id of the value's source in sources.csv. */
   readonly source: string;
-  /** The explanation path of the value, if the value appears in the plan. */
+  /** The dotted path to the same value in the plan, such as `scenario.rttMs`, if the plan contains it. */
   readonly explain?: string;
 }
 

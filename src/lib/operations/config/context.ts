@@ -18,12 +18,13 @@ export interface ConfigContext {
   readonly versions: ConfigVersions;
   /** Extra labels to add to every object rendered from data/manifests. */
   readonly labels?: Readonly<Record<string, string>>;
-  /** The user's addresses, keyed by their variable name in values.sh. Missing addresses become placeholders. */
+  /** The user's endpoints and Git URL, keyed by their variable name in values.sh. Missing ones become placeholders. */
   readonly addresses?: ReadonlyMap<string, readonly string[]>;
 }
 
 /**
- * The minor or patch versions to generate configuration for. `provider` is "" if the catalog has no versions for it.
+ * The minor or patch versions of the components to generate configuration for. `provider` is the infrastructure
+ * provider's version, or "" if the catalog lists no versions of that provider.
  */
 export interface ConfigVersions {
   readonly capi: string;
@@ -31,7 +32,8 @@ export interface ConfigVersions {
   readonly etcd: string;
   readonly kubernetes: string;
   /**
-   * The infrastructure controller that `provider` is the version of. If omitted, the version applies to any provider.
+   * The infrastructure controller, such as CAPX, whose version is in `provider`. If it is omitted, `provider` applies
+   * to every infrastructure controller.
    */
   readonly infrastructure?: CapiComponent;
   /** The version of the Bare Metal Operator, which runs alongside CAPM3. */
@@ -41,10 +43,10 @@ export interface ConfigVersions {
   readonly stateMetrics?: string;
 }
 
-/** The inputs for generating all of a fleet's files, including its alerts and dashboard. */
+/** The inputs for generating the complete set of files: `ConfigContext` plus the alert and query tables. */
 export interface FleetConfigContext extends ConfigContext {
   readonly operations: Pick<OperationsTables, "alerts" | "queries">;
-  /** The dated actions that fleet growth requires, as sentences for the README. */
+  /** Sentences for the generated README that say what to do, and by when, as the fleet grows. */
   readonly actions?: readonly string[];
 }
 
@@ -55,8 +57,9 @@ export const findPlatformSetup = ({plan, tables}: Pick<ConfigContext, "plan" | "
   tables.platformSetups.find(({id}) => id === resolvePlatformId(plan.scenario));
 
 /**
- * Returns the installer of a platform, such as NKP, that bundles Cluster API and creates the management cluster itself.
- * Returns `undefined` for other platforms. No files are generated for what an installer provides.
+ * Returns the installer details of a platform, such as NKP, that bundles Cluster API and creates the management cluster
+ * itself. Returns `undefined` for other platforms. Headroom generates no files for components that the installer sets
+ * up.
  */
 export const findPlatformInstaller = (context: Pick<ConfigContext, "plan" | "tables">): PlatformSetup["installer"] =>
   findPlatformSetup(context)?.installer;
@@ -65,7 +68,9 @@ export const findPlatformInstaller = (context: Pick<ConfigContext, "plan" | "tab
 export const listLargestClusterBillLines = ({plan}: Pick<ConfigContext, "plan">): Plan["bill"][number][] =>
   plan.bill.filter((line) => line.managementCluster === plan.ladder.largestManagementCluster && line.nodes.plan > 0);
 
-/** Returns the estimated demand of the largest management cluster. Throws if the plan has none. */
+/**
+ * Returns the estimated load on the largest management cluster. Throws if the plan has no estimate for that cluster.
+ */
 export function requireLargestClusterDemand({
   plan
 }: Pick<ConfigContext, "plan">): Plan["demand"]["managementClusters"][number] {
@@ -83,8 +88,10 @@ export const isSmallFleet = (context: Pick<ConfigContext, "plan" | "tables">): b
 const DEFAULT_NAMESPACE = "fleet-clusters";
 
 /**
- * Returns the namespaces for workload cluster objects: the installer's namespace and one per shard, if any. Otherwise,
- * returns enough namespaces to keep each resource type within the Kubernetes recommendation per namespace.
+ * Returns the namespaces that hold the Cluster API objects of workload clusters.
+ *
+ * These are the platform installer's namespace, if any, and one namespace per controller shard. With neither, there are
+ * enough namespaces to stay within the Kubernetes scalability thresholds per namespace and resource type.
  */
 export function listWorkloadClusterNamespaces(context: Pick<ConfigContext, "plan" | "catalog" | "tables">): string[] {
   const shards = listShardNumbers(context).map(formatShardWatchNamespace);
@@ -178,7 +185,7 @@ export function toUniqueSlugs(names: readonly string[], reserved: readonly strin
   });
 }
 
-/** Each Prometheus adds this label to its samples to identify its management cluster. */
+/** The label that each Prometheus adds to its samples to identify its management cluster. */
 export const MANAGEMENT_CLUSTER_LABEL = "management_cluster";
 
 /** Formats a name as `${NAME}`, for clusterctl or envsubst to substitute. */
@@ -187,7 +194,7 @@ export const formatVariableReference = (name: string): string => `\${${name}}`;
 /** Formats a number with at most six significant digits, for display in a formula. */
 export const formatSixSignificantDigits = (value: number): string => String(Number(value.toPrecision(6)));
 
-/** kubeadm configures etcd to serve only metrics on this port. */
+/** The port on which kubeadm configures etcd to serve only metrics. */
 export const ETCD_METRICS_PORT = 2381;
 
 /** The name of the manifest that configures Prometheus to scrape external etcd. */

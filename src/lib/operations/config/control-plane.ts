@@ -44,8 +44,8 @@ export function generateExternalEtcdScripts(context: ConfigContext): ConfigFile[
 }
 
 /**
- * Generates the etcd defragmentation script. It extends the guide's script with certificates, and with recovery from a
- * full quota. Source: etcd, maintenance.
+ * Generates the etcd defragmentation script. Unlike the script in the NKP scaling guide, it supports TLS certificates
+ * and recovers from a full quota. Source: etcd, maintenance.
  */
 export function generateEtcdMaintenanceScript(context: ConfigContext): ConfigFile {
   const rule = (id: string) => getConfigRuleRow(context, id);
@@ -109,7 +109,8 @@ function compactionSetting(targets: readonly PerformanceTarget[], context: Confi
 }
 
 /**
- * Returns the flags for etcd run by kubeadm, which sets its own snapshot count and serves metrics only on localhost.
+ * Returns the flags for stacked etcd. They account for kubeadm, which sets its own snapshot count and serves etcd
+ * metrics only on localhost.
  */
 function stackedEtcdSettings(context: ConfigContext): ConfigSetting[] {
   const etcdValues = computeEtcdFlags(context).map((value) => {
@@ -147,7 +148,10 @@ export function generateKubeadmConfig(etcd: "stacked" | "external", context: Con
 /** The `extraArgs` of each control plane component, as a list of name and value pairs or as a map. */
 type KubeadmExtraArgs = Record<"etcd" | "apiServer" | "controllerManager" | "scheduler", unknown>;
 
-/** Groups the non-default settings into kubeadm `extraArgs`, which are lists in newer API versions and maps before. */
+/**
+ * Groups the non-default settings into kubeadm `extraArgs`: lists in newer kubeadm API versions, and maps in older
+ * ones.
+ */
 export function buildKubeadmExtraArgs(
   values: readonly ConfigSetting[],
   asLists: boolean,
@@ -224,10 +228,7 @@ export function generateKubeadmPatches(context: ConfigContext): ConfigFile[] {
   });
 }
 
-/**
- * Generates the kube-scheduler configuration for a cluster with this many nodes. Below 1,000 nodes it keeps the
- * defaults.
- */
+/** Generates the kube-scheduler configuration for a given node count. Below 1,000 nodes, it keeps the defaults. */
 export function generateSchedulerConfig(
   context: ConfigContext,
   nodes = sum(listLargestClusterBillLines(context), (line) => line.nodes.plan)
@@ -291,13 +292,17 @@ export function listControllerServiceAccounts(
   return [{name, namespace}, ...shardAccounts];
 }
 
-/** Returns a priority level's concurrency limit: its share of all seats, rounded up. Source: KEP-1040. */
+/**
+ * Returns the concurrency limit, in seats, of an API Priority and Fairness (APF) priority level: `total × shares /
+ * sumOfShares`, rounded up. Source: KEP-1040.
+ */
 export function computeNominalApfSeats(total: number, shares: number, sumOfShares: number): number {
   return Math.ceil((total * shares) / sumOfShares);
 }
 
 /**
- * Returns the fewest shares that give a new priority level more seats than an existing level with `shares` has today.
+ * Returns the fewest concurrency shares that a new API Priority and Fairness level needs to get more seats than an
+ * existing level has now. `shares` is the existing level's concurrency shares.
  */
 export function findMinApfShares(total: number, shares: number, sumOfShares: number): number {
   const goal = computeNominalApfSeats(total, shares, sumOfShares);
@@ -306,35 +311,35 @@ export function findMinApfShares(total: number, shares: number, sumOfShares: num
   return newShares;
 }
 
-/** Controllers use this priority level unless a FlowSchema assigns another. */
+/** The built-in priority level that controllers use unless a FlowSchema assigns another. */
 const SHARED_LEVEL = "workload-low";
 
 /** The API Priority and Fairness seats of one API server, with and without a priority level for Cluster API. */
 type ApfSeatAllocation = {
-  /** The seats of the shared priority level in a default Kubernetes installation. */
+  /** The seats of the built-in workload-low priority level in a default Kubernetes installation. */
   before: number;
   /** The seats that the controllers' request rate requires. */
   wanted: number;
   /** The nominal concurrency shares of the new priority level. */
   shares: number;
   whyShares: string;
-  /** The seats of the new priority level if the in-flight limits are raised. */
+  /** The seats of the Cluster API priority level if the API server's in-flight request limits are raised to `total`. */
   own: number;
-  /** The seats of the new priority level if the in-flight limits keep their defaults. */
+  /** The seats of the Cluster API priority level if the in-flight request limits keep their defaults. */
   ownUnraised: number;
-  /** The seats of the shared priority level if the in-flight limits are raised. */
+  /** The seats of workload-low if the in-flight request limits are raised to `total`. */
   shared: number;
-  /** The seats of the shared priority level if the in-flight limits keep their defaults. */
+  /** The seats of workload-low if the in-flight request limits keep their defaults. */
   sharedUnraised: number;
-  /** The total in-flight limit at which no existing priority level loses seats. */
+  /** The sum of --max-requests-inflight and --max-mutating-requests-inflight at which no existing level loses seats. */
   total: number;
   mutating: number;
   whyTotal: string;
 };
 
 /**
- * Sizes a dedicated priority level for Cluster API. The controllers gain seats even if the in-flight limits keep their
- * defaults. If the limits are raised to `total`, no other level loses seats.
+ * Sizes a dedicated API Priority and Fairness level for the Cluster API controllers, with more seats than they get by
+ * default. Also returns the API server's in-flight request limit (`total`) at which no other level loses seats.
  */
 export function allocateApfSeats(context: ConfigContext): ApfSeatAllocation {
   const {priorityLevels} = context.tables;
@@ -371,12 +376,10 @@ function getDefaultInflightLimit(context: ConfigContext): number {
   return flagDefault("--max-requests-inflight") + flagDefault("--max-mutating-requests-inflight");
 }
 
-/**
- * Returns the seats that the controllers need: twice their requests per second, since the Kubernetes latency objective
- * lets each request hold a seat for up to one second. Client QPS limits are no guide, because controller-runtime
- * creates a client for each kind.
- */
+/** Returns the API Priority and Fairness seats that the controllers need, which is twice their requests per second. */
 function computeRequiredSeats(context: ConfigContext): number {
+  // The Kubernetes latency objective lets each request hold a seat for up to one second. Client QPS limits do not
+  // predict the request rate, because controller-runtime creates a client for each kind.
   const calls = sum(
     listControllerDeployments(context),
     (controller) => estimateControllerQps(controller, context) * countControllerInstances(controller, context)

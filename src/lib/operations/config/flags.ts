@@ -49,7 +49,7 @@ export function existsInVersion(
   return isVersionAtLeast(version, since) && (removed === null || !isVersionAtLeast(version, removed));
 }
 
-/** A constraint on a flag's value, either bounds or a list of choices, for a range of versions. */
+/** The minimum and maximum, or the list of choices, that a flag accepts in a range of versions. */
 export type FlagRange = ConfigTables["flagRanges"][number];
 
 /** Returns the constraints on a flag's value in a version. Without a version, returns only those that always apply. */
@@ -112,8 +112,9 @@ function parseFlagValue({type}: ComponentFlagRow, text: string): FlagValue | nul
 const SCALE_TESTED_COMPONENTS: readonly ConfigComponent[] = ["core", "kcp", "cabpk", "capd"];
 
 /**
- * Returns a flag's scale-tested default from the newest Cluster API version, for use with older versions. Returns
- * `undefined` for the Small scale tier and for controllers that were not scale-tested.
+ * Returns a flag's default in the newest Cluster API version, which upstream raised after scale tests, so that older
+ * versions can use the same value. Returns `undefined` for a fleet in the Small scale tier, and for controllers that
+ * upstream did not test.
  */
 export function findScaleTestedDefault(
   {component}: {readonly component: ConfigComponent},
@@ -130,8 +131,8 @@ interface SettingInput extends Omit<ConfigSetting, "default" | "isDefault" | "ex
 }
 
 /**
- * Creates a setting for a flag or field, and compares its value with the target version's default. Every flag in a
- * generated file goes through this check.
+ * Creates the setting for a flag or field, and records whether its value equals the target version's default. Every
+ * generated flag is created here, so that none is missing from the flag catalog.
  *
  * @throws Error if the flag catalog does not list the flag for the component and version
  */
@@ -154,11 +155,14 @@ export const filterNonDefaultSettings = (values: readonly ConfigSetting[]): Conf
 
 export const formatFlagArgument = ({name, value}: Pick<ConfigSetting, "name" | "value">): string => `${name}=${value}`;
 
-/** A test checks that these versions are the newest in the catalog. */
+/** The newest Thanos version in the flag catalog. A test keeps this and the next constant up to date. */
 export const LATEST_THANOS_VERSION = "v0.42";
 export const LATEST_KUBE_STATE_METRICS_VERSION = "v2.20";
 
-/** Returns a component's target version, or `undefined` if it has none, as for another provider's controller. */
+/**
+ * Returns the version of a component to generate configuration for. Returns `undefined` if there is none, as for the
+ * controller of an infrastructure provider that the plan does not use.
+ */
 export function getComponentVersion(component: ConfigComponent, versions: ConfigVersions): string | undefined {
   const key = getComponentVersionKey(component, versions);
   if (key === "thanos") return versions.thanos ?? LATEST_THANOS_VERSION;
@@ -167,8 +171,8 @@ export function getComponentVersion(component: ConfigComponent, versions: Config
 }
 
 /**
- * Returns the field of `ConfigVersions` that holds a component's version, or `undefined` for another provider's
- * controller.
+ * Returns the key of `ConfigVersions` that holds a component's version. Returns `undefined` for the controller of an
+ * infrastructure provider that the plan does not use.
  */
 export function getComponentVersionKey(
   component: ConfigComponent,

@@ -15,8 +15,8 @@ import {createKustomizationFile, renderManifestFile} from "./template-renderer.j
 import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
 
 /**
- * Generates the Argo CD project and ApplicationSet. Without the GitOps tree, Argo CD runs in a management cluster, so a
- * single management cluster is addressed as "in-cluster".
+ * Generates the Argo CD AppProject and ApplicationSet. If `hasTree` is false (no GitOps repository layout is
+ * generated), Argo CD runs in a management cluster, so a lone management cluster is addressed as "in-cluster".
  */
 function argoFiles(context: FleetConfigContext, hasTree: boolean): ConfigFile[] {
   const allSites = listManagementClusterSites(context.plan);
@@ -32,8 +32,8 @@ function argoFiles(context: FleetConfigContext, hasTree: boolean): ConfigFile[] 
 }
 
 /**
- * Generates a repository layout for Argo CD, with shared resources at the top and a directory for each region and
- * management cluster. Source: the GitOps tree in S001.
+ * Generates a Git repository layout for Argo CD, with shared resources at the top and a directory for each region and
+ * management cluster. Source: the GitOps tree in the NKP scaling guide.
  *
  * @param includeObjectStore whether to include the object store Secret, which is safe only if it contains no keys
  */

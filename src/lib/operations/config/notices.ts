@@ -18,6 +18,7 @@ import {
 import {type ManifestTemplateParams, renderNamedObjects} from "./template-renderer.js";
 import {findKubernetesVersionRow, getClusterApiSupport, VERSION_SELECTABLE_COMPONENTS} from "./versions.js";
 
+/** A warning or note that is shown to the user together with the generated configuration. */
 export interface ConfigNotice {
   readonly level: "warning" | "note";
   readonly code: string;
@@ -25,7 +26,7 @@ export interface ConfigNotice {
   readonly source?: string;
 }
 
-/** Returns the notices from data/flags/objects.yaml that apply to the plan and its component versions. */
+/** Returns the warnings and notes about the generated configuration that apply to the plan and its versions. */
 export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
   const {plan, tables} = context;
   const {scenario, management} = plan;
@@ -82,6 +83,10 @@ function buildVersionParams({plan, tables, versions}: ConfigContext): ManifestTe
   };
 }
 
+/**
+ * Formats the summary above the generated files: why the plan is infeasible, if it is, then where to start and how many
+ * settings the files override.
+ */
 export function formatConfigHeadline(files: readonly ConfigFile[], {plan, versions, catalog}: ConfigContext): string {
   const instruction = "Follow the steps in README.md.";
   return prependInfeasibilityReason(plan, `${instruction} ${formatSettingsSummary(files, versions, plan)}`, catalog);

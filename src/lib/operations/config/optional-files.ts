@@ -1,6 +1,6 @@
 // Lists the optional groups of configuration files that `headroom config --with` can add.
 
-/** The `--with` option adds these groups of files to those that a plan requires. */
+/** The groups of extra files that `headroom config --with` can add to the files that a plan requires. */
 export const OPTIONAL_FILE_GROUPS = [
   {name: "bootstrap", about: "Bootstrap files to create the first management cluster with Cluster API"},
   {name: "external-etcd", about: "External etcd on dedicated nodes"},

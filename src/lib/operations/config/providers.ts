@@ -44,7 +44,10 @@ export function listControllerDeployments({
   });
 }
 
-/** The Bare Metal Operator runs alongside CAPM3, and the model counts both as the infrastructure controller. */
+/**
+ * The Bare Metal Operator, which runs alongside CAPM3. The model counts the two together as the infrastructure
+ * controller.
+ */
 const bareMetalOperator = {manager: "infrastructure", component: "bmo"} as const;
 
 /** Returns the number of active instances of a controller: one per shard, or 1 if it cannot be sharded. */
@@ -56,7 +59,8 @@ export function countControllerInstances(
 }
 
 /**
- * Returns whether a controller is unsharded and has the planned version, so that the plan's tuning values apply to it.
+ * Returns whether the plan's tuning values apply unchanged to a controller, which requires that it is not sharded and
+ * runs the version that the plan assumed.
  */
 export function matchesPlannedController(deployment: ControllerDeployment, context: ConfigContext): boolean {
   const {component, version} = deployment;
@@ -65,7 +69,8 @@ export function matchesPlannedController(deployment: ControllerDeployment, conte
 }
 
 /**
- * Returns whether some workload clusters have control plane machines (`own`), and whether some have none (`without`).
+ * Returns two Booleans: `own` is true if any workload cluster has control plane machines, and `without` is true if any
+ * has a hosted or managed control plane instead.
  */
 export function detectControlPlaneKinds({classes, controlPlaneMachines}: Scenario): {own: boolean; without: boolean} {
   const machines = classes.length ? classes.map((row) => row.controlPlaneMachines) : [controlPlaneMachines];
@@ -77,8 +82,8 @@ type Fleet = Pick<ConfigContext, "plan" | "tables">;
 type ControlPlaneProvider = ConfigTables["controlPlaneProviders"][number];
 
 /**
- * Returns the provider that creates clusters without control plane machines. Returns `undefined` if there are no such
- * clusters, or if Headroom's templates cover them, as for Kamaji.
+ * Returns the provider that creates the workload clusters with hosted or managed control planes. Returns `undefined` if
+ * the fleet has no such clusters, or if Headroom's own templates create them, as for Kamaji.
  */
 export function findHostedControlPlaneProvider({plan: {scenario}, tables}: Fleet): ControlPlaneProvider | undefined {
   const {hostedControlPlanes: host, provider, workersIn} = scenario;
@@ -95,7 +100,7 @@ export const needsClusterTemplates = (fleet: Fleet): boolean =>
   !findHostedControlPlaneProvider(fleet) || detectControlPlaneKinds(fleet.plan.scenario).own;
 
 /**
- * Returns whether Cluster API creates any workload cluster, from either a generated template or a provider's flavor.
+ * Returns whether Cluster API creates any workload cluster, from either a generated template or a clusterctl flavor.
  */
 export const usesClusterApiForWorkloads = (fleet: Fleet): boolean =>
   needsClusterTemplates(fleet) || !!findHostedControlPlaneProvider(fleet)?.flavor;

@@ -35,9 +35,7 @@ import {
 } from "./template-renderer.js";
 import {formatEtcdTargetsVariableName, formatThanosSidecarsVariableName} from "./user-values/address-names.js";
 
-/**
- * Generates the README for the files with these paths: the prerequisites, the deployment steps and the follow-up tasks.
- */
+/** Generates the README for a set of generated files, with the prerequisites, deployment steps and follow-up tasks. */
 export function generateConfigReadme(paths: ReadonlySet<string>, context: FleetConfigContext): ConfigFile {
   const {plan, versions, tables, actions = []} = context;
   const {scenario, management} = plan;

@@ -56,7 +56,10 @@ export interface ShellVariable {
   readonly isSecret: boolean;
 }
 
-/** Generates variables.sh and up.sh, and also cluster.sh if there is a cluster size that it can create. */
+/**
+ * Generates the deployment scripts variables.sh and up.sh, plus cluster.sh if it can create any of the workload
+ * clusters.
+ */
 export function generateSetupScripts(
   variables: readonly ShellVariable[],
   groups: readonly OptionalFileGroupName[],
@@ -192,7 +195,7 @@ function variablesFile(
 }
 
 /**
- * Returns assignments that enable the feature gates that the plan or an optional file needs, since they can be off by
+ * Returns the shell assignments that enable the feature gates that the generated files need, which can be off by
  * default.
  */
 function listFeatureGates(groups: readonly OptionalFileGroupName[], context: FleetConfigContext): string[] {

@@ -106,10 +106,11 @@ function yamlText(documents: readonly Document[]): string {
 type Placeholders = Readonly<Record<string, string>>;
 
 /**
- * Serializes objects as YAML that stays valid after clusterctl substitutes its `${NAME}` variables.
+ * Serializes objects as YAML that stays valid after clusterctl substitutes its `${NAME}` variables. If the `once`
+ * option is set, a repeated list is written once and then referenced by a YAML alias.
  *
  * Variables are quoted so that they remain strings, except those with a `:=` default, which hold numbers or lists.
- * Secret values use block scalars, because they can contain quotes. With `once`, a repeated list becomes a YAML alias.
+ * Secret values use block scalars, because they can contain quotes.
  */
 export function toClusterctlTemplateYaml(
   documents: readonly object[],
@@ -202,8 +203,8 @@ const renderDescription = (comment: string, params: ManifestTemplateParams) =>
   String(renderObjectTemplate(comment, params)).replace(/\s+/g, " ").trim();
 
 /**
- * Renders a script from data/scripts, and uses its opening comment as the description. `planned` replaces the values of
- * variables that the script assigns.
+ * Renders a script from data/scripts as a generated file, whose description is the script's opening comment. The
+ * `planned` option maps shell variable names to values that replace those in the script.
  */
 export function renderScriptFile(
   name: string,
@@ -232,7 +233,10 @@ export function renderNamedObjects(
   return renderObjectTemplate(row.objects, params) as object[];
 }
 
-/** Renders the `planned/<id>` entry of data/flags/objects.yaml as settings that have no default. */
+/**
+ * Renders settings that have no upstream default to compare with, from the `planned/<id>` entry of
+ * data/flags/objects.yaml.
+ */
 export const renderSettingsWithoutDefaults = (
   {tables}: TemplateSource,
   id: string,

@@ -13,7 +13,10 @@ function formatNotices(notices: readonly ConfigNotice[]): string {
     .join("\n");
 }
 
-/** Formats the report of `config --out`: a headline, a table of the files written to `directory`, and any notices. */
+/**
+ * Formats the report of `config --out`: a summary, a table of the files written to `directory`, and any warnings or
+ * notes.
+ */
 export function formatWrittenConfigReport(
   headline: string,
   files: readonly ConfigFile[],

@@ -15,7 +15,9 @@ import {findMatchingVersion} from "../../text/parse.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
 import {isFlagSupported} from "./flags.js";
 
-/** The user selects the versions of these components separately, because the scenario does not include them. */
+/**
+ * The components whose versions the user selects when generating configuration, because a scenario does not set them.
+ */
 export const VERSION_SELECTABLE_COMPONENTS = ["etcd", "kubernetes"] as const;
 export type VersionSelectableComponent = (typeof VERSION_SELECTABLE_COMPONENTS)[number];
 
@@ -29,6 +31,7 @@ export function listSelectableVersions(
   return rows.sort((a, b) => a.rank - b.rank).map(({version}) => version);
 }
 
+/** Phrases that tell the user how the default etcd and Kubernetes versions are chosen. */
 export const DEFAULT_VERSION_DESCRIPTIONS: Readonly<Record<VersionSelectableComponent, string>> = {
   etcd: "the version that kubeadm installs",
   kubernetes: "the latest version that Cluster API supports"
@@ -46,7 +49,8 @@ export function getDefaultComponentVersion(
 }
 
 /**
- * Returns the catalog row of a Kubernetes minor version, which names the etcd that kubeadm installs, or `undefined`.
+ * Returns the catalog row of a Kubernetes minor version, or `undefined` if it is unknown. The row includes the etcd
+ * version that kubeadm installs.
  */
 export function findKubernetesVersionRow(
   {configVersions}: ConfigTables,
@@ -56,8 +60,8 @@ export function findKubernetesVersionRow(
 }
 
 /**
- * Parses a version as tools print it. If it is unknown, returns a problem such as `must be one of v3.4, v3.5, got
- * "v9"`.
+ * Parses an etcd or Kubernetes version string. If the catalog does not list the version, returns a problem such as
+ * `must be one of v3.4, v3.5, got "v9"`.
  */
 export function parseComponentVersion(
   tables: ConfigTables,
@@ -108,8 +112,8 @@ export const findCompanionOperatorVersion = (
   operators.find((row) => row.component === component && row.version === toMinorVersion(version))?.operator;
 
 /**
- * Formats the non-default versions as link parameters, such as "c.etcd=v3.5&c.kubernetes=v1.34". Returns "" if there
- * are none.
+ * Formats the non-default versions as a URL query string, such as "c.etcd=v3.5&c.kubernetes=v1.34". Returns "" if all
+ * versions are the defaults.
  */
 export function formatVersionQueryString(
   selected: SelectedComponentVersions,
@@ -138,7 +142,8 @@ export function getClusterApiSupport({capiSupport}: ConfigTables, capi: string):
 }
 
 /**
- * Returns the newest known Kubernetes version that a Cluster API version supports, or the oldest if all are too new.
+ * Returns the newest Kubernetes version in the catalog that a Cluster API version supports. If it supports none of
+ * them, returns the oldest.
  */
 function newestKubernetes(tables: ConfigTables, capi: string): string {
   const {managementTo} = getClusterApiSupport(tables, capi);
@@ -168,7 +173,10 @@ interface ClusterApiVersion {
   condition: string;
 }
 
-/** Returns the API version of Cluster API objects in the target release, and its condition for a healthy Cluster. */
+/**
+ * Returns the `apiVersion` details of the target Cluster API release: v1beta1 or v1beta2, and the status condition of a
+ * healthy Cluster.
+ */
 export function resolveClusterApiVersion({
   tables,
   versions

@@ -3,7 +3,9 @@
 import {strToU8, zipSync} from "fflate";
 import type {ConfigFile} from "./config-file.js";
 
-/** Every file gets the earliest date that ZIP supports, so that the same files always produce the same archive. */
+/**
+ * The timestamp of every archived file: the earliest that ZIP supports. A fixed date makes the archive reproducible.
+ */
 const FIXED_DATE = new Date(1980, 0, 1);
 const UNIX = 3;
 const toZipAttributes = (mode: number) => (mode << 16) >>> 0;

@@ -20,7 +20,8 @@ import type {HealthCheckData} from "./tables.js";
 export interface ComparisonContext extends Pick<HealthCheckData, "queries" | "sentences"> {
   readonly catalog: Catalog;
   /**
-   * The id of the planned management cluster that was measured. It defaults to the largest, which the targets are for.
+   * The id of the management cluster that was measured, such as "mc1". It defaults to the largest one, for which the
+   * plan's targets are computed.
    */
   readonly managementCluster?: string | undefined;
 }
@@ -31,13 +32,13 @@ export interface PlanComparison {
   values: MeasuredValue[];
   demand: MetricComparison[];
   reconcilers: MetricComparison[];
-  /** The plan's limits, evaluated with the measured demand. */
+  /** The plan's capacity limits, evaluated with measured instead of estimated usage. */
   limits: PlanLimit[];
-  /** The results for the plan's targets and the alert thresholds. */
+  /** The measurements checked against the plan's performance targets and the alert thresholds. */
   targets: TargetCheck[];
-  /** The results for the thresholds at which a rollout should pause. */
+  /** The measurements checked against the thresholds at which the user should pause adding clusters. */
   checks: TargetCheck[];
-  /** The kinds in the object list, ordered by total size with the largest first. */
+  /** The count and size of each Kubernetes kind in the supplied object lists, with the largest total size first. */
   kinds: ObjectKindComparison[];
 }
 
@@ -49,9 +50,9 @@ export interface MetricComparison {
   /** The measured value, or `null` if there is none, in which case `problem` gives the reason. */
   measured: number | null;
   modelled: Estimate;
-  /** The explanation paths of the low, likely and high estimates. */
+  /** The dotted paths in the plan to the low, likely and high estimates. */
   paths: Estimate<string>;
-  /** The position of the measured value relative to the estimated range, or `null` if it was not measured. */
+  /** Whether the measured value is below, inside or above the estimated range, or `null` if it was not measured. */
   place: "below" | "inside" | "above" | null;
   problem: string;
   why: string;
@@ -67,8 +68,8 @@ export interface ObjectKindComparison {
 }
 
 /**
- * Compares a management cluster's measurements with the plan. If a query has several results, the worst is used. Counts
- * from an object list take precedence over query results.
+ * Compares a management cluster's measurements with the plan. If a Prometheus query has several results, the worst is
+ * used. If both a Kubernetes object list and a query give an object count, the object list is used.
  *
  * @throws Error if the plan has no management cluster with the requested id
  */

@@ -24,8 +24,10 @@ const CORE_GROUP = "cluster.x-k8s.io";
 const INFRASTRUCTURE_GROUP = `infrastructure.${CORE_GROUP}`;
 
 /**
- * Returns the resource types that identify the provider, with their counts; the most numerous type decides.
- * Infrastructure Machines are the best evidence. Without them, a single installed controller decides, and then pools.
+ * Returns the resource types, with their object counts, that reveal which infrastructure provider a cluster uses.
+ *
+ * The infrastructure machine types, such as awsmachines, are used if they have objects. Otherwise, the type is derived
+ * from the only installed infrastructure controller, or else from the MachinePool types.
  *
  * @param controllers the Cluster API labels of the installed controllers, such as "infrastructure-aws"
  */
@@ -47,8 +49,10 @@ export function findProviderResourceTypes(objects: ObjectCounts, controllers: re
 }
 
 /**
- * Adds MachinePool inputs to a detected fleet. A plan has only one kind of worker group, so the more common kind is
- * used. `machines` is omitted if some workers were not counted, because pools need not have a Machine for each worker.
+ * Returns the detected scenario inputs, adjusted for the MachinePools in a snapshot. If the fleet has both MachinePools
+ * and MachineDeployments, the more common kind is assumed for all workers.
+ *
+ * The machine count is omitted if it is incomplete, because a MachinePool need not have a Machine for each worker.
  */
 export function addMachinePoolInputs(fleet: ScenarioInput, counts: SnapshotFleetCounts): ScenarioInput {
   const {objects, pools} = counts;
@@ -77,11 +81,10 @@ function poolKind(objects: ObjectCounts, hasMachines: boolean): Scenario["worker
   return hasMachines ? "pool-machines" : "machine-pools";
 }
 
-/**
- * Returns whether pool workers have Machine objects. Azure and Oracle have a resource type for them; on AWS, the only
- * sign is more Machines than the control planes account for.
- */
+/** Returns whether MachinePool workers have their own Machine objects. */
 function poolsHaveMachines(counts: SnapshotFleetCounts, clusters: number, deployments: number): boolean {
+  // Azure and Oracle have a resource type for these machines. On AWS, the only sign is that there are more Machines
+  // than the control planes account for.
   const {objects, controlPlaneMachines} = counts;
   if (sum(infrastructureTypes(objects, "machinepoolmachines"), ([, count]) => count) > 0) return true;
   if (deployments > 0) return false;

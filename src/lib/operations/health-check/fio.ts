@@ -58,13 +58,16 @@ interface WalJob extends WriteStats {
 
 /** The disk benchmark results of one node. */
 export interface FioResult {
-  /** The file name, host name or position that distinguishes this result from others, or "" if it is the only one. */
+  /**
+   * The label that tells this result from others: a file name, host name or sequence number. It is "" for a lone
+   * result.
+   */
   name: string;
   version: string;
   wal: WalJob[];
   /** The fastest job that measured concurrent IOPS, if there is one. */
   concurrent?: WriteStats;
-  /** The reasons why other jobs were ignored. */
+  /** The reason for each fio job that was ignored. */
   leftOut: string[];
 }
 
@@ -78,7 +81,8 @@ interface NodeReport {
 
 type JsonSection = Readonly<Record<string, unknown>>;
 /**
- * A job counts as flushing every write if it has this many flushes per write, since the last write may go unflushed.
+ * The minimum ratio of flushes to writes for a job to count as flushing every write. It is below 1 because the last
+ * write may go unflushed.
  */
 const MIN_FLUSHES_PER_WRITE = 0.9;
 const JSON_HINT = "Run fio with --output-format=json";
@@ -105,7 +109,7 @@ export function parseFioResults(text: string, file = ""): FioResult[] {
   });
 }
 
-/** `fio --client` reports the total of all nodes under this job name. */
+/** The job name under which `fio --client` reports the total of all nodes. */
 const TOTAL_JOB_NAME = "All clients";
 
 function splitByNode(document: JsonDocument): NodeReport[] {
@@ -248,7 +252,7 @@ function readNumber(write: JsonSection, key: string, name: string): number {
   );
 }
 
-/** These values of `--sync` make every write wait for the disk. */
+/** The values of fio's `--sync` option that make every write wait for the disk. */
 const SYNC_VALUES: readonly unknown[] = ["1", "sync", "dsync"];
 
 /**
@@ -276,7 +280,7 @@ export interface FioCheckResult {
 
 const INFORMATIONAL_PERCENTILES = [50, 90, 95, 99.9, 99.99];
 const MIN_RELIABLE_WRITES = 1_000;
-/** A flush faster than this indicates a memory-backed file system, because no disk is that fast. */
+/** The lowest plausible flush latency of a real disk. A faster flush indicates a memory-backed file system. */
 const MIN_DISK_FLUSH_MS = 0.005;
 
 /**

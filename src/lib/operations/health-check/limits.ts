@@ -29,15 +29,15 @@ import {formatPercent} from "../../text/format.js";
 import type {PrometheusResult, PrometheusResultsByQuery, PrometheusSample} from "./prometheus.js";
 import type {HealthCheckMessages} from "./tables.js";
 
-/** These limits are compared directly with a query's count, instead of with a value that the model derives. */
+/** The ids of the capacity limits whose usage is a query result as is, not a value that the model derives. */
 const DIRECT_COUNT_LIMITS: readonly string[] = ["objects-per-type", "custom-resources", "namespaces"];
 
 /**
- * Evaluates the plan's limits for a management cluster with measured instead of modeled demand. It uses the current
- * nodes, not the largest nodes that the cluster could grow to.
+ * Evaluates the plan's capacity limits for a management cluster, with measured instead of estimated usage. Capacity is
+ * that of the current nodes, not of the largest nodes that the cluster could grow to.
  *
- * Limits with no measurement are omitted. If a limit combines two values, such as API server and etcd memory on one
- * node, an unmeasured value comes from the model.
+ * Limits with no measurement are omitted. If a limit covers two values, such as API server and etcd memory on one node,
+ * and only one was measured, the other is estimated.
  */
 export function evaluateMeasuredLimits(
   plan: Plan,
@@ -84,7 +84,7 @@ function measuredUse(use: LimitUsage, values: readonly MeasuredValue[], context:
 interface EtcdQuota {
   readonly quota: number;
   readonly alarm: number;
-  /** A phrase that tells the user which quota was used. */
+  /** A phrase that tells the user where the quota value came from. */
   readonly by: string;
 }
 
@@ -156,10 +156,13 @@ interface ThresholdChecks {
 }
 
 /**
- * Checks measured values against their thresholds.
+ * Checks measured values against their thresholds, and returns two lists of results.
  *
- * `targets` covers the plan's targets and the alert thresholds; the etcd size threshold follows the actual quota.
- * `checks` covers the thresholds at which a rollout should pause; a value must meet the stricter of two bounds.
+ * `targets` has the results for the plan's targets and the alert thresholds. The etcd size threshold is derived from
+ * the cluster's actual quota.
+ *
+ * `checks` has the results for the thresholds at which to pause adding clusters. Where there is both a strict and a
+ * lenient threshold, the value must meet the strict one.
  */
 export function checkMeasuredThresholds(
   values: readonly MeasuredValue[],
@@ -240,7 +243,7 @@ export function resolveMeasuredValues(
   });
 }
 
-/** Returns the worst item, which is the largest unless the query measures something that needs a minimum. */
+/** Returns the item with the worst value: the largest, or the smallest for a metric where higher is better. */
 const findWorst = <T extends {readonly value: number | null}>({take}: HealthCheckQuery, all: readonly T[]) =>
   (take === "min" ? least : greatest)(all, ({value}: T) => value ?? Number.NaN);
 
@@ -279,8 +282,8 @@ export function findMeasuredValue(values: readonly MeasuredValue[], id: string):
 }
 
 /**
- * Returns a management cluster's planned nodes, with the purchased instance sizes if priced and otherwise the BOM
- * sizes.
+ * Returns the planned node groups of a management cluster. Node counts and sizes are those of the instances chosen for
+ * pricing, if there are any, and otherwise those in the BOM.
  */
 export function listPlannedNodes({bill, bought}: PlanValues, managementCluster: string): SizedNodeGroup[] {
   const lines = bill.filter((line) => line.managementCluster === managementCluster && line.instances === undefined);
@@ -308,9 +311,9 @@ export interface TargetCheck {
   /** Whether missing this target fails the health check. If not, the row is informational. */
   readonly decides: boolean;
   readonly why: string;
-  /** Whether the value misses the target but is within a looser, tolerated bound. */
+  /** Whether the value misses the target but meets a second, more lenient threshold. */
   readonly isTolerated?: boolean;
-  /** The explanation path of the target, if the target comes from the plan. */
+  /** The dotted path to the target in the plan, if the target comes from the plan. */
   readonly explain?: string;
 }
 

@@ -32,13 +32,16 @@ export interface ClusterMeasurements {
 export interface LoadedFiles extends Required<ClusterMeasurements> {
   /** The snapshots of the management cluster, oldest first. */
   readonly looks: SnapshotWithFileName[];
-  /** The scenario of the baseline plan, or `undefined` if no plan or scenario file was supplied. */
+  /** The scenario that the cluster was deployed from, or `undefined` if no plan or scenario file was supplied. */
   readonly madeBy: ScenarioInput | undefined;
   /** Messages about files that could not be read or were ignored. Each message names its file. */
   readonly problems: string[];
 }
 
-/** The format of a health check input file. `looks` are snapshots, and `foreign` is an unrecognized format. */
+/**
+ * The format of a health check input file: `looks` is cluster snapshots, `lists` is Kubernetes object lists, `answers`
+ * is Prometheus results, and `foreign` is unrecognized.
+ */
 type MeasurementFileKind = "looks" | "plan" | "fio" | "lists" | "answers" | "foreign";
 
 /** Checks a cluster's snapshot, fio results, Prometheus results and object lists against a plan. */

@@ -12,8 +12,8 @@ import {type PrometheusResultsByQuery, toPrometheusResults} from "./prometheus.j
 import {type JsonDocument, parseJsonDocuments, validateResultText} from "./result-file.js";
 
 /**
- * The size limit for an object list file. An object takes about 100 bytes in the script's format and 15 kB in
- * kubectl's.
+ * The maximum size of a file that lists Kubernetes objects. One object takes about 100 bytes in the output of
+ * headroom-objects.sh, and about 15 kB in kubectl's JSON.
  */
 export const MAX_OBJECT_LIST_BYTES = 400_000_000;
 
@@ -29,6 +29,7 @@ interface ListedObject {
   readonly isControlPlaneMachine: boolean;
 }
 
+/** The Kubernetes objects in one list from headroom-objects.sh or kubectl. */
 export type ParsedObjectList = readonly ListedObject[];
 
 const GROUP = "cluster.x-k8s.io";

@@ -10,7 +10,10 @@ import {addLabelMatcher, LOCAL_SERIES_MATCHER} from "../../text/promql.js";
 import {type JsonDocument, parseJsonDocuments} from "./result-file.js";
 import type {HealthCheckData} from "./tables.js";
 
-/** Excludes forwarded series for every plan, because the script is often printed before the fleet is known. */
+/**
+ * Restricts a PromQL query to the management cluster's own series, excluding those that workload clusters forward. This
+ * applies to every plan, because the query script is often generated before the fleet is known.
+ */
 const localQuery = (query: string): string => addLabelMatcher(query, LOCAL_SERIES_MATCHER);
 
 /** Builds a shell script that runs every health check query against Prometheus and writes the results to one file. */
@@ -44,8 +47,8 @@ export type PrometheusResult = {readonly samples: readonly PrometheusSample[]} |
 export type PrometheusResultsByQuery = ReadonlyMap<string, PrometheusResult>;
 
 /**
- * Wraps values from another source as Prometheus results. Each query id maps to one number or to counts by resource
- * type.
+ * Converts values from another source, such as a snapshot, to Prometheus query results. The input maps each query id to
+ * one number or to counts by resource type.
  */
 export function toPrometheusResults(
   figures: Readonly<Record<string, number | readonly (readonly [type: string, count: number])[] | undefined>>
@@ -87,7 +90,9 @@ export function parsePrometheusResults(
   throw new Error(`no result matches a Headroom query${first === undefined ? "" : ` (found ${first})`}. ${FIX_HINT}`);
 }
 
-/** Groups a document's results by query id. If a query appears twice, the repeat goes into an additional set. */
+/**
+ * Groups the results in a file into sets keyed by query id. A second result for the same query goes into a second set.
+ */
 function groupByQuery(
   namedResults: readonly [string, unknown][],
   queries: readonly HealthCheckQuery[]
@@ -103,7 +108,8 @@ function groupByQuery(
 }
 
 /**
- * Returns a document as one API response if it is a response, its `data` field or its `result` array, else `undefined`.
+ * Normalizes a Prometheus API response, its `data` field or its `result` array to a full response. Returns `undefined`
+ * for any other JSON.
  */
 function asSingleResponse(content: JsonDocument): object | undefined {
   if (Array.isArray(content)) {

@@ -10,7 +10,7 @@ interface JsonReadOptions {
   readonly most?: number;
   /** Instructions for producing a valid file, which are appended to error messages. */
   readonly hint: string;
-  /** A key that every real result contains. Invalid JSON without this key is treated as log output and ignored. */
+  /** A JSON key that every result from the tool contains. Invalid JSON without this key is ignored as log output. */
   readonly key: string;
 }
 

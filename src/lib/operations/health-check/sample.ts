@@ -5,7 +5,7 @@ import type {NamedTextFile} from "./snapshot-history.js";
 const SECONDS_PER_DAY = 86_400;
 const MACHINES_PER_CLUSTER = 22;
 
-/** The sample fleet adds 10 clusters a month, and its etcd has the default 2 GiB quota. */
+/** The values of the three sample snapshots. The fleet adds 10 clusters a month, with etcd's default 2 GiB quota. */
 const history = [
   {daysAgo: 61, clusters: 120, databaseMB: 960, apiServerGB: 4.1},
   {daysAgo: 30, clusters: 130, databaseMB: 1_040, apiServerGB: 4.4},

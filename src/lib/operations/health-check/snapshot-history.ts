@@ -41,8 +41,8 @@ export function parseSnapshotFile({name, text}: NamedTextFile): SnapshotWithFile
 }
 
 /**
- * Returns whether two snapshots are from different clusters. Without fingerprints, clusters count as different if they
- * have no infrastructure provider in common.
+ * Returns whether two snapshots are from different management clusters. If the snapshots lack cluster fingerprints,
+ * they count as different only if they have no infrastructure provider in common.
  */
 function isOtherCluster(a: SnapshotWithFileName, b: SnapshotWithFileName): boolean {
   if (a.fingerprint && b.fingerprint) return a.fingerprint !== b.fingerprint;

@@ -42,9 +42,12 @@ export interface ClusterSnapshot {
   /** The flags of the etcd member with the smallest quota, or `undefined` if etcd is not visible, as on EKS. */
   etcd: ReadonlyMap<string, string> | undefined;
   platform: PlatformId | undefined;
-  /** The display names of data that the script could not read, and of types that the API server could not count. */
+  /**
+   * The display names of the data missing from the snapshot, because the script could not read it or the API server
+   * could not count it.
+   */
   unread: string[];
-  /** The snapshot's values in the form of Prometheus query results, so that both are checked in the same way. */
+  /** The snapshot's values converted to Prometheus query results, so that the same checks apply to either source. */
   answers: PrometheusResultsByQuery;
 }
 
@@ -52,7 +55,10 @@ const RERUN_HINT = "Run headroom-cluster.sh again";
 export const BYTES_PER_GIBIBYTE = 2 ** 30;
 const MAX_TIMESTAMP_SECONDS = Date.UTC(2200, 0) / 1000;
 
-/** Maps each line keyword to the values that must follow it, where # is a number and w is a word. */
+/**
+ * The syntax of a snapshot file. Maps the first word of each line to the values that follow: # for a number, w for a
+ * word.
+ */
 const LINE_FORMATS = new Map(
   Object.entries({
     taken: "#",
@@ -163,9 +169,7 @@ function validateLine([name = "", ...values]: readonly string[], index: number):
     throw new Error(`${line} (${name}) has ${JSON.stringify(invalid.slice(0, 40))} instead of a number. ${RERUN_HINT}`);
 }
 
-/**
- * Matches a Kubernetes or Prometheus quantity such as 7910m, 32780988Ki or 1.7e+09. A count of -1 means that it failed.
- */
+/** Matches a Kubernetes or Prometheus quantity such as 7910m, 32780988Ki or 1.7e+09, or -1 for a count that failed. */
 const QUANTITY = /^(-1|\d+(?:\.\d+)?(?:e[+-]?\d+)?)([num]|[KMGT]i?)?$/;
 const powers = ["n", "u", "m", "", "K", "M", "G", "T"];
 
@@ -273,7 +277,7 @@ function computeRates(first: readonly number[], later: readonly number[]) {
   return seconds > 0 ? {cores: cores / seconds, calls: calls / seconds, rejected: rejected / seconds} : undefined;
 }
 
-/** Returns the scenario inputs, such as the provider and cluster count, that Prometheus query results show. */
+/** Infers scenario inputs, such as the provider and cluster count, from Prometheus query results. */
 export function inferFleetFromMetrics(
   answers: readonly PrometheusResultsByQuery[],
   queries: readonly HealthCheckQuery[],
@@ -282,14 +286,14 @@ export function inferFleetFromMetrics(
   return applyMeasuredInputs(resolveMeasuredValues(queries, answers), plan({}, catalog), {});
 }
 
-/** Adds the MachinePools of a snapshot, if there is one, to a measured fleet. */
+/** Returns the scenario inputs adjusted for the MachinePools in a snapshot, or unchanged if there is no snapshot. */
 export function addSnapshotMachinePools(fleet: ScenarioInput, snapshot: ClusterSnapshot | undefined): ScenarioInput {
   return snapshot ? addMachinePoolInputs(fleet, snapshot) : fleet;
 }
 
 /**
- * Returns the scenario that describes a snapshot: its fleet, nodes, versions and platform, and the ratio of each
- * measured resource usage to the model's estimate.
+ * Infers a scenario from a snapshot: its fleet, nodes, versions and platform. The scenario also gets calibration
+ * factors, each of which is a measured resource usage divided by the model's estimate.
  */
 export function inferScenarioFromSnapshot(
   snapshot: ClusterSnapshot,
@@ -343,8 +347,8 @@ export function summarizeExistingNodes(nodes: readonly ExistingNodeGroup[], cata
 }
 
 /**
- * Returns a node's nominal memory in GiB: the roundest size that matches the reported memory after the system reserves
- * up to `reservedShare` of it. For example, 31.3 becomes 32 and 23.2 becomes 24.
+ * Returns a node's nominal memory in GiB, given the slightly lower amount that it reports. For example, 31.3 becomes 32
+ * and 23.2 becomes 24. `reservedShare` is the largest fraction of memory that the system may have reserved.
  */
 function roundToNominalMemory(reported: number, reservedShare: number): number {
   const maxNominal = reported / (1 - reservedShare);

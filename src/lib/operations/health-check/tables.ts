@@ -23,7 +23,7 @@ import {type Catalog, operationsTables} from "../../catalog/tables.js";
 import {providersByAlias} from "../../catalog/vocabulary.js";
 import {fieldKeys} from "../../scenario/fields.js";
 
-/** The queries, rules, messages and scripts for the health check. They load only for its page and its command. */
+/** The queries, parameters, messages and scripts of the health check. Only its page and `headroom verify` load them. */
 export interface HealthCheckData {
   queries: readonly HealthCheckQuery[];
   fioOptions: readonly FioOption[];

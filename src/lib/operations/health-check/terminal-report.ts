@@ -29,7 +29,10 @@ export function formatHealthCheckTerminalReport(
   );
 }
 
-/** Formats the measurement tables. A usage snapshot answers few of the queries, so its unmeasured rows are hidden. */
+/**
+ * Formats the tables of measurements. If only a snapshot was supplied, unmeasured rows are hidden, because a snapshot
+ * covers few of the metrics.
+ */
 function formatMeasurements(comparison: PlanComparison, isSnapshotOnly = false): string {
   const {managementCluster, demand, reconcilers, kinds, limits, targets, checks} = comparison;
   const isShown = ({measured}: {readonly measured: number | null}) => measured !== null || !isSnapshotOnly;

@@ -32,6 +32,7 @@ interface InputCounts {
   readonly repeatedObjects: number;
 }
 
+/** Describes which kinds of input files the health check read. Returns "" if it read none. */
 export function describeFilesRead(read: InputCounts, texts: HealthCheckMessages): string {
   const {cluster, fio, prometheus, objects} = read;
   if (!cluster && !fio && !prometheus && !objects) return "";
@@ -46,7 +47,8 @@ export function listHealthCheckFailures({fio, measured}: HealthCheckResults, tex
 }
 
 /**
- * Removes the etcd size target and rollout check if the etcd size limit is exceeded, so that it is reported only once.
+ * Removes the etcd size checks from a list if etcd already exceeds its size limit, so that the problem is reported
+ * once.
  */
 function omitDuplicateEtcdChecks(rows: readonly TargetCheck[] = [], measured: HealthCheckResults["measured"]) {
   const isOver = measured?.limits.some(({id, status}) => id === "etcd-db" && status === "over");
@@ -108,7 +110,10 @@ function countDecidingTargets({fio, measured}: HealthCheckResults): readonly [nu
 
 const isMeasured = ({status}: TargetCheck) => status !== "not measured";
 
-/** Summarizes results that have no target by how many match the model's estimates or stay within rollout thresholds. */
+/**
+ * Summarizes a health check in which no pass-or-fail target was measured. It counts the values within the model's
+ * estimated range, or else the rollout thresholds that were checked.
+ */
 function describeComparison({measured}: HealthCheckResults, texts: HealthCheckMessages): string {
   const figures = (measured?.demand ?? []).filter(({place}) => place !== null);
   const bounds = (measured?.checks ?? []).filter(isMeasured).length;
@@ -135,8 +140,9 @@ function describeMiss({label, measured, target, unit, atLeast}: TargetCheck, tex
 }
 
 /**
- * Returns the scenario input updated with measured values, as a fleet with the one management cluster that was
- * measured. Returns the input unchanged if the result would be invalid.
+ * Returns the scenario input with measured values, such as the cluster count, in place of the user's. A measured
+ * cluster count also reduces the scenario to the one management cluster that was measured. Returns the input unchanged
+ * if the result would be invalid.
  */
 export function applyMeasuredInputs(
   values: readonly MeasuredValue[],
@@ -163,8 +169,8 @@ export function applyMeasuredInputs(
 }
 
 /**
- * Returns the measured value of each scenario field, rounded to its precision. Some totals are divided by the cluster
- * count.
+ * Returns the measured value of each scenario setting, rounded to the setting's precision. For a per-cluster setting,
+ * the measured total is divided by the cluster count.
  */
 function collectMeasuredFields(values: readonly MeasuredValue[]): Map<FieldKey, unknown> {
   const clusters = findMeasuredValue(values, "clusters") || Number.NaN;

@@ -47,8 +47,8 @@ const isWarning = ({problem}: Pick<FlagFinding, "problem">) => WARNING_PROBLEMS.
 /** An error or warning about one flag or service account in a configuration text. */
 export interface FlagFinding extends Pick<FlagUse, "component" | "name" | "value" | "line" | "isGuess"> {
   /**
-   * The kind of problem. Those in `WARNING_PROBLEMS` are warnings; all others stop the component from working as
-   * intended.
+   * The kind of problem. "deprecated", "ignored" and "not-listed" are warnings. All others are errors, which stop the
+   * component from working as intended.
    */
   readonly problem:
     | "wrong"
@@ -69,11 +69,13 @@ interface CheckedComponent {
   /** The versions that the flags were checked against, taken from the text or else from the plan. */
   versions: string[];
   flags: number;
-  /** The number of flags whose component was inferred from flag names, because their list names no component. */
+  /**
+   * The number of flags that were attributed to this component by their names alone, because the text names no program.
+   */
   guessed: number;
-  /** The flags whose names were checked but whose values, such as paths, could not be. */
+  /** The flags whose names were checked but whose values cannot be validated, such as file paths. */
   openValues: string[];
-  /** The versions that are older than the oldest version in the flag catalog. */
+  /** The versions of this component that are too old for the flag catalog to cover. */
   notKnown: string[];
 }
 
@@ -86,11 +88,14 @@ interface FlagResult extends Pick<FlagUse, "component" | "name" | "version"> {
 
 /** The component versions that flags are checked against. */
 export interface ConfigCheckVersions extends ConfigVersions {
-  /** The versions that the user set explicitly, which override any version named in the text. */
+  /**
+   * The keys of the versions that the user set explicitly. These override versions found in the text, such as image
+   * tags.
+   */
   readonly asked?: readonly (keyof ConfigVersions)[];
 }
 
-/** Finds the flags and service accounts in a manifest, script or unit file, and validates them for these versions. */
+/** Checks the flags and service accounts in a manifest, script or systemd unit against the given component versions. */
 export function checkConfigText(
   text: string,
   versions: ConfigCheckVersions,
@@ -209,8 +214,10 @@ function guessComponent(flags: readonly Pick<FlagUse, "name">[], tables: ConfigT
 }
 
 /**
- * Returns the version to check a flag against: the one that the user set, else that of its image or cluster, else the
- * plan's. Returns `undefined` if it is unknown, as for the etcd of a Kubernetes version that the catalog lacks.
+ * Returns the component version to check a flag against. In order of precedence, this is the version that the user set,
+ * the version in the text (an image tag or the cluster's Kubernetes version), or the planned version.
+ *
+ * Returns `undefined` if the version is unknown, as for etcd under a Kubernetes version that the catalog lacks.
  */
 function resolveVersion(
   {component, version, kubernetes}: FlagUse,
@@ -228,7 +235,7 @@ function resolveVersion(
   );
 }
 
-/** Reports a service account name that published guides get wrong, or that is really the name of a Deployment. */
+/** Returns an error if a service account name is a known mistake from published guides, or is a Deployment's name. */
 function checkAccount(
   {namespace, name, line}: ServiceAccountReference,
   {wrongFlags, managers}: ConfigTables

@@ -16,13 +16,16 @@ export interface FlagUse {
   readonly value: string;
   /** The 1-based line number, or 0 if the flag did not come from a text. */
   readonly line: number;
-  /** Whether the flag might belong to another program on the same line. */
+  /** Whether `component` is only a guess, because the flag might belong to another program on the same line. */
   readonly isGuess: boolean;
   /** Whether a value follows the flag. If not, the flag is a Boolean switch or its value is on another line. */
   readonly hasValue?: boolean;
   /** The component version in the container's image tag, or `undefined` if there is none. */
   readonly version?: string | undefined;
-  /** The Kubernetes version of the enclosing cluster configuration, or "" if a condition makes it ambiguous. */
+  /**
+   * The Kubernetes version of the enclosing cluster configuration, or "" if the flag is in a conditional patch
+   * (`enabledIf`), where the version is unknown.
+   */
   readonly kubernetes?: string | undefined;
 }
 
@@ -45,13 +48,19 @@ interface Owner {
   readonly program?: string | undefined;
 }
 
-/** Maps program, image, Deployment and provider names to components. Other known programs map to `undefined`. */
+/**
+ * Maps the names of programs, images, Deployments and providers to the component that they run. A recognized program
+ * that is not in the flag catalog maps to `undefined`.
+ */
 type ComponentsByName = ReadonlyMap<string, ConfigComponent | undefined>;
 
-/** This etcd subcommand has different flags than the etcd server. */
+/** The name of etcd's proxy subcommand, which has different flags than the etcd server. */
 const PROXY = "grpc-proxy";
 
-/** Builds the map from names to components. A shell function that the text defines hides a program of the same name. */
+/**
+ * Builds the map from program, image and Deployment names to components. If the text defines a shell function with a
+ * program's name, that name no longer counts as the program.
+ */
 function indexComponentNames(text: string, {componentNames, managers}: ConfigTables): ComponentsByName {
   const functions = [...text.matchAll(/^[ \t]*([\w-]+)[ \t]*\(\)/gm)].map(([, name = ""]) => name);
   const providers = providersWithManager.flatMap((id) =>
@@ -143,8 +152,8 @@ const FLAG = new RegExp(
 );
 
 /**
- * Returns the flags on a line. etcd also accepts a single dash, so such words are marked `isWeak`, and count as flags
- * only if the catalog lists them.
+ * Returns the flags on a line. Words with a single dash, which etcd accepts, are marked `isWeak`. They count as flags
+ * only if the flag catalog lists them.
  */
 function parseFlags(line: ConfigLine) {
   const text = operatorFieldToFlag(line) ?? normalizeFlags(line);
@@ -208,7 +217,8 @@ function findOwner(line: ConfigLine, before: string, names: ComponentsByName): O
 }
 
 /**
- * Matches wrappers and assignments that can precede a program. After any other word, a name may be just an argument.
+ * Matches words that can precede a program name in a command, such as sudo, exec or a variable assignment. A program
+ * name after any other word may be just an argument.
  */
 const PREFIX =
   /^(?:Exec\w*|Environment|exec|sudo|env|nohup|nice|time|hyperkube|(?:\S*\/)?(?:ba|da|a)?sh|[A-Z_]+|[-@].*)$/;
@@ -243,7 +253,10 @@ const normalizeKey = (key: string) =>
     .replace(/[^a-z]/g, "")
     .replace(/^kube(?!let)|(?:extra|config|kubeadm|kubeconfig)*(?:args?|opts)$/g, "");
 
-/** Returns the component that a key names. Ambiguous keys such as `scheduler` count only if they contain a flag map. */
+/**
+ * Returns the component that a YAML key names. An ambiguous key such as `scheduler` counts only if it contains a map of
+ * flags, such as `extraArgs`.
+ */
 function keyOwner(key: string, isInMap: boolean, names: ComponentsByName): Owner | undefined {
   if (names.has(key)) return {name: key, component: names.get(key)};
   const component = isInMap ? programs.find((program) => normalizeKey(program) === normalizeKey(key)) : undefined;
@@ -293,10 +306,11 @@ function workloadOwner({siblings}: ConfigLine, names: ComponentsByName): Owner |
 }
 
 /**
- * Returns the name and version in a line's sibling `image` field. The name is the last path segment other than CAPX's
- * `controller`, without a repackager's prefix or an architecture suffix.
+ * Returns the image name and version from the `image` field next to a line. The name is the last segment of the image
+ * path, without a prefix such as "hardened-" or a suffix such as "-amd64".
  */
 function parseImage(siblings: ConfigLine["siblings"]) {
+  // CAPX's image path ends in "controller", so the segment before it is used.
   const [, path = "", tag = ""] =
     /^([^@]*?)(?::([^:/@]*))?(?:@.*)?$/.exec(stripNamePunctuation(siblings.get("image")?.value)) ?? [];
   const name = path.split("/").findLast((segment) => segment !== "controller") ?? "";

@@ -15,7 +15,7 @@ export interface ConfigLine {
   readonly above?: ConfigLine | undefined;
   /** The lines that have the same parent, by key. */
   readonly siblings: ReadonlyMap<string, ConfigLine>;
-  /** The most recent component name that appeared alone on a line in the same block, or "". */
+  /** The last component name that appeared as a heading (alone on a line) above this line in its block, or "". */
   readonly heading: string;
   children: Map<string, ConfigLine>;
   childHeading: string;
@@ -23,15 +23,20 @@ export interface ConfigLine {
   first?: string;
 }
 
-/** Matches schemas, embedded copies of an object and descriptions, which can mention flags but do not set them. */
+/**
+ * Matches the keys of schemas, descriptions, annotations and status fields, which can mention flags but do not set
+ * them.
+ */
 const PROSE =
   /^["']?(?:openAPIV3Schema|description|annotations|managedFields|status)["']?:|^(?:Description|Documentation)=/;
 const KEY = /^["']?([^\s"':{}[\]]+)["']?:(?:\s+(.*))?$/;
 
-/** Lines without children share this empty map, because a map for each line would dominate memory use. */
+/** The empty map that all lines without children share, because a separate map for each would dominate memory use. */
 const NO_CHILDREN = new Map<string, ConfigLine>();
 
-/** A list with more lines than this is assumed to hold whole objects, so its items can be processed separately. */
+/**
+ * The line count above which a YAML list is assumed to hold whole Kubernetes objects, and is processed item by item.
+ */
 const LONG_LIST_LINES = 2_000;
 
 /**
@@ -133,7 +138,10 @@ const QUOTED = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"|'[^']*'`;
 /** Matches a quoted string, a template or shell placeholder, a list without maps, or any single character. */
 const TOKEN = new RegExp(String.raw`${QUOTED}|\{\{[^{}]*\}\}|\$\{[^{}]*\}|\[(?:[^[\]{}]|\$\{[^{}]*\})*\]|.`, "g");
 
-/** Splits flow-style text into one fragment per entry, with slightly more depth for each open bracket. */
+/**
+ * Splits a YAML flow-style map, such as `{a: 1, b: 2}`, into one fragment per entry. Nested entries get a greater
+ * depth.
+ */
 function* splitFlowMap(text: string, number: number, braces: Braces): Generator<Fragment> {
   let raw = "";
   for (const [token] of `${text},`.matchAll(TOKEN)) {

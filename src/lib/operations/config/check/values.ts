@@ -7,7 +7,7 @@ import {findProviderFacts} from "../../../catalog/vocabulary.js";
 import {existsInVersion, type FlagRange, listFlagRanges} from "../flags.js";
 import type {FlagUse} from "./find.js";
 
-/** An invalid flag value. The component cannot parse a `bad-value`, and rejects `out-of-range` and `unknown-gate`. */
+/** The reason that a flag value is invalid: it cannot be parsed, is out of range, or names an unknown feature gate. */
 export interface FlagValueProblem {
   readonly problem: "bad-value" | "out-of-range" | "unknown-gate";
   readonly message: string;
@@ -28,8 +28,8 @@ const TYPE_FORMATS: Readonly<
 };
 
 /**
- * The syntax of flags with a custom parser. `heeded` matches the values that are not ignored. Source: apiserver,
- * options/etcd.go.
+ * The value syntax of flags that have a custom parser. `heeded` matches the values that take effect, for a flag whose
+ * other values the component ignores. Source: apiserver, options/etcd.go.
  */
 const CUSTOM_FORMATS = new Map([
   [
@@ -38,7 +38,10 @@ const CUSTOM_FORMATS = new Map([
   ]
 ]);
 
-/** Returns whether a flag that is normally ignored has one of the values that its component still honors. */
+/**
+ * Returns whether a flag's value takes effect although the component ignores most values of that flag. For example,
+ * --watch-cache-sizes honors only a size of 0.
+ */
 export const isEffectiveFlagValue = ({name, value}: FlagUse): boolean =>
   CUSTOM_FORMATS.get(name)?.heeded.test(value) ?? false;
 
@@ -50,8 +53,8 @@ export const expandShellDefaults = (text: string): string =>
 const hasPlaceholder = (value: string) => /\$|\{\{|<[^<>]*>/.test(value);
 
 /**
- * Returns the problem with a flag's value, `undefined` if it is valid, or "open" if it cannot be validated, as for a
- * path.
+ * Validates a flag's value. Returns `undefined` if it is valid, the problem if it is invalid, or "open" if it cannot be
+ * validated, such as a file path.
  */
 export function validateFlagValue(
   use: FlagUse,

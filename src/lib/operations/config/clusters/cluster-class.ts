@@ -17,7 +17,9 @@ import {
 
 const DEFAULT_WORKER = "default-worker";
 
-/** Generates the ClusterClass and a Cluster for each size. Sizes without control plane machines are skipped. */
+/**
+ * Generates the ClusterClass, and a Cluster manifest for each workload cluster size that has control plane machines.
+ */
 export function generateClusterClassFiles(context: FleetConfigContext): ConfigFile[] {
   const builder = createClusterObjectBuilder(context);
   const sizes = listWorkloadClusterSizes(context.plan).filter(({controlPlaneMachines}) => controlPlaneMachines > 0);
@@ -67,8 +69,8 @@ const listClassVariables = ({patches}: InfrastructureTemplate) =>
   patches.flatMap(({name, variable: definition}) => (definition ? [{name, ...definition}] : []));
 
 /**
- * Replaces the clusterctl variables that ClusterClass patches set per cluster with plain text, such as
- * CONTROL_PLANE_HOST.
+ * Returns the plain-text stand-ins, such as CONTROL_PLANE_HOST, for the clusterctl variables whose values ClusterClass
+ * patches set per cluster.
  */
 function buildPlaceholders(infrastructure: InfrastructureTemplate) {
   const upper = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter}`).toUpperCase();
@@ -108,7 +110,8 @@ function buildClassObjects(name: string, {render, infrastructure}: ClusterObject
 }
 
 /**
- * Builds the ClusterClass patches. Each takes its value from the variable of the same name or from built-in variables.
+ * Builds the ClusterClass patches. A patch takes its value from the ClusterClass variable with the patch's name, or
+ * from Cluster API's built-in variables.
  */
 const buildPatches = ({patches}: InfrastructureTemplate, selectors: ReadonlyMap<string, unknown>) =>
   patches.map(({name, targets}) => ({
@@ -126,7 +129,8 @@ const buildPatches = ({patches}: InfrastructureTemplate, selectors: ReadonlyMap<
   }));
 
 /**
- * Returns the topology fields of a machine group. A small group overrides the class's percentage-based health check.
+ * Returns the Cluster topology fields for a control plane or MachineDeployment. If the group is too small for the
+ * ClusterClass's `maxUnhealthy` percentage, the fields override its health check.
  */
 function buildMachineGroup(replicas: number, {render}: ClusterObjectBuilder): object {
   const [check] = render("class-health-check", {mostUnhealthy: computeMaxUnhealthy(replicas)});

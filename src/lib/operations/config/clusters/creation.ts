@@ -19,15 +19,15 @@ import {listWorkloadClusterSizes} from "./sizes.js";
 const STEP_MINUTES = 5;
 
 /**
- * Returns the MachineHealthCheck `nodeStartupTimeout`, in minutes.
- *
- * The timeout starts when a machine is requested or its control plane is ready, so it must include the wait for the
- * provider to create the rest of the batch. A replaced machine goes to the back of that queue, so a shorter timeout
- * could keep a batch from ever finishing. An upgrade queues in the same way, because it requests a machine for every
- * group at once. The long timeout can stay after the rollout, because the MachineNotJoining alert fires much earlier.
- * Source: Cluster API, needsRemediation in the health check controller.
+ * Returns the MachineHealthCheck `nodeStartupTimeout` in minutes: the time for one machine to start, plus the time that
+ * it can wait in the provider's queue while a batch of clusters is created.
  */
 export function computeNodeStartupTimeout(context: ConfigContext): ConfigSetting & {readonly value: number} {
+  // The timeout starts when a machine is requested or its control plane is ready, so it includes the wait in the queue.
+  // A replaced machine goes to the back of the queue, so a shorter timeout could keep a batch from ever finishing. An
+  // upgrade queues in the same way, because it requests a machine for every group at once. The long timeout can stay
+  // after the rollout, because the MachineNotJoining alert fires much earlier. Source: Cluster API, needsRemediation in
+  // the health check controller.
   const row = findStartupRule(context);
   const wait = batchMinutes(context, "providerMinutes");
   const value = Math.ceil((row.value + wait) / STEP_MINUTES) * STEP_MINUTES;
@@ -45,22 +45,20 @@ export function computeNodeStartupTimeout(context: ConfigContext): ConfigSetting
 interface BatchTimes {
   /** The time for one machine to start, in minutes. */
   start: number;
-  /** The time to create the slowest rollout batch, in minutes. */
+  /** The time to create the slowest batch of workload clusters in the rollout, in minutes. */
   batch: number;
   source: string;
 }
 
-/** Returns the minutes needed to start one machine and to create the slowest rollout batch. */
+/** Returns the minutes needed to start one machine, and to create the rollout's slowest batch of workload clusters. */
 export function estimateBatchTimes(context: ConfigContext): BatchTimes {
   const {value, source} = findStartupRule(context);
   return {start: value, batch: batchMinutes(context, "longer"), source};
 }
 
-/**
- * Returns the timeout for creating one cluster, as a duration such as "60m". Control plane machines start one at a
- * time, and the workers start in parallel with the second.
- */
+/** Returns the timeout for creating one workload cluster, as a duration such as "60m". */
 export function computeClusterCreationTimeout(context: ConfigContext): string {
+  // Control plane machines start one at a time, and the workers start together with the second control plane machine.
   const machines = Math.max(2, ...listWorkloadClusterSizes(context.plan).map((size) => size.controlPlaneMachines));
   return `${getConfigRuleRow(context, "batch-timeout-times").value * machines * findStartupRule(context).value}m`;
 }
@@ -84,8 +82,8 @@ function batchMinutes({plan, catalog}: ConfigContext, measure: "providerMinutes"
 }
 
 /**
- * Returns whether the provider queues machine creation. A cloud does not, unless the user set its concurrency or its
- * creation time.
+ * Returns whether new machines wait in a queue at the infrastructure provider. A cloud is assumed to have no queue,
+ * unless the user set the provisioning concurrency or the machine creation time.
  */
 function providerHasQueue(scenario: Scenario): boolean {
   const {machinesOn} = getProviderFacts(scenario.provider);
@@ -95,7 +93,7 @@ function providerHasQueue(scenario: Scenario): boolean {
 
 const PROVISIONING_FIELDS = ["prismConcurrency", "prismCreateSeconds"] as const;
 
-/** Generates the script that creates the planned workload clusters in the rollout's batches. */
+/** Generates the scale test script, which creates the planned workload clusters batch by batch. */
 export function generateScaleTestScript(context: FleetConfigContext): ConfigFile {
   const phases = estimateRollout(context.plan, context.catalog).batches.phases.filter(({batches}) => batches > 0);
   const {start, batch} = estimateBatchTimes(context);

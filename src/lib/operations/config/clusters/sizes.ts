@@ -7,7 +7,7 @@ import type {ConfigSetting} from "../config-file.js";
 import {type ConfigContext, toUniqueSlugs} from "../context.js";
 import {findHostedControlPlaneProvider} from "../providers.js";
 
-/** The replica counts of one kind of cluster that a template is generated for. */
+/** The control plane and worker replica counts of a cluster that Headroom generates a template for. */
 export interface ClusterSize {
   /** The identifier used in file names: "cluster", or the slug of the cluster profile's name. */
   readonly id: string;
@@ -25,7 +25,10 @@ export interface ClusterSize {
 export const CLUSTER_CLASS_FILE_NAME = "cluster-class";
 export const MANAGEMENT_CLUSTER_SIZE_ID = "management-cluster";
 
-/** Returns one size for each cluster profile, or the average cluster size if the scenario has no profiles. */
+/**
+ * Returns the replica counts of each cluster profile (a group of workload clusters of the same size). If the scenario
+ * has no profiles, returns those of the average cluster.
+ */
 export function listWorkloadClusterSizes({scenario}: Pick<Plan, "scenario">): ClusterSize[] {
   const {classes, clusters, machines, controlPlaneMachines, machineDeployments} = scenario;
   const ids = toUniqueSlugs(
@@ -50,7 +53,10 @@ export function listWorkloadClusterSizes({scenario}: Pick<Plan, "scenario">): Cl
 export const countClusterWorkers = ({workers}: Pick<ClusterSize, "workers">): number =>
   workers.reduce((sum, count) => sum + count, 0);
 
-/** Returns the cluster sizes that get a template, which excludes those that a control plane provider creates. */
+/**
+ * Returns the workload cluster sizes that need a cluster template. Clusters that a hosted control plane provider
+ * creates need none.
+ */
 export function listTemplatedClusterSizes(context: ConfigContext): ClusterSize[] {
   const controlPlaneProvider = findHostedControlPlaneProvider(context);
   return listWorkloadClusterSizes(context.plan).filter(

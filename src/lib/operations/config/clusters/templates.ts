@@ -26,7 +26,10 @@ import {buildAddonSelectorLabels, formatAddonComments, listRequiredAddons} from 
 import {computeNodeStartupTimeout} from "./creation.js";
 import {type ClusterSize, listTemplatedClusterSizes} from "./sizes.js";
 
-/** A provider's entry in template.yaml, rendered for the plan. `row` has the API kinds of the provider's version. */
+/**
+ * The templates for an infrastructure provider's objects, from its template.yaml, with the plan's values filled in.
+ * `row` lists the API kinds of the provider's target version.
+ */
 export type InfrastructureTemplate = ConfigTables["providerTemplates"][number] & {row: InfrastructureKindsRow};
 
 /**
@@ -64,15 +67,15 @@ export function resolveInfrastructureTemplate(context: ConfigContext): Infrastru
 const appliesToVersion = (row: InfrastructureKindsRow, version: string) =>
   version === "" ? row.until === null : isActiveInVersion(row, version);
 
-/** Returns the parameter that sets the size of a node's system disk, in GB. */
+/** Returns the model parameter for the size of a node's system disk, in GB. */
 export const getSystemDiskRule = (catalog: Catalog): Catalog["rules"][number] =>
   getRuleRow(catalog, "node-system-storage");
 
 const UPSTREAM = "clusters/upstream";
 
 /**
- * Returns the provider's upstream template for a cluster size, or `undefined` if none fits. An upstream template always
- * has control plane machines and exactly one worker group.
+ * Returns the cluster template that the provider publishes, if it can create a cluster of this size, and otherwise
+ * `undefined`. Published templates require control plane machines and exactly one worker group.
  */
 export function findUpstreamTemplate(
   size: Pick<ClusterSize, "controlPlaneMachines" | "workers">,
@@ -85,8 +88,8 @@ export function findUpstreamTemplate(
 }
 
 /**
- * Returns the cluster sizes that need a Headroom template. Upstream templates are preferred because providers test
- * them.
+ * Returns the cluster sizes that the provider's published template cannot create, for which Headroom writes its own
+ * template. Published templates are preferred because providers test them.
  */
 export const listSizesWithoutUpstreamTemplate = (context: ConfigContext): ClusterSize[] =>
   listTemplatedClusterSizes(context).filter((size) => !findUpstreamTemplate(size, context));
@@ -119,8 +122,8 @@ export function generateSharedClusterResources(context: FleetConfigContext): Con
 const CREDENTIALS = "clusters/credentials.yaml";
 
 /**
- * Appends the manifest of the provider's credentials Secret to a non-empty list of templates, if the provider needs
- * one.
+ * Returns the cluster templates followed by a manifest for the provider's credentials Secret. Nothing is added if there
+ * are no templates or the provider needs no Secret.
  */
 export function appendCredentialsFile(
   templates: ConfigFile[],
@@ -369,18 +372,20 @@ function generateHealthChecks(
 }
 
 /**
- * Remediation stops above this share of unhealthy machines, which suggests a wider fault. CAPX's templates use it too.
+ * The percentage of unhealthy machines above which a MachineHealthCheck stops remediating, because a wider fault is
+ * likely. CAPX's templates use the same value.
  */
 const MAX_UNHEALTHY_PERCENT = 40;
 
 /**
- * Returns whether the `maxUnhealthy` percentage of a group is less than one machine. Cluster API rounds it down, so
- * such a group would never be remediated. Source: Cluster API v1.14.0, getMaxUnhealthy.
+ * Returns whether a group has so few machines that the `maxUnhealthy` percentage rounds down to zero, in which case
+ * Cluster API would never remediate it. Source: Cluster API v1.14.0, getMaxUnhealthy.
  */
 export const isTooSmallForUnhealthyPercent = (machines: number): boolean => machines * MAX_UNHEALTHY_PERCENT < 100;
 
 /**
- * Returns `maxUnhealthy` for a group of this many machines: a percentage, or 1 if the percentage would round to zero.
+ * Returns the MachineHealthCheck `maxUnhealthy` for a group of `machines` machines: "40%", or 1 if 40% would round down
+ * to zero.
  */
 export const computeMaxUnhealthy = (machines = Number.POSITIVE_INFINITY): number | string =>
   isTooSmallForUnhealthyPercent(machines) ? 1 : `${MAX_UNHEALTHY_PERCENT}%`;

@@ -124,7 +124,7 @@ function buildInstallParams(managers: readonly TunedController[], context: Confi
   };
 }
 
-/** The manifests of the Bare Metal Operator are built from its repository. */
+/** The URL of the Kustomize directory in the Bare Metal Operator's repository, from which its manifests are built. */
 const HOST_OPERATOR = "https://github.com/metal3-io/baremetal-operator/config";
 
 const argumentLine = ({variable: name, displayName, version}: ProductVersion, index: number) =>
@@ -158,8 +158,8 @@ function credentialsFile(managers: readonly TunedController[], context: ConfigCo
 }
 
 /**
- * Returns dummy variable assignments that keep clusterctl from writing credentials into manifests. Environment
- * variables override its configuration file.
+ * Returns shell assignments that set the provider's credential variables to dummy values. They override clusterctl's
+ * configuration file, so that clusterctl cannot write real credentials into manifests.
  */
 function withoutCredentials(context: ConfigContext): string | undefined {
   const assignments = findControllerCredentials(context)?.variables.map((name) => `${name}=none`);
@@ -179,7 +179,10 @@ function credentialCommand(managers: readonly TunedController[], context: Config
   return `for namespace in ${[namespace, ...shardNamespaces].join(" ")}; do envsubst <${CREDENTIALS} | kubectl -n "$namespace" apply -f -; done`;
 }
 
-/** Generates the controller patch script, unless the fleet is small and the plan changes no load-related flag. */
+/**
+ * Generates the script that patches the installed controllers. Returns no file if the fleet is small and all
+ * load-related flags keep their defaults.
+ */
 export function generatePatchScriptIfNeeded(context: ConfigContext): ConfigFile[] {
   const changed = tuneControllers(context).flatMap((manager) =>
     filterNonDefaultSettings([...manager.settings, ...manager.environment])
@@ -219,8 +222,8 @@ function formatPatchCommand(manager: TunedController, context: ConfigContext): s
 }
 
 /**
- * The webhooks of these controllers reject ClusterClass templates unless the ClusterTopology gate is on. Source:
- * Cluster API, config/manager/manager.yaml.
+ * The controllers that need the ClusterTopology feature gate, without which their webhooks reject ClusterClass
+ * templates. Source: Cluster API, config/manager/manager.yaml.
  */
 const TOPOLOGY_COMPONENTS: readonly string[] = ["core", "kcp", "capd", "capim"];
 

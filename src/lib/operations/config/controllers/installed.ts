@@ -10,14 +10,15 @@ import type {TunedController} from "./settings.js";
 
 type ProviderTemplate = ConfigTables["providerTemplates"][number];
 
-/** A Cluster API provider to install, identified by its operator kind, its clusterctl flag and its name. */
+/** A Cluster API provider to install, with its Cluster API Operator kind, its clusterctl flag and its name. */
 export interface InstalledProvider {
   readonly kind: string;
   readonly flag: string;
   readonly name: string;
   readonly namespace: string;
   /**
-   * The provider's tuned controller. If it is `undefined`, `release` or else the newest release is installed unchanged.
+   * The provider's controller with its planned settings. If this is `undefined`, the provider is installed unpatched,
+   * at version `release` or else the newest version.
    */
   readonly manager?: TunedController;
   readonly release?: string | undefined;
@@ -32,8 +33,8 @@ const infrastructure = (name: string): ProviderIdentity => ({
 });
 
 /**
- * The Bare Metal Operator is absent: it is not a clusterctl provider, and is installed earlier with a site-specific
- * Ironic.
+ * Maps each controller to its provider kind, clusterctl flag and name. The Bare Metal Operator is absent because it is
+ * not a clusterctl provider: it is installed beforehand, with a site-specific Ironic.
  */
 const clusterctlNames: Readonly<Partial<Record<TunedController["component"], ProviderIdentity>>> = {
   core: {kind: "CoreProvider", flag: "--core", name: "cluster-api"},
@@ -87,8 +88,8 @@ export function listAuxiliaryProviders(
 }
 
 /**
- * Returns the release to install. A minor version resolves to its newest patch, which the flag catalog describes, or to
- * its release branch for the Bare Metal Operator.
+ * Returns the release of a controller to install. A minor version resolves to its newest patch release in the catalog.
+ * For the Bare Metal Operator, it resolves to the release branch instead.
  */
 export function resolveControllerRelease(
   {component, version}: Pick<TunedController, "component" | "version">,
@@ -105,7 +106,9 @@ export const getVersionVariableName = ({
 }: Pick<TunedController, "component">): "operator" | "provider" | "capi" =>
   component === "bmo" ? "operator" : isVersionedSeparatelyFromCapi(component) ? "provider" : "capi";
 
-/** A separately released product whose version the install scripts take as an argument. */
+/**
+ * The version of Cluster API, the infrastructure provider or the Bare Metal Operator, as an install script argument.
+ */
 export interface ProductVersion {
   /** The shell variable that holds the version. */
   variable: string;
@@ -114,7 +117,7 @@ export interface ProductVersion {
   version: string;
 }
 
-/** Returns the products whose versions the install scripts take as arguments, in argument order. */
+/** Returns the versions that the install scripts take as arguments, in argument order. */
 export function listProductVersions(
   managers: readonly TunedController[],
   {catalog}: Pick<ConfigContext, "catalog">
@@ -142,8 +145,8 @@ export const findControllerNeedingCredentials = (
   managers.find(({manager, component}) => manager === "infrastructure" && component !== "bmo");
 
 /**
- * Returns the manifest URL of the controller whose CRDs the provider requires, such as the OpenStack Resource
- * Controller. Returns `undefined` if the provider requires none.
+ * Returns the manifest URL of an additional operator that the infrastructure provider depends on, such as the OpenStack
+ * Resource Controller. Returns `undefined` if the provider needs none.
  */
 export function findResourceControllerManifestUrl(
   managers: readonly TunedController[],

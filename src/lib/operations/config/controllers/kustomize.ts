@@ -166,9 +166,11 @@ function auxiliaryKustomization(
 }
 
 /**
- * Generates an overlay for each controller shard. A shard runs and holds its lease in one namespace, and watches one
- * other namespace that contains its clusters. The upstream instance keeps the CRDs and webhooks, so it must see all
- * namespaces, but it reconciles nothing.
+ * Generates a Kustomize overlay for each controller shard. Each shard runs in its own namespace, and watches a second
+ * namespace that holds its workload clusters.
+ *
+ * One more overlay keeps the original installation for the CRDs and webhooks. That instance sees all namespaces but
+ * reconciles nothing.
  */
 export function generateShardOverlays(managers: readonly TunedController[], context: ConfigContext): ConfigFile[] {
   const shardable = managers.filter(({row}) => row.shardable);
@@ -188,8 +190,8 @@ export function generateShardOverlays(managers: readonly TunedController[], cont
 }
 
 /**
- * Shard overlays delete these kinds, because they exist once per management cluster or are replaced by the shard's
- * namespace.
+ * The kinds that shard overlays delete. Each either exists once per management cluster or is replaced by the shard's
+ * own namespace.
  */
 const CLUSTER_WIDE_KINDS = [
   "Namespace",
@@ -241,7 +243,7 @@ const argumentsPatch = (manager: TunedController, values: readonly ConfigSetting
   patch: toYaml(buildAppendArgsPatch(manager, values))
 });
 
-/** The webhook instance uses this name as a watch filter or namespace that matches nothing, so it never reconciles. */
+/** A watch filter value or namespace that matches no object. It keeps the webhook-only instance from reconciling. */
 const NO_OBJECT = "webhooks-only";
 
 function webhookOwner(managers: readonly TunedController[], context: ConfigContext): ConfigFile {
@@ -266,11 +268,10 @@ function webhookOwner(managers: readonly TunedController[], context: ConfigConte
   );
 }
 
-/**
- * Returns the flag that stops a controller from reconciling. The Bare Metal Operator has no watch filter, but it can
- * watch an empty namespace because its webhooks read no other objects.
- */
+/** Returns the flag that makes a controller serve webhooks without reconciling anything. */
 function idleSetting({component, version, row}: TunedController, context: ConfigContext): ConfigSetting {
+  // The Bare Metal Operator has no watch filter. It can watch an empty namespace instead, because its webhooks read no
+  // other objects.
   const hasFilter = isFlagSupported(context.tables, component, "--watch-filter", version);
   const why = hasFilter
     ? "No object matches this filter, so the instance only serves webhooks. Using --namespace would hide other namespaces from the webhooks"
@@ -280,8 +281,8 @@ function idleSetting({component, version, row}: TunedController, context: Config
 }
 
 /**
- * Returns the webhook instance's resources: the CPU of one shard, and the memory of all shards, whose objects it
- * caches.
+ * Returns the requests and limits of the controller instance that only serves webhooks. It gets the CPU of one shard,
+ * but the memory of all shards combined, because it caches all of their objects.
  */
 function ownerResources(manager: TunedController, context: ConfigContext): ConfigSetting[] {
   const unsharded = computeControllerResources(manager, context, 1);

@@ -10,10 +10,12 @@ import {type ConfigContext, isSmallFleet, requireLargestClusterDemand} from "../
 import {renderScriptFile} from "../template-renderer.js";
 
 /**
- * Generates limit-memory.sh, unless the fleet is small and has no custom operators. Each limit covers the high estimate
- * of the pod's cache plus its component's request. cert-manager is always included, because clusterctl installs it.
+ * Generates limit-memory.sh, which sets memory requests and limits on platform pods whose caches grow with the fleet.
+ * Returns no file if the fleet is small and has no custom operators.
  */
 export function generateMemoryLimitScript(config: ConfigContext): ConfigFile[] {
+  // Each memory limit covers the high estimate of the pod's cache plus its component's request. cert-manager is always
+  // included, because clusterctl installs it.
   const {plan, catalog} = config;
   const demand = requireLargestClusterDemand(config);
   const context = findManagementClusterContext(demand.id, plan.management, createSizingContext(plan.scenario, catalog));

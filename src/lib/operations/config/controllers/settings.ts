@@ -37,8 +37,8 @@ import {
 import {renderNamedObjects} from "../template-renderer.js";
 
 /**
- * Enables leader election if the upstream manifest omits it. Otherwise, two CAPM3 pods can assign one host to two
- * machines.
+ * Returns the flag that enables leader election, if the upstream manifest omits it. Without leader election, two CAPM3
+ * pods can assign one host to two machines.
  */
 function leaderSettings({component, version, row}: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
   const name = "--leader-elect";
@@ -49,7 +49,8 @@ function leaderSettings({component, version, row}: ControllerDeployment, context
 }
 
 /**
- * Sets how many workload cluster connections are reconciled concurrently, using the flag name of the target version.
+ * Returns the flag for how many workload cluster connections are reconciled concurrently. Its name depends on the
+ * version.
  */
 function cacheSettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
   const {component, version} = deployment;
@@ -102,7 +103,10 @@ interface SyncPeriodCap {
   source: string;
 }
 
-/** Returns the longest sync period that a controller accepts, or `undefined` if the planned period is within it. */
+/**
+ * Returns the longest --sync-period that a controller accepts if the planned period is longer, and otherwise
+ * `undefined`.
+ */
 export function findSyncPeriodCap(
   {component, version}: ControllerDeployment,
   {plan, tables}: ConfigContext
@@ -113,7 +117,7 @@ export function findSyncPeriodCap(
   return {minutes: row.max / 60, reason: row.why, source: row.source};
 }
 
-/** Controllers without per-reconciler concurrency flags use this single flag. */
+/** The only concurrency flag of controllers that have no separate flag per reconciler. */
 const SHARED_CONCURRENCY_FLAG = "--max-concurrent-reconciles";
 
 function concurrencySettings(deployment: ControllerDeployment, context: ConfigContext): ConfigSetting[] {
@@ -161,8 +165,8 @@ interface Workers {
 }
 
 /**
- * Raises a machine reconciler's concurrency to the provider's provisioning concurrency, so that it is not the
- * bottleneck.
+ * Raises a machine reconciler's concurrency to the number of machines that the provider can create at once, so that the
+ * reconciler is not the bottleneck.
  */
 function raiseToProvisioningConcurrency(
   needed: Workers,
@@ -201,7 +205,10 @@ function computeWorkers(
   return {value, why, explain: matchesPlan ? path : undefined};
 }
 
-/** Sets a controller's only concurrency flag high enough to match the provider's provisioning concurrency. */
+/**
+ * Returns the setting for a controller's only concurrency flag, high enough for all the machines that the provider can
+ * create at once.
+ */
 function soleConcurrency(
   component: CapiComponent,
   name: string,
@@ -262,7 +269,7 @@ function computeQpsLimit(deployment: ControllerDeployment, context: ConfigContex
   };
 }
 
-/** Returns the reason for a value that comes from the scale-tested default of a newer version. */
+/** Returns the explanation for using a newer Cluster API version's default, which upstream raised after scale tests. */
 const explainScaledDefault = (scaled: number) =>
   `Newer versions raised the default to ${scaled} after scale testing. The plan uses that value in the Medium scale tier and above`;
 
@@ -293,8 +300,8 @@ const countedBy = (component: CapiComponent, id: string, {tables}: ConfigContext
   tables.providerReconcilers.find((row) => row.component === component && row.reconciler === id)?.counts;
 
 /**
- * Returns the Bare Metal Operator's concurrency, where 0 selects a default based on the node's CPU count. It stays
- * below Ironic's provisioning limit, because more workers could start too many hosts.
+ * Returns the Bare Metal Operator's reconcile concurrency, where 0 selects a default based on the node's CPU count. The
+ * value stays below Ironic's provisioning limit, because a higher one could start provisioning too many hosts.
  */
 function computeBareMetalWorkers(deployment: ControllerDeployment, context: ConfigContext) {
   // The operator polls one host per machine, regardless of the sync period.
@@ -312,11 +319,10 @@ function computeBareMetalWorkers(deployment: ControllerDeployment, context: Conf
   return {value: Math.min(limit, Math.max(maxDefaultWorkers, value)), why};
 }
 
-/**
- * Returns the likely API requests per second of one controller instance. The Bare Metal Operator calls the API server
- * only for hosts that it is provisioning or cleaning, and polls Ironic for the others.
- */
+/** Returns the likely estimate of the API requests per second that one controller instance makes. */
 export function estimateControllerQps(deployment: ControllerDeployment, context: ConfigContext): number {
+  // The Bare Metal Operator calls the API server only for hosts that it is provisioning or cleaning, and polls Ironic
+  // for the others.
   const controller = requireLargestClusterDemand(context).controllers.find(({id}) => id === deployment.manager);
   const calls =
     deployment.component === "bmo"
@@ -412,7 +418,7 @@ const resourceKinds = [
     times: 1_000,
     floor: "manager-cpu-floor",
     step: "manager-cpu-step",
-    /** The id of the utilization limit that the high demand estimate must stay within. */
+    /** The id of the catalog's maximum utilization, which the high estimate of usage must stay within. */
     share: "controller-cpu"
   },
   {
@@ -429,8 +435,8 @@ const resourceKinds = [
 type ResourceKind = (typeof resourceKinds)[number];
 
 /**
- * Returns the requests and limits of one controller instance. Requests cover the likely demand, and limits cover the
- * high estimate up to the node's capacity.
+ * Returns the CPU and memory requests and limits of one controller instance. Requests cover the likely estimate of its
+ * usage. Limits cover the high estimate, but never exceed the size of the node.
  */
 export function computeControllerResources(
   deployment: ControllerDeployment,
@@ -489,10 +495,8 @@ function computeResourceSettings(
 type Level = "likely" | "high";
 
 /**
- * Returns the demand to size a controller by. An infrastructure controller's likely demand is capped at the core
- * controller's, which used more of every resource at 1,000 clusters. Without the cap it could be overestimated, because
- * it is scaled from a CAPM3 test with one machine per cluster. The limit still covers the uncapped high estimate.
- * Source: S003, Resource usage at 1,000 clusters.
+ * Returns the usage estimate to size a controller by. For the infrastructure controller, the likely estimate is capped
+ * at the core controller's. The high estimate, which sets the container limit, is not capped.
  */
 function selectDemand(
   manager: ControllerManagerId,
@@ -500,6 +504,9 @@ function selectDemand(
   level: Level,
   {plan}: Pick<ConfigContext, "plan">
 ) {
+  // The infrastructure controller could be overestimated, because it is scaled from a CAPM3 test with one machine per
+  // cluster. In that test, the core controller used more of every resource. Source: Metal3 scaling experiments,
+  // "Resource usage at 1,000 clusters".
   const {controllers} = requireLargestClusterDemand({plan});
   const [controller, core] = [manager, "core"].map((wanted) => controllers.find(({id}) => id === wanted));
   const exceedsCore = controller && core && controller[figure][level] > core[figure][level];
@@ -516,7 +523,8 @@ function explainBorrowedEstimate(from: ControllerManagerId | undefined, componen
 }
 
 /**
- * Computes a request that covers one instance's likely demand, and a limit that leaves headroom above its high demand.
+ * Computes one controller instance's request and limit for CPU or memory. The request covers the likely estimate of
+ * usage, and the limit leaves headroom above the high estimate.
  */
 function computeRequestAndLimit(
   kind: ResourceKind,
@@ -547,8 +555,8 @@ function computeRequestAndLimit(
 }
 
 /**
- * Returns the BOM line of the nodes that run the largest management cluster's controllers, which may be its control
- * plane.
+ * Returns the BOM line for the nodes that run the controllers in the largest management cluster. These can be the
+ * control plane nodes.
  */
 function managerNode({plan}: Pick<ConfigContext, "plan">): BillLine {
   const {largestManagementCluster: id} = plan.ladder;
@@ -558,10 +566,12 @@ function managerNode({plan}: Pick<ConfigContext, "plan">): BillLine {
   return line;
 }
 
-/** These test providers need a single replica, because their simulated clusters exist in one process's memory. */
+/**
+ * The test providers that must run a single replica, because their simulated clusters exist in one process's memory.
+ */
 const SINGLE_REPLICA_COMPONENTS: readonly string[] = ["capd", "capim"];
 
-/** Returns 2 if the controller uses leader election and supports a standby replica, and otherwise 1. */
+/** Returns a controller's replica count: 2 if it uses leader election and supports a standby, and otherwise 1. */
 export function chooseControllerReplicas({row, component, settings}: Tuned): number {
   const elects = row.elects !== "" || settings.some(({name, value}) => name === "--leader-elect" && value === true);
   return elects && !SINGLE_REPLICA_COMPONENTS.includes(component) ? 2 : 1;

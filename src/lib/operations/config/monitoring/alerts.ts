@@ -146,16 +146,16 @@ function queueDepth(context: FleetConfigContext, defaultThreshold: number): Thre
 }
 
 /**
- * Returns the age at which a machine counts as stuck. It allows two startups, because workers wait for the control
- * plane.
+ * Returns the age at which a machine counts as stuck. It allows for two machine startups in sequence, because workers
+ * wait for the control plane.
  */
 function machineAge(context: FleetConfigContext): Threshold {
   return ageAfter(2, "the first control plane machine, then the workers", context);
 }
 
 /**
- * Returns the age at which a cluster counts as stuck. Control plane machines join one at a time, and workers join with
- * the second.
+ * Returns the age at which a new cluster counts as stuck. It allows for control plane machines joining one at a time,
+ * and for workers joining together with the second control plane machine.
  */
 function clusterAge(context: FleetConfigContext): Threshold {
   const {classes, controlPlaneMachines} = context.plan.scenario;
@@ -172,7 +172,9 @@ function ageAfter(starts: number, startupOrder: string, context: FleetConfigCont
   return {value: minutes * 60, why, source};
 }
 
-/** Returns a cluster creation threshold that the largest planned rollout batch does not exceed. */
+/**
+ * Returns the alert threshold for cluster creation, raised if necessary so that no planned rollout batch triggers it.
+ */
 function largestBatch({plan, catalog}: FleetConfigContext, defaultThreshold: number): Threshold {
   const sizes = estimateRollout(plan, catalog).batches.phases.filter(({batches}) => batches > 0);
   const maxBatchSize = Math.max(...sizes.map(({size}) => size));

@@ -56,8 +56,8 @@ export function buildPanelQuery(
 }
 
 /**
- * Returns the panel thresholds: the etcd alert size, and the capacity in clusters and machines at the planned cluster
- * size.
+ * Returns the thresholds that the dashboard panels show: the etcd size that triggers an alert, and the maximum cluster
+ * and machine counts that the plan supports.
  */
 function buildThresholdParams(context: FleetConfigContext): ManifestTemplateParams {
   const {scenario, room: capacity, targets} = context.plan;

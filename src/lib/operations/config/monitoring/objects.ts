@@ -18,7 +18,10 @@ import {generateKubeStateMetricsFiles, generateMonitoringHelmValues} from "./kub
 import {generateControllerMonitors, generateControlPlaneMonitors, generatePrometheusManifests} from "./prometheus.js";
 import {generateThanosSidecarServices} from "./thanos.js";
 
-/** This label marks the objects that are skipped if the cluster already runs its own Prometheus. */
+/**
+ * The label on the objects that belong to the Prometheus that Headroom deploys. Setup skips these objects if the
+ * cluster already has a Prometheus.
+ */
 export const BUNDLED_PROMETHEUS_LABEL = "headroom/own-prometheus";
 
 const forAnyPrometheus = (context: FleetConfigContext, isServed?: (expr: string) => boolean) => [
@@ -34,15 +37,18 @@ const forBundledPrometheus = (context: FleetConfigContext) => [
   renderManifestFile("monitoring/alertmanager.yaml", context)
 ];
 
-/** Returns whether any limit is more than half used. Below that, API Priority and Fairness tuning has no benefit. */
+/**
+ * Returns whether any capacity limit is more than half used. Below that, tuning API Priority and Fairness has no
+ * benefit.
+ */
 const isBusy = ({plan}: FleetConfigContext) => plan.limits.some(({demand, capacity}) => demand > capacity / 2);
 
 /** Compacts the dashboard JSON to one panel per line, since it goes into a ConfigMap that nobody edits by hand. */
 const compactDashboard = (json: string) => `${JSON.stringify(JSON.parse(json)).replaceAll('{"id":', '\n{"id":')}\n`;
 
 /**
- * Generates the single manifest that every management cluster applies. If a platform installer provides Prometheus, it
- * includes only the alerts and panels that this Prometheus has metrics for.
+ * Generates the combined manifest of monitors, alerts and related objects that every management cluster applies. If the
+ * platform's installer provides Prometheus, alerts and panels whose metrics it lacks are omitted.
  */
 export function generateManagementObjectsManifest(context: FleetConfigContext): ConfigFile {
   const installer = findPlatformInstaller(context);

@@ -154,8 +154,8 @@ export function generateEtcdScrapeConfigs(context: FleetConfigContext): ConfigFi
 }
 
 /**
- * Queries ignore samples older than Prometheus's default lookback, so long scrape intervals need a longer one to avoid
- * gaps.
+ * Prometheus's default query lookback. Queries ignore older samples, so a long scrape interval needs a longer lookback
+ * to avoid gaps.
  */
 const LOOKBACK_SECONDS = 300;
 
@@ -220,7 +220,7 @@ function computeShardDemand(demand: ManagementClusterDemand, shardCount: number)
 const millicores = (cores: number) => Math.max(100, Math.ceil(cores * 10) * 100);
 
 /**
- * Returns the memory request and limit. The limit is capped at 90% of a dedicated node, to leave memory for the system.
+ * Returns Prometheus's memory request and limit. On a dedicated node, the limit leaves 10% of memory for the system.
  */
 function computeMemory(demand: ManagementClusterDemand, {plan}: FleetConfigContext) {
   const node = plan.bill.find(
@@ -231,7 +231,9 @@ function computeMemory(demand: ManagementClusterDemand, {plan}: FleetConfigConte
   return formatMemoryRequestAndLimit({likely, high: Math.min(high, maxGB)}, 512);
 }
 
-/** Returns the volume size that the BOM provides, because a larger claim would not fit on the node's disk. */
+/**
+ * Returns the size of Prometheus's volume claim. It matches the BOM, because a larger claim would not fit on the disk.
+ */
 const formatVolumeSize = ({prometheusDiskGB}: ManagementClusterDemand, {plan, catalog}: FleetConfigContext) =>
   `${Math.max(
     10,
@@ -243,7 +245,10 @@ const formatVolumeSize = ({prometheusDiskGB}: ManagementClusterDemand, {plan, ca
 const MIB_PER_GB = 953.674;
 const STEP_MIB = 64;
 
-/** Converts a memory estimate in GB to a request (likely) and a limit (high) such as "512Mi", in steps of 64 MiB. */
+/**
+ * Converts a memory estimate in GB to quantities such as "512Mi", rounded up to a multiple of 64 MiB. The request comes
+ * from the likely estimate, and the limit from the high estimate.
+ */
 export function formatMemoryRequestAndLimit(
   {likely, high}: Pick<Estimate, "likely" | "high">,
   minMiB: number
@@ -252,13 +257,13 @@ export function formatMemoryRequestAndLimit(
   return {memoryRequest: amount(likely), memoryLimit: amount(high)};
 }
 
-/** A workload cluster with these labels gets a metrics agent and a client certificate. */
+/** The labels that select a workload cluster to receive a metrics agent and a client certificate. */
 export const CENTRAL_METRICS_CLUSTER_LABELS = {
   metrics: "central",
   "metrics-of": formatVariableReference("CLUSTER_NAME")
 } as const;
 
-/** Prometheus sends at most this many samples per request by default. Source: Prometheus, remote write tuning. */
+/** The default maximum number of samples per remote write request. Source: Prometheus, remote write tuning. */
 const SAMPLES_PER_REQUEST = 2_000;
 const RATE_MULTIPLIER = 10;
 const MIN_REQUESTS_PER_SECOND = 5;

@@ -105,9 +105,10 @@ const countStoreGateways = ({plan}: FleetConfigContext) =>
   plan.bill.find(({role}) => role === "thanos-store")?.instances ?? 1;
 
 /**
- * Returns each Store Gateway's sharding rules, keyed by a file name that matches its pod. Each gateway also serves the
- * next one's shard, so every block has two replicas. Returns `undefined` for up to two gateways, which each serve all
- * blocks. Source: Thanos, sharding.md.
+ * Returns the sharding rules of each Thanos Store Gateway, keyed by a file name that matches its pod. Each gateway
+ * serves its own shard and the next gateway's, so every block has two replicas.
+ *
+ * Returns `undefined` for one or two gateways, because each then serves all blocks. Source: Thanos, sharding.md.
  */
 function buildStoreSharding(context: FleetConfigContext): Readonly<Record<string, string>> | undefined {
   const stores = countStoreGateways(context);
@@ -154,12 +155,15 @@ function generateComponent({name, role}: (typeof thanosComponents)[number], cont
 /** Formats a flag, and omits the value of an enabled Boolean flag. */
 const formatFlag = (value: ConfigSetting) => (value.value === true ? value.name : formatFlagArgument(value));
 
-/** Thanos downsamples to 5 minutes after 40 hours, and to 1 hour after 10 days. Source: Thanos, compactor. */
+/**
+ * The age in days at which Thanos downsamples data to 1-hour resolution. (It downsamples to 5-minute resolution after
+ * 40 hours.) Source: Thanos, compactor.
+ */
 const DAYS_TO_HOURLY = 10;
 
 /**
- * Returns the flags of a Thanos component. Query reads sidecar addresses from a file if its version supports that, and
- * otherwise from flags.
+ * Returns the flags of a Thanos component. Thanos Query reads the sidecar addresses from a file if its version supports
+ * that, and otherwise from flags.
  */
 export function computeThanosFlags(
   component: `thanos-${"sidecar" | "query" | "store" | "compact"}`,

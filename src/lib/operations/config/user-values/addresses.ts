@@ -17,7 +17,10 @@ import {
   GIT_REPOSITORY_URL_VARIABLE
 } from "./address-names.js";
 
-/** A variable in values.sh that holds addresses which Headroom writes into manifests. */
+/**
+ * A variable in values.sh in which the user lists endpoints or URLs, such as the etcd endpoints. Headroom copies them
+ * into the generated manifests.
+ */
 export interface AddressSetting {
   /** The variable in values.sh. Its value is a list separated by spaces. */
   readonly name: string;
@@ -35,13 +38,13 @@ export interface AddressSetting {
 
 const HOST_AND_PORT = /^(?:[\w.+-]+|\[[\da-f:]+\]):\d+$/i;
 
-/** Matches the addresses that this and earlier versions write if the user has not set any. */
+/** Matches the example.com addresses that Headroom, in any version, writes if the user has set none. */
 const PLACEHOLDER =
   /^(?:https:\/\/git\.example\.com\/fleet\.git|(?:https:\/\/)?(?:etcd-\d+|thanos-sidecar[\w-]*\.[\w-]+)\.example\.com:\d+)$/;
 
 export const isPlaceholderAddress = (address: string): boolean => PLACEHOLDER.test(address);
 
-/** Returns the address settings of the generated files with these paths. */
+/** Returns the endpoint and URL variables in values.sh that the generated files at `paths` use. */
 export function listAddressSettings(paths: readonly string[], context: FleetConfigContext): AddressSetting[] {
   const sites = listManagementClusterSites(context.plan);
   const settings = [

@@ -46,7 +46,7 @@ export function findLastNonEmptyAssignment(
   return assignments.findLast((assignment) => assignment.name === name && assignment.value !== "");
 }
 
-/** Formats an export that the environment can override. */
+/** Formats a shell `export` statement whose value applies only if the environment does not already set the variable. */
 export function formatShellExport(name: string, value = ""): string {
   return `export ${name}="\${${name}:-${value}}"`;
 }

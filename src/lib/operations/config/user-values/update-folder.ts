@@ -24,18 +24,21 @@ import {
   USER_VALUES_FILE_NAME
 } from "./values-file.js";
 
-/** Returns the text of a file in the folder, or undefined if the file does not exist. */
+/** Returns the text of a file in the output directory, or undefined if the file does not exist. */
 export type OutputFileReader = (path: string) => string | undefined;
 
 export interface ConfigFolderUpdate {
   /** The files to write. They include values.sh only if the folder does not have it. */
   readonly files: readonly ConfigFile[];
-  /** The paths of generated files that the user has filled in, which are not written. */
+  /** The paths of generated files that are not overwritten, because the user has filled them in. */
   readonly keptPaths: readonly string[];
   readonly notices: readonly ConfigNotice[];
 }
 
-/** Determines which files to write to an output directory. Optional file groups that it already has are updated too. */
+/**
+ * Determines which files to write to an output directory, without losing the user's values. Optional file groups that
+ * are already in the directory are regenerated too.
+ */
 export function planConfigFolderUpdate(
   context: FleetConfigContext,
   requestedGroups: readonly string[],
@@ -142,7 +145,7 @@ function findEditedAddresses({paths, extract}: AddressSetting, read: OutputFileR
   return lists.find((list) => !list.every(isPlaceholderAddress));
 }
 
-/** Returns whether the file is one that users complete in place, and the user has done so. */
+/** Returns whether the user has filled in a generated file that is meant to be edited, so that it must be kept. */
 function isFilledIn({path, text}: ConfigFile, read: OutputFileReader): boolean {
   const hasReplaced = (variable: string) => read(path)?.includes(variable) === false;
   const hasChangedContent = () => normalize(read(path) ?? text) !== normalize(text);
@@ -165,7 +168,10 @@ function normalize(text: string): string {
     .trim();
 }
 
-/** Keeps values that the user entered in variables.sh although values.sh exists, because values.sh is never changed. */
+/**
+ * Copies the user's edits from the old variables.sh into the new one. They cannot move to values.sh, because Headroom
+ * never changes an existing values.sh.
+ */
 function restoreEdits(file: ConfigFile, edits: readonly ShellAssignment[]): ConfigFile {
   const statements = edits.map(({statement}) => statement);
   return {...file, text: file.text.replace(SOURCE_VALUES_LINE_PATTERN, (line) => [line, ...statements].join("\n"))};

@@ -9,6 +9,7 @@ import {USER_VALUES_FILE_NAME} from "./values-file.js";
 
 const uniqueNames = (items: readonly {readonly name: string}[]): string[] => [...new Set(items.map(({name}) => name))];
 
+/** Returns a note that lists the values copied to a new values.sh, and a warning if any of them is a secret. */
 export function reportMigratedValues(
   edits: readonly ShellAssignment[],
   addressNames: readonly string[],
@@ -34,13 +35,17 @@ export function reportMigratedValues(
   return notices;
 }
 
+/** Returns a note that asks the user to move their edits from variables.sh to values.sh, if there are any. */
 export function reportPreservedEdits(edits: readonly ShellAssignment[]): ConfigNotice[] {
   if (!edits.length) return [];
   const message = `Your values for ${formatList(uniqueNames(edits))} were preserved in variables.sh. Move them to ${USER_VALUES_FILE_NAME}.`;
   return [{level: "note", code: "values-misplaced", message}];
 }
 
-/** Reports required variables that have no entry. An empty entry is fine: its value can come from the environment. */
+/**
+ * Returns a warning about the required variables that values.sh does not mention. An empty assignment is accepted,
+ * because the value can come from the environment.
+ */
 export function reportMissingVariables(
   variables: readonly ShellVariable[],
   values: readonly ShellAssignment[]
@@ -55,7 +60,10 @@ export function reportMissingVariables(
   return [{level: "warning", code: "values-missing", message}];
 }
 
-/** Reports addresses that values.sh has no entry for. An empty entry is fine: some addresses exist only after setup. */
+/**
+ * Returns a warning for each endpoint or URL variable that values.sh does not mention. An empty assignment is accepted,
+ * because some addresses exist only after setup.
+ */
 export function reportMissingAddresses(
   settings: readonly AddressSetting[],
   addresses: ReadonlyMap<string, readonly string[]>,
@@ -69,6 +77,7 @@ export function reportMissingAddresses(
   }));
 }
 
+/** Returns a warning for each variable that lists more or fewer addresses than the plan needs. */
 export function reportAddressCountMismatches(
   settings: readonly AddressSetting[],
   addresses: ReadonlyMap<string, readonly string[]>

@@ -19,7 +19,7 @@ const ADDRESS_HEADER = [
   "# After a change, run the same headroom config command again with --force."
 ];
 
-/** The line of variables.sh that ends the user's variables. Every release that wrote the file has it. */
+/** Matches the line that ends the user-editable section of variables.sh. All Headroom versions write this line. */
 const PLAN_SECTION = /^# From the plan\n(?:export(?: \w+=true)+\n)?/m;
 
 /** Matches the line of variables.sh that loads values.sh. */
@@ -63,15 +63,18 @@ export function findUserEditedAssignments(previous: string, variables: readonly 
   return assignments.filter((assignment) => assignment.value !== "" && !isDefault(assignment, variables));
 }
 
-/** Returns whether Headroom wrote the value. The comment records the default of the version that wrote the file. */
+/**
+ * Returns whether an assignment still has the default that Headroom wrote. The comment above the assignment records
+ * that default, which can differ between Headroom versions.
+ */
 function isDefault({name, value, previousLine}: ShellAssignment, variables: readonly ShellVariable[]): boolean {
   const recorded = /^# .* Default: (\S+)$/.exec(previousLine)?.[1];
   return value === (recorded ?? variables.find((variable) => variable.name === name)?.defaultValue);
 }
 
 /**
- * Returns the user's part of variables.sh as it is, so that comments, helper variables and commands survive. Unchanged
- * defaults are emptied, so that they follow later versions.
+ * Returns the user-editable section of an old variables.sh, with the user's comments, helper variables and commands.
+ * Values that still equal their default are cleared, so that the defaults of later Headroom versions apply.
  */
 function migrateUserSection(previous: string, variables: readonly ShellVariable[]): string {
   const [userSection = "", planSection = ""] = previous.split(PLAN_SECTION);
