@@ -26,11 +26,16 @@ import {setUrlParameter} from "./url-parameters.js";
 interface AmountOptions {
   readonly unit: string;
   readonly placeholder?: string;
-  /** Returns a question for the user to confirm if the value looks wrong, or `undefined` if it is plausible. */
+  /**
+   * Returns a confirmation question to show if the entered amount looks like a mistake, or `undefined` if it is
+   * plausible.
+   */
   readonly doubt?: (value: number) => string | undefined;
 }
 
-/** Creates a text box for one price, custom cost or quota of the scenario. Emptying the box removes the override. */
+/**
+ * Creates a text box that overrides one price, custom cost or quota in the scenario. Emptying it removes the override.
+ */
 export function amountBox(
   input: ScenarioInput,
   key: "prices" | "licences" | "ownCosts" | "oneTimeCosts" | "quota",
@@ -80,8 +85,8 @@ interface UncertainParameter {
 }
 
 /**
- * Creates a text box that overrides a parameter's uncertainty range in the URL. It accepts "low~likely~high" or a
- * single number, and emptying it removes the override.
+ * Creates a text box that overrides a model parameter's uncertainty range and stores it in the URL. It accepts three
+ * estimates as "low~likely~high", or a single number. Emptying the box removes the override.
  */
 export function createUncertaintyRangeInput(
   {parameter, label, from, to}: UncertainParameter,
@@ -101,7 +106,7 @@ export function createUncertaintyRangeInput(
   return box;
 }
 
-/** Creates the buttons that download the current price book, and import or remove a custom one in browser storage. */
+/** Creates the buttons to download the current price book, import a custom one into browser storage, and remove it. */
 export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: PriceBook): HTMLElement {
   const message = html`<div class="message" role="alert"></div>`;
   const report = (...lines: (string | HTMLElement)[]) =>

@@ -3,7 +3,7 @@
 import type {AssumptionGroup} from "../lib/compare/assumptions.js";
 import {el} from "./dom.js";
 
-/** Renders a plan's inputs and assumptions by group, and appends `notes` to the footnote. */
+/** Renders the "Inputs and assumptions" section, with one list per group. `notes` are added to its footnote. */
 export function renderAssumptionList(groups: readonly AssumptionGroup[], notes: readonly string[]): HTMLElement {
   const lists = groups.map(({name, assumptions}) => {
     const entries = assumptions.map(({label, value, isDefault}) =>

@@ -33,16 +33,23 @@ export interface BomTableState {
   readonly baseline: LivePlan;
   readonly forecast?: BackgroundResult<OverviewForecast> | undefined;
   readonly baselineForecast?: BackgroundResult<OverviewForecast> | undefined;
-  /** This label describes the total row when the total is not the hardware required today. */
+  /**
+   * A note for the total row, such as "Reserve now". Set it if the table is not showing the hardware required today.
+   */
   readonly totalNote?: string;
 }
 
-/** Returns whether the first order might include extra hardware for growth. Only the forecast can tell for sure. */
+/**
+ * Returns whether the first purchase might include hardware for growth, beyond what today's fleet requires. This is a
+ * quick check; only the growth forecast gives the definite answer.
+ */
 export function mayOrderExtraHardware({plan}: LivePlan): boolean {
   return Boolean(plan.cost?.hosts.length) || hasExistingHostInventory(plan.scenario);
 }
 
-/** Returns the current BOM and the baseline's BOM, each including any extra hardware in its first order. */
+/**
+ * Builds the BOMs of the current plan (`bom`) and the baseline (`before`), including hardware bought early for growth.
+ */
 export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineForecast}: BomTableState): {
   bom: Bom;
   before: Bom;
@@ -62,7 +69,10 @@ export function createBomExportButton(live: LivePlan, text = "Export BOM (CSV)",
   return createButton(text, () => downloadBomCsv(live), className);
 }
 
-/** Downloads the BOM that is required today. It waits for the forecast if the first order may have more hardware. */
+/**
+ * Downloads the "Required today" BOM as CSV. If the first purchase might also include hardware for growth, it waits for
+ * the growth forecast in order to list that cost.
+ */
 export async function downloadBomCsv(live: LivePlan): Promise<void> {
   const added = mayOrderExtraHardware(live) ? (await requestForecastForExport(live.input)).addedPurchase : undefined;
   downloadFile(
@@ -107,9 +117,12 @@ export function createBomSection(title: string, exportText: string): LiveSection
 interface NumberColumn {
   readonly key: keyof BomTotals;
   readonly heading: string;
-  /** Optional columns are hidden on phones. */
+  /** Whether the column is hidden on phones. */
   readonly isOptional?: boolean;
-  /** Returns the explanation path for the lines that meet a condition, or for all lines. */
+  /**
+   * Returns the dotted path to this column's value in the plan, such as "bought.totals.vcpu.plan". `condition` selects
+   * the BOM lines to sum, and "" selects all of them.
+   */
   readonly path: (condition: string) => string;
 }
 
@@ -153,7 +166,10 @@ export function renderBomTable(view: BomTableState, by: BomGrouping): HTMLElemen
   const isForecastCurrent = forecast?.input === live.input;
   const awaitsForecast = "forecast" in view && mayOrderExtraHardware(live);
 
-  /** Renders a row's figures. `condition` selects the BOM lines that explain them, or is `undefined` if none do. */
+  /**
+   * Renders a row's numeric table cells. `condition` selects the BOM lines to show when the user clicks a number for
+   * its explanation. Pass `undefined` if the numbers have no explanation.
+   */
   const renderFigures = (
     values: BomTotals,
     baseline: BomTotals,
@@ -236,7 +252,7 @@ function renderLabelHeadings(by: BomGrouping): HTMLElement[] {
   ];
 }
 
-/** Renders the cells that name a BOM row. On a phone, the location and the details move into the row heading. */
+/** Renders the table cells that name a BOM row. On a phone, the location and details move into the row heading. */
 function renderLabelCells(group: BomGroup, by: BomGrouping, details = describeGroup(group, by)): HTMLElement[] {
   const [line] = group.lines;
   const location = by === "line" && line ? [describeLocation(line)] : [];
@@ -284,7 +300,7 @@ function renderReserveRow({reserve}: OverviewForecast, columns: number): HTMLEle
 export const COST_ROUNDING_NOTE =
   "Costs are rounded so that the rows add up to the total. As a result, identical rows can differ slightly.";
 
-/** Renders the footnote below the BOM table. If `includeServers` is true, it starts with the servers required today. */
+/** Renders the footnote below the BOM table. With `includeServers`, it first lists the servers required today. */
 export function renderBomFootnote({live: {plan, catalog}}: BomTableState, includeServers = true): HTMLElement {
   const {bought, cost} = plan;
   const servers = bought && cost && describeServerOrder(bought, cost, catalog);

@@ -14,15 +14,16 @@ import {getSiteRootUrl} from "./explain.js";
 import {collapseWithShowAllButton} from "./table.js";
 import {getTodayIsoDate} from "./today.js";
 
-/** The fields of the forecast that the capacity chart needs. */
+/** The fields of the growth forecast that the capacity chart needs. */
 export type CapacityForecast = Pick<OverviewForecast, "enough" | "months" | "shortages" | "actions">;
 
 type Month = OverviewForecast["months"][number];
 
-/** This many actions are listed before the "Show all" button and numbered on the chart. */
+/** The number of action plan items that are numbered on the chart and listed before the "Show all" button. */
 const FIRST_ACTIONS = 5;
 /**
- * Capacity above this multiple of the fleet size is shown only as a label, because it would flatten the fleet's line.
+ * The highest capacity that the chart plots, as a multiple of the fleet size. A higher capacity appears only as a
+ * label, because plotting it would flatten the fleet size line.
  */
 const MAX_CAPACITY_RATIO = 4;
 const margins = {marginLeft: 46, marginRight: 46, marginTop: 26, marginBottom: 48};
@@ -164,7 +165,10 @@ function buildPlotOptions(forecast: CapacityForecast, baseline: readonly Month[]
   };
 }
 
-/** Groups chronologically ordered items so that each lies within `pixels` of the first item in its group. */
+/**
+ * Groups items that lie close together on the time axis: within `pixels` of their group's first item. The items must be
+ * in chronological order.
+ */
 function clusterByDistance<Item>(items: readonly Item[], toPixel: (item: Item) => number, pixels: number): Item[][] {
   const groups: Item[][] = [];
   for (const item of items) {
@@ -175,7 +179,7 @@ function clusterByDistance<Item>(items: readonly Item[], toPixel: (item: Item) =
   return groups;
 }
 
-/** Maps each kind of action to the page that has its details. */
+/** Maps each kind of action plan item, such as a purchase or a quota increase, to the page that has its details. */
 const actionPages: Readonly<Record<GrowthAction["kind"], string>> = {
   order: "bill",
   reserve: "bill",
@@ -186,7 +190,7 @@ const actionPages: Readonly<Record<GrowthAction["kind"], string>> = {
   "management-clusters": "configuration"
 };
 
-/** Renders the growth actions as a numbered list, each with its deadline and reason. */
+/** Renders the action plan for the fleet's growth as a numbered list, with each item's deadline and reason. */
 export function renderGrowthActionList(actions: readonly GrowthAction[], currency: Currency): HTMLElement {
   const items = actions.map((action) =>
     el(

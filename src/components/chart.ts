@@ -6,7 +6,9 @@ import {downloadFile} from "./files.js";
 
 const lastWidthByTitle = new Map<string, number>();
 const INITIAL_WIDTH_PX = 800;
-/** Labels and bars need at least this width. In a narrower container, such as on paper, the chart is scaled down. */
+/**
+ * The minimum width at which a chart is laid out. In a narrower container, such as in print, it is scaled down to fit.
+ */
 const MIN_WIDTH_PX = 320;
 
 /**
@@ -53,7 +55,7 @@ export function renderChart(
   return root;
 }
 
-/** Characters are wider on average in short labels, which contain fewer spaces. */
+/** The average character width in pixels for short labels, which is higher because they contain fewer spaces. */
 const WIDE_CHARACTER_PX = 7;
 const AVERAGE_CHARACTER_PX = 6;
 const LINE_HEIGHT_PX = 12;
@@ -75,7 +77,7 @@ export interface BarChartLayout {
   readonly y: {readonly label: null; readonly domain: readonly string[]};
 }
 
-/** Computes the size and margins of a horizontal bar chart, with one row per label that fits the longest label. */
+/** Computes the size and margins of a horizontal bar chart. Every row is tall enough for the longest wrapped label. */
 export function computeBarChartLayout(width: number, names: readonly string[], minRowHeight = 26): BarChartLayout {
   const longest = Math.max(...names.map(({length}) => length));
   const labelWidth = Math.min(WIDE_CHARACTER_PX * longest, getMaxAxisLabelWidth(width) - TICK_PX);

@@ -6,8 +6,8 @@ import {type BackgroundResult, watchBackgroundResult} from "./live-plan.js";
 import {isCurrentScenario} from "./scenario.js";
 
 /**
- * Yields a background result after each scenario change, but only while the `details` element with this ID is open.
- * Without `compute`, each result holds only the plan.
+ * Yields the result of `compute` after each scenario change, but postpones the work while the `<details>` element with
+ * this ID is collapsed. If `compute` is omitted, it yields only the updated plan.
  */
 export function watchWhileSectionOpen<Value>(
   id: string,
@@ -24,7 +24,7 @@ function whenOpen(details: HTMLDetailsElement): Promise<unknown> {
   return new Promise((resolve) => details.addEventListener("toggle", resolve, {once: true}));
 }
 
-/** Renders a background result, dimmed while it is outdated, or a placeholder until there is one. */
+/** Renders the result of a background calculation, dimmed if outdated. Shows "Calculating…" until the first result. */
 export function renderWhenReady<Value>(
   result: BackgroundResult<Value> | undefined,
   render: (result: BackgroundResult<Value>) => HTMLElement

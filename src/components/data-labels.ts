@@ -100,7 +100,7 @@ const tableLabels: Labels = {
   workloadPractices: "Workload cluster: recommendations"
 };
 
-/** These columns have explicit labels, because their names are unclear when split into words. */
+/** Explicit labels for the data table columns whose names would be unclear if simply split into words. */
 const columnLabels: Labels = {
   acmOtherCores: "Other ACM cores",
   acmOtherMemoryGB: "Other ACM memory (GB)",
@@ -211,10 +211,13 @@ const abbreviations: Labels = {
 const units: Labels = {KB: "kB", MBps: "MB/s", Millicores: "millicores", Ms: "ms", Percent: "%", Seconds: "s"};
 const bounds: Labels = {Below: "exclusive maximum", From: "minimum", High: "high", Low: "low", To: "maximum"};
 
-/** Matches a column name with an optional unit and bound, such as "memoryGiBLow". */
+/**
+ * Splits a column name into its base, an optional unit and an optional range suffix: "memoryGiBLow" is memory, GiB,
+ * Low.
+ */
 const COLUMN_NAME = /^(.+?)(KB|MBps|[MG]i?B|TB|Millicores|Ms|Percent|Seconds)?(Below|From|High|Low|To)?$/;
 
-/** Returns the label of a data table. A table without a label gets its name in separate words. */
+/** Returns a data table's display label, falling back to its camel case name split into words. */
 export function getDataTableLabel(table: string): string {
   return tableLabels[table] ?? splitWords(table);
 }

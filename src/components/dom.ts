@@ -10,7 +10,7 @@ export interface LiveSection<State> {
   readonly show: (state: State) => void;
 }
 
-/** Creates an element. A string as the second argument is its class. */
+/** Creates an HTML element. The second argument is either its attributes or, as a string, its CSS class. */
 export function el<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   attributes: string | Readonly<Record<string, string | false | undefined>>,
@@ -54,14 +54,17 @@ export function createSegmentedControl<Id extends string>(
   return el("span", {class: "segmented", role: "group", "aria-label": label}, buttons);
 }
 
-/** Marks an element as computed in the background. It is dimmed from the next input until its cell replaces it. */
+/**
+ * Marks an element as the output of a slow calculation, and returns it. The element is dimmed when the scenario next
+ * changes, until its Observable cell replaces it. If `isCurrent` is false, it is dimmed immediately.
+ */
 export function deferred<Marked extends Element>(element: Marked, isCurrent = true): Marked {
   element.setAttribute("data-deferred", "");
   if (!isCurrent) element.ariaBusy = "true";
   return element;
 }
 
-/** Dims every deferred element, because the scenario has changed. */
+/** Dims every element that shows the output of a slow calculation. Call it when the scenario changes. */
 export function markBackgroundResultsStale(): void {
   for (const element of document.querySelectorAll("[data-deferred]:not([aria-busy=true])")) element.ariaBusy = "true";
 }

@@ -17,8 +17,8 @@ import {downloadFile, formatDownloadFileName} from "./files.js";
 const registeredPlans = new Map<string, {plan: Plan; catalog: Catalog; explain: typeof explain}>();
 
 /**
- * Registers the plan that the page's explanations and downloads use, and returns it. On a page with several plans, a
- * named plan explains the numbers inside the element whose `data-plan` attribute has that name.
+ * Registers the plan that the page uses to explain clicked numbers and to build downloads, and returns the plan. A page
+ * with several plans gives each a `name`, and wraps each plan's numbers in an element with `data-plan="<name>"`.
  */
 export function registerPagePlan(plan: Plan, catalog: Catalog, name = "", explainPath = explain): Plan {
   registeredPlans.set(name, {plan, catalog, explain: explainPath});
@@ -79,7 +79,7 @@ panel.addEventListener("close", () => {
 
 const PANEL_GAP = 8;
 
-/** Places the panel below the number that it explains, or above it if there is more space there. */
+/** Places the explanation panel below the clicked number, or above it if there is more space there. */
 function anchorPanel({left, top, bottom}: DOMRect): void {
   const isBelow = innerHeight - bottom >= top;
   const x = Math.max(PANEL_GAP, Math.min(left, document.documentElement.clientWidth - panel.offsetWidth - PANEL_GAP));
@@ -116,7 +116,10 @@ function render(): void {
 const OPEN_LEVELS = 2;
 const MAX_LISTED_PARAMETERS = 6;
 
-/** Lists the data table parameters that are closest to the explained number but hidden in collapsed levels. */
+/**
+ * Lists the model parameters that a number depends on but that are hidden in collapsed levels of its explanation tree.
+ * It shows only the few that are nearest the root.
+ */
 function renderUnderlyingParameters(explanation: Explanation, catalog: Catalog): HTMLElement | string {
   // This is a breadth-first search: the map grows while it is being iterated.
   const levels = new Map([[explanation, 0]]);
@@ -150,7 +153,7 @@ function renderEntry(explanation: Explanation, catalog: Catalog, level: number, 
   return html`<li><details open=${level < OPEN_LEVELS} ontoggle=${renderTerms}><summary>${head}</summary>${formulaLine}<span class="formula">= ${substituted}</span>${list}</details></li>`;
 }
 
-/** Merges identical terms and counts them, so that 30 management clusters of the same size become one entry. */
+/** Merges and counts a formula's identical operands, so that 30 equally sized management clusters become one entry. */
 function groupIdenticalTerms(terms: readonly Explanation[]): [Explanation, number][] {
   const same = groups(terms, ({label, value, substituted}) => `${label}|${value}|${substituted}`);
   return same.map(([, all]) => [all[0] as Explanation, all.length]);
@@ -163,7 +166,9 @@ const kindNames: Readonly<Record<string, string>> = {
   estimate: "Estimated"
 };
 
-/** Describes where a value comes from: a setting, or a source with its date, evidence and table cell. */
+/**
+ * Renders where a value comes from: either a scenario setting, or a source with its date, evidence and data file row.
+ */
 function renderOrigin({field, source = "", section, cell, ...facts}: Explanation, {sources}: Catalog): HTMLElement {
   if (field) {
     const key = findFieldKey(field);

@@ -17,7 +17,7 @@ export function downloadFile(name: string, content: BlobPart, type = ""): void {
 export const createDownloadMenu = (...files: readonly HTMLElement[]): HTMLElement =>
   createDropdownMenu("Download", ...files);
 
-/** Creates a button that opens a list of commands. Escape or a click elsewhere closes it. */
+/** Creates a button that opens a dropdown menu. Pressing Escape or clicking elsewhere closes the menu. */
 export function createDropdownMenu(title: string, ...commands: readonly HTMLElement[]): HTMLDetailsElement {
   const menu = html<HTMLDetailsElement>`<details class="downloads"><summary>${title}</summary><div>${commands}</div></details>`;
   const close = (event: Event) => {
@@ -49,7 +49,7 @@ export function createFilePickerButton(
   return html`<span><button type="button" onclick=${() => input.click()}>${text}</button>${input}</span>`;
 }
 
-/** This is the `accept` attribute for file pickers that import a table. */
+/** The `accept` attribute for file pickers that import tabular data. */
 export const TABLE_FILE_TYPES = ".csv,.tsv,.txt,.xlsx,text/csv";
 
 /** Formats a download's file name from the scenario's name or size, such as "headroom-bom-300-clusters.csv". */

@@ -6,12 +6,15 @@ import {formatHeadroomCells, type HeadroomRow} from "../lib/growth/headroom/tabl
 import type {Plan} from "../lib/plan/plan.js";
 import {renderExplainableNumber, renderTable} from "./table.js";
 
-/** A usage bar ends at this multiple of the usable capacity. */
+/** The highest usage that a bar can show, as a multiple of the usable capacity. */
 const METER_MAX = 1.7;
 
 /**
- * Renders each resource's usage and the fleet size at which it runs out. Pass the rows of `forecastHeadroom()` with
- * their end date as `until`, or the rows of `computeCurrentHeadroom()`. Rows that match `limits` link to explanations.
+ * Renders a table of each resource's usage and the fleet size at which it runs out.
+ *
+ * @param rows the result of `computeCurrentHeadroom()` or `forecastHeadroom()`
+ * @param until the forecast's end date, if the rows come from `forecastHeadroom()`
+ * @param limits the plan's capacity limits; a row that matches one gets clickable numbers that show their formula
  */
 export function renderHeadroomTable(
   rows: readonly HeadroomRow[],

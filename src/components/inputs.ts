@@ -25,10 +25,10 @@ export interface FieldInput extends HTMLElement {
   show(context: FormContext): void;
 }
 
-/** Applies changes to the scenario. Returns why they were rejected, or "" if they were applied. */
+/** A callback that applies changes to the scenario. It returns an error message, or "" on success. */
 export type ApplyChanges = (changes: ScenarioChanges) => string;
 
-/** Typed text is applied after this long without a keystroke. */
+/** The debounce delay: typed text is applied after this many milliseconds without a keystroke. */
 export const TYPING_PAUSE_MS = 500;
 
 /** Creates a checkbox, select or text box for a scenario field, depending on the field's type. */
@@ -58,7 +58,7 @@ export const createErrorMessageElement = (): HTMLElement => el("small", {class: 
 
 const shownOptions = new WeakMap<Element, string>();
 
-/** Fills a select or a datalist, unless it already has these options. */
+/** Sets the options of a `<select>` or `<datalist>`. It leaves the element untouched if they are unchanged. */
 export function setSelectOptions(list: HTMLSelectElement | HTMLDataListElement, options: readonly FormOption[]): void {
   const signature = JSON.stringify(options);
   if (shownOptions.get(list) === signature) return;
@@ -66,15 +66,17 @@ export function setSelectOptions(list: HTMLSelectElement | HTMLDataListElement, 
   list.replaceChildren(...options.map(([value, text]) => el("option", {value}, text)));
 }
 
-/** The options and the selected value that a select currently shows. */
+/** The options and the selected value that a `<select>` currently shows. */
 export interface SelectState {
   readonly options: readonly FormOption[];
   readonly value: string;
-  /** This note appears below the select. */
+  /** A note to show below the `<select>`. */
   readonly note?: string;
 }
 
-/** Defines a select: its label, how it reads the scenario, and which changes each option makes. */
+/**
+ * Defines a `<select>`: its label, its options for a given scenario, and the scenario changes that each option makes.
+ */
 export interface SelectDefinition {
   readonly label: string;
   readonly help: string;
@@ -82,7 +84,7 @@ export interface SelectDefinition {
   readonly toChanges: (value: string, context: FormContext) => ScenarioChanges;
 }
 
-/** Creates a select that can set several fields at once. */
+/** Creates a labeled `<select>` whose options can each set several scenario fields at once. */
 export function createSelectInput({label, help, state, toChanges}: SelectDefinition, apply: ApplyChanges): FieldInput {
   const select = el("select", "");
   const remark = el("small", "note");
@@ -113,7 +115,9 @@ function createChoiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   return createSelectInput({label: formatFieldLabelWithUnit(field), help: field.help, state, toChanges}, apply);
 }
 
-/** Lists the choices of a field. While "Auto" is selected, it names what it resolves to. */
+/**
+ * Lists a scenario field's dropdown options. If "Auto" is selected, its label includes the value chosen automatically.
+ */
 function listChoices(key: FieldKey, {scenario, input}: FormContext): FormOption[] {
   const field: FieldDefinition = fields[key];
   if (field.type === "number") {
@@ -158,7 +162,7 @@ function createTextInput(key: FieldKey, apply: ApplyChanges): FieldInput {
 export interface ValidatedTextBox {
   readonly control: HTMLInputElement;
   readonly message: HTMLElement;
-  /** Shows a value, unless the user is typing or has yet to correct an error. */
+  /** Sets the box's text, unless the user is typing or has not yet corrected an error. */
   readonly write: (text: string) => void;
 }
 

@@ -13,7 +13,7 @@ import {renderMeter} from "./meter.js";
 import {createScenarioChangeButton} from "./scenario.js";
 import {makeFocusableWhenScrollable} from "./table.js";
 
-/** A layout's icon shows at most this many regions, and this many management clusters in each. */
+/** The maximum number of regions, and of management clusters per region, to draw in a layout's icon. */
 const ICON_LIMITS = {regions: 4, clusters: 6};
 
 const failureColors = {down: "var(--warm)", unmanaged: "var(--tier-fleet)"};

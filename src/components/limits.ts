@@ -7,20 +7,20 @@ import type {PlanLimit} from "../lib/sizing/base/limits.js";
 import {formatList, formatPercent} from "../lib/text/format.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "./chart.js";
 
-/** Formats a limit's label, followed by the component that it applies to if there is one. */
+/** Formats a capacity limit's chart label, adding in parentheses the component that the limit applies to, if any. */
 export const formatLimitChartLabel = ({label, of}: Pick<PlanLimit, "label" | "of">): string =>
   of ? `${label} (${formatLimitSubject(of)})` : label;
 
 type LimitBar = Pick<PlanLimit, "label" | "of" | "status" | "utilisation" | "low" | "high">;
 
-/** The axis ends at this utilization, because one very wide range would otherwise make every bar short. */
+/** The highest utilization on the axis (120%). Without this cap, one wide uncertainty range would shrink every bar. */
 const AXIS_MAX = 1.2;
 /** In charts narrower than this, labels wrap onto three lines. */
 const NARROW_WIDTH_PX = 600;
 
 /**
- * Charts each limit's utilization as a bar, with a line for its uncertainty range. A dashed rule labeled
- * `thresholdLabel` marks `threshold`, the utilization (0 to 1) at which to act.
+ * Charts each capacity limit's utilization as a bar, with a line for its uncertainty range. A dashed line labeled
+ * `thresholdLabel` marks `threshold`, the utilization (0 to 1) at which the user should act.
  */
 export function renderLimitUtilizationChart(
   title: string,

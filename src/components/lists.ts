@@ -10,12 +10,12 @@ import {getErrorMessage} from "../lib/text/parse.js";
 import {createFilePickerButton, readUploadedBytes, TABLE_FILE_TYPES} from "./files.js";
 import type {ApplyChanges, FieldInput} from "./inputs.js";
 
-/** Loads the column headings, patterns and messages that the list importers need. */
+/** Loads the column headings, patterns and messages that are needed to import inventory files. */
 export const loadListImportTables = (): Promise<ListImportTables> => FileAttachment("../data/lists.json").json();
 
 /**
- * Adds a button to a field's input that imports its value from a file. The import message stays until the field
- * changes.
+ * Adds a button that fills a scenario field from a file. A message about the import's result stays visible until the
+ * field's value changes.
  */
 export function addFileImportButton(
   key: ImportableFieldKey,

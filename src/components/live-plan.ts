@@ -10,11 +10,11 @@ import {type Currency, getDisplayCurrency} from "../lib/text/currency.js";
 import {loadCatalogWithPrices} from "./prices.js";
 import {observeScenario} from "./scenario.js";
 
-/** A plan, together with the input, catalog and display currency that a page needs to render it. */
+/** A computed plan, with the scenario input, catalog and display currency that a page needs to render it. */
 export interface LivePlan {
   readonly input: ScenarioInput;
   readonly plan: Plan;
-  /** The catalog includes the scenario's price book. */
+  /** The model's data tables, including the scenario's price book. */
   readonly catalog: Catalog;
   readonly currency: Currency;
 }
@@ -25,7 +25,9 @@ export const computeLivePlan = memoize(async (tables: Catalog, input: ScenarioIn
   return {input, plan: plan(input, catalog), catalog, currency: getDisplayCurrency(input)};
 });
 
-/** Returns the BOM of a plan. Pass the current plan's currency for a baseline, so that the two can be compared. */
+/**
+ * Builds a plan's BOM in the given currency. For a baseline, pass the current plan's currency so that amounts compare.
+ */
 export const buildLivePlanBom = memoize(
   (live: LivePlan, currency: Currency, addedPurchase?: AddedPurchase): Bom =>
     buildBom(live.plan, {currency, addedPurchase}),
@@ -42,15 +44,17 @@ export function watchBaselinePlan(): AsyncGenerator<Promise<LivePlan>> {
 }
 
 /**
- * A worker's result, together with the plan it was computed for. It is current if its `input` is the page's `input`.
+ * The result of a background calculation, with the plan that it was computed for. The result is outdated if its `input`
+ * is no longer the page's current scenario.
  */
 export interface BackgroundResult<Value> extends LivePlan {
   readonly value: Value;
 }
 
 /**
- * Yields `undefined`, and then the result of `compute` each time the scenario (or its baseline) stops changing. Unlike
- * a promise, it never blocks cells that also show live figures. Outdated results are dropped.
+ * Yields `undefined` immediately, and then the result of `compute` whenever the scenario (or its baseline) stops
+ * changing. Outdated results are dropped. Use it instead of a promise, which would block every Observable cell that
+ * depends on it.
  */
 export function watchBackgroundResult<Value>(
   compute: (input: ScenarioInput) => Promise<Value>,

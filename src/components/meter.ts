@@ -4,12 +4,12 @@ import {el} from "./dom.js";
 
 /** One colored segment of a stacked bar. */
 export interface MeterSegment {
-  /** The segment's length is this fraction of the whole bar, from 0 to 1. */
+  /** The segment's length as a fraction of the whole bar, from 0 to 1. */
   readonly share: number;
   readonly color: string;
 }
 
-/** Renders a small horizontal stacked bar. Screen readers skip it, so the cell's text must state the value. */
+/** Renders a small horizontal stacked bar. Screen readers skip it, so the text next to it must state the value. */
 export function renderMeter(segments: readonly MeterSegment[]): HTMLElement {
   const bars = segments.map(({share, color}) =>
     el("i", {style: `width: ${100 * Math.min(1, Math.max(0, share))}%; background: ${color}`})

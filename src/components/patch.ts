@@ -2,8 +2,8 @@
 // every frame. It copies only attributes, text and `onclick`, so use it for trees without other listeners or state.
 
 /**
- * Makes the children of `parent` equal to `next`. It reuses existing nodes where it can, and takes the rest from
- * `next`.
+ * Updates the children of `parent` to match `next`. Existing DOM nodes are patched in place where possible, and
+ * otherwise replaced by the nodes in `next`.
  */
 export function patchChildren(parent: Element, next: readonly Node[]): void {
   let current = parent.firstChild;
@@ -23,7 +23,8 @@ export function patchChildren(parent: Element, next: readonly Node[]): void {
 }
 
 /**
- * Returns whether a node can be patched to match another. A button might have the focus, so it must keep its purpose.
+ * Returns whether a DOM node can be patched in place to match `next`. A button is reused only for the same control, so
+ * that a focused button never changes what it does.
  */
 function canReuse(current: Node, next: Node): boolean {
   if (current.nodeName !== next.nodeName) return false;
@@ -33,7 +34,7 @@ function canReuse(current: Node, next: Node): boolean {
   );
 }
 
-/** Returns the name that identifies a control across renders. */
+/** Returns a key that identifies a control across renders: its ID, `data-explain` value, ARIA label or text. */
 export function getControlIdentity(control: HTMLElement): string | null {
   return control.id || control.getAttribute("data-explain") || control.ariaLabel || control.textContent;
 }

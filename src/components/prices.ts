@@ -18,11 +18,12 @@ export const priceBookAttachments = {
   oci: FileAttachment("../data/prices/oci.json")
 };
 
-/** Fetches a built-in price book, at most once per page. */
+/** Fetches a built-in price book. Each book is fetched at most once per page load. */
 export const fetchPriceBook = memoize((id: PriceBookId): Promise<PriceBook> => priceBookAttachments[id].json());
 
 /**
- * Returns the catalog with the scenario's built-in or custom price book. It is the same object until the book changes.
+ * Returns the catalog with the scenario's built-in or custom price book added. Repeated calls return the same object
+ * until the price book changes.
  */
 export function loadCatalogWithPrices(tables: Catalog, input: ScenarioInput): Promise<Catalog> {
   const text = input.ownBook ? readSavedPriceBook(input.ownBook) : "";

@@ -2,7 +2,7 @@
 
 import {findPageByUrl} from "./site-pages.js";
 
-/** Maps each former page under pages/ to the section that replaced it. */
+/** Maps each removed page under pages/ to the section that replaced it, written as "page#id". */
 export const movedPages: Readonly<Record<string, string>> = {
   growth: "limits#forecast",
   uncertainty: "cost#uncertainty",
@@ -14,8 +14,8 @@ export const movedPages: Readonly<Record<string, string>> = {
 };
 
 /**
- * Maps each section to the space-separated sections that it replaced, written as "page#id". The Overview's page name is
- * empty, and a trailing hyphen matches every ID with that prefix.
+ * Maps each current section to a space-separated list of the old sections that redirect to it. Sections are written as
+ * "page#id", or "#id" on the Overview. An ID that ends in a hyphen matches every ID with that prefix.
  */
 const movedSections: Readonly<Record<string, string>> = {
   "#bill": "#where #beside",
@@ -63,14 +63,20 @@ export function resolveMovedSection(section: string): string {
 const matchesSection = (pattern: string, section: string) =>
   pattern.endsWith("-") ? section.startsWith(pattern) : section === pattern;
 
-/** Maps the ID prefixes of elements that only some plans have to the section to show when the element is missing. */
+/**
+ * Maps an element ID prefix to the section to scroll to if the element is missing, as with a file that only some plans
+ * generate.
+ */
 const fallbackSections = {"file-": "files"};
 
-/** Returns the section to show when the plan has no element with this ID, or "" if there is no fallback. */
+/** Returns the section to scroll to if the page has no element with this ID, or "" if there is no fallback. */
 export const findFallbackSection = (id: string): string =>
   Object.entries(fallbackSections).find(([pattern]) => matchesSection(pattern, id))?.[1] ?? "";
 
-/** Returns the section that replaced a former page, or that replaced the part of the page named by `hash`. */
+/**
+ * Returns the section ("page#id") that a link to a removed page should redirect to, taking the link's `hash` into
+ * account.
+ */
 export function resolveMovedPage(page: string, hash: string): string {
   const target = movedPages[page] ?? "";
   if (!hash) return target;
@@ -78,7 +84,9 @@ export function resolveMovedPage(page: string, hash: string): string {
   return moved === page + hash ? resolveMovedSection(target.replace(/#.*/, "") + hash) : moved;
 }
 
-/** Returns the URL of a section, including the current scenario. `root` is the relative path to the Overview. */
+/**
+ * Returns the URL of a section ("page#id") with the current scenario's query. `root` is the site root's relative URL.
+ */
 export function formatSectionUrl(section: string, root: string): string {
   const [page = "", id] = section.split("#");
   return `${root}${page && `pages/${page}.html`}${location.search}#${id}`;

@@ -33,7 +33,8 @@ const pageReady = new Promise<Page>((resolve) => {
 });
 
 /**
- * Creates the page's only input bar, as an Observable input whose value holds the settings that the user has set.
+ * Creates the scenario input bar as an Observable input, whose value holds only the settings that the user has set.
+ * Call it once per page.
  *
  * @param fallback the scenario to use if the URL has no query
  */
@@ -59,7 +60,9 @@ export function createScenarioInput(
     report(next);
   }
 
-  /** Shows the problems in a link or file, with a button for each alternative interpretation. */
+  /**
+   * Shows the errors found in a share link or scenario file. If it was ambiguous, a button offers each other meaning.
+   */
   function report({problems, readings = []}: ParsedScenarioLink): void {
     const offers = readings.map(({input, note, buttonLabel}) => {
       const accept = createButton(buttonLabel, () => load({input, problems}, "Plan updated."));
@@ -111,15 +114,15 @@ export function isCurrentScenario(input: ScenarioInput): boolean {
   return input === page?.store.value;
 }
 
-/** Opens the input of a field. Returns false on a page without a scenario. */
+/** Opens the editor for a scenario field. Returns false if the page has no scenario input bar. */
 export function openFieldEditor(key: FieldKey): boolean {
   page?.edit(key);
   return page !== undefined;
 }
 
 /**
- * Resolves to `value` once the scenario has stopped changing. Cells that are too slow to run on every frame depend on
- * the result, and wrap their output in `deferred()` so that it is dimmed in the meantime.
+ * Resolves to `value` once the scenario has stopped changing. Use it to debounce Observable cells that are too slow to
+ * run on every frame, and wrap their output in `deferred()` to dim it while they wait.
  */
 export async function waitUntilScenarioSettles<Value>(value: Value): Promise<Value> {
   const {store} = await pageReady;
@@ -132,7 +135,10 @@ export async function waitUntilScenarioSettles<Value>(value: Value): Promise<Val
   });
 }
 
-/** Yields a value for a cell whenever `subscribe` calls `notify`. It starts once the page has its scenario. */
+/**
+ * Creates a generator for an Observable cell. Once the page's scenario store exists, it calls `subscribe`, and then
+ * yields each value that `subscribe` passes to `notify`.
+ */
 export function observeScenario<Value>(
   subscribe: (store: ScenarioStore, notify: (value: Value) => void) => void
 ): AsyncGenerator<Value> {
@@ -193,7 +199,7 @@ function createToast(store: ScenarioStore): HTMLElement {
 
 const SPEAK_AFTER_MS = 600;
 
-/** Announces the page's heading to screen readers once it has stopped changing. */
+/** Creates an element that announces the page's heading to screen readers once the heading stops changing. */
 function createHeadingAnnouncer(): HTMLElement {
   const element = el("p", {class: "visually-hidden", role: "status"});
   const heading = document.querySelector("h1");
@@ -218,7 +224,7 @@ function createPrintedInputs(store: ScenarioStore): HTMLElement {
   return element;
 }
 
-/** Ends a printout with its date and a link to the plan. */
+/** Creates a print-only footer with the date and a share link to the plan. */
 function createPrintedLink(store: ScenarioStore): HTMLElement {
   const element = el("p", "permalink print-only");
   const show = () => {

@@ -2,9 +2,9 @@
 
 /** A page of the site, with its title and the question that it answers. */
 export interface SitePage {
-  /** The path is relative to the site's root and has no extension. It is "" for the Overview. */
+  /** The page's URL path, relative to the site's root and without an extension. It is "" for the Overview. */
   readonly path: string;
-  /** The page belongs to this menu entry. Pages that share an entry appear as tabs. */
+  /** The navigation menu entry that the page belongs to. Pages with the same entry appear as tabs. */
   readonly menu?: string;
   readonly title: string;
   readonly question: string;

@@ -6,7 +6,7 @@ import {getControlIdentity} from "./patch.js";
 
 const FOLLOW_HASH_MS = 10_000;
 
-/** Adds the current query to a link to another page, unless the link already has a query. */
+/** Copies the current URL's query string onto a link to another page of the site, unless the link has its own query. */
 function carryQuery({target}: Event): void {
   const link = target instanceof Element && target.closest<HTMLAnchorElement>("a[href]");
   if (!link || link.origin !== location.origin || link.download || link.getAttribute("href")?.startsWith("#")) return;
@@ -30,8 +30,8 @@ addEventListener("keydown", (event) => {
 });
 
 /**
- * Scrolls to the element that the URL's hash names, after expanding the sections or table rows that hide it. The hash
- * "#limits:etcd-db" leads to that row if the plan has it, and otherwise to its section.
+ * Scrolls to the element that the URL's hash names, first expanding any sections or table rows that hide it. A hash of
+ * the form "#limits:etcd-db" targets the "etcd-db" row, and falls back to the "limits" section if the row is missing.
  */
 async function goToHash(): Promise<void> {
   const [section = "", id = section] = decodeURIComponent(location.hash.slice(1)).split(":");

@@ -25,11 +25,15 @@ import {readBrowserStorage, writeBrowserStorage} from "./storage.js";
 
 const STORAGE_KEY = "measured";
 /**
- * Files with more characters than this are not stored, because an object list can exceed the browser's storage quota.
+ * Loaded files are kept in session storage only if their total length is below this, because a Kubernetes object list
+ * can exceed the browser's storage quota.
  */
 const MAX_STORED_CHARACTERS = 1_000_000;
 
-/** These settings describe one specific cluster. They are reset because the next snapshot might not include them. */
+/**
+ * Scenario changes that clear the settings detected from one specific cluster, because the next snapshot might not
+ * overwrite all of them.
+ */
 const clusterSpecificResets = {
   machines: undefined,
   workersIn: undefined,
@@ -50,9 +54,9 @@ export interface SnapshotInput extends HTMLElement {
 }
 
 /**
- * Creates an input for the output of headroom-cluster.sh, fio, Prometheus and kubectl. Users choose files or drop them
- * anywhere on the page, and the scenario changes to match the cluster. If the URL has no plan, files that were loaded
- * earlier in the same tab set the scenario.
+ * Creates a file input for the output of headroom-cluster.sh, fio, Prometheus and kubectl. Users choose files or drop
+ * them anywhere on the page, and the scenario is updated to match the measured cluster. If the URL has no scenario, it
+ * is restored from the files loaded earlier in the same browser tab.
  */
 export function createSnapshotInput(tables: HealthCheckData, catalog: Catalog): SnapshotInput {
   let files: readonly NamedTextFile[] = JSON.parse(readBrowserStorage(STORAGE_KEY, "sessionStorage") || "[]");
@@ -133,7 +137,7 @@ export function createSnapshotInput(tables: HealthCheckData, catalog: Catalog): 
   return snapshotInput;
 }
 
-/** Lists the dropped files, including those directly inside a dropped directory, in the same way as `--cluster`. */
+/** Lists the dropped files. Like the CLI's `--cluster` flag, it includes the files directly inside a directory. */
 async function listDroppedFiles(dropped: DataTransfer | null): Promise<File[]> {
   const filesPerItem = Array.from(dropped?.items ?? [], async (item) => {
     const entry = item.webkitGetAsEntry();
@@ -153,12 +157,12 @@ async function listDroppedFiles(dropped: DataTransfer | null): Promise<File[]> {
   return (await Promise.all(filesPerItem)).flat();
 }
 
-/** Returns when a snapshot was taken, so that a later snapshot with the same file name does not replace it. */
+/** Returns a snapshot's timestamp, which distinguishes snapshots that have the same file name. */
 const readSnapshotTime = ({text}: NamedTextFile) => /^taken (\d+)/m.exec(text)?.[1];
 
 /**
- * Returns the plan in the URL as a scenario file, such as the plan that a generated README links to. The list is empty
- * if there is no plan, or if it already describes a running cluster.
+ * Converts the plan in the page's URL, such as one opened from a generated README, to a list of one scenario file. The
+ * list is empty if the URL has no plan, or if the plan already describes a running cluster.
  */
 function exportLinkedPlan(catalog: Catalog): NamedTextFile[] {
   const input = readLinkedPlan(catalog) ?? {};

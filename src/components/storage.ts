@@ -55,7 +55,7 @@ export function savePriceBook(name: string, text: string): void {
 }
 
 const SCENARIOS_KEY = "saved";
-/** An unreadable list of scenarios is backed up under this key before it is overwritten. */
+/** The storage key under which a corrupt list of saved scenarios is backed up before it is overwritten. */
 const BACKUP_KEY = "saved.unread";
 
 /** Reads the list of saved scenarios from browser storage. */

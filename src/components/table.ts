@@ -6,8 +6,8 @@ import {type ColumnDefinitions, isRangeCell, keyColumnsByTitle, toPlannedCell} f
 import {formatNumber} from "../lib/text/format.js";
 
 /**
- * Renders a number as a button that opens its explanation, or "–" if there is no value. `path` is the number's location
- * in the plan, such as "totals.vcpu.plan".
+ * Renders a number as a button that opens its formula and sources, or "–" if there is no value. `path` is the dotted
+ * path to the number in the plan, such as "totals.vcpu.plan".
  */
 export function renderExplainableNumber(
   value: number | null | undefined,
@@ -25,8 +25,8 @@ export function renderExplainableNumber(
 }
 
 /**
- * Renders a range's planned value as a button that opens its explanation. `path` locates the range, as in
- * "totals.vcpu".
+ * Renders the value that the plan uses from a range (`range.plan`) as a button that opens its formula and sources.
+ * `path` is the dotted path to the range in the plan, such as "totals.vcpu".
  */
 export const renderExplainableRange = (
   range: Range | undefined,
@@ -41,7 +41,8 @@ type Cell = Node | string | number | undefined;
 type Row = Readonly<Record<string, Cell>>;
 
 /**
- * Builds a table row from the column definitions that the exports also use. An explainable range of zero shows a dash.
+ * Builds a table row from column definitions that are shared with the file exports. In columns with clickable numbers,
+ * a range whose planned value is zero appears as a dash.
  */
 export function buildTableRow<Item>(columns: ColumnDefinitions<Item>, row: Item): Row {
   const cells = Object.entries(keyColumnsByTitle(columns, "title")).map(([title, column]) => {
@@ -57,7 +58,7 @@ export function buildTableRow<Item>(columns: ColumnDefinitions<Item>, row: Item)
 
 interface TableOptions {
   readonly total?: Row | readonly Row[];
-  /** This many rows are visible at first, and a button reveals the rest. */
+  /** The number of rows to show initially. A "Show all" button reveals the rest. */
   readonly few?: number;
   readonly id?: string;
   readonly ids?: readonly string[];
@@ -129,8 +130,8 @@ export function makeFocusableWhenScrollable(box: HTMLElement): HTMLElement {
 }
 
 /**
- * Hides the items after the first `visibleCount`, and returns a "Show all" button that reveals them. It hides nothing
- * and returns "" if there are at most two more items.
+ * Hides the items after the first `visibleCount`, and returns a "Show all" button that reveals them. If that would hide
+ * two items or fewer, it hides nothing and returns "".
  */
 export function collapseWithShowAllButton(items: readonly HTMLElement[], visibleCount: number): HTMLElement | string {
   const hiddenItems = items.length > visibleCount + 2 ? items.slice(visibleCount) : [];

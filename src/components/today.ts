@@ -1,6 +1,6 @@
 // Provides the current date to the pages.
 
-/** Returns today's date in UTC as an ISO date. The model has no clock, so pages pass this in. */
+/** Returns today's UTC date as YYYY-MM-DD. Pages pass it to the planning model, which never reads the clock itself. */
 export function getTodayIsoDate(): string {
   return new Date().toISOString().slice(0, 10);
 }

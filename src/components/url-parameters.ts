@@ -4,12 +4,15 @@ type Input = HTMLElement & {value: unknown};
 
 let prepareUrl = (): unknown => undefined;
 
-/** Registers a callback that runs before a page parameter is written, so that an empty URL first gets its scenario. */
+/**
+ * Registers a callback that runs before a page writes its own URL parameter. The scenario input bar uses it to write
+ * the scenario to an empty URL first.
+ */
 export function onBeforeUrlChange(prepare: () => unknown): void {
   prepareUrl = prepare;
 }
 
-/** Replaces all URL parameters that start with `prefix` with a query string, such as "w.nodes=500" for "w.". */
+/** Removes the URL parameters that start with `prefix`, such as "w.", and adds `parameters`, such as "w.nodes=500". */
 export function replaceUrlParameters(prefix: string, parameters: string): void {
   if (parameters) prepareUrl();
   const others = location.search

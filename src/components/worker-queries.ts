@@ -16,7 +16,10 @@ const dataUrls = {
   books: Object.fromEntries(Object.entries(priceBookAttachments).map(([id, {href}]) => [id, href]))
 };
 
-/** Creates a queue whose worker runs the queries in src/lib/queries/protocol.ts. The worker starts on first use. */
+/**
+ * Creates a request queue for a Web Worker that runs the queries in src/lib/queries/protocol.ts. It starts on first
+ * use.
+ */
 export function createWorkerQueue(): WorkerQueue {
   return new WorkerQueue(() => {
     const worker = new Worker(import.meta.resolve("./draws-worker.js"), {type: "module"});
@@ -31,14 +34,14 @@ const comparer = createWorkerQueue();
 const simulator = createWorkerQueue();
 
 /**
- * The scale map divides its plans between these workers. It reuses the page's workers, because each new worker has to
- * load and compile the model again.
+ * The Web Worker queues that compute the scale map's plans in parallel. They are shared with the page's other queries,
+ * because each new Web Worker would have to load and compile the model again.
  */
 export const scaleMapWorkers = [forecaster, comparer] as const;
 
 /**
- * Sends a query to a worker and resolves to its result. A later query on the same channel replaces one that has not
- * started, and the replaced query's promise never settles.
+ * Sends a query to a Web Worker and resolves to its result. A new query replaces a queued query with the same `channel`
+ * name, and the replaced query's promise never settles.
  */
 export function queryWorker<S extends PlannerQueryKind>(
   queue: WorkerQueue,
@@ -52,32 +55,35 @@ export function queryWorker<S extends PlannerQueryKind>(
   >;
 }
 
-/** Requests the growth forecast of the current scenario from a worker. */
+/** Requests the current scenario's growth forecast from a Web Worker. */
 export const requestForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   queryWorker(forecaster, "forecast", input, {about: "forecast", today: getTodayIsoDate()});
 
-/** Requests the baseline's growth forecast on a separate channel, so that it never replaces the current forecast. */
+/**
+ * Requests the baseline's growth forecast from a Web Worker, without canceling a pending request for the current plan.
+ */
 export const requestBaselineForecast = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   queryWorker(forecaster, "baseline", input, {about: "forecast", today: getTodayIsoDate()});
 
-/**
- * Requests a forecast for an export on a separate channel, so that it never replaces the one the page is waiting for.
- */
+/** Requests a growth forecast for a file export, without canceling a pending request for the forecast on screen. */
 export const requestForecastForExport = (input: ScenarioInput): Promise<PlannerQueryResults["forecast"]> =>
   queryWorker(forecaster, "export", input, {about: "forecast", today: getTodayIsoDate()});
 
-/** Requests the Overview's details. It queues the forecast first, so that the key figures and the chart never wait. */
+/**
+ * Requests the Overview's secondary data, such as risks and optional BOM tier prices. It queues the growth forecast
+ * first, so that the key numbers and the chart are not delayed.
+ */
 export async function requestOverviewDetails(input: ScenarioInput): Promise<PlannerQueryResults["overview"]> {
   const forecast = requestForecast(input);
   const details = queryWorker(forecaster, "overview", input, {about: "overview", today: getTodayIsoDate()});
   return (await Promise.all([details, forecast]))[0];
 }
 
-/** Requests the scenario's payments over the planning horizon from a worker. */
+/** Requests the scenario's payments over the planning horizon from a Web Worker. */
 export const requestPayments = (input: ScenarioInput): Promise<PlannerQueryResults["money"]> =>
   queryWorker(forecaster, "money", input, {about: "money", today: getTodayIsoDate()});
 
-/** Requests the cost and blast radius of each regional layout from a worker. */
+/** Requests the cost and blast radius of each regional layout from a Web Worker. */
 export const requestLayoutComparison = (input: ScenarioInput): Promise<PlannerQueryResults["layouts"]> =>
   queryWorker(comparer, "layouts", input, {about: "layouts", today: getTodayIsoDate()});
 
@@ -89,7 +95,10 @@ export const requestDesignZones = (
 ): Promise<PlannerQueryResults["zones"]> =>
   queryWorker(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
 
-/** Requests the P90 budget in USD, using the uncertainty ranges in the page's URL. */
+/**
+ * Requests the P90 budget: the TCO in USD that 90% of simulations stay below. It uses the uncertainty ranges in the
+ * URL.
+ */
 export async function requestP90Budget(input: ScenarioInput): Promise<PlannerQueryResults["budget"]> {
   const today = getTodayIsoDate();
   const uncertainty = readUncertaintyParameters();
@@ -114,7 +123,9 @@ function readUncertaintyParameters(): string {
 
 const SIMULATION_DELAY_MS = 200;
 
-/** Yields `undefined` at once, and then the result of a simulation query, which starts after a short debounce delay. */
+/**
+ * Yields `undefined` immediately, and then a Monte Carlo query's result. The query starts after a short debounce delay.
+ */
 export function watchSimulation<S extends PlannerQueryKind>(
   input: ScenarioInput,
   question: PlannerQuery & {readonly about: S},

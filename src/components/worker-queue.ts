@@ -9,15 +9,20 @@ interface Job {
   readonly reject: (error: Error) => void;
 }
 
-/** A worker's response to a request: either the result or an error message. */
+/** A Web Worker's response to a request: either the result or an error message. */
 export type WorkerReply = {readonly answer: unknown} | {readonly problem: string};
 
 const MAX_CACHED_ANSWERS = 30;
 
-/** A worker restarts if it is still running a superseded request after this long. A shorter wait beats a cold start. */
+/**
+ * How long a superseded request may keep running before its Web Worker is restarted. Restarting is slow, so it is
+ * faster to let a short request finish.
+ */
 const ABANDON_AFTER_MS = 1_500;
 
-/** Queues requests for one web worker, keeping only the latest request on each channel. */
+/**
+ * Queues requests for one Web Worker. Each request names a channel, and only the latest request per channel is kept.
+ */
 export class WorkerQueue {
   readonly #start: () => Worker;
   readonly #waiting = new Map<string, Job>();

@@ -23,7 +23,7 @@ export function bomExportButton({scope, today: live}: DisplayedBom): HTMLElement
   );
 }
 
-/** Downloads the "Reserve now" BOM as CSV. It requests a new forecast, because the one on screen may be outdated. */
+/** Downloads the "Reserve now" BOM as CSV, using a fresh growth forecast in case the one on screen is outdated. */
 async function exportReservedBom(live: LivePlan): Promise<void> {
   const forecast = await requestForecastForExport(live.input);
   if (!forecast.reserve) return downloadBomCsv(live);
@@ -87,7 +87,9 @@ export function bomDownloadMenu(): HTMLElement {
 
 type OrderArguments = Parameters<typeof import("../../lib/export/order.js").buildOrderListRows>;
 
-/** Returns the plan, catalog, texts and growth forecast that the order list exporters take as their arguments. */
+/**
+ * Loads the arguments for exporting the purchase order list: the plan, catalog, item descriptions and growth forecast.
+ */
 export async function loadOrderListArguments(plan: Plan, catalog: Catalog, budget?: number): Promise<OrderArguments> {
   const {forecastGrowth} = await import("../../lib/growth/forecast.js");
   const texts = await loadOrderTexts();
@@ -95,7 +97,8 @@ export async function loadOrderListArguments(plan: Plan, catalog: Catalog, budge
 }
 
 /**
- * Returns the P10 to P90 range of the amortized monthly cost, simulated with the parameter ranges in the page's URL.
+ * Returns the P10 to P90 range of the amortized monthly cost from a Monte Carlo simulation. The simulation applies any
+ * uncertainty ranges that the user has set in the page's URL.
  */
 async function simulateCost(plan: Plan, catalog: Catalog): Promise<PercentileRange | undefined> {
   const {simulateCostPercentiles} = await import("../../lib/risk/risk.js");

@@ -9,7 +9,7 @@ import {buildCurrentAndBaselineBoms, mayOrderExtraHardware} from "../bom-table.j
 import {deferred, el} from "../dom.js";
 import type {DisplayedBom} from "./selection.js";
 
-/** Marks an element that shows the reserved hardware, so that it is dimmed until the forecast is current. */
+/** Dims an element while the growth forecast is outdated, if the page is showing the "Reserve now" BOM. */
 export function dimReservedBomWhileStale(element: HTMLElement, {scope, isCurrent}: DisplayedBom): HTMLElement {
   return scope === "reserve" ? deferred(element, isCurrent) : element;
 }

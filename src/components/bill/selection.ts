@@ -13,7 +13,7 @@ import {observeScenario} from "../scenario.js";
 /** Selects the hardware that the BOM page shows: what the fleet requires today, or what to reserve now for growth. */
 export type BomScope = "today" | "reserve";
 
-/** The user's choices on the BOM page. */
+/** The user's choices on the BOM page: which hardware to show, and how to group the rows. */
 export interface BomSelection {
   readonly scope: BomScope;
   readonly grouping: BomGrouping;
@@ -22,7 +22,7 @@ export interface BomSelection {
 let selection: BomSelection = {scope: "today", grouping: "line"};
 let notifyPage: ((selection: BomSelection) => void) | undefined;
 
-/** Yields the BOM page's current scope and grouping, and yields them again whenever the user changes either. */
+/** Yields the user's choices on the BOM page (hardware to show and row grouping) at first and after every change. */
 export function observeBomSelection(): AsyncGenerator<BomSelection> {
   return observeScenario((_, notify) => {
     notifyPage = notify;
@@ -37,20 +37,20 @@ export function updateBomSelection(change: Partial<BomSelection>): void {
 
 /** The BOM that the page displays for the user's selection, with its labels. */
 export interface DisplayedBom extends BomSelection {
-  /** The plan for today's fleet, even while the page shows the reserved hardware. */
+  /** The plan for today's fleet, even while the page shows the "Reserve now" BOM for a future fleet. */
   readonly today: LivePlan;
   readonly view: BomTableState;
-  /** The name of the displayed scope, such as "Required today" or "Reserve now (covers growth to July 2028)". */
+  /** The title of the displayed BOM, such as "Required today" or "Reserve now (covers growth to July 2028)". */
   readonly label: string;
   /**
-   * The label of the "Reserve now" option. It is `undefined` if the plan reserves nothing for growth, as in a cloud.
+   * The label of the "Reserve now" button, or `undefined` if the plan reserves no hardware for growth (as in a cloud).
    */
   readonly reserveLabel: string | undefined;
-  /** Whether the figures match the current scenario. The reserved hardware is outdated until its forecast arrives. */
+  /** Whether the BOM matches the current scenario. It is false while "Reserve now" waits for a new growth forecast. */
   readonly isCurrent: boolean;
 }
 
-/** Returns the selected BOM. It falls back to today's hardware if the plan reserves nothing for growth. */
+/** Returns the BOM that the user selected, or the "Required today" BOM if the plan reserves no hardware for growth. */
 export function resolveDisplayedBom(view: BomTableState, {scope, grouping}: BomSelection): DisplayedBom {
   const {live, baseline, forecast, baselineForecast} = view;
   const reserve = forecast?.value.reserve;
@@ -78,8 +78,9 @@ export function resolveDisplayedBom(view: BomTableState, {scope, grouping}: BomS
 }
 
 /**
- * Plans the future fleet that the first hardware order is sized for. Any ordered servers that this fleet does not use
- * are listed as an added purchase, so that "Required today" and "Reserve now" show the same upfront cost.
+ * Computes the plan behind the "Reserve now" BOM: the future fleet that the first hardware purchase must support.
+ * Purchased servers that this fleet does not use become an extra line item, so that "Required today" and "Reserve now"
+ * show the same upfront cost.
  */
 export const planReservedHardware = memoize(
   (forecast: BackgroundResult<OverviewForecast>): BackgroundResult<OverviewForecast> => {

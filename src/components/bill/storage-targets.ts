@@ -28,8 +28,8 @@ export function formatStorageTargetsHeading({targets, scenario}: Plan): string {
 }
 
 /**
- * Renders the caveats below the storage heading: why the plan is infeasible, and the IOPS that a shared etcd disk
- * needs.
+ * Renders any caveats for the storage section: why the plan is infeasible, and the IOPS required if etcd shares a disk
+ * with other workloads.
  */
 export function storageCaveats({plan, catalog}: LivePlan): HTMLElement {
   const problem = describeInfeasibility(plan, catalog);
@@ -104,7 +104,7 @@ export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
   return deferred(renderTable("etcd settings and performance targets", rows, {hideCaption: true}));
 }
 
-/** Lists the values that sources publish for a performance target, excluding those from the unofficial guides. */
+/** Lists the published values for a performance target, each with its source. Unofficial scaling guides are omitted. */
 function listSources({alternatives}: PerformanceTarget, {sources}: Catalog): HTMLElement {
   const published = alternatives.filter(({kind, source}) => kind !== "guide" || source === "headroom");
   const title = (source: string) => sources.find(({id}) => id === source)?.title;

@@ -23,10 +23,13 @@ import {buildCostPageBoms, type CostPageData} from "./view.js";
 const groupingNames = {region: "Region", cluster: "Management cluster", kind: "Cost type"} as const;
 type Grouping = keyof typeof groupingNames;
 
-/** The selected grouping is module state, so that it persists when the table is rebuilt after a scenario change. */
+/** The selected cost grouping. It is module state so that it survives the table's rebuild after a scenario change. */
 let grouping: Grouping = "region";
 
-/** Gives each cost column its heading, and the explanation path fields for a group of lines and for the whole plan. */
+/**
+ * Defines each cost column's heading and the plan fields that explain its amounts: `lineField` for a group of BOM
+ * lines, and `planField` for the total.
+ */
 const columns: Readonly<Record<BomCostKey, {heading: string; lineField: string; planField: string}>> = {
   upfront: {heading: "Upfront", lineField: "atStart", planField: "upfront"},
   monthly: {heading: "Monthly", lineField: "eachMonth", planField: "eachMonth"},
@@ -55,7 +58,9 @@ export function costBySelectedGroupingSection(view: CostPageData): HTMLElement {
   return root;
 }
 
-/** Renders a footnote on how shared hardware cost is allocated to the rows. Returns "" for a cloud plan. */
+/**
+ * Renders a footnote on how the cost of shared hardware is split among the table's rows. Returns "" for a cloud plan.
+ */
 export function costAllocationFootnote({plan, catalog, currency}: LivePlan): HTMLElement | "" {
   const {cost, scenario} = plan;
   if (cost?.priceBook !== "onprem") return "";

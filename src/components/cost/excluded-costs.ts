@@ -44,7 +44,8 @@ export function excludedCostsForm({input, plan, catalog, currency}: LivePlan): H
 }
 
 /**
- * Returns an excluded cost's sort rank. Licenses are first, as often the largest cost; items with no input are last.
+ * Returns the sort rank of a cost that the plan excludes by default. Licenses come first because they are often the
+ * largest, followed by one-time costs, recurring costs, and costs that the user cannot enter.
  */
 function getSortRank(id: string): number {
   return [id === "licences", oneTimeIds.includes(id), recurringIds.includes(id), true].indexOf(true);

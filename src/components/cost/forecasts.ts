@@ -59,7 +59,8 @@ export interface CommitmentCostForecast extends CostForecast {
 }
 
 /**
- * Returns one forecast per purchase option, on demand first. The list is empty if the price book has no commitments.
+ * Forecasts the cost for on-demand pricing and then for each commitment term. Returns an empty list if the price book
+ * offers no commitments.
  */
 export async function forecastCostPerCommitment(
   tables: Catalog,
@@ -82,7 +83,9 @@ export async function forecastCostPerCommitment(
 
 export interface ProviderCostForecast extends CostForecast {
   readonly book: PriceBookId;
-  /** The commitment that the prices assume. It is "on-demand" if the price book lacks the scenario's term. */
+  /**
+   * The commitment term that the prices assume: the scenario's term if this provider offers it, otherwise "on-demand".
+   */
   readonly commitment: Commitment;
   /** The amortized monthly cost of one CPU thread in USD. */
   readonly perThread: number;
@@ -91,7 +94,8 @@ export interface ProviderCostForecast extends CostForecast {
 }
 
 /**
- * Forecasts the cost of the scenario's fleet on-premises and in each cloud. Returns no options if `input` is outdated.
+ * Forecasts the management plane's cost on-premises and in each cloud. Returns an empty list if `input` is no longer
+ * the page's current scenario.
  */
 export async function forecastCostPerProvider(tables: Catalog, input: ScenarioInput): Promise<ProviderCostForecast[]> {
   const currentBook = resolvePriceBookId(input);

@@ -12,7 +12,7 @@ import type {LivePlan} from "../live-plan.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
 import {formatPriceItemName, priceSourceLink} from "./price-names.js";
 
-/** Unit prices below this keep up to six decimals, so that an hourly price can be checked. */
+/** Unit prices below this amount show up to six decimals, so that users can verify hourly prices. */
 const SMALL_PRICE = 10;
 
 export function costLineItemTable({plan, catalog, currency}: LivePlan): HTMLElement {

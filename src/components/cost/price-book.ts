@@ -76,7 +76,7 @@ export function editablePriceTable(
   return renderTable(`Showing ${count}${formatCount(entries.length, "prices")} (USD).${discount}`, rows);
 }
 
-/** Returns the price book's entries with names instead of keys, so that the search finds what the table shows. */
+/** Returns the price book's entries with display names instead of keys, so that a search matches the visible text. */
 function listNamedPrices(book: PriceBook): PriceTableEntry[] {
   const rows = new Map([...book.instances, ...book.services].map((row) => [row.id, row]));
   return listPriceTableEntries(book, getTodayIsoDate()).map((entry) => {
@@ -89,7 +89,9 @@ function listNamedPrices(book: PriceBook): PriceTableEntry[] {
   });
 }
 
-/** Describes how a price is derived, such as "Calculated as 1.11× the us-east-1 price". Returns "" for other prices. */
+/**
+ * Describes how a price was derived, such as "Calculated as 1.11× the us-east-1 price", or returns "" if it was not.
+ */
 function describeDerivation(row: PriceRow, base: PriceRow | undefined, book: PriceBook): string {
   if (row.ratio === null || !base) return "";
 

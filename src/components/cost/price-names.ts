@@ -36,7 +36,10 @@ const objectStorageNames: Names = {
   "object-coldline": "Cloud Storage Coldline"
 };
 
-/** Maps the second segment of a storage price key to the name of the charge. Per-disk prices need no such qualifier. */
+/**
+ * Maps the suffix of a storage price key, such as "capacity" in "gp3/capacity", to its display name. Per-disk prices
+ * have no entry, because the disk's name is enough.
+ */
 const chargeNames: Names = {
   capacity: "capacity",
   iops: "provisioned IOPS",

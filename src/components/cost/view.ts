@@ -5,7 +5,10 @@ import type {CostForecast} from "../../lib/growth/annual-cost.js";
 import {mayOrderExtraHardware} from "../bom-table.js";
 import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "../live-plan.js";
 
-/** Holds the current plan and its baseline. Each cost forecast is `undefined` until a worker has calculated it. */
+/**
+ * The current and baseline plans for the Cost page. Their cost forecasts are `undefined` until a Web Worker returns
+ * them.
+ */
 export interface CostPageData {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
@@ -13,7 +16,10 @@ export interface CostPageData {
   readonly baselineForecast?: BackgroundResult<CostForecast | undefined> | undefined;
 }
 
-/** Builds the priced BOMs of the current plan (`bom`) and its baseline (`before`), with the Overview page's amounts. */
+/**
+ * Builds the priced BOMs of the current plan (`bom`) and the baseline (`before`). Both include hardware bought early
+ * for growth, so that the amounts match the Overview page.
+ */
 export function buildCostPageBoms({live, baseline, forecast, baselineForecast}: CostPageData): {bom: Bom; before: Bom} {
   const build = (plan: LivePlan, result: CostPageData["forecast"]) =>
     buildLivePlanBom(plan, live.currency, mayOrderExtraHardware(plan) ? result?.value?.addedPurchase : undefined);

@@ -15,7 +15,7 @@ import {renderExplainableNumber} from "../table.js";
 
 type Step = ChecklistGroup["steps"][number];
 
-/** Holds the titles of the checklist groups that the user has expanded, so that they stay open after a rebuild. */
+/** The titles of the checklist groups that the user has expanded, so that they stay open after a re-render. */
 const openGroups = new Set<string>();
 
 /** Lays out the phases of a rollout side by side, in order. */

@@ -5,7 +5,10 @@ import type {Explanation} from "../../lib/model/explanation.js";
 import {explain} from "../../lib/plan/explain.js";
 import type {Plan} from "../../lib/plan/plan.js";
 
-/** Explains a figure of the plan. It redirects paths to the canary, which is not in the list of management clusters. */
+/**
+ * Returns the formula and sources of the plan value at a dotted path. It also accepts "managementClusters.canary" in
+ * the path, although the plan stores the canary management cluster separately under "canary".
+ */
 export function explainDeployFigure(plan: Plan, catalog: Catalog, path: string): Explanation {
   return explain(plan, catalog, path.replace("managementClusters.canary", "canary"));
 }

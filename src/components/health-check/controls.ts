@@ -10,12 +10,15 @@ import type {LivePlan} from "../live-plan.js";
 import {createScenarioInput} from "../scenario.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 
-/** Creates a scenario bar that starts hidden and has no example fleet, because the user's snapshot defines the plan. */
+/**
+ * Creates the scenario input bar for the health check. It starts hidden and without the example fleet, because the plan
+ * comes from the cluster snapshot that the user loads.
+ */
 export function hiddenScenarioInput(catalog: Catalog): HTMLElement {
   return Object.assign(createScenarioInput(catalog, {}), {hidden: true});
 }
 
-/** Shows the scenario bar if there is a health check of the user's own files, and hides it otherwise. */
+/** Shows the scenario input bar once the user's own files have been checked. It stays hidden for the sample. */
 export function updateScenarioBarVisibility(scenarioBar: HTMLElement, check: CompletedHealthCheck | undefined): void {
   scenarioBar.hidden = !check || check.isSample;
 }

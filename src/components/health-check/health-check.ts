@@ -23,16 +23,19 @@ export interface CompletedHealthCheck extends LivePlan {
   readonly isSample: boolean;
   readonly files: LoadedFiles;
   readonly results: HealthCheckResults;
-  /** The verdict states in a sentence or two whether the measurements meet their targets and limits. */
+  /** A sentence or two on whether the measurements meet their performance targets and capacity limits. */
   readonly verdict: string;
-  /** The review of the running cluster, or `undefined` if the user's files include no snapshot. */
+  /** The running cluster's bottlenecks, trends and recommended steps, or `undefined` if no snapshot was loaded. */
   readonly review: ClusterReview | undefined;
   /** The scenario settings that were detected in the user's files, such as the cluster count and provider. */
   readonly detected: ScenarioInput;
   readonly assumptions: readonly string[];
 }
 
-/** Runs the health check on the sample if `showsSample` is true, and on the user's files and scenario otherwise. */
+/**
+ * Runs the health check on the built-in sample if `showsSample` is true, and otherwise on the user's files and
+ * scenario.
+ */
 export function checkFilesOrSample(
   showsSample: boolean,
   files: LoadedFiles,

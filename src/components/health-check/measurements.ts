@@ -18,7 +18,10 @@ export async function measurementTables(check: CompletedHealthCheck): Promise<El
   ];
 }
 
-/** Charts the measured limit utilization. Returns `undefined` for a snapshot, which gets a bottleneck table instead. */
+/**
+ * Charts the measured utilization of each capacity limit. Returns `undefined` if no limit was measured, or if a cluster
+ * snapshot is loaded, because a snapshot's report has a bottleneck table instead.
+ */
 async function utilizationChart({results, review, plan, catalog}: CompletedHealthCheck): Promise<ElementChild> {
   if (review || !results.measured?.limits.length) return undefined;
   const {renderLimitUtilizationChart: limitsChart} = await import("../limits.js");

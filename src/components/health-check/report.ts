@@ -62,7 +62,7 @@ async function reviewSections(review: ClusterReview, check: CompletedHealthCheck
   ];
 }
 
-/** Lists the ids of the limits whose usage depends directly on the fleet's machine count. */
+/** The IDs of the capacity limits whose usage depends directly on the fleet's machine count. */
 const machineCountLimitIds = ["prism-vms", "nodes-per-workload-cluster"];
 
 function markAssumptions(row: HeadroomRow, check: CompletedHealthCheck): HeadroomRow {

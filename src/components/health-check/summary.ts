@@ -18,8 +18,8 @@ const introduction = [
 ];
 
 /**
- * Splits the health check result into a heading (its first sentence) and a lead. Without a result, it introduces the
- * page.
+ * Splits the health check's summary into the page heading (the first sentence) and the lead paragraph (the rest).
+ * Before any check has run, it returns an introduction to the page.
  */
 export function healthCheckHeadingAndLead(check: CompletedHealthCheck | undefined): {
   heading: HTMLElement;

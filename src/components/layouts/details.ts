@@ -21,7 +21,10 @@ import {renderExplainableNumber, renderExplainableRange, renderTable} from "../t
 
 const plansByLayout = memoize(planAllLayouts);
 
-/** Renders the amortized monthly cost items that differ between the viable layouts, with the current layout first. */
+/**
+ * Renders a table of the monthly cost items (amortized) that differ between viable layouts. The current layout is
+ * first.
+ */
 export function layoutCostDifferenceTable({
   input,
   catalog,
@@ -62,7 +65,9 @@ export function layoutCostDifferenceTable({
   return deferred(renderTable(caption, rows, {few: 30, total}), isCurrentScenario(input));
 }
 
-/** Marks an amount that has no explanation as a number, so that its column stays right-aligned in any currency. */
+/**
+ * Renders an amount as non-clickable text with the "number" CSS class, which right-aligns its column in any currency.
+ */
 function plainNumber(text: string): HTMLElement {
   return el("span", "number", text);
 }
@@ -127,7 +132,7 @@ export function crossRegionLatencyTable({input, catalog}: LivePlan): HTMLElement
   );
 }
 
-/** Explains why etcd is not stretched across the fleet's regions. */
+/** Renders a note on why the plan does not run a single etcd cluster across the fleet's regions. */
 export function stretchedEtcdNote({input, catalog}: LivePlan): HTMLElement {
   const current = plansByLayout(input, catalog).find((option) => option.isCurrent);
   return deferred(el("span", "", current?.stretched));

@@ -9,7 +9,8 @@ import {deferred, el} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 
 /**
- * Renders the Layouts page's lead: the worst region failure immediately, and the cost comparison once it is calculated.
+ * Renders the Layouts page's lead paragraph. It describes the worst region failure immediately, and adds the layouts'
+ * cost comparison once that is calculated.
  */
 export function layoutsLeadParagraph(
   {plan, catalog, input}: LivePlan,

@@ -100,8 +100,8 @@ function answerItem({answer, instead}: Question["answers"][number], currency: Cu
 }
 
 /**
- * Returns a sentence with the RTO of the planned management clusters, because the RTO question assumes a single one for
- * the whole fleet. Returns "" if the plan has only one.
+ * Returns a sentence that gives the recovery time (RTO) for the plan's actual number of management clusters. The
+ * questionnaire's RTO question assumes a single management cluster, so this returns "" if the plan has only one.
  */
 function describePlannedRto({plan, catalog}: LivePlan): string {
   const {clusters} = plan.management;
@@ -113,14 +113,18 @@ function describePlannedRto({plan, catalog}: LivePlan): string {
   });
 }
 
-/** Creates a collapsible section that starts open if the element that it replaces, which has the same id, is open. */
+/**
+ * Creates a collapsible section that keeps its open state across renders, by copying it from the element with this ID.
+ */
 function collapsibleSection(id: string, summary: string, content: HTMLElement): HTMLElement {
   const details = el("details", {id}, el("summary", "", summary), content);
   details.open = document.querySelector<HTMLDetailsElement>(`#${id}`)?.open ?? false;
   return details;
 }
 
-/** Moves the focus to the question that was just answered, because the selected answer is no longer a button. */
+/**
+ * Moves keyboard focus to the question just answered. Re-rendering removes the clicked button, which would lose focus.
+ */
 function keepFocusOnQuestion(root: HTMLElement): void {
   const id = document.activeElement?.closest(".questions > li")?.id;
   if (id) requestAnimationFrame(() => root.querySelector<HTMLElement>(`#${id}`)?.focus({preventScroll: true}));

@@ -16,7 +16,7 @@ import type {BackgroundResult, LivePlan} from "../live-plan.js";
 
 const MAX_BARS = 7;
 
-/** The line colors exclude orange, which the charts reserve for the threshold lines. */
+/** The colors of the utilization lines. Orange is excluded because it is reserved for the threshold lines. */
 const lineColors = ["var(--accent)", "var(--tier-observability)", "var(--tier-thanos)", "var(--tier-platform)"];
 
 interface UtilizationPoint {

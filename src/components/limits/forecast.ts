@@ -16,12 +16,15 @@ export function requestLimitsForecast(input: ScenarioInput): Promise<LimitsPageF
   return queryWorker(queue, "limits", input, {about: "limits", today: getTodayIsoDate()});
 }
 
-/** Plans every month of the growth forecast. It blocks the main thread, so call it only in response to a click. */
+/** Computes a plan for every month of the growth forecast. It blocks the main thread, so call it only on a click. */
 export const planAllForecastMonths = memoize(
   (plan: Plan, catalog: Catalog): GrowthForecast => forecastGrowth(plan.scenario, catalog, getTodayIsoDate())
 );
 
-/** Explains a figure of today's plan, or a figure of a forecast month if `path` starts with "growth.". */
+/**
+ * Returns the formula and sources of the value at a dotted path. A path that starts with "growth." refers to a month of
+ * the growth forecast, and any other path refers to today's plan.
+ */
 export function explainPlanOrForecastFigure(plan: Plan, catalog: Catalog, path: string): Explanation {
   const months = path.startsWith("growth.") ? planAllForecastMonths(plan, catalog).months : [];
   return explainForecastValue(months, plan, catalog, path);

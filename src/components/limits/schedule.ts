@@ -31,7 +31,7 @@ export function orderScheduleTable({
 const intervalNames = {12: "Yearly", 6: "Every 6 months", 1: "Monthly"} as const;
 type Interval = `${keyof typeof intervalNames}`;
 
-/** The selected forecast interval is module state, so that it persists when the table is rebuilt. */
+/** The selected number of months between forecast rows. It is module state so that it survives the table's rebuild. */
 let interval: Interval = "6";
 
 export function monthlyForecastSection({

@@ -21,11 +21,15 @@ export interface DecisionMemoState {
   /** The scenario input of each memo option, in the same order as the memo's options. */
   readonly inputs: readonly ScenarioInput[];
   readonly selected: MemoOption;
-  /** The forecast of the selected option. The memo is up to date if this forecast's `input` is the page's `input`. */
+  /**
+   * The selected option's growth forecast. The memo is up to date if this forecast's `input` is the current scenario.
+   */
   readonly forecast: BackgroundResult<OverviewForecast>;
   /** The number of alternative scenarios that were left out because the memo compares a limited number of options. */
   readonly omitted: number;
-  /** Whether the memo can compare other layouts, which it offers only if the user has no second scenario to compare. */
+  /**
+   * Whether the memo can offer other layouts as options. It does so only if the user has no second scenario to compare.
+   */
   readonly canCompareLayouts: boolean;
 }
 
@@ -35,7 +39,8 @@ const MAX_CACHED_PLANS = 20;
 let rebuild = (): unknown => undefined;
 
 /**
- * Yields the decision memo after each rebuild. It yields `undefined` first, so that the page never waits for the memo.
+ * Yields the decision memo each time it is rebuilt. It first yields `undefined`, so that the page renders without
+ * waiting.
  */
 export function observeDecisionMemo(): AsyncGenerator<DecisionMemoState | undefined | Promise<never>> {
   return observeScenario((store, notify) => {
@@ -71,8 +76,8 @@ export function setLayoutComparisonEnabled(isOn: boolean): void {
 }
 
 /**
- * Makes a memo option the page's scenario, keeping the display currency. It first saves all options as alternatives, so
- * that none is lost or reordered.
+ * Switches the page to the scenario of the memo option at `index`, keeping the display currency. It first saves the
+ * list of compared scenarios, so that the switch does not drop or reorder any option.
  */
 export function selectMemoOption({memo: {options}, inputs, forecast}: DecisionMemoState, index: number): void {
   const {catalog} = forecast;
@@ -88,13 +93,14 @@ export function selectMemoOption({memo: {options}, inputs, forecast}: DecisionMe
   );
 }
 
-/** Resolves after the next paint, so that the browser shows the updated figures before the forecasts block it. */
+/** Resolves after the next paint, so that updated numbers are visible before slow forecasts block the main thread. */
 function afterNextPaint(): Promise<void> {
   return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }
 
 /**
- * Plans an alternative scenario. Plans are cached by value, because alternatives are parsed from the URL on every run.
+ * Computes an alternative scenario's plan. The cache is keyed by the scenario's JSON, because each memo rebuild parses
+ * new scenario objects from the URL.
  */
 const planAlternative = memoize(
   (tables: Catalog, input: ScenarioInput) => computeLivePlan(tables, input),

@@ -17,7 +17,7 @@ import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js"
 import {type DecisionMemoState, selectMemoOption} from "./follow-memo.js";
 
 /**
- * Renders the memo's comparison of options. If there is only one option, it shows that option's failure impact instead.
+ * Renders the table that compares the memo's options. With only one option, it shows the impact of failures instead.
  */
 export function memoOptionsSection(state: DecisionMemoState): HTMLElement {
   const {memo, forecast} = state;

@@ -14,17 +14,17 @@ import {readBrowserStorage, readSavedScenarios, writeBrowserStorage, writeSavedS
 import {getTodayIsoDate} from "../today.js";
 import {type DecisionMemoState, isLayoutComparisonEnabled, setLayoutComparisonEnabled} from "./follow-memo.js";
 
-/** A saved or linked scenario that the user can add to the memo's comparison. */
+/** A scenario from browser storage or from the URL that the user can add to the decision memo's comparison. */
 interface ComparableScenario {
   readonly name: string;
   readonly input: ScenarioInput;
-  /** The alternative interpretations of a scenario that an older version saved in an ambiguous form. */
+  /** Other possible meanings of the scenario, if an older version of Headroom saved it in an ambiguous format. */
   readonly readings: readonly ScenarioInterpretation[];
   /** The scenario's entry in browser storage, or `undefined` if the scenario exists only in the URL. */
   readonly saved?: SavedScenario;
 }
 
-/** Earlier versions stored a single baseline scenario in browser storage under this key. */
+/** The browser storage key under which earlier versions of Headroom saved a single baseline scenario. */
 const OLD_BASELINE_KEY = "today";
 
 export function memoOptionPicker(

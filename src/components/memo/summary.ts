@@ -39,7 +39,7 @@ export function memoSummary({memo, selected, forecast}: DecisionMemoState): HTML
   );
 }
 
-/** Renders the memo's key hardware and cost figures. Figures that need a forecast are dimmed until it is up to date. */
+/** Renders the memo's key hardware and cost numbers. Those from the growth forecast are dimmed while it is outdated. */
 export function memoKeyFigures(
   live: LivePlan,
   state?: DecisionMemoState,
@@ -106,9 +106,7 @@ function keyFigure(name: string, value: ElementChild, note: ElementChild): HTMLE
   return el("div", "", el("dt", "", name), el("dd", "", el("b", "", value), el("small", "", note)));
 }
 
-/**
- * Creates the text box for the decision's rationale, which the URL stores. It prints as a paragraph unless it is empty.
- */
+/** Creates the text box for the decision's rationale, which is stored in the URL. In print, the text is a paragraph. */
 export function decisionRationaleInput(): HTMLElement & {readonly value: string} {
   const attributes = {
     id: "rationale",

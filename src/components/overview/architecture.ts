@@ -25,7 +25,7 @@ import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "../live-pl
 import {patchChildren} from "../patch.js";
 import {changeScenario} from "../scenario.js";
 
-/** The plans that the architecture diagram compares, and the background result that prices its optional tiers. */
+/** The current and baseline plans for the architecture diagram, and the prices of optional BOM tiers (in `details`). */
 export interface ArchitectureDiagramState {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
@@ -41,10 +41,13 @@ interface Diagram {
   readonly onSelectRegion: (name: string) => void;
 }
 
-/** A pool with more VMs than this is drawn as a bar with a count. */
+/** The most VMs in a node pool that are drawn as individual squares. A larger pool is drawn as a bar with a count. */
 const MAX_SQUARES = 24;
 
-/** With more regions than this, the row wraps, and a connector would seem to join a region to the one above it. */
+/**
+ * The most regions for which connector lines are drawn. More regions wrap onto a second row, where a connector would
+ * appear to join a region to the one above it.
+ */
 const MAX_CONNECTED_REGIONS = 3;
 
 const clusterTiers = bomTiers.filter(({scope}) => scope === "cluster").map(({id}) => id);
@@ -52,7 +55,7 @@ const clusterTiers = bomTiers.filter(({scope}) => scope === "cluster").map(({id}
 /** Creates the Overview's architecture diagram. Clicking a region shows the blast radius of its failure. */
 export function createArchitectureSection(): LiveSection<ArchitectureDiagramState> {
   const element = el("div", "architecture");
-  /** The diagram shows the failure of this region, if one is selected. */
+  /** The region whose failure the diagram shows, or `undefined` if no region is selected. */
   let failedRegion: string | undefined;
 
   function show(state: ArchitectureDiagramState): void {
@@ -184,8 +187,8 @@ function listManagementClusterIds(lines: readonly BomLine[]): string[] {
 }
 
 /**
- * Renders the card of a management cluster, or of several identical ones. `newIds` lists the region's clusters beyond
- * its count in the baseline, because the IDs themselves shift as regions grow.
+ * Renders the card of one management cluster, or of several identical ones. `newIds` lists the clusters to mark as
+ * added since the baseline. They are found by comparing each region's cluster count, because IDs shift as regions grow.
  */
 function renderClusterCard(card: ClusterCard, newIds: readonly string[]): HTMLElement {
   const {ids, pools, environment, workloadClusters} = card;
@@ -258,7 +261,7 @@ function createTierSwitch(tier: TierId, {live, bom}: Diagram): HTMLElement {
   });
 }
 
-/** Shows what a tier costs if it is on, and what it would add if it is off. */
+/** Renders a BOM tier's cost if the plan includes the tier, and otherwise the cost of adding it. */
 function renderPriceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
   const lines = bom.lines.filter((line) => line.tier === tier);
   if (lines.length) {

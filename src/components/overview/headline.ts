@@ -7,7 +7,8 @@ import type {LivePlan} from "../live-plan.js";
 import {changeScenario} from "../scenario.js";
 
 /**
- * Renders a sentence on what constrains the design. For NKP, it also compares the design with the other sizing method.
+ * Renders the Overview's lead paragraph, which says what constrains the plan. For NKP, it also compares Headroom's
+ * calculated sizing with the NKP scaling guide's.
  */
 export function renderOverviewLead({plan, catalog}: LivePlan): HTMLElement {
   const isGuide = plan.scenario.basis === "guide";

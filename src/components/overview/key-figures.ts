@@ -15,7 +15,10 @@ import {getSiteRootUrl} from "../explain.js";
 import type {BackgroundResult} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 
-/** Renders the management cluster count, compute, capacity runway and costs, each with its delta from the baseline. */
+/**
+ * Renders the Overview's key numbers: management cluster count, compute, time until capacity runs out, and costs. Each
+ * shows its change from the baseline.
+ */
 export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<number | undefined>): HTMLElement {
   const {live, baseline, forecast} = view;
   const {plan, currency} = live;

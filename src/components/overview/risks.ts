@@ -9,13 +9,21 @@ import type {BackgroundResult} from "../live-plan.js";
 import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
 import {collapseWithShowAllButton} from "../table.js";
 
-/** The list shows at least this many entries, and every warning, before its "Show all" button. */
+/**
+ * The minimum number of entries shown before the "Show all" button. Warnings are always shown, even beyond this number.
+ */
 const MIN_VISIBLE_ENTRIES = 5;
 
-/** The list omits these notices, because the heading and its lead paragraph already cover them. */
+/**
+ * The codes of plan messages that the risk list omits, because the page's heading and lead paragraph already cover
+ * them.
+ */
 const noticeCodesCoveredByHeadline: readonly string[] = ["raised-by-limit", "guide-above-demand"];
 
-/** Renders the plan's warnings, followed by its assumptions and notices. Each entry's first sentence is its title. */
+/**
+ * Renders the plan's warnings, then its assumptions and informational messages. Each entry's first sentence is its
+ * title.
+ */
 export function renderRiskList({plan, currency, value}: BackgroundResult<OverviewDetails>): HTMLElement {
   const {platform, resilience, managed} = value;
   const renderEntry = (message: string, level = "info", code?: string, action?: ElementChild) => {

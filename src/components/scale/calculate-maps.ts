@@ -29,12 +29,12 @@ export interface ClassifiedMapGrid {
 export interface CalculatedScaleMaps {
   readonly whole: ClassifiedMapGrid;
   readonly closeUp: ClassifiedMapGrid;
-  /** The fleet sizes that were planned to color the two maps. */
+  /** The fleet sizes for which plans were computed to color the two maps. */
   readonly fleets: readonly FleetPoint[];
   readonly isComplete: boolean;
 }
 
-/** Returns placeholders for the full scale map and its close-up, with axes but no cells. */
+/** Returns placeholders for the full and zoomed-in scale maps, with axes but no map cells. */
 export function createEmptyScaleMaps({plan}: LivePlan, baseline: FleetPoint): CalculatedScaleMaps {
   const path = projectMonthlyFleets(plan.scenario, getTodayIsoDate());
   return {
@@ -46,7 +46,8 @@ export function createEmptyScaleMaps({plan}: LivePlan, baseline: FleetPoint): Ca
 }
 
 /**
- * Yields the full scale map and its close-up after each refinement step, until both are complete or the signal aborts.
+ * Calculates the full and zoomed-in scale maps progressively, and yields both after each refinement. It stops when they
+ * are complete or the signal aborts.
  */
 export async function* calculateScaleMaps(
   live: LivePlan,

@@ -11,12 +11,14 @@ import type {LivePlan} from "../live-plan.js";
 import {getTodayIsoDate} from "../today.js";
 import {queryWorker, scaleMapWorkers} from "../worker-queries.js";
 
-/** Small batches keep both workers busy, and let an outdated calculation stop soon. */
+/**
+ * The number of fleets per Web Worker request. Small batches keep both workers busy and let outdated work stop early.
+ */
 const BATCH_SIZE = 12;
 const REMEMBERED_SETTINGS = 8;
 
 interface PlanOptions {
-  /** The name of the worker channel. A later request on the same channel replaces an earlier one. */
+  /** The key that groups Web Worker requests. A new request replaces a queued request on the same channel. */
   readonly channel: string;
   readonly isPriced: boolean;
   readonly signal?: AbortSignal;
@@ -31,7 +33,9 @@ export class CachingFleetPlanner {
     this.#settings = settings;
   }
 
-  /** Returns a fleet's cached summary, or `undefined` if it has not been planned, or lacks prices that are required. */
+  /**
+   * Returns a fleet's cached summary, or `undefined` if there is none. With `isPriced`, the summary must include costs.
+   */
   lookUp(fleet: FleetPoint, isPriced: boolean): FleetSummary | undefined {
     const summary = this.#summaries.get(getFleetSizeKey(fleet));
     return isPriced && !summary?.bom ? undefined : summary;
@@ -65,7 +69,7 @@ export const getFleetPlanner: (live: LivePlan) => CachingFleetPlanner = memoize(
   REMEMBERED_SETTINGS
 );
 
-/** Plans each month of a scenario's growth path. */
+/** Computes a plan summary for each month of the fleet's projected growth. */
 export async function planGrowthPath(input: ScenarioInput, catalog: Catalog): Promise<PlannedMonth[]> {
   const scenario = completeScenario(input, catalog);
   const path = projectMonthlyFleets(scenario, getTodayIsoDate());

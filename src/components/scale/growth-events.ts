@@ -23,7 +23,10 @@ export interface LetteredGrowthEvent extends GrowthEvent {
 
 const LETTERS = "ABCDEF";
 
-/** Labels up to six growth events with the letters A to F. If there are more, it keeps the first five and the last. */
+/**
+ * Lists the first month, the last month and each month in which the sizing changes, labeled A to F. If there are more
+ * than six, it keeps the first five and the last.
+ */
 export function listLetteredGrowthEvents(months: readonly PlannedMonth[]): LetteredGrowthEvent[] {
   const events = findGrowthEvents(months);
   const listedEvents =

@@ -4,7 +4,9 @@ import {group, sort} from "d3-array";
 import {el} from "../dom.js";
 import type {ClassifiedMapCell} from "./calculate-maps.js";
 
-/** Maps each legend entry of the scale map to its CSS color, in legend order. */
+/**
+ * Maps each legend entry of the scale map (the cluster count by machine count chart) to its CSS color, in legend order.
+ */
 export type ScaleMapPalette = ReadonlyMap<string, string>;
 
 const CATEGORY_COLORS = 8;

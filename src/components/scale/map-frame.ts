@@ -21,7 +21,7 @@ export interface PixelBox {
   readonly bottom: number;
 }
 
-/** Holds the pixel dimensions and the axis scales of one scale map at one width. */
+/** The pixel dimensions and axis scales of a scale map, as rendered at a given width. */
 export interface MapGeometry {
   readonly kind: ScaleMapKind;
   readonly axes: MapAxes;

@@ -19,7 +19,7 @@ import {
 export interface MapLabel extends FleetPoint {
   readonly text: string;
   readonly isTier: boolean;
-  /** Whether the label lies on the darkest color of the scale, and so needs white text. */
+  /** Whether the label lies on the map's darkest color, and so needs white text. */
   readonly isOnDark: boolean;
 }
 
@@ -27,13 +27,17 @@ export interface MapLabel extends FleetPoint {
 const CHARACTER_WIDTH = 6.4;
 const LABEL_HEIGHT = 13;
 const LABEL_PADDING = 6;
-/** Area labels are centered at this fraction of the map's width where possible, so that they line up. */
+/**
+ * The preferred horizontal center of the colored areas' labels, as a fraction of the map's width, so that they line up.
+ */
 const PREFERRED_POSITION = {whole: 0.48, "close-up": 0.8};
 const DARKEST_LEVEL = 5;
 
 const estimateLabelWidth = (text: string) => CHARACTER_WIDTH * text.length + 2 * LABEL_PADDING;
 
-/** Positions the scale tier names and area labels on a map, clear of each other and of the `covered` rectangles. */
+/**
+ * Positions the labels of the scale tiers and colored areas on a map, avoiding each other and the `covered` rectangles.
+ */
 export function placeMapLabels(
   frame: MapGeometry,
   cells: readonly ClassifiedMapCell[],
@@ -93,7 +97,7 @@ export function placeMapLabels(
   return labels;
 }
 
-/** Returns the upper right corner of a tier in pixels. The largest tier ends where the map ends. */
+/** Returns the upper right corner of a scale tier in pixels. The largest scale tier extends to the map's edges. */
 function getTierCorner({x, y, bounds}: MapGeometry, {clustersTo, machinesTo}: GuideTierRow): PixelPoint {
   return {
     x: clustersTo === null ? bounds.right : x.apply(clustersTo),

@@ -20,9 +20,12 @@ export interface MapOverlay {
   /** The fleet size in each month of the growth forecast, starting with today. */
   readonly path: readonly FleetPoint[];
   readonly baseline: FleetPoint;
-  /** The growth events to mark on the path, each with the letter that identifies it in the event list. */
+  /**
+   * The sizing changes to mark on the growth line, each with the letter that identifies it in the page's list of
+   * changes.
+   */
   readonly events?: readonly (FleetPoint & {readonly letter: string})[];
-  /** The axes of the close-up map, whose extent is outlined on the full map. */
+  /** The axes of the zoomed-in map, whose extent is outlined on the full map. */
   readonly closeUp?: MapAxes;
 }
 
@@ -73,7 +76,7 @@ export function listBoxesCoveredByOverlay(frame: MapGeometry, {path, baseline, c
   ];
 }
 
-/** Draws the map's cursor: an outline of the cell, with a dot at the fleet size that the cell represents. */
+/** Draws the map's cursor: an outline of one map cell, with a dot at the fleet size that the map cell represents. */
 export function drawMapCursor(frame: MapGeometry, cell: MapCellPosition): SVGElement {
   const {left, top, right, bottom} = getCellPixelBox(frame, cell);
   const {x, y} = convertFleetToPixel(frame, getFleetAtGridPoint(frame.axes, cell));
@@ -104,7 +107,10 @@ function baselineRing(point: PixelPoint, {kind}: MapGeometry): SVGElement {
   </g>`;
 }
 
-/** Positions the "Your fleet" tag below and to the right of its dot, away from the growth path but inside the map. */
+/**
+ * Returns the center of the "Your fleet" label: below and right of its dot, clear of the growth line and inside the
+ * map.
+ */
 function tagCenter({x, y}: PixelPoint, {bounds}: MapGeometry): PixelPoint {
   return {
     x: Math.min(x + TAG.distance, bounds.right - TAG.width / 2),
@@ -121,7 +127,7 @@ function fleetTag(point: PixelPoint, frame: MapGeometry): SVGElement {
   </g>`;
 }
 
-/** Draws a lettered marker for each growth event, skipping any marker that would overlap the previous one. */
+/** Draws a lettered marker for each sizing change, skipping any marker that would overlap the previous one. */
 function eventMarkers(frame: MapGeometry, events: NonNullable<MapOverlay["events"]>): SVGElement[] {
   const markers: (PixelPoint & {readonly letter: string})[] = [];
   for (const event of events) {

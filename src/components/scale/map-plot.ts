@@ -13,11 +13,11 @@ export interface MapPlotContent {
   readonly cells: readonly ClassifiedMapCell[];
   readonly palette: ScaleMapPalette;
   readonly tiers: readonly GuideTierRow[];
-  /** The parts of the map that the overlay covers, which labels avoid. */
+  /** The rectangles that labels must avoid, because the overlay (the fleet marker and its growth line) covers them. */
   readonly covered: readonly PixelBox[];
 }
 
-/** The page dims the map marks that have this CSS class while they are outdated. */
+/** The CSS class of the Plot marks that are dimmed while the map is being recalculated. */
 const className = "calculated";
 
 /**
@@ -89,7 +89,7 @@ function formatThousands(value: number): string {
 const NARROW_WIDTH = 600;
 const PIXELS_PER_LINEAR_TICK = {x: 90, y: 50};
 
-/** Returns the axis values that equal one of `digits` followed only by zeros, such as 2, 20 and 200 for "2". */
+/** Keeps the axis values that equal one of `digits` followed only by zeros, such as 2, 20 and 200 for "2". */
 function filterStopsByDigits(stops: readonly number[], digits: readonly string[]): number[] {
   return stops.filter((stop) => digits.includes(String(stop).replace(/0+$/, "")));
 }
@@ -105,7 +105,8 @@ function machineTicks({kind, axes, height}: MapGeometry): number[] | number {
 }
 
 /**
- * Returns the cells that need a divider, because the neighbor at the given offset has the same color but another label.
+ * Returns the map cells that need a dividing line, because the neighbor `columns` and `rows` away has the same color
+ * but a different label.
  */
 function findDividerCells(cells: readonly ClassifiedMapCell[], columns: number, rows: number): ClassifiedMapCell[] {
   const areas = new Map(cells.map(({column, row, area}) => [`${column}/${row}`, area]));
@@ -116,8 +117,8 @@ function findDividerCells(cells: readonly ClassifiedMapCell[], columns: number, 
 }
 
 /**
- * Returns the line along a scale tier's top and right edges. Tiers nest, because the higher of a fleet's two tiers
- * applies.
+ * Returns the line along a scale tier's top and right edges. Scale tiers form nested rectangles, because a fleet gets
+ * the higher of the tier for its cluster count and the tier for its machine count.
  */
 function tierBoundary({clustersTo, machinesTo}: GuideTierRow, {axes}: MapGeometry): [number, number][] {
   const [left = 1] = axes.clusters;
@@ -136,7 +137,7 @@ function hatchPattern(id: string): SVGElement {
   </pattern></defs>`;
 }
 
-/** The note "Fewer machines than clusters" needs this many pixels along the map's bottom edge. */
+/** The width in pixels that the note "Fewer machines than clusters" needs along the map's bottom edge. */
 const NOTE_WIDTH = 150;
 
 /** Covers the part of the map below the diagonal, where a fleet would have fewer machines than clusters. */

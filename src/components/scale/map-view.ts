@@ -15,7 +15,7 @@ export interface InteractiveMapOptions {
   readonly kind: ScaleMapKind;
   /** The accessible name of the map. */
   readonly name: string;
-  /** Receives the fleet under the cursor, or `undefined` when the cursor leaves. */
+  /** Called with the fleet size under the cursor, or with `undefined` when the cursor leaves the map. */
   readonly onPoint: (fleet: FleetPoint | undefined) => void;
   readonly onSelect: (fleet: FleetPoint) => void;
 }
@@ -27,7 +27,7 @@ export interface MapRenderData extends ClassifiedMapGrid, Pick<MapPlotContent, "
 export interface InteractiveMap {
   readonly element: HTMLElement;
   readonly draw: (drawing: MapRenderData) => void;
-  /** Redraws the fleet marker and its growth path without redrawing the map's cells. */
+  /** Redraws the fleet marker and its growth line without redrawing the map cells. */
   readonly showOverlay: (overlay: MapOverlay) => void;
 }
 
@@ -96,7 +96,7 @@ export function createInteractiveMap({kind, name, onPoint, onSelect}: Interactiv
     return fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
   }
 
-  /** Moves the cursor by one cell. If there is no cursor yet, it starts from the cell of the current fleet. */
+  /** Moves the cursor by one map cell. If there is no cursor yet, it starts from the current fleet's map cell. */
   function step({column, row}: MapCellPosition): void {
     const [fleet] = overlay?.path ?? [];
     const from = cursor ?? (frame && fleet && findMapCell(frame.axes, fleet));

@@ -157,7 +157,7 @@ export class ScaleMapController {
     changeScenario({...fleet, classes: undefined}, message);
   }
 
-  /** Downloads a CSV file of every plan behind the maps, after pricing the plans that have no prices yet. */
+  /** Downloads a CSV file of every plan that was computed for the maps, first calculating any missing costs. */
   async #export(): Promise<void> {
     const {maps, planner} = this.#drawn ?? {};
     if (!this.#state || !maps || !planner || this.exportButton.ariaBusy) return;

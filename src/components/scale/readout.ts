@@ -15,7 +15,8 @@ export function formatClusterAndMachineCounts({clusters, machines}: FleetPoint):
 }
 
 /**
- * Renders the current fleet's key figures, or those of `hoveredFleet` with their differences from the current fleet.
+ * Renders the current fleet's key numbers. If `hoveredFleet` is given, it shows that fleet's numbers instead, with
+ * their differences from the current fleet.
  */
 export function fleetKeyFiguresPanel(live: LivePlan, hoveredFleet: FleetPoint | undefined): HTMLElement {
   const {catalog, currency} = live;

@@ -127,13 +127,15 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
   );
 }
 
-/** Renders a table cell's content twice, side by side: for the calculated sizing and for the guide's sizing. */
+/**
+ * Renders a table cell's content twice, side by side: for Headroom's calculated sizing and for the NKP scaling guide's.
+ */
 function methodPair({calculated, guide}: TierColumn, content: (sizing: ScaleTierRow) => ElementChild): HTMLElement {
   const guideLabel = el("span", "visually-hidden", "; guide: ");
   return el("div", "methods-pair", el("span", "", content(calculated)), el("span", "", guideLabel, content(guide)));
 }
 
-/** Renders a figure that shows its derivation when clicked. The plan behind it is calculated only on that click. */
+/** Renders a number that shows its formula when clicked. The plan that it comes from is computed only on that click. */
 function explainableFigure(
   sizing: ScaleTierRow,
   {preset}: TierColumn,
@@ -158,7 +160,7 @@ function managementClusterCell(column: TierColumn, catalog: Catalog): HTMLElemen
   ]);
 }
 
-/** Renders a vCPU count with a bar that is scaled to the larger of the calculated figure and the guide's figure. */
+/** Renders a vCPU count with a bar, scaled to the larger of Headroom's calculated count and the NKP scaling guide's. */
 function vcpuWithBar(sizing: ScaleTierRow, column: TierColumn, catalog: Catalog): ElementChild {
   const share = sizing.vcpu / Math.max(column.calculated.vcpu, column.guide.vcpu);
   return [

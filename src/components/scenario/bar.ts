@@ -82,12 +82,16 @@ function formatShortPlatformName(scenario: Scenario): string {
 }
 
 /**
- * Creates the cluster and machine sliders. While they are linked, the number of machines per cluster stays constant.
+ * Creates the cluster count and machine count sliders. While they are locked together, changing the cluster count keeps
+ * the number of machines per cluster constant.
  */
 function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => void) {
   const {catalog} = store;
   let isLinked = true;
-  /** The anchor is the last fleet that the cluster slider did not produce. Scaling from it avoids rounding drift. */
+  /**
+   * The fleet from which the machine count is scaled. The cluster slider never updates it, so rounding cannot
+   * accumulate.
+   */
   let anchor = completeScenario(store.value, catalog);
   let isScaling = false;
 
@@ -104,7 +108,10 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
     return problem;
   }
 
-  /** Refreshes the zones, which a slider clears when it gets a new range. Settling the store also refreshes them. */
+  /**
+   * Redraws the slider's zones (ranges with the same number of management clusters) when a drag ends, because a slider
+   * clears them when its range changes. Settling the store triggers the same redraw.
+   */
   function onRelease(): void {
     if (store.isSettled) updateZones();
     else store.settle();
@@ -161,7 +168,8 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
   for (const {element} of [clusters, machines]) element.addEventListener("input", pinDraft, {capture: true});
 
   /**
-   * Pins the baseline and then restores the dragged position, because pinning redraws the slider at its old position.
+   * Makes the current scenario the baseline at the start of a drag. That redraws the slider at its old value, so the
+   * dragged value is then restored.
    */
   function pinBeforeDrag(slider: HTMLInputElement): void {
     const dragged = slider.value;

@@ -14,7 +14,9 @@ const HINTS = {
 };
 const TITLES = {example: "XL example", draft: "New plan", baseline: "Baseline"};
 
-/** Creates the strip that summarizes changes from the baseline, with buttons to reset to it or pin a new one. */
+/**
+ * Creates the bar that summarizes changes from the baseline, with buttons to revert to the baseline or set a new one.
+ */
 export function createBaselineStrip(store: ScenarioStore): HTMLElement {
   const title = el("b", "");
   const fleet = el("span", "");

@@ -20,7 +20,9 @@ import {addComparedScenario} from "./alternatives.js";
 import type {ScenarioStore} from "./store.js";
 import {formatShareUrl} from "./url.js";
 
-/** Creates the File menu. It calls `load` to open a scenario as the new baseline and report any parsing problems. */
+/**
+ * Creates the File menu. The `load` callback must open a scenario as the new baseline and report any parsing errors.
+ */
 export function createFileMenu(
   store: ScenarioStore,
   load: (opened: ParsedScenarioLink, message: string) => void

@@ -12,7 +12,7 @@ import {createValidatedTextBox} from "../inputs.js";
 export interface FleetSliderState {
   readonly value: number;
   readonly baseline: number;
-  /** This is the smallest value that is valid with the other settings. */
+  /** The smallest value that the scenario's other settings allow. */
   readonly minValue: number;
   readonly isDisabled: boolean;
 }
@@ -22,21 +22,24 @@ export interface FleetSlider {
   readonly element: HTMLElement;
   readonly range: () => SliderRange;
   readonly show: (state: FleetSliderState) => void;
-  /** Centers the range on the current value. */
+  /** Shifts the slider's minimum and maximum so that the current value is in the middle. */
   readonly recenter: () => void;
   readonly showZones: (zones: readonly DesignZone[]) => void;
 }
 
 interface SliderOptions {
   readonly label: string;
-  /** Receives each new value; `undefined` means the default. Returns why the value was rejected, or "". */
+  /** Called with each new value, or `undefined` to restore the default. Returns an error message, or "" on success. */
   readonly onInput: (value: number | undefined) => string;
   readonly onRelease: () => void;
-  /** This content appears at the end of the label row. */
+  /** Extra content to show at the end of the label row. */
   readonly extra?: ElementChild;
 }
 
-/** A zone must cover this fraction of the track to get each form of label. Only the widest zone names the unit. */
+/**
+ * The minimum fraction of the slider's track that a zone must cover to get a full, short or number-only label. A zone
+ * is a range with the same number of management clusters. Only the widest zone's label names the unit.
+ */
 const LABEL_SHARE = {full: 0.45, short: 0.28, number: 0.06};
 
 /** Creates a slider and a number box for the fleet's cluster count or machine count. */

@@ -10,15 +10,15 @@ import {findScenarioProblem, withoutUnusedFields} from "../../lib/scenario/scena
 export type {ScenarioChanges as Changes};
 
 interface StoreEvents {
-  /** The scenario changed. This fires on every step of a slider. */
+  /** Fires on every scenario change, including each step of a slider drag. */
   change: () => void;
-  /** The scenario has stopped changing, so slower work can start. */
+  /** Fires once the scenario has stopped changing, so that slow calculations can start. */
   settle: () => void;
   baseline: () => void;
   message: (text: string, canUndo: boolean) => void;
 }
 
-/** The scenario counts as settled after this long without a change, or when a slider is released. */
+/** The debounce delay: the "settle" event fires after this many milliseconds without a change, or on slider release. */
 const SETTLE_MS = 300;
 const MAX_UNDO_STEPS = 200;
 
@@ -28,7 +28,9 @@ export class ScenarioStore {
   #value: ScenarioInput;
   #settledValue: ScenarioInput;
   #baseline: ScenarioInput;
-  /** While a new plan is being entered, this holds the scenario and baseline that Undo returns to. */
+  /**
+   * The scenario and baseline from before `startDraft()`, which Undo restores. It is `undefined` if there is no draft.
+   */
   #beforeDraft: {readonly value: ScenarioInput; readonly baseline: ScenarioInput} | undefined;
   #timer: NodeJS.Timeout | undefined;
   readonly #past: ScenarioInput[] = [];
@@ -59,8 +61,8 @@ export class ScenarioStore {
   }
 
   /**
-   * Returns whether the user is still entering a new plan. The baseline then follows the scenario, so there are no
-   * deltas.
+   * Returns whether the user is still entering a new plan. During that time, the baseline tracks the scenario, so pages
+   * show no differences between them.
    */
   get isDraft(): boolean {
     return this.#beforeDraft !== undefined;
@@ -83,7 +85,7 @@ export class ScenarioStore {
     this.replace({...this.#value, ...changes}, message);
   }
 
-  /** Changes some settings without showing a message. Returns why they were rejected, or "" on success. */
+  /** Changes some settings without notifying the user. Returns an error message, or "" on success. */
   trySet(changes: ScenarioChanges): string {
     const {problem} = this.#check({...this.#value, ...changes});
     if (!problem) this.set(changes);
@@ -91,7 +93,7 @@ export class ScenarioStore {
   }
 
   /**
-   * Replaces the whole scenario. If there is a message, the change is one undo step and the message offers to undo it.
+   * Replaces the whole scenario. If `message` is given, it is shown with an Undo button that reverts the replacement.
    */
   replace(next: ScenarioChanges, message = ""): void {
     const {input, problem} = this.#check(next);
@@ -107,7 +109,7 @@ export class ScenarioStore {
     if (message) this.settle();
   }
 
-  /** Ends a run of changes now: records an undo step and lets the slower work start. */
+  /** Skips the rest of the debounce delay: records an undo step and fires the "settle" event now. */
   settle(): void {
     if (this.isSettled) return;
     clearTimeout(this.#timer);
@@ -138,7 +140,7 @@ export class ScenarioStore {
     this.#emit("baseline");
   }
 
-  /** Replaces the scenario with a new plan, which has no baseline of its own until `setBaseline()` is called. */
+  /** Replaces the scenario with a new draft plan. The baseline tracks the draft until `setBaseline()` is called. */
   startDraft(next: ScenarioChanges, message: string): void {
     this.settle();
     this.#beforeDraft = {value: this.#value, baseline: this.#baseline};
@@ -149,7 +151,7 @@ export class ScenarioStore {
     this.#emit("message", text, canUndo);
   }
 
-  /** Drops the settings that no longer apply, such as rules for a removed region, and checks the rest. */
+  /** Drops the settings that no longer apply, such as rules for a removed region, and validates the rest. */
   #check(next: ScenarioChanges): {input: ScenarioInput; problem: string} {
     const defined = Object.entries(next).filter(([, value]) => value !== undefined);
     const input = withoutUnusedFields(Object.fromEntries(defined) as ScenarioInput);

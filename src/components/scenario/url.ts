@@ -34,8 +34,8 @@ export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): 
 }
 
 /**
- * Parses the scenario in the URL. A comparison link is rewritten to open its selected plan, with its first plan as the
- * baseline. The decision memo then shows all of the plans in the link's order.
+ * Parses the scenario in the URL. If the URL compares several scenarios, it is rewritten so that the selected scenario
+ * is current and the first is the baseline. The decision memo still lists all of them in their original order.
  */
 function readScenario(catalog: Catalog): ParsedScenarioLink {
   const {comparison, problems, readings} = parseComparison(location.search, catalog);
@@ -58,7 +58,9 @@ export function writeScenarioToUrl(store: ScenarioStore): void {
   replaceQuery(formatQuery(store, (input) => input));
 }
 
-/** Returns the URL to share. It includes the start month, so that deadlines stay the same whenever it is opened. */
+/**
+ * Returns the share link. It fixes the plan's start month, so that deadlines do not depend on when the link is opened.
+ */
 export function formatShareUrl(store: ScenarioStore): string {
   const query = formatQuery(store, (input) => pinStartDate(input, store.catalog, getTodayIsoDate()));
   return location.origin + location.pathname + query + location.hash;

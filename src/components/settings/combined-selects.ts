@@ -10,7 +10,9 @@ import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {upperFirst} from "../../lib/text/format.js";
 import type {SelectDefinition} from "../inputs.js";
 
-/** This select lists each provider and managed Kubernetes service. Switching resets what the previous option set. */
+/**
+ * The dropdown of providers and managed Kubernetes services. Switching resets the fields that the previous option set.
+ */
 const provider: SelectDefinition = {
   label: fields.provider.label,
   help: "The Cluster API provider that creates the machines.",
@@ -33,7 +35,10 @@ interface PlatformChoice {
   readonly edition?: Scenario["edition"];
 }
 
-/** Each NKP edition is listed as a separate platform, so that the edition needs no select. */
+/**
+ * The platform dropdown's options. Each NKP edition is a separate option, so that editions need no dropdown of their
+ * own.
+ */
 const platformChoices = platformIds.flatMap((id): PlatformChoice[] => {
   const name = getOptionLabel(fields.platform, id);
   if (id !== "nkp") return [{id, name, platform: id, ...(id === "nkp-starter" && {edition: "starter"})}];
@@ -48,7 +53,9 @@ function findPlatformChoice(scenario: Scenario): PlatformChoice | undefined {
   return platformChoices.find(({platform, edition}) => platform === id && edition === scenario.edition);
 }
 
-/** Returns whether a link or a file has set an NKP edition that the platform select cannot show. */
+/**
+ * Returns whether the scenario has an NKP edition that the platform dropdown cannot show, as a URL or file might set.
+ */
 export const needsSeparateEditionInput = (scenario: Scenario): boolean =>
   scenario.edition !== "none" && !findPlatformChoice(scenario);
 
@@ -75,7 +82,10 @@ const platform: SelectDefinition = {
   }
 };
 
-/** Without cluster profiles, this select also decides whether workload clusters have control plane machines. */
+/**
+ * The dropdown for where workload clusters' control planes run. If the scenario has no cluster profiles, it also sets
+ * whether workload clusters have control plane machines.
+ */
 const controlPlaneType: SelectDefinition = {
   label: fields.hostedControlPlanes.label,
   help: "Where the workload clusters' control planes run: on their own machines, in a cloud service, or as pods on the management cluster.",
@@ -110,5 +120,5 @@ const growthModel: SelectDefinition = {
   }
 };
 
-/** Maps a scenario field to the select that edits it together with its related fields. */
+/** Maps a scenario field to the dropdown that edits it together with its related fields. */
 export const multiFieldSelects = {provider, platform, hostedControlPlanes: controlPlaneType, mode: growthModel};

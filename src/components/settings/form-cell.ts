@@ -12,10 +12,10 @@ import {setSelectOptions} from "../inputs.js";
 /** One input of a settings form, with its caption and the methods that read and update it. */
 export interface FormCell {
   readonly element: HTMLElement;
-  /** This element receives the focus, and is marked when its value is invalid. */
+  /** The element that receives keyboard focus, and that is marked as invalid on an error. */
   readonly control: HTMLElement;
   readonly read: () => string;
-  /** Updates the cell in place, so that it keeps the focus. */
+  /** Updates the input in place, so that it keeps keyboard focus. */
   readonly update: (column: FormColumn, text: string, accessibleName: string) => void;
 }
 
@@ -24,7 +24,7 @@ type Control = Pick<FormCell, "control" | "read"> & {
   readonly extra?: HTMLElement;
 };
 
-/** Creates the text box, select or checkbox group that a form column specifies. */
+/** Creates the input for one column of a settings form: a text box, dropdown or checkbox group. */
 export function createFormCell({control: kind}: FormColumn): FormCell {
   const {control, read, write, extra} =
     kind === "select" ? createSelect() : kind === "checkboxes" ? createCheckboxes() : createTextBox();
@@ -57,7 +57,7 @@ function createTextBox(): Control {
   return {control, read: () => control.value, write, extra: suggestions};
 }
 
-/** Creates a select. A value that is not among the options, such as another provider's quota, is added to the list. */
+/** Creates a dropdown. If the current value is not among its options, such as another provider's quota, it is added. */
 function createSelect(): Control {
   const control = el("select", "");
   const write = ({options = []}: FormColumn, text: string) => {

@@ -23,7 +23,7 @@ export function createFormEditor(form: SettingForm, help: string, apply: ApplyCh
   let context: FormContext;
   let rows: readonly FormRow[] = [];
   const cells: FormCell[][] = [];
-  /** This is the JSON of the scenario's rows when last shown. The form reloads only if something else changes them. */
+  /** The scenario's rows as JSON when last shown. The form reloads only if they were changed from outside the form. */
   let savedRows = "";
   let isApplying = false;
   let timer: NodeJS.Timeout | undefined;
@@ -93,7 +93,7 @@ export function createFormEditor(form: SettingForm, help: string, apply: ApplyCh
     return el("div", "form-row", el("div", "cells", elements), remove);
   }
 
-  /** Shows the rows. Existing cells are reused, so that they keep the focus. */
+  /** Renders the form's rows, reusing the existing inputs so that they keep keyboard focus. */
   function render(): void {
     cells.splice(rows.length);
     for (const surplus of [...body.children].slice(rows.length)) surplus.remove();

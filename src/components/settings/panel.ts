@@ -23,7 +23,7 @@ import type {ScenarioStore} from "../scenario/store.js";
 import {multiFieldSelects, needsSeparateEditionInput} from "./combined-selects.js";
 import {createFormEditor} from "./form-editor.js";
 
-/** These inputs appear at the top of the drawer, in blocks of related settings. */
+/** The common settings shown at the top of the Settings drawer, in blocks of related fields. */
 const commonBlocks: readonly (readonly FieldKey[])[] = [
   ["provider", "platform", "edition", "hostedControlPlanes", "basis", "headroomPercent"],
   ["mode", "growthPercent", "to", "clustersNumber", "milestones", "by"],
@@ -33,7 +33,7 @@ const commonBlocks: readonly (readonly FieldKey[])[] = [
   ["currency"]
 ];
 
-/** Maps each field that has no input to the field whose input also edits it. */
+/** Maps each scenario field that has no input of its own to the field whose input edits both. */
 const editedWith: Partial<Record<FieldKey, FieldKey>> = {clustersPercent: "growthPercent", per: "mode"};
 const inInputBar: readonly FieldKey[] = ["clusters", "machines"];
 
@@ -41,8 +41,7 @@ const forms: Partial<Record<FieldKey, SettingForm>> = {...amountForms, ...fleetF
 const selects: Partial<Record<FieldKey, SelectDefinition>> = multiFieldSelects;
 
 /**
- * These descriptions replace the help of some fields, which describes the syntax of flags and links instead of the
- * form.
+ * Help text that overrides a field's default help, where the default describes CLI or URL syntax instead of the form.
  */
 const formHelp: Partial<Record<FieldKey, string>> = {
   regions: "Each region's share of the fleet. The first region also hosts any fleet-wide services, such as Thanos.",
@@ -75,7 +74,10 @@ interface Setting {
 /** Creates the inputs for all scenario settings. By default, it hides those that have no effect on the current plan. */
 export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
   const settings = new Map<FieldKey, Setting>();
-  /** A link or a search result has opened these settings, so they stay visible even if they have no effect. */
+  /**
+   * The settings that the user opened from a link or search result. They stay visible even if they do not affect the
+   * plan.
+   */
   const requested = new Set<FieldKey>();
   const changed = el("ul", {class: "changes", "aria-label": "Changed settings"});
   const changedTitle = el("summary", "");

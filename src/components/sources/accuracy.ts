@@ -27,7 +27,10 @@ const getRangeStatus = ({within}: MeasuredEvidence) =>
 const sortByError = (evidence: readonly MeasuredEvidence[]) =>
   sort(evidence, (row) => -Math.abs(Math.log(getPredictionRatio(row))));
 
-/** Returns the Sources page's heading on model accuracy, and details on the measurements that the heading excludes. */
+/**
+ * Summarizes the model's accuracy for the Sources page, as a heading plus details on the measurements it does not
+ * count.
+ */
 export function describeModelAccuracy(
   evidence: readonly MeasuredEvidence[],
   catalog: Catalog
@@ -36,7 +39,7 @@ export function describeModelAccuracy(
   return {heading: heading.replace(/\.$/, ""), details: details.join(" ")};
 }
 
-/** Charts the least accurate metrics, with a checkbox that shows all of them. */
+/** Charts the metrics that the model predicts least accurately, with a checkbox to show all metrics. */
 export function modelAccuracyChart(evidence: readonly MeasuredEvidence[]): HTMLElement {
   const metrics = [...new Set(sortByError(evidence).map(formatMetricName))];
   const showAll = el("input", {type: "checkbox"});

@@ -32,7 +32,7 @@ interface Measurement {
   readonly isValidation: boolean;
 }
 
-/** Holds a component's predicted memory use in GB at one fleet size. Only the API server has the optional values. */
+/** A component's predicted memory use in GB at one fleet size. The optional fields are set only for the API server. */
 interface Prediction {
   readonly component: string;
   readonly clusters: number;

@@ -23,7 +23,10 @@ type Forecasts = BackgroundResult<BySizingMethod<OverviewForecast>> | undefined;
 
 const queue = createWorkerQueue();
 
-/** Forecasts a scenario with both sizing methods, in a worker. */
+/**
+ * Forecasts a scenario's growth in a Web Worker twice: with Headroom's calculated sizing and with the NKP scaling
+ * guide's.
+ */
 export async function forecastBothSizingMethods(input: ScenarioInput): Promise<BySizingMethod<OverviewForecast>> {
   const forecast = (basis: "guide" | "demand") =>
     queryWorker(queue, basis, {...input, basis}, {about: "forecast", today: getTodayIsoDate()});

@@ -7,7 +7,7 @@ import type {LivePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import {sourceDocumentLinks} from "./source-list.js";
 
-/** Compares a total that the NKP guide states with the sum of the guide's own line items. */
+/** A total stated in the NKP scaling guide, compared with the sum of the line items that it should equal. */
 interface GuideTotalComparison {
   readonly id: string;
   readonly table: string;

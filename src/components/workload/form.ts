@@ -28,7 +28,7 @@ export interface WorkloadFormValue {
 
 export interface WorkloadForm extends HTMLElement {
   value: WorkloadFormValue;
-  /** Selects a profile, and clears the node count that would override it. */
+  /** Selects a cluster profile, and clears any manually entered node count so that the profile's count applies. */
   selectProfile(name: string): void;
 }
 

@@ -33,7 +33,7 @@ export function workloadLimitTable({limits}: WorkloadAnalysis): HTMLElement {
   return renderTable("Limits, highest utilization first", rows, {few: FIRST_LIMITS});
 }
 
-/** Maps the first segment of a workload figure's id to the name of its category. */
+/** Maps the prefix of a workload metric's ID, such as "dns", to its category's display name. */
 const categories = {
   controlPlane: "API servers and etcd",
   scheduler: "Scheduler",
@@ -50,7 +50,8 @@ const categories = {
 } as const;
 
 /**
- * Renders a workload cluster's estimated load and requirements. It is too slow for every frame, so debounce its input.
+ * Renders a workload cluster's estimated load and requirements. Debounce its input: it is too slow to run on every
+ * frame.
  */
 export function workloadRequirementTable({figures, input}: WorkloadAnalysis): HTMLElement {
   const rows = Object.entries(categories).flatMap(([prefix, category]) =>
