@@ -58,7 +58,7 @@ const summarizeLines = ({lines}: {lines: readonly CostLine[]}) =>
   ]);
 
 describe("cloud cost", () => {
-  test("picks one instance type for all estimates, suitable for the high estimate", () => {
+  test("uses an instance type that suits the high estimate for the low and planned estimates too", () => {
     const local = withInstances(aws, "m6i.xlarge", "m6id.xlarge");
     const {lines} = costOfLine(
       {vcpu: exactRange(4), memoryGiB: exactRange(16), storageGB: {low: 100, plan: 230, high: 900}},
@@ -94,7 +94,7 @@ describe("cloud cost", () => {
     expect(fits[0]).toMatchObject({chosen: {plan: {parts: 3}}, stranded: {vcpu: 0, memoryGiB: 0}});
   });
 
-  test("reuses the planned instance type for the low estimate when that is cheaper", () => {
+  test("prices the low estimate on the planned instance type when that is cheaper", () => {
     const unit = {
       role: "central-observability",
       vcpu: {low: 90, plan: 100, high: 100},

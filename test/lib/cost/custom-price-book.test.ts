@@ -67,7 +67,7 @@ describe("price book CSV import", () => {
     });
   });
 
-  test("overrides a parameter and defaults its low and high to the likely value", () => {
+  test("uses an overridden parameter's likely value for its empty low and high columns", () => {
     const book = parseCustomPriceBook(
       "id,usd,likely,low,high\nonprem/pue,,1.2,,\ntraffic/queried-share,,0.1,0.05,0.3\n",
       onprem
@@ -81,7 +81,7 @@ describe("price book CSV import", () => {
     expect(book.traffic[0]).toMatchObject({low: 0.05, likely: 0.1, high: 0.3, date: null});
   });
 
-  test("adds new instance types and regions that are described on only one row", () => {
+  test("adds a new instance type or region even if only one of its rows has the details", () => {
     const book = parseCustomPriceBook(
       `${HEADER}${NEW_ROW}aws/lab-1/x9.large/3yr,lab-1,x9.large,3yr,0.2,USD/h,,,,,\naws/lab-1/gp3/capacity,lab-1,gp3/capacity,,0.09,USD/GiB-month,,,,,\n`,
       aws
@@ -214,7 +214,7 @@ describe("implausible price warnings", () => {
 });
 
 describe("simplified price book CSV", () => {
-  test("accepts a parameter in the usd column and keywords in any letter case", () => {
+  test("accepts a parameter's value in the usd column and an uppercase confidence level", () => {
     const book = parseCustomPriceBook("id,usd,confidence\nonprem/server-usd,41355,MEDIUM", onprem);
     expect(book.host.find(({id}) => id === "onprem/server-usd")).toMatchObject({likely: 41_355, confidence: "medium"});
   });

@@ -15,8 +15,8 @@ const checkFit = (ownHosts: NonNullable<ScenarioInput["ownHosts"]>) =>
 
 const parseHosts = (ownHosts: string) => checkScenario({ownHosts}).ownHosts ?? {};
 
-describe("VM fit on existing hosts", () => {
-  test("fits N+1 on four hosts that are 60% utilized", () => {
+describe("checking whether the VMs fit on existing hosts", () => {
+  test("passes N+1 on four hosts that are 60% utilized", () => {
     // Three hosts carry the 2.4 hosts' worth of load, which leaves a fifth of 3 × 512 GiB.
     expect(checkFit({hosts: 4, cores: 64, memoryGiB: 512, usedPercent: 60})).toMatchObject({
       fits: true,
@@ -37,11 +37,11 @@ describe("VM fit on existing hosts", () => {
     });
   });
 
-  test("does not fit three etcd members on two hosts", () => {
+  test("fails for three etcd members on two hosts", () => {
     expect(checkFit({hosts: 2, cores: 64, memoryGiB: 512})).toMatchObject({fits: false});
   });
 
-  test("is not checked when the scenario lists no hosts", () => {
+  test("is skipped when the scenario lists no hosts", () => {
     expect(checkExistingHostFit(plan({clusters: 60}, onprem), onprem)).toBeUndefined();
   });
 
@@ -86,9 +86,9 @@ describe("VM fit on existing hosts", () => {
   });
 });
 
-describe("existing host input", () => {
+describe("parsing a description of existing hosts", () => {
   const read = (text: string) => parseFieldText(fields.ownHosts, text);
-  test("accepts both free-text and link formats", () => {
+  test("accepts both free text and the URL parameter format", () => {
     const expected = {value: {hosts: 4, cores: 64, memoryGiB: 512, usedPercent: 60}};
     for (const text of [
       "4 x 64 cores, 512 GiB, 60 % used",
@@ -105,7 +105,7 @@ describe("existing host input", () => {
     });
   });
 
-  test("parses several host sizes and round-trips them through links and form text", () => {
+  test("reads several host sizes and round-trips them through URLs and form text", () => {
     const ownHosts = {hosts: 3, cores: 64, memoryGiB: 1024, hosts2: 1, cores2: 24, memoryGiB2: 256};
     for (const separator of [";", ",", " +", " and"])
       expect(parseHosts(`3 x 64 cores, 1024 GiB${separator} 1 x 24 cores, 256 GiB`), separator).toEqual(ownHosts);
@@ -113,7 +113,7 @@ describe("existing host input", () => {
     expect(parseLink(formatLink({ownHosts}, onprem), onprem).input.ownHosts).toEqual(ownHosts);
   });
 
-  test("rejects host sizes that specify different properties", () => {
+  test("rejects a host size that omits a property that another size specifies", () => {
     expect(() => parseHosts("4 x 2 x 32 cores")).toThrow(
       "must specify the same properties for every host type, but type 1 is missing cores"
     );
@@ -124,7 +124,7 @@ describe("existing host input", () => {
   });
 });
 
-describe("existing hosts of mixed sizes", () => {
+describe("the N+1 check on existing hosts of mixed sizes", () => {
   // The 60 clusters require three control plane VMs of 4 cores and 16 GiB, and 44 vCPU and 176 GiB in total. Storage
   // and hypervisor reserve 8 cores and 40 GiB of each host.
   test.each([
@@ -143,12 +143,12 @@ describe("existing hosts of mixed sizes", () => {
     // The 8 GiB left on a small host cannot hold a control plane VM. An added host has the large size.
     ["2 x 64 cores, 512 GiB; 9 x 64 cores, 48 GiB", {fits: false, more: 1, lack: "separate hosts for 3 etcd members"}],
     ["2 x 64 cores, 512 GiB; 1 x 64 cores, 64 GiB", {fitsWithOneLost: true, hosts: 3}]
-  ])("checks N+1 against the worst-case host failure: %s", (hosts, expected) => {
+  ])("assumes the worst-case host failure: %s", (hosts, expected) => {
     expect(checkFit(parseHosts(hosts))).toMatchObject(expected);
   });
 });
 
-describe("overview for existing hosts", () => {
+describe("the forecast summary for existing hosts", () => {
   // In https://github.com/openshift/release/issues/71507, a host with 96 CPUs and 512 GB holds five clusters of six
   // machines.
   test("warns that workload machines need additional host capacity", () => {

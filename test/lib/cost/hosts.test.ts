@@ -326,7 +326,7 @@ describe("server cost", () => {
     ]);
   });
 
-  test("has ordered, finite estimates and consistent server counts for any scenario", () => {
+  test("has finite low <= planned <= high estimates and server counts that add up, for any scenario", () => {
     fc.assert(
       fc.property(scenario, (input) => {
         const {lines, hosts} = priceScenario({...input, priceBook: "onprem"});
@@ -349,13 +349,13 @@ describe("server cost", () => {
 });
 
 describe("largest remainder rounding", () => {
-  test("gives leftover cents to the earlier share on a tie", () => {
+  test("gives a leftover cent to the earlier item when remainders are equal", () => {
     expect(splitByLargestRemainder(100, [1, 1, 1])).toEqual([34, 33, 33]);
     expect(splitByLargestRemainder(10, [0, 3, 1])).toEqual([0, 8, 2]);
     expect(splitByLargestRemainder(0, [1, 2])).toEqual([0, 0]);
   });
 
-  test("preserves the total and keeps each share within one cent of its exact value", () => {
+  test("preserves the total and keeps each item within one cent of its exact value", () => {
     fc.assert(
       fc.property(
         fc.nat(1e9),

@@ -14,7 +14,7 @@ describe("cost as the fleet grows", () => {
   // An additional management cluster makes each one smaller, which may let all of them use a smaller instance type. On
   // AWS, 905 clusters of 20 machines cost 10% more than 1,200. The property therefore holds only for an equal number
   // of management clusters.
-  test("never falls unless the management cluster count changes or hardware shrinks", () => {
+  test("never falls unless the management cluster count changes or less hardware is required", () => {
     let pairs = 0;
     let costIncreases = 0;
     fc.assert(

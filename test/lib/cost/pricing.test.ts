@@ -40,7 +40,7 @@ describe("price region lookup", () => {
     ]);
   });
 
-  test("prefers an explicit region, then the nearest match, then the default", () => {
+  test("prefers an explicit price region, then the nearest one, then the price book's default", () => {
     expect(
       resolveRegions(aws, "eu-west@us-west-2", "eu@europe-west3", "eu@mars-1", "plant 7", "constructor", "")
     ).toEqual([
@@ -71,7 +71,7 @@ describe("price region lookup", () => {
 });
 
 describe("plan() with a region missing from the price book", () => {
-  test("uses the same fallback prices and warning for a region name and a price region", async () => {
+  test("uses the same fallback prices and warning whether name or priceRegion specifies the region", async () => {
     const catalog = await pricedCatalog("aws");
     const planInRegions = (...regions: ScenarioInput["regions"] & object) =>
       plan({clusters: 700, machines: 14_000, provider: "aws", priceBook: "aws", regions}, catalog);

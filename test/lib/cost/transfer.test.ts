@@ -46,7 +46,7 @@ const likely = (id: string, book: PriceBook) =>
   book.traffic.find((row) => row.id === `traffic/${id}`)?.likely ?? Number.NaN;
 
 describe("data transfer cost", () => {
-  test("derives each traffic volume from the modeled demand", () => {
+  test("derives each traffic volume from the management clusters' estimated load", () => {
     const {lines} = transfer(xl, aws);
     const {demand, bill, management} = plan(xl, catalog);
     const dublinClusters = demand.managementClusters.filter(({region}) => region === "dublin");

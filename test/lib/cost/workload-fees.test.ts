@@ -9,15 +9,15 @@ const eks = {clusters: 90, provider: "aws", controlPlaneMachines: 0} as const;
 const estimateFees = (input: ScenarioInput, book = aws) => estimateWorkloadFees(completeScenario(input, catalog), book);
 
 describe("managed control plane fees of workload clusters", () => {
-  test("charges each EKS cluster the list price of $0.10 per hour, without the discount", () => {
+  test("are the list price of $0.10 per hour for each EKS cluster, without the discount", () => {
     expect(estimateFees({...eks, discountPercent: 12})).toEqual({clusters: 90, monthly: expect.closeTo(6_570)});
   });
 
-  test("charges no fee for clusters that run their own control plane", () => {
+  test("are not charged for clusters that run their own control plane", () => {
     expect(estimateFees({...eks, controlPlaneMachines: 3})).toBeUndefined();
   });
 
-  test("charges no fee when priced with another provider's price book", () => {
+  test("are not charged when the plan uses another provider's price book", () => {
     expect(estimateFees(eks, gcp)).toBeUndefined();
   });
 });

@@ -55,7 +55,7 @@ describe("failure analysis", () => {
     ]);
   });
 
-  test("reports the same failover hardware and cost for equal regions", () => {
+  test("reports the same failover hardware and cost for the loss of either of two equal regions", () => {
     const {rows, planned} = analyzeFailures({...twoRegions, layout: "regional"}, aws);
     const [first, second] = rows.filter(({scope}) => scope === "region");
     expect(planned.bill.some(({role}) => role === "fleet-control-plane")).toBe(true);
@@ -78,7 +78,7 @@ describe("failure analysis", () => {
     expect((east?.missing.month ?? 0) / (west?.missing.month ?? 0)).toBeCloseTo(usd("eu-west-1") / usd("us-east-1"), 2);
   });
 
-  test("sizes failover hardware as a two-region plan minus the surviving hardware", () => {
+  test("sizes failover for one of three regions as a two-region plan minus the surviving hardware", () => {
     const fleet = {clusters: 1_500, layout: "regional", fleetController: true} as const;
     const {rows, planned} = analyzeFailures({...fleet, regions: numberedRegions(3)});
     const regions = ["r1", "r3"].map((name) => ({name, share: 0.5}));
@@ -95,7 +95,7 @@ describe("failure analysis", () => {
     }
   });
 
-  test("requires a full rebuild when the only management cluster fails", () => {
+  test("reports that a full rebuild is required when the only management cluster fails", () => {
     const {rows, planned} = analyzeFailures({clusters: 300, priceBook: "aws"}, aws);
     const region = rows.find(({scope}) => scope === "region");
     expect(region?.missing.vcpu).toBe(planned.bought?.totals.vcpu.plan);
@@ -120,7 +120,7 @@ describe("failure analysis", () => {
     expect((withTakeover - withoutTakeover) / (591 / 60)).toSatisfy((ratio: number) => ratio > 0.85 && ratio < 1.15);
   });
 
-  test("loses a third of the single-control-plane clusters when a site fails", () => {
+  test("reports that a site failure takes down a third of the clusters with one control plane machine", () => {
     const site = (input: ScenarioInput) => findWorstFailure(analyzeFailures(input), "site");
     expect(site({clusters: 300, controlPlaneMachines: 1}).down).toEqual({clusters: 100, machines: 2_000});
     expect(site({clusters: 300}).down).toEqual({clusters: 0, machines: 2_000});
@@ -131,7 +131,7 @@ describe("failure analysis", () => {
     expect(site({classes}).down.clusters).toBe(20);
   });
 
-  test("takes hosted control planes down with their management cluster", () => {
+  test("counts hosted control planes as down when their management cluster fails", () => {
     const hosted = {controlPlaneMachines: 0, hostedControlPlanes: "hypershift"} as const;
     const singleLayout = {clusters: 200, machines: 4_000, regions: numberedRegions(2), layout: "single"} as const;
     expect(summarizeRows({...singleLayout, ...hosted}).slice(1)).toEqual([
@@ -154,7 +154,7 @@ describe("failure analysis", () => {
     expect(summarizeRows({classes, hostedControlPlanes: "kkp"})[1]?.slice(2, 4)).toEqual([60, 40]);
   });
 
-  test("rebuilds machines at the provisioning rate of all management clusters combined", () => {
+  test("estimates rebuild time from the combined provisioning rate of all management clusters", () => {
     const fleet = {clusters: 900, machines: 14_000, platform: "cluster-api"} as const;
     const {rows, planned} = analyzeFailures({...fleet, provider: "vsphere", prismCreateSeconds: 60});
     const hours = (scope: string) => rows.find((row) => row.scope === scope)?.rebuildHours;
@@ -187,7 +187,7 @@ describe("failure analysis", () => {
     );
   });
 
-  test("reuses spare server capacity for failover unless its region is lost", async () => {
+  test("adds no failover cost on servers with spare capacity, unless their whole region is lost", async () => {
     const {rows, planned} = analyzeFailures(
       {clusters: 60, machines: 1_200, platform: "cluster-api", hosts: "new"},
       await pricedCatalog("onprem")
@@ -200,7 +200,7 @@ describe("failure analysis", () => {
     ]);
   });
 
-  test("words management cluster failover and region rebuild differently", () => {
+  test("describes a failover for a lost management cluster and a rebuild for a lost region", () => {
     const [, manager, region] = analyzeFailures({...twoRegions, layout: "regional"}).rows.map(({message}) => message);
     expect(manager).toMatch(/keep running, unmanaged .* Failover requires a backup and more hardware: 7 nodes/);
     expect(region).toMatch(
@@ -208,7 +208,7 @@ describe("failure analysis", () => {
     );
   });
 
-  test("has consistent cluster counts and finite, non-negative figures for any fleet", () => {
+  test("has consistent cluster counts and finite, non-negative numbers for any fleet", () => {
     fc.assert(
       fc.property(multiRegionScenario, (input) => {
         const {rows, planned} = analyzeFailures(input);
@@ -277,7 +277,7 @@ describe("N+1 warning", () => {
     expect(describeGap({clusters: 60})).toMatch(/^Not N\+1\. .*no other can take over/);
   });
 
-  test("says that failover requires more hardware", () => {
+  test("says when the remaining management clusters need extra hardware to take over", () => {
     expect(describeGap({...twoRegions, layout: "regional"})).toMatch(/^Not N\+1\. .*need more hardware/);
   });
 

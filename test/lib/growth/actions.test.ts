@@ -10,12 +10,12 @@ const TODAY = "2026-12-22";
 const summarize = (input: ScenarioInput, catalog = onprem) =>
   summarizeGrowth(plan(input, catalog).scenario, catalog, TODAY);
 
-describe("growth outlook", () => {
+describe("the monthly outlook up to a growth target", () => {
   test("is undefined without a growth target", () => {
     expect(summarize({clusters: 60})).toBeUndefined();
   });
 
-  test("covers next month through the target date, with matching yearly totals", () => {
+  test("runs from next month to the target date, with yearly costs that add up to the total", () => {
     const outlook = summarize({clusters: 60, to: 200, by: "2028-12-01"})?.outlook;
     expect(outlook?.months).toHaveLength(24);
     expect(outlook?.months[0]).toMatchObject({date: "2027-01-01", clusters: 60, machines: 1_200});
@@ -37,8 +37,8 @@ describe("growth outlook", () => {
   });
 });
 
-describe("action schedule", () => {
-  test("dates every kind of action between today and its deadline", () => {
+describe("the schedule of growth actions", () => {
+  test("dates every action no earlier than today and no later than its deadline", () => {
     const onHosts = summarize({
       clusters: 60,
       to: 900,
@@ -72,7 +72,7 @@ describe("action schedule", () => {
     for (const {date, neededBy} of managementActions) expect(date).toBe(neededBy);
   });
 
-  test("quotes the price of an additional host", () => {
+  test("includes the estimated price in an action to order another host", () => {
     const ownHosts = {hosts: 3, cores: 32, memoryGiB: 256, usedPercent: 50};
     const growing = scheduleActions(
       forecastGrowth({clusters: 8, provider: "vsphere", ownHosts}, onprem, TODAY),
@@ -94,7 +94,7 @@ describe("action schedule", () => {
     expect(findMoves(70)).toEqual([]);
   });
 
-  test("counts running nodes as installed instead of asking to start them", () => {
+  test("has no action to start nodes that are already running", () => {
     const ownNodes = {
       controlPlanes: 3,
       controlPlaneVcpu: 4,
@@ -108,7 +108,7 @@ describe("action schedule", () => {
     expect(forecast?.actions.map(({what}) => what).filter((what) => what.startsWith("Start"))).toEqual([]);
   });
 
-  test("includes management clusters that become necessary before the servers arrive", () => {
+  test("includes the management clusters that the fleet will need by the time the servers arrive", () => {
     const fleet = {clusters: 1_800, machines: 45_000, provider: "metal3", basis: "demand", hosts: "new"} as const;
     const forecast = forecastGrowth({...fleet, startsOnDelivery: false}, onprem, TODAY);
     const [now, onDelivery] = [0, 3].map((month) => forecast.months[month]?.plan.management.clusters ?? 0) as [

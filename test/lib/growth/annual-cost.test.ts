@@ -24,14 +24,14 @@ const forecast = (input: ScenarioInput, prices: Catalog) =>
 const costOf = (input: ScenarioInput, prices: Catalog) => plan(input, prices).cost as NonNullable<Plan["cost"]>;
 
 describe("annual cost forecast", () => {
-  test("charges a steady fleet for the months of each calendar year", () => {
+  test("prorates the first and last calendar years by month for a fleet that does not grow", () => {
     const monthly = costOf(onAws, aws).eachMonth.plan;
     const {years} = forecast({...onAws, start: "2027-04-01", horizon: 24}, aws);
     expect(years.map(({name}) => name)).toEqual(["Apr–Dec 2027", "2028", "Jan–Mar 2029"]);
     expect(years.map(({recurring}) => recurring)).toEqual([9, 12, 3].map((months) => expect.closeTo(months * monthly)));
   });
 
-  test("pays a 1-year commitment upfront and renews it each year", () => {
+  test("counts a 1-year commitment as paid upfront and renewed each year", () => {
     const input = {...onAws, commitment: "1yr"} as const;
     const term = expect.closeTo(costOf(input, aws).upfront.plan);
     const {years, residualValue} = forecast(input, aws);
@@ -56,7 +56,7 @@ describe("annual cost forecast", () => {
     for (const {depreciation} of years) expect(depreciation).toBeCloseTo(12 * (month.plan - eachMonth.plan));
   });
 
-  test("reports the fleet in the last month of each year", () => {
+  test("reports each year's cluster count as of its last month", () => {
     const {years} = forecast({...steady, clusters: 100, growthPercent: 20}, onprem);
     expect(years.map(({clusters}) => clusters)).toEqual([11, 23, 35].map((at) => Math.round(100 * 1.2 ** (at / 12))));
   });

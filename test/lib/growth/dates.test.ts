@@ -73,13 +73,13 @@ const twoMilestones = [
   {date: "2027-07-15", clusters: 1_400, machines: 28_000}
 ];
 
-describe("growth milestones", () => {
-  test("accepts a valid or empty list", () => {
+describe("a list of growth milestones", () => {
+  test("passes validation if it is well formed or empty", () => {
     expect(checkMilestones(twoMilestones)).toEqual({milestones: twoMilestones});
     expect(checkMilestones([])).toEqual({milestones: []});
   });
 
-  test("reports which entry is invalid and why", () => {
+  test("fails validation with an error that names the invalid entry and the reason", () => {
     for (const [value, problem] of [
       ["x", "must be a list of milestones with the fields date, clusters and machines"],
       [[null], 'entry 1: date must be a date between 2000 and 2199, such as 2027-01 or 2027-01-31, got ""'],
@@ -95,14 +95,14 @@ describe("growth milestones", () => {
       expect(checkMilestones(value)).toEqual({problem});
   });
 
-  test("serializes to the link and table formats", () => {
+  test("serializes to a URL parameter and to TSV", () => {
     expect(formatMilestones(twoMilestones)).toBe("2027-01:300:6000,2027-07-15:1400:28000");
     expect(formatMilestonesAsTsv(twoMilestones)).toBe(
       "date\tclusters\tmachines\n2027-01-01\t300\t6000\n2027-07-15\t1400\t28000"
     );
   });
 
-  test("round-trips any list through a link, a table and JSON", () => {
+  test("round-trips through a URL parameter, TSV and JSON", () => {
     const milestone = fc.record({
       after: fc.integer({min: 1, max: 400}),
       clusters: fc.integer({min: 1, max: 50_000}),

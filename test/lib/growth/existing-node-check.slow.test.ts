@@ -52,7 +52,7 @@ describe("capacity check of a running cluster's nodes", () => {
     expect(verdictOn(nodes, planned).enough).toBe(true);
   });
 
-  test("increases capacity smoothly with worker memory", () => {
+  test("reports a capacity that rises gradually with worker node memory", () => {
     const planned = fleet(85);
     const capacities = [20, 24, 28, 30, 31, 32, 36].map((gib) => verdictOn(buildNodes(3, gib), planned).clusters);
     for (const [index, clusters] of capacities.entries())
@@ -61,7 +61,7 @@ describe("capacity check of a running cluster's nodes", () => {
     expect(capacities[4]).toBeGreaterThan(0.9 * (capacities[5] ?? 0));
   });
 
-  test.each([0, 3])("recommends sufficient nodes for an undersized cluster with %i workers", (workers) => {
+  test.each([0, 3])("recommends sufficient nodes for an undersized cluster with %i worker nodes", (workers) => {
     const planned = fleet(400);
     const existing = buildNodes(workers, 16);
     const needed = findRequiredNodeUpgrades(existing, planned, catalog);
@@ -135,7 +135,7 @@ describe("capacity check of a running cluster's nodes", () => {
     ]);
   });
 
-  test("reports the node capacity and an etcd quota that runs out sooner", () => {
+  test("reports both how many clusters the nodes support and that the etcd quota runs out sooner", () => {
     // The 1.5 GB database uses 70% of the quota.
     const planned = planFromSnapshot("", "");
     const {clusters, sentence} = checkExistingNodeCapacity(planned, catalog);
@@ -160,7 +160,7 @@ describe("capacity check of a running cluster's nodes", () => {
   test.each([
     ["4e9 5", "8.2e9 5", "api-memory", "Resize the control plane nodes from 4 vCPU and 16 GiB to 4 vCPU and 24 GiB"],
     ["5020", "5032", "api-cpu", "Resize the control plane nodes from 4 vCPU and 16 GiB to 6 vCPU and 16 GiB"]
-  ])("recommends a resize that relieves a tight limit when usage rises from %s to %s", (from, to, id, what) => {
+  ])("recommends a resize that restores headroom when the snapshot changes from %s to %s", (from, to, id, what) => {
     const snapshot = parseClusterSnapshot(formatSnapshot(lines).replaceAll(from, to));
     const planned = plan(inferScenarioFromSnapshot(snapshot, verify().queries, catalog), catalog);
     const limitsOn = (candidate: Plan) =>

@@ -110,7 +110,7 @@ describe("fleet size by month", () => {
     ]);
   });
 
-  test("keeps cluster profile proportions unless machines grow at their own rate", () => {
+  test("keeps cluster profile proportions unless machines have a separate growth rate", () => {
     const classes = [
       {name: "edge", clusters: 60, controlPlaneMachines: 1, workers: 0, machineDeployments: 0},
       {name: "large", clusters: 20, controlPlaneMachines: 3, workers: 7, machineDeployments: 1}

@@ -12,7 +12,7 @@ const {months} = forecastGrowth({clusters: 300, basis: "guide", horizon: 24, clu
 const current = plan({clusters: 300, basis: "guide"}, onprem);
 
 describe("growth forecast", () => {
-  test("explains figures of any forecast month and of the current plan", () => {
+  test("can explain a number from any forecast month or from the current plan", () => {
     for (const month of [0, 7, 24]) {
       const {plan: planned} = months[month] ?? {};
       const value = (path: string) => explainForecastValue(months, current, onprem, `growth.${month}.${path}`).value;
@@ -51,7 +51,7 @@ describe("growth forecast", () => {
   /** A limit is tight from this utilization, given the default headroom of 20%. */
   const TIGHT = 0.8;
 
-  test("finds the first month in which each limit becomes tight or is exceeded", () => {
+  test("finds the first month in which each capacity limit is nearly reached or is exceeded", () => {
     for (const [scenario, input] of cases) {
       const {months, limits, growth} = forecastGrowth(
         {...scenario, ...input, leadMonths: 5, leadDays: 10},
@@ -76,7 +76,7 @@ describe("growth forecast", () => {
     }
   });
 
-  test("dates the Prism Central limit, the scale tier change and their orders", () => {
+  test("gives the due and order-by dates for the Prism Central limit and a scale tier change", () => {
     // A Prism Central's 12,500 VMs are 625 clusters of 20. From 300 clusters at 10 per month, the fleet reaches 80%
     // (500) in month 20, XL (510) in month 21 and the limit (630) in month 33.
     const input = {
@@ -101,7 +101,7 @@ describe("growth forecast", () => {
     expect(limits[0]?.id).toBe("clusters-per-management-cluster");
   });
 
-  test("links each tier change or new management cluster to the purchase that covers it", () => {
+  test("associates each scale tier change or new management cluster with the purchase that covers it", () => {
     const input = {
       mode: "linear",
       per: "month",

@@ -14,7 +14,7 @@ function buildMonths(...changes: Partial<PlannedMonth>[]): PlannedMonth[] {
   return changes.map((change, index) => ({...fleet, date: `2027-0${index + 1}-01`, ...change}));
 }
 
-describe("growth path", () => {
+describe("monthly fleet projection", () => {
   test("compounds 20% a year over three years", () => {
     const path = projectMonthlyFleets(completeScenario({clusters: 1_000, machines: 25_000}, catalog), "2026-12-15");
     expect(path).toHaveLength(37);
@@ -22,21 +22,21 @@ describe("growth path", () => {
   });
 });
 
-describe("growth path events", () => {
-  test("keeps the first month, each change and the last month", () => {
+describe("months in which the sizing changes", () => {
+  test("include the first month, each month with a change and the last month", () => {
     const grown = {tier: "extreme", managementClusters: 9} as const;
     const events = findGrowthEvents(buildMonths({}, {}, {tier: "extreme"}, grown, grown, grown));
     expect(events.map(({date}) => date)).toEqual(["2027-01-01", "2027-03-01", "2027-04-01", "2027-06-01"]);
   });
 });
 
-describe("next design change message", () => {
-  test("names the first month with more management clusters", () => {
+describe("the message about the next sizing change", () => {
+  test("names the first month that requires an additional management cluster", () => {
     const months = buildMonths({}, {}, {managementClusters: 9}, {managementClusters: 12});
     expect(describeNextChange(months)).toMatch(/3 more .* March 2027/);
   });
 
-  test("reports an exceeded limit that comes first", () => {
+  test("reports a limit that is exceeded before a management cluster is added", () => {
     const months = buildMonths({}, {problem: "Over a limit."}, {managementClusters: 9});
     expect(describeNextChange(months)).toMatch(/limit in February 2027/);
   });

@@ -26,7 +26,7 @@ const steps = (forecast: GrowthForecast) =>
   scheduleActions(forecast, forecast.catalog).map(({date, what}) => `${date} ${what}`);
 
 describe("headroom forecast", () => {
-  test("compares the plan with the free host capacity exactly, without extra overhead", () => {
+  test("accepts free host capacity that exactly equals the plan's vCPU and memory", () => {
     const fits = (vcpu: number, memoryGiB: number) =>
       forecastHeadroom(forecastFleet({free: {vcpu, memoryGiB}}, 1)).enough !== 0;
     expect([fits(44, 176), fits(43, 176), fits(44, 175)]).toEqual([true, false, false]);
@@ -50,13 +50,13 @@ describe("headroom forecast", () => {
     expect(forecast.money?.eachMonth).toBe(forecastFleet({}).money?.eachMonth);
   });
 
-  test("reports a shortage when two hosts cannot separate three etcd members", () => {
+  test("reports a shortage when there are only two hosts for three etcd members", () => {
     expect(forecastHeadroom(forecastFleet({free: {vcpu: 99, memoryGiB: 999, hosts: 2}})).shortages).toMatchObject([
       {month: 0, clusters: 0, reason: "hosts/hosts"}
     ]);
   });
 
-  test("asks for larger hosts when no host can hold a worker", () => {
+  test("recommends larger hosts when a worker node fits on none of them", () => {
     // A 64 GiB host, less 40 GiB for storage and hypervisor, cannot hold a 32 GiB worker.
     expect(steps(forecastFleet({ownHosts: {hosts: 4, cores: 16, memoryGiB: 64}}))[0]).toContain(
       "Provision larger hosts"
@@ -76,7 +76,7 @@ describe("headroom forecast", () => {
     ]);
   });
 
-  test("schedules one action when a fixed management cluster count reaches its limit", () => {
+  test("schedules one action to add management clusters when a fixed count is outgrown", () => {
     const forecast = forecastFleet({clusters: 450, layout: "single"});
     // Month 8 has 450 × 1.2^(8/12) = 508 clusters, the first count above the 500 that one Prism Central supports.
     expect(scheduleActions(forecast, forecast.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
@@ -115,7 +115,7 @@ describe("headroom forecast", () => {
     });
   });
 
-  test("gives the small-fleet answer only if growth and free capacity allow it", () => {
+  test("says that three small VMs are enough only if growth and free host capacity allow it", () => {
     const small = {clusters: 8, provider: "vsphere"} as const;
     expect(buildForecastVerdict(forecastFleet(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
     expect(
@@ -273,7 +273,7 @@ describe("headroom and the action schedule", () => {
     expect(shortages).toBeGreaterThan(tries(300, 12) / 2);
   });
 
-  test("starts a plan with new servers on delivery and orders only its BOM", () => {
+  test("starts the forecast when new servers are delivered, and orders none for growth", () => {
     const input = {clusters: 1_800, machines: 45_000, provider: "metal3", centraliseMetrics: true} as const;
     const {growth, money, months} = forecastFleet(input);
     // Three months after December 25 is March 25.
@@ -285,7 +285,7 @@ describe("headroom and the action schedule", () => {
     );
   });
 
-  test("has only finite figures and takes capacity from the tightest row, for any scenario", () => {
+  test("has only finite numbers and takes its capacity from the first limit reached, for any scenario", () => {
     fc.assert(
       fc.property(scenario, (input) => {
         const forecast = forecastFleet({...input, growthPercent: 80}, 3);
@@ -300,7 +300,7 @@ describe("headroom and the action schedule", () => {
     );
   }, 600_000);
 
-  test("counts servers ordered for growth and lists the tightest limit first", () => {
+  test("includes servers ordered for growth in the capacity and lists the first limit reached first", () => {
     const forecast = forecastFleet({
       clusters: 1_800,
       machines: 45_000,

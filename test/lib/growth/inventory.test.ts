@@ -23,7 +23,7 @@ const month = (clusters: number, ...all: CommittedAsset[]): MonthlyAssetRequirem
 });
 
 describe("cost of prepaid capacity", () => {
-  test("keeps paying for idle units until the term ends, then renews only those needed", () => {
+  test("includes idle units until the term ends, and then renews only the units still needed", () => {
     // Eight units cost $240 for three months. The fleet then needs five and four, and four are renewed for $120.
     expect(
       computeAssetCosts([month(8, prepaid(8)), month(5, prepaid(5)), month(4, prepaid(4)), month(4, prepaid(4))])
@@ -35,7 +35,7 @@ describe("cost of prepaid capacity", () => {
     ]);
   });
 
-  test("buys only the shortfall for the months that a purchase covers", () => {
+  test("includes only the additional units needed in the months that a purchase covers", () => {
     const growing = [month(1, prepaid(2)), month(2, prepaid(3)), month(3, prepaid(5)), month(4, prepaid(5))];
     const bought = (monthsAhead: number) =>
       computeAssetCosts(
@@ -47,7 +47,7 @@ describe("cost of prepaid capacity", () => {
     expect(computeAssetCosts(growing)[3]).toMatchObject({idle: 0, share: 50, bought: 0, renewed: 60});
   });
 
-  test("amortizes a term to exactly its prepayment, rounding in the last month", () => {
+  test("amortizes to exactly the prepayment, with the rounding difference in the last month", () => {
     // Over three months, $100 is $33.33 twice and then $33.34.
     const third = prepaid(1, "m6a", {monthEach: 100 / 3, upfrontEach: 100});
     const costs = computeAssetCosts([month(1, third), month(1, third), month(1, third), month(1, third)]);

@@ -22,7 +22,7 @@ const regions = ["westeurope", "eastus", "japaneast"].map((name) => ({name, shar
 const azure = {provider: "azure", priceBook: "azure", commitment: "3yr", platform: "cluster-api"} as const;
 
 describe("cost summary", () => {
-  test("counts a commitment as upfront and its renewal as a later payment, not monthly", async () => {
+  test("counts a commitment as an upfront cost and its renewal as a later payment, not as monthly costs", async () => {
     const scenario = {clusters: 300, regions, layout: "regional", ...azure} as const;
     const forecast = forecastGrowth(
       {...scenario, clustersPercent: 0, horizon: 37},
@@ -86,7 +86,7 @@ describe("cost summary", () => {
     }
   });
 
-  test("shows the same upfront, monthly and TCO figures in CSVs, memo and terminal", async () => {
+  test("shows the same upfront, monthly and TCO amounts in the CSVs, the memo and the terminal", async () => {
     const inCents = (usd: unknown) => Math.round(100 * Number(usd ?? 0));
     const books = await pricedCatalogs();
     for (const input of [...fleets, ...fc.sample(scenario, {numRuns: tries(12, 2), seed: 48})]) {

@@ -21,7 +21,7 @@ const DECEMBER = "2026-12-21";
 const sum = (values: readonly number[]) => values.reduce((total, value) => total + value, 0);
 
 describe("forecast payments", () => {
-  test("keeps amortizing idle servers when the fleet shrinks", () => {
+  test("keep amortizing idle servers when the fleet shrinks", () => {
     const {months, payments} = forecastGrowth(
       {
         clusters: 2_500,
@@ -50,7 +50,7 @@ describe("forecast payments", () => {
     expect(months[60]?.cost).toEqual(months[60]?.plan.cost?.month);
   });
 
-  test("amortizes a commitment that ends at the horizon to exactly its prepayment", () => {
+  test("equal the total amortized cost when a commitment ends with the forecast", () => {
     const regions = ["westeurope", "eastus", "japaneast"].map((name) => ({name, share: 1 / 3}));
     const azure = {provider: "azure", priceBook: "azure", commitment: "3yr", platform: "cluster-api"} as const;
     const forecast = forecastGrowth(
@@ -75,7 +75,7 @@ describe("forecast payments", () => {
     expect(last?.idle).toBe(0);
   });
 
-  test("reconciles payments with the plan's upfront and monthly costs for any growth", () => {
+  test("reconcile with the plan's upfront and monthly costs for any growth", () => {
     const book = fc.constantFrom("onprem", "aws", "azure", "gcp");
     const fleet = fc.record({clusters: fc.integer({min: 20, max: 1_500}), density: fc.integer({min: 3, max: 30})});
     const growth = fc.record({
@@ -124,7 +124,7 @@ function expectAgreement({months, payments, purchases, growth}: GrowthForecast, 
     expect([costBefore, costAfter]).toEqual([months[month - 1]?.cost?.plan, months[month]?.cost?.plan]);
 }
 
-describe("order dates", () => {
+describe("order-by date calculation", () => {
   test("subtracts calendar months, handling month ends and leap years", () => {
     expect(subtractLeadTime("2027-03-31", {months: 1, days: 0})).toBe("2027-02-28");
     expect(subtractLeadTime("2028-03-31", {months: 1, days: 0})).toBe("2028-02-29");
@@ -164,7 +164,7 @@ const smallToMedium: ScenarioInput = {
 };
 
 describe("purchase schedule", () => {
-  test("schedules a purchase for the first month that needs more hardware", () => {
+  test("has a purchase for the first month in which the fleet outgrows its hardware", () => {
     const {purchases, months} = forecastGrowth(smallToMedium, catalog, NOVEMBER);
     expect(purchases.length).toBe(1);
     const [only] = purchases;
@@ -192,7 +192,7 @@ describe("purchase schedule", () => {
     }
   });
 
-  test("reserves host capacity a year at a time, consistent with actions and the outlook", () => {
+  test("reserves host capacity a year at a time, matching the scheduled actions and the monthly outlook", () => {
     const fleet = fc.record({
       clusters: fc.integer({min: 1, max: 2_000}),
       density: fc.integer({min: 3, max: 30}),
@@ -237,7 +237,7 @@ describe("purchase schedule", () => {
     );
   });
 
-  test("reserves the peak of each resource over the period", () => {
+  test("reserves the peak vCPU and the peak memory of the months that a reservation covers", () => {
     // Every month needs 36 vCPU, as three or six VMs. Memory is 132 GiB for two months and then 144 GiB.
     const scenario = {clusters: 50, provider: "vsphere", to: 70, by: "2027-12-01", basis: "demand"} as const;
     const {purchases} = forecastGrowth(scenario, onprem, DECEMBER);
@@ -255,7 +255,7 @@ describe("purchase schedule", () => {
     expect(steady.purchases).toMatchObject([{month: 0, late: false, upfront: 55 * 14_700 + 21 * 12 * 751}]);
   });
 
-  test("enlarges the first order when a second one could not arrive in time", () => {
+  test("enlarges the first purchase order when a second one could not arrive in time", () => {
     // More servers are needed after one month, but delivery takes three. The first order therefore covers twelve
     // months.
     const forecast = forecastGrowth({...scenario, purchaseMonths: 12, start: "2027-01-01"}, onprem, DECEMBER);

@@ -7,7 +7,7 @@ describe("pinning the start date of a saved plan", () => {
     expect(pinStartDate({clusters: 90}, catalog, "2026-12-26")).toEqual({clusters: 90, start: "2027-01-01"});
   });
 
-  test("starts after the three-month lead time of new servers", () => {
+  test("starts after the three-month lead time if the plan buys new servers", () => {
     expect(pinStartDate({provider: "metal3"}, catalog, "2026-12-26").start).toBe("2027-04-01");
   });
 

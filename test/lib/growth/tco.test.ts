@@ -97,7 +97,7 @@ describe("TCO label", () => {
     [18, "18-month TCO"],
     [36, "3-year TCO"],
     [60, "5-year TCO"]
-  ])("names a horizon of %i months", (months, label) => {
+  ])("states the length of a %i-month forecast", (months, label) => {
     expect(tcoLabel(months)).toBe(label);
   });
 });
@@ -116,7 +116,7 @@ describe("cost reports", () => {
     expect(totals.map((row) => row.Total)).toEqual([large.payments, large.depreciation, large.tco]);
   });
 
-  test("show the TCO in comparisons and keep the released total payments row", () => {
+  test("show the TCO in plan comparisons and keep the usdInAll row for compatibility", () => {
     const compared = [toCompared(largeFleet), toCompared(steadyFleet)];
     const exact = new Map(comparePlansInFull(compared).map(({figure, values}) => [figure, values[0]?.plan]));
     expect(exact.get("usdInAll")).toBe(compared[0]?.money?.total);
@@ -143,7 +143,7 @@ describe("cost reports", () => {
     );
   });
 
-  test("name the amortized columns and the TCO in the order CSV", () => {
+  test("state the TCO and explain the amortized columns in the purchase order CSV", () => {
     const ahead = forecast(largeFleet);
     const csv = formatOrderListCsv(plan(largeFleet, ahead.catalog), ahead.catalog, operations.orders, ahead);
     const rows = csvParse(csv.slice(1));

@@ -34,7 +34,7 @@ const hosted =
 
 describe("layout advice for published architectures", () => {
   // Source: github.com/openshift-online/rosa-regional-platform
-  test("recommends regional hosted control planes with a canary, as ROSA uses", () => {
+  test("recommends regional hosted control planes with a canary for a fleet like Red Hat ROSA's", () => {
     const {layout, management} = recommendLayout(
       fleet(`${hosted}&remoteManagement=false&upgradeFirst=canary`, 10),
       catalog
@@ -43,7 +43,7 @@ describe("layout advice for published architectures", () => {
   });
 
   // Source: github.com/telekom/das-schiff
-  test("recommends a management cluster per region and environment, as Das Schiff uses", () => {
+  test("recommends a management cluster per region and environment for a fleet like Das Schiff's", () => {
     const link = "clusters=2000&machines=12000&provider=metal3&platform=flux&applicationsPerCluster=1";
     const {layout, management} = recommendLayout(
       fleet(`${link}&environments=production:80%,reference:20%&remoteManagement=false`, 3),
@@ -57,7 +57,7 @@ describe("layout advice for published architectures", () => {
   });
 
   // Source: docs.giantswarm.io/overview/architecture/aws
-  test("recommends a management cluster per region or environment, as Giant Swarm uses", () => {
+  test("recommends a management cluster per region or environment for a fleet like Giant Swarm's", () => {
     const link = "clusters=40&provider=aws&platform=flux";
     expect(inRegions(recommendLayout(fleet(`${link}&remoteManagement=false`, 2), catalog).management)).toEqual([1, 1]);
     const {environments} = recommendLayout(fleet(`${link}&environments=production,development`), catalog).management;
@@ -68,7 +68,7 @@ describe("layout advice for published architectures", () => {
   });
 
   // Source: github.com/k0rdent/docs, regional clusters
-  test("recommends k0rdent's regional layout and explains the lack of a fleet controller", () => {
+  test("recommends the Regional layout for a fleet like k0rdent's, and says why it has no fleet controller", () => {
     const advice = recommendLayout(
       fleet("clusters=150&provider=aws&platform=flux&remoteManagement=false&outageMinutes=0", 3),
       onAws
@@ -80,7 +80,7 @@ describe("layout advice for published architectures", () => {
   });
 
   // Source: Gardener's blog, April 17, 2025. Cross-region traffic offsets part of the saving from consolidation.
-  test("recommends one management cluster unless residency applies, as Gardener does", () => {
+  test("recommends one management cluster for a fleet like Gardener's, unless data residency applies", () => {
     const link = "clusters=300&provider=aws&regions=us@us-east-1,eu@eu-central-1&centraliseMetrics=true";
     expect(recommendLayout(fleet(link), onAws).management.clusters).toBe(1);
     expect(inRegions(recommendLayout(fleet(`${link}&residency=eu`), onAws).management)).toEqual([1, 1]);
@@ -102,7 +102,7 @@ describe("layout advice for published architectures", () => {
   });
 
   // Source: marcofabbri.com/nkp-starter-vs-ultimate
-  test("separates production from a shared test and edge environment, as in an NKP design", () => {
+  test("gives production its own management cluster while test and edge share one, as in an NKP design", () => {
     const {environments} = recommendLayout(
       fleet("environments=production:10,test:8,edge:12=test&upgradeFirst=part"),
       catalog
@@ -129,7 +129,7 @@ describe("layout advice", () => {
     expect(summarizeOption("single")).toEqual([[false, 200, expect.stringContaining("far from their nodes")]]);
   });
 
-  test("predicts the cost change of each alternative answer", () => {
+  test("predicts the cost change of answering each layout question differently", () => {
     const input = fleet("clusters=120&provider=aws", 2);
     const before = plan(input, onAws).cost?.month.plan ?? 0;
     const {questions} = recommendLayout(input, onAws);
@@ -143,7 +143,7 @@ describe("layout advice", () => {
       }
   });
 
-  test("uses two management clusters when the RTO is shorter than a restore", () => {
+  test("recommends two management clusters when a restore would take longer than the RTO", () => {
     const restoreMinutes = findWorstFailure(analyzeFailures(plan({}, catalog), catalog), "management-cluster")
       .recoveryMinutes.likely;
     expect(
@@ -170,7 +170,7 @@ describe("layout advice", () => {
     ]);
   });
 
-  test("has explainable cost rows that add up to each layout's monthly cost", () => {
+  test("has cost rows that explain() can trace and that add up to each layout's monthly cost", () => {
     const input = fleet(
       "clusters=200&provider=aws&regions=us@us-east-1,eu@eu-central-1&centraliseMetrics=true&environments=a:70%,b:30%@eu"
     );
@@ -187,7 +187,7 @@ describe("layout advice", () => {
       expect(explainLayoutComparisonValue(current, onAws, path).value).toBe(usd);
   });
 
-  test("upgrades the canary, then test, then the smallest region, then the rest", () => {
+  test("orders upgrades as canary, test environment, smallest region and then the rest", () => {
     const input = fleet(
       "clusters=100&regions=a:0.5,b:0.2,c:0.3&environments=production:70%,test:30%@a&remoteManagement=false"
     );
@@ -219,7 +219,7 @@ describe("layout advice", () => {
     }
   });
 
-  test("explains the gap between amortized cost and the OpEx quoted in the advice", async () => {
+  test("explains why the amortized cost differs from the monthly OpEx in the recommendation", async () => {
     const onHosts = await pricedCatalog("onprem");
     const input = fleet("clusters=400");
     const cloudPlan = plan(fleet("clusters=400&provider=aws"), onAws);
@@ -228,7 +228,7 @@ describe("layout advice", () => {
     expect(describeAmortizationGap(cloudPlan, onAws)).toBe("");
   });
 
-  test("treats the cross-region question as relevant only with several regions", () => {
+  test("treats the question about cross-region management as relevant only with several regions", () => {
     const decisive = (link: string) =>
       recommendLayout(fleet(link), onAws).questions.flatMap((question) =>
         doesQuestionAffectPlan(question, onAws) ? question.id : []

@@ -44,7 +44,7 @@ describe("layout comparison", () => {
   const numberAt = (from: unknown, path: string) =>
     path.split(".").reduce((value, key) => (value as Record<string, unknown>)[key], from);
 
-  test("traces each RTT to scenario inputs and sourced data cells", () => {
+  test("traces each RTT to scenario inputs and data table cells that cite a source", () => {
     for (const input of inputs) {
       for (const option of planAllLayouts(input, catalogWithCoordinates)) {
         const regionPaths = (option.plan.scenario.regions.length ?? 1) > 1 ? rttPaths : [];

@@ -39,7 +39,7 @@ describe("RTT between regions", () => {
     expect(findRtt({regions: regionsAt("us-east-1", "mars-1")}, catalogWithCoordinates).origin).toBe("unknown");
   });
 
-  test("stays below etcd's documented upper bounds for US and US-to-Japan links", () => {
+  test("stays below etcd's documented upper bounds within the US and from the US to Japan", () => {
     const likely = (to: string) => findRtt({regions: regionsAt("us-east-1", to)}, catalogWithCoordinates).ms.likely;
     expect(likely("us-west-2")).toBeLessThan(130);
     expect(likely("ap-northeast-1")).toBeLessThan(400);

@@ -26,14 +26,14 @@ function numbersIn(value: unknown, path = ""): [string, number][] {
   return Object.entries(value).flatMap(([key, next]) => numbersIn(next, `${path}.${key}`));
 }
 
-describe("layout options", () => {
-  test("switches from Single to Regional above 500 clusters in three regions", () => {
+describe("the list of layout options", () => {
+  test("changes its default from Single to Regional above 500 clusters in three regions", () => {
     const current = (clusters: number) =>
       listOptions({clusters, regions: numberedRegions(3)}).find(({isCurrent}) => isCurrent)?.id;
     expect([current(500), current(501)]).toEqual(["single", "regional"]);
   });
 
-  test("offers the default layout as automatic even when another one is selected", () => {
+  test("offers the default layout as layout=auto even when another layout is selected", () => {
     const fleet = {clusters: 140, regions: numberedRegions(2)};
     const single = (input: ScenarioInput) => listOptions(input).find(({id}) => id === "single");
     expect(single({...fleet, layout: "regional"})?.plan).toEqual(single(fleet)?.plan);
@@ -89,7 +89,7 @@ describe("layout options", () => {
     );
   });
 
-  test("matches plan() for every layout, with blast radius shares between 0 and 1", () => {
+  test("matches plan() for every layout, with each blast radius between 0% and 100% of the fleet", () => {
     fc.assert(
       fc.property(multiRegionScenario, (input) => {
         const options = listOptions(input);

@@ -24,7 +24,7 @@ const layouts: readonly ScenarioInput[] = [
 ];
 
 describe("operations checklists", () => {
-  test("start with the guide's action plan for the scale tier", () => {
+  test("start with the NKP scaling guide's action plan for the scale tier", () => {
     const regions = ["a", "b"].map((name) => ({name, share: 0.5}));
     const length = (clusters: number) => {
       const input: ScenarioInput = {clusters, regions, basis: "guide"};
@@ -63,12 +63,12 @@ describe("operations checklists", () => {
     expect(check?.command).toBe(operations.queries.find(({id}) => id === "oom-kills")?.expr);
   });
 
-  test("use every defined placeholder value", () => {
+  test("refer to every placeholder that the data table defines", () => {
     const texts = operations.steps.map(({text}) => text).join("\n");
     expect(operations.stepValues.filter(({id}) => !new RegExp(`\\{${id}[ }]`).test(texts))).toEqual([]);
   });
 
-  test("show numbers that match their explanations", () => {
+  test("show the same numbers that explain() returns", () => {
     for (const input of [{clusters: 20}, {clusters: 300}, layouts[5] ?? {}, {clusters: 3_000, machines: 60_000}]) {
       const planned = plan(input, catalog);
       const valueFor = createStepValueResolver(planned, operations, catalog);

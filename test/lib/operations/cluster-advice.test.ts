@@ -43,12 +43,12 @@ describe("advice for a running cluster", () => {
     );
   });
 
-  test("only defragments etcd if it already has the maximum quota", () => {
+  test("recommends only defragmentation if etcd already has the maximum quota", () => {
     const {mends} = assessSnapshot(["=2147483648", "=8589934592"], ["database 1.5e+09", "database 6e+09"]);
     expect(mends.filter(({setting}) => /etcd|quota/.test(setting))).toHaveLength(1);
   });
 
-  test("lengthens a sync period that a restart would outlast, but never shortens it", () => {
+  test("lengthens the sync period if catching up after a restart takes longer, but never shortens it", () => {
     const advisedSyncPeriod = (flag: string) =>
       assessSnapshot(
         [/v1.12.3 1 .*/, `v1.14.0 1 --leader-elect ${flag}`],
@@ -100,7 +100,7 @@ function followAdvice(capi: string, kubernetes: string, platform = "argoproj.io"
 }
 
 describe("remediation steps for a running cluster", () => {
-  test("use only flags that the version running at that step supports", () => {
+  test("use only flags that the Cluster API version installed at each step supports", () => {
     const managed = tables.capiSupport.flatMap(({capi, managementFrom, managementTo}) => [
       ...followAdvice(capi, managementFrom),
       ...followAdvice(capi, managementTo)

@@ -21,7 +21,7 @@ function check(input: ScenarioInput, id: string) {
 }
 
 describe("provider limit checks", () => {
-  test("report Prism Central's VM limit as tight when reached and over when exceeded", () => {
+  test("report Prism Central's VM limit as `tight` when reached and `over` when exceeded", () => {
     expect(check({clusters: 20, machines: 400}, "nutanix/vms")?.status).toBe("ok");
     expect(check({clusters: 600, machines: 12_500, layout: "single"}, "nutanix/vms")?.status).toBe("tight");
     expect(check({clusters: 600, machines: 12_501, layout: "single"}, "nutanix/vms")?.status).toBe("over");
@@ -120,14 +120,14 @@ describe("provider limit checks", () => {
     expect(check({...fleet, hostedControlPlanes: "hypershift"}, "aws/eks-clusters")).toBeUndefined();
   });
 
-  test("compare IP address demand with the given supply, or ask for a manual check", () => {
+  test("compare required with available IP addresses, or ask for a manual check if none are entered", () => {
     const input: ScenarioInput = {clusters: 10, machines: 100};
     expect(check(input, "nutanix/addresses")?.status).toBe("look");
     expect(check({...input, ipAddresses: 300}, "nutanix/addresses")?.status).toBe("tight");
     expect(check({...input, ipAddresses: 299}, "nutanix/addresses")?.status).toBe("over");
   });
 
-  test("can both pass and fail for every limit that is compared with the plan", () => {
+  test("can both pass and fail for every provider limit that is checked automatically", () => {
     const largestFleet = {machines: 2_000_000, layout: "single", prismConcurrency: 1_000, ipAddresses: 1} as const;
     const smallestFleet = {clusters: 1, machines: 1, prismConcurrency: 1, ipAddresses: 1e6} as const;
     const managed = {controlPlaneMachines: 0, managedControlPlane: true} as const;
@@ -147,7 +147,7 @@ describe("provider limit checks", () => {
     }
   });
 
-  test("show numbers that match their explanations", () => {
+  test("show the same numbers that explain() returns", () => {
     const profile = {clusters: 150, workers: 5, machineDeployments: 1} as const;
     const classes = [0, 0, 3].map((machines, index) => ({
       ...profile,

@@ -37,8 +37,8 @@ const runReview = async (snapshots: readonly string[], flags = "", saved?: objec
 const computeGrowthRate = (snapshots: readonly string[]) =>
   estimateObservedGrowth(snapshots.map(parseClusterSnapshot), verify());
 
-describe("growth rate from snapshots", () => {
-  test("notes jumps, gaps, migrations and duplicates without distorting the trend", async () => {
+describe("the growth rate estimated from cluster snapshots", () => {
+  test("is not distorted by jumps, gaps, migrations or duplicate snapshots, and reports each of them", async () => {
     const year = monthlySnapshots(100, 105, 110, 115, 170, 175, 0, 0, 0, 195, 97, 102);
     const {output, said: messages} = await headroom("verify --format json", [...year, year[2] ?? ""]);
     const {pace, heading}: ClusterReview = JSON.parse(output).cluster;
@@ -193,7 +193,7 @@ describe("verify --cluster", () => {
     expect((await headroom("verify --fail-on cost>1000000", snapshots)).over).toBe("");
   });
 
-  test("gives each step the same date as the grow command", async () => {
+  test("gives each recommended action the same date as the grow command does", async () => {
     const snapshots = [snapshotOn(day(12), 140, [/ 4e9 5/g, " 8.2e9 5"], [/database \d+/, "database 1200000000"])];
     const {steps, mends} = await runReview(snapshots);
     const actions: {date: string; what: string}[] = JSON.parse((await headroom("grow", snapshots)).output).actions;
@@ -219,7 +219,7 @@ describe("verify --cluster", () => {
     expect(await asksForVpcs(2, " --clusters 180")).toEqual([true, true]);
   });
 
-  test("lists each difference from the --made-by plan with its likely cause", async () => {
+  test("lists each difference from the baseline plan (--made-by) with its likely cause", async () => {
     const snapshots = [snapshotOn(day(12), 140, [/database \d+/, "database 1900000000"])];
     const saved = {clusters: 100, machines: 2_200, platform: "flux", capiVersion: "v1.13"};
     const {differences} = await runReview(snapshots, " --made-by plan.json", saved);
@@ -229,7 +229,7 @@ describe("verify --cluster", () => {
     );
   });
 
-  test("reports no differences for a cluster that matches the --made-by plan", async () => {
+  test("reports no differences for a cluster that matches the baseline plan (--made-by)", async () => {
     const saved = {clusters: 140, machines: 3_080, platform: "argo-cd", capiVersion: "v1.12"};
     const {bought} = JSON.parse(
       (
@@ -290,7 +290,7 @@ describe("verify --cluster", () => {
     );
   });
 
-  test("recommends no node orders if the snapshot has no node data", async () => {
+  test("does not recommend ordering nodes if the snapshot has no node data", async () => {
     const {heading, steps} = await runReview([snapshotOn(day(12), 140, [/nodes .*\nnodes .*/, "unread nodes"])]);
     expect(heading).toBe("The snapshot has no node data.");
     expect(steps.filter(({problem}) => /^(Order|Reserve|Launch)/.test(problem))).toEqual([]);

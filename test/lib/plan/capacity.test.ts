@@ -3,7 +3,7 @@ import {findOutgrownFleet} from "../../../src/lib/plan/capacity.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {catalog} from "../../library.js";
 
-describe("capacity limit", () => {
+describe("the capacity search", () => {
   test("finds the fleet size at which Machine objects force a second management cluster", () => {
     const fleet = {clusters: 300, machines: 6_000, provider: "aws", platform: "cluster-api"} as const;
     const reached = findOutgrownFleet(plan(fleet, catalog));

@@ -34,7 +34,7 @@ const bills = priceBookIds.flatMap((priceBook) => {
 });
 
 describe("BOM cost totals", () => {
-  test("equals the sum of the rows to the cent for each price book, layout and term", () => {
+  test("equal the sum of the rows to the cent for each price book, layout and commitment term", () => {
     expect(bills).toHaveLength((1 + (priceBookIds.length - 1) * 3) * layoutIds.length * fleets.length);
     for (const input of sampleCases(bills, 24)) {
       const {priceBook} = input;

@@ -9,8 +9,8 @@ import {aws} from "../../priced.js";
 
 const complete = (input: ScenarioInput) => completeScenario(input, catalog);
 
-describe("limit notices", () => {
-  test("suggests a longer sync period or more management clusters only where they help", () => {
+describe("plan() messages about capacity limits", () => {
+  test("suggest a longer sync period or more management clusters only where they help", () => {
     const wave = {id: "client-wave", of: "core", needs: 3};
     expect(describeLimitRemedy(wave, complete({}), catalog)).toBe(
       "Increase --sync-period for the core CAPI controller, or use 3 management clusters."
@@ -28,7 +28,7 @@ describe("limit notices", () => {
   });
 
   // The v1.12 core controller defaults to 20 QPS. A call takes 15 ms, so a limit of 100 QPS does not throttle it.
-  test("passes a limit that the plan's flags raise, but warns about the default flags", () => {
+  test("warn when a limit is met with the plan's controller flags but exceeded with the defaults", () => {
     const {limits, notices} = plan({clusters: 300, capiVersion: "v1.12"}, catalog);
     const wave = limits.find(({id}) => id === "client-wave");
     expect(wave).toMatchObject({status: "ok", withoutFlags: {status: "over"}});
@@ -42,19 +42,19 @@ describe("limit notices", () => {
     ]);
   });
 
-  test("shows one decimal when the restart time is close to its limit", () => {
+  test("show one decimal when the restart time is close to its limit", () => {
     const close = plan({clusters: 900, machines: 15_900, provider: "aws", platform: "cluster-api"}, catalog).notices;
     expect(close.find(({code}) => code === "flags-needed")?.message).toMatch(
       /takes 10\.\d minutes .*; the limit is 10 minutes\.$/
     );
   });
 
-  test("reports the client rate limit as exceeded when no flag can raise it", () => {
+  test("report the client rate limit as exceeded when no flag can raise it", () => {
     const fixed = plan({clusters: 400, capiVersion: "v1.4"}, catalog).limits;
     expect(fixed.find(({id}) => id === "client-wave")?.status).toBe("over");
   });
 
-  test("reports first that a running cluster's etcd exceeds its current quota", () => {
+  test("report first that a running cluster's etcd exceeds its current quota", () => {
     const {limits, management} = plan(
       {clusters: 85, machines: 1_900, provider: "aws", ownNodes: {etcdQuotaGiB: 2}, measured: {etcdDbMB: 6.11}},
       catalog
@@ -67,7 +67,7 @@ describe("limit notices", () => {
     expect(assessClosestLimit(limits, catalog)).toMatchObject({status: "over", nearest: {id: "etcd-db"}});
   });
 
-  test("names the limit that added management clusters, not the most utilized one", () => {
+  test("name the limit that required extra management clusters, not the most utilized limit", () => {
     const {notices, limits, management} = plan({clusters: 15_000, machines: 300_000, capiVersion: "v1.4"}, catalog);
     expect(limits[0]).toMatchObject({id: "client-wave", status: "over"});
     const message = notices.find(({code}) => code === "raised-by-limit")?.message;
@@ -77,7 +77,7 @@ describe("limit notices", () => {
   });
 
   // The 17,000 machines exceed 80% of the 20,000 benchmarked, but are far below every other limit.
-  test("shows the cost of a management cluster added only to stay within benchmarks", () => {
+  test("show the cost of a management cluster added only to stay within benchmarked sizes", () => {
     const fleet = {clusters: 400, machines: 17_000, provider: "aws", priceBook: "aws"} as const;
     const findMessages = ({notices}: Plan) =>
       notices.flatMap(({code, message}) => (code === "not-measured-further" ? message : []));

@@ -66,7 +66,7 @@ function at(explained: unknown, path: string): Explanation {
 }
 
 describe("explain()", () => {
-  test("traces every number in a plan to scenario inputs and data cells", () => {
+  test("traces every number in a plan to scenario inputs and data table cells", () => {
     for (const {input} of scenarioPresets) {
       for (const edition of ["none", "pro"] as const) {
         const planned = plan({...input, edition}, catalog);
@@ -102,7 +102,7 @@ describe("explain()", () => {
     );
   });
 
-  test("stays consistent with the plan when a data cell changes", () => {
+  test("stays consistent with the plan when a data table cell changes", () => {
     const input = {...scenarioPresets.find(({id}) => id === "regional")?.input, basis: "guide"} as const;
     const planned = plan(input, catalog);
     const paths = [
@@ -149,7 +149,7 @@ function edit({cell}: Explanation, value: number): Catalog {
   return {...catalog, [table]: rows.map((row) => (row.id === cell?.row ? {...row, [cell.column]: value} : row))};
 }
 
-describe("explain() queries and formulas", () => {
+describe("explain() with selectors and formulas", () => {
   test("sums the BOM lines that match a selector", () => {
     const planned = plan({...scenarioPresets.find(({id}) => id === "regional")?.input, basis: "guide"}, catalog);
     const etcd = explain(planned, catalog, `bill.${buildLineSelector({role: "etcd"})}.total.vcpu.plan`);

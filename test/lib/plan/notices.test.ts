@@ -7,15 +7,15 @@ const notices = (input: ScenarioInput) => plan({basis: "guide", ...input}, catal
 const message = (input: ScenarioInput, code: string) => notices(input).find((notice) => notice.code === code)?.message;
 const inRegions = (...names: string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
-describe("plan() notices", () => {
-  test("names both scale tiers when the cluster and machine counts disagree", () => {
+describe("plan() warnings and notes", () => {
+  test("name both scale tiers when the cluster and machine counts fall in different ones", () => {
     expect(message({clusters: 15, machines: 3_000}, "dimension-conflict")).toMatchInlineSnapshot(
       `"The cluster and machine counts fall in different scale tiers. 15 clusters are in the Small tier, and 3,000 machines are in the Large tier. The plan uses the larger tier."`
     );
     expect(message({clusters: 300}, "dimension-conflict")).toBeUndefined();
   });
 
-  test("flags a fleet only when it is exactly at the top of a scale tier", () => {
+  test("mention a scale tier boundary only when the fleet is exactly at the top of its scale tier", () => {
     expect(message({clusters: 100, machines: 2_000}, "boundary")).toMatchInlineSnapshot(
       `"The fleet is at the top of the Medium scale tier. It has 100 clusters and 2,000 machines, and any growth moves it to the next tier."`
     );
@@ -24,19 +24,19 @@ describe("plan() notices", () => {
     expect(message({clusters: 20, machines: 600}, "boundary")).toBeUndefined();
   });
 
-  test("applies the Starter cluster limit to the whole fleet", () => {
+  test("apply the NKP Starter cluster limit to the whole fleet", () => {
     expect(message({clusters: 25, managementClusters: 5, edition: "starter"}, "edition-limit")).toMatch(
       /the fleet has 25/
     );
   });
 
-  test("applies the Ultimate cluster limit per management cluster, as information only", () => {
+  test("apply the NKP Ultimate cluster limit per management cluster, as information only", () => {
     expect(message({clusters: 300, managementClusters: 3, edition: "ultimate"}, "edition-limit")).toBeUndefined();
     const [ultimate] = notices({clusters: 303, managementClusters: 3, edition: "ultimate"});
     expect(ultimate).toMatchObject({code: "edition-limit", level: "info"});
   });
 
-  test("lists warnings first and refers only to valid scenario fields", () => {
+  test("list warnings first and refer only to valid scenario fields", () => {
     const all = notices({
       clusters: 2_001,
       machines: 2_001,
@@ -50,7 +50,7 @@ describe("plan() notices", () => {
     for (const {field} of all) if (field) expect(fieldKeys).toContain(field);
   });
 
-  test("warns about extrapolating Ironic benchmarks only for Metal3 fleets", () => {
+  test("warn about extrapolating Ironic benchmarks only for Metal3 fleets", () => {
     const findBenchmarkWarnings = (input: ScenarioInput) => {
       const messages = notices({clusters: 100, machines: 2_000, basis: "demand", ...input}).map(({message}) => message);
       return messages.filter((message) => message.includes("The benchmarks went up to only"));
@@ -64,7 +64,7 @@ describe("plan() notices", () => {
     ]);
   });
 
-  test("warns about extrapolation only beyond the largest benchmarked fleet", () => {
+  test("warn about extrapolation only beyond the largest benchmarked fleet", () => {
     const findExtrapolations = (input: ScenarioInput) =>
       notices({basis: "demand", ...input}).filter(({code}) => code === "extrapolated");
     for (const provider of ["in-memory", "nutanix", "aws"] as const) {

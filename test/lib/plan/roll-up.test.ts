@@ -20,7 +20,7 @@ import {tries} from "../../tries.js";
 const total = (rows: readonly BillRollUp[], getValue: (row: BillRollUp) => number) =>
   rows.reduce((sum, row) => sum + getValue(row), 0);
 
-describe("BOM roll-ups", () => {
+describe("a grouped BOM", () => {
   test("adds up to the plan totals in every grouping, for any scenario", () => {
     fc.assert(
       fc.property(scenario, (input) => {
@@ -66,7 +66,7 @@ describe("BOM roll-ups", () => {
     }
   });
 
-  test("merges identical lines into groups with explainable totals", () => {
+  test("merges identical lines into groups whose totals explain() can trace", () => {
     const planned = plan({...scenarioPresets.find(({id}) => id === "extreme")?.input, basis: "guide"}, catalog);
     const folds = groupIdenticalBillLines(planned);
     expect(folds.map(({line, count, regions}) => [line.role, count, regions.length])).toEqual([

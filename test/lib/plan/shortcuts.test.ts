@@ -13,15 +13,15 @@ describe("listPlanWarnings", () => {
     {clusters: 3_000, layout: "single", regions},
     {clusters: 900, basis: "guide", edition: "pro", provider: "aws", priceBook: "onprem"},
     {clusters: 300, hostedControlPlanes: "hypershift", hosts: "new", regions}
-  ])("returns the warnings among the notices of %j", (input) => {
+  ])("returns only the plan's warning-level messages for %j", (input) => {
     const warnings = plan(input, onprem).notices.filter(({level}) => level === "warning");
     expect(warnings).not.toEqual([]);
     expect(listPlanWarnings(plan(input, onprem), onprem)).toEqual(warnings);
   });
 });
 
-describe("management clusters with equal shares", () => {
-  test("are sized the same whichever fleets were planned before", () => {
+describe("management clusters with the same number of workload clusters", () => {
+  test("are sized independently of the fleets that were planned earlier", () => {
     // Each fleet has management clusters with 20 workload clusters, but in other regions, layouts or scale tiers.
     const fleets: ScenarioInput[] = [
       {clusters: 40, managementClusters: 2},

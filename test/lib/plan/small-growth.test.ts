@@ -82,7 +82,7 @@ function growsSlowly({density, ...input}: Fleet, priceBook: PriceBookId): boolea
 
 const evenly = (names: readonly string[]) => names.map((name) => ({name, share: 1 / names.length}));
 
-describe("plan stability under small growth", () => {
+describe("plan() when the fleet grows slightly", () => {
   test("adds at most 5% plus one node per management cluster for 1% more clusters", () => {
     let compared = 0;
     fc.assert(
@@ -121,14 +121,14 @@ describe("plan stability under small growth", () => {
     expect(growsSlowly(fleet, priceBook)).toBe(true);
   });
 
-  test("moves Prometheus off Rancher's servers at the announced cluster count", () => {
+  test("moves Prometheus off Rancher's server nodes at the cluster count that the plan predicted", () => {
     const fleet = {clusters: 97, density: 25, platform: "rancher", centraliseMetrics: true} as const;
     expect(growsSlowly({...fleet, regions: evenly(["a", "b", "c"])}, "onprem")).toBe(false);
     // This fleet uses Rancher's largest deployment size.
     expect(growsSlowly({...fleet, clusters: 387, density: 3}, "hetzner")).toBe(false);
   });
 
-  test("announces Rancher's next deployment size before it is needed", () => {
+  test("warns about Rancher's next deployment size before it is needed", () => {
     const [before, after] = [300, 301].map((clusters) =>
       plan({clusters, machines: clusters, platform: "rancher"}, catalogs.onprem)
     );

@@ -11,7 +11,7 @@ import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 
 // A Prism Central manages 12,500 VMs. Each XL region has 15,000, so it needs two management clusters; the guide has one.
-describe("design headline", () => {
+describe("the plan's headline", () => {
   test.each<[ScenarioInput, string]>([
     [{clusters: 1}, "1 cluster needs 1 management cluster"],
     [xl, "1,800 clusters need 6 management clusters in 3 regions"],
@@ -44,7 +44,7 @@ describe("limiting factor summary", () => {
 });
 
 describe("sizing method comparison", () => {
-  test("contrasts calculated sizing with guide sizing in both directions", () => {
+  test("compares calculated sizing with the NKP scaling guide, whichever one is selected", () => {
     expect(describeOtherSizing(plan(xl, catalog), catalog)).toMatch(
       /XL design uses 3 management .* exceeds the limit on /
     );

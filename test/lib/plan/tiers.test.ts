@@ -6,7 +6,7 @@ import {pricedCatalog} from "../../library.js";
 
 const onprem = await pricedCatalog("onprem");
 
-describe("tier table", () => {
+describe("the table of BOM tiers", () => {
   const planned = plan({clusters: 60}, onprem);
   const rows = buildTierRows(planned, onprem);
   const etcd = rows.find(({id}) => id === "etcd");
@@ -16,7 +16,7 @@ describe("tier table", () => {
     expect(sum).toBeCloseTo(planned.cost?.month.plan ?? Number.NaN, 1);
   });
 
-  test("lists both enabled and disabled tiers", () => {
+  test("lists both enabled and disabled BOM tiers", () => {
     expect(rows.map(({id, isOn}) => [id, isOn])).toEqual([
       ["control-plane", true],
       ["etcd", false],
@@ -35,17 +35,17 @@ describe("tier table", () => {
     );
   });
 
-  test("shows the added cost of enabling a disabled tier", () => {
+  test("shows the added cost of enabling a disabled BOM tier", () => {
     const enabled = plan({clusters: 60, ...etcd?.input}, onprem);
     expect(etcd?.added?.month).toBeCloseTo((enabled.cost?.month.plan ?? 0) - (planned.cost?.month.plan ?? 0), 2);
   });
 
-  test("shows no added cost for optional tiers that fit on the planned servers", () => {
+  test("shows no added cost for optional BOM tiers that fit on the planned servers", () => {
     const optional = listOptionalTiers(plan({clusters: 60, hosts: "new"}, onprem), onprem);
     expect(optional.map(({added}) => added.month)).toEqual([0, 0, 0, 0, 0]);
   });
 
-  test("compares the dedicated node threshold with the largest management cluster", () => {
+  test("compares the cluster count that requires dedicated etcd with the largest management cluster", () => {
     const multiRows = buildTierRows(plan({clusters: 1_800, managementClusters: 6, layout: "multi"}, onprem), onprem);
     expect(multiRows.find(({id}) => id === "etcd")?.why).toMatch(/per management cluster \(yours have up to 300\)[.]$/);
   });
@@ -58,7 +58,7 @@ describe("managed control plane suggestion", () => {
   const managed = plan({clusters: 12, provider: "azure", managedControlPlane: true}, azure);
   const saved = (planned.cost?.month.plan ?? 0) - (managed.cost?.month.plan ?? 0);
 
-  test("quotes the monthly saving from switching to AKS", () => {
+  test("estimates the monthly saving from switching to AKS", () => {
     expect(saved).toBeGreaterThan(100);
     expect(quoteManagedControlPlane(planned, azure)).toEqual({
       name: "AKS",

@@ -9,8 +9,8 @@ import {catalog} from "../../library.js";
 const listNotices = (input: ScenarioInput) =>
   buildVersionNotices(completeScenario(input, catalog), catalog).map(({code, message}) => `${code}: ${message}`);
 
-describe("version notices", () => {
-  test("states a provider's prerequisites and when its API contract is dropped", () => {
+describe("plan() messages about component versions", () => {
+  test("state a provider's prerequisites and when its API contract is dropped", () => {
     expect(listNotices({provider: "nutanix"})).toMatchInlineSnapshot(`
     [
       "provider-needs: CAPX v1.10 requires Prism Central 7.5 and Prism Element 7.5 or later.",
@@ -22,7 +22,7 @@ describe("version notices", () => {
     expect(listNotices({provider: "in-memory"})).toEqual([]);
   });
 
-  test("warns about an untested combination of provider and Cluster API versions", () => {
+  test("warn about an untested combination of provider and Cluster API versions", () => {
     expect(listNotices({provider: "metal3", capiVersion: "v1.14"})).toMatchInlineSnapshot(`
     [
       "untested-versions: CAPM3 v1.13 is not tested with Cluster API v1.14. It was built against v1.13. Use v1.13, or test the combination before you rely on it.",
@@ -30,7 +30,7 @@ describe("version notices", () => {
   `);
   });
 
-  test("warns by default only for providers built against an unmaintained release", () => {
+  test("warn about default versions only if the provider was built against an unmaintained Cluster API", () => {
     const untested = providersWithManager.filter((provider) =>
       listNotices({provider}).some((text) => text.startsWith("untested"))
     );

@@ -49,7 +49,7 @@ describe("layout comparison for the forecast fleet", () => {
     expect(columns({...threeRegions, managementClusters: 4})[0]?.what).toMatch(/^4 management clusters in 3 regions/);
   });
 
-  test("marks the guide's design as not viable when it exceeds a limit", () => {
+  test("marks the NKP scaling guide's design as not viable when it exceeds a limit", () => {
     // The guide puts 600 clusters, or 15,000 VMs, on each Prism Central, whose limit is 12,500.
     const input = {clusters: 1_800, machines: 45_000, regions: equalRegions("a", "b", "c"), horizon: 1};
     const {caption} = forecastLayouts(input, onprem, today);
@@ -77,7 +77,7 @@ describe("layout comparison for the forecast fleet", () => {
     expect(sentence).toMatch(/ The Regional layout would cost \$[\d,]+, .* 50% .* instead of 100%\.$/);
   });
 
-  test("adds a host to a layout that does not fit the free capacity", () => {
+  test("includes an extra host for a layout that does not fit the free host capacity", () => {
     const {columns} = forecastLayouts({...small, free: {vcpu: 64, memoryGiB: 256}}, onprem, today);
     // NKP requires 44 vCPU and 176 GiB per management cluster. One fits, but two in the same region do not.
     expect(columns.slice(0, 2).map(({buy}) => buy)).toEqual(["44 vCPU on existing hosts", "1 more host"]);

@@ -13,7 +13,7 @@ const fewDraws = "u.draws=200";
 const setting: QueryContext = {input: {clusters: 300}, uncertainty: fewDraws, book: {id: "onprem"}};
 const createService = () => createPlannerQueryService({catalog: async () => catalog, book: priceBook});
 
-describe("worker query service", () => {
+describe("the Web Worker's query service", () => {
   test("answers a risk query with the simulation summary, omitting the plan", async () => {
     const service = createService();
     const {risk} = simulatePlanRisk(
@@ -25,7 +25,7 @@ describe("worker query service", () => {
     expect(await service.answer(setting, {about: "risk"})).toEqual({risk: summary, problems: []});
   });
 
-  test("treats a fixed parameter override like an edited data row", async () => {
+  test("gives the same risk results for a parameter fixed in the URL as for an edited data table row", async () => {
     const fixed = {...setting, uncertainty: `${fewDraws}&u.constant/object-size=5`};
     const rows = catalog.constants.map((row) =>
       row.id === "object-size" ? {...row, low: 5, likely: 5, high: 5} : row
@@ -46,7 +46,7 @@ describe("worker query service", () => {
     expect(correlations.map(({parameter}) => parameter)).not.toContain("constant/object-size");
   });
 
-  test("centers the tornado chart on overridden likely values without changing the plan", async () => {
+  test("centers the tornado chart on the user's likely estimates without changing the plan", async () => {
     const input = {...setting.input, policyCap: 500};
     const marked = {...setting, input, uncertainty: `${fewDraws}&u.input/clusters=350~400~450`};
     const {plan: planned, base} = await createService().answer(marked, {
@@ -56,7 +56,7 @@ describe("worker query service", () => {
     expect([planned, base]).toEqual([0.6, 0.8]);
   });
 
-  test("answers an outcome query with the planned value, tornado bars and correlations", async () => {
+  test("answers a query about one plan output with its planned value, tornado bars and correlations", async () => {
     const {risk, plans, sample} = simulatePlanRisk({clusters: 300}, priced, parseUncertainty(fewDraws).uncertainty);
     const answer = await createService().answer(setting, {about: "outcome", outcome: "month"});
     expect([answer.plan, answer.base]).toEqual(Array(2).fill(plan({clusters: 300}, priced).cost?.month.plan));

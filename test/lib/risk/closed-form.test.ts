@@ -64,7 +64,7 @@ function expectClose(values: Float64Array, mean: number, deviation: number): voi
   expect(spread / deviation).toBeLessThan(1.03);
 }
 
-describe("simulation against closed-form results", () => {
+describe("Monte Carlo simulation compared with closed-form results", () => {
   test("matches the exact mean and standard deviation of a sum", () => {
     const moments = spreads.map(pertMoments);
     const mean = moments.reduce((sum, item) => sum + item.mean, 0);

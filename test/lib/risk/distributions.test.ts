@@ -27,7 +27,7 @@ function binomial(n: number, k: number): number {
   return k === 0 ? 1 : (binomial(n, k - 1) * (n - k + 1)) / k;
 }
 
-describe("distribution quantiles", () => {
+describe("the quantile function of a distribution", () => {
   test("matches the closed-form beta CDF for PERT distributions", () => {
     for (const [likely, a] of [
       [0, 1],
@@ -66,7 +66,7 @@ describe("distribution quantiles", () => {
       expect(computeConstantQuantiles(spread, shares)).toEqual(computeQuantiles(spread, shares));
   });
 
-  test("puts the median of a price at its likely value, however skewed the range", () => {
+  test("puts the median of a price at its likely estimate, however skewed the range", () => {
     const quarters = Float64Array.of(0.000_001, 0.25, 0.5, 0.75, 0.999_999);
     for (const [low, likely, high] of [
       [30_000, 35_000, 52_500],

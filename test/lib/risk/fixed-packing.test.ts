@@ -14,7 +14,7 @@ const fleets: readonly ScenarioInput[] = [
   {clusters: 300, hosts: "new", controlPlaneMachines: 0, hostedControlPlanes: "hypershift"}
 ];
 
-describe("fixed host packing in simulations", () => {
+describe("reusing the plan's host packing in simulations", () => {
   test.each(fleets)("reproduces the cost of the original plan: %j", (input) => {
     const {cost} = plan(input, onprem);
     const fixed = plan(input, withFixedPacking(cost?.hosts, onprem)).cost;
@@ -22,7 +22,7 @@ describe("fixed host packing in simulations", () => {
     expect([fixed?.upfront.plan, fixed?.month.plan]).toEqual([cost?.upfront.plan, cost?.month.plan]);
   });
 
-  test.each(fleets)("gives a P90 within 5 percent of repacking every simulation: %j", (input) => {
+  test.each(fleets)("gives a P90 cost within 5 percent of repacking the hosts in every simulation: %j", (input) => {
     const planned = plan(input, onprem);
     const sample = sampleParameters(selectParametersToSample(listSimulationParameters(planned, onprem, {})), 100, 1);
     const hosts = planned.cost?.hosts;

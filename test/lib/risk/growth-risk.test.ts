@@ -48,7 +48,7 @@ describe("growth simulation", () => {
     expect((last?.p90 ?? 0) - (last?.p10 ?? 0)).toBeGreaterThan((first?.p90 ?? 0) - (first?.p10 ?? 0));
   });
 
-  test("accumulates spending correctly when months are interpolated", () => {
+  test("accumulates spending at the monthly cost for a constant fleet, even over interpolated months", () => {
     const uncertainty = {...defaultSimulationSettings, draws: 100};
     const all = listSimulationParameters(plan({clusters: 300}, priced), priced, {});
     const marks = Object.fromEntries(
@@ -68,7 +68,7 @@ describe("growth simulation", () => {
     }
   });
 
-  test("applies growth to each sampled starting size", () => {
+  test("applies growth to the starting fleet size sampled in each simulation", () => {
     const input = {clusters: 100, machines: 2_000};
     const growth = buildGrowth(input, {horizon: 12, clustersPercent: 100});
     const marks = {"input/clusters": {kind: "pert", low: 100, likely: 100, high: 260} as const};

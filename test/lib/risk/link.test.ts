@@ -6,8 +6,8 @@ import {defaultSimulationSettings, listSimulationParameters} from "../../../src/
 import {simulateCostPercentiles, simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {catalog, pricedCatalog} from "../../library.js";
 
-describe("cost interval", () => {
-  test("surrounds the planned cost, even when the server count is fixed", async () => {
+describe("the simulated P10 to P90 cost range", () => {
+  test("contains the planned cost, even when the server count is the same in every estimate", async () => {
     const priced = await pricedCatalog("onprem");
     for (const hosts of ["existing", "new"] as const)
       for (const clusters of [140, 300]) {
@@ -37,8 +37,8 @@ describe("cost interval", () => {
   });
 });
 
-describe("uncertainty link parameters", () => {
-  test("parses a PERT range, three quantiles or a fixed value", () => {
+describe("parsing uncertainty ranges from URL parameters", () => {
+  test("accepts a PERT range, three quantiles or a fixed value", () => {
     expect(parseDistribution("250~300~400")).toEqual({spread: {kind: "pert", low: 250, likely: 300, high: 400}});
     expect(parseDistribution("P250~300~400")).toEqual({spread: {kind: "quantiles", p10: 250, p50: 300, p90: 400}});
     expect(parseDistribution("1.5")).toEqual({spread: {kind: "pert", low: 1.5, likely: 1.5, high: 1.5}});
@@ -64,7 +64,7 @@ describe("uncertainty link parameters", () => {
     });
   });
 
-  test("rejects ranges outside the allowed bounds of the parameter", () => {
+  test("rejects a range outside the parameter's minimum and maximum", () => {
     const parameters = listSimulationParameters(plan({}, catalog), catalog, {});
     const pert = (low: number, likely: number, high: number) => ({kind: "pert", low, likely, high}) as const;
     const marks = {

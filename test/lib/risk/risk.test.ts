@@ -14,7 +14,7 @@ import {catalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
 import {applySampledValues} from "./sampled-catalog.js";
 
-describe("simulation statistics", () => {
+describe("the simulation summary", () => {
   test("interpolates percentiles between samples", () => {
     const {p10 = 0, p50, p90 = 0, mean} = summarizeSamples(Float64Array.of(10, 3, 1, 4, 2)) ?? {};
     // The percentiles fall at ranks 0.4, 2 and 3.6 of the sorted samples.
@@ -51,7 +51,7 @@ describe("risk()", () => {
     expect(risk.tiers.map(({value}) => value)).toEqual(["large", "medium"]);
   });
 
-  test("assigns exactly one binding limit to each simulation", () => {
+  test("counts exactly one limit as the bottleneck in each simulation", () => {
     const {risk} = simulatePlanRisk({clusters: 420, machines: 19_800, layout: "single"}, catalog, {
       ...defaultSimulationSettings,
       draws: 1_000
@@ -66,7 +66,7 @@ describe("risk()", () => {
 });
 
 describe("sensitivity analysis", () => {
-  test("matches plan() at both ends of each tornado chart bar", () => {
+  test("matches plan() at the low and high values of each tornado chart bar", () => {
     const input = {clusters: 300};
     const {sample} = simulatePlanRisk(input, priced, {...defaultSimulationSettings, draws: 100});
     const ends = planRangeEnds(input, priced, sample.parameters);
@@ -95,7 +95,7 @@ describe("sensitivity analysis", () => {
     }
   });
 
-  test("ranks parameters by correlation, giving 1 to the only uncertain driver", () => {
+  test("ranks parameters by correlation, which is 1 if only one parameter is uncertain", () => {
     const marks = {"input/seriesPerCluster": {kind: "pert", low: 100, likely: 7_606, high: 20_000} as const};
     const run = simulatePlanRisk({clusters: 300}, priced, {...defaultSimulationSettings, marks, draws: 2_000});
     const [first] = computeRankCorrelations("month", run.plans, run.sample);

@@ -6,8 +6,8 @@ import {catalog} from "../../library.js";
 
 const planRollout = (input: ScenarioInput) => estimateRollout(plan(input, catalog), catalog);
 
-describe("fleet creation time", () => {
-  test("identifies the bottleneck: provider, rate limits, CPU, controllers or one cluster", () => {
+describe("the estimate of fleet creation time", () => {
+  test("names the bottleneck: provider, rate limits, CPU, controllers or a single cluster's creation time", () => {
     const quick = {prismConcurrency: 200, prismCreateSeconds: 5} as const;
     const slowest = (input: ScenarioInput) => planRollout(input).time.slowest;
     expect(slowest({clusters: 300})).toBe("provider");
@@ -17,7 +17,7 @@ describe("fleet creation time", () => {
     expect(slowest({clusters: 2, machines: 16})).toBe("cluster");
   });
 
-  test("equals the time of the slowest stage", () => {
+  test("equals the longest of the times that the possible bottlenecks require", () => {
     const {time} = planRollout({clusters: 300});
     expect(time.minutes).toBe(Math.max(...time.waits.map(({minutes}) => minutes)));
   });
@@ -48,7 +48,7 @@ describe("fleet creation time", () => {
 const creation = (input: ScenarioInput) => estimateRollout(plan(input, catalog), catalog).creation;
 const qps = (input: ScenarioInput) => creation(input).limits.map((limit) => limit.qps);
 
-describe("API rate limits during creation", () => {
+describe("fleet creation under API rate limits", () => {
   test("takes at most 10 minutes for Metal3's first 100 clusters at 20 QPS", () => {
     const {calls, limits} = creation({
       clusters: 100,

@@ -4,7 +4,7 @@ import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
 import {catalog} from "../../library.js";
 
 describe("rollout estimate", () => {
-  test("describes the largest management cluster and totals surge across the fleet", () => {
+  test("describes the largest management cluster and sums surge machines across the fleet", () => {
     const {managementCluster, clusters, machines, upgrade, fleet} = estimateRollout(
       plan({clusters: 1_801, machines: 36_000}, catalog),
       catalog

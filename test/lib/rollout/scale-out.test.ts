@@ -18,8 +18,8 @@ const planRollout = (input: ScenarioInput) => estimateRollout(plan(input, catalo
 const batches = (input: ScenarioInput) =>
   planRollout(input).batches.phases.map((phase) => [phase.clusters, phase.batches]);
 
-describe("scale-out batches", () => {
-  test("uses the guide's batch sizes: 10 up to 100 clusters, then 50, then shards", () => {
+describe("the scale-out batch schedule", () => {
+  test("follows the NKP scaling guide: batches of 10 up to 100 clusters, then of 50, then whole shards", () => {
     expect(batches({clusters: 100})).toEqual([
       [100, 10],
       [100, 0],
@@ -42,7 +42,7 @@ describe("scale-out batches", () => {
     ]);
   });
 
-  test("takes the slower of controller and provider time, plus pauses", () => {
+  test("takes the longer of the controller time and the provider time, plus pauses", () => {
     const {phases, hours} = planRollout({clusters: 100}).batches;
     // The 2,000 machines take 200 minutes at 10 per minute, and there are 10 pauses of 300 s.
     expect(phases[0]?.providerMinutes).toBeCloseTo(200, 9);
@@ -110,7 +110,7 @@ describe("scale-out time", () => {
       expect(Math.abs(estimateScaleOut(Number(clusters)).minutes - minutes)).toBeLessThan(5);
   });
 
-  test("uses contiguous benchmark steps from zero clusters with identical settings", () => {
+  test("is based on consecutive Metal3 benchmark steps that start at zero and share their settings", () => {
     const steps = getTunedMetal3BenchmarkSteps(catalog);
     expect(steps.map(({from}) => from)).toEqual([0, ...steps.slice(0, -1).map(({to}) => to)]);
     expect(new Set(steps.map(({qps, burst, concurrency}) => `${qps} ${burst} ${concurrency}`)).size).toBe(1);

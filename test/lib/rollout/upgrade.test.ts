@@ -12,7 +12,7 @@ import {tries} from "../../tries.js";
 const planRollout = (input: ScenarioInput) => estimateRollout(plan(input, catalog), catalog);
 const upgrade = (input: ScenarioInput) => planRollout(input).upgrade;
 
-describe("fleet upgrade estimate", () => {
+describe("a fleet upgrade", () => {
   test("replaces control plane machines and then workers, one at a time", () => {
     // The 3 + 17 machines are replaced in sequence at 7, 11 or 15 minutes each, so 3, 2 or 1 clusters fit in 8 hours.
     const {minutesPerMachine, clusterHours, clustersAtOnce, surgeMachines} = upgrade({clusters: 60});
@@ -31,7 +31,7 @@ describe("fleet upgrade estimate", () => {
     expect(surgeMachines.likely).toBe(6 * 18);
   });
 
-  test("fits the window only if both each cluster and the provider finish in time", () => {
+  test("fits the upgrade window only if every cluster and the provider finish in time", () => {
     expect(classifyUpgradeWindowFit(upgrade({clusters: 60}))).toBe("holds");
     // The provider takes 10 hours.
     expect(classifyUpgradeWindowFit(upgrade({clusters: 300, prismCreateSeconds: 60}))).toBe("does not hold");
@@ -43,7 +43,7 @@ describe("fleet upgrade estimate", () => {
     expect(classifyUpgradeWindowFit(upgrade({clusters: 60, upgradeWindowHours: 4}))).toBe("may hold");
   });
 
-  test("calculates concurrency separately for each cluster profile", () => {
+  test("has a separate concurrency for each cluster profile", () => {
     const classes = [
       {name: "big", clusters: 2, controlPlaneMachines: 3, workers: 60, machineDeployments: 3},
       {name: "tiny", clusters: 30, controlPlaneMachines: 1, workers: 0, machineDeployments: 0}
@@ -54,7 +54,7 @@ describe("fleet upgrade estimate", () => {
     expect(clustersAtOnce.likely).toBe(2 + 1);
   });
 
-  test("has ordered estimates and fits its own shortest window, for any scenario", () => {
+  test("has low <= likely <= high estimates and fits the shortest window that it reports, for any scenario", () => {
     fc.assert(
       fc.property(scenario, (input) => {
         const planned = plan(input, catalog);

@@ -29,7 +29,7 @@ function serializeSizing(input: ScenarioInput, tables: Catalog): string {
 }
 
 describe("the cache of sized management clusters", () => {
-  test.each(Object.entries(settings))("does not let earlier plans change a result with %s", (_, setting) => {
+  test.each(Object.entries(settings))("gives the same results as an empty cache with %s", (_, setting) => {
     const sharedCatalog = {...catalog};
     for (const fleet of fleets) {
       const input = {...setting, ...fleet};

@@ -14,7 +14,7 @@ const planSingleCluster = (input: ScenarioInput) => {
   return cluster;
 };
 
-describe("demand model", () => {
+describe("the management cluster load model", () => {
   test("matches a hand calculation for 500 clusters of 20 machines", () => {
     const demand = planSingleCluster({clusters: 500, machines: 10_000});
     expect(demand.objects.likely).toBe(49_500);
@@ -30,7 +30,7 @@ describe("demand model", () => {
     expect([demand.controlPlaneMachines, demand.workers, demand.machineDeployments]).toEqual([1_500, 8_500, 500]);
   });
 
-  test("has ordered, non-negative estimates that sum to the fleet totals", () => {
+  test("has non-negative low <= likely <= high estimates that sum to the fleet totals", () => {
     fc.assert(
       fc.property(scenario, (input) => {
         const {fleet: all, managementClusters} = planDemand(input);
@@ -80,7 +80,7 @@ describe("demand model", () => {
     );
   });
 
-  test("changes continuous figures by less than 1% when one machine is added", () => {
+  test("changes each estimate by less than 1% when one machine is added, except quotas and shard counts", () => {
     // Quotas and shard counts change in whole steps.
     const steps = new Set(["etcdQuotaGiB", "etcdAlarmMB", "etcdMemoryGiB", "shards"]);
     for (const machines of [600, 2_400, 6_000, 9_999, 30_000]) {

@@ -17,8 +17,8 @@ const planLink = (link: string) => plan(openLink(link).input, catalog);
 const sizes = (link: string) =>
   planLink(link).management.environments?.map((item) => [item.name, item.workloadClusters, item.machines]);
 
-describe("environment input", () => {
-  test("parses shares, regions, cluster profiles and shared management clusters", () => {
+describe("the environments input field", () => {
+  test("parses fleet percentages, regions, cluster profiles and shared management clusters", () => {
     expect(parseFieldText(fields.environments, "production:70%, test:0.3@eu+us/small=production")).toEqual({
       value: [
         {name: "production", share: 0.7},
@@ -64,7 +64,7 @@ describe("planning with environments", () => {
     expect(again.notices.find(({code}) => code === "environment-sizes")?.message).toContain("42 in a and 18 in b");
   });
 
-  test("assigns a cluster profile to the environment that names it and splits the rest", () => {
+  test("assigns a cluster profile to the environment that lists it, and divides other profiles among the rest", () => {
     expect(sizes("classes=shop:100:1:0:0,big:20:3:17:1&environments=production:3,test:1,edge:1/shop")).toEqual([
       ["production", 15, 300],
       ["test", 5, 100],
@@ -72,7 +72,7 @@ describe("planning with environments", () => {
     ]);
   });
 
-  test("sizes each environment and the canary as if it were planned alone", () => {
+  test("sizes each environment and the canary management cluster as if it were planned alone", () => {
     const lines = (planned: Plan, id: string) =>
       planned.bill.filter((line) => line.managementCluster === id).map(({role, total}) => [role, total]);
     const both = planLink("provider=aws&environments=production:400,test:20");
@@ -83,17 +83,17 @@ describe("planning with environments", () => {
     );
   });
 
-  test("adds no canary when part of the fleet is upgraded first", () => {
+  test("adds no canary management cluster when part of the fleet is upgraded first", () => {
     expect(planLink("environments=a,b&upgradeFirst=part").management.canary).toBeUndefined();
   });
 
-  test("matches an undivided fleet when all environments share management clusters", () => {
+  test("matches a plan without environments when all environments share management clusters", () => {
     const shared = planLink("clusters=900&environments=a:70%,b:30%=a");
     const plain = planLink("clusters=900");
     expect([shared.bill, shared.limits, shared.room]).toEqual([plain.bill, plain.limits, plain.room]);
   });
 
-  test("distributes a fixed management cluster count by load, at least one each", () => {
+  test("distributes a fixed management cluster count by load, with at least one per environment", () => {
     const counts = (set: number) =>
       planLink(`clusters=100&environments=a:80%,b:20%&managementClusters=${set}`).management.environments?.map(
         ({ids}) => ids.length
@@ -105,7 +105,7 @@ describe("planning with environments", () => {
     ]);
   });
 
-  test("caps capacity where the first environment needs another management cluster", () => {
+  test("reports capacity as the largest fleet in which no environment needs another management cluster", () => {
     const {scenario, room} = planLink("clusters=100&environments=a:70%,b:30%");
     const at = (clusters: number) => plan(scaleScenario(scenario, clusters), catalog).management.clusters;
     expect([at(room.clusters), at(room.clusters + 1), room.next?.managementClusters]).toEqual([2, 3, 3]);

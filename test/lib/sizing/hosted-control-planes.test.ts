@@ -60,7 +60,7 @@ describe("hosted control plane sizing", () => {
     );
   });
 
-  test("applies custom resource figures and the pods-per-node limit", () => {
+  test("applies user-entered CPU and memory per control plane, and the pods-per-node limit", () => {
     expect(planHostedNodes({hostedFigures: {cores: 1, memoryGiB: 2}})?.nodes.plan).toBe(Math.ceil((90 * 78) / 250) + 1);
     expect(planHostedNodes({hostedFigures: {cores: 9}, machines: 90})?.nodes.plan).toBe(nodesFor(90 * 9, 90 * 22));
     expect(planHostedNodes({hostedControlPlanes: "kkp"})?.nodes.plan).toBe(Math.ceil((90 * 6) / 250) + 1);
@@ -71,7 +71,7 @@ const kubermatic = {...hosted, clusters: 100, machines: 300, hostedControlPlanes
 const findMessage = (input: ScenarioInput, code: string) =>
   plan({...kubermatic, ...input}, catalog).notices.find((notice) => notice.code === code)?.message;
 
-describe("hosted control plane volume limits", () => {
+describe("the volume attachment check for hosted control planes", () => {
   // In Karpenter issue 2287, AWS attaches 27 devices per node, so 300 volumes require 12 nodes. The plan uses the
   // Kubernetes limit of 25.
   test("requires 12 nodes plus a spare to attach 300 volumes on AWS", () => {

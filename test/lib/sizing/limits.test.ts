@@ -16,7 +16,7 @@ const exceededLimits = ({limits}: Plan, name?: string) =>
 /** The most Machines benchmarked with all controllers running: 200 clusters of 100. */
 const benchmarkedMachines = 20_000;
 
-describe("scaling limits", () => {
+describe("the capacity limit check", () => {
   test("matches hand-calculated Machine and etcd utilization for 500 clusters", () => {
     const planned = buildPlan({clusters: 500, machines: 10_000, headroomPercent: 0});
     expect(limit(planned, "objects-per-type")).toMatchObject({
@@ -93,7 +93,7 @@ describe("scaling limits", () => {
     expect(raised).toBeGreaterThan(0);
   });
 
-  test("sorts limits by utilization and derives each status from it", () => {
+  test("sorts limits by utilization and derives each limit's status from its utilization", () => {
     fc.assert(
       fc.property(scenario, (input) => {
         const planned = buildPlan(input);

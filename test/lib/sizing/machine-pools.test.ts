@@ -18,7 +18,7 @@ const planDemand = (input: ScenarioInput) => {
  */
 const controlPlaneObjects = 5 + 3 * 3;
 
-describe("machine pools", () => {
+describe("using MachinePools", () => {
   test("replaces MachineDeployment and per-worker objects with a few pool objects", () => {
     expect(planDemand({}).customResources.likely).toBe(10 * (controlPlaneObjects + 5 + 17 * 3));
     expect(planDemand({workersIn: "machine-pools"}).customResources.likely).toBe(10 * (controlPlaneObjects + 3));

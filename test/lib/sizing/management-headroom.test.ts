@@ -19,7 +19,7 @@ describe("management cluster capacity", () => {
     );
   });
 
-  test("has no spare capacity when policy allows one cluster per management cluster", () => {
+  test("equals the current cluster count when policy allows one cluster per management cluster", () => {
     const {room, management} = plan({clusters: 60, policyCap: 1, headroomPercent: 0}, catalog);
     expect([management.clusters, room.clusters, room.next?.limit]).toEqual([60, 60, "clusters-per-management-cluster"]);
   });

@@ -53,7 +53,7 @@ describe("node group sizing", () => {
     expect(vcpu).toEqual([...vcpu].sort((a, b) => a - b));
   });
 
-  test("places each tier on dedicated or shared nodes as configured", () => {
+  test("places each BOM tier on dedicated or shared nodes as configured", () => {
     const tiers = {etcdNodes: "own", observabilityNodes: "own", controllerNodes: "own"} as const;
     const listRoles = (input: ScenarioInput) => plan({clusters: 60, ...input}, catalog).bill.map(({role}) => role);
     expect(listRoles(tiers)).toEqual(["control-plane", "etcd", "observability", "controllers", "platform"]);
@@ -136,7 +136,7 @@ describe("platform worker sizing", () => {
     }
   });
 
-  test("includes a component that runs in only one environment, in either order", () => {
+  test("includes a component that runs in only one environment, whichever environment is listed first", () => {
     const kind = {workers: 1, machineDeployments: 1};
     const classes = [
       {...kind, name: "own", clusters: 9, controlPlaneMachines: 3},

@@ -20,7 +20,7 @@ const planDemand = (input: ScenarioInput) => {
 };
 
 describe("machine provisioning rate", () => {
-  test("defaults to provider-specific concurrency and an ordered time range", () => {
+  test("defaults to the provider's concurrency and its low <= likely <= high creation times", () => {
     for (const provider of providers) {
       const {createSeconds, createdAtOnce} = planDemand({provider});
       expect([provider, createSeconds.low <= createSeconds.likely, createSeconds.likely <= createSeconds.high]).toEqual(
@@ -30,7 +30,7 @@ describe("machine provisioning rate", () => {
     }
   });
 
-  test("honors a concurrency and creation time set in an older link", () => {
+  test("honors a concurrency and creation time set in an older share link", () => {
     const {input, problems} = parseLink(
       "?clusters=1000&provider=metal3&prismConcurrency=10&prismCreateSeconds=60",
       catalog

@@ -32,7 +32,7 @@ function requests(input: ScenarioInput): string[] {
   );
 }
 
-describe("provider quotas", () => {
+describe("the provider quota check", () => {
   // Each cluster, including the management cluster, uses one VPC in addition to the default VPC, three NAT gateways
   // with an Elastic IP each, and one Network Load Balancer. The default quotas are 5 VPCs, 5 Elastic IPs, 5 NAT
   // gateways per zone and 50 load balancers.
@@ -66,7 +66,7 @@ describe("provider quotas", () => {
 
   const fleet = {clusters: 150, controlPlaneMachines: 0} as const;
 
-  test("requests an AKS quota increase but more projects for GKE's fixed limit", () => {
+  test("recommends a quota increase on AKS, but additional projects on GKE, whose limit is fixed", () => {
     expect(requests({...fleet, provider: "azure"})).toEqual([
       "Ask Azure for an increase to 150 AKS clusters (cluster 101)"
     ]);
@@ -172,7 +172,7 @@ function quotasAt(planned: Plan, clusters: number) {
   );
 }
 
-describe("quota warnings", () => {
+describe("the quota warning", () => {
   test("asks for an increase now when the fleet already exceeds a default quota", () => {
     const {notices} = plan({clusters: 180, provider: "aws"}, catalog);
     const {message} = notices.find(({code}) => code === "quotas") ?? {};
@@ -188,10 +188,10 @@ const findMessage = (input: ScenarioInput, code = "quotas") =>
   plan(input, catalog).notices.find((notice) => notice.code === code)?.message;
 const smallAzureFleet = {provider: "azure", clusters: 3, machines: 18, platform: "cluster-api"} as const;
 
-describe("vCPU quotas and user-entered quotas", () => {
+describe("the check of vCPU quotas and user-entered quotas", () => {
   // In MicrosoftDocs/azure-docs issue 64126, a new subscription allows 20 vCPU and the first cluster requires 36. In
   // openshift/release issues 18219, 33366 and 33708, fewer than ten clusters of 44 vCPU exhaust a region's 350.
-  test("exceeds Azure's default vCPU quota at cluster 1 and a quota of 350 at cluster 8", () => {
+  test("finds that Azure's default vCPU quota runs out at the first cluster, and 350 vCPU at the eighth", () => {
     // Neither report had a management cluster on Azure.
     const elsewhere = {provider: "azure", priceBook: "onprem"} as const;
     const first = {...elsewhere, clusters: 1, machines: 6};
@@ -235,7 +235,7 @@ describe("vCPU quotas and user-entered quotas", () => {
     expect(findMessage({...smallAzureFleet, quota: {"azure/vcpu": 350, "azure/family-vcpu": 350}})).toBeUndefined();
   });
 
-  test("assumes that a running fleet had its default quota raised, unless one is entered", () => {
+  test("assumes that a running fleet's default quota was already raised, unless the user enters a quota", () => {
     const status = (quota = {}) =>
       buildQuotaTableRows(plan({...smallAzureFleet, ownNodes: {workloadClusters: 3}, quota}, catalog), catalog)[0]
         ?.status;

@@ -10,7 +10,7 @@ import {tries} from "../../tries.js";
 const SEED = 20_261_221;
 
 describe("fleet sizing", () => {
-  test("reports both guide and calculated totals regardless of the sizing method", () => {
+  test("reports both the NKP scaling guide's totals and the calculated totals with any sizing method", () => {
     const inputs = [
       ...scenarioPresets.map(({input}) => input),
       ...fc.sample(scenario, {numRuns: tries(60), seed: SEED})
@@ -51,7 +51,7 @@ describe("fleet sizing", () => {
     }
   });
 
-  test("adds Thanos and object storage when metrics are centralized, except with guide sizing", () => {
+  test("adds Thanos and object storage for centralized metrics, unless sized by the NKP scaling guide", () => {
     const fleet = {clusters: 1_000, machines: 5_000, layout: "single", managementClusters: 1} as const;
     const listRoles = (input: ScenarioInput) => plan({...fleet, ...input}, catalog).bill.map(({role}) => role);
     const thanos = ["thanos-query", "thanos-store", "thanos-compactor", "object-storage"];

@@ -10,7 +10,7 @@ function listSizes({bill}: Plan): string[] {
   return [...new Set(sizes)];
 }
 
-describe("management cluster size", () => {
+describe("management cluster sizing", () => {
   test("uses the same node sizes for all large fleets, varying only the worker count", () => {
     const fleets = [
       {clusters: 2_500, machines: 50_000},
@@ -39,7 +39,7 @@ describe("management cluster size", () => {
     );
   });
 
-  test("gives the same BOM for an explicit count and smaller nodes for a higher count", () => {
+  test("keeps the BOM if the automatic count is set explicitly, and uses smaller nodes if it is doubled", () => {
     const fleet: ScenarioInput = {clusters: 9_000, machines: 27_000, crsPayloadKB: 1_000};
     const automatic = plan(fleet, catalog);
     const {clusters} = automatic.management;

@@ -8,7 +8,7 @@ import {
 } from "../../../src/lib/sizing/demand/targets.js";
 import {catalog} from "../../library.js";
 
-describe("PromQL range windows", () => {
+describe("adjusting PromQL range windows to the scrape interval", () => {
   test("widens only the windows that would hold fewer than four samples", () => {
     const query = "rate(a[5m]) + increase(b[1h]) + c[30s]";
     const at = (scrapeSeconds: number) => widenPromqlRangeWindows(query, {scrapeSeconds}, catalog);
@@ -24,7 +24,7 @@ const metrics = (input: ScenarioInput) =>
   Object.fromEntries(plan({basis: "guide", ...input}, catalog).targets.map(({metric, value}) => [metric, value]));
 
 describe("etcd and disk performance targets", () => {
-  test("uses the strictest value for each scale tier with guide sizing", () => {
+  test("use the NKP scaling guide's strictest value for each scale tier when sized by that guide", () => {
     expect(metrics({clusters: 10})).toMatchObject({
       "disk-class": "SSD",
       iops: 1_000,
@@ -50,7 +50,7 @@ describe("etcd and disk performance targets", () => {
     });
   });
 
-  test("uses vendor-published targets with calculated sizing", () => {
+  test("use vendor-published values with calculated sizing", () => {
     // etcd's hardware guide recommends 500 sequential IOPS. Hive's recommends 1,200 IOPS for up to 1,000 clusters.
     for (const [clusters, iops] of [
       [10, 500],
@@ -60,7 +60,7 @@ describe("etcd and disk performance targets", () => {
     }
   });
 
-  test("raises the IOPS target with the etcd write rate", () => {
+  test("require more IOPS as the etcd write rate rises", () => {
     // Replacing 2,000 machines in 30 minutes at 60 writes each is 67 writes per second, or 267 IOPS at four disk
     // writes each. This fleet has 40 times as many machines.
     const busy = {
@@ -73,7 +73,7 @@ describe("etcd and disk performance targets", () => {
     expect(metrics(busy).iops).toBeGreaterThan((4 * 60 * 80_000) / 1_800);
   });
 
-  test("prefers upstream values to incorrect guide values and records the reason", () => {
+  test("use the upstream value where the NKP scaling guide is wrong, and record the reason", () => {
     for (const clusters of [10, 60, 300, 1_800]) {
       expect(metrics({clusters})).toMatchObject({compaction: 5, "snapshot-count": 10_000, "backend-commit-p99": 25});
     }
@@ -87,7 +87,7 @@ describe("etcd and disk performance targets", () => {
     ]);
   });
 
-  test("sets IOPS, throughput and latency targets for every tier that writes to disk", () => {
+  test("cover IOPS, throughput and latency for every BOM tier that writes to disk", () => {
     for (const clusters of [10, 300, 15_000]) {
       const {bill, targets} = plan({clusters, centraliseMetrics: true}, catalog);
       for (const {iops, writeMBps, latencyMs, role} of bill) {
@@ -101,7 +101,7 @@ describe("etcd and disk performance targets", () => {
     }
   });
 
-  test("scales the heartbeat and election timeout with RTT, within their bounds", () => {
+  test("scale the heartbeat and election timeout with RTT, between their minimum and maximum", () => {
     expect([0, 1, 100, 250].map((rtt) => etcdHeartbeatFormula.apply(100, rtt))).toEqual([100, 100, 100, 250]);
     expect([1, 100, 101, 1_000, 9_000].map((rtt) => etcdElectionTimeoutFormula.apply(1_000, 10, rtt, 50_000))).toEqual([
       1_000, 1_000, 1_010, 10_000, 50_000

@@ -10,7 +10,7 @@ const planDemand = (input: ScenarioInput) => {
   return cluster;
 };
 
-describe("load from tenant operators", () => {
+describe("the load model for other operators on the management cluster", () => {
   test("adds hosted control plane objects to the etcd size", () => {
     const bare = planDemand({controlPlaneMachines: 0});
     const pods = planDemand({controlPlaneMachines: 0, hostedControlPlanes: "hypershift"});
@@ -18,7 +18,7 @@ describe("load from tenant operators", () => {
     expect(pods.logicalMB.likely - bare.logicalMB.likely).toBeCloseTo((100 * 78 * 2 * 8) / 1_000, 9);
   });
 
-  test("adds tenant objects to the etcd size and API server memory", () => {
+  test("adds the operators' objects to the etcd size and API server memory", () => {
     const without = planDemand({});
     const apps = planDemand({tenants: {"argo-cd": 50}});
     expect(apps.customResources.likely - without.customResources.likely).toBe(5_000);
@@ -28,13 +28,13 @@ describe("load from tenant operators", () => {
     expect(apps.apiServerMemoryGB.likely - without.apiServerMemoryGB.likely).toBeCloseTo(cacheGB, 9);
   });
 
-  test("counts tenant objects toward the custom resource limit", () => {
+  test("counts the operators' objects toward the custom resource limit", () => {
     const used = (input: ScenarioInput) =>
       buildPlan({clusters: 100, ...input}).limits.find(({id}) => id === "custom-resources")?.demand;
     expect(used({tenants: {"argo-cd": 50}})).toBe((used({}) ?? 0) + 5_000);
   });
 
-  test("checks tenant objects against the per-type limit by count or by size", () => {
+  test("checks the operators' objects against the limit per resource type, by count or by size", () => {
     const fullest = (input: ScenarioInput) =>
       buildPlan({clusters: 100, ...input}).limits.find(({id}) => id === "objects-per-type");
     expect(fullest({tenants: {"argo-cd": 5}})?.of).toBe(fullest({})?.of);
@@ -94,7 +94,7 @@ describe("load from tenant operators", () => {
   );
 });
 
-describe("limit attribution", () => {
+describe("the stated source of a capacity limit", () => {
   test("never presents an estimated limit as measured or published", () => {
     const estimates = catalog.limits.filter(({kind}) => kind === "estimate");
     expect(estimates.map(({id}) => id)).toEqual(

@@ -37,7 +37,7 @@ function readLimits(input: ScenarioInput): Record<string, number> {
   return Object.fromEntries(calls.map(([, name, mib]) => [name, Number(mib) / 1_024]));
 }
 
-describe("memory of operators that cache objects", () => {
+describe("memory sizing for operators that cache objects", () => {
   test.each([
     ["cert-manager issue 3748 (used for calibration)", "cert-manager", secrets, (5_207 + 2_645) / 1_024],
     ["Snapp's argocd-complementary-operator 139 (OOM-killed at this limit)", "own", operator(33_500, 8), 2],
@@ -45,7 +45,7 @@ describe("memory of operators that cache objects", () => {
     ["Gardener's cert-management issue 55 (used for calibration)", "own", operator(3_200, 1_000), 6_700 * MB],
     ["Ramen issue 2711 (independent check)", "own", operator(5_000, 32), 553.9 * MB],
     ["sandboxed-containers-operator pull request 1775 (independent check)", "own", operator(1_000, 100), 600 * MB]
-  ] as const)("estimates a range of at most 8× that contains the usage in %s", (_, id, input, gib) => {
+  ] as const)("gives a range that contains the usage reported in %s and spans at most 8×", (_, id, input, gib) => {
     const {low, high} = estimateMemory(id, input);
     expect([low <= gib, gib <= high, high <= 8 * low]).toEqual([true, true, true]);
   });
@@ -55,15 +55,18 @@ describe("memory of operators that cache objects", () => {
     ["kyverno", ["reports-controller"], secrets],
     ["external-secrets", ["external-secrets"], secrets],
     ["own", ["OWN_OPERATORS"], operator(33_500, 8)]
-  ] as const)("scales %s memory with object count and sets limits above the high estimate", (id, pods, input) => {
-    const small = estimateMemory(id, {...input, clusters: 10, machines: 100});
-    const large = estimateMemory(id, input);
-    expect([small.high < large.plan, large.plan < large.high]).toEqual([true, true]);
-    const limits = readLimits(input);
-    expect(pods.reduce((sum, pod) => sum + (limits[pod] ?? Number.NaN), 0)).toBeGreaterThanOrEqual(large.high);
-  });
+  ] as const)(
+    "scales %s memory with object count and sets container limits above the high estimate",
+    (id, pods, input) => {
+      const small = estimateMemory(id, {...input, clusters: 10, machines: 100});
+      const large = estimateMemory(id, input);
+      expect([small.high < large.plan, large.plan < large.high]).toEqual([true, true]);
+      const limits = readLimits(input);
+      expect(pods.reduce((sum, pod) => sum + (limits[pod] ?? Number.NaN), 0)).toBeGreaterThanOrEqual(large.high);
+    }
+  );
 
-  test("sets cert-manager limits above the usage in issue 3748, even without a platform", () => {
+  test("sets cert-manager's memory limits above the usage in cert-manager issue 3748, even without a platform", () => {
     const {
       cainjector = 0,
       "cert-manager": controller = 0,
@@ -82,7 +85,7 @@ describe("memory of operators that cache objects", () => {
     expect(high("hypershift") - high("managed")).toBeCloseTo(100 * 78 * (0.061 + 0.031) * MB);
   });
 
-  test("limit-memory.sh raises missing or low limits and never lowers a value", () => {
+  test("generates a limit-memory.sh that raises missing or low memory limits and never lowers one", () => {
     const fleet = createFleetFolder(parent, operator(33_500, 8));
     const deployments = ["bare <none> <none>", "low 3Gi 4Gi", "high 1Gi 5Gi", "asks 6000Mi <none>", "odd <none> 9G"];
     fleet.setClusterState(

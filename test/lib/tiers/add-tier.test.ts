@@ -133,7 +133,7 @@ describe.each([
   {name: "existing hosts", query: "hosts=existing", catalog: onprem, usd: existingHostsUsd, lineUsd: existingHostsUsd},
   {name: "new servers", query: "hosts=new", catalog: onprem, usd: newServersUsd, lineUsd: allocateNewServersUsd()},
   {name: "AWS", query: "provider=aws", catalog: aws, usd: awsUsd, lineUsd: awsUsd}
-])("a log storage tier on $name", ({query, catalog, usd, lineUsd}) => {
+])("an example BOM tier for log storage on $name", ({query, catalog, usd, lineUsd}) => {
   const withoutLogs = planFleet(query, catalog);
   const planned = planFleet(`${query}&logStorage=true`, catalog);
   const bom = model.buildBom(planned);
@@ -144,7 +144,7 @@ describe.each([
     expect(Number(planned.cost?.month.plan) - Number(withoutLogs.cost?.month.plan)).toBeCloseTo(usd, 1);
   });
 
-  test("is quoted at that price while it is off", () => {
+  test("shows the cost of enabling it while it is disabled", () => {
     expect(findTierRow(LOGS, withoutLogs, catalog)).toMatchObject({
       isOn: false,
       why: "Needed only for log storage.",
@@ -174,8 +174,8 @@ describe.each([
   });
 });
 
-describe("a log storage tier", () => {
-  test("has a switch", () => {
+describe("an example BOM tier for log storage", () => {
+  test("has an on/off switch in the UI", () => {
     const planned = planFleet("", onprem);
     expect(model.optionalTierIds).toContain(LOGS);
     expect(model.describeTierSwitch(LOGS, planned, model.buildBom(planned))).toEqual({
@@ -190,19 +190,19 @@ describe("a log storage tier", () => {
     expect(findTierRow(LOGS, planned, onprem)).toMatchObject({isOn: true, objectTB: {plan: 180}});
   });
 
-  test("costs the same on AWS next to Thanos", () => {
+  test("costs the same on AWS whether or not Thanos is enabled", () => {
     const planned = planFleet("provider=aws&logStorage=true&centraliseMetrics=true", aws);
     expect(findTierRow(LOGS, planned, aws)?.month?.plan).toBeCloseTo(awsUsd, 1);
   });
 
-  test.each(["thanos", "object-storage"] as const)("leaves the quote for %s unchanged", (id) => {
+  test.each(["thanos", "object-storage"] as const)("does not change the estimated cost of enabling %s", (id) => {
     const original = buildTierRows(plan({clusters: 300, provider: "aws"}, aws), aws).find((row) => row.id === id);
     expect(original?.added?.month).toBeGreaterThan(0);
     expect(findTierRow(id, planFleet("provider=aws", aws), aws)?.added).toEqual(original?.added);
   });
 });
 
-describe("an incomplete tier", () => {
+describe("an incomplete BOM tier definition", () => {
   const register = (tier: TierDefinition<"log-storage">) => tier;
 
   test("does not compile", () => {
@@ -229,7 +229,7 @@ describe("an incomplete tier", () => {
   });
 });
 
-describe("a new rule for dedicated etcd from 5,000 machines", async () => {
+describe("an example rule that requires dedicated etcd from 5,000 machines", async () => {
   const rule =
     '({machines, rule}) => ({reason: "many-machines", load: machines, threshold: rule("etcd-from-machines")})';
   const withRule = await buildModel("etcd.ts", (source) => source.replace("[checkWorkerFill", `$&, ${rule}`));
@@ -237,11 +237,11 @@ describe("a new rule for dedicated etcd from 5,000 machines", async () => {
   const findEtcdRow = (clusters: number) =>
     withRule.buildTierRows(withRule.plan({clusters}, catalog), catalog).find(({id}) => id === "etcd");
 
-  test("sets the announced threshold", () => {
+  test("sets the cluster count at which the plan says etcd will need dedicated nodes", () => {
     expect(findEtcdRow(249)).toMatchObject({isOn: false, thresholdClusters: expect.closeTo(250, 6)});
   });
 
-  test("gives its own reason once it applies", () => {
+  test("is shown as the reason for dedicated etcd once the fleet reaches 5,000 machines", () => {
     expect(findEtcdRow(250)).toMatchObject({isOn: true, why: "Dedicated from 5,000 machines."});
   });
 });

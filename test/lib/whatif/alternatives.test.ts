@@ -7,7 +7,7 @@ import {pricedCatalog} from "../../library.js";
 import {aws} from "../../priced.js";
 
 describe("cumulative payments", () => {
-  test("charges each commitment term at its start", () => {
+  test("include each commitment's prepayment at the start of its term", () => {
     const yearly = {upfront: 1_200, termMonths: 12, month: 10};
     expect([0, 1, 12, 13, 24, 25].map((months) => computeTotalPaidAfterMonths(yearly, months))).toEqual([
       1_200, 1_210, 1_320, 2_530, 2_640, 3_850
@@ -31,7 +31,7 @@ describe("price book comparison", () => {
     }
   });
 
-  test("calculates the unit cost from the hardware threads that are paid for", () => {
+  test("calculates the cost per hardware thread from the threads purchased, not the vCPU required", () => {
     const guide = {clusters: 140, machines: 3_100, basis: "larger", hosts: "new"} as const;
     const {onprem, aws} = compareByBook(guide);
     // For the 274 vCPU required, AWS has 14 instances of 16 vCPU and 5 of 32. On premises, there are 6 hosts of 64

@@ -7,7 +7,7 @@ import {onprem} from "../../priced.js";
 
 const fleet = (clusters: number) => ({clusters, machines: 25 * clusters});
 
-describe("marginal cost of 100 more clusters", () => {
+describe("the marginal cost estimate for 100 more clusters", () => {
   test("equals the cost difference between the larger plan and the current one", () => {
     const [before, after] = [200, 300].map((clusters) => plan(fleet(clusters), onprem).cost);
     expect(computeMarginalCost(fleet(200), onprem)).toMatchObject({
@@ -31,7 +31,7 @@ describe("marginal cost of 100 more clusters", () => {
     });
   });
 
-  test("adds fewer clusters when the fleet is near the maximum size", () => {
+  test("covers fewer than 100 clusters when the fleet is near the maximum cluster count", () => {
     const {max} = fields.clusters;
     expect(computeMarginalCost({clusters: max - 30, machines: max}, onprem)?.clusters).toBe(30);
     expect(computeMarginalCost({clusters: max, machines: max}, onprem)).toBeUndefined();

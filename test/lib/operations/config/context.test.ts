@@ -16,11 +16,11 @@ describe("workload cluster namespaces", () => {
     expect(listNamespaces({clusters: 2, machines: 8_000})).toHaveLength(2);
   });
 
-  test("follow the shards in a sharded layout", () => {
+  test("are one per shard in the Sharded layout", () => {
     expect(listNamespaces({clusters: 300, layout: "sharded"})).toEqual(["capi-shard-1", "capi-shard-2"]);
   });
 
-  test("are the default workspace on NKP, which the backup script covers", () => {
+  test("are only the default workspace on NKP, and the backup script includes it", () => {
     const context = fleetContextFor({clusters: 900, machines: 18_000});
     expect(listWorkloadClusterNamespaces(context)).toEqual(["kommander-default-workspace"]);
     const backup = generateConfigFiles(context).find(({path}) => path === "backup/clusters.sh");

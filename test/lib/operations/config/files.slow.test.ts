@@ -44,7 +44,7 @@ describe("generated configuration files", () => {
     }
   });
 
-  test("only grow when an optional part is added, and reveal which part it was", () => {
+  test("keep the existing files when an optional file group is added, and make that group detectable", () => {
     const context = fleetContextFor({clusters: 60, provider: "aws"});
     const planned = listPaths(context);
     expect(detectOptionalFileGroups(new Set(planned), context)).toEqual([]);
@@ -58,7 +58,7 @@ describe("generated configuration files", () => {
     }
   });
 
-  test("still include every path from the last release", () => {
+  test("still include every file path from the last release", () => {
     const released: Record<string, {scenario: ScenarioInput; paths: string}> = parse(
       readFileSync("test/released/config-paths.yaml", "utf8")
     );
@@ -68,7 +68,7 @@ describe("generated configuration files", () => {
     }
   });
 
-  test("fail with the data file's name if a provider's template is missing", () => {
+  test("are not generated if a provider's template is missing, and the error names the data file", () => {
     const context = fleetContextFor({clusters: 8, provider: "vsphere"});
     const without = (table: "providerTemplates" | "infrastructure") => () =>
       generateConfigFiles({
@@ -93,7 +93,7 @@ describe("generated configuration files", () => {
     }
   });
 
-  test("have a header link that reproduces the plan and its selected versions", () => {
+  test("have a share link in their header that reproduces the plan and its selected versions", () => {
     for (const chosen of [{}, {kubernetes: "v1.30"}, {etcd: "v3.7"}, {etcd: "v3.4", kubernetes: "v1.37"}]) {
       const scenario = {clusters: 60, provider: "aws"} as const;
       const context = fleetContextFor(scenario, chosen);
@@ -130,7 +130,7 @@ describe("generated configuration files", () => {
       }
   });
 
-  test("give every value a reason, a known source and a valid explanation path", () => {
+  test("give every setting a reason, a known source and a plan value that explain() can resolve", () => {
     const sources = new Set(catalog.sources.map(({id}) => id));
     for (const scenario of [
       {clusters: 300},

@@ -74,7 +74,7 @@ describe("GitOps files", () => {
     }
   });
 
-  test("keep names distinct that differ only in script, punctuation or case", () => {
+  test("use distinct names for inputs that differ only in alphabet, punctuation or letter case", () => {
     const names = ["本番", "開発", "Ünïcode", "unicode", "UNICODE", "a.b", "a b", "Cluster class"];
     const classes = names.map((name) => ({
       name,

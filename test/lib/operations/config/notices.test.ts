@@ -3,7 +3,7 @@ import {listConfigNotices} from "../../../../src/lib/operations/config/notices.j
 import type {ScenarioInput} from "../../../../src/lib/scenario/fields.js";
 import {contextFor} from "../../../config-context.js";
 
-describe("configuration notices", () => {
+describe("messages about the generated configuration", () => {
   test("recommend an upgrade for an end-of-life Cluster API version", () => {
     const endOfLifeMessages = (scenario: ScenarioInput) =>
       listConfigNotices(contextFor(scenario)).flatMap(({code, message}) => (code === "end-of-life" ? [message] : []));

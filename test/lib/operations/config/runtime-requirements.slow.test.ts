@@ -59,7 +59,7 @@ describe("generated cluster and controller manifests", () => {
     }
   });
 
-  test("allow remediation in groups of one or two machines, where 40% rounds to zero", () => {
+  test("allow remediation in groups of one or two machines, where a maxUnhealthy of 40% rounds to zero", () => {
     const classes = [1, 2, 3].map((workers) => ({
       name: `of ${workers}`,
       clusters: 5,
@@ -203,7 +203,7 @@ describe("generated cluster and controller manifests", () => {
     }
   });
 
-  test("annotate in-memory clusters, as their controller requires", () => {
+  test("give clusters of the in-memory provider the annotation that its controller requires", () => {
     const objects = documents(TEMPLATE, {...fleet, provider: "in-memory"});
     expect(objects.find(({kind}) => kind === "DevCluster")?.metadata.annotations).toBeDefined();
   });
@@ -401,7 +401,7 @@ describe("generated monitoring and add-on manifests", () => {
     expect(new Set(createdAuthorities.map(([, file]) => file)).size).toBe(2);
   });
 
-  test("give NKP only the alerts that its Prometheus supports, with its selector label", () => {
+  test("give NKP only the alerts that its Prometheus has metrics for, labeled so that it selects them", () => {
     const objects = documents("management/objects.yaml", fleet).filter(({apiVersion}) => apiVersion.includes("coreos"));
     for (const {metadata} of objects)
       expect(metadata).toMatchObject({labels: {"prometheus.kommander.d2iq.io/select": "true"}});

@@ -439,7 +439,7 @@ describe("backup/clusters.sh", () => {
     expect(statSync(join(saved, newest)).mode & 0o077).toBe(0);
   });
 
-  test("writes backups from which the README restores the newest complete one", () => {
+  test("writes backups such that the README's restore commands pick the newest complete one", () => {
     const {saved} = saveClusters("restored", 1);
     for (const path of [
       "20200101T000000Z/capi-shard-1",

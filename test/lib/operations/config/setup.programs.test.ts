@@ -117,7 +117,7 @@ describe("up.sh", () => {
     expect(flux.calls(/helm upgrade/)).toEqual([expect.stringContaining("kube-prometheus-stack")]);
   });
 
-  test("configures the named management cluster, with Argo CD only on the first", () => {
+  test("configures the management cluster named in its argument, and installs Argo CD only on mc1", () => {
     const fleet = createReadyFleet({provider: "vsphere", clusters: 60, managementClusters: 2});
     expect(fleet.run("./up.sh mc2")).toMatchObject(success);
     expect(fleet.calls(/regions\/|upgrade .*argo/)).toEqual([expect.stringMatching(/mc2\/prometheus\.yaml$/)]);
@@ -188,7 +188,7 @@ describe("cluster.sh", () => {
 });
 
 describe("management.sh", () => {
-  test("pivots to AWS once storage is ready, only once, and without the user's keys", () => {
+  test("moves Cluster API to AWS once, after storage is ready, without copying the user's access keys", () => {
     const fleet = createFleetFolder(parent, {clusters: 60, provider: "aws"}, ["bootstrap"]);
     const types = {MANAGEMENT_CONTROL_PLANE_TYPE: "m6i.xlarge", MANAGEMENT_WORKER_TYPE: "m6i.xlarge"};
     expect(fleet.run("./up.sh").stderr).toContain("Missing: AWS_CONTROLLER_IAM_ROLE or AWS_B64ENCODED_CREDENTIALS");
@@ -247,7 +247,7 @@ describe("up.sh with optional features", () => {
     ]);
   });
 
-  test("creates two private metrics CAs once, for per-cluster certificates", () => {
+  test("creates two CAs for per-cluster metrics certificates once, and keeps their keys private", () => {
     const fleet = createReadyFleet({clusters: 300, provider: "vsphere", centraliseMetrics: true});
     const keys = ["secrets/authority.key", "secrets/writers.key"];
     const read = () => keys.map((key) => readFileSync(join(fleet.folder, key), "utf8"));

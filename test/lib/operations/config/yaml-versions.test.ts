@@ -67,7 +67,7 @@ describe("generated YAML means the same in YAML 1.1 and 1.2", () => {
     expectSameInBothVersions(everyFile(fleetContextFor(fleet, {capi: "v1.10", kubernetes: "v1.30"})));
   });
 
-  test("with ambiguous plan, region, environment and class names", () => {
+  test("when plan, region, environment and profile names look like booleans, numbers or dates", () => {
     const names = ["no", "on", "y", "0b1", "2026-01-01"];
     const shares = names.map((name) => ({name, share: 1 / names.length}));
     const classes = names.map((name) => ({

@@ -30,7 +30,7 @@ describe("object templates", () => {
     ]);
   });
 
-  test("repeat an each block for every item", () => {
+  test("repeat the body of an `each` loop for every list item", () => {
     const pods = [{pod: "a"}, {pod: "b"}];
     expect(renderObjectTemplate([{"((each pods))": {name: "((pod))-((count))"}}], {...parameters, pods})).toEqual([
       {name: "a-2"},

@@ -62,7 +62,7 @@ describe("headroom-cluster.sh", () => {
     expect(run(version, ...args)).toMatchObject({status: 2, stderr, file: EARLIER, calls: [""]});
   });
 
-  test("lists objects when metrics lack their count, and reports uncountable types", () => {
+  test("counts objects through the API when metrics lack a count, and reports types that it cannot count", () => {
     const types = ["clusters", "machines", "machinesets"];
     const unknown = types
       .map((type) => `'apiserver_storage_objects{resource="${type}.cluster.x-k8s.io"} -1'`)

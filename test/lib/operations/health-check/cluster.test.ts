@@ -71,7 +71,7 @@ describe("cluster snapshots", () => {
   `);
   });
 
-  test("set the memory limit from the cluster's actual node size", () => {
+  test("supply the actual node size for the control plane memory check", () => {
     const snapshot = parseClusterSnapshot(formatSnapshot(lines));
     const {queries, sentences} = verify();
     const {measured} = runHealthCheck(

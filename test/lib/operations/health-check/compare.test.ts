@@ -87,7 +87,7 @@ describe("comparison of measurements with the plan", () => {
       }
   });
 
-  test("passes a healthy cluster despite a failed advisory check", () => {
+  test("passes a healthy cluster even if an informational check fails", () => {
     const good = compareWithPlan(healthyResponses);
     expect(good.targets.filter(({measured}) => measured !== null).map(({id, status}) => `${id} ${status}`)).toEqual([
       "quota-alarm pass",
@@ -154,7 +154,7 @@ describe("comparison of measurements with the plan", () => {
     );
   });
 
-  test("uses the named management cluster, or the largest by default", () => {
+  test("uses the management cluster that the caller names, or the largest one by default", () => {
     const regional = plan(
       {
         clusters: 800,

@@ -16,8 +16,8 @@ async function report(text: string, flags = "") {
   return JSON.parse((await commandLine(`verify --cluster s.txt --format json ${flags}`, {"s.txt": text})).output);
 }
 
-describe("the provider of a snapshot", () => {
-  test.each(["eks-managed-pools", "eks-managed-pools-5a499108"])("is AWS for %s", (name) => {
+describe("the infrastructure provider detected in a cluster snapshot", () => {
+  test.each(["eks-managed-pools", "eks-managed-pools-5a499108"])("is AWS for the fixture %s", (name) => {
     expect(detect(fixture(name))).toMatchObject({provider: "aws", providerVersion: "v2.11"});
   });
 
@@ -33,12 +33,12 @@ describe("the provider of a snapshot", () => {
     ["azureasomanagedmachinepools", "azure"],
     ["gcpmanagedmachinepools", "gcp"],
     ["awsmachinepools", "aws"]
-  ])("comes from %s if several controllers are installed", (type, provider) => {
+  ])("follows the %s objects if several provider controllers are installed", (type, provider) => {
     const controllers = ["vsphere", "aws", "azure", "gcp"].map(controller);
     expect(detect(snapshot(...controllers, infrastructure(type, 40))).provider).toBe(provider);
   });
 
-  test("comes from the Machines before the controllers", () => {
+  test("follows the Machines rather than the installed controllers", () => {
     expect(detect(snapshot(controller("aws"), infrastructure("vspheremachines", 200))).provider).toBe("vsphere");
   });
 
@@ -50,7 +50,7 @@ describe("the provider of a snapshot", () => {
   });
 });
 
-describe("the MachinePools of a snapshot", () => {
+describe("the MachinePools in a cluster snapshot", () => {
   const pools = [controller("aws"), core("machinepools", 80), infrastructure("awsmachinepools", 80)];
   const controlPlanes = "control-planes 40 3";
 
@@ -59,7 +59,7 @@ describe("the MachinePools of a snapshot", () => {
     expect(detect(fixture("eks-managed-pools"))).toMatchObject(expected);
   });
 
-  test("add their replicas to the control plane Machines", () => {
+  test("give a machine count of their replicas plus the control plane Machines", () => {
     const fleet = detect(snapshot(...pools, controlPlanes, core("machines", 120), "pools 50 4", "pools 30 10"));
     expect(fleet).toMatchObject({workersIn: "machine-pools", machines: 120 + 50 * 4 + 30 * 10});
   });
@@ -69,11 +69,11 @@ describe("the MachinePools of a snapshot", () => {
     expect(fleet).toMatchObject({workersIn: "pool-machines", machines: 520});
   });
 
-  test("leave the machine count unknown without their replicas", () => {
+  test("leave the machine count unknown if the snapshot lacks their replica counts", () => {
     expect(detect(snapshot(...pools, controlPlanes, core("machines", 120)))).not.toHaveProperty("machines");
   });
 
-  test("never make an assumed machine count look measured", async () => {
+  test("never cause an assumed machine count to be reported as measured", async () => {
     const {assumptions, cluster, prometheus, scenario} = await report(fixture("eks-managed-pools"));
     expect(assumptions).toEqual([expect.stringMatching(/800 is assumed/)]);
     expect(cluster.room.map(({used}: {used: number}) => used)).not.toContain(800);
@@ -82,7 +82,7 @@ describe("the MachinePools of a snapshot", () => {
     expect(scenario).not.toHaveProperty("machines");
   });
 
-  test("are reported if the fleet also has MachineDeployments", async () => {
+  test("are listed in the report's assumptions if the fleet also has MachineDeployments", async () => {
     const text = snapshot(
       ...pools,
       controlPlanes,

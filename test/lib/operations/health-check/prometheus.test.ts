@@ -70,7 +70,7 @@ describe("Prometheus result parsing", () => {
       });
   });
 
-  test("keeps the worst value across multiple results, which for a quota is the lowest", () => {
+  test("keeps the worst value of multiple results, such as the lowest quota", () => {
     const quota = (gib: number) => vectorResponse([String(gib * 2 ** 30)]);
     const first = {"etcd-size": vectorResponse(["9e8"]), "etcd-quota": quota(8), "queue-depth": vectorResponse(["4"])};
     const second = {

@@ -50,7 +50,7 @@ describe("disk benchmark with a real fio", () => {
     );
   });
 
-  test("rejects the output of the guide's mixed read/write command and suggests a fix", () => {
+  test("rejects output from the NKP scaling guide's mixed read/write command and suggests a fix", () => {
     const output = join(folder, "randrw.json");
     const options = ["--name=etcd-test", "--rw=randrw", "--bs=4k", "--size=1m", `--directory=${folder}`];
     execFileSync("fio", [...options, "--output-format=json", `--output=${output}`], {stdio: "ignore"});

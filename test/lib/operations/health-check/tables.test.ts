@@ -9,7 +9,7 @@ describe("health check data tables", () => {
     for (const {why, source} of fioOptions) expect([why, source].every(Boolean)).toBe(true);
   });
 
-  test("have at most one query per modeled demand value", () => {
+  test("have at most one query for each load metric that the model estimates", () => {
     const figures = verify().queries.flatMap(({figure}) => demandFigureKeys.filter((key) => key === figure));
     expect(figures.length).toBeGreaterThan(15);
     expect(new Set(figures).size).toBe(figures.length);

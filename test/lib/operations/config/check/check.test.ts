@@ -79,12 +79,12 @@ const fixtures: Readonly<Record<string, readonly [sentence: string, ...wrong: (r
 
 describe("flag check of manifest files", () => {
   for (const [name, [summary, ...expectedFindings]] of Object.entries(fixtures))
-    test(`reports the summary and each invalid flag with its line in ${name}`, () => {
+    test(`reports a summary and the line of each invalid flag in ${name}`, () => {
       expect(listFindings(fixture(name))).toEqual(expectedFindings);
       expect(check(fixture(name)).sentence).toBe(summary);
     });
 
-  test("accounts for every flag outside comments and prose", () => {
+  test("counts every flag that is not in a comment or description", () => {
     for (const name of readdirSync("test/fixtures/manifests")) {
       const text = fixture(name).replace(/^ *#.*$|.*(?:Description|Set by|last-applied).*/gm, "");
       const {checked, unlisted, unknown} = check(text);
@@ -222,7 +222,7 @@ describe("flag check: component detection", () => {
         'command: ["/bin/bash", "-c"]\n        args:\n        - |\n          cd / && exec /manager \\\n            --nonsense=1'
       )
     ]
-  ])("attributes flags to the core controller given %s", (_, text) => {
+  ])("attributes flags to the core Cluster API controller given %s", (_, text) => {
     expect(check(text).findings).toMatchObject([
       {component: "core", name: "--nonsense", problem: "unknown", isGuess: false}
     ]);
@@ -296,7 +296,7 @@ describe("flag check: component detection", () => {
     ]);
   });
 
-  test("attributes a bare flag list by its heading, or else by the best match", () => {
+  test("attributes a plain list of flags to the component in its heading, or else to the best match", () => {
     const list = "--kubeadmcontrolplane-concurrency=10\n--kube-api-qps=many\n";
     expect(check(list).checked).toMatchObject([{component: "kcp", flags: 2, guessed: 2}]);
     expect(listFindings(`capi-controller-manager\n${list}`)).toEqual([
@@ -336,7 +336,7 @@ describe("flag check: findings", () => {
     }
   });
 
-  test("distinguishes unknown, too-new, removed, deprecated and unlisted flags", () => {
+  test("distinguishes flags that are unknown, too new, removed, deprecated or not in the catalog", () => {
     const problem = (text: string, versions = {}) => listFindings(text, versions).map((finding) => finding[3]);
     expect(problem("core:\n- --kube-api-qps=100", {capi: "v1.4"})).toEqual(["too-new"]);
     expect(problem("core:\n- --kube-api-qps=100", {capi: "v1.5"})).toEqual([]);

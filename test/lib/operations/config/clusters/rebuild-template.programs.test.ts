@@ -60,7 +60,7 @@ describe("cluster.sh", () => {
     expect(fleet.createCluster()).toContain("release: hetzner:v9.9.9 private");
   });
 
-  test("ignores the provider's template once the plan needs Headroom's own", () => {
+  test("switches from the provider's template to Headroom's when the changed plan requires it", () => {
     const fleet = createUsedFolder();
     fleet.regenerate({machineDeployments: 2});
     fleet.run("echo HCLOUD_IMAGE_NAME=node >values.sh");

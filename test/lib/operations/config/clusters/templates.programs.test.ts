@@ -15,14 +15,14 @@ const listOverlayPaths = (...fleet: Parameters<typeof fleetContextFor>) =>
   generateUpstreamTemplatePatches(fleetContextFor(...fleet)).map(({path}) => path.replace("clusters/upstream/", ""));
 
 describe("overlays for upstream provider templates", () => {
-  test("are generated for every provider except in-memory", () => {
+  test("are generated for every provider except the in-memory provider", () => {
     const files = ["build.sh", "cluster/kustomization.yaml", "cluster/health-checks.yaml"];
     const exceptions: Record<string, string[]> = {"in-memory": [], hetzner: [...files, "credentials.yaml"]};
     for (const provider of knownProviders)
       expect([provider, listOverlayPaths({clusters: 60, provider})]).toEqual([provider, exceptions[provider] ?? files]);
   });
 
-  test("are omitted for cluster shapes that the upstream template cannot express", () => {
+  test("are omitted for cluster topologies that the upstream template cannot express", () => {
     const provider = "aws";
     expect(listOverlayPaths({clusters: 60, provider, machineDeployments: 2})).toEqual([]);
     expect(listOverlayPaths({clusters: 60, machines: 60, provider})).toEqual([]);

@@ -12,12 +12,12 @@ import {contextFor, tables} from "../../../../config-context.js";
 const etcdPath = "/usr/bin/etcd";
 const installed = spawnSync(etcdPath, ["--version"], {encoding: "utf8"}).stdout ?? "";
 
-describe("etcd flags against a real etcd 3.4", () => {
-  test("finds etcd 3.4 installed (apt-get install etcd-server)", () => {
+describe("a real etcd 3.4 binary", () => {
+  test("is installed (apt-get install etcd-server)", () => {
     expect(installed, "/usr/bin/etcd is missing: install Debian's etcd-server").toMatch(/etcd Version: 3\.4\./);
   });
 
-  test("matches the flag catalog to the flags that the binary accepts", () => {
+  test("accepts the flags that the flag catalog lists for it", () => {
     const patch = /etcd Version: (3\.4\.\d+)/.exec(installed)?.[1];
     const help = spawnSync(etcdPath, ["--help"], {encoding: "utf8"});
     const flagsInHelp = new Set(

@@ -50,7 +50,7 @@ describe("controller tuning", () => {
   });
 
   // A restart makes 10 calls per cluster and 3 per machine. At 11 ms each, 61,500 calls take 11 minutes.
-  test("extends the sync period up to 20 minutes if a restart would outlast it", () => {
+  test("extends the sync period, up to 20 minutes, if catching up after a restart takes longer", () => {
     const periods = (fleet: Parameters<typeof contextFor>[0]) =>
       ["core", "kcp", "cabpk"].map((manager) => getSettings(contextFor(fleet), manager)["--sync-period"]);
     const full = {clusters: 1_500, machines: 15_500, provider: "aws", platform: "cluster-api"} as const;
@@ -71,7 +71,7 @@ describe("controller tuning", () => {
           if (typeof defaultValue === "number") expect(Number(value), name).toBeGreaterThanOrEqual(defaultValue);
   });
 
-  test("gives the provider one worker per concurrently created machine", () => {
+  test("sets the provider's concurrency flags to cover the machines that are created at once", () => {
     const flags = {
       vsphere: ["capv", "--vspheremachine-concurrency", "--vspherevm-concurrency"],
       openstack: ["capo", "--openstackmachine-concurrency"],
@@ -99,7 +99,7 @@ describe("controller tuning", () => {
     expect(getSettings(old, "capv")).toHaveProperty("--max-concurrent-reconciles", 40);
   });
 
-  test("keeps requests and limits within the planned node size", () => {
+  test("keeps container requests and limits within the planned node size", () => {
     const amounts = (context: Context, key: string) =>
       tuneControllers(context).flatMap(({resources}) =>
         resources.filter(({name}) => name.endsWith(key)).map(({value}) => Number.parseInt(String(value), 10))
@@ -121,7 +121,7 @@ describe("controller tuning", () => {
     expect(amounts(contextFor(fleets[0]), "limits.cpu")).toEqual([]); // A throttled controller loses its lease.
   });
 
-  test("links settings only to explanation paths that resolve to a number", () => {
+  test("refers each setting only to a plan value that explain() can resolve", () => {
     for (const scenario of [
       {clusters: 60},
       {...large, rttMs: 80},
@@ -267,7 +267,7 @@ describe("controller manifests", () => {
     }
   }
 
-  test("give each shard its own namespace and leave webhooks to a single owner", () => {
+  test("give each shard its own namespace and serve webhooks from one separate set of controllers", () => {
     const context = contextFor({...large, layout: "sharded"});
     const files = controllerFiles(context);
     const {shards} = context.plan.management;

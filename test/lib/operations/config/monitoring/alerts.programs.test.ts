@@ -165,7 +165,7 @@ describe("alert rules", () => {
     expect(Object.keys(alertCases).sort()).toEqual(operations.alerts.map(({id}) => id).sort());
   });
 
-  test("each have firing and silent cases, and all exist on the newest Cluster API", () => {
+  test("each have firing and silent test cases, and are all generated for the newest Cluster API", () => {
     const byId = new Map(operations.alerts.map(({id, alert}) => [id, alert]));
     const tested = Object.entries(alertCases)
       .filter(([, {fires, silent}]) => fires(1).length > 0 && silent(1).length > 0)
@@ -276,7 +276,7 @@ describe("alert rules", () => {
     expect(thresholds({clusters: 900, machines: 30_000, layout: "single"})).toMatchObject({"objects-per-type": 33_000});
   });
 
-  test("allow one batch's provisioning time plus startup time before firing", () => {
+  test("wait for one batch of clusters to be provisioned and start up before firing", () => {
     const minutes = (scenario: Parameters<typeof fleetContextFor>[0]) => {
       const rules = buildAlertRules(fleetContextFor(scenario));
       return ["machines-stuck", "cluster-unavailable"].map(

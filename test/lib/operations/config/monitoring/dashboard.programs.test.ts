@@ -13,7 +13,7 @@ import {operations} from "../../../../library.js";
 import {tempDirForTest} from "../../../../temporary.js";
 
 describe("Grafana dashboard", () => {
-  test("has eight panels in schema 39, with a data source variable", () => {
+  test("has eight panels, schema version 39 and a data source variable", () => {
     const {text} = generateGrafanaDashboard(fleetContextFor({clusters: 300}));
     const dashboard = JSON.parse(text);
     expect(dashboard.schemaVersion).toBe(39);

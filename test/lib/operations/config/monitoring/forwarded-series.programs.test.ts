@@ -81,7 +81,7 @@ describe("alert rules", () => {
     );
   }
 
-  test("are neither silenced nor triggered by forwarded series", () => {
+  test("are neither silenced nor triggered by series forwarded from workload clusters", () => {
     expect(rules.map(({alert}) => alert).sort()).toEqual(operations.alerts.map(({alert}) => alert).sort());
 
     const testFiles = rules.map((rule) => {
@@ -132,18 +132,18 @@ function expectOnlyLocalSeries(queries: readonly string[]): void {
   promtool("check", "rules", writeJson("queries.json", {groups: [{name: "queries", rules}]}));
 }
 
-describe("every selector excludes forwarded series", () => {
-  test("in alert rules", () => {
+describe("series forwarded from workload clusters are excluded", () => {
+  test("from alert rules", () => {
     const groups: {rules: Rule[]}[] = parse(generatePrometheusRuleManifest(context).text).spec.groups;
     expectOnlyLocalSeries(groups.flatMap(({rules}) => rules.map(({expr}) => expr)));
   });
 
-  test("in dashboard panels", () => {
+  test("from dashboard panels", () => {
     const panels: {targets: {expr: string}[]}[] = JSON.parse(generateGrafanaDashboard(context).text).panels;
     expectOnlyLocalSeries(panels.flatMap(({targets}) => targets.map(({expr}) => expr.replaceAll("$cluster", "mc1"))));
   });
 
-  test("in checklist queries", () => {
+  test("from checklist queries", () => {
     const ids = operations.steps.filter(({query, command}) => query && !command).map(({id}) => id);
     const steps = buildChecklists(context.plan, operations, catalog).flatMap(({groups}) =>
       groups.flatMap(({steps}) => steps)
@@ -151,7 +151,7 @@ describe("every selector excludes forwarded series", () => {
     expectOnlyLocalSeries(steps.filter(({id}) => ids.includes(id)).map(({command}) => command ?? ""));
   });
 
-  test("in verify queries, except the query that counts forwarded series", () => {
+  test("from health check queries, except the query that counts those series", () => {
     const queries = recordVerifyQueries();
     expect(queries.get("series-per-cluster")).toBe('quantile(0.5, count by (cluster) ({cluster!=""}))');
     queries.delete("series-per-cluster");
@@ -159,14 +159,14 @@ describe("every selector excludes forwarded series", () => {
   });
 });
 
-describe("verify", () => {
-  test("selects a labeled management cluster with PROMETHEUS_CLUSTER", () => {
+describe("the Prometheus health check", () => {
+  test("queries only the series whose cluster label matches PROMETHEUS_CLUSTER", () => {
     expect(recordVerifyQueries({PROMETHEUS_CLUSTER: "mc1"}).get("etcd-quota-share")).toBe(
       'max(etcd_mvcc_db_total_size_in_bytes{cluster="mc1"} / etcd_server_quota_backend_bytes{cluster="mc1"})'
     );
   });
 
-  test("recognizes an answer by the query text that the script sends", () => {
+  test("matches a Prometheus response to its query by the PromQL text that the script sends", () => {
     const answer = {status: "success", data: {resultType: "vector", result: []}};
     const text = JSON.stringify([{query: 'max(etcd_mvcc_db_total_size_in_bytes{cluster=""})', answer}]);
     expect(parsePrometheusResults(text, verify().queries).flatMap((answers) => [...answers.keys()])).toEqual([
@@ -175,7 +175,7 @@ describe("verify", () => {
   });
 });
 
-describe("the workload cluster agent", () => {
+describe("the metrics agent on a workload cluster", () => {
   test("does not scrape components that listen on 127.0.0.1", () => {
     const off = {enabled: false};
     expect(agentValues).toMatchObject({kubeControllerManager: off, kubeEtcd: off, kubeProxy: off, kubeScheduler: off});

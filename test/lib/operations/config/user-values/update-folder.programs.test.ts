@@ -74,7 +74,7 @@ async function createFolder(plan: string) {
 }
 
 describe("values.sh", () => {
-  test("survives --force, and gives scripts their values", async () => {
+  test("is unchanged by --force and supplies its values to the scripts", async () => {
     const fleet = await createFolder(SMALL);
     fleet.edit("values.sh", "{AWS_REGION:-}", "{AWS_REGION:-eu-north-1}");
     fleet.append("values.sh", "CALICO_VERSION=v3.30.0");
@@ -148,8 +148,8 @@ describe("values.sh", () => {
   });
 });
 
-describe("a folder without values.sh", () => {
-  test("keeps the values of variables.sh, but not its old plan", async () => {
+describe("regenerating a configuration folder that has no values.sh", () => {
+  test("copies the user's values from variables.sh, but not the values derived from the old plan", async () => {
     const fleet = await createFolder(SMALL);
     rmSync(fleet.path("values.sh"));
     writeFileSync(fleet.path("variables.sh"), RELEASED_VARIABLES);
@@ -173,7 +173,7 @@ describe("a folder without values.sh", () => {
     expect(fleet.load(["ALERTS_CHAT_URL"])).toEqual(["https://chat.acme.test/token"]);
   });
 
-  test("moves the addresses of its manifests to values.sh", async () => {
+  test("moves the addresses that the user entered in manifests to values.sh", async () => {
     const fleet = await createFolder(FULL);
     rmSync(fleet.path("values.sh"));
     fleet.edit("argo-cd.yaml", "https://git.example.com/fleet.git", REPOSITORY);
@@ -209,7 +209,7 @@ describe("edits to generated files", () => {
     expect(fleet.read("argo-cd.yaml")).toContain(REPOSITORY);
   });
 
-  test("are not inferred from an outdated default version", async () => {
+  test("do not include an outdated default version, which is updated instead", async () => {
     const fleet = await createFolder(SMALL);
     const [current = ""] = fleet.load(["CALICO_VERSION"]);
     fleet.edit("variables.sh", current, "v3.0.0");
@@ -253,7 +253,7 @@ describe("edits to generated files", () => {
 });
 
 describe("--diff", () => {
-  test("lists exactly the files that --force changes, including earlier parts", async () => {
+  test("lists exactly the files that --force changes, including files added earlier by --with", async () => {
     const fleet = await createFolder(`${SMALL} --with bootstrap,scale-test`);
     rmSync(fleet.path("values.sh"));
     fleet.edit("argo-cd.yaml", "https://git.example.com/fleet.git", REPOSITORY);
