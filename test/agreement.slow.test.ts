@@ -105,7 +105,7 @@ describe("consistency between outputs", () => {
     expect(inputs.flatMap((input) => disagreements(input))).toEqual([]);
   });
 
-  test("includes hosted pod nodes in the node counts of forecasts and layouts", () => {
+  test("counts the nodes that run hosted control planes in both forecast and layout totals", () => {
     const centralised = scenarioPresets.map(({input}) => ({input: {...input, centraliseMetrics: true}}));
     const withPods = [...scenarioPresets, ...centralised].filter(({input}) => {
       const planned = plan(input, books.onprem);
@@ -122,7 +122,7 @@ describe("consistency between outputs", () => {
     expect(withPods.length).toBeGreaterThan(0);
   });
 
-  test("gives the current layout the same totals and cost as the plan", () => {
+  test("shows the plan's own totals and cost for the current layout in the layout comparison", () => {
     for (const {input} of scenarioPresets) {
       const planned = plan(input, books.onprem);
       const {totals, cost} = planAllLayouts(input, books.onprem).find(({isCurrent}) => isCurrent)?.plan ?? {};
@@ -130,7 +130,7 @@ describe("consistency between outputs", () => {
     }
   });
 
-  test("quotes the plan's cost, hardware and blast radius in text outputs", () => {
+  test("states the same cost, hardware and blast radius in text reports as in the plan", () => {
     for (const {input} of scenarioPresets) {
       const catalog = books.aws;
       const planned = plan({...input, priceBook: "aws"}, catalog);

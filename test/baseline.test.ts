@@ -17,21 +17,21 @@ import {catalog, reference} from "./library.js";
 import {compare} from "./measurements/compare.js";
 import {onprem as priced} from "./priced.js";
 
-describe("committed baselines", () => {
+describe("output snapshots", () => {
   // Baselines make changed results visible in a diff; the golden tests check that the results are correct. `npm run
   // baseline` updates them.
   for (const {id, input} of scenarioPresets) {
-    test(`prints the committed plan for the ${id} preset`, async () => {
+    test(`the plan report for the ${id} preset matches its snapshot`, async () => {
       const text = formatPlanReport(plan(input, priced), priced, undefined, {details: true});
       await expect(text).toMatchFileSnapshot(`baseline/${id}.txt`);
     });
   }
 
-  test("produces the committed page text for three sample fleets", async () => {
+  test("the page text for three sample fleets matches its snapshot", async () => {
     await expect(renderPageAnswers()).toMatchFileSnapshot("baseline/answers.yaml");
   });
 
-  test("keeps evidence.json in sync with the model's benchmark predictions", async () => {
+  test("evidence.json matches the model's current benchmark predictions", async () => {
     const rows = compare(catalog, reference).map(({fitted: _, rows: __, ...row}) =>
       JSON.stringify(row, (_, value) => (typeof value === "number" ? Number(value.toPrecision(6)) : value))
     );
@@ -43,7 +43,7 @@ describe("committed baselines", () => {
    * between `$ cat > NAME <<EOF` and `EOF` becomes a file that later commands can read, as do files that commands write.
    */
   for (const name of readdirSync("test/baseline").filter((file) => file.startsWith("commands-")))
-    test(`reproduces the CLI transcript in ${name}`, async () => {
+    test(`the CLI reproduces the transcript in ${name}`, async () => {
       const file = `test/baseline/${name}`;
       await expect(await replayTranscript(readFileSync(file, "utf8"))).toMatchFileSnapshot(`baseline/${name}`);
     });

@@ -59,7 +59,7 @@ describe("headroom sweep", () => {
     expect([stdout.trim(), stderr]).toEqual(["2", ""]);
   });
 
-  test("generates a Job whose shard files concatenate to the unsharded output", SLOW, async () => {
+  test("generates a Kubernetes Job whose shards add up to the output of a single run", SLOW, async () => {
     const directory = tempDirForTest();
     const manifest = parse(await inProcess(...grid, "--job", "3", "--image", "headroom"));
     const [{command, args}] = manifest.spec.template.spec.containers;
@@ -92,7 +92,7 @@ describe("headroom sweep", () => {
     expect(readdirSync(directory)).toEqual([]);
   });
 
-  test("exits with status 1 if no row can be planned", SLOW, () => {
+  test("exits with status 1 if planning fails for every scenario", SLOW, () => {
     const {status, stderr} = headroom("--clusters", "50", "--machines", "1..3");
     expect([status, stderr]).toEqual([1, ['headroom: 3 rows could not be planned. See the "error" column.']]);
   });

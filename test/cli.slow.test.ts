@@ -48,7 +48,7 @@ describe("headroom CLI process", () => {
     expect(piped("", "verify", "--objects", "-").stderr).toMatch(/^headroom: --objects -: the file is empty\. /);
   });
 
-  test("verify exits with 0 on success, 3 on a missed target and 2 on an unusable file", () => {
+  test("verify exits with 0 on success, 3 on a missed performance target and 2 on an unusable file", () => {
     const folder = tempDirForTest();
     const file = (name: string, text: string) => {
       writeFileSync(join(folder, name), text);

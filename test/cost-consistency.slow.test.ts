@@ -16,7 +16,7 @@ const today = new Date("2026-12-22");
 const fleets = [withServices, ...fc.sample(scenario, {numRuns: tries(40, 4), seed: 31})];
 
 describe("monthly cost", () => {
-  test("matches to the cent in the plan, layouts, memo, order list, BOM and JSON", () => {
+  test("is the same to the cent in the plan, layout comparison, decision memo, order list, BOM and JSON", () => {
     for (const input of fleets) {
       const catalog = books[resolvePriceBookId(input)];
       const planned = plan(input, catalog);

@@ -22,13 +22,13 @@ function expectDistribution(draws: readonly number[], cdf: (x: number) => number
 }
 
 describe("logUniform", () => {
-  test.each([60, 500, 50_000])("matches the analytic distribution up to %i", (max) => {
+  test.each([60, 500, 50_000])("samples a log-uniform distribution from 1 to %i", (max) => {
     const points = [1, 2, 3, 5, 10, 30, 100, 300, 1_000, 3_000, 10_000, 30_000].filter((point) => point < max);
 
     expectDistribution(draw(logUniform(max)), (k) => Math.log(k + 1) / Math.log(max + 1), points);
   });
 
-  test("draws every integer from 1 to max, and nothing else", () => {
+  test("generates every integer from 1 to max, and nothing else", () => {
     expect(new Set(draw(logUniform(5)))).toEqual(new Set([1, 2, 3, 4, 5]));
   });
 
@@ -43,7 +43,7 @@ describe("logUniform", () => {
 });
 
 describe("logUniformReal", () => {
-  test("matches the analytic distribution", () => {
+  test("samples a continuous log-uniform distribution", () => {
     const points = [0.002, 0.01, 0.1, 1, 10, 100, 500];
 
     expectDistribution(draw(logUniformReal(0.001, 1_000)), (x) => (Math.log10(x) + 3) / 6, points);
@@ -51,13 +51,13 @@ describe("logUniformReal", () => {
 });
 
 describe("uniform", () => {
-  test("matches the analytic distribution", () => {
+  test("samples a uniform distribution", () => {
     expectDistribution(draw(uniform(-1, 3)), (x) => (x + 1) / 4, [-1, -0.9, -0.001, 0.001, 1, 2, 2.9, 3]);
   });
 });
 
 describe("realInRange", () => {
-  test("covers tiny, moderate and large values", () => {
+  test("generates tiny, moderate and large values, all within the range", () => {
     const draws = draw(realInRange(0, 1e6));
 
     expect(shareOf(draws, (value) => value < 0 || value > 1e6)).toBe(0);
@@ -67,8 +67,8 @@ describe("realInRange", () => {
   });
 });
 
-describe("fleet", () => {
-  test("rarely has a single cluster", () => {
+describe("random fleet generator", () => {
+  test("generates a single-cluster fleet less than 15% of the time", () => {
     // Half of the draws are log-uniform (6.4% are 1), and half are tier boundaries (1 in 14).
     expect(shareOf(draw(fleet), ({clusters}) => clusters === 1)).toBeLessThan(0.15);
   });

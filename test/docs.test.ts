@@ -44,7 +44,7 @@ describe("documentation", () => {
     expect(sample).toBe(printed);
   });
 
-  test("quotes the current calculated and guide vCPU totals in the README", () => {
+  test("states the current vCPU totals of both sizing methods in the README", () => {
     const pattern = /For (\d+) clusters with ([\d,]+) machines, Headroom sizes .*? at (\d+) vCPU\. .* recommends (\d+)/;
     const quoted = readFileSync("README.md", "utf8").match(pattern) ?? [];
     const [clusters = 0, machines = 0, vcpu, guide] = quoted.slice(1).map((digits) => Number(digits.replace(",", "")));
@@ -65,7 +65,7 @@ describe("documentation", () => {
     }
   });
 
-  test("mentions only existing paths in architecture.md", () => {
+  test("mentions only existing files and directories in architecture.md", () => {
     const text = readFileSync(ARCHITECTURE, "utf8");
     const named = [...text.matchAll(/`([\w.*-]+\/[\w./*-]*)`/g)].map(([, place = ""]) => place);
     expect(named.length).toBeGreaterThan(50);
@@ -83,7 +83,7 @@ describe("documentation", () => {
     expect(found(/npm run ([\w:]+)/g).filter((name) => !(name in scripts))).toEqual([]);
   });
 
-  test("lists the expected number of files for each common task in architecture.md", () => {
+  test("lists the expected number of files to edit for each common task in architecture.md", () => {
     const expectedFileCounts = {
       "Change a parameter": 1,
       "Change a formula": 1,
@@ -111,7 +111,7 @@ describe("documentation", () => {
     }
   });
 
-  test("uses only explanation paths that explain() can resolve", () => {
+  test("uses only example paths, such as cost.month.plan, that explain() can resolve", () => {
     const texts = [helpText(), ...[...documents, "src/library.ts"].map((file) => readFileSync(file, "utf8"))];
     const paths = texts.flatMap((text) =>
       [...text.matchAll(/(?:such as |explain |, ")((?:bill|limits|totals|cost)\.[\w.-]+\w)/g)].map(

@@ -71,7 +71,7 @@ const withNimbus: DataFileReader = (path) => {
 };
 
 describe("extending the model", () => {
-  test("one data folder adds a provider that can be planned, priced and configured", async () => {
+  test("adding one data folder creates a provider that can be planned, priced and configured", async () => {
     const model = await modelWith(NAMES_MODULE_PATH, () =>
       generateNamesModule(withNimbus, [...listProviderDirectories(), "nimbus"])
     );
@@ -131,7 +131,7 @@ describe("extending the model", () => {
     );
   });
 
-  test("a fields.ts entry and a limits.csv row add a configurable limit", async () => {
+  test("adding a fields.ts entry and a limits.csv row creates a configurable capacity limit", async () => {
     const entry =
       'seats: defineField("Limits", "Seats", {...integerFieldKind(1, 9_999, "clusters"), caps: "clusters"}, "none")`Seats.`,';
     const model = await modelWith("scenario/fields.ts", (text) => text.replace("  ...priceFields", `${entry}$&`));
@@ -146,7 +146,7 @@ describe("extending the model", () => {
     expect(seats("?clusters=60")).toBeUndefined();
   });
 
-  test("a name entry and a folder of tables add a price book", async () => {
+  test("registering a name and adding a folder of tables creates a price book", async () => {
     const model = await modelWith("price-books.ts", (text) =>
       text.replace('  gcp: "Google Cloud",', '$&\n  second: "Second Cloud",')
     );

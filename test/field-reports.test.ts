@@ -24,7 +24,7 @@ const hub = (input: ScenarioInput) => {
   return {own: hubDemand, bill};
 };
 
-describe("model against public field reports", () => {
+describe("the model, compared with public reports from production,", () => {
   test("predicts API server memory for 125 CRDs (azure-service-operator#2920)", () => {
     const each = predict(variadicProductFormula, parameter("heap-factor"), parameter("heap-per-crd"), 125);
 
@@ -51,7 +51,7 @@ describe("model against public field reports", () => {
     );
   });
 
-  test("covers the 5.2× in-memory size of custom resources (kubernetes#142062)", () => {
+  test("predicts a range that includes the reported 5.2× memory overhead of custom resources (kubernetes#142062)", () => {
     expectInRange("times", 5.2, parameter("heap-per-custom-byte"));
   });
 
@@ -61,7 +61,7 @@ describe("model against public field reports", () => {
   for (const {id, what, at, measured, unit, checks, within, errorPercent} of reports) {
     // Some reports are displayed for reference only.
     if (checks !== "checked") continue;
-    test(`predicts ${what} at ${at} within range or 25% (${id}: ${measured} ${unit})`, () => {
+    test(`predicts ${what} at ${at} within its estimated range or 25% (${id}: ${measured} ${unit})`, () => {
       expect([within, Math.abs(errorPercent) <= TOLERANCE_PERCENT]).toContain(true);
     });
   }
@@ -87,7 +87,7 @@ describe("model against public field reports", () => {
     );
   });
 
-  test("predicts the 348 16-core workers reported for 440 hosted clusters", () => {
+  test("predicts a range that includes the 348 worker nodes reported for 440 hosted control planes", () => {
     const {bill} = hub({clusters: 440, controlPlaneMachines: 0, hostedControlPlanes: "hypershift"});
     const line = bill.find(({role}) => role === "hosted-control-planes");
     if (!line) throw new Error("no line for hosted control planes");
@@ -137,14 +137,14 @@ describe("model against public field reports", () => {
     );
   });
 
-  test("adds a management cluster above the GDC (100) and Azure Local (32) limits", () => {
+  test("adds a management cluster above 100 clusters on Google Distributed Cloud or 32 on Azure Local", () => {
     const managers = (platform: "gdc" | "aks-local" | "cluster-api", clusters: number) =>
       plan({clusters, machines: 10 * clusters, provider: "metal3", platform}, catalog).management.clusters;
     expect([managers("gdc", 100), managers("gdc", 101), managers("aks-local", 33)]).toEqual([1, 2, 2]);
     expect(managers("cluster-api", 101)).toBe(1);
   });
 
-  test("sizes eight clusters on existing hosts at three small VMs", () => {
+  test("sizes the management cluster for eight vSphere clusters at three 4-vCPU VMs", () => {
     const {bill, bought} = plan({clusters: 8, provider: "vsphere"}, catalog);
     expect(bill.map(({nodes, vcpu, memoryGiB}) => [nodes.plan, vcpu.plan, memoryGiB.plan])).toEqual([[3, 4, 16]]);
     expect(bought?.totals.instances.plan ?? 3).toBe(3);
@@ -153,7 +153,7 @@ describe("model against public field reports", () => {
 
 const gitops = {provider: "aws", platform: "argo-cd", layout: "single", managementClusters: 1} as const;
 
-describe("safeguards against publicly reported problems", () => {
+describe("the planner, given a publicly reported problem,", () => {
   test.each<[string, ScenarioInput, string, RegExp]>([
     [
       "cert-manager issue 3748",
@@ -222,7 +222,7 @@ describe("safeguards against publicly reported problems", () => {
   });
 
   // The report does not give the limit at which the manager was killed, so this checks only against our own estimate.
-  test("sets the core manager's memory limit above its high estimate (Cluster API#4533)", () => {
+  test("sets the core controller's memory limit above its highest estimated usage (Cluster API#4533)", () => {
     const context = fleetContextFor({clusters: 190, machines: 950, provider: "vsphere", platform: "cluster-api"});
     const values = generateConfigFiles(context).flatMap((file) => file.values);
     const limit = values.find(({of, name}) => of === "capi-controller-manager" && name.endsWith("limits.memory"));

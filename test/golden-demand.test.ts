@@ -53,7 +53,7 @@ function buildScenario(input: Values): ScenarioInput {
   return {clusters, machines, layout: "single", policyCap: 500};
 }
 
-describe("demand model against published values", () => {
+describe("calculated sizing, compared with published values,", () => {
   each("demand", has("clusters"), (input, expected) => {
     const {demand, limits, needed} = plan(buildScenario(input), catalog);
     const [hubDemand] = demand.managementClusters;
@@ -65,7 +65,7 @@ describe("demand model against published values", () => {
     expect(needed.policy.managementClusters).toBe(expected.n_mgmt);
   });
 
-  test("requires five management clusters for 100,000 machines (G34)", () => {
+  test("requires five management clusters for 100,000 machines, at 20,000 Machine objects each", () => {
     const {limits} = plan({clusters: 15_000, machines: 100_000, layout: "single", headroomPercent: 0}, catalog);
     const limit = limits.find(({id}) => id === "objects-per-type");
 
@@ -163,7 +163,7 @@ describe("demand model against published values", () => {
     if (expected.to_700 !== undefined) expect(minutes(700)).toBe(expected.to_700);
   });
 
-  test("covers every case in golden/demand.json", () => {
+  test("is tested against every case in golden/demand.json", () => {
     expect(cases.map(({id}) => id).filter((id) => !used.has(id))).toEqual([]);
   });
 });
@@ -174,7 +174,7 @@ const peer = (id: string) =>
     expected: Record<string, unknown>;
   };
 
-describe("demand model against other sizing tools", () => {
+describe("calculated sizing, compared with other sizing tools,", () => {
   test("sizes Prometheus disk as retention × sample rate × 1 to 2 bytes per sample", () => {
     const bytes = catalog.constants.find(({id}) => id === "bytes-per-sample");
     expect([bytes?.low, bytes?.high]).toEqual(peer("prometheus-disk").expected.bytesPerSample);
@@ -196,7 +196,7 @@ describe("demand model against other sizing tools", () => {
     expect(seriesMemoryGBFormula.apply(0, low, 1e6) / 1.024 ** 3).toBeGreaterThanOrEqual(2);
   });
 
-  test("estimates at least one resync call per second at 600 clusters", () => {
+  test("estimates at least one API call per second from the control plane controller at 600 clusters", () => {
     const {observedCliffClusters, syncPeriodSec} = peer("capi-rate-limit-cliff").input as Record<string, number>;
     const {demand} = plan(
       {

@@ -50,7 +50,7 @@ describe("reference data from other systems", () => {
     }
   });
 
-  test("lists the measured ACM hub usage among the comparable systems", () => {
+  test("includes the measured resource usage of Red Hat ACM hubs", () => {
     for (const clusters of [501, 1_001, 2_001, 3_501]) {
       const published = find("acm-hub-measured").rows.find(({managedClusters}) => managedClusters === clusters);
       expect(row(reference.otherSystems, `acm-${clusters}`)).toMatchObject({
@@ -128,7 +128,7 @@ describe("reference data from other systems", () => {
     expect(steps.every(({from, to}) => to - from === 100)).toBe(true);
   });
 
-  test("matches the published Metal3 scale-out times and idle usage (S003)", () => {
+  test("matches the scale-out times and idle usage in the Metal3 scaling experiments", () => {
     expect([minutes("v3-default", 700), minutes("v3-tuned", 700), minutes("v3-tuned")]).toEqual([320, 140, 255]);
     const total = (column: "cpuMillicores" | "memoryMiB") =>
       reference.metal3Idle.reduce((sum, pod) => sum + pod[column], 0);

@@ -35,7 +35,7 @@ function expectCovers(what: string, ours: Size, known: Size, times: number): voi
   }
 }
 
-describe("platform sizing against published sizes", () => {
+describe("platform sizing, compared with published sizes,", () => {
   // Nutanix Kubernetes Platform guide 2.17, Table 67: 3 × 4 vCPU/16 GiB and 4 × 8/32, before the first workload cluster.
   test("matches Nutanix's required size for NKP Pro and Ultimate", () => {
     for (const clusters of [1, 20, 60]) {
@@ -108,7 +108,7 @@ describe("platform sizing against published sizes", () => {
 
   // cnoe.io, 21 November 2023: 10,000 applications in 500 clusters fill one machine of 8 vCPU and 32 GB, 30,000 fill two,
   // and 50,000 fill three. The model is fitted to the first and last points; 30,000 is held out.
-  test("covers Argo CD's measured usage, whether it is the platform or a tenant", () => {
+  test("predicts Argo CD's measured usage, whether it runs as the platform or alongside one", () => {
     const argoCd = (input: ScenarioInput) => {
       const planned = planOf({clusters: 500, machines: 500, layout: "single", managementClusters: 1, ...input});
       const found = listComponents(planned).filter(({id}) => id === "argo-cd");
@@ -124,7 +124,7 @@ describe("platform sizing against published sizes", () => {
 });
 
 describe("platform sizing", () => {
-  test("grows in at least five calculated steps from 10 to 2,000 clusters", () => {
+  test("steps up to larger hardware on at least five occasions between 10 and 2,000 clusters", () => {
     const sizes = new Map<string, Plan>();
     for (let clusters = 10; clusters <= 2_000; clusters += 10) {
       const planned = planOf({clusters, layout: "single"});
@@ -152,7 +152,7 @@ describe("platform sizing", () => {
     expect(id({basis: "guide"})).toBeUndefined();
   });
 
-  test("adds, removes and multiplies components as the scenario specifies", () => {
+  test("adds, removes or duplicates platform components according to the components setting", () => {
     const base = listComponents(planOf({}));
     const changed = listComponents(planOf({components: {harbor: 1, vault: 2, "nkp-ceph": 0}}));
     const [vault] = changed.filter(({id}) => id === "vault");

@@ -39,7 +39,7 @@ function testGoldenCases(
 const sum = (table: string, quantity: string, bound: "low" | "high") =>
   auditGuideTotals(catalog).find((total) => total.id === `${table}/total/${quantity}`)?.[bound];
 
-describe("guide sizing against published values", () => {
+describe("sizing by the NKP scaling guide, compared with published values,", () => {
   testGoldenCases(
     "seed-table",
     ({tier, bound}) => Boolean(tier && bound),
@@ -212,7 +212,7 @@ describe("guide sizing against published values", () => {
     }
   );
 
-  test("covers every case in golden/guides.json", () => {
+  test("is tested against every case in golden/guides.json", () => {
     expect(cases.map(({id}) => id).filter((id) => !used.has(id))).toEqual([]);
   });
 });

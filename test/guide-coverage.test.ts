@@ -17,8 +17,8 @@ const listRowIds = (tables: Readonly<Record<string, readonly Row[]>>) =>
 
 const known = new Set<string>([...listRowIds({...operations, ...others}), ...reference.corrections.map(({id}) => id)]);
 
-describe("coverage of the source guides", () => {
-  test.each(lists)("has a data row or correction for every item in %s", (title, items) => {
+describe("data taken from the source documents", () => {
+  test.each(lists)("has a table row or a documented correction for every item in %s", (title, items) => {
     expect(items).toHaveLength(Number(title.split(": ")[1]));
     expect(new Set(items.map(([item]) => item)).size).toBe(items.length);
     for (const [item, ...targets] of items)
@@ -29,7 +29,7 @@ describe("coverage of the source guides", () => {
     expect(items.filter(([, ...targets]) => !targets.length)).toEqual([]);
   });
 
-  test("links each corrected row to its correction", () => {
+  test("refers to the matching correction in each row that corrects its source", () => {
     const rows = new Map<string, readonly string[]>(
       Object.entries({...operations, providerLimits, tools, reading, diagrams, nkpFeatures}).flatMap(([table, all]) =>
         all.map(
@@ -70,7 +70,7 @@ describe("coverage of the source guides", () => {
     "extreme-4/measure": [/change takes to reach every cluster/, /policy takes to apply/, /reconcile p99/]
   };
 
-  test("includes every sub-bullet of guide S001 in the matching checklist step", () => {
+  test("includes every sub-bullet of the NKP scaling guide in the matching checklist step", () => {
     expect(Object.values(subBullets).flat()).toHaveLength(52);
     for (const [id, bullets] of Object.entries(subBullets)) {
       const step = operations.steps.find((row) => row.id === id);
@@ -80,7 +80,7 @@ describe("coverage of the source guides", () => {
     }
   });
 
-  test("traces every checklist step to an item in the guides", () => {
+  test("traces every checklist step to an item in a source document", () => {
     const named = new Set(lists.flatMap(([, items]) => items.flatMap(([, ...targets]) => targets)));
     const rows = operations.steps.map(({id}) => `steps/${id}`);
     expect(rows.filter((id) => !named.has(id))).toEqual([]);

@@ -55,14 +55,14 @@ describe("src/lib/sizing", () => {
     expect(listDirectories(SIZING)).toEqual(sizingLayers.flat().sort());
   });
 
-  test("imports only from earlier sizing steps", () => {
+  test("imports only from earlier steps of the sizing pipeline", () => {
     const internal = readImports(SIZING).filter(({target}) => target.startsWith(`${SIZING}/`));
     expect(internal.length).toBeGreaterThan(20);
     expect(findViolations(internal, SIZING, sizingLayers)).toEqual([]);
   });
 });
 
-describe("lab", () => {
+describe("the lab directory", () => {
   test("is not imported by anything in src", () => {
     const files = sourceFiles("src").filter((file) => !file.startsWith("src/.observablehq/"));
     const imports = files.flatMap((file) => parseImports(file, readFileSync(file, "utf8")));
@@ -78,7 +78,7 @@ describe("architecture.md", () => {
     expect(rows.map(([, directory]) => directory)).toEqual(libLayers.flat());
   });
 
-  test("names an existing module to start with in each layer", () => {
+  test("names an existing module as the starting point for reading each layer", () => {
     const modules = rows.map(([, directory, module = ""]) =>
       module.includes("/") ? module : `${LIB}/${directory}/${module}`
     );

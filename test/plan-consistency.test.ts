@@ -22,8 +22,8 @@ const threeRegions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
 const twoRegions = ["us-east", "eu-west"].map((name) => ({name, share: 1 / 2}));
 const limitOf = ({limits}: Plan, id: string) => limits.find((limit) => limit.id === id);
 
-describe("plan() consistency", () => {
-  test("uses the same etcd quota in demand, targets, limits, config and checklists", () => {
+describe("plan()", () => {
+  test("uses the same etcd quota in load estimates, targets, capacity limits, config and checklists", () => {
     for (const {input} of scenarioPresets) {
       const planned = plan(input, catalog);
       const quota = findNumericTarget(planned.targets, "quota");
@@ -40,7 +40,7 @@ describe("plan() consistency", () => {
     }
   });
 
-  test("plans at least as many management clusters as any limit requires", () => {
+  test("plans at least as many management clusters as any capacity limit requires", () => {
     const fleets: ScenarioInput[] = [
       ...scenarioPresets.map(({input}) => input),
       {clusters: 1_800, machines: 36_000, regions: threeRegions}
@@ -57,7 +57,7 @@ describe("plan() consistency", () => {
     }
   });
 
-  test("sizes the global tiers from calculated demand", () => {
+  test("sizes the global tier from the fleet's calculated load", () => {
     const {bill, demand, totals} = plan(
       {clusters: 1_800, machines: 45_000, regions: threeRegions, centraliseMetrics: true},
       catalog
@@ -88,7 +88,7 @@ describe("plan() consistency", () => {
     expect(largest && limitOf(largest, "etcd-db")?.utilisation).toBeGreaterThan(1);
   });
 
-  test("keeps the surviving region managed only in the regional layout", () => {
+  test("keeps the surviving region managed after a region failure in the regional layout, but not the single layout", () => {
     const compared = (["single", "regional"] as const).map((layout) => {
       const planned = plan({clusters: 140, machines: 3_100, regions: twoRegions, layout}, catalog);
       return {name: layout, plan: planned, catalog};

@@ -59,7 +59,7 @@ describe("provider selection", () => {
   });
 });
 
-describe("Hetzner and OCI", () => {
+describe("the model for Hetzner and Oracle Cloud (OCI)", () => {
   test("warns above 3,600 Hetzner API calls per hour (cluster-api-provider-hetzner#1331)", () => {
     const planFleet = (clusters: number) => plan({clusters, machines: 20 * clusters, provider: "hetzner"}, catalog);
     const apiCallQuota = (clusters: number) => planFleet(clusters).quotas.find(({id}) => id === "hetzner/api-calls");
@@ -74,7 +74,7 @@ describe("Hetzner and OCI", () => {
     );
   });
 
-  test("provisions 65 to 144 Hetzner nodes per hour (karpenter-provider-hetzner#70)", () => {
+  test("estimates 65 to 144 Hetzner nodes provisioned per hour (karpenter-provider-hetzner#70)", () => {
     const {provisioning} = estimateRollout(plan({clusters: 30, machines: 600, provider: "hetzner"}, catalog), catalog);
 
     // The report has 25 to 55 API calls per node.
@@ -82,7 +82,7 @@ describe("Hetzner and OCI", () => {
     expect(600 / provisioning.hours).toBeLessThan(144);
   });
 
-  test("takes 10 to 17 minutes to create an OCI cluster (cluster-api-provider-oci#246)", () => {
+  test("estimates 10 to 17 minutes to create an OCI cluster (cluster-api-provider-oci#246)", () => {
     const {newCluster} = estimateRollout(plan({clusters: 1, machines: 6, provider: "oci"}, catalog), catalog);
 
     // The three control plane machines are created one after another.
@@ -90,7 +90,7 @@ describe("Hetzner and OCI", () => {
     expect(newCluster.likely).toBeLessThan(1.7 * 10);
   });
 
-  test("generates a per-cluster Hetzner token and no worker placement group", () => {
+  test("generates a Hetzner token Secret per cluster, and no placement group for worker nodes", () => {
     const files = generateFiles({provider: "hetzner"});
     expect(files.get("clusters/upstream/credentials.yaml")).toMatch(/\{CLUSTER_NAME\}-hcloud.*\{HCLOUD_TOKEN\}/s);
     expect(files.get("clusters/upstream/cluster/kustomization.yaml")).toMatch(/-md-0.*placementGroupName: null/s);

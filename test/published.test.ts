@@ -34,7 +34,7 @@ const scenarios: Readonly<Record<string, ScenarioInput>> = {
 const currentVectors = Object.entries(scenarios).map(([name, scenario]) => buildVector(name, scenario));
 
 describe("published test vectors", () => {
-  test("keeps schema/vectors.json in sync with current plans and sources", async () => {
+  test("in schema/vectors.json are in sync with the current plans and sources", async () => {
     const used = new Set(currentVectors.flatMap(({sources}) => sources));
     const sources = catalog.sources
       .filter(({id}) => used.has(id))
@@ -45,7 +45,7 @@ describe("published test vectors", () => {
     await expect(text).toMatchFileSnapshot("../schema/vectors.json");
   });
 
-  test("matches the output of headroom plan byte for byte", async () => {
+  test("match the output of headroom plan byte for byte", async () => {
     for (const vector of currentVectors) {
       const command = parseArguments(["plan", "--scenario", "fleet.json"]);
       if (command.name !== "plan") throw new Error("not a plan");

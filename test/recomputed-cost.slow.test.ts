@@ -276,7 +276,7 @@ describe("existing host cost matches an independent calculation", () => {
   });
 });
 
-describe("on-premises cost", () => {
+describe("on-premises pricing", () => {
   test("prices object storage on existing hosts like VM disk", async () => {
     const found = await planned({clusters: 1_800, centraliseMetrics: true, hosts: "existing"});
     const [store] = found.bill.filter(({role}) => role === "object-storage");
@@ -327,7 +327,7 @@ const inCloud = fc.constantFrom("aws" as const, "gcp" as const, "azure" as const
     })
 );
 
-describe("independent cost calculation", () => {
+describe("an independent cost calculation", () => {
   test("matches the cloud cost of random fleets", async () => {
     const books = {
       aws: await pricedCatalog("aws"),

@@ -31,8 +31,8 @@ function writtenBy(version: number): {defaults: Scenario; scenarios: ReleasedSce
 const originalInput = ({input, readings = []}: ReturnType<typeof parseLink>, version: number) =>
   (version < 3 && readings.find(({fileProperty}) => fileProperty.startsWith('"version"'))?.input) || input;
 
-describe("compatibility with released versions", () => {
-  test.each([1, 2, 3])("opens version %i links and files with their original inputs", (version) => {
+describe("the current version, given data from released versions,", () => {
+  test.each([1, 2, 3])("opens version %i share links and files with their original inputs", (version) => {
     const {defaults, scenarios} = writtenBy(version);
     const schema = `headroom.scenario/${Math.min(2, version)}`;
     expect(scenarios).toHaveLength(300);
@@ -58,7 +58,7 @@ describe("compatibility with released versions", () => {
     expect(same.length).toBeGreaterThan(scenarios.length / 2);
   });
 
-  test("offers legacy defaults only for fields that existed in versions 1 and 2", () => {
+  test("treats a scenario as possibly version 1 or 2 only if its fields existed in those versions", () => {
     const {defaults} = writtenBy(2);
     expect(fieldKeys.filter((key) => couldBeVersion1Or2({[key]: fields[key].default})).sort()).toEqual(
       Object.keys(defaults).sort()

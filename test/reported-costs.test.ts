@@ -47,7 +47,7 @@ const aiven: ScenarioInput = {
   seriesPerCluster: 578_000 // This reproduces Aiven's 22.5 TB.
 };
 
-describe("cost against publicly reported bills", () => {
+describe("estimated cost, compared with publicly reported bills,", () => {
   test.each<[string, ScenarioInput, RegExp, number]>([
     ["Aiven (Thanos's blog, 2023-06-08): machines for metrics", aiven, /observability|thanos/, 14_943],
     ["Aiven: a month of blocks", aiven, /object-storage\/tier/, 429],
@@ -77,7 +77,7 @@ describe("cost against publicly reported bills", () => {
     expect(Math.abs(Math.log(priced(input).usd(ids) / reported))).toBeLessThan(Math.log(1.7));
   });
 
-  test("covers $292/month for a million object reads per hour (thanos#2643)", () => {
+  test("has a range that includes the $292/month reported for a million object reads per hour (thanos#2643)", () => {
     // Ten stores that sync every 3 minutes read each block 200 times an hour. That implies about 5,000 blocks, or one
     // year of data from 20 Prometheus pairs.
     const {usd} = priced({...large, managementClusters: 20, centraliseMetrics: true});
@@ -86,7 +86,7 @@ describe("cost against publicly reported bills", () => {
     expect([low <= 292, 292 <= high, high / low <= 8]).toEqual([true, true, true]);
   });
 
-  test("prices cross-zone metrics traffic and lists logs and traces as excluded", () => {
+  test("includes cross-zone metrics traffic and lists logs and traces as excluded", () => {
     const {usd, cost} = priced({...large, centraliseMetrics: true, seriesPerCluster: 20_000});
     // Source: pokgak.xyz/articles/hidden-cost-lgtm. 6 million series every 30 s send 50 bytes to each of two replicas.
     // Two-thirds of the traffic crosses zones, at $0.01 per GiB at each end.
@@ -95,17 +95,17 @@ describe("cost against publicly reported bills", () => {
     expect(listUnpricedExclusions(cost)).toContain("Cross-zone log and trace traffic");
   });
 
-  test("prices a self-managed control plane above EKS (2i2c-org/infrastructure#431)", () => {
+  test("is higher for a self-managed control plane than for EKS (2i2c-org/infrastructure#431)", () => {
     expect(priced({...eks, managedControlPlane: false}).usd(/control-plane/)).toBeGreaterThan(
       priced(eks).usd(/control-plane/)
     );
   });
 
-  test("prices on-demand at over twice a 3-year commitment (Gardener blog, 2025-04-17)", () => {
+  test("is over twice as high on demand as with a 3-year commitment (Gardener blog, 2025-04-17)", () => {
     expect(priced(large).usd(/compute/)).toBeGreaterThan(2 * priced({...large, commitment: "3yr"}).usd(/compute/));
   });
 
-  test("prices a 256 GiB, 8 TB server near $13,000 (openstreetmap/operations#1372)", () => {
+  test("is near $13,000 for a 256 GiB, 8 TB server (openstreetmap/operations#1372)", () => {
     const [server] = priced({...vsphere, hosts: "new"}).lines(/\/server$/);
     expect(Math.abs(Math.log((server?.upfront?.plan ?? 0) / (server?.quantity.plan ?? 1) / 13_000))).toBeLessThan(
       Math.log(1.7)
@@ -120,7 +120,7 @@ describe("managed service pricing", () => {
     expect(priced({...eks, extendedSupport: true, controlPlaneTier: "xl"}).said("control-plane-fee")).toBeUndefined();
   });
 
-  test("prices what it can and reports the prices that a price book lacks", () => {
+  test("sums the available prices and reports those that the price book lacks", () => {
     const services = aws.services.filter(({item}) => !/read|write|xl|extended|samples/.test(item));
     const options = {
       centraliseMetrics: true,
@@ -136,7 +136,7 @@ describe("managed service pricing", () => {
     expect(cost.unpriced.map(({field}) => field)).toEqual(["managedMetrics"]);
   });
 
-  test("prices managed metrics by tier and compares them with self-hosting", () => {
+  test("applies volume price tiers to managed metrics and compares the cost with self-hosting", () => {
     const input = {...justice, clusters: 10, seriesPerCluster: 300_000} as const;
     const {planned, usd} = priced({...input, managedMetrics: true});
     // Of 262,800 million samples, 2,000 cost $0.09, 250,000 cost $0.035 and the rest cost $0.016 per million.
@@ -162,7 +162,7 @@ describe("managed service pricing", () => {
   });
 });
 
-describe("license costs", () => {
+describe("license pricing", () => {
   test("charges per vCPU or per core, for the fleet or the management plane", () => {
     // GKE Enterprise costs $0.00822 per vCPU-hour. 5,100 of the 6,000 machines are workers with 8 vCPU.
     expect(priced({...large, licences: {fleetVcpu: 0.00822 * 8_760}}).usd(/^licences/)).toBeCloseTo(

@@ -11,11 +11,11 @@ const rows = buildScaleTierTable(catalog);
 const guideRow = (tier: string) => rows.find((row) => row.tier === tier && row.method === "guide");
 
 describe("buildScaleTierTable", () => {
-  test("has both sizing methods for each of the five tiers", () => {
+  test("has a row for both sizing methods at each of the five scale tiers", () => {
     expect(new Set(rows.map(({tier, method}) => `${tier} ${method}`)).size).toBe(10);
   });
 
-  test.each(rows)("$tier by $method agrees with the plan's BOM", (row) => {
+  test.each(rows)("matches the plan's BOM for scale tier $tier with sizing method $method", (row) => {
     const preset = scaleTierPresets.find(({id}) => id === row.tier);
     const planned = plan({...preset?.input, basis: row.method}, catalog);
     const rounded = {...row, monthly: Math.round(row.monthly), amortized: Math.round(row.amortized)};
@@ -43,21 +43,21 @@ describe("buildScaleTierTable", () => {
     {tier: "extreme", key: "managementClusters", low: 10, high: 20},
     {tier: "extreme", key: "vcpu", low: 4_000, high: 7_500},
     {tier: "extreme", key: "memoryGiB", low: 15_000, high: 30_000}
-  ] as const)("the guide's $tier design has $low to $high $key", ({tier, key, low, high}) => {
+  ] as const)("gives the NKP scaling guide's $tier design $low to $high $key", ({tier, key, low, high}) => {
     expect(guideRow(tier)?.[key]).toBeGreaterThanOrEqual(low);
     expect(guideRow(tier)?.[key]).toBeLessThanOrEqual(high);
   });
 
-  test("has the guide's etcd disk targets", () => {
+  test("includes the NKP scaling guide's etcd disk targets", () => {
     expect(["small", "medium", "large"].map((tier) => guideRow(tier)?.etcdIops)).toEqual([1_000, 3_000, 5_000]);
     expect(guideRow("large")?.etcdLatencyMs).toBe(5);
   });
 
-  test("flags the guide's 15,000 machines per XL management cluster", () => {
+  test("reports a problem with the NKP scaling guide's 15,000 machines per XL management cluster", () => {
     expect(guideRow("xl")?.problem).toContain("15,000");
   });
 
-  test("fails without prices instead of writing empty figures", () => {
+  test("throws if no prices are loaded, instead of returning empty costs", () => {
     expect(() => buildScaleTierTable(unpriced)).toThrow(/monthly/);
   });
 });

@@ -176,10 +176,13 @@ describe("site search", () => {
     "is my running cluster undersized": /^verification$/
   };
 
-  test.each([others, moreQuestions])("answers at least four in five additional questions (set %#)", (questions) => {
-    const wrong = missed(questions);
-    expect(wrong.length, wrong.join("\n")).toBeLessThanOrEqual(Object.keys(questions).length / 5);
-  });
+  test.each([others, moreQuestions])(
+    "finds the right result for at least 80% of additional questions (set %#)",
+    (questions) => {
+      const wrong = missed(questions);
+      expect(wrong.length, wrong.join("\n")).toBeLessThanOrEqual(Object.keys(questions).length / 5);
+    }
+  );
 
   test("matches inflected and partly typed words", () => {
     for (const word of ["upgrading", "Upgrades", "upgr"])

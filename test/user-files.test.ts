@@ -17,7 +17,7 @@ const readFixture = (name: string) => readFileSync(`test/fixtures/brought/${name
 const headroom = (args: string, read = readFixture) =>
   runCliCommand(parseArguments(args.split(" ")), catalog, cliFiles({read}));
 
-describe("config --check", () => {
+describe("headroom config --check", () => {
   // According to the Kubernetes changelogs, --pod-eviction-timeout was removed in v1.27, the API server's
   // --cloud-provider in v1.33, and --pod-infra-container-image in v1.35. The API server ignores watch cache sizes, and
   // fails to start if an entry has no #.
@@ -43,7 +43,7 @@ describe("config --check", () => {
   });
 });
 
-describe("verify", () => {
+describe("headroom verify", () => {
   test("reads the fdatasync result from a support bundle's fio output", async () => {
     const {output, over} = await headroom("verify --clusters 300 --fio fio-fsperf-3.28.json");
     expect([output, over]).toEqual([expect.stringContaining("12.9"), expect.stringMatching(/^targets missed:/)]);
@@ -67,7 +67,7 @@ describe("verify", () => {
   });
 });
 
-describe("data saved by earlier versions", () => {
+describe("loading data saved by earlier versions", () => {
   test("keeps the etcd member count and price book of saved scenarios", () => {
     const openScenario = (name: string) => parseScenarioFile(readFixture(name), catalog).input;
     const {bill} = plan(openScenario("small-fleet-five-members.json"), catalog);

@@ -335,7 +335,7 @@ describe.skipIf(inject("leftOut"))("end-to-end deployment", {retry: 0, timeout: 
   });
   afterAll(() => kindWorkspace.close().then(workspace.close));
 
-  test("management.sh resumes after any step, pivots, and matches an uninterrupted up.sh", async () => {
+  test("management.sh can resume after any step, pivots the cluster, and gives the same result as up.sh", async () => {
     if (!management) throw new Error("no cluster");
     kind = await startManagementCluster(kindWorkspace);
     const fleet = createFleet("first-management-cluster", {provider: "vsphere"}, ["bootstrap"]);
@@ -362,7 +362,7 @@ describe.skipIf(inject("leftOut"))("end-to-end deployment", {retry: 0, timeout: 
   });
 
   for (const name of sampleCases(Object.keys(VENDOR_QUICK_START_STEPS) as (keyof typeof VENDOR_QUICK_START_STEPS)[], 2))
-    test(`the ${name} README steps can be rerun and yield a backed-up cluster with no alerts`, async (context) => {
+    test(`the README steps for ${name} can be rerun, and create a cluster with backups and no alerts`, async (context) => {
       const cluster = management;
       if (!cluster) throw new Error("no cluster");
       const input =

@@ -230,7 +230,7 @@ describe("generated files on a real Cluster API", () => {
    * Cluster API controllers elect a leader only inside a cluster. kube-controller-manager uses the same code, so it
    * takes their place here.
    */
-  test("hold-managers.sh blocks a controller from taking its lease until it is released", options, async () => {
+  test("hold-managers.sh blocks leader election for a controller until the hold is released", options, async () => {
     const namespace = "capi-system";
     const name = "controller-leader-election-capi";
     const holder = async () => {

@@ -59,7 +59,7 @@ describe("the generated GitOps repository", () => {
     );
 
   test.skipIf(inject("leftOut"))(
-    "patch-controllers.sh, run twice, gives controllers the same settings as Kustomize",
+    "patch-controllers.sh is idempotent and applies the same controller settings as Kustomize",
     async () => {
       const managers = parseDeployments(await runKustomize(join(fleetFolder("plain"), "controllers")));
       expect(managers).toHaveLength(4);

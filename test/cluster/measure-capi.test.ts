@@ -49,7 +49,7 @@ const table = <T extends Parameters<typeof parseDataTable>[2]>(name: string, row
   parseDataTable(name, readFileSync(join(folder, `${name}.csv`), "utf8"), row);
 
 describe("the Cluster API measurement command", () => {
-  test.skipIf(inject("leftOut"))("records valid runs and figures for a fleet of three clusters", () => {
+  test.skipIf(inject("leftOut"))("records valid benchmark runs and measurements for a fleet of three clusters", () => {
     const runs = table("capi-runs", capiRunRowSchema);
     expect(runs.map(({id}) => id)).toEqual([
       "rest-empty",
@@ -86,7 +86,7 @@ describe("the Cluster API measurement command", () => {
   });
 
   test.skipIf(inject("leftOut"))(
-    "measures controllers adopting copied clusters and replacing a deleted machine",
+    "measures the load of adopting copied clusters and of replacing a deleted machine",
     () => {
       const figures = new Map(table("capi-figures", capiMeasurementRowSchema).map(({id, value}) => [id, value]));
       expect(figures.get("rest-6x4-copies/store/custom-resources")).toBe(10 * 6 + 3 * 24 + 6);

@@ -64,7 +64,7 @@ describe("explanation formulas", () => {
     expect(findings.mismatches).toEqual([]);
   }); // This checks about 100,000 formulas, which takes 30 seconds on an idle machine.
 
-  test("evaluate to the explained value for tiered prices", async () => {
+  test("evaluate to the explained value for prices with volume tiers", async () => {
     const book = await priceBook("aws");
     const services = book.services.flatMap((row) =>
       row.item.startsWith("transfer")
@@ -123,7 +123,7 @@ describe("explanation formulas", () => {
     expect(findings.mismatches).toEqual([]);
   });
 
-  test("evaluate to the explained value for totals that explain() derives", () => {
+  test("evaluate to the explained value for totals that explain() computes on request", () => {
     const planned = plan({}, catalog);
     for (const {id} of catalog.stated)
       for (const end of ["low", "high"]) check(explain(planned, catalog, `stated.${id}.${end}`));
@@ -137,7 +137,7 @@ describe("explanation formulas", () => {
     expect(findings.mismatches).toEqual([]);
   });
 
-  test("fail the check if they give the wrong value or are mislabeled as prose", () => {
+  test("are reported as mismatches if their text gives the wrong value or is wrongly marked as prose", () => {
     const findMismatches = (rule: Omit<Formula, "names">) => {
       const found = emptyFindings();
       const half = evaluateWithExplanations(() => {
@@ -168,7 +168,7 @@ describe("explanation formulas", () => {
     expect(exercised).toContain("engine/common-formulas.ts sumFormula");
   });
 
-  test("are written as prose only for a known list of searches, fits and lookups", async () => {
+  test("are described in words instead of arithmetic only for known searches, curve fits and lookups", async () => {
     const declared = await listDeclaredFormulas();
     const prose = declared.flatMap(({name, rule}) => (rule.prose ? [`${name}: ${rule.prose}`] : []));
     expect(prose.sort()).toEqual(
@@ -185,7 +185,7 @@ describe("explanation formulas", () => {
     );
   });
 
-  test("end only with known remarks that contain no numbers", () => {
+  test("have trailing remarks only from an approved list", () => {
     expect([...findings.remarks].sort()).toEqual([
       "",
       "because the scale tier has no upper bound",
@@ -197,7 +197,7 @@ describe("explanation formulas", () => {
     ]);
   });
 
-  test("have no duplicate term names", () => {
+  test("never use the same name for two operands", () => {
     expect([...findings.rules].filter(({names}) => new Set(names).size < names.length).map(({names}) => names)).toEqual(
       []
     );

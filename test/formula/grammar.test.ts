@@ -39,7 +39,7 @@ describe("formula text parser", () => {
     for (const [text, value] of cases) expect(evaluateText(text), text).toBeCloseTo(value, 9);
   });
 
-  test("includes the terms that an abbreviated sum omits", () => {
+  test('includes the operands that an ellipsis hides, as in "a + b + … (4 terms)"', () => {
     const {evaluate, count} = readFormula(`${openTerm(0)} + ${openTerm(1)} + … (4 terms)`);
     const terms = [1, 2, 3, 4].map((value): Interval => [value, value]);
     expect(count).toBe(4);

@@ -16,7 +16,7 @@ function findComparison(id: string) {
   return found;
 }
 
-describe("model predictions against benchmarks", () => {
+describe("the model, compared with benchmarks,", () => {
   test("gives each comparison a unique ID and a positive, ordered range", () => {
     expect(new Set(rows.map(({id}) => id)).size).toBe(rows.length);
     for (const {id, low, likely, high, measured} of rows) {
@@ -56,7 +56,7 @@ describe("model predictions against benchmarks", () => {
     expect(findComparison("metal3-idle-etcd").measured).toBeCloseTo(((241 + 234 + 227) / 3) * 1.048576, 9);
   });
 
-  test("predicts an ACM hub's ratio of API server memory to etcd size within range", () => {
+  test("predicts a Red Hat ACM hub's ratio of API server memory to etcd size within the estimated range", () => {
     const hub = rows.filter(({id}) => /^acm-hub-\d+-api-memory$/.test(id));
     expect(hub.length).toBe(reference.acmHub.length - 1);
     expect(hub.filter(({within}) => !within)).toEqual([]);
@@ -70,7 +70,7 @@ describe("model predictions against benchmarks", () => {
     expect(capi.filter(({within}) => within === false).map(({id}) => id)).toEqual([]);
   });
 
-  test("is within 25% of every Cluster API measurement, including held-out runs", () => {
+  test("is within 25% of every Cluster API measurement, including runs not used for calibration", () => {
     const checks = capi.filter(({checks: standing}) => standing === "checked");
     // These fleet sizes and machine counts were not used for calibration.
     const heldOut = ["rest-100-copied", "stored-200", "restart-core-100", "create-2x8", "create-3x5", "create-1x15"];
@@ -78,7 +78,7 @@ describe("model predictions against benchmarks", () => {
     expect(capi.filter(({errorPercent}) => Math.abs(errorPercent) > 25).map(({id}) => id)).toEqual([]);
   });
 
-  test("is within 25% at 250 clusters (held out) and 1,000 clusters (calibration)", () => {
+  test("is within 25% at 1,000 clusters, and treats the 250-cluster runs as independent checks", () => {
     const [between, largest] = ["250x8", "1000x8"].map((fleet) => capi.filter(({id}) => id.includes(fleet)));
     expect(new Set(between?.map(({checks}) => checks))).toEqual(new Set(["checked"]));
     // The 250-cluster fleet was run two more times.
@@ -87,7 +87,7 @@ describe("model predictions against benchmarks", () => {
     expect(findComparison("capi-restart-core-1000x8-core-duration").likely / 60).toBeCloseTo(6, 0);
   });
 
-  test("keeps memory ranges within 4× for controllers and 6× for the API server", () => {
+  test("has high estimates of memory within 4× the low estimate for controllers and 6× for the API server", () => {
     const widest = (of: RegExp) => Math.max(...capi.filter(({id}) => of.test(id)).map(({low, high}) => high / low));
     expect(widest(/(core|kcp|cabpk)-(peak-)?memory$/)).toSatisfy((width: number) => width > 1 && width <= 4);
     expect(widest(/api-server-memory$/)).toSatisfy((width: number) => width > 1 && width <= 6);
@@ -103,7 +103,7 @@ describe("model predictions against benchmarks", () => {
     expect(findComparison("capi-rest-10x13-etcd-database").note).toBe("");
   });
 
-  test("predicts the etcd load test within range at every size", () => {
+  test("predicts the etcd load test results within the estimated range at every size", () => {
     const etcdRows = rows.filter(({id}) => id.startsWith("etcd-load-"));
     expect(etcdRows.length).toBe(4 * reference.etcdLoad.length);
     expect(etcdRows.filter(({within}) => !within)).toEqual([]);
@@ -112,7 +112,7 @@ describe("model predictions against benchmarks", () => {
     expect(findComparison("etcd-load-80000-database").high).toBeCloseTo(1.35 * 2 * 517.58, 9);
   });
 
-  test("checks the Prometheus load test, except for blocks shorter than two hours", () => {
+  test("is scored against the Prometheus load test, except for TSDB blocks shorter than two hours", () => {
     expect(findComparison("prometheus-load-1000000-memory")).toMatchObject({within: true, checks: "checked"});
     expect(findComparison("prometheus-load-1000000-memory").measured).toBeCloseTo((7_399 * 1.048576) / 1_000, 9);
     expect(findComparison("prometheus-load-100000-bytes-per-sample")).toMatchObject({within: true, checks: "checked"});
@@ -144,7 +144,7 @@ describe("model predictions against benchmarks", () => {
       ({...catalog, ...reference})[table as keyof typeof reference].map(({id}) => [table, id] as const)
     );
 
-  test("compares every measurement or records why it is excluded", () => {
+  test("is checked against every measurement, unless a reason for excluding it is recorded", () => {
     const compared = new Set(rows.flatMap((comparison) => comparison.rows));
     for (const [table, id] of measured)
       expect([table, id, compared.has(`${table}/${id}`) !== isListedAsUnpredicted(table, id, reference)]).toEqual([
@@ -164,13 +164,13 @@ const rangesAt = (clusters: number) => {
 const beyondAt = (clusters: number, id: string) =>
   rangesAt(clusters).ranges.find(({constant}) => constant.id === id)?.beyond;
 
-describe("measured parameter ranges", () => {
-  test("flags extrapolation from the first cluster above the measured range", () => {
+describe("extrapolation detection", () => {
+  test("flags a fleet with even one cluster more than the largest measured fleet", () => {
     expect([1_599, 1_600, 1_601].map((clusters) => beyondAt(clusters, "object-size"))).toEqual([false, false, true]);
     expect(beyondAt(50_000, "own-series")).toBe(false);
   });
 
-  test("compares against the largest management cluster, with an explanation path", () => {
+  test("compares the measured range with the plan's largest management cluster, using an explainable value", () => {
     const planned = plan(
       {
         clusters: 1_800,

@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {convertJsonSchemaToType, extractDocumentedExports} from "../../scripts/library-types.js";
 
-describe("library type declarations", () => {
-  test("convert a JSON Schema to a TypeScript type", () => {
+describe("the library's type declaration generator", () => {
+  test("converts a JSON Schema to a TypeScript type", () => {
     const schema = {
       type: "object",
       properties: {
@@ -26,11 +26,11 @@ describe("library type declarations", () => {
   `);
   });
 
-  test("reject a schema without a type", () => {
+  test("rejects a schema without a type", () => {
     expect(() => convertJsonSchemaToType({})).toThrow("no type for {}");
   });
 
-  test("list documented exports as signatures without function bodies", () => {
+  test("lists documented exports as signatures without function bodies", () => {
     const source = `/** Adds. */
 export function add(a: number, {b}: Options = {}): number {
   return a;

@@ -3,12 +3,12 @@ import {assertPatternMatches, replaceOrThrow} from "../../scripts/rewrite.js";
 
 const step = {purpose: "mask the numbers", pattern: /\d+/g};
 
-describe("requireMatch", () => {
-  test("passes if any one text matches", () => {
+describe("assertPatternMatches", () => {
+  test("passes if at least one of the texts matches the pattern", () => {
     expect(() => assertPatternMatches(step, ["none", "42"])).not.toThrow();
   });
 
-  test("names the step and its pattern if nothing matches", () => {
+  test("names the build step and its pattern if nothing matches", () => {
     expect(() => assertPatternMatches(step, ["none"])).toThrow(/Cannot mask the numbers: .* matches \/\\d\+\/g/);
   });
 
@@ -22,7 +22,7 @@ describe("requireMatch", () => {
   });
 });
 
-describe("replaceRequired", () => {
+describe("replaceOrThrow", () => {
   test("replaces every match of a global pattern", () => {
     expect(replaceOrThrow(step, "1 and 23", ({length}) => "#".repeat(length))).toBe("# and ##");
   });

@@ -5,7 +5,7 @@ import {watchDataTables} from "../../scripts/framework.js";
 import {tempDirForTest} from "../temporary.js";
 
 describe("the data file watcher", () => {
-  test("touches the data loaders, but not their helpers, when a table changes", async () => {
+  test("updates the modification time of data loaders, but not their helpers, when a table changes", async () => {
     const root = tempDirForTest();
     const [table, loader, helper] = ["data/demand/a.csv", "loaders/prices/a.json.ts", "loaders/helper.ts"].map((path) =>
       join(root, path)

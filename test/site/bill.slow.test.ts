@@ -73,7 +73,7 @@ describe("BOM page downloads", () => {
     expect(plan.totals.vcpu.plan).toBe(360);
   });
 
-  test("the plan JSON matches every test vector byte for byte", async () => {
+  test("the plan JSON matches every published test vector byte for byte", async () => {
     const {page} = await visit("pages/bill");
     for (const vector of vectors()) {
       await open(page, `${inject("site")}pages/bill${formatLink(vector.scenario, catalog)}`);

@@ -57,7 +57,7 @@ describe("the Cost page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("shows the TCO from a commitment's row after that commitment is selected", async () => {
+  test("shows the TCO listed for a 3-year commitment after the user selects that commitment", async () => {
     const {page, problems} = await visit(`pages/cost${eks}`, {folded: true});
     await waitUntilStable(page);
     expect(await page.locator("#commitments").textContent()).toContain("Reserved Instances");

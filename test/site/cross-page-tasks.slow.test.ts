@@ -11,7 +11,7 @@ const mainText = (page: Page) => page.locator("#observablehq-main").textContent(
 const unfoldAll = (page: Page) => openAll(page, "#observablehq-main details:not(.downloads)");
 
 describe("tasks across pages", () => {
-  test("the Overview, Cost and BOM pages agree on upfront and per-tier costs", async () => {
+  test("the Overview, Cost and BOM pages agree on the upfront cost and the cost of each BOM tier", async () => {
     const {page} = await visit("?clusters=1800&machines=45000&provider=metal3&etcdNodes=own&centraliseMetrics=true");
     await waitForCurrentResults(page);
     const upfront = (await page.locator('.key-figures > :has(dt:text("Upfront")) b').textContent()) ?? "";
@@ -27,7 +27,7 @@ describe("tasks across pages", () => {
     expect((await etcd()).slice(0, 3)).toEqual(etcdCosts);
   });
 
-  test("importing a server quote on the Cost page sets the server price", async () => {
+  test("importing a vendor quote on the Cost page sets the server price", async () => {
     const {page, problems} = await visit("pages/cost?clusters=140");
     await page.getByLabel("Price book file").setInputFiles("test/fixtures/lists/quote.csv");
     await page.getByRole("button", {name: "Use this server"}).click();
@@ -117,7 +117,7 @@ describe("tasks across pages", () => {
     ["limits.html?clusters=60#quotas", "provider"],
     ["configuration.html#file-of-another-plan", "files"],
     ["operations.html#trouble-etcd-full", "troubleshooting"]
-  ])("a link to %s, which this plan lacks, scrolls to the %s section", async (address, id) => {
+  ])("opening %s scrolls to the %s section if the plan has no such anchor", async (address, id) => {
     const {page} = await visit(`pages/${address}`, {folded: true});
     const isInView = (id: string) =>
       scrollY > 0 && (document.getElementById(id)?.getBoundingClientRect().top ?? innerHeight) < innerHeight;

@@ -41,7 +41,7 @@ describe("the built site", () => {
     "measurements#not-predicted": "src/components/sources/accuracy.ts"
   };
 
-  test("resolves every released section anchor to an existing section", () => {
+  test("resolves every section anchor from earlier releases to an existing section", () => {
     const sections = readFileSync("test/released/anchors.txt", "utf8").trim().split("\n");
     const missing = sections.filter((section) => {
       const [page = "", id] = section.split("#");

@@ -15,7 +15,7 @@ const figure = (page: Page, name: string) => page.locator(".key-figures > div", 
 const getSliderRange = async (slider: Locator) => [await slider.getAttribute("min"), await slider.getAttribute("max")];
 
 describe("the input bar", () => {
-  test("updates results during a slider drag and dims those that are still computing", async () => {
+  test("updates results during a slider drag and dims results that are still being computed", async () => {
     const {page, problems} = await visit("");
     await waitForCurrentResults(page);
     const monthly = figure(page, "Monthly (OpEx)").locator(".number");
@@ -56,7 +56,7 @@ describe("the input bar", () => {
     expect(problems).toEqual([]);
   });
 
-  test("keeps the baseline across a reload, and can reset to it or pin a new one", async () => {
+  test("keeps the baseline plan across a reload, and can reset to it or pin a new baseline", async () => {
     const {page, problems} = await visit("?clusters=100");
     await enter(page, "Workload clusters", "150");
     await inAddress(page).toEqual({clusters: "150"});
@@ -75,7 +75,7 @@ describe("the input bar", () => {
     expect(problems).toEqual([]);
   });
 
-  test("scales machines with clusters until the ratio is unlocked", async () => {
+  test("scales the machine count with the cluster count until the user unlocks the ratio", async () => {
     const {page} = await visit("?clusters=100&machines=500");
     expect((await clusterSlider(page).boundingBox())?.width).toBeGreaterThanOrEqual(280);
     await clusterSlider(page).focus();
@@ -102,7 +102,7 @@ describe("the input bar", () => {
     await inAddress(page).toEqual({clusters: "600"});
   });
 
-  test("loads a scale tier's example, keeps the provider and highlights the current tier", async () => {
+  test("loads a scale tier preset, keeps the provider and highlights the current scale tier", async () => {
     const {page, problems} = await visit("?clusters=900&provider=vsphere&regions=us,eu&residency=eu");
     const activeTier = page.getByRole("group", {name: "Scale tier"}).getByRole("button", {pressed: true});
     await button(page, "Small").click();
@@ -152,7 +152,7 @@ describe("the input bar", () => {
     expect(problems).toEqual([]);
   });
 
-  test("fits both sliders on a phone and limits the drawer to half the screen", async () => {
+  test("fits both sliders on a phone and limits the Settings drawer to half the screen", async () => {
     const {page} = await visit("?clusters=60", {viewport: phoneViewport});
     for (const slider of await page.getByRole("slider").all())
       expect((await slider.boundingBox())?.width).toBeGreaterThan(300);
@@ -165,7 +165,7 @@ describe("the input bar", () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phoneViewport.width);
   });
 
-  test("starts a new plan without the example's settings or deltas", async () => {
+  test("starts a new plan without the default example's settings or a comparison with it", async () => {
     const {page, problems} = await visit("");
     const strip = page.locator(".baseline-strip");
     await button(page, "Start my own plan").click();
@@ -181,7 +181,7 @@ describe("the input bar", () => {
     expect(problems).toEqual([]);
   });
 
-  test("returns from a new plan to the example on Undo", async () => {
+  test("restores the default example when the user undoes starting a new plan", async () => {
     const {page} = await visit("");
     await button(page, "Start my own plan").click();
     await page.locator(".toast").getByRole("button", {name: "Undo"}).click();

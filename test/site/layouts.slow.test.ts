@@ -6,7 +6,7 @@ import {waitUntilStable} from "./rendering.js";
 const twoRegions = "clusters=140&provider=aws&regions=us-east-1,eu-west-1";
 
 describe("the Layouts page", () => {
-  test("shows the comparison, failures and relevant questions in the display currency", async () => {
+  test("shows the layout comparison, failure table and only relevant questions, in the display currency", async () => {
     const {page, problems} = await visit("pages/layouts?clusters=90&provider=aws&currency=EUR:0.92");
     await page.getByRole("region", {name: "Layout comparison"}).waitFor();
     await waitUntilStable(page);
@@ -23,7 +23,7 @@ describe("the Layouts page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("applies the selected layout to other pages and keeps the memo's rationale", async () => {
+  test("applies the selected layout to other pages and keeps the rationale typed in the decision memo", async () => {
     const {page, problems} = await visit(`pages/layouts?${twoRegions}`);
     const openPage = async (name: string) => {
       await page.getByRole("navigation", {name: "Pages"}).getByRole("link", {name, exact: true}).click();

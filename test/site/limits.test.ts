@@ -4,7 +4,7 @@ import {downloadText, readHeadline, visit} from "./browser.js";
 import {waitUntilStable} from "./rendering.js";
 
 describe("the Limits page", () => {
-  test("shows the closest limit, the date to expand and a monthly forecast", async () => {
+  test("shows the capacity limit that is reached first, the date to expand and a monthly forecast", async () => {
     const query = "?clusters=300&machines=7500&growthPercent=20&start=2040-01-01&currency=EUR:0.92";
     const {page, problems} = await visit(`pages/limits${query}`, {folded: true});
     await waitUntilStable(page);

@@ -26,7 +26,7 @@ async function countSheets(page: Page, format: "A4" | "Letter"): Promise<number>
 }
 
 describe("scenario comparison in the decision memo", () => {
-  test("shows a what-if and a saved scenario without a reload, with deltas from the baseline", async () => {
+  test("shows what-if and saved scenarios and their differences from the baseline, without a reload", async () => {
     const {page, problems} = await visit(`pages/memo?${rancher}`);
     await page.getByRole("heading", {name: "Failure impact"}).waitFor();
     expect(await options(page).count()).toBe(0);

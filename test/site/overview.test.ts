@@ -15,8 +15,8 @@ const keyFigure = (page: Page, name: string) => textOf(page, `.key-figures > :ha
 const focusedName = (page: Page) =>
   page.evaluate(() => document.activeElement?.ariaLabel ?? document.activeElement?.textContent);
 
-describe("the Overview", () => {
-  test("shows the same capacity and date in the runway, chart, action plan and table", async () => {
+describe("the Overview page", () => {
+  test("shows the same capacity and exhaustion date in the summary, chart, action plan and table", async () => {
     const {page, problems} = await visit("?clusters=60&to=200&centraliseMetrics=true&free=vcpu:64,memoryGiB:256");
     await waitForCurrentResults(page);
     const runway = await textOf(page, '.key-figures > :has(dt:text("Capacity runway"))');
@@ -31,7 +31,7 @@ describe("the Overview", () => {
     expect(problems).toEqual([]);
   });
 
-  test("shows tier costs and a layout TCO that match the key figures", async () => {
+  test("shows BOM tier costs and a layout TCO that match the summary at the top", async () => {
     const {page} = await visit("?clusters=900&provider=metal3&etcdNodes=own&centraliseMetrics=true&currency=EUR:0.92");
     await page.locator(".layouts").waitFor();
     await waitForCurrentResults(page);
@@ -55,7 +55,7 @@ describe("the Overview", () => {
     await expect.poll(() => textOf(page, "dialog.explain")).toMatch(/data\/.*\.csv/);
   });
 
-  test("keeps keyboard focus when a tier switch or the sizing method redraws the diagram", async () => {
+  test("keeps keyboard focus when toggling a BOM tier or the sizing method redraws the diagram", async () => {
     const {page, problems} = await visit("");
     const thanos = page.getByRole("switch", {name: "Thanos"});
     const before = amount(await keyFigure(page, "Monthly"));
@@ -105,7 +105,7 @@ describe("the Overview", () => {
     expect(problems).toEqual([]);
   });
 
-  test("keeps results visible beside the drawer, which Escape closes after any dialog", async () => {
+  test("keeps results visible beside the Settings drawer, and closes a dialog before the drawer on Escape", async () => {
     const {page} = await visit("?clusters=60");
     await waitForCurrentResults(page);
     await openDrawer(page);

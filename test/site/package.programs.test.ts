@@ -121,7 +121,7 @@ describe("the npm package", () => {
     expect(readdirSync(join(other, "node_modules/headroom/dist"))).toContain("index.html");
   }, 900_000);
 
-  test("headroom serve serves only the workbook and reports a port that is in use", async () => {
+  test("provides headroom serve, which serves only the site's files and reports a port that is in use", async () => {
     const server = spawn(command, ["serve", "--port", "0", "--clusters", "140"], {cwd: empty});
     try {
       const [output] = await once(server.stdout, "data");
@@ -195,7 +195,7 @@ describe("the npm package", () => {
       ]);
   });
 
-  test("keeps one cost comment updated from GitHub or GitLab CI and enforces thresholds", async () => {
+  test("updates a single cost comment from GitHub or GitLab CI and enforces cost thresholds", async () => {
     const repository = join(folder, "repository");
     mkdirSync(repository);
     const BASE = createRepositoryWithChange(

@@ -14,7 +14,7 @@ async function fleetInBar(page: Page): Promise<string> {
   return `${clusters} clusters, ${machines} machines`;
 }
 
-describe("Scale map", () => {
+describe("the Scale map page", () => {
   test("moves the fleet marker with a slider and selects a fleet by click or keyboard", async () => {
     const {page, problems} = await visit("pages/scale");
     await waitUntilStable(page);
@@ -65,7 +65,7 @@ describe("Scale map", () => {
     expect(problems).toEqual([]);
   });
 
-  test("explains a scale tier's figures and opens its plan with the same figures", async () => {
+  test("explains the numbers in a scale tier's row and opens a plan with the same numbers", async () => {
     const {page, problems} = await visit("pages/scale.html?clusters=90&provider=aws");
     const figures = page.locator("[data-plan=large-guide] button");
     const inTable = await figures.allTextContents();

@@ -2,8 +2,8 @@ import {describe, expect, test} from "vitest";
 import {visit} from "./browser.js";
 import {waitForPageLoad} from "./page-load.js";
 
-describe("the NKP guide comparison", () => {
-  test("matches the Overview's cost and can switch the plan to the guide's components", async () => {
+describe("the comparison with the NKP scaling guide", () => {
+  test("matches the Overview's cost and can add the scaling guide's components to the plan", async () => {
     const {page, problems} = await visit("?clusters=800&machines=20000&regions=a,b,c&currency=EUR:0.92");
     const monthly = '[data-explain="cost.eachMonth.plan"]';
     const onOverview = await page.locator(`.key-figures ${monthly}`).textContent();

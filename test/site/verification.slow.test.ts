@@ -61,7 +61,7 @@ describe("the Health check page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("reports the same capacities as Limits and the Overview", async () => {
+  test("reports the same capacities as the Limits and Overview pages", async () => {
     const {page, problems} = await visit("pages/verification");
     const file = {name: "headroom-cluster.txt", mimeType: "text/plain", buffer: Buffer.from(formatSnapshot(lines))};
     await page.locator("#own-files").setInputFiles(file);
@@ -78,7 +78,7 @@ describe("the Health check page", () => {
     expect(problems).toEqual([]);
   });
 
-  test("derives a growth rate from monthly snapshots and dates steps as the Overview does", async () => {
+  test("derives a growth rate from monthly snapshots and shows the same action dates as the Overview", async () => {
     const {page, problems} = await visit("pages/verification?clusters=60&provider=aws");
     const drop = (...texts: string[]) =>
       page

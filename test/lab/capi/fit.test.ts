@@ -50,7 +50,7 @@ describe("fitting recorded Cluster API measurements", () => {
     expect(stored?.largestMiss).toBeLessThan(0.03);
   });
 
-  test("fits stored size and the heap of the API server and each controller", () => {
+  test("fits a model for stored data size and for the heap of the API server and each controller", () => {
     const figures = fitResourceUse({...recorded, runs})?.map(({figure}) => figure);
     expect(figures).toEqual([
       "stored without events, MB",

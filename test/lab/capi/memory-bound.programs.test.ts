@@ -8,7 +8,7 @@ const runWithMemoryLimit = (gib: number) =>
     return sleep(1_500, "done", {signal: workspace.signal});
   });
 
-describe("the lab's memory limit", () => {
+describe("the benchmark memory limit", () => {
   test("aborts a run that exceeds the limit", async () => {
     await expect(runWithMemoryLimit(0.01)).rejects.toThrow(/^stopped: the programs took [\d.]+ GiB/);
   });

@@ -6,7 +6,7 @@ import {copyEntryForCluster} from "../../../lab/copies.js";
 const options = (flags: string) => parseCapiMeasurementOptions(flags.split(" "));
 
 describe("Cluster API measurement options", () => {
-  test("default to one real cluster with five workers, and sort the copy counts", () => {
+  test("default to one real cluster with five workers, and sort the --copies values", () => {
     expect(options("--copies 500,250")).toMatchObject({clusters: [1], copies: [250, 500], workers: [5]});
   });
 
@@ -21,7 +21,7 @@ describe("Cluster API measurement options", () => {
   });
 });
 
-describe("the measurement run estimate", () => {
+describe("the time and memory estimate for a benchmark run", () => {
   // A fleet of 1,000 clusters with 8 machines each was measured at 13.4 GB (12.5 GiB), not counting the provider.
   test("rejects a fleet that would exceed the memory limit", () => {
     expect(() => estimateCapiMeasurement(options("--copies 250,1000 --memory 12.5"))).toThrow(

@@ -44,7 +44,7 @@ describe("architecture diagram", () => {
     expect(cards.length).toBeLessThanOrEqual(12);
   });
 
-  test("names the region that manages a region without management clusters", () => {
+  test("shows which region manages a region that has no management cluster of its own", () => {
     const [, remote] = planArchitecture({...xl, layout: "multi"}).regions;
     expect(remote).toMatchObject({name: "us-east", managedFrom: "us-west", cards: []});
   });
@@ -67,7 +67,7 @@ describe("blast radius of a region failure", () => {
     expect(blastRadius?.share).toBeCloseTo(1 / 3);
   });
 
-  test("includes all other regions if a centralized layout loses its home region", () => {
+  test("includes every region if the failed region hosts a centralized layout's management clusters", () => {
     expect(findRegionBlastRadius("us-west", plan({...xl, layout: "multi"}, onprem), onprem)).toMatchObject({
       down: 600,
       unmanaged: 1_200,

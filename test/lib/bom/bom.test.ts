@@ -31,8 +31,8 @@ describe.each(bomScenarios)("BOM for %s", (_, input) => {
   });
 });
 
-describe("BOM lines", () => {
-  test("adds a purchase for growth as an upfront cost without hardware", () => {
+describe("the BOM", () => {
+  test("lists servers bought for growth as an upfront cost, with a quantity of zero", () => {
     const plan = buildPricedPlan({clusters: 60, currency: {EUR: 0.9}});
     const {lines} = buildBom(plan, {addedPurchase: {name: "2 servers for growth", usd: 29_400}});
 
@@ -64,7 +64,7 @@ describe("disk size rounding", () => {
     [100, 100],
     [128, 128],
     [423, 430]
-  ])("orders a %i GiB requirement as a %i GiB disk", (required, ordered) => {
+  ])("rounds a %i GiB requirement to a %i GiB disk", (required, ordered) => {
     expect(roundUpToOrderableDiskGiB(required)).toBe(ordered);
   });
 });

@@ -7,7 +7,7 @@ import {buildPricedPlan} from "./plans.js";
 
 const xl = buildPricedPlan(openingScenario);
 
-describe("etcd disk targets from the scaling guide", () => {
+describe("etcd disk requirements from the NKP scaling guide", () => {
   // Source: the guide's "etcd Configuration" of each tier, and the 25 ms of its "Scale Testing Checklist".
   test.each([
     ["small", 1_000, 25],
@@ -15,11 +15,11 @@ describe("etcd disk targets from the scaling guide", () => {
     ["large", 5_000, 5],
     ["xl", 5_000, 5],
     ["extreme", 5_000, 5]
-  ] as const)("the %s tier requires %i IOPS and %i ms latency", (tier, iops, latencyMs) => {
+  ] as const)("the %s scale tier requires %i IOPS and %i ms latency", (tier, iops, latencyMs) => {
     expect(findGuideDiskTargets(tier, onprem)).toMatchObject({iops: {value: iops}, latency: {value: latencyMs}});
   });
 
-  test("cites the guide as the source of the IOPS target", () => {
+  test("the IOPS requirement cites the NKP scaling guide as its source", () => {
     expect(explainWithBom(xl, onprem, buildGuideDiskTargetPath("iops"))).toMatchObject({value: 5_000, source: "S001"});
   });
 });
@@ -32,7 +32,7 @@ describe("disk requirements list", () => {
     expect(disks.filter(({tier}) => tier === "etcd")).toMatchObject([{count: 18, sizeGiB: 50}]);
   });
 
-  test("explains each disk size with a matching value", () => {
+  test("shows the same disk sizes as their explanations", () => {
     for (const {line, sizeGiB} of disks)
       expect(explainWithBom(xl, onprem, buildDiskSizePath(line.id)).value).toBe(sizeGiB);
   });

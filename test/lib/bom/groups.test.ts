@@ -24,11 +24,11 @@ describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
 describe("BOM grouping", () => {
   const bom = buildBom(buildPricedPlan(openingScenario));
 
-  test("lists the regions in their order, and the global tier last", () => {
+  test("lists the regions in scenario order, followed by the global tier", () => {
     expect(groupBom(bom, "region").map(({name}) => name)).toEqual(["us-west", "us-east", "eu", "Global tier"]);
   });
 
-  test("gives a group the strictest disk targets of its lines", () => {
+  test("gives each group the strictest disk performance targets of its BOM lines", () => {
     const [line] = bom.lines;
     const targets = [
       {iops: 100, latencyMs: 5},
@@ -41,7 +41,7 @@ describe("BOM grouping", () => {
   });
 });
 
-describe("BOM line descriptions", () => {
+describe("a BOM line description", () => {
   const [first] = buildBom(buildPricedPlan({clusters: 60})).lines;
   const line = {...(first as NonNullable<typeof first>), quantity: 3, vcpu: 4, memoryGiB: 16, diskGiB: 100};
 

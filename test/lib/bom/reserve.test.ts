@@ -14,7 +14,7 @@ describe("hardware reserved for growth", () => {
     ["XL", openingScenario],
     ["fast growth", {clusters: 300, to: 1_500, by: "2029-12-01"}],
     ["Rancher", {clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher", centraliseMetrics: true}]
-  ])("the BOM for %s adds up to the first reservation", (_, input) => {
+  ])("has a BOM that adds up to the forecast's first hardware reservation for %s", (_, input) => {
     const forecast = forecastScenario(input);
     const plan = findReservedPlan(forecast);
     const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
@@ -26,14 +26,14 @@ describe("hardware reserved for growth", () => {
     });
   });
 
-  test("matches the upfront cost of the first order of new servers", () => {
+  test("has the same upfront cost as the forecast's first purchase of new servers", () => {
     const forecast = forecastScenario({clusters: 1_800, provider: "metal3", to: 3_100, by: "2030-01-01"});
 
     expect(forecast.money?.forGrowth).toBeGreaterThan(0);
     expect(findReservedPlan(forecast)?.cost?.upfront.plan).toBe(forecast.money?.atStart);
   });
 
-  test("reserves nothing in a public cloud", () => {
+  test("is empty in a public cloud", () => {
     expect(findReservedPlan(forecastScenario({clusters: 300, provider: "aws", horizon: 13}))).toBeUndefined();
   });
 });

@@ -22,8 +22,8 @@ const fleets: Readonly<Record<string, ScenarioInput>> = {
   "the larger of both sizings": {...xl, basis: "larger"}
 };
 
-describe("optional tier switches", () => {
-  test.each(Object.entries(fleets))("every unlocked switch for %s toggles its tier and toggles it back", (_, input) => {
+describe("on/off switches for optional BOM tiers", () => {
+  test.each(Object.entries(fleets))("can turn each unlocked BOM tier on and off for %s", (_, input) => {
     for (const tier of optionalTierIds) {
       const {isOn, changes, lockedBecause} = getSwitch(tier, input);
       if (lockedBecause) continue;
@@ -40,7 +40,7 @@ describe("optional tier switches", () => {
     ["a fleet on EKS", ["etcd", "fleet"]],
     ["a hierarchical layout", ["fleet"]],
     ["the guide's design", optionalTierIds]
-  ])("%s locks the switches %j", (name, locked) => {
+  ])("in %s, are locked for exactly these BOM tiers: %j", (name, locked) => {
     expect(optionalTierIds.filter((tier) => getSwitch(tier, fleets[name] ?? {}).lockedBecause)).toEqual(locked);
   });
 });

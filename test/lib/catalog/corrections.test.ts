@@ -6,18 +6,18 @@ import {catalog, reference} from "../../library.js";
 
 const ids = reference.corrections.map(({id}) => id);
 
-describe("audit of the scaling guide's totals", () => {
-  test("checks every total printed in the guide", () => {
+describe("audit of the NKP scaling guide's totals", () => {
+  test("checks every total printed in the NKP scaling guide", () => {
     const audited = auditGuideTotals(catalog);
     expect(audited).toHaveLength(catalog.stated.length);
   });
 
-  test("has a correction for exactly the totals that do not add up", () => {
+  test("has a documented correction for each total that does not add up, and for no others", () => {
     const differing = auditGuideTotals(catalog).filter(({differs}) => differs);
     expect(differing.map(({correction}) => correction).sort()).toEqual(ids.slice(0, 10).sort());
   });
 
-  test("recomputes the guide's grand totals", () => {
+  test("recomputes the grand totals of the scale tiers", () => {
     const total = (id: string) => auditGuideTotals(catalog).find((row) => row.id === id);
     expect(total("small/total/storage")).toMatchObject({low: 600, high: 1_050, statedLow: 650});
     expect(total("large/total/storage")).toMatchObject({low: 5_300, high: 11_200});
@@ -25,7 +25,7 @@ describe("audit of the scaling guide's totals", () => {
     expect(total("extreme/total/memory")).toMatchObject({low: 14_960, high: 29_216});
   });
 
-  test("explains each total with a formula that gives the same sum", () => {
+  test("explains each recomputed total with a formula that evaluates to it", () => {
     for (const {id, low, high} of auditGuideTotals(catalog)) {
       expect([
         id,

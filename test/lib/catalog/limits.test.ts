@@ -2,8 +2,8 @@ import {describe, expect, test} from "vitest";
 import {fieldKeys} from "../../../src/lib/scenario/fields.js";
 import {catalog} from "../../library.js";
 
-describe("limit catalog", () => {
-  test("gives every limit a related scenario field and a noun for what it counts", () => {
+describe("capacity limit catalog", () => {
+  test("gives every limit a related scenario field and a name for the things that it counts", () => {
     expect(catalog.limits.length).toBeGreaterThan(15);
     for (const {id, field, noun} of catalog.limits) {
       expect([id, (fieldKeys as readonly string[]).includes(field)]).toEqual([id, true]);

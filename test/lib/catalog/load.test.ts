@@ -61,7 +61,7 @@ describe("catalog loading", () => {
     );
   });
 
-  test("has a source, section and kind for every row", () => {
+  test("provides a source, a section of that source and a kind of evidence for every row", () => {
     const rows = [
       ...catalog.bill,
       ...catalog.stated,
@@ -85,7 +85,7 @@ const loadEditedTables = (file: string, edit: (text: string) => string) =>
   });
 
 describe("configuration table loading", () => {
-  test("loads the flags, and a correction for every known invalid flag", () => {
+  test("loads the valid component flags, and a correction for every flag known to be invalid", () => {
     const {flags, wrongFlags} = loadEditedTables("", (text) => text);
     expect(flags.length).toBeGreaterThan(400);
     expect(wrongFlags.every(({correction}) => correction !== "")).toBe(true);

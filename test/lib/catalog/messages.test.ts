@@ -26,7 +26,7 @@ describe("message catalog", () => {
     expect(referencedIds.filter((id) => !known.has(id))).toEqual([]);
   });
 
-  test("links notices only to existing scenario fields", () => {
+  test("refers only to existing scenario fields in its warnings and notes", () => {
     const known = new Set<string>(["", ...fieldKeys]);
     expect(noticeTexts.filter(({field}) => !known.has(field))).toEqual([]);
   });

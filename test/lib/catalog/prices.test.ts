@@ -14,7 +14,7 @@ const loadEditedBook = (file: string, ...edits: [string, string][]) =>
   });
 
 describe("price book loading", () => {
-  test("loads each price book's tables and the other clouds' regions", () => {
+  test("loads each price book's own tables, plus the region lists of the other clouds", () => {
     expect([onprem, ...clouds].map(({id}) => id)).toEqual(priceBookIds);
     expect(aws.instances.length).toBeGreaterThan(900);
     expect(gcp.places).toEqual(clouds.flatMap(({id, regions}) => (id === "gcp" ? [] : regions)));
@@ -134,19 +134,19 @@ describe("built-in cloud prices", () => {
     }
   });
 
-  test("mark third-party prices as estimates without high confidence", async () => {
+  test("are marked as estimates below high confidence if they come from a third party", async () => {
     const quoted = [...prices.values()].filter(({source}) => ["infracost", "price-secondary"].includes(source));
     expect(quoted.length).toBeGreaterThan(100);
     expect(quoted.filter(({kind, confidence}) => kind !== "estimate" || confidence === "high")).toEqual([]);
   });
 
-  test("never give high confidence to manual overrides", () => {
+  test("never have high confidence if they were overridden manually", () => {
     const overrides = [...prices.values()].filter(({section}) => section.endsWith("zz-overrides.json"));
     expect(overrides.length).toBeGreaterThan(3);
     expect(overrides.filter(({confidence}) => confidence === "high")).toEqual([]);
   });
 
-  test("cannot mark a third-party price as published or high confidence", async () => {
+  test("fail to load if a third-party price is marked as published or high confidence", async () => {
     const throughput = "medium,,,infracost,";
     const published = "ebs_volume_test.golden,published,";
     const file = "prices/aws/services.csv";

@@ -12,7 +12,7 @@ const tiers = readDataFile("guide/tiers.csv");
 const readEditedTiers = (from: string, to: string) => () =>
   parseDataTable("guide/tiers.csv", tiers.replace(from, to), scaleTierSchema);
 
-describe("CSV data tables", () => {
+describe("the CSV data table reader", () => {
   test("parses numbers and ignores a byte order mark", () => {
     const [small] = parseDataTable("guide/tiers.csv", `\ufeff${tiers}`, scaleTierSchema);
     expect(small).toMatchObject({id: "small", clustersTo: 20, machinesBelow: 500});
@@ -64,7 +64,7 @@ describe("CSV data tables", () => {
   });
 });
 
-describe("YAML data tables", () => {
+describe("the YAML data table reader", () => {
   test("reports the file, line and key of an invalid entry", () => {
     const corrections = readDataFile("corrections.yaml");
     const change = (from: string, to: string) => () =>
@@ -85,7 +85,7 @@ describe("YAML data tables", () => {
   });
 });
 
-describe("data tables with arbitrary columns", () => {
+describe("the reader for data tables with arbitrary columns", () => {
   test("infers each cell's type but requires a source for every row", () => {
     const text = "id,cores,note,more,source,section,kind\na,1.5,fast,,S001,Tables,guide";
     expect(JSON.stringify(parseDataTable("any.csv", text, freeformSourcedRowSchema))).toBe(

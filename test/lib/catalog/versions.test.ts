@@ -35,7 +35,7 @@ describe("controller flag defaults by version", () => {
     expect(getDefault("core", "concurrency", "v1.14", "clusterclass")).toBe(10);
   });
 
-  test("track the cluster cache flags across renames", () => {
+  test("follow the renames of the cluster cache flags between versions", () => {
     expect(getDefault("core", "clustercache-concurrency", "v1.5.8")).toBeUndefined();
     expect(getDefault("core", "clustercache-concurrency", "v1.8")).toBe(10);
     expect(getDefault("core", "clustercache-concurrency", "v1.9.0")).toBe(100);
@@ -171,7 +171,7 @@ describe("controller flag defaults by version", () => {
     }
   });
 
-  test("list Cluster API versions in order, and seven CAPX versions", () => {
+  test("list the Cluster API versions in order and include seven CAPX versions", () => {
     const ranks = catalog.capiVersions.filter(({component}) => component === "capi").map(({rank}) => rank);
     expect(ranks).toEqual([...ranks].sort((a, b) => a - b));
     expect(catalog.capiVersions.filter(({component}) => component === "capx")).toHaveLength(7);

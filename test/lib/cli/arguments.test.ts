@@ -18,11 +18,11 @@ describe("default output format", () => {
     ["plan --needed-by 2027-06-01", "order", "order"],
     ["grow --rows purchases", "csv", "csv"],
     ["risk --rows tornado", "csv", "csv"]
-  ])("%s writes %s to a terminal and %s to a pipe", (line, atTerminal, piped) => {
+  ])("headroom %s defaults to %s on a terminal and %s in a pipe", (line, atTerminal, piped) => {
     expect([parse(line, true).format, parse(line).format]).toEqual([atTerminal, piped]);
   });
 
-  test("a flag that implies a format rejects any other format", () => {
+  test("a flag that implies a format, such as --details, conflicts with any other --format", () => {
     expect(() => parse("plan --details --format json")).toThrow("--details requires --format table");
     expect(() => parse("grow --rows months --format table")).toThrow("--rows requires --format csv");
     expect(() => parse("plan --details --needed-by 2027-06-01")).toThrow("--details requires --format table");
@@ -56,7 +56,7 @@ describe("flag aliases", () => {
     expect(parse("verify --cluster a.txt --baseline fleet.json").madeBy).toBe("fleet.json");
   });
 
-  test.each(["price-file", "book"])("an error names --%s as it was typed", async (flag) => {
+  test.each(["price-file", "book"])("an error message uses the spelling --%s if the user typed it", async (flag) => {
     await expect(commandLine(`plan --${flag} missing.csv`)).rejects.toThrow(`--${flag} missing.csv:`);
   });
 });
@@ -73,7 +73,7 @@ describe("value aliases", () => {
     expect(parse(standard)).toEqual(parse(released));
   });
 
-  test("the values of other flags are not rewritten", () => {
+  test("an alias is not expanded in the value of an unrelated flag, such as --name", () => {
     expect(parse("plan --name dedicated").input.name).toBe("dedicated");
   });
 });
@@ -85,11 +85,11 @@ describe("typo suggestions", () => {
     ["plan --clusers 3", "--clusters"],
     ["plan --centralize", "--centralize-metrics"],
     ["plan --licence 3", "--licenses"]
-  ])("%s suggests %s", (line, suggestion) => {
+  ])("for %s, the error suggests %s", (line, suggestion) => {
     expect(() => parse(line)).toThrow(`Did you mean ${suggestion}?`);
   });
 
-  test.each(["shrink", "plan --nodes 5", "plan --parque"])("%s suggests nothing", (line) => {
+  test.each(["shrink", "plan --nodes 5", "plan --parque"])("for %s, the error suggests nothing", (line) => {
     expect(() => parse(line)).toThrow(/^unknown (?!.*Did you mean)/);
   });
 });

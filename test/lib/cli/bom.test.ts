@@ -39,26 +39,29 @@ describe.each([
   const total = (column: string) => sum(rows, (row) => Number(row[column]));
   const costs = ["Upfront", "Monthly", "Amortized monthly"].map((name) => total(`${name} (${code})`));
 
-  test("plan --format bom adds up to the forecast's first payments", () => {
+  test("plan --format bom adds up to the forecast's initial upfront, monthly and amortized costs", () => {
     expect(costs).toEqual([money.atStart, money.eachMonth, money.amortizedMonthly].map(convert));
   });
 
-  test("plan --format table has the totals of the BOM file", () => {
+  test("plan --format table shows the same totals as plan --format bom", () => {
     const hardware = ["Quantity", "Total vCPU", "Total RAM (GiB)", "Total disk (GiB)"].map(total);
     expect(readRowNumbers(reports.plan, totalRow)).toEqual([...hardware, ...costs.filter(Boolean)]);
   });
 
-  test.each(Object.entries(reports))("%s has the standard costs in order, with depreciation in the TCO", (_, text) => {
-    const names = ["Upfront (CapEx)", "Monthly (OpEx)", "Amortized monthly", "3-year TCO"];
+  test.each(Object.entries(reports))(
+    "%s lists upfront, monthly, amortized and TCO costs in order, with depreciation in the TCO",
+    (_, text) => {
+      const names = ["Upfront (CapEx)", "Monthly (OpEx)", "Amortized monthly", "3-year TCO"];
 
-    expect(costNamesIn(text)).toEqual(names);
-    expect(names.map((name) => readRowNumbers(text, name)[0])).toEqual([
-      ...costs,
-      convert(money.total + money.depreciation)
-    ]);
-  });
+      expect(costNamesIn(text)).toEqual(names);
+      expect(names.map((name) => readRowNumbers(text, name)[0])).toEqual([
+        ...costs,
+        convert(money.total + money.depreciation)
+      ]);
+    }
+  );
 
-  test.each(Object.entries(reports))("%s gives disks in GiB only", (_, text) => {
+  test.each(Object.entries(reports))("%s states disk sizes in GiB only", (_, text) => {
     expect(text).not.toMatch(/\(GB\)|[GT]B (?:of )?disk/);
   });
 });

@@ -19,7 +19,7 @@ describe("headroom grow", () => {
     expect(JSON.parse(await commandOutput("grow --step 3 --purchase-months 6")).growth.step).toBe(3);
   });
 
-  test("fails --fail-on if a limit or budget is exceeded within the horizon", async () => {
+  test("fails the --fail-on check if a capacity limit or the budget is exceeded within the planning horizon", async () => {
     const fleet = "grow --clusters 300 --basis guide --mode linear --per month --clusters-number 10";
     // A Prism Central's 12,500 machines are 625 clusters of 20. The fleet reaches 630 clusters 33 months after
     // December 2026.
@@ -37,7 +37,7 @@ describe("headroom grow", () => {
   });
 });
 
-describe("growth files", () => {
+describe("files passed to --growth", () => {
   const grow = async (settings: object, flags = "") => {
     const files = {
       "growth.json": JSON.stringify({clustersPercent: 60, horizon: 6, ...settings}),
@@ -50,7 +50,7 @@ describe("growth files", () => {
 
   // The expected values are the output of commit 5a499108.
   test.each([{schema: "headroom.growth-input/1"}, {}])(
-    "keep the original default step and start date without a version: %j",
+    "use the original default purchase interval and start date if they have no version: %j",
     async (file) => {
       expect(await grow(file)).toEqual({step: 3, start: "2027-01-01"});
     }
@@ -61,7 +61,7 @@ describe("growth files", () => {
     expect(await grow({version: 6})).toEqual({step: 12, start: "2027-01-01"});
   });
 
-  test("do not override a scenario or a flag with their defaults", async () => {
+  test("do not let their defaults override values from --scenario or other flags", async () => {
     expect((await grow({}, "--scenario fleet.json")).step).toBe(6);
     expect((await grow({}, "--step 9")).step).toBe(9);
   });

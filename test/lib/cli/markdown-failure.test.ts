@@ -1,11 +1,11 @@
 import {describe, expect, test} from "vitest";
 import {commandOutput} from "../../cli-files.js";
 
-describe("the Markdown report of compare", () => {
+describe("the Markdown report of headroom compare", () => {
   const files = {"plan.json": JSON.stringify({provider: "azure", regions: [{name: "<!-- eu"}]})};
   const compare = "compare plan.json plan.json --format markdown";
 
-  test("ends with the failed check, with names escaped", async () => {
+  test("ends with a line that describes the failed check, with Markdown in names escaped", async () => {
     const lastLine = (await commandOutput(`${compare} --fail-on quota`, files)).trim().split("\n").at(-1);
     expect(lastLine).toMatch(/^\*\*Check failed:\*\* .*azure\/vcpu/);
     expect(lastLine).toContain("\\<!-- eu");

@@ -113,7 +113,7 @@ describe("unknown price IDs", () => {
     await expect(commandOutput("serve --prices onprem/server-uds:1")).rejects.toThrow(/server-uds/);
   });
 
-  test("are a notice in a plan's scenario file, but an error in compare and sweep flags", async () => {
+  test("cause a warning in a scenario file, but an error in --prices for compare and sweep", async () => {
     const files = {"a.json": '{"prices": {"onprem/server-uds": 1}}', "b.json": '{"priceBook": "aws"}'};
     const {notices} = JSON.parse(await commandOutput("plan --scenario a.json", files));
     expect(notices.map(({code}: {code: string}) => code)).toContain("unknown-price");
@@ -147,11 +147,11 @@ describe("headroom serve", () => {
   const address = "http://127.0.0.1:3000/";
   const serve = (flags: string) => commandOutput(`serve ${flags}`, {"empty.json": "{}"}, {serve: async () => address});
 
-  test("prints the bare address without scenario flags", async () => {
+  test("prints a URL without a query string if no scenario flags are given", async () => {
     expect(await serve("--port 3000")).toBe(`${address}\n`);
   });
 
-  test("adds the scenario to the address, even if it has only defaults", async () => {
+  test("adds a given scenario to the printed URL, even if all its values are defaults", async () => {
     expect(await serve("--clusters 300")).toContain(`${address}?clusters=300&`);
     expect(await serve("--scenario empty.json")).toContain(`${address}?`);
   });

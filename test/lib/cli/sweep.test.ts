@@ -64,7 +64,7 @@ describe("Kubernetes Job for a sweep", () => {
     ]);
   });
 
-  test("passes flags that parse back to the same grid", () => {
+  test("passes flags that parse back to the same set of scenarios", () => {
     const grid = buildTestGrid(
       {machines: "1000..9000/5", clusters: "100,200", managementClusters: "auto,3"},
       {

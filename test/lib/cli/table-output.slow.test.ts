@@ -17,7 +17,7 @@ const plans = {
   infeasible: "--clusters 3000 --regions us,eu --residency eu --layout single"
 };
 
-describe("plan fits in 100 columns", () => {
+describe("headroom plan output fits in 100 columns", () => {
   // The details include the summary. A short horizon keeps the budget simulation fast.
   test.each(Object.entries(plans))("with the %s scenario", async (_, flags) => {
     expect(longLines(await commandOutput(`plan --details --horizon 2 ${flags}`))).toEqual([]);
@@ -31,11 +31,11 @@ describe("other reports fit in 100 columns", () => {
     "grow --format table --draws 100 --horizon 120 --clusters 300 --management-clusters 1",
     "risk --format table --draws 100 --clusters 3000 --provider aws",
     "explain cost.month.plan --clusters 300"
-  ])("headroom %s", async (line) => {
+  ])("for headroom %s", async (line) => {
     expect(longLines(await commandOutput(line))).toEqual([]);
   });
 
-  test.each([2, 3, 5])("compare with %i scenarios", async (count) => {
+  test.each([2, 3, 5])("for headroom compare with %i scenarios", async (count) => {
     const files = Array.from({length: count}, (_, index) => [
       `${"long-name-".repeat(12)}${index}.json`,
       JSON.stringify({clusters: 10 + 2_000 * index, provider: "aws", horizon: 1})
@@ -48,7 +48,7 @@ describe("other reports fit in 100 columns", () => {
 describe("plan --format table", () => {
   const titles = (text: string) => [...text.matchAll(/\n\n([A-Z][\w ]*\w).*:$/gm)].map(([, title]) => title);
 
-  test("shows the BOM, cost, closest limits and warnings after the summary", async () => {
+  test("shows the BOM, cost, most utilized capacity limits and warnings after the summary", async () => {
     const text = await commandOutput("plan --format table --clusters 300 --provider aws --horizon 1");
     expect(titles(text)).toEqual(["Bill of materials", "Cost", "Limits you will reach first", "Warnings"]);
     expect(text.trimEnd().split("\n").at(-1)).toContain("--details");

@@ -38,7 +38,7 @@ describe("headroom verify", () => {
     expect((await headroom(`${fleet} --fio slow.json --fio good.json`)).output).toContain("slow.json");
   });
 
-  test("counts an object once if it appears in several lists", async () => {
+  test("counts a Kubernetes object once if it appears in several --objects files", async () => {
     const fleet = "verify --clusters 300 --basis guide";
     const machine = (name: string) => ({...machineObject, metadata: {name, namespace: "a"}});
     files["a.list"] = JSON.stringify({kind: "List", items: [machine("1"), machine("2")]});

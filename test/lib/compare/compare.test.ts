@@ -26,7 +26,7 @@ describe("plan comparison", () => {
     expect([second?.values[0], second?.deltas[1]]).toEqual([undefined, second?.values[1]?.plan]);
   });
 
-  test("has hardware per role and per line that adds up to the totals", () => {
+  test("breaks hardware down by BOM tier and by BOM line, each adding up to the totals", () => {
     const rows = comparePlanHardwareAndCost([singleCluster, threeClusters].map((input) => plan(input, catalog)));
     for (const figure of ["nodes", "vcpu", "memoryGiB", "storageGB"] as const)
       for (const index of [0, 1]) {

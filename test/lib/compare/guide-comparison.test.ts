@@ -17,7 +17,7 @@ const reasonKinds = (comparison: GuideComparison, tier: string) =>
   findRow(comparison, tier)?.reasons.map(({kind}) => kind);
 const mismatchKinds = ({mismatches}: GuideComparison) => mismatches.map(({kind}) => kind);
 
-describe("comparison with the scaling guide for an XL fleet in three regions", () => {
+describe("comparison with the NKP scaling guide for an XL fleet in three regions", () => {
   const input = {clusters: 800, machines: 20_000, regions};
   const comparison = compare(input);
 
@@ -27,24 +27,24 @@ describe("comparison with the scaling guide for an XL fleet in three regions", (
     ["etcd", 3 * 80, 3 * 80],
     ["platform", 3 * 192, 3 * 384],
     ["fleet", 48, 72]
-  ])("has the guide's vCPU for %s", (tier, low, high) => {
+  ])("shows the scaling guide's recommended vCPU for the %s BOM tier", (tier, low, high) => {
     expect(findRow(comparison, tier)?.guide?.vcpu).toBeGreaterThanOrEqual(low);
     expect(findRow(comparison, tier)?.guide?.vcpu).toBeLessThanOrEqual(high);
   });
 
-  test("has the guide's scale tier, etcd members and object storage", () => {
+  test("shows the scaling guide's scale tier, etcd member count and object storage", () => {
     expect(comparison.scaleTier).toBe("XL");
     expect(findRow(comparison, "etcd")?.guide).toMatchObject({vms: 3 * 5, memoryGiB: 3 * 320});
     expect(findRow(comparison, "object-storage")?.guide?.objectTB).toSatisfy((tb: number) => tb >= 50 && tb <= 100);
   });
 
-  test("distinguishes a missing component from one that runs on other nodes", () => {
+  test("distinguishes a component that the plan omits from one that it runs on other nodes", () => {
     expect(reasonKinds(comparison, "thanos")).toEqual(["scope"]);
     expect(reasonKinds(comparison, "etcd")).toEqual(["placement"]);
     expect(reasonKinds(comparison, "control-plane")).toEqual(["redundancy", "load", "measurement"]);
   });
 
-  test("reports no mismatches once the plan has the guide's components", () => {
+  test("reports no mismatches if the plan includes the components that the scaling guide recommends", () => {
     expect(mismatchKinds(comparison)).toEqual(["components", "etcd-members"]);
     const matched = compare({...input, ...comparison.matchingChanges});
     expect(matched.mismatches).toEqual([]);
@@ -56,37 +56,40 @@ describe("comparison with the scaling guide for an XL fleet in three regions", (
   });
 });
 
-describe("comparison with the scaling guide", () => {
-  test("has the guide's Small design at the bottom of its range", () => {
+describe("comparison with the NKP scaling guide", () => {
+  test("shows the scaling guide's minimum Small hardware for a one-cluster fleet", () => {
     // "Tier: Small": 3 control plane nodes with 4 vCPU and 16 GB, and 2 observability workers of the same size.
     const comparison = compare({clusters: 1, machines: 5});
     expect(comparison.scaleTier).toBe("Small");
     expect(comparison.guide.totals).toMatchObject({vms: 5, vcpu: 20, memoryGiB: 80});
   });
 
-  test("reports that the guide's design exceeds a limit", () => {
+  test("reports when the scaling guide's recommended design exceeds a capacity limit", () => {
     // The guide's 15,000 machines per region are more than the 12,500 VMs of a Prism Central.
     expect(mismatchKinds(compare({clusters: 1_800, machines: 45_000, regions}))).toContain("limit");
   });
 
-  test("reports only a platform mismatch for a managed control plane", () => {
+  test("reports the platform as the only mismatch for a plan on EKS", () => {
     const eks = {clusters: 90, provider: "aws", managedControlPlane: true} as const;
     expect(mismatchKinds(compareWithGuide(eks, aws))).toEqual(["platform"]);
   });
 
-  test.each(scaleTierPresets)("explains every tier of $label and matches the plan's totals", ({input}) => {
-    const comparison = compare(input);
-    expect(comparison.rows.filter(({tier, reasons}) => tier && !reasons.length)).toEqual([]);
-    expect(JSON.stringify([comparison.summary, comparison.rows.map(({reasons}) => reasons)])).not.toMatch(
-      /NaN|∞|undefined/
-    );
-    for (const method of sizingMethods) {
-      const {plan} = comparison[method];
-      expect(sum(comparison.rows, (row) => row[method]?.vcpu)).toBe(plan.bought?.totals.vcpu.plan);
-      expect(sum(comparison.rows, (row) => row[method]?.monthly)).toBeCloseTo(
-        explain(plan, onprem, "cost.eachMonth.plan").value,
-        0
+  test.each(scaleTierPresets)(
+    "gives a reason for each BOM tier's difference, and matches the plan's totals, for $label",
+    ({input}) => {
+      const comparison = compare(input);
+      expect(comparison.rows.filter(({tier, reasons}) => tier && !reasons.length)).toEqual([]);
+      expect(JSON.stringify([comparison.summary, comparison.rows.map(({reasons}) => reasons)])).not.toMatch(
+        /NaN|∞|undefined/
       );
+      for (const method of sizingMethods) {
+        const {plan} = comparison[method];
+        expect(sum(comparison.rows, (row) => row[method]?.vcpu)).toBe(plan.bought?.totals.vcpu.plan);
+        expect(sum(comparison.rows, (row) => row[method]?.monthly)).toBeCloseTo(
+          explain(plan, onprem, "cost.eachMonth.plan").value,
+          0
+        );
+      }
     }
-  });
+  );
 });

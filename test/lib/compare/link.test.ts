@@ -14,7 +14,7 @@ const namedScenario = fc
   .tuple(scenario, fc.string({unit: "grapheme", maxLength: 20}))
   .map(([input, name]) => ({...input, name: name.replace(/\p{C}/gu, "").trim()}));
 
-describe("comparison links", () => {
+describe("share links for a comparison", () => {
   test("encode all scenarios in one readable query string", () => {
     const scenarios = [{clusters: 300}, {clusters: 300, layout: "multi", name: "R&D; 50% + x"}, {}] as const;
     expect(formatComparison({scenarios, reason: ""}, catalog)).toBe(
@@ -73,7 +73,7 @@ describe("comparison links", () => {
   `);
   });
 
-  test("yield no scenarios for a single-scenario link", () => {
+  test("yield no scenarios to compare if they hold only a single scenario", () => {
     for (const query of ["?clusters=300&layout=multi", ""]) expect(read(query).comparison.scenarios).toEqual([]);
   });
 
@@ -83,7 +83,7 @@ describe("comparison links", () => {
     ]);
   });
 
-  test("truncate the decision reason to 600 characters", () => {
+  test("truncate the decision rationale to 600 characters", () => {
     expect(read(`?a=&reason=${"x".repeat(700)}`).comparison.reason).toHaveLength(600);
   });
 });

@@ -41,7 +41,7 @@ describe("decision memo summary", () => {
     Math.round(sum(years.months.slice(0, -1), ({plan}) => plan.cost?.month.plan))
   );
 
-  test("states the selected option's TCO and what a costlier option adds", () => {
+  test("states the selected option's TCO, and the extra cost and benefit of a costlier option", () => {
     const summary = summarize([inCloud, threeInCloud]);
     expect(summary).toContain(
       `Option A is selected: One, one management cluster, with a 3-year TCO of ${formatUsd(cheaper)}.`
@@ -52,18 +52,18 @@ describe("decision memo summary", () => {
     );
   });
 
-  test("calls a costlier choice selected, not recommended", () => {
+  test('describes a costlier option that the user chose as "selected", never "recommended"', () => {
     const summary = summarize([inCloud, threeInCloud], 1);
     expect(summary).toMatch(/^Option B is selected/);
     expect(summary).toContain(`${formatUsd(costlier - cheaper)} lower, but it does not tolerate`);
     expect(summary).not.toMatch(/recommend|lowest/i);
   });
 
-  test("does not present a smaller fleet as a saving", () => {
+  test("does not call an option cheaper if it plans for a smaller fleet", () => {
     expect(summarize([inCloud, {...inCloud, clusters: 10}])).not.toMatch(/lower|lowest/);
   });
 
-  test("has no option letter if there is one option", () => {
+  test('omits the label "Option A" if there is only one option', () => {
     expect(summarize([inCloud])).toMatch(/^Selected design: /);
   });
 
@@ -77,7 +77,7 @@ describe("decision memo summary", () => {
 });
 
 describe("decision memo", () => {
-  test("warns first if the selected option is not N+1", () => {
+  test("starts with a warning if the selected option is not N+1", () => {
     const {warnings} = buildMemo([{clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher"}]);
     expect(warnings[0]).toMatch(/^Not N\+1\. /);
   });
@@ -89,7 +89,7 @@ describe("decision memo", () => {
     expect(assumptions.map(({value}) => value)).toContain("1,728 clusters, 34,560 machines");
   });
 
-  test("lists every setting that the user changed, and no cloud defaults on premises", () => {
+  test("lists every setting that the user changed, and omits cloud defaults for an on-premises plan", () => {
     const {assumptions} = buildMemo([{clusters: 100, objectRetentionDays: 396, etcdNodes: "own"}]);
     const all = assumptions.flatMap((group) => group.assumptions);
     expect(all.flatMap(({value, isDefault}) => (isDefault ? [] : value))).toEqual(["100", "Dedicated", "396 days"]);
@@ -97,7 +97,7 @@ describe("decision memo", () => {
   });
 });
 
-describe("layout alternatives", () => {
+describe("the decision memo's layout shortlist", () => {
   test("lists the current layout and up to two that are better in some respect", () => {
     const layoutsFor = (input: ScenarioInput) =>
       shortlistLayouts(input, cloud).map((each) => plan(each, cloud).management.layout);
@@ -126,7 +126,7 @@ describe("layout alternatives", () => {
 });
 
 describe("capacity row of the options table", () => {
-  test("mentions the next management cluster only if a layout can add one", () => {
+  test('is labeled "Next management cluster" only if some option\'s layout can add one', () => {
     const buildRow = (...inputs: ScenarioInput[]) => {
       const {name, values} = buildOutgrownRow(buildMemo(inputs).options);
       return [name, ...values];

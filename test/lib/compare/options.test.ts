@@ -11,35 +11,35 @@ const baseline = {clusters: 350};
 /** Saving a scenario pins its start to the next month. */
 const saved = (clusters: number): ScenarioInput => ({clusters, start: "2026-12-01"});
 
-describe("comparison option order", () => {
+describe("the list of options in a decision memo", () => {
   const arrange = (candidates: MemoCandidates) => {
     const {inputs, selected, omitted} = arrangeMemoOptions(candidates, catalog, today);
     return {clusters: inputs.map(({clusters}) => clusters), selected, omitted};
   };
 
-  test("has one option while nothing differs from the baseline", () => {
+  test("has a single option if no scenario differs from the baseline", () => {
     expect(arrange({baseline, alternatives: [saved(350)], current: {clusters: 350}}).clusters).toEqual([350]);
   });
 
-  test("does not treat a name or a display currency as a what-if", () => {
+  test("gains no option if only the plan name or display currency changes", () => {
     const current = {...baseline, name: "Q3", currency: {EUR: 0.92}};
     expect(arrange({baseline, alternatives: [], current}).clusters).toEqual([350]);
   });
 
-  test("leaves out the opening example, unless a scenario was saved for comparison", () => {
+  test("omits the site's default example unless a scenario was saved for comparison", () => {
     const candidates = {baseline: openingScenario, current: {clusters: 350}};
     expect(arrange({...candidates, alternatives: []}).clusters).toEqual([350]);
     expect(arrange({...candidates, alternatives: [saved(600)]}).clusters).toEqual([1_800, 600, 350]);
   });
 
-  test("makes the baseline option A and the what-if scenario option B", () => {
+  test("has the baseline as option A and the what-if scenario as option B", () => {
     expect(arrange({baseline, alternatives: [], current: {clusters: 600}})).toMatchObject({
       clusters: [350, 600],
       selected: 1
     });
   });
 
-  test("keeps the order when the what-if is saved or another option is selected", () => {
+  test("keeps its order when the what-if scenario is saved or another option is selected", () => {
     const both = [saved(600), saved(500)];
     expect(arrange({baseline, alternatives: [saved(600)], current: {clusters: 500}}).clusters).toEqual([350, 600, 500]);
     expect(arrange({baseline, alternatives: both, current: {clusters: 500}}).clusters).toEqual([350, 600, 500]);
@@ -58,7 +58,7 @@ describe("comparison option order", () => {
     });
   });
 
-  test("applies the current growth settings to legacy links but not saved scenarios", () => {
+  test("applies the current growth settings to options from older share links, but not to saved scenarios", () => {
     const current = {clusters: 350, horizon: 60};
     const {inputs} = arrangeMemoOptions(
       {baseline: current, alternatives: [{clusters: 10}, saved(20)], current},
@@ -69,14 +69,14 @@ describe("comparison option order", () => {
   });
 });
 
-describe("comparison option names", () => {
+describe("comparison option naming", () => {
   const names = (...inputs: ScenarioInput[]) =>
     nameMemoOptions(
       inputs.map((input) => plan(input, catalog)),
       catalog
     );
 
-  test("names only the settings that tell the options apart", () => {
+  test("mentions only the settings that differ between the options", () => {
     const two = {regions: numberedRegions(2), platform: "rancher"} as const;
     const larger = {...two, clusters: 600, machines: 15_430};
     expect(names({...two, clusters: 350, machines: 9_000}, larger, {...larger, regions: numberedRegions(3)})).toEqual([
@@ -86,7 +86,7 @@ describe("comparison option names", () => {
     ]);
   });
 
-  test("tells the same fleet apart by its sizing method or its commitment", () => {
+  test("distinguishes options for the same fleet by sizing method or pricing commitment", () => {
     expect(names({basis: "guide"}, {})).toEqual(["NKP guide sizing", "Calculated sizing"]);
     expect(names({priceBook: "aws"}, {priceBook: "aws", commitment: "3yr"})).toEqual([
       "Commitment: On-demand",

@@ -24,7 +24,7 @@ function allocateOneByOne(total: number, weights: readonly bigint[]): number[] {
 const weights = fc.array(fc.integer({min: 1, max: 10_000}), {minLength: 1, maxLength: 10});
 
 describe("proportional allocation", () => {
-  test("gives each weight one unit, then allocates by quotient with ties to the first", () => {
+  test("gives every recipient one unit, then allocates the rest by weight, with ties going to the first", () => {
     expect(apportionByWeight(3, [1, 1, 1])).toEqual([1, 1, 1]);
     expect(apportionByWeight(4, [1, 1, 1])).toEqual([2, 1, 1]);
     expect(apportionByWeight(10, [0.7, 0.2, 0.1])).toEqual([7, 2, 1]);
@@ -52,7 +52,7 @@ describe("proportional allocation", () => {
     );
   });
 
-  test("preserves the total and never shrinks a share when the total grows", () => {
+  test("allocates exactly the total, and gives no recipient less when the total grows", () => {
     fc.assert(
       fc.property(fc.integer({min: 1, max: 2_000_000}), weights, (total, list) => {
         const allocation = apportionByWeight(total, list);
@@ -63,7 +63,7 @@ describe("proportional allocation", () => {
     );
   });
 
-  test("gives the remainder of an even split to the first shares", () => {
+  test("gives the remainder of an even split to the first recipients", () => {
     expect([0, 1, 2].map((index) => createEvenShareFormula(index).apply(8, 3))).toEqual([3, 3, 2]);
   });
 });

@@ -46,7 +46,7 @@ describe("formula evaluation", () => {
     expect(evaluate("t0 × 1.5, to the cent", 0.333)).toBe(0.5);
   });
 
-  test("supports a zero-total fallback and a trailing description", () => {
+  test('supports the suffix "or 0 if the total is 0" and ignores a trailing description', () => {
     expect(evaluate("t0 / t0, or 0 if the total is 0", 0)).toBe(0);
     expect(evaluate("t0 + 1, one node lost", 2)).toBe(3);
   });
@@ -59,7 +59,7 @@ describe("formula evaluation", () => {
     );
   });
 
-  test("evaluates only the selected samples and matches scalar evaluation", () => {
+  test("evaluates only the selected samples of an array, with the same results as one at a time", () => {
     const a = Float64Array.of(1, 2, 3, 4);
     const b = Float64Array.of(10);
     const terms = [

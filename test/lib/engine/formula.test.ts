@@ -1,8 +1,8 @@
 import {describe, expect, test} from "vitest";
 import {formatOperandGroups, formula, formulaFromTemplate} from "../../../src/lib/engine/formula.js";
 
-describe("formula definitions", () => {
-  test("evaluates and renders named terms in order", () => {
+describe("a formula definition", () => {
+  test("evaluates and formats its named operands in the declared order", () => {
     const hours = formula("{machines} × {seconds each} / 3600");
     expect(hours.names).toEqual(["machines", "seconds each"]);
     expect(hours.apply(60, 120)).toBe(2);
@@ -10,13 +10,13 @@ describe("formula definitions", () => {
     expect(formula("{low} + {share} × ({high} − {low})", "share", "low", "high").apply(0.5, 4, 7)).toBe(5.5);
   });
 
-  test("omits a bracketed section if its optional term is missing", () => {
+  test("omits a bracketed section if its optional operand is missing", () => {
     const memory = formula("({each} × {count}[ + {once}]) / 2");
     expect([memory.format("a", "b"), memory.format("a", "b", "c")]).toEqual(["(a × b) / 2", "(a × b + c) / 2"]);
     expect([memory.apply(3, 4), memory.apply(3, 4, 2)]).toEqual([6, 7]);
   });
 
-  test("takes terms from the placeholders of a tagged template", () => {
+  test("takes its operands from the placeholders of a tagged template", () => {
     const rule = (template: TemplateStringsArray, ..._terms: number[]) => formulaFromTemplate(template);
     const named = rule`
     {machines}${1} × {seconds each}${2}
@@ -28,7 +28,7 @@ describe("formula definitions", () => {
     expect(unnamed.apply(5, 7)).toBe(7);
   });
 
-  test("renders terms in fixed-size groups", () => {
+  test("can format its operands in groups, such as pairs of count × size", () => {
     expect(formatOperandGroups(2, ["a", "b", "c", "d"], (count, size) => `${count} × ${size}`)).toEqual([
       "a × b",
       "c × d"

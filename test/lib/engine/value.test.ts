@@ -14,7 +14,7 @@ import {
 import {evaluateWithExplanations} from "../../../src/lib/model/explanation.js";
 
 describe("formula evaluators", () => {
-  test("evaluate a formula at the low, likely and high value of each term", () => {
+  test("evaluate a formula at the low, likely and high estimate of each operand", () => {
     const each = {low: 1, likely: 2, high: 5};
     expect(figure("Memory", "MB")`{base}${10} + {each}${3}`).toBe(13);
     expect(figure("Memory", "MB")`{base}${10} + {each}${each} × {count}${3}`).toEqual({low: 13, likely: 16, high: 25});
@@ -22,7 +22,7 @@ describe("formula evaluators", () => {
     expect(figure("Memory", "MB")`{count}${3} × {each}${fixedEstimate(4)}`).toEqual(fixedEstimate(12));
   });
 
-  test("explain terms by their formula names, falling back to their labels", () => {
+  test("show an operand by its name in the formula, or by its own label if it has no name", () => {
     const [named, unnamed] = evaluateWithExplanations(() => {
       const a = fromScenario("clusters", "Here", "", 3);
       const b = fromScenario("clusters", "There", "", 4);

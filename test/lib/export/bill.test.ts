@@ -10,7 +10,7 @@ import {defineColumn} from "../../../src/lib/text/columns.js";
 import {operations, pricedCatalog} from "../../library.js";
 
 describe("custom BOM columns", () => {
-  test("appear in both the detailed CSV and the order workbook", async () => {
+  test("appear in both the detailed BOM CSV and the Excel order list", async () => {
     const catalog = await pricedCatalog("aws");
     const planned = plan({clusters: 60, priceBook: "aws", horizon: 1}, catalog);
     const watts = defineColumn({title: "Power (W)"}, ({line}: DetailedBomRow) => line.vcpu && line.vcpu.plan * 101);

@@ -27,7 +27,7 @@ describe.each(bomScenarios)("BOM CSV for %s", (_, input) => {
     expect(headings.map(total)).toEqual([upfront, eachMonth, month].map((usd) => Math.round((usd?.plan ?? 0) * rate)));
   });
 
-  test("has a tier in every row and only numbers in the numeric columns", () => {
+  test("names a BOM tier in every row and has only numbers in the numeric columns", () => {
     const numeric = rows.columns.slice(rows.columns.indexOf("Quantity"));
     for (const row of rows) {
       expect(row.Tier).not.toBe("");

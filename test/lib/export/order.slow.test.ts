@@ -57,7 +57,7 @@ describe("order list totals", () => {
   });
 });
 
-describe("a Hetzner plan that needs a volume only at its high bound", () => {
+describe("a Hetzner plan that needs a volume only in its high estimate", () => {
   const input: ScenarioInput = {
     classes: [{name: "% %9.1?/", clusters: 201, controlPlaneMachines: 0, workers: 1, machineDeployments: 0}],
     provider: "hetzner",
@@ -68,14 +68,14 @@ describe("a Hetzner plan that needs a volume only at its high bound", () => {
     rttMs: 0
   };
 
-  test("pays for the volume only at the high bound", () => {
+  test("includes the volume's cost only in the high estimate", () => {
     const volume = plan(input, books.hetzner).cost?.lines.find(({id}) => id === "mc1-observability/capacity");
 
     // The high bound has 8 nodes × 932 GiB (1,000 GB) × $0.067496/GiB-month.
     expect(volume?.month).toEqual({low: 0, plan: 0, high: 503.25});
   });
 
-  test("orders no volume", () => {
+  test("has no volume on its order list", () => {
     const rows = buildOrderListRows(...buildOrderInputs(input));
 
     expect(rows.map(({item}) => item)).not.toContain("Volume");
@@ -84,7 +84,7 @@ describe("a Hetzner plan that needs a volume only at its high bound", () => {
   });
 });
 
-describe("order list and workbooks", () => {
+describe("the purchase order export", () => {
   test("labels custom costs as user-entered, regardless of their names", () => {
     const rows = buildOrderListRows(
       ...buildOrderInputs({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}})
@@ -97,7 +97,7 @@ describe("order list and workbooks", () => {
 
   const metal = {clusters: 300, provider: "metal3", hosts: "new"} as const;
 
-  test("lists servers and network parts for the vendor, and running costs separately", () => {
+  test("lists the servers and network parts to order separately from running costs", () => {
     const rows = buildOrderListRows(...buildOrderInputs(metal));
     const [server, ...others] = rows.filter(({list}) => list === "order");
     const servers = server?.quantity ?? 0;
@@ -115,7 +115,7 @@ describe("order list and workbooks", () => {
     expect(otherCosts.at(-1)?.specification).toMatch(/switches and cables; Hypervisor.*; Racks/);
   });
 
-  test("orders a custom server with its entered specification and separate support", () => {
+  test("lists a custom server with the user's specification, and its support as a separate item", () => {
     const prices = {"onprem/cores": 32, "onprem/memory-gib": 1_024, "onprem/server-usd": 20_000};
     const [server, support] = buildOrderListRows(...buildOrderInputs({...metal, prices}));
     expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of support/);
@@ -177,7 +177,7 @@ describe("order list and workbooks", () => {
     expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
   });
 
-  test("states costs for future purchases that add up to the forecast", () => {
+  test("states costs for future purchases that add up to the forecast's total for them", () => {
     const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
     const statedCosts = buildOrderListRows(...order).map(
       ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
@@ -188,7 +188,7 @@ describe("order list and workbooks", () => {
 
   const outgrowing = {...metal, clusters: 1_800, to: 3_100, by: "2030-01-01"} as const;
 
-  test("adds servers to the first order if growth needs them within the lead time", () => {
+  test("adds servers to the first purchase order if growth requires them within the delivery lead time", () => {
     const order = buildOrderInputs(outgrowing, 36);
     const [{cost}, , , {money}] = order;
     const rows = buildOrderListRows(...order);
@@ -219,12 +219,12 @@ describe("order list and workbooks", () => {
   });
 });
 
-describe("tiers and disk targets in the order list", () => {
+describe("BOM tiers and disk latency targets in the order list", () => {
   const LATENCY = "Max. p99 write latency (ms)";
   const xl = buildOrderInputs(openingScenario, 36);
   const parse = (order: typeof xl) => csvParse(formatOrderListCsv(...order).slice(1));
 
-  test("appends the tier and latency columns after the released columns", () => {
+  test("the tier and latency columns come last, so existing columns keep their positions", () => {
     expect(parse(xl).columns).toEqual([
       "Item",
       "Specification",
@@ -244,7 +244,7 @@ describe("tiers and disk targets in the order list", () => {
     ]);
   });
 
-  test("VMs of the same size stay separate if their tiers differ", () => {
+  test("VMs of the same size are listed separately if their BOM tiers differ", () => {
     const specification = "4 vCPU, 16 GiB RAM, 100 GiB disk, on existing hosts";
     const sameSize = parse(xl).filter((row) => row.Place === "us-west" && row.Specification === specification);
 
@@ -276,14 +276,14 @@ describe("tiers and disk targets in the order list", () => {
     ]);
   });
 
-  test("rounds every disk size to a multiple of 10 GiB", () => {
+  test("every disk size is rounded to a multiple of 10 GiB", () => {
     const sizes = [...formatOrderListCsv(...xl).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
 
     expect(sizes.length).toBeGreaterThan(10);
     expect(sizes.filter((size) => !size?.endsWith("0"))).toEqual([]);
   });
 
-  test("management clusters that are added later are on the list", () => {
+  test("management clusters that future growth requires are included", () => {
     const later = parse(xl).filter(({List}) => List === "later");
     expect(later.map(({Item}) => Item)).toContainEqual(expect.stringContaining("Add 3 management clusters"));
   });

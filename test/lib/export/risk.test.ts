@@ -10,7 +10,7 @@ const origin = {scenario: input.name, permalink: "https://example.org/", seed: 7
 const read = (text: string) => csvParse(text.replace(/^\ufeff/, ""));
 
 describe("risk CSV", () => {
-  test("contains every simulation result, limit and probability", () => {
+  test("contains the simulation's percentiles and the probability of exceeding each capacity limit", () => {
     const rows = read(formatRiskResultsCsv(risk, origin));
     const rowsOfKind = (what: string) => rows.filter((row) => row.what === what);
     const month = rows.find(({id}) => id === "month");

@@ -40,7 +40,7 @@ describe("cluster list import", () => {
     });
   });
 
-  test("keeps a profile whose name only starts like a total", () => {
+  test('does not mistake a name such as "Total Energies" for a total row', () => {
     const named = [
       "Total Energies",
       "total-quality",
@@ -56,7 +56,7 @@ describe("cluster list import", () => {
     });
   });
 
-  test("keeps a named row that equals the sum of the rows above it, with a note", () => {
+  test("keeps a named row that happens to equal the sum of the rows above it, and says so", () => {
     for (const rows of ["dev,50,0,3\ntest,50,0,3\nprod,100,0,6", "a,1,1,0\nb,1,0,1\nTotal Energies,2,1,1"]) {
       const last = /(.*?),/.exec(rows.split("\n")[2] ?? "")?.[1];
       const {names, notes} = read(rows);
@@ -69,7 +69,7 @@ describe("cluster list import", () => {
     expect(read('"edge\nsmall",100,3,17').names, "a line break within a cell").toEqual(["edge small"]);
   });
 
-  test("merges the closest cluster sizes in a long list and preserves outliers", () => {
+  test("merges the most similar cluster sizes when there are over ten, and keeps outliers separate", () => {
     const workers = [1, 2, 4, 8, 16, 32, 64, 100, 102, 200, 900];
     const {value, notes} = parseClusterList(
       `name,CP,workers\n${workers.map((n) => `c${n},3,${n}`).join("\n")}`,

@@ -123,7 +123,7 @@ const aws = await priceBook("aws");
 describe("vendor quote import", () => {
   const header = "Description,Qty,Unit price\n";
 
-  test("prices a server from its own parts and ignores other items", () => {
+  test("sums a server's chassis, memory and SSD prices and ignores unrelated items", () => {
     const parts = [
       '"PowerEdge R760, 2x Xeon 6430 32C",2,9000',
       "Server memory 16\u00a0x\u00a032GB,2,2000",
@@ -137,12 +137,12 @@ describe("vendor quote import", () => {
     });
   });
 
-  test("suggests the price ID of a cloud instance type that the quote names", () => {
+  test("suggests the matching price ID if the vendor quote names a cloud instance type", () => {
     const {id, item} = aws.instances[0] ?? {};
     expect(parseVendorQuote(`${header}EC2 ${item},1,0.2`, aws, operations)?.lines[1]).toContain(id);
   });
 
-  test("does not treat a price book as a quote", () => {
+  test("does not mistake a price book CSV for a vendor quote", () => {
     expect(parseVendorQuote("id,item,usd,price\na,b,1,2", aws, operations)).toBeUndefined();
   });
 });

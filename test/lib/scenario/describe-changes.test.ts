@@ -11,12 +11,12 @@ describe("scenario change summary", () => {
     expect(changesFrom({}, {clusters: 60, machines: 1_200, headroomPercent: 20})).toEqual([]);
   });
 
-  test("gives the fleet size as signed differences", () => {
+  test("shows fleet size changes as signed differences", () => {
     expect(changesFrom({clusters: 1_200}, {clusters: 1_800})).toEqual(["+600 clusters", "+12,000 machines"]);
     expect(changesFrom({clusters: 10, machines: 50}, {clusters: 9, machines: 50})).toEqual(["−1 cluster"]);
   });
 
-  test("omits defaults that change with the provider", () => {
+  test("omits settings that changed only because the new provider has different defaults", () => {
     expect(changesFrom({}, {provider: "aws"})).toEqual(["Infrastructure provider: AWS"]);
   });
 

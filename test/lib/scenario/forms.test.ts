@@ -27,12 +27,12 @@ const submit = (key: FormKey, rows: readonly FormRow[], query = ""): ScenarioCha
   forms[key].toChanges(rows, buildContext(query));
 
 describe("settings forms", () => {
-  test("every structured field has a form", () => {
+  test("every list or object field has a form", () => {
     const scalars = ["text", "number", "date", "switch", "choice"];
     expect(fieldKeys.filter((key) => !scalars.includes(fields[key].type) && !(key in forms))).toEqual([]);
   });
 
-  test("every key that a field accepts has a labeled input", () => {
+  test("every key of an object field, such as free.vcpu, has a labeled input", () => {
     for (const key of Object.keys(amountLabels) as (keyof typeof amountLabels)[])
       expect(Object.keys(amountLabels[key]).sort(), key).toEqual([...fields[key].names].sort());
   });
@@ -81,7 +81,7 @@ describe("settings forms", () => {
     expect(() => submit(key, rows)).toThrow(message);
   });
 
-  test("a renamed region keeps its residency, latency, quota and environments", () => {
+  test("renaming a region keeps its data residency, latency, quota and environment settings", () => {
     const query = "regions=us,eu&residency=eu&regionRtt=us/eu:90&quota=aws/vcpu@eu:50&environments=a,b@eu";
     const rows = ["us", "emea"].map((name) => ({name, percent: "50"}));
     expect(submit("regions", rows, query)).toMatchObject({
@@ -92,7 +92,7 @@ describe("settings forms", () => {
     });
   });
 
-  test("the fleet keeps its size when the last profile is removed", () => {
+  test("the fleet keeps its size when the last cluster profile is removed", () => {
     expect(submit("classes", [], "classes=edge:40:1:2:1")).toEqual({classes: undefined, clusters: 40, machines: 120});
   });
 
@@ -107,7 +107,7 @@ describe("settings forms", () => {
   });
 });
 
-describe("irrelevant settings", () => {
+describe("settings that the form marks as having no effect", () => {
   /** Returns alternative values to try for a scalar field. */
   function otherValues(key: FieldKey): unknown[] {
     const field: FieldDefinition = fields[key];

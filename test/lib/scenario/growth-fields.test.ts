@@ -32,7 +32,7 @@ const growthInput: fc.Arbitrary<ScenarioInput> = fc.record(
 );
 
 describe("growth settings", () => {
-  test("are read from legacy link parameters with the g. prefix", () => {
+  test('are read from older URL parameters that have the "g." prefix', () => {
     const query = "?clusters=300&g.mode=milestones&g.start=2027-02&g.milestones=2027-01:5:90&w.nodes=500&g.step=6";
     const milestones = [{date: "2027-01-01", clusters: 5, machines: 90}];
     const growth = {mode: "milestones", start: "2027-02-01", milestones, purchaseMonths: 6};

@@ -12,9 +12,9 @@ const controlPlaneMachines = (input: ScenarioInput) => completeScenario(input, c
 const fromLink = (link: string) => controlPlaneMachines(parseLink(link, catalog).input);
 const fromFile = (text: string) => controlPlaneMachines(parseScenarioFile(text, catalog).input);
 
-describe("control plane machines", () => {
+describe("the number of control plane machines per cluster", () => {
   test.each(hostedFlavours)(
-    "default to 0 with %s, which adds hosted control planes to the BOM",
+    "defaults to 0 with %s, and the BOM includes hosted control planes instead",
     (hostedControlPlanes) => {
       const {scenario, bill} = plan({clusters: 500, provider: "openstack", hostedControlPlanes}, catalog);
       expect(scenario.controlPlaneMachines).toBe(0);
@@ -22,19 +22,19 @@ describe("control plane machines", () => {
     }
   );
 
-  test.each([0, 1, 3, 5])("keep the user's value of %i in links and files", (count) => {
+  test.each([0, 1, 3, 5])("keeps the user's value of %i in share links and files", (count) => {
     const input = {hostedControlPlanes: "kamaji", controlPlaneMachines: count} as const;
     expect(fromLink(formatLink(input, catalog))).toBe(count);
     expect(fromFile(formatScenarioFile(pickNonDefaultFields(input, catalog)))).toBe(count);
   });
 
-  test("stay at 3 in links and files of defaults version 7 and earlier", () => {
+  test("stays at 3 in share links and files saved with version 7 or earlier of the defaults", () => {
     expect(fromLink("?basis=demand&hostedControlPlanes=kamaji&v=7")).toBe(3);
     expect(fromLink("?basis=demand&hostedControlPlanes=kamaji")).toBe(3);
     expect(fromFile('{"schema": "headroom.scenario/2", "version": 7, "hostedControlPlanes": "kamaji"}')).toBe(3);
   });
 
-  test("default to 0 if hosted control planes are enabled on an older link or plan", async () => {
+  test("defaults to 0 if the user enables hosted control planes in an older share link or plan", async () => {
     const {input} = parseLink("?basis=demand&clusters=500&v=7", catalog);
     expect(controlPlaneMachines({...input, hostedControlPlanes: "kamaji"})).toBe(0);
 

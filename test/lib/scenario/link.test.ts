@@ -6,8 +6,8 @@ import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 
-describe("page parameters in links", () => {
-  test("extracts prefixed parameters verbatim, including unknown prefixes", () => {
+describe("page-specific URL parameter extraction", () => {
+  test("returns every prefixed parameter, such as w.nodes, unchanged even if its prefix is unknown", () => {
     expect(extractPageParameters("?c.etcd=v3.5&clusters=3&w.nodes=5&w.pods=a%20b")).toBe(
       "c.etcd=v3.5&w.nodes=5&w.pods=a%20b"
     );
@@ -20,7 +20,7 @@ describe("page parameters in links", () => {
 
 const read = (query: string) => parseLink(query, catalog);
 
-describe("scenario links", () => {
+describe("scenario share links", () => {
   test("include only non-default values, in field order", () => {
     expect(formatLink({}, catalog)).toBe(`?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
     expect(formatLink({clusters: 60, layout: "auto"}, catalog)).toBe(`?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
@@ -57,7 +57,7 @@ describe("scenario links", () => {
     expect(completeScenario(read("?clusters=300").input, catalog).machines).toBe(6_000);
   });
 
-  test("use current defaults without a version, and offer the older defaults", () => {
+  test("use the current defaults if they have no version, and offer the older defaults as an alternative", () => {
     const {input, readings: [{input: older, note} = {input: {}, note: ""}] = []} = read("?clusters=60");
     expect(input).toEqual({clusters: 60});
     expect(older).toMatchObject({
@@ -72,7 +72,7 @@ describe("scenario links", () => {
     );
   });
 
-  test("offer no older defaults if the link is unambiguous", () => {
+  test("offer no older defaults if it is clear which defaults apply", () => {
     for (const query of [
       "",
       "?",
@@ -84,11 +84,11 @@ describe("scenario links", () => {
       expect(read(query), query).not.toHaveProperty("readings");
   });
 
-  test("report an unsupported version", () => {
+  test("report an error if their version is unsupported", () => {
     expect(read("?clusters=60&v=99").problems).toEqual([expect.stringContaining("v must be a version from 1 to")]);
   });
 
-  test("use the defaults of their original version when loaded from storage", () => {
+  test("use the defaults of their original version when loaded from browser storage", () => {
     const stored = (query: string) => parseStoredLink(query, catalog).input;
     expect(stored("?clusters=60")).toMatchObject({clusters: 60, basis: "larger", headroomPercent: 0});
     expect(stored("?clusters=60&basis=demand")).toEqual({clusters: 60, basis: "demand", purchaseMonths: 3});
@@ -97,7 +97,7 @@ describe("scenario links", () => {
     expect(stored(formatLink({}, catalog))).toEqual({basis: "demand"});
   });
 
-  test("offer the older defaults with a cutoff date for stored version 2 or 3 links", () => {
+  test("offer the older defaults, with the date they changed, if a stored link could be version 2 or 3", () => {
     const query = "?name=Fleet+today&clusters=300&basis=demand";
     expect(parseStoredLink(query, catalog)).toEqual(read(query));
     expect(read(query).readings).toMatchObject([
@@ -109,7 +109,7 @@ describe("scenario links", () => {
     expect(parseStoredLink("?clusters=300", catalog)).not.toHaveProperty("readings");
   });
 
-  test("offer the older server specification with a custom server price", () => {
+  test("offer the former default server specification if they have a custom server price and no version", () => {
     const {readings} = read("?clusters=300&provider=aws&prices=onprem/server-usd:38000");
     const prices = {"onprem/server-usd": 38_000};
     const server = {"onprem/cores": 128, "onprem/memory-gib": 480, "onprem/disk-tb": 24};

@@ -43,7 +43,7 @@ describe("price overrides", () => {
   `);
   });
 
-  test("give finite costs at the minimum value of every input", () => {
+  test("give finite costs when any one cost input is set to its minimum", () => {
     const inputs = priced.prices?.host ?? [];
     for (const {id} of inputs) {
       const minimum = costInputMinimums[id] ?? 0;
@@ -61,7 +61,7 @@ function numbersIn(value: unknown): number[] {
 }
 
 describe("settings that refer to regions", () => {
-  test("must name regions of the fleet, and are dropped with a removed region", () => {
+  test("must name regions of the fleet, and are dropped when their region is removed", () => {
     const regions = [
       {name: "us", share: 0.5},
       {name: "eu", share: 0.5}
@@ -188,12 +188,12 @@ describe("region list parsing", () => {
       expect(parse(text), text).toEqual(twoRegions);
   });
 
-  test("rejects an ambiguous name with an ampersand unless it has a share", () => {
+  test('rejects "Berlin & Paris" as ambiguous unless a fleet share follows the name', () => {
     expect(problem("Berlin & Paris")).toContain("use Berlin,Paris, or Berlin & Paris:1 for a single region");
     expect(parse("Berlin & Paris:1")).toEqual({value: [{name: "Berlin & Paris", share: 1}]});
   });
 
-  test("splits names only at commas in links", () => {
+  test("splits names only at commas when reading a share link", () => {
     expect(parseFieldText(fields.regions, "dc1 hall-2", "link")).toEqual({value: [{name: "dc1 hall-2", share: 1}]});
   });
 
@@ -207,7 +207,7 @@ describe("region list parsing", () => {
     expect(parse("New York")).toEqual(list("New York"));
   });
 
-  test("suggests a fix for ambiguous names or out-of-range shares", () => {
+  test("suggests a fix for an ambiguous name or an out-of-range fleet share", () => {
     expect(problem("westeurope northeurope")).toBe(
       'must be comma-separated, got "westeurope northeurope" (use westeurope,northeurope, or westeurope northeurope:1 for a single region)'
     );

@@ -19,7 +19,7 @@ describe("provider and managed service choices", () => {
     ]);
   });
 
-  test("round-trip through links and cause no node pool warnings", () => {
+  test("round-trip through share links and cause no node pool warnings", () => {
     for (const {name, input} of infrastructureOptions) {
       expect(getChoiceName(parseLink(formatLink(input, catalog), catalog).input)).toBe(name);
       expect(
@@ -28,7 +28,7 @@ describe("provider and managed service choices", () => {
     }
   });
 
-  test("show only the provider's name if a managed service is partly configured", () => {
+  test('show "Azure" instead of "AKS" if only some of the AKS settings are selected', () => {
     expect(getChoiceName({provider: "azure", managedControlPlane: true})).toBe("Azure");
     expect(getChoiceName({provider: "azure", workersIn: "managed-pools", controlPlaneMachines: 0})).toBe("Azure");
   });

@@ -21,18 +21,18 @@ describe("scale tier presets", () => {
     {id: "large", clusters: [101, 500], machines: [2_501, 10_000]},
     {id: "xl", clusters: [501, 2_000], machines: [10_001, 50_000]},
     {id: "extreme", clusters: [2_001, Number.POSITIVE_INFINITY], machines: [50_001, Number.POSITIVE_INFINITY]}
-  ] as const)("$id is in the guide's range by both clusters and machines", (tier) => {
+  ] as const)("$id has cluster and machine counts within the NKP scaling guide's range for that scale tier", (tier) => {
     for (const key of ["clusters", "machines"] as const) {
       expect(getPreset(tier.id)[key]).toBeGreaterThanOrEqual(tier[key][0]);
       expect(getPreset(tier.id)[key]).toBeLessThanOrEqual(tier[key][1]);
     }
   });
 
-  test.each(scaleTierPresets)("$id is within all limits", ({input}) => {
+  test.each(scaleTierPresets)("$id is within all capacity limits", ({input}) => {
     expect(describeProblem(plan(input, catalog), catalog)).toBe("");
   });
 
-  test("the site opens on XL", () => {
+  test("the site's default scenario is the XL preset", () => {
     expect(openingScenario).toBe(getPreset("xl"));
   });
 });
@@ -50,29 +50,29 @@ describe("applying a scale tier preset", () => {
     expect(applyScenarioPreset(getPreset("xl"), getPreset("small"))).toEqual(getPreset("small"));
   });
 
-  test("drops a fixed design and a growth target", () => {
+  test("clears the user's layout, management cluster count and growth target", () => {
     const applied = applyScenarioPreset({managementClusters: 2, layout: "regional", to: 200}, getPreset("xl"));
     expect(applied).toEqual(getPreset("xl"));
   });
 
-  test("keeps the user's regions for a regional preset", () => {
+  test("keeps the user's regions if the preset has several regions", () => {
     const regions = regionsNamed("dc1", "dc2");
     expect(applyScenarioPreset({regions}, getPreset("xl")).regions).toEqual(regions);
   });
 
-  test("replaces a single region for a regional preset", () => {
+  test("replaces the user's only region if the preset has several regions", () => {
     expect(applyScenarioPreset({regions: regionsNamed("dc1")}, getPreset("xl")).regions).toHaveLength(3);
   });
 
-  test("keeps the user's first region for a single-region preset", () => {
+  test("keeps only the user's first region if the preset has one region", () => {
     expect(applyScenarioPreset({regions: regionsNamed("dc1", "dc2")}, getPreset("small")).regions).toEqual(
       regionsNamed("dc1")
     );
   });
 });
 
-describe("clearing the example's settings", () => {
-  test("removes every setting of the unmodified example", () => {
+describe("removing the default example's settings from a scenario", () => {
+  test("leaves an empty scenario if the user changed nothing", () => {
     expect(removeExampleSettings(openingScenario)).toEqual({});
   });
 
@@ -81,7 +81,7 @@ describe("clearing the example's settings", () => {
     expect(removeExampleSettings({...openingScenario, ...userSettings})).toEqual(userSettings);
   });
 
-  test("keeps both the cluster and machine counts if either changed", () => {
+  test("keeps both the cluster and machine counts if the user changed either", () => {
     expect(removeExampleSettings({...openingScenario, clusters: 350})).toEqual({clusters: 350, machines: 45_000});
   });
 });

@@ -10,7 +10,7 @@ import {
 } from "../../../src/lib/scenario/scenario.js";
 import {tables} from "../../config-context.js";
 
-describe("unused scenario fields", () => {
+describe("removing unused scenario fields", () => {
   test("drops the fleet size fields only if cluster profiles replace them", () => {
     const classes = parseClusterProfiles("edge:36:1:0:0");
     expect(

@@ -8,11 +8,11 @@ describe("slider range", () => {
     [60, {min: 30, max: 120, step: 1}],
     [1_800, {min: 900, max: 3_600, step: 50}],
     [50_000, {min: 25_000, max: 50_000, step: 500}]
-  ])("spans about half to twice the value %i, within bounds", (value, range) => {
+  ])("spans about half to twice the value %i, within the allowed minimum and maximum", (value, range) => {
     expect(computeSliderRange(value, 1, 50_000)).toEqual(range);
   });
 
-  test("has step-aligned ends within the bounds and covers the value to one step", () => {
+  test("starts and ends on multiples of the step, stays in the allowed range and reaches the value to within a step", () => {
     fc.assert(
       fc.property(fc.integer({min: 1, max: 50_000}), fc.integer({min: 1, max: 40}), (clusters, size) => {
         const machines = clusters * size;

@@ -36,7 +36,7 @@ describe("Cluster API and provider versions", () => {
     expect(newest("nutanix", "v1.3")).toBe("v1.4"); // This is the oldest known release, built with v1.6.
   });
 
-  test("define a default concurrency under the right flag for every reconciler", () => {
+  test("define each reconciler's default concurrency under the flag name that the version uses", () => {
     for (const {id, manager, flag} of catalog.reconcilers) {
       const rows = catalog.capiDefaults.filter(
         (row) => row.component === manager && row.what === "concurrency" && row.reconciler === id

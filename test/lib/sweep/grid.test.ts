@@ -50,7 +50,7 @@ describe("sweep axis parsing", () => {
     expect(cells(parseSweepAxis("upgradeWindowHours", "0.5..8/log5"))).toEqual([0.5, 1, 2, 4, 8]);
   });
 
-  test("removes duplicates and records the requested number of values", () => {
+  test("removes duplicate values but records how many were requested", () => {
     expect(parseSweepAxis("clusters", "5,6,5")).toMatchObject({requestedCount: 3, points: [{cell: 5}, {cell: 6}]});
     expect(parseSweepAxis("clusters", "1..20/log50")).toMatchObject({requestedCount: 50, points: {length: 20}});
   });
@@ -117,7 +117,7 @@ describe("axis point spacing", () => {
     expect(generateSpacedValues(0.001, 1_000, 3, "log", 3)).toEqual([0.001, 1, 1_000]);
   });
 
-  test("returns ascending points within rounding error of the exact values", () => {
+  test("returns ascending integers within rounding error of the exact linear or logarithmic spacing", () => {
     const range = fc.tuple(fc.integer({min: 1, max: 50_000}), fc.integer({min: 0, max: 1_950_000}));
     fc.assert(
       fc.property(

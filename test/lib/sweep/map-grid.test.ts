@@ -39,18 +39,18 @@ function refineFully(grid: MapAxes, countClusters: (fleet: FleetPoint) => number
 }
 
 describe("fleet map axes", () => {
-  test("have a grid line on each boundary of the guide's scale tiers", () => {
+  test("have a grid line at each scale tier boundary of the NKP scaling guide", () => {
     expect(axes.clusters).toEqual(expect.arrayContaining([20, 100, 500, 2_000]));
     expect(axes.machines).toEqual(expect.arrayContaining([500, 2_500, 10_000, 50_000]));
   });
 
-  test("stay the same while the fleet moves within the map", () => {
+  test("stay the same for any fleet size that fits on the map", () => {
     expect(computeFullMapAxes([{clusters: 15, machines: 300}])).toEqual(axes);
   });
 });
 
-describe("fleet map close-up", () => {
-  test("includes the baseline only if it is nearby", () => {
+describe("the zoomed-in fleet map", () => {
+  test("includes the baseline fleet only if its size is close to the current fleet's", () => {
     const near = {clusters: 1_200, machines: 30_000};
     const far = {clusters: 15, machines: 300};
     expect(findMapCell(computeCloseUpAxes([xl], near), near)).toBeDefined();
@@ -64,7 +64,7 @@ describe("fleet map cell lookup", () => {
     {clusters: 5, machines: 100},
     {clusters: 1_000, machines: 1_000},
     {clusters: 50_000, machines: 2_000_000}
-  ])("finds $clusters clusters with $machines machines on both maps", (fleet) => {
+  ])("finds $clusters clusters with $machines machines on both the full and zoomed-in maps", (fleet) => {
     for (const grid of [computeFullMapAxes([fleet]), computeCloseUpAxes([fleet], fleet)]) {
       expect(findMapCell(grid, fleet)).toBeDefined();
       expect([...grid.clusters, ...grid.machines].every(Number.isInteger)).toBe(true);
@@ -73,7 +73,7 @@ describe("fleet map cell lookup", () => {
     }
   });
 
-  test("rounds up to the cell's upper right corner", () => {
+  test("returns the map cell whose upper right corner is the next grid point at or above the fleet size", () => {
     const cell = findMapCell(axes, {clusters: 1_800, machines: 30_000});
     expect(cell && getFleetAtGridPoint(axes, cell)).toEqual({clusters: 2_000, machines: 30_000});
   });
@@ -88,24 +88,24 @@ describe("adaptive refinement of the fleet map", () => {
   const positions = cross(range(axes.clusters.length), range(axes.machines.length), (column, row) => ({column, row}));
   const allCells = positions.filter((position) => isValidMapCell(axes, position));
 
-  test("has no cells until plans are known, and requests only valid fleets", () => {
+  test("returns no map cells before any plan is computed, and requests plans only for valid fleet sizes", () => {
     const {cells, missing} = fillMapGrid(axes, () => undefined, byCount);
     expect(cells).toEqual([]);
     expect(missing.filter(({clusters, machines}) => machines < clusters)).toEqual([]);
   });
 
-  test("covers the whole map with the coarse plans alone", () => {
+  test("fills every map cell once the coarse grid has been planned", () => {
     const coarse = new Map(listCoarseGridFleets(axes).map((fleet) => [getFleetSizeKey(fleet), fleet]));
     const lookUp = (fleet: FleetPoint) =>
       coarse.has(getFleetSizeKey(fleet)) ? stubSummary({managementClusters: fleet.machines}) : undefined;
     expect(fillMapGrid(axes, lookUp, byCount).cells).toHaveLength(allCells.length);
   });
 
-  test("does not refine a uniform map", () => {
+  test("requests no further plans if the coarse grid has the same result everywhere", () => {
     expect(refineFully(axes, () => 1).plans).toBe(listCoarseGridFleets(axes).length);
   });
 
-  test("gives each cell the value at its corner, with fewer than half as many plans as cells", () => {
+  test("gets every map cell right while planning fewer than half of them", () => {
     const countClusters = ({clusters, machines}: FleetPoint) =>
       Math.ceil(Math.max(machines / 60_000, clusters / 4_000));
     const {cells, plans} = refineFully(axes, countClusters);
@@ -116,7 +116,7 @@ describe("adaptive refinement of the fleet map", () => {
     expect(plans).toBeLessThan(cells.length / 2);
   });
 
-  test("agrees with a plan of every cell in the XL close-up", () => {
+  test("gives the same result as planning every map cell when zoomed in on the XL preset", () => {
     const grid = computeCloseUpAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
     const countClusters = (fleet: FleetPoint) => plan({...openingScenario, ...fleet}, catalog).management.clusters;
     const {cells} = refineFully(grid, countClusters);
@@ -126,8 +126,8 @@ describe("adaptive refinement of the fleet map", () => {
   });
 });
 
-describe("fleet summaries", () => {
-  test("adds a management cluster per region beyond 80% of 12,500 VMs per Prism Central", () => {
+describe("the plan summary for a map cell", () => {
+  test("adds a management cluster per region once a Prism Central passes 80% of its 12,500-VM limit", () => {
     const fleets = [30_000, 30_003].map((machines) => ({clusters: 1_200, machines}));
     const summaries = summarizeFleets(withoutFleetSize(openingScenario), fleets, catalog, false);
     expect(summaries).toMatchObject([
@@ -152,14 +152,14 @@ describe("fleet summaries", () => {
   });
 });
 
-describe("map areas", () => {
-  test("count colors step with the number of regions", () => {
+describe("fleet map color bands", () => {
+  test("group management cluster counts in multiples of the region count", () => {
     const findArea = createClusterCountClassifier(3, true);
     const legends = [1, 3, 4, 6, 12, 13].map((count) => findArea(stubSummary({managementClusters: count})).legend);
     expect(legends).toEqual(["1", "2–3", "4–6", "4–6", "10–12", "13 or more"]);
   });
 
-  test("the close-up tells the largest counts apart", () => {
+  test("distinguish large management cluster counts when zoomed in", () => {
     const findArea = createClusterCountClassifier(3, false);
     expect([15, 18].map((count) => findArea(stubSummary({managementClusters: count})).shortLabel)).toEqual([
       "15",
@@ -167,7 +167,7 @@ describe("map areas", () => {
     ]);
   });
 
-  test("cost bands are round amounts in the display currency", () => {
+  test("divide costs at round amounts in the display currency", () => {
     const costing = (amortized: number) => ({bom: {amortized}}) as FleetSummary;
     const findArea = createCostBandClassifier([costing(1), costing(1e6)], {code: "EUR", rate: 0.92});
     const labels = [10, 11, 100_001].map((amount) => findArea(costing(amount)).label);

@@ -45,7 +45,7 @@ const parseNdjson = (text: string) =>
     .map((line) => JSON.parse(line) as Record<string, unknown>);
 
 describe("sweep output", () => {
-  test("matches the scaling guide's Large and XL designs", () => {
+  test("matches the NKP scaling guide's Large and XL designs", () => {
     const middle = parseCsv(renderSweep(buildTestGrid({clusters: "300"}, {machines: 6_000, basis: "guide"}), "csv"))[0];
     expect(middle).toMatchObject({
       tier: "large",

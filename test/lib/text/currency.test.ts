@@ -24,7 +24,7 @@ describe("display currency", () => {
   });
 });
 
-describe("whole currency amounts", () => {
+describe("formatting whole currency amounts", () => {
   test.each(["USD", "EUR", "GBP", "JPY", "INR", "CHF"])("formats %s like Intl.NumberFormat", (code) => {
     const intl = new Intl.NumberFormat("en-US", {style: "currency", currency: code, maximumFractionDigits: 0});
     expect(formatCurrencyAmount(1_234_567.6, {code, rate: 3})).toBe(intl.format(1_234_567.6));
@@ -40,8 +40,8 @@ describe("whole currency amounts", () => {
   });
 });
 
-describe("fractional currency amounts", () => {
-  test("shows cents by default, or the digits of a unit price", () => {
+describe("formatting fractional currency amounts", () => {
+  test("shows two decimals by default, and more for a unit price", () => {
     expect(formatFractionalAmount(1_234.5, EUR)).toBe("€1,234.50");
     expect(formatFractionalAmount(0.304128, USD, formatUnitPrice)).toBe("$0.304128");
   });

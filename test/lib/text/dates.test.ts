@@ -96,7 +96,7 @@ describe("date parsing", () => {
     );
   });
 
-  test("rejects an ambiguous day and month unless another cell shows the order", () => {
+  test("rejects an ambiguous day and month unless another date in the table shows which comes first", () => {
     expect(parseError("1/2/2027")).toBe(
       'must be written as 2027-02-01 or 2027-01-02 to avoid ambiguity, got "1/2/2027"'
     );
@@ -107,7 +107,7 @@ describe("date parsing", () => {
     expect(parseDate("1/2/2027", "13/13/2027", "7/20/2026")).toBe("2027-01-02");
   });
 
-  test('rejects "Jan 15" unless another cell shows that the number is a year', () => {
+  test('rejects "Jan 15" unless another date in the table shows that 15 is a year', () => {
     const problem = 'must be a date such as 2026-01-31, got "Jan 15" (include a four-digit year)';
     expect(parseError("Jan 15", "Apr 15")).toBe(problem);
     expect(parseError("15 Jan")).toBe(problem.replace("Jan 15", "15 Jan"));

@@ -31,7 +31,7 @@ describe("delimited text parsing", () => {
     expect(splitDelimitedRows("a\n".repeat(100), ",", 10).rows).toHaveLength(11);
   });
 
-  test("rejects a stray cell beyond the cell limit and names its row", () => {
+  test("rejects a table with more than 5,000,000 cells and names the row that exceeds the limit", () => {
     const {rows, problem} = splitDelimitedRows(`a\n${",".repeat(MAX_TABLE_CELLS)}b`, ",");
     expect(rows).toEqual([]);
     expect(problem).toMatch(/^row 2: .*5,000,000 cells/);

@@ -32,7 +32,7 @@ describe("message templates", () => {
     expect(renderMessage(text, {})).toBe("Lengthen the window.");
   });
 
-  test("use the first alternative that has a value", () => {
+  test('render the first "|" alternative whose placeholder has a value', () => {
     const either = "It runs [for {hours hour|hours}|for ever].";
     expect([renderMessage(either, {hours: 1}), renderMessage(either, {hours: 0})]).toEqual([
       "It runs for 1 hour.",
@@ -40,7 +40,7 @@ describe("message templates", () => {
     ]);
   });
 
-  test("join the sections that have values into a list", () => {
+  test('join "&" sections into a list, omitting those without a value', () => {
     const all = "It takes [{nodes node|nodes}&{vcpu} vCPU&{disks disk|disks}].";
     expect(renderMessage(all, {nodes: 3, vcpu: 12, disks: 1})).toBe("It takes 3 nodes, 12 vCPU and 1 disk.");
     expect(renderMessage(all, {nodes: 3, vcpu: 0, disks: 2})).toBe("It takes 3 nodes and 2 disks.");

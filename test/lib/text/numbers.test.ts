@@ -41,7 +41,7 @@ describe("number parsing", () => {
     expect(parseValue("43.1250")).toBe(43.125);
   });
 
-  test("resolves an ambiguous separator from format hints, but not from the range", () => {
+  test("resolves an ambiguous separator from format hints, but never from the allowed range", () => {
     expect(parseValue("43,750", {decimal: ","})).toBe(43.75);
     expect(parseValue("43,750", {decimal: "."})).toBe(43_750);
     expect(parseValue("43.750", {decimal: ","})).toBe(43_750);
@@ -82,7 +82,7 @@ describe("number parsing", () => {
     expect(parseError("20%", {unit: "clusters"})).toBeDefined();
   });
 
-  test("accepts a fraction or percentage, and suggests both for a value above 1", () => {
+  test("accepts 0.1 or 10% for a fraction, and suggests both when it rejects 10", () => {
     const share = {percent: true, min: 0, max: 1};
     expect(parseValue("10%", share)).toBe(0.1);
     expect(parseValue("12,3 %", share)).toBe(0.123);

@@ -22,8 +22,8 @@ describe("adding a PromQL label matcher", () => {
   });
 });
 
-describe("excluding forwarded series", () => {
-  test("restricts a query only if metrics are centralized", () => {
+describe("excluding series forwarded from workload clusters", () => {
+  test('adds a cluster="" matcher only if metrics are centralized', () => {
     expect(excludeForwardedSeries("up", {centraliseMetrics: true})).toBe('up{cluster=""}');
     expect(excludeForwardedSeries("up", {centraliseMetrics: false})).toBe("up");
   });

@@ -25,15 +25,15 @@ const known = new Set([
   ...listWorkloadValueIds()
 ]);
 
-describe("coverage of the workload scaling source (S004)", () => {
-  test("maps every claim to a model entry or a correction", () => {
+describe('the workload model\'s coverage of "Container Orchestration System - Scaling Considerations"', () => {
+  test("maps every claim in the document to a model entry or a documented correction", () => {
     expect(allClaims).toHaveLength(218);
     expect(claims).toHaveLength(21);
     expect([...covered].filter((place) => !known.has(place))).toEqual([]);
     expect(allClaims.filter(([, ...places]) => !places.length)).toEqual([]);
   });
 
-  test("attributes nothing to the source that it does not state", () => {
+  test("attributes nothing to the document that it does not state", () => {
     expect(ids(filterBySource(reference.workloadConstants), "constant").filter((id) => !covered.has(id))).toEqual([]);
     expect(ids(filterBySource(reference.workloadPractices), "practice").filter((id) => !covered.has(id))).toEqual([]);
     const corrections = reference.corrections.filter(({id}) => id.startsWith("s004-"));

@@ -12,7 +12,7 @@ const numbersIn = (text: string) =>
   [...text.matchAll(/\d[\d,.]*\d|\d/g)].map(([number]) => Number(number.replaceAll(",", "")));
 
 describe("field help text", () => {
-  test("quotes the same automatic defaults that the model uses", () => {
+  test("states the same automatic defaults that the model uses", () => {
     const constantsByField = {
       pods: ["pods-per-node"],
       namespaces: ["pods-per-namespace"],
@@ -29,14 +29,14 @@ describe("field help text", () => {
     }
   });
 
-  test("quotes the scaling guide's cluster caps from the catalog", () => {
+  test("states the NKP scaling guide's maximum cluster counts as recorded in the catalog", () => {
     const inXl = catalog.rules.find(({id}) => id === "xl-policy-cap")?.value;
     const elsewhere = catalog.limits.find(({id}) => id === "clusters-per-management-cluster")?.value;
     expect(numbersIn(fields.policyCap.help)).toEqual([elsewhere, inXl]);
   });
 });
 
-describe("workload cluster link parameters", () => {
+describe("workload cluster URL parameters", () => {
   test("are parsed separately from the scenario's parameters", () => {
     const query = "?clusters=300&w.nodes=500&regions=a,b&w.ownEventsEtcd=true&w.pods=auto";
     expect(parseWorkloadParameters(query)).toEqual({
@@ -48,7 +48,7 @@ describe("workload cluster link parameters", () => {
     expect(parseWorkloadParameters("?nodes=500")).toEqual({input: {}, problems: []});
   });
 
-  test("round-trip in the same link as a scenario without affecting it", () => {
+  test("round-trip in the same URL as a scenario without affecting it", () => {
     const cluster = fc.record(
       {
         nodes: fc.integer({min: 1, max: 100_000}),

@@ -14,7 +14,7 @@ describe("cluster profile lookup", () => {
     expect(findProfile([edge, large], "deleted")).toBe(large);
   });
 
-  test("is undefined for the fleet average and without profiles", () => {
+  test("returns undefined if the fleet average is selected or there are no profiles", () => {
     expect(findProfile([edge, large], FLEET_AVERAGE)).toBeUndefined();
     expect(findProfile([], "edge")).toBeUndefined();
   });
