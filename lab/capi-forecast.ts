@@ -6,7 +6,7 @@ import {loadCatalog, loadConfigTables} from "../src/lib/catalog/load.js";
 import type {ConfigSetting} from "../src/lib/operations/config/config-file.js";
 import {computeApiServerFlags} from "../src/lib/operations/config/control-plane.js";
 import {tuneControllers} from "../src/lib/operations/config/controllers/settings.js";
-import {filterNonDefaultSettings, formatFlagArgument} from "../src/lib/operations/config/flags.js";
+import {formatFlagArgument, omitDefaultSettings} from "../src/lib/operations/config/flags.js";
 import {resolveConfigVersions} from "../src/lib/operations/config/versions.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {getDemandConstantRow} from "../src/lib/sizing/base/context.js";
@@ -62,7 +62,7 @@ export function getTunedComponentFlags(fleet: LabFleet): LabComponentFlags {
   const context = {plan: planned, catalog, tables, versions: resolveConfigVersions(planned.scenario, {}, tables)};
 
   const formatChanged = (values: readonly ConfigSetting[]) =>
-    filterNonDefaultSettings(values)
+    omitDefaultSettings(values)
       .map(formatFlagArgument)
       .filter((flag) => !flag.startsWith("--leader-elect"));
   const managers = tuneControllers(context);

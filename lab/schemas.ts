@@ -117,7 +117,7 @@ export const etcdLoadRowSchema = createLoadRowSchema({
 
 /**
  * A row of prometheus-load.csv describes a Prometheus that scraped synthetic series. The `block...` columns measure its
- * in-memory samples once written to disk. `idleMiB` is its memory before the first scrape, and `createEvenShareFormula` is the
+ * in-memory samples once written to disk. `idleMiB` is its memory before the first scrape, and `createEvenSplitFormula` is the
  * fraction of scrapes that came exactly one interval after the previous scrape.
  */
 export const prometheusLoadRowSchema = createLoadRowSchema({

@@ -2,7 +2,7 @@ import {csvParse} from "d3";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import type {PriceBookId} from "../src/lib/catalog/price-books.js";
-import {comparePlansInFull, compareTotals} from "../src/lib/compare/compare.js";
+import {comparePlansOnAllMetrics, comparePlanTotals} from "../src/lib/compare/compare.js";
 import {buildDecisionMemo} from "../src/lib/compare/memo.js";
 import {formatForecastReport} from "../src/lib/export/growth.js";
 import {buildPlanFile, formatDetailedBomCsv} from "../src/lib/export/plan.js";
@@ -12,7 +12,7 @@ import {forecastGrowth} from "../src/lib/growth/forecast.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";
 import {formatCostHeadline, formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {getPlannedHardware, plan} from "../src/lib/plan/plan.js";
-import {rollUpByGroup} from "../src/lib/plan/roll-up.js";
+import {sumBomByTier} from "../src/lib/plan/roll-up.js";
 import type {ScenarioInput} from "../src/lib/scenario/fields.js";
 import {resolvePriceBookId, scenarioPresets} from "../src/lib/scenario/scenario.js";
 import {getSweepResultCells} from "../src/lib/sweep/rows.js";
@@ -35,12 +35,12 @@ function collectValues(input: ScenarioInput, withFailures: boolean): Readonly<Re
   const csv = csvParse(formatDetailedBomCsv(planned, catalog, "").slice(1));
   const inCsv = (column: string) => csv.reduce((sum, row) => sum + Number(row[column]), 0);
   const twice = [1, 2].map((name) => ({name: String(name), plan: planned, catalog}));
-  const compared = withFailures ? comparePlansInFull(twice) : compareTotals([planned, planned]);
+  const compared = withFailures ? comparePlansOnAllMetrics(twice) : comparePlanTotals([planned, planned]);
   const inComparison = (figure: string, level = "total") =>
     compared.find((row) => row.figure === figure && row.level === level)?.values[1]?.plan ?? 0;
   const [first] = forecastGrowth({...input, horizon: 1}, catalog, TODAY).months;
   const swept = getSweepResultCells(planned);
-  const groups = rollUpByGroup(planned);
+  const groups = sumBomByTier(planned);
   const inGroups = (figure: "nodes" | "vcpu" | "memoryGiB") =>
     groups.reduce((sum, group) => sum + group[figure].plan, 0);
   const hardware = (figure: "nodes" | "vcpu" | "memoryGiB", column: string, cell: string): ValueByOutput => ({

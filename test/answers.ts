@@ -4,7 +4,7 @@ import {stringify} from "yaml";
 import {selectOperationsPageTables} from "../src/lib/catalog/load.js";
 import type {priceBookIds} from "../src/lib/catalog/price-books.js";
 import {shortlistLayouts} from "../src/lib/compare/compare.js";
-import {summarizeEvidenceCounts} from "../src/lib/compare/evidence.js";
+import {summarizePredictionAccuracy} from "../src/lib/compare/evidence.js";
 import {buildDecisionMemo, summarizeSelectedOption} from "../src/lib/compare/memo.js";
 import {buildCostTableRows, defineCostSheet} from "../src/lib/export/cost.js";
 import {formatSheetCsv} from "../src/lib/export/sheet.js";
@@ -14,7 +14,7 @@ import {describeWorstRegionFailure} from "../src/lib/layout/compare.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";
 import {buildChecklists} from "../src/lib/operations/checklists/checklists.js";
 import {checkProviderLimits} from "../src/lib/operations/checklists/provider-checks.js";
-import {findOutgrownFleet, labelOutgrownEvent} from "../src/lib/plan/capacity.js";
+import {findSmallestFleetOverCapacity, getOverCapacityLabel} from "../src/lib/plan/capacity.js";
 import {formatCostHeadline, formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {forecastLayouts} from "../src/lib/queries/layout-forecast.js";
@@ -52,7 +52,7 @@ export function renderPageAnswers(): string {
     name,
     renderFleet(input, catalogs[input.priceBook])
   ]);
-  const measured = summarizeEvidenceCounts(compare(catalog, reference), catalog);
+  const measured = summarizePredictionAccuracy(compare(catalog, reference), catalog);
   return stringify({...Object.fromEntries(fleetAnswers), measured}, (_, value) => roundNumber(value), {lineWidth: 0});
 }
 
@@ -105,7 +105,7 @@ function renderFleet(input: ScenarioInput, priced: typeof catalog) {
     ),
     books: comparePriceBooks(input, catalogs).map(toJsonLine),
     commitments: compareCommitments(input, priced).map(toJsonLine),
-    next: labelOutgrownEvent(findOutgrownFleet(planned), planned),
+    next: getOverCapacityLabel(findSmallestFleetOverCapacity(planned), planned),
     workload: summarizeWorkloadCluster(today, findExtrapolationWarnings(today, {catalog, reference}), catalog)
   };
 }

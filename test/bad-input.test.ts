@@ -3,7 +3,7 @@ import {parseArguments} from "../src/lib/cli/arguments.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
 import {type FieldKey, fieldKeys, fields, toFlagName} from "../src/lib/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/scenario/file.js";
-import {parseLink} from "../src/lib/scenario/link.js";
+import {parseScenarioQuery} from "../src/lib/scenario/link.js";
 import {cliFiles} from "./cli-files.js";
 import {catalog} from "./library.js";
 
@@ -72,7 +72,7 @@ describe("invalid scenario input", () => {
       "regionRtt=a/b:3": 'regionRtt must use region/region pairs from the fleet\'s regions (region-1), got "a/b"'
     };
     for (const [query, message] of Object.entries(conflictingLinks)) {
-      const {input, problems} = parseLink(`?${query}&edition=pro`, catalog);
+      const {input, problems} = parseScenarioQuery(`?${query}&edition=pro`, catalog);
       expect(problems.join("; ")).toContain(message);
       expect(input.edition).toBe("pro");
       const flags = query.split("&").map((part) => {
@@ -93,7 +93,7 @@ describe("invalid scenario input", () => {
           expect(() => parseArguments(["plan", `--${toFlagName(key)}=${value}`])).toThrowError(
             new RegExp(`^--${toFlagName(key)} must `)
           );
-          const {problems} = parseLink(`?${key}=${encodeURIComponent(value)}`, catalog);
+          const {problems} = parseScenarioQuery(`?${key}=${encodeURIComponent(value)}`, catalog);
           expect([value, problems.length, problems[0]?.startsWith(`${key} must `)]).toEqual([value, 1, true]);
         }
         expect(() => parseScenarioFile(JSON.stringify({[key]: value}))).toThrowError(new RegExp(`^${key} must `));
@@ -105,7 +105,7 @@ describe("invalid scenario input", () => {
     expect(() => parseArguments(["plan", "--nodes=5"])).toThrowError(
       'unknown flag --nodes. See "headroom plan --help".'
     );
-    expect(parseLink("?nodes=5", catalog).problems).toEqual([
+    expect(parseScenarioQuery("?nodes=5", catalog).problems).toEqual([
       '"nodes" is not a valid setting for a scenario and was ignored'
     ]);
     expect(() => parseScenarioFile('{"nodes": 5}')).toThrowError('"nodes" is not a valid scenario field');

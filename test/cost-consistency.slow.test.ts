@@ -2,7 +2,7 @@ import {csvParse} from "d3";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildDecisionMemo} from "../src/lib/compare/memo.js";
-import {formatOrderListCsv} from "../src/lib/export/order.js";
+import {formatPurchaseOrderCsv} from "../src/lib/export/order.js";
 import {formatDetailedBomCsv, formatPlanJson} from "../src/lib/export/plan.js";
 import {planAllLayouts} from "../src/lib/layout/layouts.js";
 import {plan} from "../src/lib/plan/plan.js";
@@ -22,9 +22,12 @@ describe("monthly cost", () => {
       const planned = plan(input, catalog);
       const [option] = buildDecisionMemo([{letter: "a", name: "", plan: planned, catalog}], catalog, today).options;
       const total = csvParse(
-        formatOrderListCsv(planned, catalog, operations.orders, option?.forecast ?? expect.fail("is an option")).slice(
-          1
-        )
+        formatPurchaseOrderCsv(
+          planned,
+          catalog,
+          operations.orders,
+          option?.forecast ?? expect.fail("is an option")
+        ).slice(1)
       ).at(-1);
       const [line] = csvParse(formatDetailedBomCsv(planned, catalog, "").slice(1));
       const costs = {

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {getProviderFacts} from "../src/lib/catalog/vocabulary.js";
-import {validateFlagUses} from "../src/lib/operations/config/check/check.js";
+import {validateFlagOccurrences} from "../src/lib/operations/config/check/check.js";
 import {computeNominalApfSeats} from "../src/lib/operations/config/control-plane.js";
 import {
   findFlagAtVersion,
@@ -34,7 +34,7 @@ const checks: Readonly<Record<string, (input: Case["input"], expected: Case["exp
     for (const provider of getProviderFacts("nutanix").versions) {
       const use = {component: "capx", name: String(flag), value: "50", line: 0, isGuess: false} as const;
       expect(isFlagSupported(tables, "capx", use.name, provider)).toBe(valid);
-      expect(validateFlagUses([use], {...newest, provider}, tables)).toMatchObject([{replacement}]);
+      expect(validateFlagOccurrences([use], {...newest, provider}, tables)).toMatchObject([{replacement}]);
     }
   }
 };

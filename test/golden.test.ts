@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
-import {auditGuideTotals} from "../src/lib/catalog/stated-totals.js";
+import {recomputeScalingGuideTotals} from "../src/lib/catalog/stated-totals.js";
 import {evaluateAsNumbers} from "../src/lib/engine/value.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {createSizingContext} from "../src/lib/sizing/base/context.js";
 import {
-  buildGuideBillLines,
+  buildScalingGuideBomLines,
   classifyFleetScaleTier,
-  interpolateControlPlaneLadder
+  interpolateReferenceControlPlaneSizes
 } from "../src/lib/sizing/base/guide.js";
 import {etcdElectionTimeoutFormula} from "../src/lib/sizing/demand/targets.js";
 import golden from "./golden/guides.json" with {type: "json"};
@@ -37,7 +37,7 @@ function testGoldenCases(
 }
 
 const sum = (table: string, quantity: string, bound: "low" | "high") =>
-  auditGuideTotals(catalog).find((total) => total.id === `${table}/total/${quantity}`)?.[bound];
+  recomputeScalingGuideTotals(catalog).find((total) => total.id === `${table}/total/${quantity}`)?.[bound];
 
 describe("sizing by the NKP scaling guide, compared with published values,", () => {
   testGoldenCases(
@@ -108,7 +108,7 @@ describe("sizing by the NKP scaling guide, compared with published values,", () 
     ({ladder}) => ladder === "S000",
     ({clusters}, expected) => {
       const {etcd, apiServer, controller} = evaluateAsNumbers(() =>
-        interpolateControlPlaneLadder(Number(clusters), 0, catalog)
+        interpolateReferenceControlPlaneSizes(Number(clusters), 0, catalog)
       );
       expect({
         etcd_total_vcpu: etcd.totalVcpu,
@@ -169,7 +169,7 @@ describe("sizing by the NKP scaling guide, compared with published values,", () 
       ];
       expect(sums.map((sum) => Number(sum.toFixed(9)))).toEqual(vcpu);
       const scenario = completeScenario({edition: factor?.id ?? "none"}, catalog);
-      const lines = buildGuideBillLines(
+      const lines = buildScalingGuideBomLines(
         {tier: table, position: 0},
         evaluateAsNumbers(() => createSizingContext(scenario, catalog))
       );

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {priceBookIds} from "../src/lib/catalog/price-books.js";
-import {comparePlansInFull} from "../src/lib/compare/compare.js";
+import {comparePlansOnAllMetrics} from "../src/lib/compare/compare.js";
 import {type Evaluated, evaluateAsNumbers} from "../src/lib/engine/value.js";
-import {createStepValueResolver} from "../src/lib/operations/checklists/values.js";
+import {createChecklistValueResolver} from "../src/lib/operations/checklists/values.js";
 import {computeEtcdFlags} from "../src/lib/operations/config/control-plane.js";
 import {formatPlanHeadline} from "../src/lib/plan/headline.js";
 import {type Plan, plan} from "../src/lib/plan/plan.js";
@@ -36,7 +36,7 @@ describe("plan()", () => {
       expect(limitOf(planned, "etcd-db")?.capacity).toBeCloseTo((6 * GIB) / 1e6, 6);
       const flag = computeEtcdFlags(contextFor(input)).find(({name}) => name === "--quota-backend-bytes");
       expect(Number(flag?.value)).toBe(8 * GIB);
-      expect(createStepValueResolver(planned, operations, catalog)("quota").filling).toBe(8);
+      expect(createChecklistValueResolver(planned, operations, catalog)("quota").filling).toBe(8);
     }
   });
 
@@ -97,7 +97,7 @@ describe("plan()", () => {
     // Each region has its share of the fleet, even when the first region manages all of it.
     expect(single?.plan.management.regions.map(({workloadClusters}) => workloadClusters)).toEqual([70, 70]);
     const ofRegion = (figure: string) =>
-      comparePlansInFull(compared)
+      comparePlansOnAllMetrics(compared)
         .find((row) => row.id === "region" && row.figure === figure)
         ?.values.map((value) => value?.plan);
     expect(ofRegion("clustersDown")).toEqual([70, 70]);

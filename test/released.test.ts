@@ -4,8 +4,8 @@ import {cloudProviders} from "../src/lib/catalog/price-books.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {capiVersions, fieldKeys, fields, type Scenario, type ScenarioInput} from "../src/lib/scenario/fields.js";
 import {parseScenarioFile} from "../src/lib/scenario/file.js";
-import {couldBeVersion1Or2} from "../src/lib/scenario/legacy-defaults.js";
-import {parseLink, parseStoredLink} from "../src/lib/scenario/link.js";
+import {usesOnlyVersion2Fields} from "../src/lib/scenario/legacy-defaults.js";
+import {parseSavedScenarioQuery, parseScenarioQuery} from "../src/lib/scenario/link.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {catalog} from "./library.js";
 
@@ -28,7 +28,7 @@ function writtenBy(version: number): {defaults: Scenario; scenarios: ReleasedSce
 }
 
 /** Returns the input as its original version interpreted it, whether that is the default or an offered alternative. */
-const originalInput = ({input, readings = []}: ReturnType<typeof parseLink>, version: number) =>
+const originalInput = ({input, readings = []}: ReturnType<typeof parseScenarioQuery>, version: number) =>
   (version < 3 && readings.find(({fileProperty}) => fileProperty.startsWith('"version"'))?.input) || input;
 
 describe("the current version, given data from released versions,", () => {
@@ -42,7 +42,7 @@ describe("the current version, given data from released versions,", () => {
       const expected = {...inputs, ...(inputs.centraliseMetrics && {seriesPerCluster})};
       const ofFile = parseScenarioFile(JSON.stringify({schema, ...file}), catalog);
       for (const input of [
-        originalInput(parseLink(link, catalog), version),
+        originalInput(parseScenarioQuery(link, catalog), version),
         originalInput({...ofFile, problems: []}, version)
       ])
         expect(completeScenario(input, catalog), link).toMatchObject(expected);
@@ -52,7 +52,7 @@ describe("the current version, given data from released versions,", () => {
   test.each([1, 2, 3])("sizes most version %i scenarios within 5 percent of their original hardware", (version) => {
     const scenarios = writtenBy(version).scenarios.filter((_, index) => index % 3 === 0);
     const same = scenarios.filter(([link, , , [vcpu, memoryGiB]]) => {
-      const {totals} = plan(originalInput(parseLink(link, catalog), version), catalog);
+      const {totals} = plan(originalInput(parseScenarioQuery(link, catalog), version), catalog);
       return Math.abs(totals.vcpu.plan / vcpu - 1) < 0.05 && Math.abs(totals.memoryGiB.plan / memoryGiB - 1) < 0.05;
     });
     expect(same.length).toBeGreaterThan(scenarios.length / 2);
@@ -60,7 +60,7 @@ describe("the current version, given data from released versions,", () => {
 
   test("treats a scenario as possibly version 1 or 2 only if its fields existed in those versions", () => {
     const {defaults} = writtenBy(2);
-    expect(fieldKeys.filter((key) => couldBeVersion1Or2({[key]: fields[key].default})).sort()).toEqual(
+    expect(fieldKeys.filter((key) => usesOnlyVersion2Fields({[key]: fields[key].default})).sort()).toEqual(
       Object.keys(defaults).sort()
     );
   });
@@ -72,7 +72,11 @@ describe("the current version, given data from released versions,", () => {
       const files = [{schema: "headroom.scenario/2", ...file}, file].map((contents) =>
         parseScenarioFile(JSON.stringify(contents), catalog)
       );
-      for (const {input, readings = []} of [parseLink(link, catalog), parseStoredLink(link, catalog), ...files]) {
+      for (const {input, readings = []} of [
+        parseScenarioQuery(link, catalog),
+        parseSavedScenarioQuery(link, catalog),
+        ...files
+      ]) {
         expect(completeScenario(input, catalog).priceBook).toBe(provider);
         expect(readings[0]).toMatchObject({
           input: {...file, priceBook: "onprem"},

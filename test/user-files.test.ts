@@ -4,11 +4,11 @@ import {readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parseArguments} from "../src/lib/cli/arguments.js";
 import {runCliCommand} from "../src/lib/cli/run.js";
-import {parseComparison} from "../src/lib/compare/link.js";
+import {parseComparisonQuery} from "../src/lib/compare/link.js";
 import type {ConfigCheckResult} from "../src/lib/operations/config/check/check.js";
 import {plan} from "../src/lib/plan/plan.js";
 import {parseSavedScenarios, parseScenarioFile} from "../src/lib/scenario/file.js";
-import {parseStoredLink} from "../src/lib/scenario/link.js";
+import {parseSavedScenarioQuery} from "../src/lib/scenario/link.js";
 import {completeScenario} from "../src/lib/scenario/scenario.js";
 import {cliFiles} from "./cli-files.js";
 import {catalog} from "./library.js";
@@ -79,12 +79,12 @@ describe("loading data saved by earlier versions", () => {
     const storage: Record<string, string> = JSON.parse(readFixture("browser-storage-2ca3ad6f.json"));
     const saved = parseSavedScenarios(storage["headroom.saved"] ?? "").scenarios.map(({query}) => query);
     const fleets = [storage["headroom.last"], storage["headroom.today"], ...saved].map((query = "") => {
-      const {input, problems} = parseStoredLink(query, catalog);
+      const {input, problems} = parseSavedScenarioQuery(query, catalog);
       const {clusters, priceBook} = completeScenario(input, catalog);
       return [clusters, priceBook, ...problems].join(" ");
     });
     expect(fleets).toEqual(["410 aws", "300 aws", "60 onprem", "300 aws", "900 onprem", "700 azure", "120 onprem"]);
-    const {scenarios} = parseComparison(storage["headroom.comparison"] ?? "", catalog).comparison;
+    const {scenarios} = parseComparisonQuery(storage["headroom.comparison"] ?? "", catalog).comparison;
     expect(scenarios.map(({layout}) => layout)).toEqual([undefined, "multi", "regional", "hierarchical"]);
   });
 });

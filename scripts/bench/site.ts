@@ -6,8 +6,8 @@ import {median, quantile, sum} from "d3";
 import type {Browser, Page} from "playwright-core";
 import {sitePages} from "../../src/components/site-pages.js";
 import {catalog} from "../../src/data/embedded-tables.js";
-import {formatLink} from "../../src/lib/scenario/link.js";
-import {openingScenario} from "../../src/lib/scenario/scale-tiers.js";
+import {formatScenarioQuery} from "../../src/lib/scenario/link.js";
+import {initialExampleScenario} from "../../src/lib/scenario/scale-tiers.js";
 import {launchBrowser, serveSite} from "../browser.js";
 import type {BenchmarkResult} from "./measurement.js";
 
@@ -16,8 +16,8 @@ const STEPS_PER_DRAG = 20;
 const CPU_SLOWDOWN = 4;
 
 const plans = {
-  "XL on Nutanix": openingScenario,
-  "XL on Metal3": {...openingScenario, provider: "metal3"}
+  "XL on Nutanix": initialExampleScenario,
+  "XL on Metal3": {...initialExampleScenario, provider: "metal3"}
 } as const;
 
 /** Each condition is a JavaScript expression that is evaluated in the page. */
@@ -51,7 +51,7 @@ export async function* benchmarkSite(): AsyncIterable<BenchmarkResult> {
   const browser = await launchBrowser();
 
   for (const [name, plan] of Object.entries(plans)) {
-    const query = `?${formatLink(plan, catalog)}`;
+    const query = `?${formatScenarioQuery(plan, catalog)}`;
     const time = (label: string, value: number | undefined, budget: number): BenchmarkResult => ({
       name: `${label}, ${name}`,
       value: value ?? Number.NaN,

@@ -15,9 +15,9 @@ import {
   downloadFile,
   formatDownloadFileName,
   readUploadedBytes,
-  TABLE_FILE_TYPES
+  TABLE_IMPORT_FILE_TYPES
 } from "./files.js";
-import {loadListImportTables} from "./lists.js";
+import {loadInventoryImportTables} from "./lists.js";
 import {fetchPriceBook} from "./prices.js";
 import {changeScenario} from "./scenario.js";
 import {deleteSavedPriceBook, savePriceBook} from "./storage.js";
@@ -36,7 +36,7 @@ interface AmountOptions {
 /**
  * Creates a text box that overrides one price, custom cost or quota in the scenario. Emptying it removes the override.
  */
-export function amountBox(
+export function createAmountOverrideInput(
   input: ScenarioInput,
   key: "prices" | "licences" | "ownCosts" | "oneTimeCosts" | "quota",
   id: string,
@@ -144,7 +144,7 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
       const name = file.name.replace(/\p{Cc}/gu, "").slice(0, fields.ownBook.most);
       const [
         {loadCustomPriceBook, findSuspiciousPrices},
-        {priceBookTableFormat},
+        {priceBookImportSpec: priceBookTableFormat},
         {decodeTableFile},
         {parseVendorQuote},
         builtInBook
@@ -158,7 +158,7 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
 
       // The file is either a vendor's server quote or a price book.
       const {text, notes} = await decodeTableFile(await readUploadedBytes(file), priceBookTableFormat);
-      const quote = parseVendorQuote(text, builtInBook, await loadListImportTables());
+      const quote = parseVendorQuote(text, builtInBook, await loadInventoryImportTables());
       if (quote) return offerQuote(name, quote);
 
       const {book: customBook, unread} = loadCustomPriceBook(text, builtInBook, {name});
@@ -183,7 +183,7 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
   };
 
   return html`<div><div class="row"><button type="button" onclick=${downloadBook}>Download price book (CSV)</button>
-    ${createFilePickerButton("Import a price book", "Price book file", importFile, TABLE_FILE_TYPES)}
+    ${createFilePickerButton("Import a price book", "Price book file", importFile, TABLE_IMPORT_FILE_TYPES)}
     ${ownBook ? html`<button type="button" onclick=${removeBook}>Remove ${ownBook}</button>` : ""}</div>${message}</div>`;
 }
 

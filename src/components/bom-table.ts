@@ -1,7 +1,7 @@
 // Renders the BOM table with its deltas from the baseline, and exports it. The Overview and the BOM page share it.
 
-import {ADDED_PURCHASE_ID, type Bom, type BomCostKey, type BomLine} from "../lib/bom/bom.js";
-import {buildDiskSpacePath} from "../lib/bom/explain.js";
+import {type Bom, type BomCostKey, type BomLine, GROWTH_PURCHASE_LINE_ID} from "../lib/bom/bom.js";
+import {buildTotalDiskExplanationPath} from "../lib/bom/explain.js";
 import {
   type BomGroup,
   type BomGrouping,
@@ -14,13 +14,20 @@ import {
 import {DISK_STEP_GIB} from "../lib/cost/disk-size.js";
 import {hasExistingHostInventory} from "../lib/cost/existing-hosts.js";
 import {renderBomCsv} from "../lib/export/bom.js";
-import {describeServerOrder} from "../lib/plan/headline.js";
+import {describeServersToOrder} from "../lib/plan/headline.js";
 import type {OverviewForecast} from "../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../lib/scenario/parse.js";
 import {type Currency, formatCurrencyAmount} from "../lib/text/currency.js";
 import {formatNumber} from "../lib/text/format.js";
 import {renderDelta, renderMoneyDelta} from "./delta.js";
-import {createButton, createSegmentedControl, deferred, type ElementChild, el, type LiveSection} from "./dom.js";
+import {
+  createButton,
+  createSegmentedControl,
+  type ElementChild,
+  el,
+  type LiveSection,
+  markAsBackgroundResult
+} from "./dom.js";
 import {downloadFile, formatDownloadFileName} from "./files.js";
 import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "./live-plan.js";
 import {patchChildren} from "./patch.js";
@@ -43,7 +50,7 @@ export interface BomTableState {
  * Returns whether the first purchase might include hardware for growth, beyond what today's fleet requires. This is a
  * quick check; only the growth forecast gives the definite answer.
  */
-export function mayOrderExtraHardware({plan}: LivePlan): boolean {
+export function mayBuyHardwareForGrowth({plan}: LivePlan): boolean {
   return Boolean(plan.cost?.hosts.length) || hasExistingHostInventory(plan.scenario);
 }
 
@@ -55,7 +62,7 @@ export function buildCurrentAndBaselineBoms({live, baseline, forecast, baselineF
   before: Bom;
 } {
   const getAddedPurchase = (plan: LivePlan, from?: BackgroundResult<OverviewForecast>) =>
-    mayOrderExtraHardware(plan) ? from?.value.addedPurchase : undefined;
+    mayBuyHardwareForGrowth(plan) ? from?.value.addedPurchase : undefined;
   const bom = buildLivePlanBom(live, live.currency, getAddedPurchase(live, forecast));
   const isBaseline = baseline.input === live.input;
   return {
@@ -74,7 +81,7 @@ export function createBomExportButton(live: LivePlan, text = "Export BOM (CSV)",
  * the growth forecast in order to list that cost.
  */
 export async function downloadBomCsv(live: LivePlan): Promise<void> {
-  const added = mayOrderExtraHardware(live) ? (await requestForecastForExport(live.input)).addedPurchase : undefined;
+  const added = mayBuyHardwareForGrowth(live) ? (await requestForecastForExport(live.input)).addedPurchase : undefined;
   downloadFile(
     formatDownloadFileName("bom", live.plan.scenario, "csv"),
     renderBomCsv(buildLivePlanBom(live, live.currency, added)),
@@ -134,7 +141,7 @@ const hardwareColumns: readonly NumberColumn[] = [
   {key: "vms", heading: "VMs", path: createPurchasePath("instances")},
   {key: "vcpu", heading: "vCPU", path: createPurchasePath("vcpu")},
   {key: "memoryGiB", heading: "RAM (GiB)", isOptional: true, path: createPurchasePath("memoryGiB")},
-  {key: "diskGiB", heading: "Disk (GiB)", isOptional: true, path: buildDiskSpacePath},
+  {key: "diskGiB", heading: "Disk (GiB)", isOptional: true, path: buildTotalDiskExplanationPath},
   {
     key: "objectTB",
     heading: "Object storage (TB)",
@@ -162,9 +169,9 @@ export function renderBomTable(view: BomTableState, by: BomGrouping): HTMLElemen
   // Line by line, the specification gives the size of the object storage, and the location needs the column's space.
   const hardware = hardwareColumns.filter((column) => isUsed(column) && !(by === "line" && column.key === "objectTB"));
   const costs = costColumns.filter(isUsed);
-  const hasAddedPurchase = bom.lines.some(({id}) => id === ADDED_PURCHASE_ID);
+  const hasAddedPurchase = bom.lines.some(({id}) => id === GROWTH_PURCHASE_LINE_ID);
   const isForecastCurrent = forecast?.input === live.input;
-  const awaitsForecast = "forecast" in view && mayOrderExtraHardware(live);
+  const awaitsForecast = "forecast" in view && mayBuyHardwareForGrowth(live);
 
   /**
    * Renders a row's numeric table cells. `condition` selects the BOM lines to show when the user clicks a number for
@@ -180,7 +187,7 @@ export function renderBomTable(view: BomTableState, by: BomGrouping): HTMLElemen
       const isTotalUpfront = column.key === "upfront" && condition === "";
       const path = condition === undefined || (isTotalUpfront && hasAddedPurchase) ? "" : column.path(condition);
       const element = renderNumberCell(values[column.key], baseline[column.key], path, column, currency);
-      return isTotalUpfront && awaitsForecast ? deferred(element, isForecastCurrent) : element;
+      return isTotalUpfront && awaitsForecast ? markAsBackgroundResult(element, isForecastCurrent) : element;
     };
     return [hardware.map((column) => cell(column)), targets, costs.map((column) => cell(column, bom.currency))];
   };
@@ -195,7 +202,7 @@ export function renderBomTable(view: BomTableState, by: BomGrouping): HTMLElemen
       renderTargetCells(group)
     );
     const row = el("tr", "", renderLabelCells(group, by), figures);
-    return group.key === ADDED_PURCHASE_ID ? deferred(row, isForecastCurrent) : row;
+    return group.key === GROWTH_PURCHASE_LINE_ID ? markAsBackgroundResult(row, isForecastCurrent) : row;
   });
   const removedRows = [...groupsBefore.values()].flatMap((group) => {
     if (groups.some(({key}) => key === group.key)) return [];
@@ -224,7 +231,7 @@ export function renderBomTable(view: BomTableState, by: BomGrouping): HTMLElemen
     "",
     el("thead", "", head),
     el("tbody", "", rows, removedRows),
-    el("tfoot", "", totalRow, reserve && deferred(reserve, isForecastCurrent))
+    el("tfoot", "", totalRow, reserve && markAsBackgroundResult(reserve, isForecastCurrent))
   );
   return makeFocusableWhenScrollable(
     el("div", {class: `table bom by-${by}`, role: "region", "aria-label": "Bill of materials"}, table)
@@ -303,7 +310,7 @@ export const COST_ROUNDING_NOTE =
 /** Renders the footnote below the BOM table. With `includeServers`, it first lists the servers required today. */
 export function renderBomFootnote({live: {plan, catalog}}: BomTableState, includeServers = true): HTMLElement {
   const {bought, cost} = plan;
-  const servers = bought && cost && describeServerOrder(bought, cost, catalog);
+  const servers = bought && cost && describeServersToOrder(bought, cost, catalog);
   return el(
     "p",
     "footnote",

@@ -1,7 +1,7 @@
 // Delays the calculations of a collapsed section until the user opens it.
 
 import type {ScenarioInput} from "../lib/scenario/fields.js";
-import {deferred, el} from "./dom.js";
+import {el, markAsBackgroundResult} from "./dom.js";
 import {type BackgroundResult, watchBackgroundResult} from "./live-plan.js";
 import {isCurrentScenario} from "./scenario.js";
 
@@ -30,5 +30,5 @@ export function renderWhenReady<Value>(
   render: (result: BackgroundResult<Value>) => HTMLElement
 ): HTMLElement {
   if (!result) return el("p", {class: "aside", "aria-busy": "true"}, "Calculating…");
-  return deferred(render(result), isCurrentScenario(result.input));
+  return markAsBackgroundResult(render(result), isCurrentScenario(result.input));
 }

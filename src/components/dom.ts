@@ -58,7 +58,7 @@ export function createSegmentedControl<Id extends string>(
  * Marks an element as the output of a slow calculation, and returns it. The element is dimmed when the scenario next
  * changes, until its Observable cell replaces it. If `isCurrent` is false, it is dimmed immediately.
  */
-export function deferred<Marked extends Element>(element: Marked, isCurrent = true): Marked {
+export function markAsBackgroundResult<Marked extends Element>(element: Marked, isCurrent = true): Marked {
   element.setAttribute("data-deferred", "");
   if (!isCurrent) element.ariaBusy = "true";
   return element;

@@ -7,7 +7,7 @@ import type {Explanation} from "../lib/model/explanation.js";
 import {explain} from "../lib/plan/explain.js";
 import type {Plan} from "../lib/plan/plan.js";
 import {fields, findFieldKey} from "../lib/scenario/fields.js";
-import {extractPageParameters, formatLink, withPageParameters} from "../lib/scenario/link.js";
+import {extractPageParameters, formatScenarioQuery, withPageParameters} from "../lib/scenario/link.js";
 import {convertDollarAmountsInText, getDisplayCurrency} from "../lib/text/currency.js";
 import {formatExact, formatQuantity, upperFirst} from "../lib/text/format.js";
 import {getErrorMessage} from "../lib/text/parse.js";
@@ -38,7 +38,10 @@ export function createPlanDownloadButton(
     const {plan, catalog} = registeredPlans.get("") ?? {};
     if (!plan || !catalog) return;
     try {
-      const query = withPageParameters(formatLink(plan.scenario, catalog), extractPageParameters(location.search));
+      const query = withPageParameters(
+        formatScenarioQuery(plan.scenario, catalog),
+        extractPageParameters(location.search)
+      );
       const link = location.origin + location.pathname + query;
       downloadFile(formatDownloadFileName(fileKind, plan.scenario, extension), await buildContent(plan, catalog, link));
       message.textContent = "";

@@ -2,7 +2,7 @@
 
 import {html} from "htl";
 import {formatForecastDate} from "../lib/growth/dates.js";
-import {formatHeadroomCells, type HeadroomRow} from "../lib/growth/headroom/table.js";
+import {formatHeadroomRow, type HeadroomRow} from "../lib/growth/headroom/table.js";
 import type {Plan} from "../lib/plan/plan.js";
 import {renderExplainableNumber, renderTable} from "./table.js";
 
@@ -24,7 +24,7 @@ export function renderHeadroomTable(
   const toBarWidth = (used: number, capacity: number) =>
     `${(100 * Math.min(METER_MAX, used / capacity || 0)) / METER_MAX}%`;
   const cells = rows.map((row) => {
-    const {now, later, enough, until: runsOutDate} = formatHeadroomCells(row);
+    const {now, later, enough, until: runsOutDate} = formatHeadroomRow(row);
     const capacityPosition = toBarWidth(1, 1);
     const [used = "", capacity = ""] = now.split(" of ");
     const isExplained =

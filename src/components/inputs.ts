@@ -8,10 +8,10 @@ import {
 } from "../lib/scenario/field-kinds.js";
 import {type FieldKey, fields} from "../lib/scenario/fields.js";
 import {
-  type FormContext,
   type FormOption,
   formatNumberCell,
   type ScenarioChanges,
+  type SettingFormData,
   toFormOptions
 } from "../lib/scenario/forms/form.js";
 import {formatFieldForInput, getOptionLabel} from "../lib/scenario/link.js";
@@ -22,7 +22,7 @@ import {type ElementChild, el} from "./dom.js";
 
 /** A labeled control for one setting. Calling `show` updates it to match the scenario. */
 export interface FieldInput extends HTMLElement {
-  show(context: FormContext): void;
+  show(context: SettingFormData): void;
 }
 
 /** A callback that applies changes to the scenario. It returns an error message, or "" on success. */
@@ -80,8 +80,8 @@ export interface SelectState {
 export interface SelectDefinition {
   readonly label: string;
   readonly help: string;
-  readonly state: (context: FormContext) => SelectState;
-  readonly toChanges: (value: string, context: FormContext) => ScenarioChanges;
+  readonly state: (context: SettingFormData) => SelectState;
+  readonly toChanges: (value: string, context: SettingFormData) => ScenarioChanges;
 }
 
 /** Creates a labeled `<select>` whose options can each set several scenario fields at once. */
@@ -89,12 +89,12 @@ export function createSelectInput({label, help, state, toChanges}: SelectDefinit
   const select = el("select", "");
   const remark = el("small", "note");
   const message = createErrorMessageElement();
-  let current: FormContext | undefined;
+  let current: SettingFormData | undefined;
 
   select.addEventListener("change", () => {
     if (current) message.textContent = apply(toChanges(select.value, current));
   });
-  const show = (context: FormContext) => {
+  const show = (context: SettingFormData) => {
     const {options, value, note = ""} = state(context);
     current = context;
     setSelectOptions(select, options);
@@ -107,7 +107,7 @@ export function createSelectInput({label, help, state, toChanges}: SelectDefinit
 
 function createChoiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const field: FieldDefinition = fields[key];
-  const state = (context: FormContext): SelectState => {
+  const state = (context: SettingFormData): SelectState => {
     const value = context.input[key] ?? (field.default === "auto" ? "auto" : context.scenario[key]);
     return {options: listChoices(key, context), value: String(value)};
   };
@@ -118,7 +118,7 @@ function createChoiceInput(key: FieldKey, apply: ApplyChanges): FieldInput {
 /**
  * Lists a scenario field's dropdown options. If "Auto" is selected, its label includes the value chosen automatically.
  */
-function listChoices(key: FieldKey, {scenario, input}: FormContext): FormOption[] {
+function listChoices(key: FieldKey, {scenario, input}: SettingFormData): FormOption[] {
   const field: FieldDefinition = fields[key];
   if (field.type === "number") {
     const auto: FormOption[] = getFieldKeyword(field) ? [["auto", "Auto"]] : [];
@@ -141,7 +141,7 @@ function createCheckboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const {label, help} = fields[key];
   const checkbox = el("input", {type: "checkbox"});
   checkbox.addEventListener("change", () => apply({[key]: checkbox.checked}));
-  const show = ({scenario}: FormContext) => {
+  const show = ({scenario}: SettingFormData) => {
     checkbox.checked = Boolean(scenario[key]);
   };
   return Object.assign(renderLabeledField(label, help, checkbox), {show});
@@ -150,7 +150,7 @@ function createCheckboxInput(key: FieldKey, apply: ApplyChanges): FieldInput {
 function createTextInput(key: FieldKey, apply: ApplyChanges): FieldInput {
   const field: FieldDefinition = fields[key];
   const {control, message, write} = createValidatedTextBox(field, (value) => apply({[key]: value}));
-  const show = ({scenario}: FormContext) => {
+  const show = ({scenario}: SettingFormData) => {
     const value = scenario[key];
     const isUnset = value === field.default && (value === "auto" || value === "none");
     write(isUnset ? "" : typeof value === "number" ? formatNumberCell(value) : formatFieldForInput(key, scenario));

@@ -2,12 +2,12 @@
 
 import {max} from "d3-array";
 import {formatTcoLabel} from "../lib/cost/cost.js";
-import type {FailureSummary, LayoutColumn, LayoutForecasts} from "../lib/queries/layout-forecast.js";
+import type {FailureSummary, LayoutComparisonColumn, LayoutForecasts} from "../lib/queries/layout-forecast.js";
 import type {OverviewDetails} from "../lib/queries/overview.js";
 import {convertDollarAmountsInText, formatMoney} from "../lib/text/currency.js";
 import {formatDuration, formatNumber, formatPercent, upperFirst} from "../lib/text/format.js";
 import {renderMoneyDelta} from "./delta.js";
-import {deferred, type ElementChild, el} from "./dom.js";
+import {type ElementChild, el, markAsBackgroundResult} from "./dom.js";
 import type {BackgroundResult} from "./live-plan.js";
 import {renderMeter} from "./meter.js";
 import {createScenarioChangeButton} from "./scenario.js";
@@ -26,7 +26,7 @@ export function renderLayoutComparison({value: layouts, currency}: BackgroundRes
   const highestUsd = max(all, ({usd, fault, isCurrent}) => (fault && !isCurrent ? undefined : usd)) ?? 1;
   const headings = [formatTcoLabel(months), "If a management cluster fails", "If a region fails"];
 
-  const renderCost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutColumn): ElementChild => {
+  const renderCost = ({usd, monthlyUsd, buy, fault, isCurrent}: LayoutComparisonColumn): ElementChild => {
     const isCompared = !isCurrent && usd !== undefined && currentUsd !== undefined;
     const monthly = monthlyUsd === undefined ? "" : `${formatMoney(monthlyUsd, currency)}/month`;
     return [
@@ -43,7 +43,7 @@ export function renderLayoutComparison({value: layouts, currency}: BackgroundRes
     ];
   };
 
-  const renderRow = (layout: LayoutColumn) => {
+  const renderRow = (layout: LayoutComparisonColumn) => {
     const cells = [
       renderCost(layout),
       renderBlastRadius(layout.clusterFailure, clusters),
@@ -64,7 +64,7 @@ export function renderLayoutComparison({value: layouts, currency}: BackgroundRes
   );
   const table = el("table", "", el("thead", "", el("tr", "", head)), el("tbody", "", all.map(renderRow)));
   const legendEntry = (name: string, color: string) => el("span", "", el("i", {style: `background: ${color}`}), name);
-  return deferred(
+  return markAsBackgroundResult(
     el(
       "div",
       "",
@@ -91,7 +91,7 @@ export function createAddCanaryButton({
   currency
 }: BackgroundResult<OverviewDetails>): HTMLElement | string {
   if (!canary) return "";
-  return deferred(
+  return markAsBackgroundResult(
     createScenarioChangeButton(
       convertDollarAmountsInText(canary.text, currency),
       canary.input,
@@ -113,7 +113,7 @@ function renderBlastRadius({down, unmanaged, recoveryMinutes}: FailureSummary, c
   ];
 }
 
-function renderIcon({regions}: LayoutColumn): HTMLElement {
+function renderIcon({regions}: LayoutComparisonColumn): HTMLElement {
   const region = (count: number) =>
     el(
       "span",
@@ -123,7 +123,7 @@ function renderIcon({regions}: LayoutColumn): HTMLElement {
   return el("span", {class: "picture", "aria-hidden": "true"}, regions.slice(0, ICON_LIMITS.regions).map(region));
 }
 
-function renderSelection({isCurrent, name, changes}: LayoutColumn, isOtherSizing: boolean): HTMLElement {
+function renderSelection({isCurrent, name, changes}: LayoutComparisonColumn, isOtherSizing: boolean): HTMLElement {
   if (isCurrent) return el("span", "tag", "This plan");
   const text = isOtherSizing ? "Show design" : "Use layout";
   return Object.assign(createScenarioChangeButton(text, changes, `Switched to: ${name}.`), {

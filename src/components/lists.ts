@@ -2,16 +2,17 @@
 
 import {FileAttachment} from "observablehq:stdlib";
 import {html} from "htl";
-import type {ListImportTables} from "../lib/lists/list.js";
+import type {InventoryImportLookups} from "../lib/lists/list.js";
 import type {ImportableFieldKey} from "../lib/lists/lists.js";
 import {fields} from "../lib/scenario/fields.js";
 import {upperFirst} from "../lib/text/format.js";
 import {getErrorMessage} from "../lib/text/parse.js";
-import {createFilePickerButton, readUploadedBytes, TABLE_FILE_TYPES} from "./files.js";
+import {createFilePickerButton, readUploadedBytes, TABLE_IMPORT_FILE_TYPES} from "./files.js";
 import type {ApplyChanges, FieldInput} from "./inputs.js";
 
 /** Loads the column headings, patterns and messages that are needed to import inventory files. */
-export const loadListImportTables = (): Promise<ListImportTables> => FileAttachment("../data/lists.json").json();
+export const loadInventoryImportTables = (): Promise<InventoryImportLookups> =>
+  FileAttachment("../data/lists.json").json();
 
 /**
  * Adds a button that fills a scenario field from a file. A message about the import's result stays visible until the
@@ -35,7 +36,7 @@ export function addFileImportButton(
       const imported = await importScenarioField(
         key,
         async (format) => decodeTableFile(await readUploadedBytes(file), format),
-        await loadListImportTables()
+        await loadInventoryImportTables()
       );
       const problem = apply(imported.input);
       if (problem) throw new Error(problem.replace(/\.$/, ""));
@@ -56,6 +57,6 @@ export function addFileImportButton(
     input.show(context);
   };
 
-  const importButton = createFilePickerButton(text, `${fields[key].label} file`, importFile, TABLE_FILE_TYPES);
+  const importButton = createFilePickerButton(text, `${fields[key].label} file`, importFile, TABLE_IMPORT_FILE_TYPES);
   return Object.assign(html`<div class="listed">${input}${importButton}${message}</div>`, {show});
 }

@@ -1,7 +1,7 @@
 // Gives a page's cells the current plan, the baseline plan and the results of the workers. The current plan updates on
 // every frame, and worker results arrive after the scenario stops changing.
 
-import {type AddedPurchase, type Bom, buildBom} from "../lib/bom/bom.js";
+import {type Bom, buildBom, type UpfrontGrowthPurchase} from "../lib/bom/bom.js";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {memoize} from "../lib/engine/memoize.js";
 import {type Plan, plan} from "../lib/plan/plan.js";
@@ -29,7 +29,7 @@ export const computeLivePlan = memoize(async (tables: Catalog, input: ScenarioIn
  * Builds a plan's BOM in the given currency. For a baseline, pass the current plan's currency so that amounts compare.
  */
 export const buildLivePlanBom = memoize(
-  (live: LivePlan, currency: Currency, addedPurchase?: AddedPurchase): Bom =>
+  (live: LivePlan, currency: Currency, addedPurchase?: UpfrontGrowthPurchase): Bom =>
     buildBom(live.plan, {currency, addedPurchase}),
   (live, {code, rate}, addedPurchase) => [live, code, rate, addedPurchase]
 );

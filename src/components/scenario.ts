@@ -4,13 +4,13 @@ import {Generators} from "observablehq:stdlib";
 import type {Catalog} from "../lib/catalog/tables.js";
 import {listAssumptions} from "../lib/compare/assumptions.js";
 import type {FieldKey, ScenarioInput} from "../lib/scenario/fields.js";
-import {formatLink, type ParsedScenarioLink} from "../lib/scenario/link.js";
-import {openingScenario} from "../lib/scenario/scale-tiers.js";
+import {formatScenarioQuery, type ParsedScenarioQuery} from "../lib/scenario/link.js";
+import {initialExampleScenario} from "../lib/scenario/scale-tiers.js";
 import {completeScenario} from "../lib/scenario/scenario.js";
 import {renderAssumptionList} from "./assumptions.js";
 import {createButton, el, markBackgroundResultsStale} from "./dom.js";
 import {createInputBar} from "./scenario/bar.js";
-import {createBaselineStrip} from "./scenario/baseline-strip.js";
+import {createBaselineChangesBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu, createShareButton} from "./scenario/file-menu.js";
 import {type Changes, ScenarioStore} from "./scenario/store.js";
@@ -40,7 +40,7 @@ const pageReady = new Promise<Page>((resolve) => {
  */
 export function createScenarioInput(
   catalog: Catalog,
-  fallback = openingScenario
+  fallback = initialExampleScenario
 ): HTMLElement & {value: ScenarioInput} {
   const opened = readScenarioFromUrl(catalog, fallback);
   const store = new ScenarioStore(catalog, opened.input, opened.baseline);
@@ -50,11 +50,11 @@ export function createScenarioInput(
     "section",
     {class: "scenario", "aria-label": "Scenario"},
     createInputBar(store, drawer.edit, drawer.toggle),
-    createBaselineStrip(store),
+    createBaselineChangesBar(store),
     linkProblems
   );
 
-  function load(next: ParsedScenarioLink, message: string): void {
+  function load(next: ParsedScenarioQuery, message: string): void {
     store.replace(next.input, message);
     store.setBaseline(store.value);
     report(next);
@@ -63,7 +63,7 @@ export function createScenarioInput(
   /**
    * Shows the errors found in a share link or scenario file. If it was ambiguous, a button offers each other meaning.
    */
-  function report({problems, readings = []}: ParsedScenarioLink): void {
+  function report({problems, readings = []}: ParsedScenarioQuery): void {
     const offers = readings.map(({input, note, buttonLabel}) => {
       const accept = createButton(buttonLabel, () => load({input, problems}, "Plan updated."));
       return el("p", "", `${note}. `, accept);
@@ -122,7 +122,7 @@ export function openFieldEditor(key: FieldKey): boolean {
 
 /**
  * Resolves to `value` once the scenario has stopped changing. Use it to debounce Observable cells that are too slow to
- * run on every frame, and wrap their output in `deferred()` to dim it while they wait.
+ * run on every frame, and wrap their output in `markAsBackgroundResult()` to dim it while they wait.
  */
 export async function waitUntilScenarioSettles<Value>(value: Value): Promise<Value> {
   const {store} = await pageReady;
@@ -152,7 +152,7 @@ function syncStoreWithUrl(store: ScenarioStore, fallback: ScenarioInput): void {
   const write = () => writeScenarioToUrl(store);
   store.on("settle", () => {
     write();
-    writeBrowserStorage("last", formatLink(store.value, store.catalog));
+    writeBrowserStorage("last", formatScenarioQuery(store.value, store.catalog));
   });
   store.on("baseline", write);
   onBeforeUrlChange(() => location.search || write());
@@ -162,7 +162,7 @@ function syncStoreWithUrl(store: ScenarioStore, fallback: ScenarioInput): void {
   document.addEventListener("click", () => store.settle(), {capture: true});
   addEventListener("popstate", () => {
     const {input, baseline} = readScenarioFromUrl(store.catalog, fallback);
-    const link = (scenario: ScenarioInput) => formatLink(scenario, store.catalog);
+    const link = (scenario: ScenarioInput) => formatScenarioQuery(scenario, store.catalog);
     if (link(input) !== link(store.value)) store.replace(input);
     if (link(baseline) !== link(store.baseline)) store.setBaseline(baseline);
   });

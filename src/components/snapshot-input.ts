@@ -6,7 +6,7 @@ import type {Catalog} from "../lib/catalog/tables.js";
 import {detectScenarioFromFiles} from "../lib/operations/detected-scenario.js";
 import {
   detectMeasurementFileKind,
-  type LoadedFiles,
+  type ParsedHealthCheckFiles,
   parseMeasurementFiles
 } from "../lib/operations/health-check/measurements.js";
 import {MAX_OBJECT_LIST_BYTES} from "../lib/operations/health-check/objects.js";
@@ -14,7 +14,7 @@ import type {NamedTextFile} from "../lib/operations/health-check/snapshot-histor
 import type {HealthCheckData} from "../lib/operations/health-check/tables.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {formatScenarioFile} from "../lib/scenario/file.js";
-import {formatLink, parseLink} from "../lib/scenario/link.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../lib/scenario/link.js";
 import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
 import {formatCount, formatList} from "../lib/text/format.js";
 import {formatTruncatedList} from "../lib/text/message-template.js";
@@ -48,7 +48,7 @@ const clusterSpecificResets = {
 
 /** An Observable input whose value holds the parsed snapshots and measurements of a running management cluster. */
 export interface SnapshotInput extends HTMLElement {
-  value: LoadedFiles;
+  value: ParsedHealthCheckFiles;
   /** Adds files as if the user had chosen them. */
   readonly read: (files: ArrayLike<File> | Promise<File[]> | undefined | null) => Promise<void>;
 }
@@ -175,9 +175,9 @@ function exportLinkedPlan(catalog: Catalog): NamedTextFile[] {
  */
 function readLinkedPlan(catalog: Catalog): ScenarioInput | undefined {
   if (!location.search) return undefined;
-  const {input} = parseLink(location.search, catalog);
-  const link = formatLink(input, catalog);
-  return scaleTierPresets.some((preset) => formatLink(preset.input, catalog) === link) ? undefined : input;
+  const {input} = parseScenarioQuery(location.search, catalog);
+  const link = formatScenarioQuery(input, catalog);
+  return scaleTierPresets.some((preset) => formatScenarioQuery(preset.input, catalog) === link) ? undefined : input;
 }
 
 /** Returns the changes that reduce a plan to its first region, because a snapshot covers one management cluster. */

@@ -10,7 +10,7 @@ import {
   type SavedScenarios,
   serializeSavedScenarios
 } from "../lib/scenario/file.js";
-import {formatLink} from "../lib/scenario/link.js";
+import {formatScenarioQuery} from "../lib/scenario/link.js";
 
 type StorageKind = "localStorage" | "sessionStorage";
 
@@ -80,7 +80,7 @@ export function writeSavedScenarios(saved: SavedScenarios): void {
  */
 export function saveScenarioInBrowser(input: ScenarioInput, catalog: Catalog): string {
   const name = formatScenarioName(plan(input, catalog));
-  const query = formatLink(input, catalog);
+  const query = formatScenarioQuery(input, catalog);
   const next = addSavedScenario(readSavedScenarios(), {name, query});
   writeSavedScenarios(next);
   return next.scenarios.findLast((saved) => saved.query === query)?.name ?? name;

@@ -2,7 +2,7 @@
 
 import {html} from "htl";
 import type {Range} from "../lib/engine/estimates.js";
-import {type ColumnDefinitions, isRangeCell, keyColumnsByTitle, toPlannedCell} from "../lib/text/columns.js";
+import {type ColumnDefinitions, isRangeCell, keyColumnsByTitle, toPlannedCellValue} from "../lib/text/columns.js";
 import {formatNumber} from "../lib/text/format.js";
 
 /**
@@ -48,7 +48,7 @@ export function buildTableRow<Item>(columns: ColumnDefinitions<Item>, row: Item)
   const cells = Object.entries(keyColumnsByTitle(columns, "title")).map(([title, column]) => {
     const {path, write = formatNumber} = column;
     const value = column(row);
-    const cell = toPlannedCell(value);
+    const cell = toPlannedCellValue(value);
     if (!path) return [title, typeof cell === "number" ? write(cell) : String(cell ?? "")];
     const shown = typeof cell === "number" && (cell || !isRangeCell(value)) ? cell : null;
     return [title, renderExplainableNumber(shown, isRangeCell(value) ? `${path(row)}.plan` : path(row), write)];

@@ -1,8 +1,13 @@
 // Sends web workers the queries that need many plans: forecasts, layout comparisons and simulations.
 
 import {FileAttachment, Generators} from "observablehq:stdlib";
-import type {SliderKind} from "../lib/plan/design-zones.js";
-import type {PlannerQuery, PlannerQueryKind, PlannerQueryResults, QueryContext} from "../lib/queries/protocol.js";
+import type {FleetSizeSliderKind} from "../lib/plan/design-zones.js";
+import type {
+  PlannerQuery,
+  PlannerQueryContext,
+  PlannerQueryKind,
+  PlannerQueryResults
+} from "../lib/queries/protocol.js";
 import type {ScenarioInput} from "../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../lib/scenario/scenario.js";
 import type {SliderRange} from "../lib/scenario/slider-range.js";
@@ -88,9 +93,9 @@ export const requestLayoutComparison = (input: ScenarioInput): Promise<PlannerQu
   queryWorker(comparer, "layouts", input, {about: "layouts", today: getTodayIsoDate()});
 
 /** Requests the intervals of a slider's range within which the number of management clusters stays the same. */
-export const requestDesignZones = (
+export const requestSliderZones = (
   input: ScenarioInput,
-  kind: SliderKind,
+  kind: FleetSizeSliderKind,
   range: SliderRange
 ): Promise<PlannerQueryResults["zones"]> =>
   queryWorker(comparer, kind === "machines" ? "machine-zones" : "cluster-zones", input, {about: "zones", kind, range});
@@ -113,7 +118,7 @@ export const requestCostSensitivity = (input: ScenarioInput): Promise<PlannerQue
   queryWorker(simulator, "outcome", input, {about: "outcome", outcome: "month"}, readUncertaintyParameters());
 
 /** Requests a simulation of the fleet's growth, using the uncertainty ranges in the page's URL. */
-export const requestGrowthRisk = (input: ScenarioInput): Promise<PlannerQueryResults["growth"]> =>
+export const requestGrowthSimulation = (input: ScenarioInput): Promise<PlannerQueryResults["growth"]> =>
   queryWorker(simulator, "growth", input, {about: "growth", today: getTodayIsoDate()}, readUncertaintyParameters());
 
 function readUncertaintyParameters(): string {
@@ -141,7 +146,7 @@ export function watchSimulation<S extends PlannerQueryKind>(
   });
 }
 
-function buildQueryContext(input: ScenarioInput, uncertainty: string): QueryContext {
+function buildQueryContext(input: ScenarioInput, uncertainty: string): PlannerQueryContext {
   const text = input.ownBook ? readSavedPriceBook(input.ownBook) : "";
   const customBook = text && input.ownBook ? {own: {name: input.ownBook, text}} : {};
   return {input, uncertainty, book: {id: resolvePriceBookId(input), ...customBook}};

@@ -4,16 +4,16 @@ import * as aq from "arquero";
 import {z} from "zod";
 import {buildBom} from "../lib/bom/bom.js";
 import type {Catalog} from "../lib/catalog/tables.js";
-import {guideTierIds} from "../lib/catalog/vocabulary.js";
+import {scalingGuideTierIds} from "../lib/catalog/vocabulary.js";
 import {type Plan, plan} from "../lib/plan/plan.js";
-import {describeProblem} from "../lib/plan/summary.js";
+import {describePlanProblem} from "../lib/plan/summary.js";
 import {scaleTierPresets} from "../lib/scenario/scale-tiers.js";
 import {findNumericTarget} from "../lib/sizing/demand/targets.js";
 
 const methods = ["demand", "guide"] as const;
 
 const rowSchema = z.strictObject({
-  tier: z.enum(guideTierIds),
+  tier: z.enum(scalingGuideTierIds),
   method: z.enum(methods),
   managementClusters: z.int().positive(),
   /** Why the plan exceeds a capacity limit, or "" if it exceeds none. */
@@ -75,7 +75,7 @@ function summarizeDesign(planned: Plan, catalog: Catalog): Partial<Record<keyof 
   const {management, targets, cost} = planned;
   return {
     managementClusters: management.clusters,
-    problem: describeProblem(planned, catalog),
+    problem: describePlanProblem(planned, catalog),
     etcdIops: findNumericTarget(targets, "iops"),
     etcdLatencyMs: findNumericTarget(targets, "fsync-p99"),
     upfront: cost?.upfront.plan,

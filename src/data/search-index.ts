@@ -6,7 +6,7 @@ import {parse} from "yaml";
 import {resolveMovedSection} from "../components/redirects.js";
 import {sitePages} from "../components/site-pages.js";
 import type {CatalogBundle} from "../lib/catalog/load.js";
-import {demandFigures} from "../lib/catalog/vocabulary.js";
+import {demandMetrics} from "../lib/catalog/vocabulary.js";
 import {OPTIONAL_FILE_GROUPS} from "../lib/operations/config/optional-files.js";
 import {type FieldKey, fieldKeys, fields} from "../lib/scenario/fields.js";
 import {formatExact, formatQuantity} from "../lib/text/format.js";
@@ -131,7 +131,7 @@ function buildRowEntries({catalog, operations, reference}: CatalogBundle): Searc
       row(locateSection("bill#platform"), label, "Resource use of this component, if the plan includes it.", topic)
     ),
     ...OPTIONAL_FILE_GROUPS.map(({name, about}) => row(locateSection("configuration#files"), `Files: ${name}`, about)),
-    ...Object.values(demandFigures).map(({label, unit}) =>
+    ...Object.values(demandMetrics).map(({label, unit}) =>
       row(locateSection("limits#demand"), label, `Estimate for this plan (${unit}).`)
     ),
     ...reference.workloadConstants.map(({label}) =>

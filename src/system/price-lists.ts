@@ -3,7 +3,7 @@
 import {max} from "d3-array";
 import {csvParseRows} from "d3-dsv";
 import type {CloudWithPublicPriceList} from "../lib/catalog/price-books.js";
-import type {Commitment} from "../lib/catalog/vocabulary.js";
+import type {CommitmentTerm} from "../lib/catalog/vocabulary.js";
 import type {CloudListPrice, PriceListClient, PriceListRequest} from "../lib/cli/environment.js";
 import {downloadJson, downloadLines} from "./download.js";
 
@@ -174,7 +174,11 @@ interface Rate {
   readonly asOf: string;
 }
 
-const googleTerms: Readonly<Record<string, Commitment>> = {OnDemand: "on-demand", Commit1Yr: "1yr", Commit3Yr: "3yr"};
+const googleTerms: Readonly<Record<string, CommitmentTerm>> = {
+  OnDemand: "on-demand",
+  Commit1Yr: "1yr",
+  Commit3Yr: "3yr"
+};
 
 /**
  * Calculates instance prices from Google's rates per vCPU and GiB, because Google does not list prices by machine type.

@@ -1,16 +1,16 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {priceBookIds} from "../../src/lib/catalog/price-books.js";
-import {quantityInTierFormula} from "../../src/lib/cost/pricing.js";
+import {quantityInPriceTierFormula} from "../../src/lib/cost/pricing.js";
 import type {Formula} from "../../src/lib/engine/formula.js";
 import {figure, fromScenario} from "../../src/lib/engine/value.js";
 import {analyzeSingleFailure} from "../../src/lib/failure/failure.js";
 import {computeBlastRadii} from "../../src/lib/failure/losses.js";
 import {explainForecastValue, forecastGrowth} from "../../src/lib/growth/forecast.js";
-import {computeLayoutFigures} from "../../src/lib/layout/layouts.js";
+import {computeLayoutMetrics} from "../../src/lib/layout/layouts.js";
 import {evaluateWithExplanations} from "../../src/lib/model/explanation.js";
 import {explain} from "../../src/lib/plan/explain.js";
-import {buildPlan, plan} from "../../src/lib/plan/plan.js";
+import {buildPlanValues, plan} from "../../src/lib/plan/plan.js";
 import {buildRolloutValues} from "../../src/lib/rollout/rollout.js";
 import {type ScenarioInput, sizingMethodIds} from "../../src/lib/scenario/fields.js";
 import {scenarioPresets} from "../../src/lib/scenario/scenario.js";
@@ -33,7 +33,7 @@ const books = Object.fromEntries(
   await Promise.all(priceBookIds.map(async (id) => [id, await pricedCatalog(id)] as const))
 );
 const catalogOf = ({priceBook = "onprem"}: ScenarioInput) => books[priceBook] ?? catalog;
-const explained = (input: ScenarioInput) => evaluateWithExplanations(() => buildPlan(input, catalogOf(input)));
+const explained = (input: ScenarioInput) => evaluateWithExplanations(() => buildPlanValues(input, catalogOf(input)));
 
 describe("explanation formulas", () => {
   test("evaluate to the explained value for every preset, sizing method and price book", () => {
@@ -77,8 +77,8 @@ describe("explanation formulas", () => {
     );
     const regions = ["us-east-1", "eu-west-1"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}));
     const input = {clusters: 1_800, machines: 45_000, priceBook: "aws", regions} as const;
-    check(evaluateWithExplanations(() => buildPlan(input, {...catalog, prices: {...book, services}})));
-    expect(findings.rules).toContain(quantityInTierFormula);
+    check(evaluateWithExplanations(() => buildPlanValues(input, {...catalog, prices: {...book, services}})));
+    expect(findings.rules).toContain(quantityInPriceTierFormula);
     expect(findings.mismatches).toEqual([]);
   });
 
@@ -89,16 +89,16 @@ describe("explanation formulas", () => {
       hosted,
       ...fc.sample(scenario, {numRuns: 20, seed})
     ]) {
-      const planned = evaluateWithExplanations(() => buildPlan(input, catalog));
+      const planned = evaluateWithExplanations(() => buildPlanValues(input, catalog));
       check(evaluateWithExplanations(() => buildRolloutValues(planned, catalog)));
-      check(evaluateWithExplanations(() => computeLayoutFigures(planned, catalog)));
+      check(evaluateWithExplanations(() => computeLayoutMetrics(planned, catalog)));
     }
     const regions = ["us-east-1", "us-west-2"].map((priceRegion) => ({name: priceRegion, share: 0.5, priceRegion}));
     for (const layout of ["multi", "regional", "hierarchical"] as const) {
       const planned = evaluateWithExplanations(() =>
-        buildPlan({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, catalogWithCoordinates)
+        buildPlanValues({clusters: 1_300, regions, layout, residency: ["us-east-1"]}, catalogWithCoordinates)
       );
-      check(evaluateWithExplanations(() => computeLayoutFigures(planned, catalogWithCoordinates)));
+      check(evaluateWithExplanations(() => computeLayoutMetrics(planned, catalogWithCoordinates)));
       for (const loss of evaluateWithExplanations(() => computeBlastRadii(planned, catalogWithCoordinates)))
         check(evaluateWithExplanations(() => analyzeSingleFailure(loss, planned, catalogWithCoordinates)));
     }

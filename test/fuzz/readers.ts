@@ -1,7 +1,7 @@
 // Lists the input parsers to fuzz, with valid sample inputs.
 
 import {readdirSync, readFileSync} from "node:fs";
-import {parseComparison} from "../../src/lib/compare/link.js";
+import {parseComparisonQuery} from "../../src/lib/compare/link.js";
 import {formatPriceBook, parseCustomPriceBook} from "../../src/lib/cost/custom-price-book.js";
 import {parseClusterList} from "../../src/lib/lists/clusters.js";
 import {parseHostList} from "../../src/lib/lists/hosts.js";
@@ -12,7 +12,7 @@ import {parseObjectLists, summarizeObjectLists} from "../../src/lib/operations/h
 import {parsePrometheusResults} from "../../src/lib/operations/health-check/prometheus.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import {parseGrowthFile, parseScenarioFile} from "../../src/lib/scenario/file.js";
-import {parseLink} from "../../src/lib/scenario/link.js";
+import {parseScenarioQuery} from "../../src/lib/scenario/link.js";
 import {parseMilestonesTable} from "../../src/lib/scenario/milestones-table.js";
 import {parseWorkloadParameters} from "../../src/lib/workload/fields.js";
 import {newest, tables} from "../config-context.js";
@@ -40,7 +40,7 @@ export const readers: readonly Reader[] = [
   {
     name: "links",
     texts: links,
-    read: (text) => [plan(parseLink(text, catalog).input, catalog), parseComparison(text, catalog)]
+    read: (text) => [plan(parseScenarioQuery(text, catalog).input, catalog), parseComparisonQuery(text, catalog)]
   },
   {name: "links of other pages", texts: links, read: (text) => parseWorkloadParameters(text)},
   {

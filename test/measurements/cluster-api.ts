@@ -12,7 +12,7 @@ import {
 } from "../../src/lib/engine/common-formulas.js";
 import {buildEstimate, type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
-import {contendedWorkerCountFormula, cpuBoundCreationMinutesFormula} from "../../src/lib/rollout/creation.js";
+import {cpuBoundCreationMinutesFormula, workersAboveContentionLimitFormula} from "../../src/lib/rollout/creation.js";
 import {restartApiCallsFormula} from "../../src/lib/sizing/demand/controllers.js";
 import {etcdMemoryFormula, type ManagementClusterDemand} from "../../src/lib/sizing/demand/demand.js";
 import {initialReconcileSecondsFormula} from "../../src/lib/sizing/placement/recovery-time.js";
@@ -78,7 +78,7 @@ function creationWork(program: string, context: RunContext): Estimate {
   const workers = run.machines - run.controlPlaneMachines;
   const deployments = run.machineDeployments;
   const free = constant("uncrowded", catalog).likely;
-  const crowded = contendedWorkerCountFormula.apply(
+  const crowded = workersAboveContentionLimitFormula.apply(
     run.clusters,
     workers / run.clusters,
     free,

@@ -1,6 +1,6 @@
 import {describe, expect, test} from "vitest";
 import {modelTables, referenceTables} from "../../src/lib/catalog/tables.js";
-import {formatPredictionError, summarizeEvidenceCounts} from "../../src/lib/compare/evidence.js";
+import {formatPredictionError, summarizePredictionAccuracy} from "../../src/lib/compare/evidence.js";
 import {explain} from "../../src/lib/plan/explain.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import {compareWithMeasuredRanges} from "../../src/lib/sizing/demand/demand.js";
@@ -201,7 +201,7 @@ describe("benchmark summary text", () => {
       {checks: "fitted", within: true},
       {checks: "shown", within: null}
     ] as const;
-    expect(summarizeEvidenceCounts(rows, catalog)).toBe(
+    expect(summarizePredictionAccuracy(rows, catalog)).toBe(
       "1 of 2 measurements fall within the model's predicted range. Other measurements are not scored: 1 has no predicted range, 1 was used to calibrate the model and 1 is only for reference."
     );
   });

@@ -1,7 +1,7 @@
 // Compares the model's predictions with every benchmark and field report.
 
 import type {Catalog} from "../../src/lib/catalog/tables.js";
-import type {MeasuredEvidence} from "../../src/lib/compare/evidence.js";
+import type {MeasurementWithPrediction} from "../../src/lib/compare/evidence.js";
 import {renderMessage} from "../../src/lib/text/message-template.js";
 import {capiBenchmarks} from "./cluster-api.js";
 import {type Measured, requireDefined} from "./measured.js";
@@ -31,7 +31,7 @@ const systems = [
 export function compare(
   catalog: Catalog,
   reference: Reference
-): (MeasuredEvidence & {rows: readonly string[]; fitted: string[]})[] {
+): (MeasurementWithPrediction & {rows: readonly string[]; fitted: string[]})[] {
   return systems
     .flatMap((system): Measured[] => system(catalog, reference))
     .map(
@@ -53,7 +53,7 @@ export function compare(
         );
         const fitted = catalog.constants.filter(({fittedTo}) => fittedTo.includes(id)).map((row) => row.id);
         const shown = overrides.shown ?? labels.shown;
-        const evidence: MeasuredEvidence = {
+        const evidence: MeasurementWithPrediction = {
           id,
           system: labels.system,
           what: renderMessage(labels.what, fillings),

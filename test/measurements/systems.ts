@@ -7,7 +7,7 @@ import {variadicProductFormula} from "../../src/lib/engine/common-formulas.js";
 import {type Estimate, fixedEstimate} from "../../src/lib/engine/estimates.js";
 import {plan} from "../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../src/lib/scenario/fields.js";
-import {parseLink} from "../../src/lib/scenario/link.js";
+import {parseScenarioQuery} from "../../src/lib/scenario/link.js";
 import {getLimitRow} from "../../src/lib/sizing/base/context.js";
 import {
   etcdMemoryFormula,
@@ -253,7 +253,7 @@ function predictReport(
   catalog: Catalog
 ): Estimate {
   const bySeries = (program: string) => memoryBySeries(program, series ?? 0, seriesChurn ?? 1, catalog);
-  const planned = () => plan(parseLink(scenario, catalog).input, catalog);
+  const planned = () => plan(parseScenarioQuery(scenario, catalog).input, catalog);
   const operator = (id: OperatorId) => findOperator(demandIn(planned()), id);
   switch (figure) {
     case "prometheus-memory":

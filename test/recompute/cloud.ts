@@ -1,6 +1,6 @@
 // Recomputes the cloud cost of a plan, independently of the cost model.
 
-import type {BillLine} from "../../src/lib/model/bill.js";
+import type {PlanBomLine} from "../../src/lib/model/bill.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {decimal, times, toCents, total} from "./decimal.js";
 import type {Entry, Recomputed} from "./entry.js";
@@ -34,7 +34,7 @@ export function cloud(plan: Plan): Recomputed {
 const gateways: Readonly<Record<string, number>> = {aws: 3, azure: 1, gcp: 1};
 
 /** Prices the NAT gateways and, unless the control plane is managed, the API server's load balancer. */
-function networkEntries({id, role, region, managementCluster}: BillLine, plan: Plan, tables: Tables): Entry[] {
+function networkEntries({id, role, region, managementCluster}: PlanBomLine, plan: Plan, tables: Tables): Entry[] {
   const {scenario} = plan;
   const count = gateways[scenario.priceBook] ?? 0;
   const managementCounts = {
@@ -65,7 +65,7 @@ function hostedBalancers(id: string | null, {demand, scenario}: Plan): number {
   );
 }
 
-function machineEntries(line: BillLine, {scenario}: Plan, tables: Tables): Entry[] | undefined {
+function machineEntries(line: PlanBomLine, {scenario}: Plan, tables: Tables): Entry[] | undefined {
   const buy = (bound: Bound, as?: MachineConstraint): Purchase | undefined => {
     const machine = findCheapestMachine(line, bound, scenario, tables, as);
     if (!machine) return undefined;
@@ -128,7 +128,7 @@ function upfrontCents({charges, parts}: Machine, count: number): number {
 }
 
 /** Prices tiered object storage and Thanos requests. Each of two Prometheus replicas has 14-day blocks. */
-function objectEntries({id: lineId, region, objectTB}: BillLine, plan: Plan, tables: Tables): Entry[] {
+function objectEntries({id: lineId, region, objectTB}: PlanBomLine, plan: Plan, tables: Tables): Entry[] {
   if (!objectTB) return [];
   const {scenario, management, bill} = plan;
   const input = (name: string, bound: Bound) => traffic(name, scenario)[bound];

@@ -1,7 +1,7 @@
 // Recomputes the on-premises cost and host counts of a plan, independently of the cost model.
 
 import {readDataFile} from "../../src/data/read-data.js";
-import type {BillLine} from "../../src/lib/model/bill.js";
+import type {PlanBomLine} from "../../src/lib/model/bill.js";
 import type {Plan} from "../../src/lib/plan/plan.js";
 import {type Decimal, decimal, times, toCents} from "./decimal.js";
 import type {Entry, Recomputed} from "./entry.js";
@@ -186,7 +186,7 @@ function hostCapacity(plan: Plan): Size {
 }
 
 /** Returns whether the line fits on a host at every estimate. Disks are pooled, so they are never too small. */
-function fitsOnHost(line: BillLine, plan: Plan): boolean {
+function fitsOnHost(line: PlanBomLine, plan: Plan): boolean {
   const capacity = hostCapacity(plan);
   return bounds.every((bound) => {
     const {cores, memoryGiB} = buildVm(line, plan, bound, capacity);
@@ -201,7 +201,7 @@ const wholeHosts = (share: number) => Math.max(0, Math.ceil(share - EPSILON));
 const upTo = (step: number, size: number) => step * Math.ceil(size / step - EPSILON);
 
 /** Returns one VM of a line, and the number of parts that each unit is split into. */
-function buildVm(line: BillLine, {scenario}: Plan, bound: Bound, capacity: Size): Vm & {readonly parts: number} {
+function buildVm(line: PlanBomLine, {scenario}: Plan, bound: Bound, capacity: Size): Vm & {readonly parts: number} {
   const critical = isCritical(line);
   const vcpu = upTo(2, line.vcpu[bound]);
   const memoryGiB = upTo(4, line.memoryGiB[bound]);

@@ -1,6 +1,6 @@
 // Finds the cheapest cloud instance and disks for a BOM line by exhaustive search.
 
-import type {BillLine} from "../../src/lib/model/bill.js";
+import type {PlanBomLine} from "../../src/lib/model/bill.js";
 import type {Scenario} from "../../src/lib/scenario/fields.js";
 import {type Decimal, decimal, times} from "./decimal.js";
 import {type Bound, figure, inTiers, number, type Price, type Tables} from "./tables.js";
@@ -11,14 +11,14 @@ const criticalRoles: readonly string[] = ["control-plane", "etcd", "fleet-contro
 const divisibleRoles: readonly string[] = ["central-observability", "regional-observability"];
 const terms = ["on-demand", "1yr", "3yr"];
 
-export const unitCount = ({nodes, instances, instanceRange}: BillLine, bound: Bound): number =>
+export const unitCount = ({nodes, instances, instanceRange}: PlanBomLine, bound: Bound): number =>
   Math.max(nodes[bound], instanceRange?.[bound] ?? instances ?? 0);
 
 /** Returns whether a line needs dedicated cores, as etcd and control planes do. */
-export const isCritical = ({hostsEtcd, role}: BillLine): boolean => hostsEtcd || criticalRoles.includes(role);
+export const isCritical = ({hostsEtcd, role}: PlanBomLine): boolean => hostsEtcd || criticalRoles.includes(role);
 
 /** Returns whether a line can be split into equal parts when no instance is large enough. */
-export const isDivisible = ({role}: BillLine): boolean => divisibleRoles.includes(role);
+export const isDivisible = ({role}: PlanBomLine): boolean => divisibleRoles.includes(role);
 
 /** The disk space in GB that every machine needs for its OS, images and logs. */
 const SYSTEM_GB = 40;
@@ -85,7 +85,7 @@ function isLike(candidate: Machine, {machine, isSame, isPaidOtherwise = false}: 
  * @param as The machine of another estimate that the result must resemble.
  */
 export function findCheapestMachine(
-  line: BillLine,
+  line: PlanBomLine,
   bound: Bound,
   scenario: Scenario,
   tables: Tables,
@@ -121,7 +121,7 @@ function memoize(tables: Tables, key: string, find: () => Machine | undefined): 
   return before.get(key);
 }
 
-function requirements(line: BillLine, bound: Bound, parts: number): Need {
+function requirements(line: PlanBomLine, bound: Bound, parts: number): Need {
   return {
     vcpu: line.vcpu[bound] / parts,
     memoryGiB: line.memoryGiB[bound] / parts,

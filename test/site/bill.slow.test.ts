@@ -3,7 +3,7 @@ import {csvParse, sum} from "d3";
 import type {Locator} from "playwright-core";
 import {describe, expect, inject, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../src/lib/scenario/legacy-defaults.js";
-import {formatLink, parseLink} from "../../src/lib/scenario/link.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../src/lib/scenario/link.js";
 import {catalog} from "../library.js";
 import {schemaProblems} from "../plan-schema.js";
 import {formatVectorPlan, vectors, withoutVersion} from "../vectors.js";
@@ -34,7 +34,7 @@ describe("BOM page downloads", () => {
     const csv = await downloadText(page, "Detailed BOM (CSV)");
     const rows = csvParse(csv.slice(1));
     const shown = await tableRows(page.locator("#lines table"));
-    const permalink = `${inject("site")}pages/bill${formatLink(parseLink(`${query}&v=${CURRENT_DEFAULTS_VERSION}`, catalog).input, catalog)}`;
+    const permalink = `${inject("site")}pages/bill${formatScenarioQuery(parseScenarioQuery(`${query}&v=${CURRENT_DEFAULTS_VERSION}`, catalog).input, catalog)}`;
 
     expect(csv.startsWith("\ufeff")).toBe(true);
     expect(csv.replaceAll("\r\n", "")).not.toContain("\n");
@@ -76,7 +76,7 @@ describe("BOM page downloads", () => {
   test("the plan JSON matches every published test vector byte for byte", async () => {
     const {page} = await visit("pages/bill");
     for (const vector of vectors()) {
-      await open(page, `${inject("site")}pages/bill${formatLink(vector.scenario, catalog)}`);
+      await open(page, `${inject("site")}pages/bill${formatScenarioQuery(vector.scenario, catalog)}`);
       const same = withoutVersion(await downloadText(page, "Plan (JSON)")) === formatVectorPlan(vector);
       expect([vector.name, same]).toEqual([vector.name, true]);
     }

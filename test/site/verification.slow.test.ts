@@ -2,8 +2,8 @@ import {readFileSync, writeFileSync} from "node:fs";
 import {join} from "node:path";
 import type {Page} from "playwright-core";
 import {describe, expect, test} from "vitest";
-import {formatLink} from "../../src/lib/scenario/link.js";
-import {openingScenario} from "../../src/lib/scenario/scale-tiers.js";
+import {formatScenarioQuery} from "../../src/lib/scenario/link.js";
+import {initialExampleScenario} from "../../src/lib/scenario/scale-tiers.js";
 import {formatSnapshot, lines, snapshotOn} from "../cluster-snapshot.js";
 import {concurrentJob, fioFile, fioJob} from "../lib/operations/health-check/fio-results.js";
 import {catalog} from "../library.js";
@@ -164,7 +164,7 @@ describe("the Health check page", () => {
 
   test.each([
     ["a bare address", ""],
-    ["a link to the XL example", formatLink(openingScenario, catalog)]
+    ["a link to the XL example", formatScenarioQuery(initialExampleScenario, catalog)]
   ])("does not compare a snapshot with the example fleet when opened from %s", async (_, query) => {
     const {page} = await visit(`pages/verification${query}`);
     await loadSnapshot(page, formatSnapshot(lines));

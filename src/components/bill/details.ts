@@ -3,14 +3,14 @@
 
 import * as Plot from "@observablehq/plot";
 import {sum} from "d3-array";
-import {getRoleDisplayName} from "../../lib/catalog/vocabulary.js";
+import {getBomRoleDisplayName} from "../../lib/catalog/vocabulary.js";
 import {buildDetailedBomColumns} from "../../lib/export/detailed-bom.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {groupIdenticalBillLines} from "../../lib/plan/roll-up.js";
+import {groupIdenticalBomLines} from "../../lib/plan/roll-up.js";
 import {pickColumns} from "../../lib/text/columns.js";
 import {formatList, formatRoundedNumber} from "../../lib/text/format.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import {buildTableRow, renderExplainableNumber, renderExplainableRange, renderTable} from "../table.js";
 
 const categoryNames = {
@@ -23,8 +23,8 @@ const categoryNames = {
 
 const UNUSED = "Spare (includes N+1 and headroom)";
 
-export function componentResourceUseSection(plan: Plan): HTMLElement {
-  return deferred(el("div", "two", el("div", "", vcpuChart(plan)), el("div", "", componentTable(plan))));
+export function renderComponentResourceUsage(plan: Plan): HTMLElement {
+  return markAsBackgroundResult(el("div", "two", el("div", "", vcpuChart(plan)), el("div", "", componentTable(plan))));
 }
 
 function vcpuChart({platform, bought}: Plan): HTMLElement {
@@ -71,27 +71,27 @@ function componentTable({platform}: Plan): HTMLElement {
   return renderTable("Estimated vCPU and RAM per component, totaled across all management clusters", rows, {few: 6});
 }
 
-export function minimumRequirementsTable(plan: Plan): HTMLElement {
+export function renderMinimumRequirementsTable(plan: Plan): HTMLElement {
   const columns = pickColumns(
     buildDetailedBomColumns(plan),
     "component region nodes vcpu_per_unit memory_gib_per_unit vcpu_total memory_gib_total buy disk_of_each"
   );
-  const rows = groupIdenticalBillLines(plan)
+  const rows = groupIdenticalBomLines(plan)
     .filter(({line}) => !line.objectTB)
-    .map((row) => ({...buildTableRow(columns, row), Component: getRoleDisplayName(row.line.role)}));
+    .map((row) => ({...buildTableRow(columns, row), Component: getBomRoleDisplayName(row.line.role)}));
   const total = {
     Component: "Total",
     [columns.vcpu_total?.title ?? ""]: renderExplainableRange(plan.totals.vcpu, "totals.vcpu"),
     [columns.memory_gib_total?.title ?? ""]: renderExplainableRange(plan.totals.memoryGiB, "totals.memoryGiB")
   };
-  return deferred(
+  return markAsBackgroundResult(
     renderTable("Today's requirements per component, before they are rounded up to the VM sizes in the BOM", rows, {
       total
     })
   );
 }
 
-export function fleetByRegionTable({management}: Plan): HTMLElement {
+export function renderFleetByRegionTable({management}: Plan): HTMLElement {
   const rows = management.regions.map((region, index) => {
     const figure = (key: "managementClusters" | "workloadClusters" | "machines") =>
       renderExplainableNumber(region[key], `management.regions.${index}.${key}`);
@@ -103,5 +103,5 @@ export function fleetByRegionTable({management}: Plan): HTMLElement {
       "Managed from": region.managedFrom
     };
   });
-  return deferred(renderTable("Fleet by region", rows, {hideCaption: true}));
+  return markAsBackgroundResult(renderTable("Fleet by region", rows, {hideCaption: true}));
 }

@@ -10,12 +10,12 @@ import {createButton} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDropdownMenu, downloadFile, formatDownloadFileName} from "../files.js";
 import {buildLivePlanBom, type LivePlan} from "../live-plan.js";
-import {loadOrderTexts} from "../order-texts.js";
+import {loadPurchaseOrderDescriptions} from "../order-texts.js";
 import {getTodayIsoDate} from "../today.js";
 import {requestForecastForExport, requestP90Budget} from "../worker-queries.js";
 import {type DisplayedBom, planReservedHardware} from "./selection.js";
 
-export function bomExportButton({scope, today: live}: DisplayedBom): HTMLElement {
+export function createDisplayedBomExportButton({scope, today: live}: DisplayedBom): HTMLElement {
   return createButton(
     "Export BOM (CSV)",
     () => (scope === "reserve" ? exportReservedBom(live) : downloadBomCsv(live)),
@@ -38,7 +38,7 @@ async function exportReservedBom(live: LivePlan): Promise<void> {
   );
 }
 
-export function bomDownloadMenu(): HTMLElement {
+export function createBomDownloadMenu(): HTMLElement {
   return createDropdownMenu(
     "Other downloads",
     createPlanDownloadButton(
@@ -46,18 +46,18 @@ export function bomDownloadMenu(): HTMLElement {
       "order",
       "xlsx",
       async (plan, catalog, link) => {
-        const {buildOrderWorkbook} = await import("../../lib/export/workbooks.js");
+        const {buildPurchaseOrderWorkbook: buildOrderWorkbook} = await import("../../lib/export/workbooks.js");
         return buildOrderWorkbook(
           link,
           buildDetailedBomColumns(plan),
-          ...(await loadOrderListArguments(plan, catalog, await requestP90Budget(plan.scenario)))
+          ...(await loadPurchaseOrderExportArgs(plan, catalog, await requestP90Budget(plan.scenario)))
         );
       }
     ),
     createPlanDownloadButton("Order list (CSV): the same list as one table", "order", "csv", async (plan, catalog) => {
-      const {formatOrderListCsv} = await import("../../lib/export/order.js");
+      const {formatPurchaseOrderCsv: formatOrderListCsv} = await import("../../lib/export/order.js");
       return formatOrderListCsv(
-        ...(await loadOrderListArguments(plan, catalog, await requestP90Budget(plan.scenario)))
+        ...(await loadPurchaseOrderExportArgs(plan, catalog, await requestP90Budget(plan.scenario)))
       );
     }),
     createPlanDownloadButton(
@@ -66,7 +66,7 @@ export function bomDownloadMenu(): HTMLElement {
       "xlsx",
       async (plan, catalog) => {
         const {buildQuoteRequestWorkbook} = await import("../../lib/export/workbooks.js");
-        return buildQuoteRequestWorkbook(...(await loadOrderListArguments(plan, catalog)));
+        return buildQuoteRequestWorkbook(...(await loadPurchaseOrderExportArgs(plan, catalog)));
       }
     ),
     createPlanDownloadButton(
@@ -85,14 +85,18 @@ export function bomDownloadMenu(): HTMLElement {
   );
 }
 
-type OrderArguments = Parameters<typeof import("../../lib/export/order.js").buildOrderListRows>;
+type OrderArguments = Parameters<typeof import("../../lib/export/order.js").buildPurchaseOrderRows>;
 
 /**
  * Loads the arguments for exporting the purchase order list: the plan, catalog, item descriptions and growth forecast.
  */
-export async function loadOrderListArguments(plan: Plan, catalog: Catalog, budget?: number): Promise<OrderArguments> {
+export async function loadPurchaseOrderExportArgs(
+  plan: Plan,
+  catalog: Catalog,
+  budget?: number
+): Promise<OrderArguments> {
   const {forecastGrowth} = await import("../../lib/growth/forecast.js");
-  const texts = await loadOrderTexts();
+  const texts = await loadPurchaseOrderDescriptions();
   return [plan, catalog, texts, Object.assign(forecastGrowth(plan.scenario, catalog, getTodayIsoDate()), {budget})];
 }
 
@@ -102,6 +106,6 @@ export async function loadOrderListArguments(plan: Plan, catalog: Catalog, budge
  */
 async function simulateCost(plan: Plan, catalog: Catalog): Promise<PercentileRange | undefined> {
   const {simulateCostPercentiles} = await import("../../lib/risk/risk.js");
-  const {parseUncertainty} = await import("../../lib/risk/link.js");
+  const {parseSimulationUrlQuery: parseUncertainty} = await import("../../lib/risk/link.js");
   return simulateCostPercentiles(plan, catalog, parseUncertainty(location.search).uncertainty);
 }

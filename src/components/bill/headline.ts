@@ -2,35 +2,35 @@
 
 import {sumBomLines} from "../../lib/bom/groups.js";
 import {getPlannedHardware} from "../../lib/plan/plan.js";
-import {describeProblem} from "../../lib/plan/summary.js";
+import {describePlanProblem} from "../../lib/plan/summary.js";
 import {formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, lowerFirst} from "../../lib/text/format.js";
-import {buildCurrentAndBaselineBoms, mayOrderExtraHardware} from "../bom-table.js";
-import {deferred, el} from "../dom.js";
+import {buildCurrentAndBaselineBoms, mayBuyHardwareForGrowth} from "../bom-table.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {DisplayedBom} from "./selection.js";
 
 /** Dims an element while the growth forecast is outdated, if the page is showing the "Reserve now" BOM. */
 export function dimReservedBomWhileStale(element: HTMLElement, {scope, isCurrent}: DisplayedBom): HTMLElement {
-  return scope === "reserve" ? deferred(element, isCurrent) : element;
+  return scope === "reserve" ? markAsBackgroundResult(element, isCurrent) : element;
 }
 
-export function bomHeading(shown: DisplayedBom): HTMLElement {
+export function renderBomHeading(shown: DisplayedBom): HTMLElement {
   const {vms, vcpu, memoryGiB} = sumBomLines(buildCurrentAndBaselineBoms(shown.view).bom.lines);
   const hardware = `${formatCount(vms, "VMs")}, ${formatNumber(vcpu)} vCPU, ${formatNumber(memoryGiB)} GiB RAM`;
   return dimReservedBomWhileStale(el("span", "", `${shown.label}: ${hardware}`), shown);
 }
 
-export function bomLeadParagraph(shown: DisplayedBom): HTMLElement {
+export function renderBomLeadParagraph(shown: DisplayedBom): HTMLElement {
   const {live, forecast} = shown.view;
   const {plan, catalog, currency} = live;
   const {upfront, monthly, amortized, objectTB} = sumBomLines(buildCurrentAndBaselineBoms(shown.view).bom.lines);
   const boldAmount = (amount: number) => el("b", "", formatCurrencyAmount(amount, currency));
 
-  const problem = describeProblem(plan, catalog);
+  const problem = describePlanProblem(plan, catalog);
   const fleet = `${formatCount(plan.scenario.clusters, "clusters")} and ${formatCount(plan.scenario.machines, "machines")}`;
   const objectStorage = objectTB ? `, with ${formatNumber(objectTB)} TB of object storage` : "";
-  const upfrontValue = mayOrderExtraHardware(live)
-    ? deferred(boldAmount(upfront), forecast?.input === live.input)
+  const upfrontValue = mayBuyHardwareForGrowth(live)
+    ? markAsBackgroundResult(boldAmount(upfront), forecast?.input === live.input)
     : boldAmount(upfront);
   const lead = el(
     "span",

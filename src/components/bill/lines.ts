@@ -1,6 +1,6 @@
 // Renders the BOM page's table and the controls that select its scope and grouping.
 
-import {explainWithBom} from "../../lib/bom/explain.js";
+import {explainPlanOrBomValue} from "../../lib/bom/explain.js";
 import {checkExistingHostFit, describeExistingHostFit} from "../../lib/cost/existing-hosts.js";
 import {describeDefaultedPriceRegions} from "../../lib/cost/notices.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
@@ -12,22 +12,22 @@ import {type DisplayedBom, updateBomSelection} from "./selection.js";
 
 const PLAN_NAME = "bom";
 
-export function bomScopeControl({scope, reserveLabel}: DisplayedBom): HTMLElement {
+export function createBomScopeToggle({scope, reserveLabel}: DisplayedBom): HTMLElement {
   if (!reserveLabel) return el("span", "");
   const options = {today: "Required today", reserve: reserveLabel};
   return createSegmentedControl("Hardware to show", options, scope, (next) => updateBomSelection({scope: next}));
 }
 
-export function bomGroupingControl({grouping}: DisplayedBom): HTMLElement {
+export function createBomGroupingControl({grouping}: DisplayedBom): HTMLElement {
   return createSegmentedControl("Group the BOM", bomGroupingLabels, grouping, (next) =>
     updateBomSelection({grouping: next})
   );
 }
 
-export function bomTableWithFootnote(shown: DisplayedBom): HTMLElement {
+export function renderBomTableWithFootnote(shown: DisplayedBom): HTMLElement {
   const {view, scope, grouping} = shown;
   const {plan, catalog, currency} = view.live;
-  registerPagePlan(plan, catalog, PLAN_NAME, explainWithBom);
+  registerPagePlan(plan, catalog, PLAN_NAME, explainPlanOrBomValue);
 
   const existingHosts = checkExistingHostFit(plan, catalog);
   const notes = [

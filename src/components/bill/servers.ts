@@ -1,17 +1,17 @@
 // Lists the servers and the networking of the first order, for a plan that buys its hardware.
 
 import {formatMoney} from "../../lib/text/currency.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderTable} from "../table.js";
-import {loadOrderListArguments} from "./downloads.js";
+import {loadPurchaseOrderExportArgs} from "./downloads.js";
 
-export async function serverOrderTable({plan, catalog, currency}: LivePlan): Promise<HTMLElement> {
+export async function renderServerPurchaseTable({plan, catalog, currency}: LivePlan): Promise<HTMLElement> {
   const regionCount = plan.cost?.hosts.length;
   if (!regionCount) return el("div", "");
 
-  const {buildOrderListRows} = await import("../../lib/export/order.js");
-  const orderItems = buildOrderListRows(...(await loadOrderListArguments(plan, catalog))).filter(
+  const {buildPurchaseOrderRows: buildOrderListRows} = await import("../../lib/export/order.js");
+  const orderItems = buildOrderListRows(...(await loadPurchaseOrderExportArgs(plan, catalog))).filter(
     ({list}) => list === "order"
   );
   const rows = orderItems.map(({item, specification, place, quantity, upfront}) => ({
@@ -23,5 +23,7 @@ export async function serverOrderTable({plan, catalog, currency}: LivePlan): Pro
   }));
 
   const title = "Servers and networking to order";
-  return deferred(el("div", "", el("h2", "", title), renderTable(title, rows, {hideCaption: true, few: rows.length})));
+  return markAsBackgroundResult(
+    el("div", "", el("h2", "", title), renderTable(title, rows, {hideCaption: true, few: rows.length}))
+  );
 }

@@ -1,9 +1,13 @@
 // Renders the Storage targets page: the requirements of each disk next to the guide's targets, and the etcd settings.
 
-import {findGuideDiskTargets, type GuideDiskTargets, listDiskTargets} from "../../lib/bom/disk-targets.js";
-import {buildDiskSizePath, buildGuideDiskTargetPath} from "../../lib/bom/explain.js";
+import {
+  findScalingGuideDiskTargets,
+  listDiskRequirements,
+  type ScalingGuideDiskTargets
+} from "../../lib/bom/disk-targets.js";
+import {buildDiskSizeExplanationPath, buildDiskTargetExplanationPath} from "../../lib/bom/explain.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {type GuideTierId, getRoleDisplayName, targetMetricLabels} from "../../lib/catalog/vocabulary.js";
+import {getBomRoleDisplayName, type ScalingGuideTierId, targetMetricLabels} from "../../lib/catalog/vocabulary.js";
 import {describeInfeasibility} from "../../lib/plan/headline.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {
@@ -12,7 +16,7 @@ import {
   type PerformanceTarget
 } from "../../lib/sizing/demand/targets.js";
 import {formatNumber} from "../../lib/text/format.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
@@ -31,7 +35,7 @@ export function formatStorageTargetsHeading({targets, scenario}: Plan): string {
  * Renders any caveats for the storage section: why the plan is infeasible, and the IOPS required if etcd shares a disk
  * with other workloads.
  */
-export function storageCaveats({plan, catalog}: LivePlan): HTMLElement {
+export function renderStorageCaveats({plan, catalog}: LivePlan): HTMLElement {
   const problem = describeInfeasibility(plan, catalog);
   const etcdIops = findNumericTarget(plan.targets, "iops") ?? 0;
   const sharedIops = Math.max(0, ...plan.bill.map(({hostsEtcd, iops}) => (hostsEtcd ? (iops ?? 0) : 0)));
@@ -45,15 +49,15 @@ export function storageCaveats({plan, catalog}: LivePlan): HTMLElement {
   );
 }
 
-export function diskRequirementsTable({plan, catalog}: LivePlan): HTMLElement {
-  const guide = findGuideDiskTargets(plan.tier.id, catalog);
+export function renderDiskRequirementsTable({plan, catalog}: LivePlan): HTMLElement {
+  const guide = findScalingGuideDiskTargets(plan.tier.id, catalog);
   const scaleTier = getScaleTierLabel(plan.tier.id, catalog);
   const guideTier = getScaleTierLabel(guide.scaleTier, catalog);
-  const disks = listDiskTargets(plan);
+  const disks = listDiskRequirements(plan);
   const rows = disks.map(({line, name, tier, count, sizeGiB}) => ({
     Tier: el("span", "", tier && el("i", `swatch tier-${tier}`), name),
     Disks: count,
-    "Size (GiB)": renderExplainableNumber(sizeGiB, buildDiskSizePath(line.id)),
+    "Size (GiB)": renderExplainableNumber(sizeGiB, buildDiskSizeExplanationPath(line.id)),
     Type: line.storageClass || "Any",
     "Min. IOPS": renderExplainableNumber(line.iops, `bill.${line.id}.iops`),
     "p99 write latency": renderExplainableNumber(line.latencyMs, `bill.${line.id}.latencyMs`, formatMaxLatency),
@@ -72,26 +76,30 @@ export function diskRequirementsTable({plan, catalog}: LivePlan): HTMLElement {
   );
 }
 
-function getScaleTierLabel(tier: GuideTierId, {tiers}: Catalog): string {
+function getScaleTierLabel(tier: ScalingGuideTierId, {tiers}: Catalog): string {
   return tiers.find(({id}) => id === tier)?.label ?? tier;
 }
 
-function guideCell({iops, latency}: GuideDiskTargets): HTMLElement {
+function guideCell({iops, latency}: ScalingGuideDiskTargets): HTMLElement {
   return el(
     "span",
     "",
-    renderExplainableNumber(iops?.value, buildGuideDiskTargetPath("iops"), (value) => `${formatNumber(value)} IOPS`),
+    renderExplainableNumber(
+      iops?.value,
+      buildDiskTargetExplanationPath("iops"),
+      (value) => `${formatNumber(value)} IOPS`
+    ),
     ", ",
-    renderExplainableNumber(latency?.value, buildGuideDiskTargetPath("latency"), formatMaxLatency)
+    renderExplainableNumber(latency?.value, buildDiskTargetExplanationPath("latency"), formatMaxLatency)
   );
 }
 
-export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderEtcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
   const rows = plan.targets.map((target) => {
     const {metric, role, value, unit, reason} = target;
     return {
       Setting: metric.startsWith("write-")
-        ? `${targetMetricLabels[metric]}: ${getRoleDisplayName(role)}`
+        ? `${targetMetricLabels[metric]}: ${getBomRoleDisplayName(role)}`
         : targetMetricLabels[metric],
       Value:
         typeof value === "string"
@@ -101,7 +109,7 @@ export function etcdSettingsTable({plan, catalog}: LivePlan): HTMLElement {
       Rationale: metric === "quota-alarm" ? target.alternatives[0]?.printed : reason
     };
   });
-  return deferred(renderTable("etcd settings and performance targets", rows, {hideCaption: true}));
+  return markAsBackgroundResult(renderTable("etcd settings and performance targets", rows, {hideCaption: true}));
 }
 
 /** Lists the published values for a performance target, each with its source. Unofficial scaling guides are omitted. */

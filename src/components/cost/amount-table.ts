@@ -18,7 +18,7 @@ const INITIAL_ROW_COUNT = 10;
  * Renders a table of monetary amounts. The first heading belongs to the row labels, and an empty heading marks a column
  * of bars or buttons.
  */
-export function amountTable(
+export function renderAmountTable(
   name: string,
   headings: readonly string[],
   rows: readonly AmountTableRow[],

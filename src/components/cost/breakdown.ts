@@ -2,7 +2,7 @@
 // drag.
 
 import {max} from "d3-array";
-import {ADDED_PURCHASE_ID, type BomCostKey, bomCostKeys} from "../../lib/bom/bom.js";
+import {type BomCostKey, bomCostKeys, GROWTH_PURCHASE_LINE_ID} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../../lib/bom/groups.js";
 import {FLEET_WIDE_COST_ID, roundPreservingTotal} from "../../lib/cost/cost.js";
 import {checkExistingHostFit, describeExistingHostFit} from "../../lib/cost/existing-hosts.js";
@@ -11,13 +11,13 @@ import {formatMessage} from "../../lib/model/messages.js";
 import {describeHostSharingCost} from "../../lib/plan/headline.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {escapePathSegment, formatPercent, upperFirst} from "../../lib/text/format.js";
-import {mayOrderExtraHardware} from "../bom-table.js";
+import {mayBuyHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDelta} from "../delta.js";
-import {createSegmentedControl, deferred, type ElementChild, el} from "../dom.js";
+import {createSegmentedControl, type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderMeter} from "../meter.js";
 import {renderExplainableNumber} from "../table.js";
-import {type AmountTableRow, amountTable} from "./amount-table.js";
+import {type AmountTableRow, renderAmountTable} from "./amount-table.js";
 import {buildCostPageBoms, type CostPageData} from "./view.js";
 
 const groupingNames = {region: "Region", cluster: "Management cluster", kind: "Cost type"} as const;
@@ -36,11 +36,11 @@ const columns: Readonly<Record<BomCostKey, {heading: string; lineField: string; 
   amortized: {heading: "Amortized monthly", lineField: "month", planField: "month"}
 };
 
-export function costByTierSection(view: CostPageData): HTMLElement {
+export function renderCostByTierSection(view: CostPageData): HTMLElement {
   return el("div", "", el("div", "section-head", el("h2", "", "Cost by tier")), bomBreakdown(view, "tier"));
 }
 
-export function costBySelectedGroupingSection(view: CostPageData): HTMLElement {
+export function renderGroupedCostSection(view: CostPageData): HTMLElement {
   const root = el("div", "");
   const select = (next: Grouping) => {
     grouping = next;
@@ -61,7 +61,7 @@ export function costBySelectedGroupingSection(view: CostPageData): HTMLElement {
 /**
  * Renders a footnote on how the cost of shared hardware is split among the table's rows. Returns "" for a cloud plan.
  */
-export function costAllocationFootnote({plan, catalog, currency}: LivePlan): HTMLElement | "" {
+export function renderCostAllocationFootnote({plan, catalog, currency}: LivePlan): HTMLElement | "" {
   const {cost, scenario} = plan;
   if (cost?.priceBook !== "onprem") return "";
 
@@ -95,8 +95,8 @@ function bomBreakdown(view: CostPageData, by: "tier" | "region"): HTMLElement {
       const path = getPath(key);
       const text = path ? renderExplainableNumber(values[key], path, formatAmount) : formatAmount(values[key]);
       const cell = [values[key] ? text : "–", renderMoneyDelta(values[key], baseline?.[key] ?? 0, currency)];
-      const needsForecast = key === "upfront" && (!path || values === total) && mayOrderExtraHardware(live);
-      return needsForecast ? deferred(el("span", "", cell), forecast?.input === live.input) : cell;
+      const needsForecast = key === "upfront" && (!path || values === total) && mayBuyHardwareForGrowth(live);
+      return needsForecast ? markAsBackgroundResult(el("span", "", cell), forecast?.input === live.input) : cell;
     });
 
   const toRow = (group: BomGroup): AmountTableRow => {
@@ -111,11 +111,11 @@ function bomBreakdown(view: CostPageData, by: "tier" | "region"): HTMLElement {
       ]
     };
   };
-  const hasAddedPurchase = bom.lines.some(({id}) => id === ADDED_PURCHASE_ID);
+  const hasAddedPurchase = bom.lines.some(({id}) => id === GROWTH_PURCHASE_LINE_ID);
   const totalPath = (key: BomCostKey) =>
     key === "upfront" && hasAddedPurchase ? "" : `cost.${columns[key].planField}.plan`;
 
-  return amountTable(
+  return renderAmountTable(
     `Cost by ${by}`,
     [upperFirst(by), "", "Share", ...keys.map((key) => columns[key].heading)],
     groups.map(toRow),
@@ -151,7 +151,7 @@ function amortizedBreakdown({plan: {cost}, currency}: LivePlan, by: "cluster" | 
     const figure = renderExplainableNumber(amount, `cost.${field}.${escapePathSegment(id)}.month.plan`, formatAmount);
     return {label: name, cells: [...shareCells(amount, max(amounts) ?? 0, total, "var(--accent)"), figure]};
   });
-  return amountTable(
+  return renderAmountTable(
     `Cost by ${groupingNames[by].toLowerCase()}`,
     [groupingNames[by], "", "Share", columns.amortized.heading],
     rows,

@@ -10,11 +10,13 @@ import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
-import {type AmountTableRow, amountTable, formatAmountOrDash} from "./amount-table.js";
-import {tableCsvExportButton} from "./export-button.js";
+import {type AmountTableRow, formatAmountOrDash, renderAmountTable} from "./amount-table.js";
+import {createTableCsvExportButton} from "./export-button.js";
 import type {CommitmentCostForecast} from "./forecasts.js";
 
-export function commitmentComparisonSection(result: BackgroundResult<readonly CommitmentCostForecast[]>): HTMLElement {
+export function renderCommitmentComparisonSection(
+  result: BackgroundResult<readonly CommitmentCostForecast[]>
+): HTMLElement {
   const {plan, currency, value: options} = result;
   const [onDemand] = options;
   if (!onDemand) return el("div", "");
@@ -71,9 +73,9 @@ export function commitmentComparisonSection(result: BackgroundResult<readonly Co
       "section-head",
       el("h2", "", "On demand vs. commitments"),
       el("small", "", describeCommitmentKind(result)),
-      el("span", "actions", tableCsvExportButton(result, "commitments", headings, csvRows))
+      el("span", "actions", createTableCsvExportButton(result, "commitments", headings, csvRows))
     ),
-    amountTable("On demand vs. commitments", [...headings, ""], rows),
+    renderAmountTable("On demand vs. commitments", [...headings, ""], rows),
     el("p", "footnote", "Commitments cover only instances. ", describePrepayments(result))
   );
 }

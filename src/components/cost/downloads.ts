@@ -6,14 +6,14 @@ import {createDownloadMenu} from "../files.js";
 import {getTodayIsoDate} from "../today.js";
 import {requestP90Budget} from "../worker-queries.js";
 
-export function costDownloadMenu(input: ScenarioInput): HTMLElement {
+export function createCostDownloadMenu(input: ScenarioInput): HTMLElement {
   return createDownloadMenu(
     createPlanDownloadButton("Line items in USD (CSV)", "cost", "csv", async (plan, catalog, link) => {
       const {formatCostCsv} = await import("../../lib/export/cost.js");
       return formatCostCsv(plan, catalog, link);
     }),
     createPlanDownloadButton("Cost workbook in USD (Excel)", "cost", "xlsx", async (plan, catalog, link) => {
-      const [{buildCostWorkbook}, {forecastWithBudget}, budget] = await Promise.all([
+      const [{buildCostWorkbook}, {forecastGrowthWithP90Budget: forecastWithBudget}, budget] = await Promise.all([
         import("../../lib/export/workbooks.js"),
         import("../../lib/risk/budget.js"),
         requestP90Budget(input)

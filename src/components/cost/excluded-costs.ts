@@ -4,7 +4,7 @@ import {sort} from "d3-array";
 import {formatMessage} from "../../lib/model/messages.js";
 import {licenseUnits, oneTimeCostItems, recurringCostItems} from "../../lib/scenario/price-fields.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
-import {amountBox} from "../amounts.js";
+import {createAmountOverrideInput} from "../amounts.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderTable} from "../table.js";
@@ -12,15 +12,18 @@ import {renderTable} from "../table.js";
 const recurringIds: readonly string[] = recurringCostItems;
 const oneTimeIds: readonly string[] = oneTimeCostItems;
 
-export function excludedCostsForm({input, plan, catalog, currency}: LivePlan): HTMLElement {
+export function createExcludedCostsForm({input, plan, catalog, currency}: LivePlan): HTMLElement {
   const createAmountInput = (id: string, item: string) => {
     if (oneTimeIds.includes(id))
-      return amountBox(input, "oneTimeCosts", id, `${item} (one-time cost in USD)`, {
+      return createAmountOverrideInput(input, "oneTimeCosts", id, `${item} (one-time cost in USD)`, {
         unit: "USD",
         placeholder: "USD, one-time"
       });
     if (!recurringIds.includes(id)) return "";
-    return amountBox(input, "ownCosts", id, `${item} (USD/month)`, {unit: "USD/month", placeholder: "USD/month"});
+    return createAmountOverrideInput(input, "ownCosts", id, `${item} (USD/month)`, {
+      unit: "USD/month",
+      placeholder: "USD/month"
+    });
   };
   const excluded = sort(plan.cost?.notIncluded ?? [], ({id}) => getSortRank(id)).map(({id, item, why}) => ({
     Item: el("span", "", item, el("small", "", convertDollarAmountsInText(why, currency))),
@@ -31,7 +34,9 @@ export function excludedCostsForm({input, plan, catalog, currency}: LivePlan): H
     const name = formatMessage(catalog, `licences/${id}`);
     return {
       Item: name,
-      "Unit price (USD/year)": amountBox(input, "licences", id, `${name} (USD/year)`, {unit: "USD/year"})
+      "Unit price (USD/year)": createAmountOverrideInput(input, "licences", id, `${name} (USD/year)`, {
+        unit: "USD/year"
+      })
     };
   });
 

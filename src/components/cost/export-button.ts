@@ -6,7 +6,7 @@ import {downloadFile, formatDownloadFileName} from "../files.js";
 import type {LivePlan} from "../live-plan.js";
 
 /** Creates a button that downloads a table as CSV. Each row lists its cells in the order of `headings`. */
-export function tableCsvExportButton(
+export function createTableCsvExportButton(
   {plan, currency}: LivePlan,
   title: string,
   headings: readonly string[],

@@ -2,11 +2,11 @@
 
 import {type PriceBookId, priceBookIds} from "../../lib/catalog/price-books.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {type Commitment, commitmentTerms} from "../../lib/catalog/vocabulary.js";
+import {type CommitmentTerm, commitmentTerms} from "../../lib/catalog/vocabulary.js";
 import type {CostForecast} from "../../lib/growth/annual-cost.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {resolvePriceBookId} from "../../lib/scenario/scenario.js";
-import {comparePriceBooks, moveToPriceBook} from "../../lib/whatif/alternatives.js";
+import {comparePriceBooks, switchScenarioPriceBook} from "../../lib/whatif/alternatives.js";
 import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
 import {fetchPriceBook, loadCatalogWithPrices} from "../prices.js";
 import {isCurrentScenario} from "../scenario.js";
@@ -55,7 +55,7 @@ export async function requestNetAndListPriceForecasts(input: ScenarioInput): Pro
 }
 
 export interface CommitmentCostForecast extends CostForecast {
-  readonly commitment: Commitment;
+  readonly commitment: CommitmentTerm;
 }
 
 /**
@@ -86,7 +86,7 @@ export interface ProviderCostForecast extends CostForecast {
   /**
    * The commitment term that the prices assume: the scenario's term if this provider offers it, otherwise "on-demand".
    */
-  readonly commitment: Commitment;
+  readonly commitment: CommitmentTerm;
   /** The amortized monthly cost of one CPU thread in USD. */
   readonly perThread: number;
   /** The number of BOM lines that this provider's price book has no price for. */
@@ -112,7 +112,7 @@ export async function forecastCostPerProvider(tables: Catalog, input: ScenarioIn
 
     const forecast = await (book === currentBook
       ? requestPlanCostForecast(input)
-      : requestCostForecast(comparisonQueue, book, moveToPriceBook(input, prices, books)));
+      : requestCostForecast(comparisonQueue, book, switchScenarioPriceBook(input, prices, books)));
     const commitment = prices.instances.find(({term}) => term === input.commitment)?.term ?? "on-demand";
     return forecast ? [{...forecast, book, commitment, perThread, unpriced}] : [];
   });

@@ -1,9 +1,9 @@
 // Renders the Cost page's heading, and the lead paragraph that states what the figures exclude.
 
 import {getProviderPriceBookId, priceBookNames} from "../../lib/catalog/price-books.js";
-import {estimateWorkloadFees} from "../../lib/cost/workload-fees.js";
+import {estimateWorkloadControlPlaneFees} from "../../lib/cost/workload-fees.js";
 import {describePlanCost, hasAmortizedCost} from "../../lib/plan/headline.js";
-import {describeProblem} from "../../lib/plan/summary.js";
+import {describePlanProblem} from "../../lib/plan/summary.js";
 import {convertDollarAmountsInText, formatMoney, USD} from "../../lib/text/currency.js";
 import {formatCount, formatExact, splitSentences} from "../../lib/text/format.js";
 import {el} from "../dom.js";
@@ -21,9 +21,9 @@ export function formatCostPageHeading({plan: {cost, scenario}, currency}: LivePl
   return `The management plane costs ${formatMoney(cost.month.plan, currency)}/month ${hosting}${included}`;
 }
 
-export function costLeadParagraph(live: LivePlan): HTMLElement {
+export function renderCostLeadParagraph(live: LivePlan): HTMLElement {
   const {plan, catalog, currency} = live;
-  const problem = describeProblem(plan, catalog);
+  const problem = describePlanProblem(plan, catalog);
   // The first sentence repeats the heading.
   const terms = splitSentences(describePlanCost(plan, catalog)).slice(1);
   const rate =
@@ -43,7 +43,7 @@ function describeScope({plan, catalog: {prices}, currency}: LivePlan): string {
     return "Hosted control planes are included, but the machines of the workload clusters are out of scope.";
 
   const scope = "Workload clusters are out of scope";
-  const fees = prices && estimateWorkloadFees(plan.scenario, prices);
+  const fees = prices && estimateWorkloadControlPlaneFees(plan.scenario, prices);
   if (fees) {
     const amount = `${formatMoney(fees.monthly, currency)}/month for ${formatCount(fees.clusters, "clusters")}`;
     return `${scope}, including their managed control plane fees (${amount} at list price).`;

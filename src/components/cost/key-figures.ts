@@ -8,14 +8,14 @@ import {formatForecastDate} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatList, formatNumber, upperFirst} from "../../lib/text/format.js";
-import {mayOrderExtraHardware} from "../bom-table.js";
+import {mayBuyHardwareForGrowth} from "../bom-table.js";
 import {renderMoneyDelta} from "../delta.js";
-import {deferred, type ElementChild, el} from "../dom.js";
+import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
 import {buildCostPageBoms, type CostPageData} from "./view.js";
 
-export function costKeyFigures(view: CostPageData, budget?: BackgroundResult<number | undefined>): HTMLElement {
+export function renderCostKeyFigures(view: CostPageData, budget?: BackgroundResult<number | undefined>): HTMLElement {
   const {live, forecast} = view;
   const {currency} = live;
   const {bom, before} = buildCostPageBoms(view);
@@ -30,7 +30,7 @@ export function costKeyFigures(view: CostPageData, budget?: BackgroundResult<num
   ];
 
   // No single plan explains an upfront payment that includes servers for growth.
-  const added = mayOrderExtraHardware(live) ? forecast?.value?.addedPurchase : undefined;
+  const added = mayBuyHardwareForGrowth(live) ? forecast?.value?.addedPurchase : undefined;
   const upfront = keyFigure(
     "Upfront (CapEx)",
     amount("upfront", added ? undefined : "cost.upfront.plan"),
@@ -40,15 +40,15 @@ export function costKeyFigures(view: CostPageData, budget?: BackgroundResult<num
   return el(
     "dl",
     "key-figures",
-    mayOrderExtraHardware(live) ? deferred(upfront, isCurrent) : upfront,
+    mayBuyHardwareForGrowth(live) ? markAsBackgroundResult(upfront, isCurrent) : upfront,
     keyFigure("Monthly (OpEx)", amount("monthly", "cost.eachMonth.plan"), describeMonthly(live)),
     keyFigure(
       "Amortized monthly",
       amount("amortized", "cost.month.plan"),
       describeAmortized(live, total.amortized - total.monthly)
     ),
-    deferred(tcoFigure(view), isCurrent),
-    deferred(budgetFigure(live, budget), budget?.input === live.input)
+    markAsBackgroundResult(tcoFigure(view), isCurrent),
+    markAsBackgroundResult(budgetFigure(live, budget), budget?.input === live.input)
   );
 }
 

@@ -1,7 +1,7 @@
 // Lists every priced line as quantity × unit price, in the display currency.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {getRoleDisplayName} from "../../lib/catalog/vocabulary.js";
+import {getBomRoleDisplayName} from "../../lib/catalog/vocabulary.js";
 import {type CostLine, groupIdenticalCostLines, roundPreservingTotal} from "../../lib/cost/cost.js";
 import {getCostKindLabel} from "../../lib/cost/pricing.js";
 import {buildCostTableColumns} from "../../lib/export/cost-lines.js";
@@ -10,12 +10,12 @@ import {formatCount, formatNumber, formatPrice, formatUnitPrice, upperFirst} fro
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
-import {formatPriceItemName, priceSourceLink} from "./price-names.js";
+import {formatPriceItemName, renderPriceSourceLink} from "./price-names.js";
 
 /** Unit prices below this amount show up to six decimals, so that users can verify hourly prices. */
 const SMALL_PRICE = 10;
 
-export function costLineItemTable({plan, catalog, currency}: LivePlan): HTMLElement {
+export function renderCostLineItemTable({plan, catalog, currency}: LivePlan): HTMLElement {
   const {cost, scenario} = plan;
   if (!cost) return el("div", "");
 
@@ -46,7 +46,7 @@ export function costLineItemTable({plan, catalog, currency}: LivePlan): HTMLElem
       ),
       "Amortized monthly": renderExplainableNumber(amounts[index], `${path}.month.plan`, formatAmount),
       "As of": cells["As of"],
-      Source: priceSourceLink(line.source, catalog)
+      Source: renderPriceSourceLink(line.source, catalog)
     };
   });
 
@@ -65,7 +65,7 @@ export function costLineItemTable({plan, catalog, currency}: LivePlan): HTMLElem
 
 /** Formats a cost line's component name, such as "Control plane (mc1)" or "Control plane (6 management clusters)". */
 function formatComponentName({role, kind, managementCluster}: CostLine, count: number): string {
-  const name = upperFirst(role ? getRoleDisplayName(role) : getCostKindLabel(kind));
+  const name = upperFirst(role ? getBomRoleDisplayName(role) : getCostKindLabel(kind));
   if (!role || !managementCluster) return name;
   return `${name} (${count > 1 ? formatCount(count, "management clusters") : managementCluster})`;
 }

@@ -11,12 +11,12 @@ import {
   priceFilterLabels
 } from "../../lib/cost/custom-price-book.js";
 import {formatCount, formatExact, formatNumber, roundToThreeDigits} from "../../lib/text/format.js";
-import {amountBox, createPriceBookControls, formatPriceEntryName} from "../amounts.js";
+import {createAmountOverrideInput, createPriceBookControls, formatPriceEntryName} from "../amounts.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderTable} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
-import {formatPriceItemName, priceSourceLink} from "./price-names.js";
+import {formatPriceItemName, renderPriceSourceLink} from "./price-names.js";
 
 export interface PriceTableFilter {
   readonly filter: keyof typeof priceFilterLabels;
@@ -26,7 +26,7 @@ export interface PriceTableFilter {
 const MAX_ROWS = 200;
 
 /** Creates the price table's filter menu and search box as one input for Observable's `view`. */
-export function priceTableFilterInput(): HTMLElement & {readonly value: PriceTableFilter} {
+export function createPriceTableFilterInput(): HTMLElement & {readonly value: PriceTableFilter} {
   const options = Object.entries(priceFilterLabels).map(([value, text]) => el("option", {value}, text));
   const filter = Object.assign(el("select", "", options), {value: "used"});
   const search = el("input", {type: "search", placeholder: "m6i, object storage, 3-year…"});
@@ -35,11 +35,11 @@ export function priceTableFilterInput(): HTMLElement & {readonly value: PriceTab
   return Object.defineProperty(root, "value", {get: read}) as typeof root & {readonly value: PriceTableFilter};
 }
 
-export function priceBookImportExportControls({input, catalog: {prices}}: LivePlan): HTMLElement {
+export function createPriceBookFileControls({input, catalog: {prices}}: LivePlan): HTMLElement {
   return prices ? createPriceBookControls(input, prices) : el("div", "");
 }
 
-export function editablePriceTable(
+export function renderEditablePriceTable(
   {input, plan: {cost, scenario}, catalog}: LivePlan,
   query: PriceTableFilter
 ): HTMLElement {
@@ -57,14 +57,14 @@ export function editablePriceTable(
     "Applies to": entry.where,
     Default: formatExact(entry.usd),
     "Low to high": describeRange(entry),
-    "Your price": amountBox(input, "prices", entry.id, `Price of ${formatPriceEntryName(entry)}`, {
+    "Your price": createAmountOverrideInput(input, "prices", entry.id, `Price of ${formatPriceEntryName(entry)}`, {
       unit: entry.unit,
       placeholder: String(entry.usd),
       doubt: (usd) => describeSuspiciousPrice(entry, usd, "the price book's")
     }),
     Unit: entry.unit,
     "As of": el("span", entry.stale ? "stale-price" : "", entry.asOf ?? "undated"),
-    Source: priceSourceLink(entry.source, catalog),
+    Source: renderPriceSourceLink(entry.source, catalog),
     Note: el("small", "", entry.note)
   }));
 

@@ -66,7 +66,7 @@ export function formatPriceItemName(item: string, book: PriceBook): string {
 }
 
 /** Links to a price's source on the Sources page. Returns plain text if the source is not in the catalog. */
-export function priceSourceLink(id: string, {sources}: Catalog): HTMLElement | string {
+export function renderPriceSourceLink(id: string, {sources}: Catalog): HTMLElement | string {
   if (id === "scenario" || id === "own") return "Entered by you";
 
   const source = sources.find((candidate) => candidate.id === id);

@@ -17,11 +17,11 @@ import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {createScenarioChangeButton} from "../scenario.js";
-import {type AmountTableRow, amountTable, formatAmountOrDash} from "./amount-table.js";
+import {type AmountTableRow, formatAmountOrDash, renderAmountTable} from "./amount-table.js";
 import type {ProviderCostForecast} from "./forecasts.js";
-import {tcoComponentColors, tcoComponentLegendLabel} from "./tco-parts.js";
+import {renderTcoComponentLegendLabel, tcoComponentColors} from "./tco-parts.js";
 
-export function providerCostComparisonSection(result: BackgroundResult<readonly ProviderCostForecast[]>): HTMLElement {
+export function renderProviderCostComparison(result: BackgroundResult<readonly ProviderCostForecast[]>): HTMLElement {
   const {plan, currency, value} = result;
   const current = value.find(({book}) => book === plan.scenario.priceBook);
   if (!current) return el("div", "");
@@ -57,7 +57,7 @@ export function providerCostComparisonSection(result: BackgroundResult<readonly 
   return el(
     "div",
     "",
-    el("div", "pair", tcoChart(label, options, currency), amountTable("Cost by provider", headings, rows)),
+    el("div", "pair", tcoChart(label, options, currency), renderAmountTable("Cost by provider", headings, rows)),
     el("p", "footnote", describeAssumptions(result)),
     managedServiceNotes(result)
   );
@@ -132,7 +132,7 @@ function tcoChart(label: string, options: readonly ProviderCostForecast[], curre
   const description = formatList(options.map((option) => `${getProviderName(option)} ${describeTco(option)}`));
   const figure = renderChart(`${label} by provider`, plotOptions, `${description}.`);
   const usedParts = tcoParts.filter((part) => segments.some((segment) => segment.part === part && segment.amount));
-  figure.append(el("p", "legend", usedParts.map(tcoComponentLegendLabel)));
+  figure.append(el("p", "legend", usedParts.map(renderTcoComponentLegendLabel)));
   return figure;
 }
 

@@ -13,7 +13,7 @@ import {renderTable} from "../table.js";
 
 const MAX_PARAMETERS = 8;
 
-export function costSensitivitySection({
+export function renderCostSensitivitySection({
   value,
   currency
 }: BackgroundResult<OutcomeSensitivity | undefined>): HTMLElement {

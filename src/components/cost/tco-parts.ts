@@ -17,7 +17,7 @@ export const tcoComponentColors: Readonly<Record<TcoPart, string>> = {
   depreciation: "var(--tier-platform)"
 };
 
-export function tcoComponentLegendLabel(part: TcoPart): HTMLElement {
+export function renderTcoComponentLegendLabel(part: TcoPart): HTMLElement {
   return el(
     "span",
     "",

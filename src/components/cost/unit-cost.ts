@@ -4,12 +4,15 @@ import {hasAmortizedCost} from "../../lib/plan/headline.js";
 import {formatCurrencyAmount, formatFractionalAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
 import type {MarginalCost} from "../../lib/whatif/marginal-cost.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
-import {type AmountTableRow, amountTable} from "./amount-table.js";
+import {type AmountTableRow, renderAmountTable} from "./amount-table.js";
 
-export function unitCostTable(live: LivePlan, marginal?: BackgroundResult<MarginalCost | undefined>): HTMLElement {
+export function renderUnitCostTable(
+  live: LivePlan,
+  marginal?: BackgroundResult<MarginalCost | undefined>
+): HTMLElement {
   const {plan, currency} = live;
   const {cost, scenario} = plan;
   if (!cost) return el("div", "");
@@ -28,7 +31,7 @@ export function unitCostTable(live: LivePlan, marginal?: BackgroundResult<Margin
   ];
 
   const marginalCost = marginal?.value;
-  const dimWhileStale = (text: string) => deferred(el("span", "", text), marginal?.input === live.input);
+  const dimWhileStale = (text: string) => markAsBackgroundResult(el("span", "", text), marginal?.input === live.input);
   if (marginalCost) {
     const amounts = [marginalCost.monthly, marginalCost.amortized];
     const formatSigned = (usd: number) =>
@@ -55,7 +58,7 @@ export function unitCostTable(live: LivePlan, marginal?: BackgroundResult<Margin
   return el(
     "div",
     "",
-    amountTable("Cost per workload cluster", ["Management plane cost", "Monthly", "Amortized monthly"], rows),
+    renderAmountTable("Cost per workload cluster", ["Management plane cost", "Monthly", "Amortized monthly"], rows),
     el("p", marginalCost?.exceededLimit ? "warning" : "", dimWhileStale(notes.filter(Boolean).join(" ")))
   );
 }

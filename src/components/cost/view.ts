@@ -2,7 +2,7 @@
 
 import type {Bom} from "../../lib/bom/bom.js";
 import type {CostForecast} from "../../lib/growth/annual-cost.js";
-import {mayOrderExtraHardware} from "../bom-table.js";
+import {mayBuyHardwareForGrowth} from "../bom-table.js";
 import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "../live-plan.js";
 
 /**
@@ -22,7 +22,7 @@ export interface CostPageData {
  */
 export function buildCostPageBoms({live, baseline, forecast, baselineForecast}: CostPageData): {bom: Bom; before: Bom} {
   const build = (plan: LivePlan, result: CostPageData["forecast"]) =>
-    buildLivePlanBom(plan, live.currency, mayOrderExtraHardware(plan) ? result?.value?.addedPurchase : undefined);
+    buildLivePlanBom(plan, live.currency, mayBuyHardwareForGrowth(plan) ? result?.value?.addedPurchase : undefined);
   const bom = build(live, forecast);
   return {bom, before: baseline.input === live.input ? bom : build(baseline, baselineForecast)};
 }

@@ -15,10 +15,10 @@ import {type Currency, formatCurrencyAmount, formatMoney} from "../../lib/text/c
 import {formatNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {BackgroundResult} from "../live-plan.js";
-import {type AmountTableRow, amountTable, formatAmountOrDash} from "./amount-table.js";
-import {tableCsvExportButton} from "./export-button.js";
+import {type AmountTableRow, formatAmountOrDash, renderAmountTable} from "./amount-table.js";
+import {createTableCsvExportButton} from "./export-button.js";
 import type {NetAndListPriceForecasts} from "./forecasts.js";
-import {tcoComponentLegendLabel, tcoComponentNames} from "./tco-parts.js";
+import {renderTcoComponentLegendLabel, tcoComponentNames} from "./tco-parts.js";
 
 interface AnnualCostRow extends AnnualAmounts {
   readonly name: string;
@@ -26,7 +26,7 @@ interface AnnualCostRow extends AnnualAmounts {
   readonly kind?: AmountTableRow["kind"];
 }
 
-export function costByYearSection(result: BackgroundResult<NetAndListPriceForecasts>): HTMLElement {
+export function renderCostByYearSection(result: BackgroundResult<NetAndListPriceForecasts>): HTMLElement {
   const {plan, currency, value} = result;
   const {net, list} = value;
   if (!net) return el("div", "");
@@ -47,7 +47,7 @@ export function costByYearSection(result: BackgroundResult<NetAndListPriceForeca
 
   const headings = ["Annual totals", ...net.years.map(({name}) => name), formatTcoLabel(net.money.months)];
   const toRow = ({name, part, kind, years, total}: AnnualCostRow): AmountTableRow => ({
-    label: part ? tcoComponentLegendLabel(part) : name,
+    label: part ? renderTcoComponentLegendLabel(part) : name,
     cells: [...years, total].map((amount) => formatAmountOrDash(amount, currency)),
     kind
   });
@@ -65,9 +65,9 @@ export function costByYearSection(result: BackgroundResult<NetAndListPriceForeca
       "div",
       "section-head",
       el("h2", "", "Cost by year"),
-      el("span", "actions", tableCsvExportButton(result, "cost by year", headings, csvRows))
+      el("span", "actions", createTableCsvExportButton(result, "cost by year", headings, csvRows))
     ),
-    amountTable("Cost by year", headings, componentRows.map(toRow), [...totals.map(toRow), fleet]),
+    renderAmountTable("Cost by year", headings, componentRows.map(toRow), [...totals.map(toRow), fleet]),
     el("p", "footnote", describeForecast(net, costs, currency))
   );
 }

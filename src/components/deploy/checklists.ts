@@ -1,25 +1,25 @@
 // Renders the rollout plan and the checklists. The browser stores the completed steps under each scenario's name.
 
 import {
-  type ChecklistGroup,
+  type ChecklistPhase,
   getChecklistStorageKey,
-  parseCheckedSteps,
-  serializeCheckedSteps
+  parseCompletedStepIds,
+  serializeCompletedStepIds
 } from "../../lib/operations/checklists/checklists.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import {upperFirst} from "../../lib/text/format.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
 import {readBrowserStorage, writeBrowserStorage} from "../storage.js";
 import {renderExplainableNumber} from "../table.js";
 
-type Step = ChecklistGroup["steps"][number];
+type Step = ChecklistPhase["steps"][number];
 
 /** The titles of the checklist groups that the user has expanded, so that they stay open after a re-render. */
 const openGroups = new Set<string>();
 
 /** Lays out the phases of a rollout side by side, in order. */
-export function rolloutPhaseChecklists(groups: readonly ChecklistGroup[], plan: Plan): HTMLElement {
+export function renderRolloutPhaseChecklists(groups: readonly ChecklistPhase[], plan: Plan): HTMLElement {
   const phases = groups.map((group) => {
     const {list, progress} = stepList(group, plan);
     return el(
@@ -30,11 +30,11 @@ export function rolloutPhaseChecklists(groups: readonly ChecklistGroup[], plan: 
       list
     );
   });
-  return deferred(el("div", "phases", phases));
+  return markAsBackgroundResult(el("div", "phases", phases));
 }
 
 /** Renders a checklist as collapsible groups of steps. Each group's summary shows its title and progress. */
-export function collapsibleChecklist(groups: readonly ChecklistGroup[], plan: Plan): HTMLElement {
+export function renderCollapsibleChecklist(groups: readonly ChecklistPhase[], plan: Plan): HTMLElement {
   const sections = groups.map((group) => {
     const {title, when} = group;
     const {list, progress} = stepList(group, plan);
@@ -43,12 +43,12 @@ export function collapsibleChecklist(groups: readonly ChecklistGroup[], plan: Pl
     details.addEventListener("toggle", () => (details.open ? openGroups.add(title) : openGroups.delete(title)));
     return details;
   });
-  return deferred(el("div", "checklist", sections));
+  return markAsBackgroundResult(el("div", "checklist", sections));
 }
 
-function stepList({steps}: ChecklistGroup, plan: Plan): {list: HTMLElement; progress: HTMLElement} {
+function stepList({steps}: ChecklistPhase, plan: Plan): {list: HTMLElement; progress: HTMLElement} {
   const key = getChecklistStorageKey(plan);
-  const readCompleted = () => new Set(parseCheckedSteps(readBrowserStorage(key)));
+  const readCompleted = () => new Set(parseCompletedStepIds(readBrowserStorage(key)));
   const items = steps.map((step) => stepItem(step, readCompleted().has(step.id)));
   const list = el("ul", "step-list", items);
   const progress = el("small", "");
@@ -62,7 +62,7 @@ function stepList({steps}: ChecklistGroup, plan: Plan): {list: HTMLElement; prog
     const completed = readCompleted(); // the other lists on the page save under the same key
     if (checked) completed.add(id);
     else completed.delete(id);
-    writeBrowserStorage(key, serializeCheckedSteps(completed));
+    writeBrowserStorage(key, serializeCompletedStepIds(completed));
     showProgress();
   });
   showProgress();

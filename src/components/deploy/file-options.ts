@@ -12,7 +12,7 @@ import {listAllClusterDemands, type Plan} from "../../lib/plan/plan.js";
 import {el} from "../dom.js";
 import {syncInputWithUrl} from "../url-parameters.js";
 
-export interface ConfigGenerationTarget {
+export interface ConfigVersionsAndCluster {
   readonly versions: SelectedComponentVersions;
   /** The id of the management cluster that the generated configuration files are sized for. */
   readonly managementCluster: string;
@@ -23,7 +23,7 @@ type Input<Value> = HTMLElement & {value: Value};
 /**
  * Creates the input that selects the Kubernetes and etcd versions and a management cluster. The URL stores the choices.
  */
-export function configTargetInput(plan: Plan, tables: ConfigTables): Input<ConfigGenerationTarget> {
+export function createVersionAndClusterInput(plan: Plan, tables: ConfigTables): Input<ConfigVersionsAndCluster> {
   const versionSelect = (component: VersionSelectableComponent, label: string) => {
     const initial = getDefaultComponentVersion(tables, component, {}, plan.scenario.capiVersion);
     return syncInputWithUrl(
@@ -37,11 +37,11 @@ export function configTargetInput(plan: Plan, tables: ConfigTables): Input<Confi
   const sizedFor = syncInputWithUrl("c.for", labeledSelect("Sized for", ids, plan.ladder.largestManagementCluster));
 
   const root = el("div", "row file-target", kubernetes, etcd, ids.length > 1 && sizedFor);
-  const get = (): ConfigGenerationTarget => ({
+  const get = (): ConfigVersionsAndCluster => ({
     versions: {kubernetes: kubernetes.value, etcd: etcd.value},
     managementCluster: sizedFor.value
   });
-  return Object.defineProperty(root, "value", {get}) as typeof root & Input<ConfigGenerationTarget>;
+  return Object.defineProperty(root, "value", {get}) as typeof root & Input<ConfigVersionsAndCluster>;
 }
 
 /** Creates a labeled drop-down menu. Setting its `value` to anything other than one of its options has no effect. */
@@ -58,7 +58,7 @@ function labeledSelect(label: string, values: readonly string[], initial: string
 }
 
 /** Creates a checkbox for each optional file group. The input's value lists the names of the checked groups. */
-export function optionalFilesInput(): Input<string[]> {
+export function createOptionalFilesInput(): Input<string[]> {
   const labels = OPTIONAL_FILE_GROUPS.map(({name, about}) =>
     el("label", "", el("input", {type: "checkbox", value: name}), about)
   );

@@ -7,11 +7,11 @@ import {generateConfigFiles} from "../../lib/operations/config/files.js";
 import {formatSettingsSummary, listConfigNotices, listDistinctSettings} from "../../lib/operations/config/notices.js";
 import {resolveConfigVersions} from "../../lib/operations/config/versions.js";
 import {zipConfigFiles} from "../../lib/operations/config/zip.js";
-import {withReferenceCluster} from "../../lib/plan/plan.js";
-import {createButton, deferred, el} from "../dom.js";
+import {withConfigSizedForCluster} from "../../lib/plan/plan.js";
+import {createButton, el, markAsBackgroundResult} from "../dom.js";
 import {downloadFile, formatDownloadFileName, renderCopyableCode} from "../files.js";
 import {collapseWithShowAllButton, renderTable} from "../table.js";
-import type {ConfigGenerationTarget} from "./file-options.js";
+import type {ConfigVersionsAndCluster} from "./file-options.js";
 
 export interface GeneratedConfiguration {
   readonly context: FleetConfigContext;
@@ -22,28 +22,28 @@ const FILES_SHOWN_FIRST = 10;
 
 export function generateConfiguration(
   {plan, ...data}: Omit<FleetConfigContext, "versions">,
-  target: ConfigGenerationTarget,
+  target: ConfigVersionsAndCluster,
   optionalGroups: readonly string[]
 ): GeneratedConfiguration {
   const versions = resolveConfigVersions(plan.scenario, target.versions, data.tables);
-  const targetPlan = target.managementCluster ? withReferenceCluster(plan, target.managementCluster) : plan;
+  const targetPlan = target.managementCluster ? withConfigSizedForCluster(plan, target.managementCluster) : plan;
   const context = {...data, plan: targetPlan, versions};
   return {context, files: generateConfigFiles(context, optionalGroups)};
 }
 
-export function configZipDownloadButton({context, files}: GeneratedConfiguration, className = ""): HTMLElement {
+export function createConfigZipDownloadButton({context, files}: GeneratedConfiguration, className = ""): HTMLElement {
   const download = () =>
     downloadFile(
       formatDownloadFileName("config", context.plan.scenario, "zip"),
       zipConfigFiles(files),
       "application/zip"
     );
-  return deferred(createButton(`Download ${files.length} files (ZIP)`, download, className));
+  return markAsBackgroundResult(createButton(`Download ${files.length} files (ZIP)`, download, className));
 }
 
-export function configurationSummary({context, files}: GeneratedConfiguration): HTMLElement {
+export function renderConfigurationSummary({context, files}: GeneratedConfiguration): HTMLElement {
   const notices = listConfigNotices(context).map(({message}) => el("li", "", message));
-  return deferred(
+  return markAsBackgroundResult(
     el(
       "div",
       "",
@@ -53,9 +53,9 @@ export function configurationSummary({context, files}: GeneratedConfiguration): 
   );
 }
 
-export function generatedFileList({files}: GeneratedConfiguration): HTMLElement {
+export function renderGeneratedFileList({files}: GeneratedConfiguration): HTMLElement {
   const items = files.map(fileItem);
-  return deferred(el("div", "files", items, collapseWithShowAllButton(items, FILES_SHOWN_FIRST)));
+  return markAsBackgroundResult(el("div", "files", items, collapseWithShowAllButton(items, FILES_SHOWN_FIRST)));
 }
 
 function fileItem({path, about, text}: ConfigFile): HTMLElement {
@@ -65,7 +65,7 @@ function fileItem({path, about, text}: ConfigFile): HTMLElement {
   return details;
 }
 
-export function nonDefaultSettingsTable({files}: GeneratedConfiguration): HTMLElement {
+export function renderNonDefaultSettingsTable({files}: GeneratedConfiguration): HTMLElement {
   const hasDefault = (setting: ConfigSetting) => setting.default !== null && setting.default !== "";
   const changed = listDistinctSettings(files).filter(({isDefault}) => !isDefault);
   const rows = sort(changed, (setting) => !hasDefault(setting)).map((setting) => ({
@@ -74,7 +74,7 @@ export function nonDefaultSettingsTable({files}: GeneratedConfiguration): HTMLEl
     Default: hasDefault(setting) ? String(setting.default) : "None",
     Reason: setting.why
   }));
-  return deferred(renderTable("Non-default settings", rows, {hideCaption: true, few: 8}));
+  return markAsBackgroundResult(renderTable("Non-default settings", rows, {hideCaption: true, few: 8}));
 }
 
 /** Renders a setting's name and its component. A long name can wrap after any dot. */

@@ -14,7 +14,7 @@ export function formatDeployPageHeading({management, tier}: Plan, {stepLists}: O
   return `Roll out ${formatCount(management.clusters, "management clusters")}${duration ? ` in ${duration}` : ""}`;
 }
 
-export function deployLeadParagraph(plan: Plan, catalog: Catalog): HTMLElement {
+export function renderDeployLeadParagraph(plan: Plan, catalog: Catalog): HTMLElement {
   const problem = describeInfeasibility(plan, catalog);
   const source = `The schedule follows the NKP scaling guide's recommendations for the ${formatScaleTierName(plan.tier.id)} scale tier, using this plan's numbers.`;
   return el("span", "", problem && el("b", "", `${problem} `), source);

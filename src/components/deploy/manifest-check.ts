@@ -18,12 +18,12 @@ const problemNames: Readonly<Record<FlagFinding["problem"], string>> = {
   "unknown-gate": "Unknown feature gate"
 };
 
-export function manifestTextArea(): HTMLTextAreaElement {
+export function createManifestTextArea(): HTMLTextAreaElement {
   const placeholder = "Paste a manifest, a patch, Helm values or a list of flags. The text never leaves your browser.";
   return el("textarea", {placeholder, rows: "5", spellcheck: "false", "aria-label": "Manifest to check"});
 }
 
-export function manifestFindingsReport(text: string, {versions, tables}: ConfigContext): HTMLElement {
+export function renderManifestCheckResults(text: string, {versions, tables}: ConfigContext): HTMLElement {
   if (!text.trim()) return el("div", "");
 
   const result = checkConfigText(text, versions, tables);

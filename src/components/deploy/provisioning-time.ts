@@ -5,7 +5,7 @@ import type {Plan} from "../../lib/plan/plan.js";
 import type {CreationBottleneckId} from "../../lib/rollout/creation.js";
 import {formatRolloutHeadline} from "../../lib/rollout/headline.js";
 import {estimateRollout} from "../../lib/rollout/rollout.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 const constraintNames: Readonly<Record<CreationBottleneckId, string>> = {
@@ -17,12 +17,14 @@ const constraintNames: Readonly<Record<CreationBottleneckId, string>> = {
   "control-planes": "Hosted control plane operator"
 };
 
-export function provisioningTimeSection(plan: Plan, catalog: Catalog): HTMLElement {
+export function renderProvisioningTimeSection(plan: Plan, catalog: Catalog): HTMLElement {
   const estimate = estimateRollout(plan, catalog);
   const rows = estimate.time.waits.map(({id, minutes}) => ({
     Constraint: constraintNames[id],
     Minutes: renderExplainableNumber(minutes, `rollout.time.waits.${id}.minutes`)
   }));
   const constraints = renderTable("Time to create all clusters (the slowest constraint determines the total)", rows);
-  return deferred(el("div", "", el("p", "", formatRolloutHeadline(plan, estimate, catalog)), constraints));
+  return markAsBackgroundResult(
+    el("div", "", el("p", "", formatRolloutHeadline(plan, estimate, catalog)), constraints)
+  );
 }

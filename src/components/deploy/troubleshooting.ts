@@ -3,13 +3,13 @@
 import type {OperationsTables} from "../../lib/catalog/tables.js";
 import {renderTable} from "../table.js";
 
-export function troubleshootingTable({troubleshooting}: OperationsTables): HTMLElement {
+export function renderTroubleshootingTable({troubleshooting}: OperationsTables): HTMLElement {
   const rows = troubleshooting.map(({symptom, cause, fix}) => ({Symptom: symptom, Cause: cause, Fix: fix}));
   const ids = troubleshooting.map(({id}) => `trouble-${id}`);
   return renderTable("Symptoms, causes and fixes", rows, {hideCaption: true, few: 20, ids});
 }
 
-export function knownIssueTable({knownFixes}: OperationsTables): HTMLElement {
+export function renderKnownIssueTable({knownFixes}: OperationsTables): HTMLElement {
   const rows = knownFixes.map(({problem, component, since, fix}) => ({
     Issue: problem,
     Component: component,

@@ -14,7 +14,7 @@ import type {CompletedHealthCheck} from "./health-check.js";
  * Creates the scenario input bar for the health check. It starts hidden and without the example fleet, because the plan
  * comes from the cluster snapshot that the user loads.
  */
-export function hiddenScenarioInput(catalog: Catalog): HTMLElement {
+export function createHiddenScenarioInput(catalog: Catalog): HTMLElement {
   return Object.assign(createScenarioInput(catalog, {}), {hidden: true});
 }
 
@@ -26,7 +26,9 @@ export function updateScenarioBarVisibility(scenarioBar: HTMLElement, check: Com
 /**
  * Creates the button that shows or closes the sample health check. Any change to `fileInput` also closes the sample.
  */
-export function sampleResultToggle(fileInput: HTMLElement & {value: LoadedFiles}): HTMLElement & {value: boolean} {
+export function createSampleHealthCheckToggle(
+  fileInput: HTMLElement & {value: LoadedFiles}
+): HTMLElement & {value: boolean} {
   const note = el("span", "");
   const toggle = createButton("", () => update(!root.value));
   const root = Object.assign(el("div", "", note, toggle), {value: false});
@@ -53,11 +55,11 @@ function scriptButton(text: string, name: string, buildScript: () => string): HT
   return createButton(text, () => downloadFile(name, buildScript(), "text/x-shellscript"));
 }
 
-export function snapshotScriptDownloadButton({clusterScript}: HealthCheckData): HTMLElement {
+export function createSnapshotScriptButton({clusterScript}: HealthCheckData): HTMLElement {
   return scriptButton("Download script", "headroom-cluster.sh", () => clusterScript);
 }
 
-export function metricScriptDownloadButtons({plan, catalog}: LivePlan, tables: HealthCheckData): HTMLElement {
+export function createMeasurementScriptButtons({plan, catalog}: LivePlan, tables: HealthCheckData): HTMLElement {
   return el(
     "div",
     "row",

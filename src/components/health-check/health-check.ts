@@ -36,7 +36,7 @@ export interface CompletedHealthCheck extends LivePlan {
  * Runs the health check on the built-in sample if `showsSample` is true, and otherwise on the user's files and
  * scenario.
  */
-export function checkFilesOrSample(
+export function runHealthCheckOnFilesOrSample(
   showsSample: boolean,
   files: LoadedFiles,
   input: ScenarioInput,

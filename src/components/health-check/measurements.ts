@@ -8,7 +8,7 @@ import type {ElementChild} from "../dom.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 
-export async function measurementTables(check: CompletedHealthCheck): Promise<ElementChild> {
+export async function renderMeasurementTables(check: CompletedHealthCheck): Promise<ElementChild> {
   const {fio, measured} = check.results;
   return [
     await utilizationChart(check),

@@ -4,23 +4,23 @@ import type {HeadroomRow} from "../../lib/growth/headroom/table.js";
 import type {ClusterReview} from "../../lib/operations/review.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
-import {deferred, type ElementChild, el} from "../dom.js";
+import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {renderCopyableCode} from "../files.js";
 import {renderTable} from "../table.js";
 import type {CompletedHealthCheck} from "./health-check.js";
-import {measurementTables} from "./measurements.js";
+import {renderMeasurementTables} from "./measurements.js";
 import {isSettingAssumed} from "./summary.js";
 
-export async function healthCheckReportBody(check: CompletedHealthCheck | undefined): Promise<HTMLElement> {
+export async function renderHealthCheckReportBody(check: CompletedHealthCheck | undefined): Promise<HTMLElement> {
   if (!check) return el("div", "");
   const {review, verdict, files, isSample} = check;
-  const measurements = await measurementTables(check);
-  if (!review) return deferred(el("div", "", measurements));
+  const measurements = await renderMeasurementTables(check);
+  if (!review) return markAsBackgroundResult(el("div", "", measurements));
 
   const hint = " To compare the cluster with its original plan, load the plan file that it was deployed from.";
   const conclusion = el("p", "", verdict, !files.madeBy && !isSample && hint);
   const sections = await reviewSections(review, check);
-  return deferred(el("div", "", sections, section("measured", "Measurements", conclusion, measurements)));
+  return markAsBackgroundResult(el("div", "", sections, section("measured", "Measurements", conclusion, measurements)));
 }
 
 async function reviewSections(review: ClusterReview, check: CompletedHealthCheck): Promise<ElementChild> {

@@ -6,7 +6,7 @@ import type {FieldKey} from "../../lib/scenario/fields.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatLongDate} from "../../lib/text/dates.js";
 import {formatCount, formatNumber, splitSentences} from "../../lib/text/format.js";
-import {createButton, deferred, type ElementChild, el} from "../dom.js";
+import {createButton, type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {openFieldEditor} from "../scenario.js";
 import type {CompletedHealthCheck} from "./health-check.js";
 
@@ -21,14 +21,14 @@ const introduction = [
  * Splits the health check's summary into the page heading (the first sentence) and the lead paragraph (the rest).
  * Before any check has run, it returns an introduction to the page.
  */
-export function healthCheckHeadingAndLead(check: CompletedHealthCheck | undefined): {
+export function renderHealthCheckIntro(check: CompletedHealthCheck | undefined): {
   heading: HTMLElement;
   lead: HTMLElement;
 } {
   const [first = "", ...rest] = check ? listResultSentences(check) : introduction;
   return {
-    heading: deferred(el("span", "", check?.isSample && "Example: ", first.replace(/\.$/, ""))),
-    lead: deferred(el("span", "", rest.join(" ")))
+    heading: markAsBackgroundResult(el("span", "", check?.isSample && "Example: ", first.replace(/\.$/, ""))),
+    lead: markAsBackgroundResult(el("span", "", rest.join(" ")))
   };
 }
 
@@ -46,9 +46,9 @@ export function isSettingAssumed(key: "machines" | "provider", {detected, input}
   return detected[key] === undefined && input[key] === undefined;
 }
 
-export function snapshotSummary(check: CompletedHealthCheck | undefined): HTMLElement {
+export function renderSnapshotSummary(check: CompletedHealthCheck | undefined): HTMLElement {
   if (!check) return el("div", "");
-  return deferred(el("div", "", snapshotFigures(check), assumptionNote(check)));
+  return markAsBackgroundResult(el("div", "", snapshotFigures(check), assumptionNote(check)));
 }
 
 function snapshotFigures(check: CompletedHealthCheck): ElementChild {

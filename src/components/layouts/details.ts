@@ -5,7 +5,7 @@ import {groups} from "d3-array";
 import {memoize} from "../../lib/engine/memoize.js";
 import type {FailureScope} from "../../lib/failure/losses.js";
 import {countMaxClustersDown, findLargestBlastRadius} from "../../lib/failure/messages.js";
-import {buildLayoutCostTable, getLayoutLabel, roundCostColumn} from "../../lib/layout/compare.js";
+import {buildLayoutCostTable, getLayoutLabel, roundLayoutCostColumn} from "../../lib/layout/compare.js";
 import {type LayoutOption, planAllLayouts} from "../../lib/layout/layouts.js";
 import {getPlannedHardware} from "../../lib/plan/plan.js";
 import type {LayoutForecasts} from "../../lib/queries/layout-forecast.js";
@@ -14,7 +14,7 @@ import {formatLimitUsage} from "../../lib/sizing/base/limits.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatList, formatPercent, upperFirst} from "../../lib/text/format.js";
 import {formatTruncatedList} from "../../lib/text/message-template.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {renderExplainableNumber, renderExplainableRange, renderTable} from "../table.js";
@@ -25,7 +25,7 @@ const plansByLayout = memoize(planAllLayouts);
  * Renders a table of the monthly cost items (amortized) that differ between viable layouts. The current layout is
  * first.
  */
-export function layoutCostDifferenceTable({
+export function renderLayoutCostDifferenceTable({
   input,
   catalog,
   currency,
@@ -43,7 +43,7 @@ export function layoutCostDifferenceTable({
   const columns = options.map(({id, plan}, index) => {
     const totalUsd = plan.cost?.month.plan ?? 0;
     const cells = costItems.map((item) => item.cells[index] ?? {usd: 0, path: ""});
-    const amounts = roundCostColumn(
+    const amounts = roundLayoutCostColumn(
       cells.map(({usd}) => usd),
       totalUsd,
       currency
@@ -62,7 +62,7 @@ export function layoutCostDifferenceTable({
   const total = {Item: "Total", ...Object.fromEntries(columns.map((column) => [column.name, column.total]))};
   const caption =
     "Amortized monthly cost for today's fleet. Unlike the monthly costs above, it includes hardware depreciation and prepaid commitments.";
-  return deferred(renderTable(caption, rows, {few: 30, total}), isCurrentScenario(input));
+  return markAsBackgroundResult(renderTable(caption, rows, {few: 30, total}), isCurrentScenario(input));
 }
 
 /**
@@ -72,10 +72,10 @@ function plainNumber(text: string): HTMLElement {
   return el("span", "number", text);
 }
 
-export function upgradeStageTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderUpgradeScheduleTable({plan, catalog}: LivePlan): HTMLElement {
   const stages = scheduleUpgradeStages(plan, catalog);
   if (stages.length < 2)
-    return deferred(
+    return markAsBackgroundResult(
       el(
         "p",
         "",
@@ -90,12 +90,12 @@ export function upgradeStageTable({plan, catalog}: LivePlan): HTMLElement {
     "Duration (days)": days
   }));
   const caption = "Run each stage on the new version for the duration shown before you start the next stage.";
-  return deferred(renderTable(caption, rows));
+  return markAsBackgroundResult(renderTable(caption, rows));
 }
 
 const rttOrigins = {set: "Your input", estimated: "Estimated from distance", unknown: "Assumed"} as const;
 
-export function crossRegionLatencyTable({input, catalog}: LivePlan): HTMLElement {
+export function renderCrossRegionLatencyTable({input, catalog}: LivePlan): HTMLElement {
   const links = plansByLayout(input, catalog).flatMap(({id, plan, fleetRtt}) =>
     fleetRtt.map((link, index) => ({
       ...link,
@@ -104,7 +104,7 @@ export function crossRegionLatencyTable({input, catalog}: LivePlan): HTMLElement
     }))
   );
   if (!links.length)
-    return deferred(
+    return markAsBackgroundResult(
       el(
         "p",
         "",
@@ -121,7 +121,7 @@ export function crossRegionLatencyTable({input, catalog}: LivePlan): HTMLElement
       Assessment: tooLong ? "Above the recommended maximum" : "Acceptable"
     }))
   );
-  return deferred(
+  return markAsBackgroundResult(
     renderTable(
       "Round-trip time (RTT) between regions, and the layouts that send management traffic between them",
       rows,
@@ -133,12 +133,12 @@ export function crossRegionLatencyTable({input, catalog}: LivePlan): HTMLElement
 }
 
 /** Renders a note on why the plan does not run a single etcd cluster across the fleet's regions. */
-export function stretchedEtcdNote({input, catalog}: LivePlan): HTMLElement {
+export function renderStretchedEtcdNote({input, catalog}: LivePlan): HTMLElement {
   const current = plansByLayout(input, catalog).find((option) => option.isCurrent);
-  return deferred(el("span", "", current?.stretched));
+  return markAsBackgroundResult(el("span", "", current?.stretched));
 }
 
-export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
+export function renderAllLayoutsTable({input, catalog}: LivePlan): HTMLElement {
   const rows = plansByLayout(input, catalog).map((option) => {
     const {id, plan} = option;
     const hardware = getPlannedHardware(plan);
@@ -154,7 +154,9 @@ export function allLayoutsTable({input, catalog}: LivePlan): HTMLElement {
       "Closest limit": closest && formatLimitUsage(closest)
     };
   });
-  return deferred(renderTable("All layouts at today's fleet size, including any that cannot be used", rows));
+  return markAsBackgroundResult(
+    renderTable("All layouts at today's fleet size, including any that cannot be used", rows)
+  );
 }
 
 function blastRadiusCell({id, losses}: LayoutOption, scope: FailureScope): HTMLElement | string {

@@ -2,18 +2,18 @@
 
 import {analyzeFailures} from "../../lib/failure/failure.js";
 import {describeFailureTolerance, describeRedundancyGap, type FailureRow} from "../../lib/failure/messages.js";
-import {groupEqualFailures} from "../../lib/layout/compare.js";
+import {groupIdenticalFailures} from "../../lib/layout/compare.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatDuration, splitSentences} from "../../lib/text/format.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
-export function failureAnalysisSection({plan, catalog, currency}: LivePlan): HTMLElement {
+export function renderFailureAnalysisSection({plan, catalog, currency}: LivePlan): HTMLElement {
   const failure = analyzeFailures(plan, catalog);
   const gap = describeRedundancyGap(failure, catalog);
 
-  const rows = groupEqualFailures(failure.rows).map(({name, first: row, index}) => {
+  const rows = groupIdenticalFailures(failure.rows).map(({name, first: row, index}) => {
     const figure = (value: number, path: string, format?: (value: number) => string) =>
       renderExplainableNumber(value || null, `failure.rows.${index}.${path}`, format);
     const sideEffects = row.stops.slice(1).join(" ");
@@ -36,7 +36,7 @@ export function failureAnalysisSection({plan, catalog, currency}: LivePlan): HTM
 
   const assumptions = splitSentences(failure.note).map((sentence) => el("li", "", sentence));
 
-  return deferred(
+  return markAsBackgroundResult(
     el(
       "div",
       "failure-analysis",

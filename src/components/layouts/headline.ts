@@ -5,14 +5,14 @@ import {computeBlastRadii} from "../../lib/failure/losses.js";
 import {describeWorstRegionFailure} from "../../lib/layout/compare.js";
 import {isInfeasible} from "../../lib/plan/headline.js";
 import type {LayoutForecasts} from "../../lib/queries/layout-forecast.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 
 /**
  * Renders the Layouts page's lead paragraph. It describes the worst region failure immediately, and adds the layouts'
  * cost comparison once that is calculated.
  */
-export function layoutsLeadParagraph(
+export function renderLayoutsLeadParagraph(
   {plan, catalog, input}: LivePlan,
   layouts?: BackgroundResult<LayoutForecasts>
 ): HTMLElement {
@@ -22,6 +22,6 @@ export function layoutsLeadParagraph(
     "",
     el("span", isInfeasible(plan) ? "warning" : "", describeWorstRegionFailure(plan, losses, catalog)),
     " ",
-    layouts && deferred(el("span", "", layouts.value.sentence), layouts.input === input)
+    layouts && markAsBackgroundResult(el("span", "", layouts.value.sentence), layouts.input === input)
   );
 }

@@ -9,14 +9,14 @@ import {type Currency, convertDollarAmountsInText} from "../../lib/text/currency
 import {formatDuration} from "../../lib/text/format.js";
 import {formatTruncatedList} from "../../lib/text/message-template.js";
 import {insertNonBreakingCharacters} from "../../lib/text/unbroken.js";
-import {createButton, deferred, el} from "../dom.js";
+import {createButton, el, markAsBackgroundResult} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 type Question = LayoutAdvice["questions"][number];
 
-export function layoutQuestionnaire(live: LivePlan): HTMLElement {
+export function renderLayoutQuestionnaire(live: LivePlan): HTMLElement {
   const {input, plan, catalog, currency} = live;
   // Without a display currency the advice states each amount once, in USD, which is converted below.
   const advice = recommendLayout({...input, currency: {}}, catalog);
@@ -71,7 +71,7 @@ export function layoutQuestionnaire(live: LivePlan): HTMLElement {
     environmentTable(plan)
   );
   keepFocusOnQuestion(root);
-  return deferred(root);
+  return markAsBackgroundResult(root);
 }
 
 function questionItem({id, question, reason, answers}: Question, live: LivePlan): HTMLElement {

@@ -25,7 +25,7 @@ interface UtilizationPoint {
   readonly utilization: number | undefined;
 }
 
-export function currentUtilizationChart({plan: {limits, scenario}, catalog}: LivePlan): HTMLElement {
+export function renderCurrentUtilizationChart({plan: {limits, scenario}, catalog}: LivePlan): HTMLElement {
   const threshold = getTightUtilizationThreshold(scenario, catalog);
   const title = "Utilization today, with uncertainty range (%)";
   return renderLimitUtilizationChart(
@@ -36,7 +36,7 @@ export function currentUtilizationChart({plan: {limits, scenario}, catalog}: Liv
   );
 }
 
-export function forecastUtilizationChart(result: BackgroundResult<LimitsPageForecast>): HTMLElement {
+export function renderForecastUtilizationChart(result: BackgroundResult<LimitsPageForecast>): HTMLElement {
   const {months, limits} = result.value;
   const findPeakUtilization = (id: string) => max(months, ({utilization}) => utilization[id]) ?? 0;
   const highest = sort(limits, ({id}) => -findPeakUtilization(id)).slice(0, lineColors.length);
@@ -65,7 +65,7 @@ const SWEEP_STEPS = 10;
 /**
  * Charts limit utilization for fleets from one cluster up to three times the current size, or at least 1,000 clusters.
  */
-export function utilizationByFleetSizeChart(live: LivePlan): HTMLElement {
+export function renderUtilizationByFleetSizeChart(live: LivePlan): HTMLElement {
   const {scenario, limits} = live.plan;
   const closest = limits.slice(0, lineColors.length);
   const largest = Math.min(fields.clusters.max, Math.max(1_000, 3 * scenario.clusters));

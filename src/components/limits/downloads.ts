@@ -5,16 +5,16 @@ import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {renderCsv} from "../../lib/text/columns.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
-import {requestGrowthRisk} from "../worker-queries.js";
+import {requestGrowthSimulation} from "../worker-queries.js";
 import {planAllForecastMonths} from "./forecast.js";
 
 const loadExports = () => import("../../lib/export/growth.js");
 
-export function limitsDownloadMenu(input: ScenarioInput): HTMLElement {
+export function createLimitsDownloadMenu(input: ScenarioInput): HTMLElement {
   return createDownloadMenu(
     createPlanDownloadButton("All limits (CSV)", "limits", "csv", ({limits}) => renderCsv(limitTableColumns, limits)),
     createPlanDownloadButton("Monthly forecast (CSV)", "growth", "csv", async (plan, catalog, link) => {
-      const [{formatForecastCsv}, {bands}] = await Promise.all([loadExports(), requestGrowthRisk(input)]);
+      const [{formatForecastCsv}, {bands}] = await Promise.all([loadExports(), requestGrowthSimulation(input)]);
       return formatForecastCsv(planAllForecastMonths(plan, catalog), catalog, link, bands);
     }),
     createPlanDownloadButton("Purchases (CSV)", "purchases", "csv", async (plan, catalog, link) =>

@@ -21,7 +21,7 @@ type NodesInput = HTMLElement & {readonly value: NodeSizes | null};
 /**
  * Creates the form for the node counts and sizes of an existing cluster. Its value is `null` while a field is invalid.
  */
-export function existingNodesInput(initialSizes: NodeSizes = {}): NodesInput {
+export function createExistingNodesInput(initialSizes: NodeSizes = {}): NodesInput {
   const fields = Object.entries(nodeFields).map(([key, {label, initial, max}]) => {
     const attributes = {type: "number", required: "", min: "1", max: String(max), step: "any"};
     const box = el("input", {...attributes, value: String(initialSizes[key] ?? initial)});
@@ -37,7 +37,7 @@ export function existingNodesInput(initialSizes: NodeSizes = {}): NodesInput {
   return Object.defineProperty(root, "value", {get: read}) as typeof root & NodesInput;
 }
 
-export function existingNodesCapacityReport(
+export function renderExistingNodesCapacityReport(
   {plan: {scenario}, catalog}: LivePlan,
   nodes: NodeSizes | null
 ): HTMLElement {

@@ -25,7 +25,7 @@ export const planAllForecastMonths = memoize(
  * Returns the formula and sources of the value at a dotted path. A path that starts with "growth." refers to a month of
  * the growth forecast, and any other path refers to today's plan.
  */
-export function explainPlanOrForecastFigure(plan: Plan, catalog: Catalog, path: string): Explanation {
+export function explainPlanOrForecastValue(plan: Plan, catalog: Catalog, path: string): Explanation {
   const months = path.startsWith("growth.") ? planAllForecastMonths(plan, catalog).months : [];
   return explainForecastValue(months, plan, catalog, path);
 }

@@ -3,7 +3,7 @@
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {buildQuotaTableRows} from "../../lib/plan/open-quotas.js";
 import type {Plan} from "../../lib/plan/plan.js";
-import {assessClosestLimit, formatLimitUsage, type PlanLimit} from "../../lib/sizing/base/limits.js";
+import {formatLimitUsage, type PlanLimit, summarizeMostUtilizedLimit} from "../../lib/sizing/base/limits.js";
 import {formatCount, formatPercent, formatRoundedNumber, lowerFirst} from "../../lib/text/format.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {el} from "../dom.js";
@@ -12,14 +12,14 @@ import type {LivePlan} from "../live-plan.js";
 
 /** Formats the Limits page's heading, such as "Closest limit: VMs per Prism Central, 60% used". */
 export function formatLimitsPageHeading({plan, catalog}: LivePlan): string {
-  const {nearest} = assessClosestLimit(plan.limits, catalog);
+  const {nearest} = summarizeMostUtilizedLimit(plan.limits, catalog);
   if (!nearest) return "No limits apply";
   const subject = nearest.status === "over" ? "Limit exceeded" : "Closest limit";
   return `${subject}: ${lowerFirst(formatLimitChartLabel(nearest))}, ${formatPercent(nearest.utilisation)} used`;
 }
 
-export function limitsLeadParagraph({plan, catalog}: LivePlan): HTMLElement {
-  const {nearest} = assessClosestLimit(plan.limits, catalog);
+export function renderLimitsLeadParagraph({plan, catalog}: LivePlan): HTMLElement {
+  const {nearest} = summarizeMostUtilizedLimit(plan.limits, catalog);
   const flags = plan.notices.find(({code}) => code === "flags-needed")?.message;
   const text = [
     nearest && `${toSentenceCase(formatLimitUsage(nearest))}.`,

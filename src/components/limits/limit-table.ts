@@ -5,14 +5,17 @@ import {formatShortMonth} from "../../lib/growth/dates.js";
 import type {LimitCrossingDates, LimitsPageForecast} from "../../lib/growth/limits-forecast.js";
 import type {PlanLimit} from "../../lib/sizing/base/limits.js";
 import {formatCount, formatPercent, formatRoundedNumber, upperFirst} from "../../lib/text/format.js";
-import {deferred, type ElementChild, el} from "../dom.js";
+import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {formatLimitChartLabel} from "../limits.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
 const INITIAL_ROW_COUNT = 7;
 
-export function limitUtilizationTable(live: LivePlan, forecast?: BackgroundResult<LimitsPageForecast>): HTMLElement {
+export function renderLimitUtilizationTable(
+  live: LivePlan,
+  forecast?: BackgroundResult<LimitsPageForecast>
+): HTMLElement {
   const {limits} = live.plan;
   const rows = limits.map((limit) => ({
     ...todayCells(limit),
@@ -53,7 +56,7 @@ function todayCells(limit: PlanLimit): Record<string, HTMLElement | string> {
 function forecastCells({id}: PlanLimit, forecast: LimitsPageForecast, isCurrent: boolean): Record<string, HTMLElement> {
   const {months, limits, resources} = forecast;
   const cell = (value: ElementChild, note: ElementChild) =>
-    deferred(el("span", "", value, el("small", "", note)), isCurrent);
+    markAsBackgroundResult(el("span", "", value, el("small", "", note)), isCurrent);
   const {clusters, runsOut} = resources.find((row) => row.id === id) ?? {};
   const outlook = limits.find((limit) => limit.id === id);
   return {

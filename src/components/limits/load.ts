@@ -1,18 +1,18 @@
 // Renders the estimated load on the largest management cluster and on each of its controllers.
 
-import {type ControllerManagerId, demandFigureKeys, demandFigures} from "../../lib/catalog/vocabulary.js";
+import {type ControllerManagerId, demandMetricKeys, demandMetrics} from "../../lib/catalog/vocabulary.js";
 import {findLargestClusterDemand} from "../../lib/plan/plan.js";
 import {formatRoundedNumber} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 
-export function estimatedLoadTable({plan}: LivePlan): HTMLElement {
+export function renderEstimatedLoadTable({plan}: LivePlan): HTMLElement {
   const cluster = findLargestClusterDemand(plan);
   if (!cluster) return el("div", "");
 
-  const rows = demandFigureKeys.map((key) => {
-    const {label, group, unit} = demandFigures[key];
+  const rows = demandMetricKeys.map((key) => {
+    const {label, group, unit} = demandMetrics[key];
     const cell = (level: "low" | "likely" | "high") =>
       renderExplainableNumber(cluster[key]?.[level], `demand.managementClusters.${cluster.id}.${key}.${level}`);
     return {Metric: label, Category: group, Low: cell("low"), Likely: cell("likely"), High: cell("high"), Unit: unit};
@@ -27,7 +27,7 @@ const controllerNames: Readonly<Record<ControllerManagerId, string>> = {
   infrastructure: "Infrastructure provider"
 };
 
-export function controllerLoadTable({plan}: LivePlan): HTMLElement {
+export function renderControllerLoadTable({plan}: LivePlan): HTMLElement {
   const cluster = findLargestClusterDemand(plan);
   if (!cluster) return el("div", "");
 

@@ -7,14 +7,14 @@ import {quotaTableColumns} from "../../lib/export/limits.js";
 import {checkProviderLimits} from "../../lib/operations/checklists/provider-checks.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../../lib/plan/open-quotas.js";
 import {renderCsv} from "../../lib/text/columns.js";
-import {amountBox} from "../amounts.js";
+import {createAmountOverrideInput} from "../amounts.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
 import type {LivePlan} from "../live-plan.js";
 import {openFieldEditor} from "../scenario.js";
 import {buildTableRow, renderExplainableNumber, renderTable} from "../table.js";
 
-export function providerQuotaTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderProviderQuotaTable({plan, catalog}: LivePlan): HTMLElement {
   const {scenario} = plan;
   const defaults = catalog.providerLimits.filter(({id}) => id.startsWith(`${scenario.provider}/`));
   const findDefaultIndex = ({id}: QuotaTableRow) => defaults.findIndex((row) => row.id === id);
@@ -28,7 +28,7 @@ export function providerQuotaTable({plan, catalog}: LivePlan): HTMLElement {
     const {value, advice} = defaults[findDefaultIndex(quota)] ?? {};
     const key = `${id}@${region}` in scenario.quota ? `${id}@${region}` : id;
     const regionNote = scenario.regions.length > 1 && region && el("small", "", `Highest utilization: ${region}`);
-    const box = amountBox(scenario, "quota", key, `Your quota: ${label}`, {unit: "", placeholder: ""});
+    const box = createAmountOverrideInput(scenario, "quota", key, `Your quota: ${label}`, {unit: "", placeholder: ""});
     return {
       Quota: el("span", "", label, regionNote),
       Required,
@@ -47,7 +47,7 @@ export function providerQuotaTable({plan, catalog}: LivePlan): HTMLElement {
   return el("div", "", renderTable("Provider quotas", rows, {few: 20}), el("p", "row", file, editSizes));
 }
 
-export function otherProviderLimitsTable(
+export function renderOtherProviderLimitsTable(
   {plan, catalog}: LivePlan,
   operations: Pick<OperationsPageTables, "prismSizes">
 ): HTMLElement {

@@ -12,7 +12,7 @@ import {openFieldEditor} from "../scenario.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
 import {getTodayIsoDate} from "../today.js";
 
-export function orderScheduleTable({
+export function renderPurchaseScheduleTable({
   value: {orders, months},
   currency
 }: BackgroundResult<LimitsPageForecast>): HTMLElement {
@@ -34,7 +34,7 @@ type Interval = `${keyof typeof intervalNames}`;
 /** The selected number of months between forecast rows. It is module state so that it survives the table's rebuild. */
 let interval: Interval = "6";
 
-export function monthlyForecastSection({
+export function renderMonthlyForecastSection({
   value: {months, growth},
   currency
 }: BackgroundResult<LimitsPageForecast>): HTMLElement {
@@ -70,7 +70,7 @@ export function monthlyForecastSection({
   return root;
 }
 
-export function capacityWithoutExpansionTable({
+export function renderCapacityWithoutExpansionTable({
   value: {resources, months}
 }: BackgroundResult<LimitsPageForecast>): HTMLElement {
   return renderHeadroomTable(resources, months.at(-1)?.date);

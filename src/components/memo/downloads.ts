@@ -1,18 +1,18 @@
 // Renders the buttons that print and download the decision memo.
 
-import {buildMemoCells, formatMemoCsv} from "../../lib/export/memo.js";
+import {buildDecisionMemoCells, formatDecisionMemoCsv} from "../../lib/export/memo.js";
 import {createButton, el} from "../dom.js";
 import {createPlanDownloadButton} from "../explain.js";
 import {createDownloadMenu} from "../files.js";
 import {requestP90Budget} from "../worker-queries.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
-export function memoDownloadButtons(
+export function createMemoDownloadButtons(
   {memo, forecast}: DecisionMemoState,
   rationale: {readonly value: string}
 ): HTMLElement {
   const {catalog, input} = forecast;
-  const cells = async () => buildMemoCells(memo, rationale.value, catalog, await requestP90Budget(input));
+  const cells = async () => buildDecisionMemoCells(memo, rationale.value, catalog, await requestP90Budget(input));
   const workbook = async () =>
     (await import("../../lib/export/workbooks.js")).buildSingleSheetWorkbook("Decision memo", await cells());
   const comparison = async () =>
@@ -24,7 +24,7 @@ export function memoDownloadButtons(
     createButton("Print or save as PDF", () => print(), "primary"),
     createDownloadMenu(
       createPlanDownloadButton("Memo (Excel)", "memo", "xlsx", workbook),
-      createPlanDownloadButton("Memo (CSV)", "memo", "csv", async () => formatMemoCsv(await cells())),
+      createPlanDownloadButton("Memo (CSV)", "memo", "csv", async () => formatDecisionMemoCsv(await cells())),
       createPlanDownloadButton("Detailed comparison (CSV)", "comparison", "csv", comparison)
     )
   );

@@ -1,16 +1,16 @@
 // Renders the tables that compare the options of the decision memo, with signed deltas from the baseline.
 
-import {explainWithBom} from "../../lib/bom/explain.js";
+import {explainPlanOrBomValue} from "../../lib/bom/explain.js";
 import {formatDeltaWithPercent} from "../../lib/compare/compare.js";
 import {
   buildOptionFailureRows,
+  compareBomTierCosts,
   compareMemoOptions,
-  compareTierCosts,
   type MemoOptionRow
 } from "../../lib/compare/option-rows.js";
 import {type Currency, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatNumber} from "../../lib/text/format.js";
-import {createButton, deferred, type ElementChild, el} from "../dom.js";
+import {createButton, type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {registerPagePlan} from "../explain.js";
 import {isCurrentScenario} from "../scenario.js";
 import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js";
@@ -19,13 +19,13 @@ import {type DecisionMemoState, selectMemoOption} from "./follow-memo.js";
 /**
  * Renders the table that compares the memo's options. With only one option, it shows the impact of failures instead.
  */
-export function memoOptionsSection(state: DecisionMemoState): HTMLElement {
+export function renderMemoOptionsSection(state: DecisionMemoState): HTMLElement {
   const {memo, forecast} = state;
   const content =
     memo.options.length > 1
       ? [el("h2", "", "Options"), optionsTable(state)]
       : [el("h2", "", "Failure impact"), failureList(state)];
-  return deferred(el("div", "", content), isCurrentScenario(forecast.input));
+  return markAsBackgroundResult(el("div", "", content), isCurrentScenario(forecast.input));
 }
 
 function failureList({memo}: DecisionMemoState): HTMLElement {
@@ -38,7 +38,7 @@ function failureList({memo}: DecisionMemoState): HTMLElement {
 function optionsTable(state: DecisionMemoState): HTMLElement {
   const {options, selected} = state.memo;
   const {currency, catalog} = state.forecast;
-  for (const option of options) registerPagePlan(option.plan, option.catalog, option.letter, explainWithBom);
+  for (const option of options) registerPagePlan(option.plan, option.catalog, option.letter, explainPlanOrBomValue);
 
   const selection = (index: number, letter: string) =>
     index === selected
@@ -59,14 +59,14 @@ function optionsTable(state: DecisionMemoState): HTMLElement {
 }
 
 /** Renders each memo option's amortized monthly cost by BOM tier, to show which tiers cause the cost differences. */
-export function tierCostComparisonTable(state: DecisionMemoState): HTMLElement {
+export function renderBomTierCostComparison(state: DecisionMemoState): HTMLElement {
   const {memo, forecast} = state;
   if (memo.options.length === 1)
     return el("p", "", "There is nothing to compare yet. Edit the plan to create a second option.");
 
-  const rows = compareTierCosts(memo.options, forecast.currency).map((row) => optionRow(row, state));
+  const rows = compareBomTierCosts(memo.options, forecast.currency).map((row) => optionRow(row, state));
   const table = comparisonTable("Amortized monthly cost by tier", state, el("tbody", "", rows));
-  return deferred(table, isCurrentScenario(forecast.input));
+  return markAsBackgroundResult(table, isCurrentScenario(forecast.input));
 }
 
 function comparisonTable(

@@ -6,7 +6,7 @@ import {pinStartDate} from "../../lib/growth/fleet.js";
 import {describeScenarioChanges} from "../../lib/scenario/describe-changes.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import type {SavedScenario} from "../../lib/scenario/file.js";
-import {formatLink, parseStoredLink, type ScenarioInterpretation} from "../../lib/scenario/link.js";
+import {formatScenarioQuery, parseSavedScenarioQuery, type ScenarioInterpretation} from "../../lib/scenario/link.js";
 import {formatCount} from "../../lib/text/format.js";
 import {createButton, type ElementChild, el} from "../dom.js";
 import {readComparedScenarios, setComparedScenarios} from "../scenario/alternatives.js";
@@ -27,12 +27,12 @@ interface ComparableScenario {
 /** The browser storage key under which earlier versions of Headroom saved a single baseline scenario. */
 const OLD_BASELINE_KEY = "today";
 
-export function memoOptionPicker(
+export function createMemoOptionPicker(
   {memo, inputs, omitted, canCompareLayouts}: DecisionMemoState,
   catalog: Catalog
 ): HTMLElement {
   const compared = readComparedScenarios(catalog).comparison.scenarios;
-  const toLink = (input: ScenarioInput) => formatLink(input, catalog);
+  const toLink = (input: ScenarioInput) => formatScenarioQuery(input, catalog);
   const withStartDate = (input: ScenarioInput) => pinStartDate(input, catalog, getTodayIsoDate());
   const listOtherScenarios = (input: ScenarioInput) => compared.filter((other) => toLink(other) !== toLink(input));
 
@@ -99,14 +99,14 @@ function listEntries(catalog: Catalog): ComparableScenario[] {
     ...readSavedScenarios().scenarios
   ];
   const saved = stored.map((scenario): ComparableScenario => {
-    const {input, readings = []} = parseStoredLink(scenario.query, catalog);
+    const {input, readings = []} = parseSavedScenarioQuery(scenario.query, catalog);
     return {name: scenario.name, input, readings, saved: scenario};
   });
 
-  const savedLinks = new Set(saved.map(({input}) => formatLink(input, catalog)));
+  const savedLinks = new Set(saved.map(({input}) => formatScenarioQuery(input, catalog)));
   const {comparison, readings} = readComparedScenarios(catalog);
   const linked = comparison.scenarios.flatMap((input, index): ComparableScenario[] => {
-    if (savedLinks.has(formatLink(input, catalog))) return [];
+    if (savedLinks.has(formatScenarioQuery(input, catalog))) return [];
     return [{name: input.name || `Alternative ${index + 1}`, input, readings: readings[index] ?? []}];
   });
   return [...saved, ...linked];

@@ -1,21 +1,21 @@
 // Renders the memo sections that describe the selected option: diagram, BOM, action plan, open issues and assumptions.
 
-import {buildArchitecture} from "../../lib/bom/architecture.js";
+import {buildArchitectureDiagram} from "../../lib/bom/architecture.js";
 import {renderArchitectureSvg} from "../../lib/export/architecture-svg.js";
 import {formatActionDeadline} from "../../lib/growth/actions.js";
-import {describeServerOrder} from "../../lib/plan/headline.js";
+import {describeServersToOrder} from "../../lib/plan/headline.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {toSentenceCase} from "../../lib/text/sentence-case.js";
 import {renderAssumptionList} from "../assumptions.js";
 import {COST_ROUNDING_NOTE, renderBomTable} from "../bom-table.js";
-import {deferred, type ElementChild, el} from "../dom.js";
+import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {buildLivePlanBom, type LivePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {makeFocusableWhenScrollable} from "../table.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
-export function memoArchitectureDiagram(live: LivePlan): HTMLElement {
-  const architecture = buildArchitecture(live.plan, buildLivePlanBom(live, live.currency, undefined));
+export function renderMemoArchitectureDiagram(live: LivePlan): HTMLElement {
+  const architecture = buildArchitectureDiagram(live.plan, buildLivePlanBom(live, live.currency, undefined));
   const markup = renderArchitectureSvg(architecture, live.plan, {hasTitle: false});
   const svg = new DOMParser().parseFromString(markup, "image/svg+xml").documentElement;
   return makeFocusableWhenScrollable(
@@ -24,9 +24,9 @@ export function memoArchitectureDiagram(live: LivePlan): HTMLElement {
 }
 
 /** Renders the memo's BOM by tier. It omits changes from the baseline, because the options table already shows them. */
-export function memoBomTable(live: LivePlan, state?: DecisionMemoState): HTMLElement {
+export function renderMemoBomTable(live: LivePlan, state?: DecisionMemoState): HTMLElement {
   const {bought, cost} = live.plan;
-  const servers = bought && cost && describeServerOrder(bought, cost, live.catalog);
+  const servers = bought && cost && describeServersToOrder(bought, cost, live.catalog);
   return el(
     "div",
     "",
@@ -43,7 +43,7 @@ export function memoBomTable(live: LivePlan, state?: DecisionMemoState): HTMLEle
 }
 
 /** Renders the memo's action plan, with the deadline and the reason for each action. */
-export function memoActionList(state: DecisionMemoState): HTMLElement {
+export function renderMemoActionList(state: DecisionMemoState): HTMLElement {
   const {currency, value} = state.forecast;
   const items = value.actions.map((action) => {
     const reason = toSentenceCase(action.why).replace(/\.?$/, ".");
@@ -61,7 +61,7 @@ export function memoActionList(state: DecisionMemoState): HTMLElement {
   );
 }
 
-export function memoOpenIssueList(state: DecisionMemoState): HTMLElement {
+export function renderMemoOpenIssueList(state: DecisionMemoState): HTMLElement {
   const items = state.memo.openIssues.map((text) =>
     el("li", "", convertDollarAmountsInText(text, state.forecast.currency))
   );
@@ -71,11 +71,11 @@ export function memoOpenIssueList(state: DecisionMemoState): HTMLElement {
 /**
  * Renders the memo's assumptions. Prices and costs that the user entered stay in USD, whatever the display currency.
  */
-export function memoAssumptionList(state: DecisionMemoState): HTMLElement {
+export function renderMemoAssumptionList(state: DecisionMemoState): HTMLElement {
   const {assumptions, prices, dataVersion} = state.memo;
   return dimWhileStale(state, renderAssumptionList(assumptions, [...prices, `Data version: ${dataVersion}.`]));
 }
 
 function dimWhileStale({forecast}: DecisionMemoState, content: ElementChild): HTMLElement {
-  return deferred(el("div", "", content), isCurrentScenario(forecast.input));
+  return markAsBackgroundResult(el("div", "", content), isCurrentScenario(forecast.input));
 }

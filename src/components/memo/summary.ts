@@ -1,7 +1,7 @@
 // Renders the top of the decision memo: its title, summary, key figures and rationale.
 
 import {sumBomLines} from "../../lib/bom/groups.js";
-import {MAX_REASON_LENGTH} from "../../lib/compare/comparison.js";
+import {MAX_SELECTION_REASON_LENGTH} from "../../lib/compare/comparison.js";
 import {summarizeSelectedOption} from "../../lib/compare/memo.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {formatForecastDate} from "../../lib/growth/dates.js";
@@ -9,8 +9,8 @@ import {formatMessage} from "../../lib/model/messages.js";
 import {convertDollarAmountsInText, formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatLongDate} from "../../lib/text/dates.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import {buildCurrentAndBaselineBoms, mayOrderExtraHardware} from "../bom-table.js";
-import {deferred, type ElementChild, el} from "../dom.js";
+import {buildCurrentAndBaselineBoms, mayBuyHardwareForGrowth} from "../bom-table.js";
+import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {renderExplainableNumber} from "../table.js";
@@ -18,7 +18,7 @@ import {getTodayIsoDate} from "../today.js";
 import {syncInputWithUrl} from "../url-parameters.js";
 import type {DecisionMemoState} from "./follow-memo.js";
 
-export function memoDocumentTitle({plan, catalog}: LivePlan): HTMLElement {
+export function renderMemoDocumentTitle({plan, catalog}: LivePlan): HTMLElement {
   const title = formatMessage(catalog, "memo-title", {name: plan.scenario.name});
   return el(
     "p",
@@ -29,18 +29,18 @@ export function memoDocumentTitle({plan, catalog}: LivePlan): HTMLElement {
 }
 
 /** Renders the memo's summary: any warnings first, then the selected option and how the other options compare. */
-export function memoSummary({memo, selected, forecast}: DecisionMemoState): HTMLElement {
+export function renderMemoSummary({memo, selected, forecast}: DecisionMemoState): HTMLElement {
   const {catalog, currency, input} = forecast;
   const warnings = memo.warnings.map((text) => el("p", "finding", convertDollarAmountsInText(text, currency)));
   const summary = summarizeSelectedOption(memo.options, memo.fleet, catalog, memo.selected);
-  return deferred(
+  return markAsBackgroundResult(
     el("div", "", warnings, el("p", selected.obstacle ? "finding" : "", summary)),
     isCurrentScenario(input)
   );
 }
 
 /** Renders the memo's key hardware and cost numbers. Those from the growth forecast are dimmed while it is outdated. */
-export function memoKeyFigures(
+export function renderMemoKeyFigures(
   live: LivePlan,
   state?: DecisionMemoState,
   budget?: BackgroundResult<number | undefined>
@@ -75,8 +75,8 @@ export function memoKeyFigures(
     "dl",
     "key-figures",
     required,
-    deferred(reserveNow, isForecastCurrent),
-    mayOrderExtraHardware(live) ? deferred(upfront, isForecastCurrent) : upfront,
+    markAsBackgroundResult(reserveNow, isForecastCurrent),
+    mayBuyHardwareForGrowth(live) ? markAsBackgroundResult(upfront, isForecastCurrent) : upfront,
     keyFigure(
       "Monthly (OpEx)",
       renderExplainableNumber(total.monthly, "cost.eachMonth.plan", formatAmount),
@@ -87,7 +87,7 @@ export function memoKeyFigures(
       renderExplainableNumber(total.amortized, "cost.month.plan", formatAmount),
       "Includes depreciation and prepayments"
     ),
-    deferred(
+    markAsBackgroundResult(
       keyFigure(
         money ? formatTcoLabel(money.months) : "TCO",
         formatUsd(money?.tco),
@@ -95,7 +95,7 @@ export function memoKeyFigures(
       ),
       isForecastCurrent
     ),
-    deferred(
+    markAsBackgroundResult(
       keyFigure("P90 budget", formatUsd(budget?.value), "90% chance that the TCO stays below this amount"),
       budget?.input === input
     )
@@ -107,11 +107,11 @@ function keyFigure(name: string, value: ElementChild, note: ElementChild): HTMLE
 }
 
 /** Creates the text box for the decision's rationale, which is stored in the URL. In print, the text is a paragraph. */
-export function decisionRationaleInput(): HTMLElement & {readonly value: string} {
+export function createDecisionRationaleInput(): HTMLElement & {readonly value: string} {
   const attributes = {
     id: "rationale",
     rows: "2",
-    maxlength: String(MAX_REASON_LENGTH),
+    maxlength: String(MAX_SELECTION_REASON_LENGTH),
     placeholder: "Why did you select this option?"
   };
   const box = syncInputWithUrl("d.reason", el("textarea", attributes));

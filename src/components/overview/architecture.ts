@@ -2,23 +2,30 @@
 
 import {
   type ArchitectureDiagram,
-  buildArchitecture,
-  type ClusterCard,
+  buildArchitectureDiagram,
+  type DiagramRegion,
   findRegionBlastRadius,
   formatClusterCardTitle,
-  type RegionBlastRadius,
-  type RegionBox
+  type ManagementClusterCard,
+  type RegionBlastRadius
 } from "../../lib/bom/architecture.js";
-import {type Bom, type BomLine, getTierName, type TierId} from "../../lib/bom/bom.js";
+import {type Bom, type BomLine, getBomTierName, type TierId} from "../../lib/bom/bom.js";
 import {describeBomLineSizes, sumBomLines} from "../../lib/bom/groups.js";
-import {describeTierSwitch, optionalTierIds} from "../../lib/bom/switches.js";
+import {getBomTierSwitch, switchableBomTierIds} from "../../lib/bom/switches.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {GLOBAL_REGION} from "../../lib/scenario/parse.js";
 import {convertDollarAmountsInText, formatCurrencyAmount} from "../../lib/text/currency.js";
 import {formatCount, formatNumber, formatPercent} from "../../lib/text/format.js";
 import {bomTiers, type GlobalBomTier, globalBomTiers} from "../../lib/tiers/registry.js";
 import {renderDelta} from "../delta.js";
-import {createButton, createSegmentedControl, deferred, type ElementChild, el, type LiveSection} from "../dom.js";
+import {
+  createButton,
+  createSegmentedControl,
+  type ElementChild,
+  el,
+  type LiveSection,
+  markAsBackgroundResult
+} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import {type BackgroundResult, buildLivePlanBom, type LivePlan} from "../live-plan.js";
@@ -62,7 +69,7 @@ export function createArchitectureSection(): LiveSection<ArchitectureDiagramStat
     const {live, baseline, details} = state;
     const bom = buildLivePlanBom(live, live.currency);
     const before = buildLivePlanBom(baseline, live.currency);
-    const architecture = buildArchitecture(live.plan, bom);
+    const architecture = buildArchitectureDiagram(live.plan, bom);
     const blastRadius =
       failedRegion === undefined ? undefined : findRegionBlastRadius(failedRegion, live.plan, live.catalog);
     const onSelectRegion = (name: string) => {
@@ -118,7 +125,7 @@ function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: 
 
   const card = (tier: TierId, contents: (lines: readonly BomLine[]) => ElementChild) => {
     const lines = listTierLines(tier);
-    const title = el("p", "", el("b", "", getTierName(tier)), isOptional(tier) && createTierSwitch(tier, diagram));
+    const title = el("p", "", el("b", "", getBomTierName(tier)), isOptional(tier) && createTierSwitch(tier, diagram));
     return el(
       "div",
       `card${lines.length ? "" : " off"}`,
@@ -155,7 +162,7 @@ function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: 
   );
 }
 
-function renderRegion(region: RegionBox, diagram: Diagram): HTMLElement {
+function renderRegion(region: DiagramRegion, diagram: Diagram): HTMLElement {
   const {name, cards, shared, lines, managedFrom} = region;
   const {blastRadius, before, onSelectRegion} = diagram;
   const isDown = blastRadius?.region === name;
@@ -190,7 +197,7 @@ function listManagementClusterIds(lines: readonly BomLine[]): string[] {
  * Renders the card of one management cluster, or of several identical ones. `newIds` lists the clusters to mark as
  * added since the baseline. They are found by comparing each region's cluster count, because IDs shift as regions grow.
  */
-function renderClusterCard(card: ClusterCard, newIds: readonly string[]): HTMLElement {
+function renderClusterCard(card: ManagementClusterCard, newIds: readonly string[]): HTMLElement {
   const {ids, pools, environment, workloadClusters} = card;
   const added = ids.filter((id) => newIds.includes(id)).length;
   const isGroup = ids.length > 1;
@@ -239,7 +246,7 @@ function renderPoolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefin
     "p",
     "",
     el("i", `swatch tier-${tier}`),
-    getTierName(tier),
+    getBomTierName(tier),
     isOptional(tier) && createTierSwitch(tier, diagram)
   );
   const sizes = [...new Set(lines.flatMap((line) => describeBomLineSizes([line])))];
@@ -247,15 +254,15 @@ function renderPoolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefin
   return el("div", first ? "" : "off", title, size && el("small", "", size), renderPriceNote(tier, diagram));
 }
 
-const isOptional = (tier: TierId) => optionalTierIds.includes(tier);
+const isOptional = (tier: TierId) => switchableBomTierIds.includes(tier);
 
 function createTierSwitch(tier: TierId, {live, bom}: Diagram): HTMLElement {
-  const {isOn, changes, lockedBecause} = describeTierSwitch(tier, live.plan, bom);
+  const {isOn, changes, lockedBecause} = getBomTierSwitch(tier, live.plan, bom);
   const element = createButton("", () => changeScenario(changes), "switch");
   return Object.assign(element, {
     role: "switch",
     ariaChecked: String(isOn),
-    ariaLabel: getTierName(tier),
+    ariaLabel: getBomTierName(tier),
     disabled: Boolean(lockedBecause),
     title: lockedBecause
   });
@@ -272,12 +279,12 @@ function renderPriceNote(tier: TierId, {live, bom, details}: Diagram): HTMLEleme
     return el("small", "", scope, `${formatCurrencyAmount(monthly, bom.currency)}/month${upfrontText}`);
   }
 
-  const {lockedBecause} = describeTierSwitch(tier, live.plan, bom);
+  const {lockedBecause} = getBomTierSwitch(tier, live.plan, bom);
   if (lockedBecause) return el("small", "", lockedBecause);
   const price = details?.value.tierPrices[tier];
   const label = clusterTiers.includes(tier) ? "Optional dedicated nodes" : "Optional";
   const note = el("small", "", price ? `${label}: ${convertDollarAmountsInText(price, bom.currency)}` : label);
-  return deferred(note, details?.input === live.input);
+  return markAsBackgroundResult(note, details?.input === live.input);
 }
 
 function renderStatusTag(state: "down" | "unmanaged"): HTMLElement {

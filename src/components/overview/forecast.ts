@@ -4,7 +4,7 @@ import {hasExistingHostInventory} from "../../lib/cost/existing-hosts.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
 import {listExistingNodeGroups} from "../../lib/sizing/nodes/existing-nodes.js";
 import {renderCapacityChart, renderGrowthActionList} from "../capacity-chart.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {BackgroundResult} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 
@@ -18,7 +18,7 @@ export function renderForecastSection(
   const {plan, currency, input, value: forecast} = current;
   const hasExistingHardware =
     hasExistingHostInventory(plan.scenario) || listExistingNodeGroups(plan.scenario).length > 0;
-  return deferred(
+  return markAsBackgroundResult(
     el(
       "div",
       "forecast",

@@ -1,6 +1,6 @@
 // Renders the paragraph below the Overview's heading.
 
-import {describeConstraint, describeOtherSizing, describeProblem} from "../../lib/plan/summary.js";
+import {describeAlternativeSizingMethod, describePlanProblem, describeTightestLimit} from "../../lib/plan/summary.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {createButton, el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
@@ -12,15 +12,15 @@ import {changeScenario} from "../scenario.js";
  */
 export function renderOverviewLead({plan, catalog}: LivePlan): HTMLElement {
   const isGuide = plan.scenario.basis === "guide";
-  const problem = describeProblem(plan, catalog);
+  const problem = describePlanProblem(plan, catalog);
   const showOther = createButton(
     isGuide ? "Show the calculated design" : "Show the guide's design",
     () => changeScenario({basis: isGuide ? "demand" : "guide"}),
     "text-link"
   );
   showOther.id = "other-sizing"; // keeps the focus when the text changes
-  const constraint = problem ? el("b", "warning", problem) : describeConstraint(plan);
+  const constraint = problem ? el("b", "warning", problem) : describeTightestLimit(plan);
   // The guide is about NKP. On other platforms, "Sizing method" still offers its design.
   if (!isGuide && !resolvePlatformId(plan.scenario).startsWith("nkp")) return el("span", "", constraint);
-  return el("span", "", constraint, ` ${describeOtherSizing(plan, catalog)} `, showOther);
+  return el("span", "", constraint, ` ${describeAlternativeSizingMethod(plan, catalog)} `, showOther);
 }

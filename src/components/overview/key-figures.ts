@@ -2,16 +2,16 @@
 
 import {sumBomLines} from "../../lib/bom/groups.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
-import {estimateWorkloadFees} from "../../lib/cost/workload-fees.js";
+import {estimateWorkloadControlPlaneFees} from "../../lib/cost/workload-fees.js";
 import {formatShortMonth, monthsUntil} from "../../lib/growth/dates.js";
 import {roundDepreciation} from "../../lib/growth/money.js";
 import type {Plan} from "../../lib/plan/plan.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
 import {formatCurrencyAmount, formatFractionalAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import {type BomTableState, buildCurrentAndBaselineBoms, mayOrderExtraHardware} from "../bom-table.js";
+import {type BomTableState, buildCurrentAndBaselineBoms, mayBuyHardwareForGrowth} from "../bom-table.js";
 import {renderDelta, renderMoneyDelta} from "../delta.js";
-import {deferred, type ElementChild, el} from "../dom.js";
+import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {getSiteRootUrl} from "../explain.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {renderExplainableNumber} from "../table.js";
@@ -45,7 +45,7 @@ export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<
     `${formatCount(total.vms, "VMs")}, ${formatNumber(total.memoryGiB)} GiB RAM`
   );
 
-  const added = mayOrderExtraHardware(live) ? forecast?.value.addedPurchase : undefined;
+  const added = mayBuyHardwareForGrowth(live) ? forecast?.value.addedPurchase : undefined;
   const upfrontValue =
     added || !total.upfront ? money(total.upfront) : renderExplainableNumber(total.upfront, "cost.upfront.plan", money);
   const upfront = renderFigure(
@@ -69,10 +69,10 @@ export function renderKeyFigures(view: BomTableState, budget?: BackgroundResult<
     "key-figures",
     managementClusters,
     compute,
-    deferred(renderRunwayFigure(view), isCurrent),
-    mayOrderExtraHardware(live) ? deferred(upfront, isCurrent) : upfront,
+    markAsBackgroundResult(renderRunwayFigure(view), isCurrent),
+    mayBuyHardwareForGrowth(live) ? markAsBackgroundResult(upfront, isCurrent) : upfront,
     monthly,
-    deferred(renderTcoFigure(view, budget), isCurrent)
+    markAsBackgroundResult(renderTcoFigure(view, budget), isCurrent)
   );
 }
 
@@ -81,7 +81,7 @@ function describeWorkloadClusterCost({plan, catalog: {prices}, currency}: LivePl
   if (plan.cost && plan.bill.some(({role}) => role === "hosted-control-planes"))
     return `Amortized per cluster: ${formatFractionalAmount(plan.cost.perCluster.plan * currency.rate, currency)}`;
 
-  const fees = prices && estimateWorkloadFees(plan.scenario, prices);
+  const fees = prices && estimateWorkloadControlPlaneFees(plan.scenario, prices);
   return fees && `Excludes ${formatMoney(fees.monthly, currency)} in workload control plane fees`;
 }
 
@@ -153,6 +153,6 @@ function renderTcoFigure(view: BomTableState, budget: BackgroundResult<number | 
     formatTcoLabel(money.months),
     [value, change],
     includes,
-    deferred(el("span", "", p90), budget?.input === live.input)
+    markAsBackgroundResult(el("span", "", p90), budget?.input === live.input)
   );
 }

@@ -1,10 +1,10 @@
 // Renders the Overview's list of risks and assumptions.
 
-import {noticeCodesCoveredByActions} from "../../lib/plan/notices.js";
+import {noticeCodesCoveredByForecast} from "../../lib/plan/notices.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {splitSentences} from "../../lib/text/format.js";
-import {createButton, deferred, type ElementChild, el} from "../dom.js";
+import {createButton, type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import type {BackgroundResult} from "../live-plan.js";
 import {createScenarioChangeButton, openFieldEditor} from "../scenario.js";
 import {collapseWithShowAllButton} from "../table.js";
@@ -37,7 +37,7 @@ export function renderRiskList({plan, currency, value}: BackgroundResult<Overvie
   };
 
   const notices = plan.notices.filter(
-    ({code}) => !noticeCodesCoveredByActions.includes(code) && !noticeCodesCoveredByHeadline.includes(code)
+    ({code}) => !noticeCodesCoveredByForecast.includes(code) && !noticeCodesCoveredByHeadline.includes(code)
   );
   const renderNotices = (level: string) =>
     notices.flatMap((notice) => (notice.level === level ? renderEntry(notice.message, level, notice.code) : []));
@@ -65,7 +65,7 @@ export function renderRiskList({plan, currency, value}: BackgroundResult<Overvie
       : []),
     ...renderNotices("info")
   ];
-  return deferred(
+  return markAsBackgroundResult(
     el(
       "div",
       "",

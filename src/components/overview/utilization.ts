@@ -1,10 +1,10 @@
 // Renders the Overview's table of the resources that reach their capacity first.
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
-import {formatHeadroomCells} from "../../lib/growth/headroom/table.js";
+import {formatHeadroomRow} from "../../lib/growth/headroom/table.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
 import {formatPercent} from "../../lib/text/format.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {BackgroundResult} from "../live-plan.js";
 import {renderMeter} from "../meter.js";
 import {renderTable} from "../table.js";
@@ -12,7 +12,7 @@ import {renderTable} from "../table.js";
 /** Renders each resource's current utilization, and the fleet size and date at which it runs out. */
 export function renderUtilizationTable({value}: BackgroundResult<OverviewDetails>): HTMLElement {
   const cells = value.utilization.map((row) => {
-    const {now, enough} = formatHeadroomCells(row);
+    const {now, enough} = formatHeadroomRow(row);
     const share = row.used / row.capacity || 0;
     const date = share > 1 ? "Over capacity now" : row.runsOut && formatShortMonth(row.runsOut);
     return {
@@ -36,5 +36,5 @@ export function renderUtilizationTable({value}: BackgroundResult<OverviewDetails
     }
   );
   element.classList.replace("stacks", "utilization");
-  return deferred(element);
+  return markAsBackgroundResult(element);
 }

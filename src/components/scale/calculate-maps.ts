@@ -6,29 +6,34 @@ import {
   createClosestLimitClassifier,
   createClusterCountClassifier,
   createCostBandClassifier,
-  type MapArea,
-  type MapAreaClassifier,
-  type MapColorMode
+  type ScaleMapArea,
+  type ScaleMapAreaClassifier,
+  type ScaleMapColorMode
 } from "../../lib/sweep/map-areas.js";
-import {computeCloseUpAxes, computeFullMapAxes, type MapAxes} from "../../lib/sweep/map-axes.js";
-import {fillMapGrid, getFleetSizeKey, listCoarseGridFleets, type MapCellPosition} from "../../lib/sweep/map-grid.js";
+import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../../lib/sweep/map-axes.js";
+import {
+  fillScaleMapGrid,
+  getFleetSizeKey,
+  listCoarseGridFleets,
+  type ScaleMapCellPosition
+} from "../../lib/sweep/map-grid.js";
 import type {LivePlan} from "../live-plan.js";
 import {getTodayIsoDate} from "../today.js";
 import {getFleetPlanner} from "./fleet-planner.js";
 
-export interface ClassifiedMapCell extends MapCellPosition {
-  readonly area: MapArea;
+export interface ScaleMapCell extends ScaleMapCellPosition {
+  readonly area: ScaleMapArea;
   readonly isOverLimit: boolean;
 }
 
-export interface ClassifiedMapGrid {
-  readonly axes: MapAxes;
-  readonly cells: readonly ClassifiedMapCell[];
+export interface ScaleMapGrid {
+  readonly axes: ScaleMapAxes;
+  readonly cells: readonly ScaleMapCell[];
 }
 
 export interface CalculatedScaleMaps {
-  readonly whole: ClassifiedMapGrid;
-  readonly closeUp: ClassifiedMapGrid;
+  readonly whole: ScaleMapGrid;
+  readonly closeUp: ScaleMapGrid;
   /** The fleet sizes for which plans were computed to color the two maps. */
   readonly fleets: readonly FleetPoint[];
   readonly isComplete: boolean;
@@ -39,7 +44,7 @@ export function createEmptyScaleMaps({plan}: LivePlan, baseline: FleetPoint): Ca
   const path = projectMonthlyFleets(plan.scenario, getTodayIsoDate());
   return {
     whole: {axes: computeFullMapAxes(path), cells: []},
-    closeUp: {axes: computeCloseUpAxes(path, baseline), cells: []},
+    closeUp: {axes: computeZoomedMapAxes(path, baseline), cells: []},
     fleets: [],
     isComplete: false
   };
@@ -52,7 +57,7 @@ export function createEmptyScaleMaps({plan}: LivePlan, baseline: FleetPoint): Ca
 export async function* calculateScaleMaps(
   live: LivePlan,
   baseline: FleetPoint,
-  mode: MapColorMode,
+  mode: ScaleMapColorMode,
   signal: AbortSignal
 ): AsyncGenerator<CalculatedScaleMaps> {
   const {whole, closeUp} = createEmptyScaleMaps(live, baseline);
@@ -84,10 +89,10 @@ export async function* calculateScaleMaps(
 }
 
 function createAreaClassifiers(
-  mode: MapColorMode,
+  mode: ScaleMapColorMode,
   samples: readonly FleetSummary[],
   {plan, currency}: LivePlan
-): Record<"whole" | "closeUp", MapAreaClassifier> {
+): Record<"whole" | "closeUp", ScaleMapAreaClassifier> {
   const regions = plan.scenario.regions.length;
   if (mode === "count")
     return {whole: createClusterCountClassifier(regions, true), closeUp: createClusterCountClassifier(regions, false)};
@@ -97,17 +102,17 @@ function createAreaClassifiers(
 }
 
 function fillAreas(
-  axes: MapAxes,
+  axes: ScaleMapAxes,
   lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
-  classifyArea: MapAreaClassifier,
-  mode: MapColorMode
-): ClassifiedMapGrid & {readonly missing: readonly FleetPoint[]} {
+  classifyArea: ScaleMapAreaClassifier,
+  mode: ScaleMapColorMode
+): ScaleMapGrid & {readonly missing: readonly FleetPoint[]} {
   const classify = (summary: FleetSummary) => `${classifyArea(summary).label}/${Boolean(summary.problem)}`;
 
   // Counts and costs rise with the fleet, so a block whose corners agree is uniform. The closest limit can change and
   // change back
   // within a block, so every cell is planned.
-  const {cells, missing} = fillMapGrid(axes, lookUp, mode === "limit" ? getFleetSizeKey : classify);
+  const {cells, missing} = fillScaleMapGrid(axes, lookUp, mode === "limit" ? getFleetSizeKey : classify);
   return {
     axes,
     missing,

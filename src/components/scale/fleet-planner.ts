@@ -70,7 +70,7 @@ export const getFleetPlanner: (live: LivePlan) => CachingFleetPlanner = memoize(
 );
 
 /** Computes a plan summary for each month of the fleet's projected growth. */
-export async function planGrowthPath(input: ScenarioInput, catalog: Catalog): Promise<PlannedMonth[]> {
+export async function planMonthlyGrowth(input: ScenarioInput, catalog: Catalog): Promise<PlannedMonth[]> {
   const scenario = completeScenario(input, catalog);
   const path = projectMonthlyFleets(scenario, getTodayIsoDate());
   const fleets = path.map(({clusters, machines, classes}) => ({clusters, machines, classes}));

@@ -2,22 +2,22 @@
 
 import {formatShortMonth} from "../../lib/growth/dates.js";
 import {
-  describeNextChange,
-  findGrowthEvents,
-  type GrowthEvent,
+  buildGrowthTimeline,
+  describeNextRequiredChange,
+  type GrowthTimelineEntry,
   type PlannedMonth
 } from "../../lib/growth/growth-path.js";
-import {describeConstraint, describeDesign, describeProblem} from "../../lib/plan/summary.js";
+import {describeManagementClusterCount, describePlanProblem, describeTightestLimit} from "../../lib/plan/summary.js";
 import {convertDollarAmountsInText} from "../../lib/text/currency.js";
 import {formatCount, formatScaleTierName} from "../../lib/text/format.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
 import {isCurrentScenario} from "../scenario.js";
 import {formatClusterAndMachineCounts} from "./readout.js";
 
-export type PlannedGrowthPath = BackgroundResult<readonly PlannedMonth[]>;
+export type MonthlyGrowthPlans = BackgroundResult<readonly PlannedMonth[]>;
 
-export interface LetteredGrowthEvent extends GrowthEvent {
+export interface LabeledSizingChange extends GrowthTimelineEntry {
   readonly letter: string;
 }
 
@@ -27,31 +27,36 @@ const LETTERS = "ABCDEF";
  * Lists the first month, the last month and each month in which the sizing changes, labeled A to F. If there are more
  * than six, it keeps the first five and the last.
  */
-export function listLetteredGrowthEvents(months: readonly PlannedMonth[]): LetteredGrowthEvent[] {
-  const events = findGrowthEvents(months);
+export function listLabeledSizingChanges(months: readonly PlannedMonth[]): LabeledSizingChange[] {
+  const events = buildGrowthTimeline(months);
   const listedEvents =
     events.length > LETTERS.length ? [...events.slice(0, LETTERS.length - 1), ...events.slice(-1)] : events;
   return listedEvents.map((event, index) => ({...event, letter: LETTERS.charAt(index)}));
 }
 
-export function scalePageHeading({plan, input}: LivePlan, path: PlannedGrowthPath | undefined): HTMLElement {
-  const next = el("span", "", path ? ` and ${describeNextChange(path.value)}` : "");
+export function renderScalePageHeading({plan, input}: LivePlan, path: MonthlyGrowthPlans | undefined): HTMLElement {
+  const next = el("span", "", path ? ` and ${describeNextRequiredChange(path.value)}` : "");
   return el(
     "span",
     "",
     `Your fleet is in the ${formatScaleTierName(plan.tier.id)} tier`,
-    deferred(next, path?.input === input)
+    markAsBackgroundResult(next, path?.input === input)
   );
 }
 
-export function scaleLeadParagraph({plan, catalog, currency}: LivePlan): HTMLElement {
-  const problem = convertDollarAmountsInText(describeProblem(plan, catalog), currency);
-  return el("span", "", `${describeDesign(plan)}. `, problem ? el("b", "warning", problem) : describeConstraint(plan));
+export function renderScaleLeadParagraph({plan, catalog, currency}: LivePlan): HTMLElement {
+  const problem = convertDollarAmountsInText(describePlanProblem(plan, catalog), currency);
+  return el(
+    "span",
+    "",
+    `${describeManagementClusterCount(plan)}. `,
+    problem ? el("b", "warning", problem) : describeTightestLimit(plan)
+  );
 }
 
-export function growthEventList({value: months, input}: PlannedGrowthPath): HTMLElement {
-  const events = listLetteredGrowthEvents(months);
-  const omitted = findGrowthEvents(months).length - events.length;
+export function renderSizingChangeList({value: months, input}: MonthlyGrowthPlans): HTMLElement {
+  const events = listLabeledSizingChanges(months);
+  const omitted = buildGrowthTimeline(months).length - events.length;
   const items = events.map((event) =>
     el(
       "li",
@@ -66,5 +71,5 @@ export function growthEventList({value: months, input}: PlannedGrowthPath): HTML
   const list = el("ol", {class: "path-events", "aria-label": "Changes along the growth path"}, items);
   const note =
     omitted > 0 && el("small", "", `Not listed: ${formatCount(omitted, "changes")} between the last two rows.`);
-  return deferred(el("div", "", list, note), isCurrentScenario(input));
+  return markAsBackgroundResult(el("div", "", list, note), isCurrentScenario(input));
 }

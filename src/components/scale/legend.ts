@@ -2,7 +2,7 @@
 
 import {group, sort} from "d3-array";
 import {el} from "../dom.js";
-import type {ClassifiedMapCell} from "./calculate-maps.js";
+import type {ScaleMapCell} from "./calculate-maps.js";
 
 /**
  * Maps each legend entry of the scale map (the cluster count by machine count chart) to its CSS color, in legend order.
@@ -11,7 +11,7 @@ export type ScaleMapPalette = ReadonlyMap<string, string>;
 
 const CATEGORY_COLORS = 8;
 
-export function createScaleMapPalette(cells: readonly ClassifiedMapCell[]): ScaleMapPalette {
+export function createScaleMapPalette(cells: readonly ScaleMapCell[]): ScaleMapPalette {
   const entries = sort(
     group(cells, ({area}) => area.legend),
     ([, [first]]) => first?.area.level ?? 0
@@ -24,7 +24,7 @@ export function createScaleMapPalette(cells: readonly ClassifiedMapCell[]): Scal
   );
 }
 
-export function scaleMapLegend(title: string, palette: ScaleMapPalette, hasOverLimit: boolean): HTMLElement {
+export function renderScaleMapLegend(title: string, palette: ScaleMapPalette, hasOverLimit: boolean): HTMLElement {
   const key = (name: string, swatch: HTMLElement) => el("span", "", swatch, name);
   return el(
     "p",

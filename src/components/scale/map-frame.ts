@@ -2,8 +2,8 @@
 
 import * as Plot from "@observablehq/plot";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
-import type {MapAxes} from "../../lib/sweep/map-axes.js";
-import type {MapCellPosition} from "../../lib/sweep/map-grid.js";
+import type {ScaleMapAxes} from "../../lib/sweep/map-axes.js";
+import type {ScaleMapCellPosition} from "../../lib/sweep/map-grid.js";
 
 export type ScaleMapKind = "whole" | "close-up";
 
@@ -24,7 +24,7 @@ export interface PixelBox {
 /** The pixel dimensions and axis scales of a scale map, as rendered at a given width. */
 export interface MapGeometry {
   readonly kind: ScaleMapKind;
-  readonly axes: MapAxes;
+  readonly axes: ScaleMapAxes;
   readonly width: number;
   readonly height: number;
   /** The plot area inside the axes, in pixels. */
@@ -40,7 +40,7 @@ const heights: Readonly<Record<ScaleMapKind, {readonly min: number; readonly max
 };
 const HEIGHT_PER_WIDTH = 0.68;
 
-export function computeMapGeometry(kind: ScaleMapKind, axes: MapAxes, width: number): MapGeometry {
+export function computeMapGeometry(kind: ScaleMapKind, axes: ScaleMapAxes, width: number): MapGeometry {
   const {min, max} = heights[kind];
   const height = Math.round(Math.max(min, Math.min(max, HEIGHT_PER_WIDTH * width)));
   const bounds = {left: margins.left, top: margins.top, right: width - margins.right, bottom: height - margins.bottom};
@@ -61,7 +61,7 @@ export function convertPixelToFleet({x, y}: MapGeometry, point: PixelPoint): Fle
   return {clusters: x.invert?.(point.x), machines: y.invert?.(point.y)};
 }
 
-export function getCellPixelBox({axes, x, y}: MapGeometry, {column, row}: MapCellPosition): PixelBox {
+export function getCellPixelBox({axes, x, y}: MapGeometry, {column, row}: ScaleMapCellPosition): PixelBox {
   return {
     left: x.apply(axes.clusters[column - 1]),
     top: y.apply(axes.machines[row]),

@@ -1,10 +1,10 @@
 // Places the names of the scale tiers and the labels of the areas on a map, clear of each other and of the growth path.
 
 import {groups, mean, sort} from "d3-array";
-import type {GuideTierRow} from "../../lib/catalog/schemas.js";
+import type {ScalingGuideTierRow} from "../../lib/catalog/schemas.js";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
 import {findMapCell} from "../../lib/sweep/map-grid.js";
-import type {ClassifiedMapCell} from "./calculate-maps.js";
+import type {ScaleMapCell} from "./calculate-maps.js";
 import {
   boxContainsPoint,
   convertPixelToFleet,
@@ -40,15 +40,15 @@ const estimateLabelWidth = (text: string) => CHARACTER_WIDTH * text.length + 2 *
  */
 export function placeMapLabels(
   frame: MapGeometry,
-  cells: readonly ClassifiedMapCell[],
-  tiers: readonly GuideTierRow[],
+  cells: readonly ScaleMapCell[],
+  tiers: readonly ScalingGuideTierRow[],
   covered: readonly PixelBox[]
 ): MapLabel[] {
   const labels: MapLabel[] = [];
   const occupied = [...listTierBoundaryBoxes(frame, tiers), ...covered];
   const byPosition = new Map(cells.map((cell) => [`${cell.column}/${cell.row}`, cell]));
 
-  function findCellAt(point: PixelPoint): ClassifiedMapCell | undefined {
+  function findCellAt(point: PixelPoint): ScaleMapCell | undefined {
     const fleet = convertPixelToFleet(frame, point);
     const position = fleet.machines >= fleet.clusters ? findMapCell(frame.axes, fleet) : undefined;
     return position && byPosition.get(`${position.column}/${position.row}`);
@@ -98,14 +98,14 @@ export function placeMapLabels(
 }
 
 /** Returns the upper right corner of a scale tier in pixels. The largest scale tier extends to the map's edges. */
-function getTierCorner({x, y, bounds}: MapGeometry, {clustersTo, machinesTo}: GuideTierRow): PixelPoint {
+function getTierCorner({x, y, bounds}: MapGeometry, {clustersTo, machinesTo}: ScalingGuideTierRow): PixelPoint {
   return {
     x: clustersTo === null ? bounds.right : x.apply(clustersTo),
     y: machinesTo === null ? bounds.top : y.apply(machinesTo)
   };
 }
 
-function listTierBoundaryBoxes(frame: MapGeometry, tiers: readonly GuideTierRow[]): PixelBox[] {
+function listTierBoundaryBoxes(frame: MapGeometry, tiers: readonly ScalingGuideTierRow[]): PixelBox[] {
   return tiers.flatMap((tier) => {
     const {x, y} = getTierCorner(frame, tier);
     return [
@@ -116,7 +116,7 @@ function listTierBoundaryBoxes(frame: MapGeometry, tiers: readonly GuideTierRow[
 }
 
 /** Returns the pixel positions in a map cell at which a label can be centered. */
-function listLabelAnchors(frame: MapGeometry, cell: ClassifiedMapCell): PixelPoint[] {
+function listLabelAnchors(frame: MapGeometry, cell: ScaleMapCell): PixelPoint[] {
   const {left, top, right, bottom} = getCellPixelBox(frame, cell);
   return [top, (top + bottom) / 2].map((y) => ({x: (left + right) / 2, y}));
 }

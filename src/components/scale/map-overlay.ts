@@ -4,8 +4,8 @@
 import {pairs} from "d3-array";
 import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
-import type {MapAxes} from "../../lib/sweep/map-axes.js";
-import {getFleetAtGridPoint, getFleetSizeKey, type MapCellPosition} from "../../lib/sweep/map-grid.js";
+import type {ScaleMapAxes} from "../../lib/sweep/map-axes.js";
+import {getFleetAtGridPoint, getFleetSizeKey, type ScaleMapCellPosition} from "../../lib/sweep/map-grid.js";
 import {
   boxContainsPoint,
   convertFleetToPixel,
@@ -26,7 +26,7 @@ export interface MapOverlay {
    */
   readonly events?: readonly (FleetPoint & {readonly letter: string})[];
   /** The axes of the zoomed-in map, whose extent is outlined on the full map. */
-  readonly closeUp?: MapAxes;
+  readonly closeUp?: ScaleMapAxes;
 }
 
 const EVENT_RADIUS = 9;
@@ -77,7 +77,7 @@ export function listBoxesCoveredByOverlay(frame: MapGeometry, {path, baseline, c
 }
 
 /** Draws the map's cursor: an outline of one map cell, with a dot at the fleet size that the map cell represents. */
-export function drawMapCursor(frame: MapGeometry, cell: MapCellPosition): SVGElement {
+export function drawMapCursor(frame: MapGeometry, cell: ScaleMapCellPosition): SVGElement {
   const {left, top, right, bottom} = getCellPixelBox(frame, cell);
   const {x, y} = convertFleetToPixel(frame, getFleetAtGridPoint(frame.axes, cell));
   return svg`<g stroke="var(--ink)" stroke-width="1.5">
@@ -144,7 +144,7 @@ function eventMarkers(frame: MapGeometry, events: NonNullable<MapOverlay["events
   );
 }
 
-function closeUpBox({x, y, axes, bounds}: MapGeometry, closeUp: MapAxes): PixelBox {
+function closeUpBox({x, y, axes, bounds}: MapGeometry, closeUp: ScaleMapAxes): PixelBox {
   return {
     left: x.apply(Math.max(closeUp.clusters[0] ?? 0, axes.clusters[0] ?? 1)),
     top: Math.max(bounds.top, y.apply(closeUp.machines.at(-1))),

@@ -2,17 +2,17 @@
 
 import * as Plot from "@observablehq/plot";
 import {svg} from "htl";
-import type {GuideTierRow} from "../../lib/catalog/schemas.js";
+import type {ScalingGuideTierRow} from "../../lib/catalog/schemas.js";
 import {formatNumber} from "../../lib/text/format.js";
-import type {ClassifiedMapCell} from "./calculate-maps.js";
+import type {ScaleMapCell} from "./calculate-maps.js";
 import type {ScaleMapPalette} from "./legend.js";
 import {convertFleetToPixel, type MapGeometry, type PixelBox} from "./map-frame.js";
 import {placeMapLabels} from "./map-labels.js";
 
 export interface MapPlotContent {
-  readonly cells: readonly ClassifiedMapCell[];
+  readonly cells: readonly ScaleMapCell[];
   readonly palette: ScaleMapPalette;
-  readonly tiers: readonly GuideTierRow[];
+  readonly tiers: readonly ScalingGuideTierRow[];
   /** The rectangles that labels must avoid, because the overlay (the fleet marker and its growth line) covers them. */
   readonly covered: readonly PixelBox[];
 }
@@ -36,10 +36,10 @@ export function buildMapPlotOptions(
   const overLimit = cells.filter(({isOverLimit}) => isOverLimit);
 
   const edges = {
-    x1: ({column}: ClassifiedMapCell) => axes.clusters[column - 1],
-    x2: ({column}: ClassifiedMapCell) => axes.clusters[column],
-    y1: ({row}: ClassifiedMapCell) => axes.machines[row - 1],
-    y2: ({row}: ClassifiedMapCell) => axes.machines[row]
+    x1: ({column}: ScaleMapCell) => axes.clusters[column - 1],
+    x2: ({column}: ScaleMapCell) => axes.clusters[column],
+    y1: ({row}: ScaleMapCell) => axes.machines[row - 1],
+    y2: ({row}: ScaleMapCell) => axes.machines[row]
   };
   const cell = {...edges, className, shapeRendering: "crispEdges"};
   const divider = {className, stroke: "var(--bg)", strokeOpacity: 0.55};
@@ -66,7 +66,7 @@ export function buildMapPlotOptions(
       Plot.axisX({label: `Workload clusters${scaleNote}`, ticks: clusterTicks(frame), text: formatNumber}),
       Plot.axisY({label: `Machines${scaleNote}`, ticks: machineTicks(frame), text: formatThousands}),
       () => hatchPattern(hatchId),
-      Plot.rect(cells, {...cell, fill: ({area}: ClassifiedMapCell) => palette.get(area.legend)}),
+      Plot.rect(cells, {...cell, fill: ({area}: ScaleMapCell) => palette.get(area.legend)}),
       Plot.rect(overLimit, {...cell, fill: `url(#${hatchId})`}),
       Plot.ruleY(findDividerCells(cells, 0, 1), {...divider, x1: edges.x1, x2: edges.x2, y: edges.y2}),
       Plot.ruleX(findDividerCells(cells, 1, 0), {...divider, y1: edges.y1, y2: edges.y2, x: edges.x2}),
@@ -108,7 +108,7 @@ function machineTicks({kind, axes, height}: MapGeometry): number[] | number {
  * Returns the map cells that need a dividing line, because the neighbor `columns` and `rows` away has the same color
  * but a different label.
  */
-function findDividerCells(cells: readonly ClassifiedMapCell[], columns: number, rows: number): ClassifiedMapCell[] {
+function findDividerCells(cells: readonly ScaleMapCell[], columns: number, rows: number): ScaleMapCell[] {
   const areas = new Map(cells.map(({column, row, area}) => [`${column}/${row}`, area]));
   return cells.filter(({column, row, area}) => {
     const neighbor = areas.get(`${column + columns}/${row + rows}`);
@@ -120,7 +120,7 @@ function findDividerCells(cells: readonly ClassifiedMapCell[], columns: number, 
  * Returns the line along a scale tier's top and right edges. Scale tiers form nested rectangles, because a fleet gets
  * the higher of the tier for its cluster count and the tier for its machine count.
  */
-function tierBoundary({clustersTo, machinesTo}: GuideTierRow, {axes}: MapGeometry): [number, number][] {
+function tierBoundary({clustersTo, machinesTo}: ScalingGuideTierRow, {axes}: MapGeometry): [number, number][] {
   const [left = 1] = axes.clusters;
   const [bottom = 1] = axes.machines;
   if (clustersTo === null || machinesTo === null || clustersTo <= left || machinesTo <= bottom) return [];

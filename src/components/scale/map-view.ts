@@ -3,10 +3,10 @@
 
 import {svg} from "htl";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
-import {findMapCell, getFleetAtGridPoint, isValidMapCell, type MapCellPosition} from "../../lib/sweep/map-grid.js";
+import {findMapCell, getFleetAtGridPoint, isValidMapCell, type ScaleMapCellPosition} from "../../lib/sweep/map-grid.js";
 import {renderChart} from "../chart.js";
 import {el} from "../dom.js";
-import type {ClassifiedMapGrid} from "./calculate-maps.js";
+import type {ScaleMapGrid} from "./calculate-maps.js";
 import {computeMapGeometry, convertPixelToFleet, type MapGeometry, type ScaleMapKind} from "./map-frame.js";
 import {drawMapCursor, drawMapOverlay, listBoxesCoveredByOverlay, type MapOverlay} from "./map-overlay.js";
 import {buildMapPlotOptions, type MapPlotContent} from "./map-plot.js";
@@ -20,7 +20,7 @@ export interface InteractiveMapOptions {
   readonly onSelect: (fleet: FleetPoint) => void;
 }
 
-export interface MapRenderData extends ClassifiedMapGrid, Pick<MapPlotContent, "palette" | "tiers"> {
+export interface MapRenderData extends ScaleMapGrid, Pick<MapPlotContent, "palette" | "tiers"> {
   readonly title: string;
 }
 
@@ -31,7 +31,7 @@ export interface InteractiveMap {
   readonly showOverlay: (overlay: MapOverlay) => void;
 }
 
-const arrowKeys: Readonly<Record<string, MapCellPosition>> = {
+const arrowKeys: Readonly<Record<string, ScaleMapCellPosition>> = {
   ArrowLeft: {column: -1, row: 0},
   ArrowRight: {column: 1, row: 0},
   ArrowDown: {column: 0, row: -1},
@@ -41,7 +41,7 @@ const arrowKeys: Readonly<Record<string, MapCellPosition>> = {
 export function createInteractiveMap({kind, name, onPoint, onSelect}: InteractiveMapOptions): InteractiveMap {
   let frame: MapGeometry | undefined;
   let overlay: MapOverlay | undefined;
-  let cursor: MapCellPosition | undefined;
+  let cursor: ScaleMapCellPosition | undefined;
 
   const fleetLayer = svg`<g></g>`;
   const cursorLayer = svg`<g></g>`;
@@ -77,19 +77,19 @@ export function createInteractiveMap({kind, name, onPoint, onSelect}: Interactiv
     if (frame && overlay) fleetLayer.replaceChildren(...drawMapOverlay(frame, overlay));
   }
 
-  function moveCursor(next: MapCellPosition | undefined): void {
+  function moveCursor(next: ScaleMapCellPosition | undefined): void {
     if (!frame || (next?.column === cursor?.column && next?.row === cursor?.row)) return;
     cursor = next;
     cursorLayer.replaceChildren(cursor ? drawMapCursor(frame, cursor) : "");
     onPoint(cursor && getFleetAtGridPoint(frame.axes, cursor));
   }
 
-  function select(cell: MapCellPosition | undefined): void {
+  function select(cell: ScaleMapCellPosition | undefined): void {
     if (frame && cell) onSelect(getFleetAtGridPoint(frame.axes, cell));
     moveCursor(undefined);
   }
 
-  function findCellUnderPointer({clientX, clientY}: MouseEvent): MapCellPosition | undefined {
+  function findCellUnderPointer({clientX, clientY}: MouseEvent): ScaleMapCellPosition | undefined {
     const matrix = layers.getScreenCTM();
     if (!frame || !matrix) return undefined;
     const fleet = convertPixelToFleet(frame, new DOMPoint(clientX, clientY).matrixTransform(matrix.inverse()));
@@ -97,7 +97,7 @@ export function createInteractiveMap({kind, name, onPoint, onSelect}: Interactiv
   }
 
   /** Moves the cursor by one map cell. If there is no cursor yet, it starts from the current fleet's map cell. */
-  function step({column, row}: MapCellPosition): void {
+  function step({column, row}: ScaleMapCellPosition): void {
     const [fleet] = overlay?.path ?? [];
     const from = cursor ?? (frame && fleet && findMapCell(frame.axes, fleet));
     if (!frame || !from) return;

@@ -4,7 +4,7 @@
 import {formatScaleMapCsv} from "../../lib/export/scale-map.js";
 import {projectMonthlyFleets} from "../../lib/growth/growth-path.js";
 import type {FleetPoint} from "../../lib/sweep/fleet-summary.js";
-import type {MapColorMode} from "../../lib/sweep/map-areas.js";
+import type {ScaleMapColorMode} from "../../lib/sweep/map-areas.js";
 import {formatCount} from "../../lib/text/format.js";
 import {getErrorMessage} from "../../lib/text/parse.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
@@ -14,31 +14,31 @@ import {changeScenario, waitUntilScenarioSettles} from "../scenario.js";
 import {getTodayIsoDate} from "../today.js";
 import {type CalculatedScaleMaps, calculateScaleMaps, createEmptyScaleMaps} from "./calculate-maps.js";
 import {type CachingFleetPlanner, getFleetPlanner} from "./fleet-planner.js";
-import {listLetteredGrowthEvents, type PlannedGrowthPath} from "./growth-events.js";
-import {createScaleMapPalette, scaleMapLegend} from "./legend.js";
+import {listLabeledSizingChanges, type MonthlyGrowthPlans} from "./growth-events.js";
+import {createScaleMapPalette, renderScaleMapLegend} from "./legend.js";
 import {createInteractiveMap} from "./map-view.js";
-import {fleetKeyFiguresPanel, formatClusterAndMachineCounts} from "./readout.js";
+import {formatClusterAndMachineCounts, renderFleetSummaryPanel} from "./readout.js";
 
 export interface ScalePageState {
   readonly live: LivePlan;
   readonly baseline: LivePlan;
-  readonly path: PlannedGrowthPath | undefined;
+  readonly path: MonthlyGrowthPlans | undefined;
 }
 
 interface RenderedMaps {
   readonly maps: CalculatedScaleMaps;
-  readonly mode: MapColorMode;
+  readonly mode: ScaleMapColorMode;
   /** The planner that calculated the maps' cells, or `undefined` while the maps have no cells. */
   readonly planner: CachingFleetPlanner | undefined;
 }
 
-const modeNames: Readonly<Record<MapColorMode, string>> = {
+const modeNames: Readonly<Record<ScaleMapColorMode, string>> = {
   count: "Management clusters",
   limit: "Closest limit",
   cost: "Cost"
 };
 
-const figureNames: Readonly<Record<MapColorMode, string>> = {...modeNames, cost: "Amortized monthly cost"};
+const figureNames: Readonly<Record<ScaleMapColorMode, string>> = {...modeNames, cost: "Amortized monthly cost"};
 
 export class ScaleMapController {
   readonly legend = el("div", "map-legend");
@@ -55,7 +55,7 @@ export class ScaleMapController {
   readonly closeUp = createInteractiveMap({kind: "close-up", name: "Close-up of the growth path", ...this.#handlers});
 
   #state: ScalePageState | undefined;
-  #mode: MapColorMode = "count";
+  #mode: ScaleMapColorMode = "count";
   #pointed: FleetPoint | undefined;
   #calculation = new AbortController();
   #drawn: RenderedMaps | undefined;
@@ -68,7 +68,7 @@ export class ScaleMapController {
     this.#showOverlays(state);
     if (!hasChanged) return;
 
-    this.readout.replaceChildren(fleetKeyFiguresPanel(live, this.#pointed));
+    this.readout.replaceChildren(renderFleetSummaryPanel(live, this.#pointed));
     if (!this.#drawn) this.#draw(state, createEmptyScaleMaps(live, baseline.plan.scenario), undefined);
     if (this.#drawn?.planner !== getFleetPlanner(live) || this.#drawn.mode !== this.#mode) {
       this.#calculation.abort();
@@ -111,7 +111,7 @@ export class ScaleMapController {
     this.#showOverlays(state);
     this.whole.draw({...maps.whole, palette, tiers, title: `${name} by fleet size`});
     this.closeUp.draw({...maps.closeUp, palette, tiers, title: `${name} along the growth path`});
-    this.legend.replaceChildren(scaleMapLegend(name, palette, hasOverLimit));
+    this.legend.replaceChildren(renderScaleMapLegend(name, palette, hasOverLimit));
   }
 
   #showOverlays({live, baseline, path}: ScalePageState): void {
@@ -123,7 +123,7 @@ export class ScaleMapController {
     this.whole.showOverlay({...overlay, ...(closeUp && {closeUp})});
     this.closeUp.showOverlay({
       ...overlay,
-      events: path?.input === live.input ? listLetteredGrowthEvents(path.value) : []
+      events: path?.input === live.input ? listLabeledSizingChanges(path.value) : []
     });
   }
 
@@ -137,7 +137,7 @@ export class ScaleMapController {
     if (text !== undefined) this.status.textContent = text;
   }
 
-  #setMode(mode: MapColorMode): void {
+  #setMode(mode: ScaleMapColorMode): void {
     this.#mode = mode;
     for (const option of this.modeControl.querySelectorAll("button"))
       option.ariaPressed = String(option.value === mode);
@@ -148,7 +148,7 @@ export class ScaleMapController {
   #point(fleet: FleetPoint | undefined): void {
     this.#pointed = fleet;
     this.readout.ariaLive = fleet ? "polite" : null; // a slider drag would otherwise be announced twice
-    if (this.#state) this.readout.replaceChildren(fleetKeyFiguresPanel(this.#state.live, fleet));
+    if (this.#state) this.readout.replaceChildren(renderFleetSummaryPanel(this.#state.live, fleet));
   }
 
   #select(fleet: FleetPoint): void {

@@ -18,7 +18,7 @@ export function formatClusterAndMachineCounts({clusters, machines}: FleetPoint):
  * Renders the current fleet's key numbers. If `hoveredFleet` is given, it shows that fleet's numbers instead, with
  * their differences from the current fleet.
  */
-export function fleetKeyFiguresPanel(live: LivePlan, hoveredFleet: FleetPoint | undefined): HTMLElement {
+export function renderFleetSummaryPanel(live: LivePlan, hoveredFleet: FleetPoint | undefined): HTMLElement {
   const {catalog, currency} = live;
   const current = summarizePlanForScaleMap(live.plan, catalog, true);
   const displayed = hoveredFleet

@@ -2,8 +2,8 @@
 // data loader.
 
 import type {ScaleTierRow} from "../../data/scale-tier-table.js";
-import {buildDiskSpacePath, explainWithBom} from "../../lib/bom/explain.js";
-import type {GuideTierRow} from "../../lib/catalog/schemas.js";
+import {buildTotalDiskExplanationPath, explainPlanOrBomValue} from "../../lib/bom/explain.js";
+import type {ScalingGuideTierRow} from "../../lib/catalog/schemas.js";
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {plan} from "../../lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
@@ -23,7 +23,7 @@ import {makeFocusableWhenScrollable, renderExplainableNumber} from "../table.js"
 
 interface TierColumn {
   readonly preset: ScaleTierPreset;
-  readonly tier: GuideTierRow;
+  readonly tier: ScalingGuideTierRow;
   readonly calculated: ScaleTierRow;
   readonly guide: ScaleTierRow;
 }
@@ -100,7 +100,7 @@ function buildTierTable(rows: readonly ScaleTierRow[], catalog: Catalog, live: L
     figureRow("VMs", "vms", "bought.totals.instances.plan"),
     row("vCPU", (column) => methodPair(column, (sizing) => vcpuWithBar(sizing, column, catalog))),
     figureRow("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
-    figureRow("Disk (GiB)", "diskGiB", buildDiskSpacePath()),
+    figureRow("Disk (GiB)", "diskGiB", buildTotalDiskExplanationPath()),
     figureRow("Object storage (TB)", "objectTB", "totals.objectTB.plan"),
     row("etcd disk IOPS", (column) => methodPair(column, ({etcdIops}) => formatNumber(etcdIops))),
     row("etcd p99 latency", (column) => methodPair(column, ({etcdLatencyMs}) => `≤ ${formatNumber(etcdLatencyMs)} ms`)),
@@ -148,7 +148,7 @@ function explainableFigure(
   const name = `${sizing.tier}-${sizing.method}`;
   const element = el("span", {"data-plan": name}, renderExplainableNumber(sizing[key], path, format));
   element.addEventListener("click", () =>
-    registerPagePlan(plan({...preset.input, basis: sizing.method}, catalog), catalog, name, explainWithBom)
+    registerPagePlan(plan({...preset.input, basis: sizing.method}, catalog), catalog, name, explainPlanOrBomValue)
   );
   return element;
 }
@@ -181,7 +181,7 @@ function openButton({method}: ScaleTierRow, {preset}: TierColumn, {code, rate}: 
   return element;
 }
 
-function tierHeading(tier: GuideTierRow, isCurrent: boolean, {tiers}: Catalog): ElementChild {
+function tierHeading(tier: ScalingGuideTierRow, isCurrent: boolean, {tiers}: Catalog): ElementChild {
   const formatRange = (from: number, to: number | null, isFromExcluded: boolean) => {
     if (to === null) return `Over ${formatNumber(from)}`;
     if (!from) return `Under ${formatNumber(to)}`;
@@ -217,7 +217,7 @@ function describeDedicatedNodes(input: ScenarioInput): string {
   return upperFirst(names.filter(Boolean).join(", "));
 }
 
-function problemNote(tier: GuideTierRow, {problem}: ScaleTierRow): ElementChild {
+function problemNote(tier: ScalingGuideTierRow, {problem}: ScaleTierRow): ElementChild {
   return [el("b", "", `NKP guide design (${tier.label}). `), problem];
 }
 

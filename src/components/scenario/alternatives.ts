@@ -2,9 +2,9 @@
 
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {MAX_COMPARED_SCENARIOS} from "../../lib/compare/comparison.js";
-import {formatComparison, type ParsedComparison, parseComparison} from "../../lib/compare/link.js";
+import {formatComparisonQuery, type ParsedComparison, parseComparisonQuery} from "../../lib/compare/link.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
-import {formatLink} from "../../lib/scenario/link.js";
+import {formatScenarioQuery} from "../../lib/scenario/link.js";
 import {readBrowserStorage, writeBrowserStorage} from "../storage.js";
 import {setUrlParameter} from "../url-parameters.js";
 
@@ -18,13 +18,13 @@ export function readComparedScenarios(catalog: Catalog): ParsedComparison {
   const query = location.search
     ? new URLSearchParams(location.search).get(PARAMETER)
     : readBrowserStorage("comparison");
-  return parseComparison(query ?? "", catalog);
+  return parseComparisonQuery(query ?? "", catalog);
 }
 
 /** Replaces the scenarios that the decision memo compares. If there are too many, it keeps the newest. */
 export function setComparedScenarios(inputs: readonly ScenarioInput[], catalog: Catalog): void {
-  const distinct = new Map(inputs.map((input) => [formatLink(input, catalog), input]));
-  const query = formatComparison(
+  const distinct = new Map(inputs.map((input) => [formatScenarioQuery(input, catalog), input]));
+  const query = formatComparisonQuery(
     {scenarios: [...distinct.values()].slice(-MAX_COMPARED_SCENARIOS), reason: ""},
     catalog
   );

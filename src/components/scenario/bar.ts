@@ -1,6 +1,6 @@
 // Builds the input bar at the top of every page: scale tier presets, two fleet sliders and shortcuts to the settings.
 
-import type {SliderKind} from "../../lib/plan/design-zones.js";
+import type {FleetSizeSliderKind} from "../../lib/plan/design-zones.js";
 import {type FieldKey, fields, type Scenario} from "../../lib/scenario/fields.js";
 import {describeGrowth} from "../../lib/scenario/forms/growth-model.js";
 import {getOptionLabel} from "../../lib/scenario/link.js";
@@ -11,7 +11,7 @@ import {findScaleTier} from "../../lib/sizing/base/guide.js";
 import {resolvePlatformId} from "../../lib/sizing/demand/platform.js";
 import {formatCount, formatRoundedNumber} from "../../lib/text/format.js";
 import {createButton, createSegmentedControl, el} from "../dom.js";
-import {requestDesignZones} from "../worker-queries.js";
+import {requestSliderZones} from "../worker-queries.js";
 import {createFleetSlider, type FleetSlider} from "./slider.js";
 import type {ScenarioStore} from "./store.js";
 
@@ -145,9 +145,9 @@ function createFleetSliders(store: ScenarioStore, editField: (key: FieldKey) => 
 
   function updateZones(): void {
     const input = store.value;
-    const update = async (slider: FleetSlider, kind: SliderKind) => {
+    const update = async (slider: FleetSlider, kind: FleetSizeSliderKind) => {
       const range = slider.range();
-      const zones = input.classes?.length ? [] : await requestDesignZones(input, kind, range);
+      const zones = input.classes?.length ? [] : await requestSliderZones(input, kind, range);
       if (input === store.value && range === slider.range()) slider.showZones(zones);
     };
     update(clusters, isLinked ? "linked-clusters" : "clusters");

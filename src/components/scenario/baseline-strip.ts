@@ -17,7 +17,7 @@ const TITLES = {example: "XL example", draft: "New plan", baseline: "Baseline"};
 /**
  * Creates the bar that summarizes changes from the baseline, with buttons to revert to the baseline or set a new one.
  */
-export function createBaselineStrip(store: ScenarioStore): HTMLElement {
+export function createBaselineChangesBar(store: ScenarioStore): HTMLElement {
   const title = el("b", "");
   const fleet = el("span", "");
   const changes = el("span", "what-if");

@@ -3,7 +3,7 @@
 import {pinStartDate} from "../../lib/growth/fleet.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../../lib/scenario/file.js";
-import {type ParsedScenarioLink, parseStoredLink} from "../../lib/scenario/link.js";
+import {type ParsedScenarioQuery, parseSavedScenarioQuery} from "../../lib/scenario/link.js";
 import {completeScenario, pickNonDefaultFields} from "../../lib/scenario/scenario.js";
 import {getErrorMessage} from "../../lib/text/parse.js";
 import {createButton} from "../dom.js";
@@ -25,7 +25,7 @@ import {formatShareUrl} from "./url.js";
  */
 export function createFileMenu(
   store: ScenarioStore,
-  load: (opened: ParsedScenarioLink, message: string) => void
+  load: (opened: ParsedScenarioQuery, message: string) => void
 ): HTMLElement {
   const {catalog} = store;
   const getPinnedScenario = (): ScenarioInput => pinStartDate(store.value, catalog, getTodayIsoDate());
@@ -56,7 +56,7 @@ export function createFileMenu(
   }
 
   const lastLink = readBrowserStorage("last");
-  const restoreLast = () => load(parseStoredLink(lastLink, catalog), "Restored your last plan.");
+  const restoreLast = () => load(parseSavedScenarioQuery(lastLink, catalog), "Restored your last plan.");
   const element = createDropdownMenu(
     "File",
     createButton("Save to file", saveFile),

@@ -1,11 +1,11 @@
 // Builds a fleet slider: a number box and a track that marks the baseline and the sizes at which the design changes.
 
-import type {DesignZone} from "../../lib/plan/design-zones.js";
+import type {ManagementClusterCountRange} from "../../lib/plan/design-zones.js";
 import {formatFieldLabelWithUnit, getFieldElementId} from "../../lib/scenario/field-kinds.js";
 import {fields} from "../../lib/scenario/fields.js";
 import {computeSliderRange, type SliderRange} from "../../lib/scenario/slider-range.js";
 import {formatCount, formatDelta, formatNumber, formatQuantity} from "../../lib/text/format.js";
-import {deferred, type ElementChild, el} from "../dom.js";
+import {type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {createValidatedTextBox} from "../inputs.js";
 
 /** The values that a fleet slider displays. */
@@ -24,7 +24,7 @@ export interface FleetSlider {
   readonly show: (state: FleetSliderState) => void;
   /** Shifts the slider's minimum and maximum so that the current value is in the middle. */
   readonly recenter: () => void;
-  readonly showZones: (zones: readonly DesignZone[]) => void;
+  readonly showZones: (zones: readonly ManagementClusterCountRange[]) => void;
 }
 
 interface SliderOptions {
@@ -58,7 +58,7 @@ export function createFleetSlider(key: "clusters" | "machines", options: SliderO
 
   const delta = el("span", "delta");
   const pin = el("span", {class: "baseline-ring", title: "Baseline"});
-  const zones = deferred(el("div", {class: "zones", "aria-hidden": "true"}), false);
+  const zones = markAsBackgroundResult(el("div", {class: "zones", "aria-hidden": "true"}), false);
   const input = el("input", {
     type: "range",
     "aria-label": formatFieldLabelWithUnit(field),
@@ -98,7 +98,7 @@ export function createFleetSlider(key: "clusters" | "machines", options: SliderO
     pin.style.setProperty("--position", String(position));
   }
 
-  function showZones(newZones: readonly DesignZone[]): void {
+  function showZones(newZones: readonly ManagementClusterCountRange[]): void {
     const shares = newZones.map(
       ({from}, index) => ((newZones[index + 1]?.from ?? range.max) - from) / (range.max - range.min)
     );

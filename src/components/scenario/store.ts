@@ -3,8 +3,8 @@
 import type {Catalog} from "../../lib/catalog/tables.js";
 import {fields, type ScenarioInput} from "../../lib/scenario/fields.js";
 import type {ScenarioChanges} from "../../lib/scenario/forms/form.js";
-import {formatLink} from "../../lib/scenario/link.js";
-import {openingScenario} from "../../lib/scenario/scale-tiers.js";
+import {formatScenarioQuery} from "../../lib/scenario/link.js";
+import {initialExampleScenario} from "../../lib/scenario/scale-tiers.js";
 import {findScenarioProblem, withoutUnusedFields} from "../../lib/scenario/scenario.js";
 
 export type {ScenarioChanges as Changes};
@@ -70,7 +70,7 @@ export class ScenarioStore {
 
   /** Returns whether the baseline is the example fleet that the site opens with. */
   get isExample(): boolean {
-    return !this.isDraft && !this.#differ(this.#baseline, openingScenario);
+    return !this.isDraft && !this.#differ(this.#baseline, initialExampleScenario);
   }
 
   /** Adds a listener and returns a function that removes it. */
@@ -162,7 +162,7 @@ export class ScenarioStore {
   }
 
   #differ(a: ScenarioInput, b: ScenarioInput): boolean {
-    return formatLink(a, this.catalog) !== formatLink(b, this.catalog);
+    return formatScenarioQuery(a, this.catalog) !== formatScenarioQuery(b, this.catalog);
   }
 
   #travel(from: ScenarioInput[], to: ScenarioInput[]): void {

@@ -1,14 +1,14 @@
 // Reads the scenario and its baseline from the page's URL, and writes them back.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import {formatComparison, parseComparison} from "../../lib/compare/link.js";
+import {formatComparisonQuery, parseComparisonQuery} from "../../lib/compare/link.js";
 import {pinStartDate} from "../../lib/growth/fleet.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {
   extractPageParameters,
-  formatLink,
-  type ParsedScenarioLink,
-  parseLink,
+  formatScenarioQuery,
+  type ParsedScenarioQuery,
+  parseScenarioQuery,
   withPageParameters
 } from "../../lib/scenario/link.js";
 import {getTodayIsoDate} from "../today.js";
@@ -17,7 +17,7 @@ import type {ScenarioStore} from "./store.js";
 const BASELINE_PARAMETER = "p.baseline";
 
 /** The scenario and baseline in the page's URL, with any problems found while parsing them. */
-export interface ParsedScenarioUrl extends ParsedScenarioLink {
+export interface ParsedScenarioUrl extends ParsedScenarioQuery {
   readonly baseline: ScenarioInput;
 }
 
@@ -29,7 +29,7 @@ export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): 
   const query = new URLSearchParams(location.search).get(BASELINE_PARAMETER);
   if (!query) return {...parsed, baseline: parsed.input};
 
-  const {input: baseline, problems} = parseLink(query, catalog);
+  const {input: baseline, problems} = parseScenarioQuery(query, catalog);
   return {...parsed, baseline, problems: [...parsed.problems, ...problems.map((problem) => `Baseline: ${problem}`)]};
 }
 
@@ -37,20 +37,23 @@ export function readScenarioFromUrl(catalog: Catalog, fallback: ScenarioInput): 
  * Parses the scenario in the URL. If the URL compares several scenarios, it is rewritten so that the selected scenario
  * is current and the first is the baseline. The decision memo still lists all of them in their original order.
  */
-function readScenario(catalog: Catalog): ParsedScenarioLink {
-  const {comparison, problems, readings} = parseComparison(location.search, catalog);
-  if (!comparison.scenarios.length) return parseLink(location.search, catalog);
+function readScenario(catalog: Catalog): ParsedScenarioQuery {
+  const {comparison, problems, readings} = parseComparisonQuery(location.search, catalog);
+  if (!comparison.scenarios.length) return parseScenarioQuery(location.search, catalog);
 
   const {scenarios, pick = 0, reason} = comparison;
-  const others = formatComparison({scenarios: scenarios.slice(1), reason: ""}, catalog);
+  const others = formatComparisonQuery({scenarios: scenarios.slice(1), reason: ""}, catalog);
   const parameters = [
     reason && `d.reason=${encodeURIComponent(reason)}`,
     others && `d.with=${encodeURIComponent(others)}`,
-    pick > 0 && `${BASELINE_PARAMETER}=${encodeURIComponent(formatLink(scenarios[0] ?? {}, catalog).slice(1))}`
+    pick > 0 && `${BASELINE_PARAMETER}=${encodeURIComponent(formatScenarioQuery(scenarios[0] ?? {}, catalog).slice(1))}`
   ];
-  const query = withPageParameters(formatLink(scenarios[pick] ?? {}, catalog), parameters.filter(Boolean).join("&"));
+  const query = withPageParameters(
+    formatScenarioQuery(scenarios[pick] ?? {}, catalog),
+    parameters.filter(Boolean).join("&")
+  );
   replaceQuery(query);
-  return {...parseLink(query, catalog), problems, readings: readings[pick] ?? []};
+  return {...parseScenarioQuery(query, catalog), problems, readings: readings[pick] ?? []};
 }
 
 /** Writes the store's scenario to the page's URL, along with the baseline if it differs. */
@@ -67,7 +70,7 @@ export function formatShareUrl(store: ScenarioStore): string {
 }
 
 function formatQuery(store: ScenarioStore, prepare: (input: ScenarioInput) => ScenarioInput): string {
-  const link = (input: ScenarioInput) => formatLink(prepare(input), store.catalog);
+  const link = (input: ScenarioInput) => formatScenarioQuery(prepare(input), store.catalog);
   const others = extractPageParameters(location.search)
     .split("&")
     .filter((parameter) => parameter && !parameter.startsWith(`${BASELINE_PARAMETER}=`));

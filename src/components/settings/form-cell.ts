@@ -10,7 +10,7 @@ import {el} from "../dom.js";
 import {setSelectOptions} from "../inputs.js";
 
 /** One input of a settings form, with its caption and the methods that read and update it. */
-export interface FormCell {
+export interface SettingsFormInput {
   readonly element: HTMLElement;
   /** The element that receives keyboard focus, and that is marked as invalid on an error. */
   readonly control: HTMLElement;
@@ -19,13 +19,13 @@ export interface FormCell {
   readonly update: (column: FormColumn, text: string, accessibleName: string) => void;
 }
 
-type Control = Pick<FormCell, "control" | "read"> & {
+type Control = Pick<SettingsFormInput, "control" | "read"> & {
   readonly write: (column: FormColumn, text: string) => void;
   readonly extra?: HTMLElement;
 };
 
 /** Creates the input for one column of a settings form: a text box, dropdown or checkbox group. */
-export function createFormCell({control: kind}: FormColumn): FormCell {
+export function createSettingsFormInput({control: kind}: FormColumn): SettingsFormInput {
   const {control, read, write, extra} =
     kind === "select" ? createSelect() : kind === "checkboxes" ? createCheckboxes() : createTextBox();
   const caption = el("span", "caption");

@@ -2,15 +2,15 @@
 
 import {
   type FormCellAddress,
-  type FormContext,
   FormError,
   type FormRow,
-  type SettingForm
+  type SettingForm,
+  type SettingFormData
 } from "../../lib/scenario/forms/form.js";
 import {upperFirst} from "../../lib/text/format.js";
 import {createButton, el} from "../dom.js";
 import {type ApplyChanges, createErrorMessageElement, type FieldInput, TYPING_PAUSE_MS} from "../inputs.js";
-import {createFormCell, type FormCell} from "./form-cell.js";
+import {createSettingsFormInput, type SettingsFormInput} from "./form-cell.js";
 
 /** Creates the editor for a setting with several values, such as the list of regions, and applies valid edits. */
 export function createFormEditor(form: SettingForm, help: string, apply: ApplyChanges): FieldInput {
@@ -20,9 +20,9 @@ export function createFormEditor(form: SettingForm, help: string, apply: ApplyCh
   const message = createErrorMessageElement();
   const add = list && createButton(`Add ${list.noun}`, addRow, "add");
 
-  let context: FormContext;
+  let context: SettingFormData;
   let rows: readonly FormRow[] = [];
-  const cells: FormCell[][] = [];
+  const cells: SettingsFormInput[][] = [];
   /** The scenario's rows as JSON when last shown. The form reloads only if they were changed from outside the form. */
   let savedRows = "";
   let isApplying = false;
@@ -55,9 +55,9 @@ export function createFormEditor(form: SettingForm, help: string, apply: ApplyCh
     }
   }
 
-  function createCell(row: number, index: number): FormCell {
+  function createCell(row: number, index: number): SettingsFormInput {
     const column = () => form.columns(context, rows, row)[index] ?? {name: "", label: ""};
-    const cell = createFormCell(column());
+    const cell = createSettingsFormInput(column());
     let isEdited = false;
 
     const record = () => {
@@ -84,7 +84,7 @@ export function createFormEditor(form: SettingForm, help: string, apply: ApplyCh
     return cell;
   }
 
-  function createRow(line: readonly FormCell[], row: number): HTMLElement {
+  function createRow(line: readonly SettingsFormInput[], row: number): HTMLElement {
     const elements = line.map(({element}) => element);
     if (!list) return el("div", "form-row", el("div", "cells", elements));
 
@@ -149,7 +149,7 @@ export function createFormEditor(form: SettingForm, help: string, apply: ApplyCh
     }
   }
 
-  function show(next: FormContext): void {
+  function show(next: SettingFormData): void {
     context = next;
     const saved = form.toRows(context);
     const isReplaced = JSON.stringify(saved) !== savedRows && !isApplying;

@@ -5,9 +5,9 @@ import {describeSettingValue} from "../../lib/scenario/describe-changes.js";
 import {type FieldGroup, type FieldKey, fieldGroupNames, fields, listFieldsInGroup} from "../../lib/scenario/fields.js";
 import {amountForms} from "../../lib/scenario/forms/amount-forms.js";
 import {fleetForms} from "../../lib/scenario/forms/fleet-forms.js";
-import type {FormContext, SettingForm} from "../../lib/scenario/forms/form.js";
+import type {SettingForm, SettingFormData} from "../../lib/scenario/forms/form.js";
 import {explainWhySettingHasNoEffect} from "../../lib/scenario/forms/relevance.js";
-import {unitForms} from "../../lib/scenario/forms/unit-forms.js";
+import {valueWithUnitForms} from "../../lib/scenario/forms/unit-forms.js";
 import {completeScenario, pickNonDefaultFields, resolvePriceBookId} from "../../lib/scenario/scenario.js";
 import {createButton, el} from "../dom.js";
 import {
@@ -37,7 +37,7 @@ const commonBlocks: readonly (readonly FieldKey[])[] = [
 const editedWith: Partial<Record<FieldKey, FieldKey>> = {clustersPercent: "growthPercent", per: "mode"};
 const inInputBar: readonly FieldKey[] = ["clusters", "machines"];
 
-const forms: Partial<Record<FieldKey, SettingForm>> = {...amountForms, ...fleetForms, ...unitForms};
+const forms: Partial<Record<FieldKey, SettingForm>> = {...amountForms, ...fleetForms, ...valueWithUnitForms};
 const selects: Partial<Record<FieldKey, SelectDefinition>> = multiFieldSelects;
 
 /**
@@ -104,7 +104,7 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
     const input = store.value;
     const scenario = completeScenario(input, store.catalog);
     const hasBook = catalog.prices?.id === scenario.priceBook;
-    const context: FormContext = {scenario, input, catalog: hasBook ? catalog : store.catalog};
+    const context: SettingFormData = {scenario, input, catalog: hasBook ? catalog : store.catalog};
     const nonDefaultFields = pickNonDefaultFields(input, store.catalog);
 
     for (const [key, setting] of settings) {
@@ -129,7 +129,7 @@ export function createSettingsPanel(store: ScenarioStore): SettingsPanel {
     show();
   }
 
-  function showChanged(keys: readonly FieldKey[], {scenario}: FormContext): void {
+  function showChanged(keys: readonly FieldKey[], {scenario}: SettingFormData): void {
     const items = keys.map((key) => {
       const {label} = fields[key];
       const reset = () => {

@@ -3,12 +3,16 @@
 import * as Plot from "@observablehq/plot";
 import {sort} from "d3-array";
 import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
-import {formatPredictionError, type MeasuredEvidence, summarizeEvidenceCounts} from "../../lib/compare/evidence.js";
+import {
+  formatPredictionError,
+  type MeasurementWithPrediction,
+  summarizePredictionAccuracy
+} from "../../lib/compare/evidence.js";
 import {formatRoundedNumber, splitSentences} from "../../lib/text/format.js";
 import {computeBarChartLayout, createWrappingYAxis, renderChart} from "../chart.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";
-import {sourceDocumentLinks} from "./source-list.js";
+import {renderSourceDocumentLinks} from "./source-list.js";
 
 const METRICS_SHOWN_FIRST = 10;
 
@@ -20,11 +24,11 @@ const rangeNames = {
   none: "No predicted range"
 } as const;
 
-const getPredictionRatio = ({likely, measured}: MeasuredEvidence) => likely / measured;
-const formatMetricName = ({what, system}: MeasuredEvidence) => `${what} (${system})`;
-const getRangeStatus = ({within}: MeasuredEvidence) =>
+const getPredictionRatio = ({likely, measured}: MeasurementWithPrediction) => likely / measured;
+const formatMetricName = ({what, system}: MeasurementWithPrediction) => `${what} (${system})`;
+const getRangeStatus = ({within}: MeasurementWithPrediction) =>
   rangeNames[within === null ? "none" : within ? "within" : "outside"];
-const sortByError = (evidence: readonly MeasuredEvidence[]) =>
+const sortByError = (evidence: readonly MeasurementWithPrediction[]) =>
   sort(evidence, (row) => -Math.abs(Math.log(getPredictionRatio(row))));
 
 /**
@@ -32,15 +36,15 @@ const sortByError = (evidence: readonly MeasuredEvidence[]) =>
  * count.
  */
 export function describeModelAccuracy(
-  evidence: readonly MeasuredEvidence[],
+  evidence: readonly MeasurementWithPrediction[],
   catalog: Catalog
 ): {heading: string; details: string} {
-  const [heading = "", ...details] = splitSentences(summarizeEvidenceCounts(evidence, catalog));
+  const [heading = "", ...details] = splitSentences(summarizePredictionAccuracy(evidence, catalog));
   return {heading: heading.replace(/\.$/, ""), details: details.join(" ")};
 }
 
 /** Charts the metrics that the model predicts least accurately, with a checkbox to show all metrics. */
-export function modelAccuracyChart(evidence: readonly MeasuredEvidence[]): HTMLElement {
+export function renderModelAccuracyChart(evidence: readonly MeasurementWithPrediction[]): HTMLElement {
   const metrics = [...new Set(sortByError(evidence).map(formatMetricName))];
   const showAll = el("input", {type: "checkbox"});
   const chartContainer = el("div", "");
@@ -59,9 +63,13 @@ export function modelAccuracyChart(evidence: readonly MeasuredEvidence[]): HTMLE
   return el("div", "", chartContainer, el("form", "", el("label", "", showAll, `Show all ${metrics.length} metrics`)));
 }
 
-function ratioChart(title: string, metrics: readonly string[], rows: readonly MeasuredEvidence[]): HTMLElement {
+function ratioChart(
+  title: string,
+  metrics: readonly string[],
+  rows: readonly MeasurementWithPrediction[]
+): HTMLElement {
   const dot = {x: getPredictionRatio, y: formatMetricName, r: 4};
-  const describe = ({what, at, system, measured, likely, unit}: MeasuredEvidence) =>
+  const describe = ({what, at, system, measured, likely, unit}: MeasurementWithPrediction) =>
     `${what}, ${system}, ${at}\nMeasured ${formatRoundedNumber(measured)} ${unit}, predicted ${formatRoundedNumber(likely)}`;
   const validations = rows.filter(({checks}) => checks === "checked");
   const options = (width: number): Plot.PlotOptions => ({
@@ -88,7 +96,10 @@ function ratioChart(title: string, metrics: readonly string[], rows: readonly Me
   );
 }
 
-export function predictedVsMeasuredTable(evidence: readonly MeasuredEvidence[], catalog: Catalog): HTMLElement {
+export function renderPredictedVsMeasuredTable(
+  evidence: readonly MeasurementWithPrediction[],
+  catalog: Catalog
+): HTMLElement {
   const sorted = sortByError(evidence);
   const rows = sorted.map((row) => ({
     Metric: row.what,
@@ -100,7 +111,7 @@ export function predictedVsMeasuredTable(evidence: readonly MeasuredEvidence[], 
     Unit: row.unit,
     Error: formatPredictionError(row.errorPercent),
     "Used for": useNames[row.checks],
-    Source: sourceDocumentLinks([row.source], catalog)
+    Source: renderSourceDocumentLinks([row.source], catalog)
   }));
   const ids = sorted.map(({id}) => id);
   return renderTable(
@@ -110,7 +121,7 @@ export function predictedVsMeasuredTable(evidence: readonly MeasuredEvidence[], 
   );
 }
 
-export function unmodeledMeasurementTable({notPredicted}: ReferenceTables): HTMLElement {
+export function renderUnmodeledMeasurementTable({notPredicted}: ReferenceTables): HTMLElement {
   const rows = notPredicted.map(({system, what, why}) => ({System: system, Measurement: what, Reason: why}));
   return renderTable("Measurements that the model does not predict", rows, {id: "not-predicted", few: 6});
 }

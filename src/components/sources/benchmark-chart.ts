@@ -3,7 +3,7 @@
 import * as Plot from "@observablehq/plot";
 import {greatest, ticks} from "d3-array";
 import type {Catalog, ReferenceTables} from "../../lib/catalog/tables.js";
-import type {MeasuredEvidence} from "../../lib/compare/evidence.js";
+import type {MeasurementWithPrediction} from "../../lib/compare/evidence.js";
 import {plan} from "../../lib/plan/plan.js";
 import {formatCount, formatRoundedNumber} from "../../lib/text/format.js";
 import {renderChart} from "../chart.js";
@@ -43,9 +43,9 @@ interface Prediction {
   readonly withOneApiVersion?: number;
 }
 
-export function memoryBenchmarkChart(
+export function renderMemoryBenchmarkChart(
   reference: ReferenceTables,
-  evidence: readonly MeasuredEvidence[],
+  evidence: readonly MeasurementWithPrediction[],
   catalog: Catalog
 ): HTMLElement {
   const measurements = listMeasurements(reference, evidence);
@@ -68,7 +68,7 @@ function describeRun({clusters, apiVersions}: Measurement): string {
 
 function listMeasurements(
   {capiRuns, capiFigures}: ReferenceTables,
-  evidence: readonly MeasuredEvidence[]
+  evidence: readonly MeasurementWithPrediction[]
 ): Measurement[] {
   const runs = (capiRuns as readonly BenchmarkRun[]).filter(
     ({state, clusters, machines}) =>

@@ -2,17 +2,21 @@
 
 import {buildBom} from "../../lib/bom/bom.js";
 import {type BomGroup, type BomTotals, describeBomLineSizes, sumBomLines} from "../../lib/bom/groups.js";
-import type {MeasuredEvidence} from "../../lib/compare/evidence.js";
-import {compareWithGuide, type GuideComparison, type GuideComparisonRow} from "../../lib/compare/guide-comparison.js";
+import type {MeasurementWithPrediction} from "../../lib/compare/evidence.js";
+import {
+  compareWithScalingGuide,
+  type ScalingGuideComparison,
+  type ScalingGuideComparisonRow
+} from "../../lib/compare/guide-comparison.js";
 import {type BySizingMethod, type SizingMethod, sizingMethods} from "../../lib/compare/guide-designs.js";
-import type {DifferenceReason} from "../../lib/compare/guide-reasons.js";
+import type {SizingDifferenceReason} from "../../lib/compare/guide-reasons.js";
 import {formatTcoLabel} from "../../lib/cost/cost.js";
 import {formatGuideComparisonCsv} from "../../lib/export/guide-comparison.js";
 import type {OverviewForecast} from "../../lib/queries/overview.js";
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {formatCurrencyAmount, formatMoney} from "../../lib/text/currency.js";
 import {formatCount, formatNumber} from "../../lib/text/format.js";
-import {createButton, deferred, type ElementChild, el} from "../dom.js";
+import {createButton, type ElementChild, el, markAsBackgroundResult} from "../dom.js";
 import {registerPagePlan} from "../explain.js";
 import {downloadFile, formatDownloadFileName} from "../files.js";
 import type {BackgroundResult, LivePlan} from "../live-plan.js";
@@ -36,12 +40,12 @@ export async function forecastBothSizingMethods(input: ScenarioInput): Promise<B
   return {guide, calculated};
 }
 
-export function guideComparisonSection(
+export function renderScalingGuideComparison(
   live: LivePlan,
-  evidence: readonly MeasuredEvidence[],
+  evidence: readonly MeasurementWithPrediction[],
   forecasts: Forecasts
 ): HTMLElement {
-  const comparison = compareWithGuide(live.input, live.catalog, evidence);
+  const comparison = compareWithScalingGuide(live.input, live.catalog, evidence);
   for (const method of sizingMethods) registerPagePlan(comparison[method].plan, live.catalog, method);
 
   const [result, ...details] = comparison.summary;
@@ -60,12 +64,12 @@ export function guideComparisonSection(
   );
 }
 
-function downloadComparison(comparison: GuideComparison): void {
+function downloadComparison(comparison: ScalingGuideComparison): void {
   const name = formatDownloadFileName("guide-comparison", comparison.calculated.plan.scenario, "csv");
   downloadFile(name, formatGuideComparisonCsv(comparison), "text/csv");
 }
 
-function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Forecasts): HTMLElement {
+function keyFigures(comparison: ScalingGuideComparison, live: LivePlan, forecasts: Forecasts): HTMLElement {
   const {currency} = live;
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, currency);
   const figure = (name: string, render: (method: SizingMethod) => ElementChild) => {
@@ -98,18 +102,18 @@ function keyFigures(comparison: GuideComparison, live: LivePlan, forecasts: Fore
     "dl",
     "key-figures",
     figure("vCPU required today", total("vcpu", "bought.totals.vcpu.plan")),
-    deferred(upfront, isCurrent),
+    markAsBackgroundResult(upfront, isCurrent),
     figure("Monthly (OpEx)", total("monthly", "cost.eachMonth.plan", formatAmount)),
     figure("Amortized monthly", total("amortized", "cost.month.plan", formatAmount)),
-    deferred(tco, isCurrent)
+    markAsBackgroundResult(tco, isCurrent)
   );
 }
 
-function formatMethodName(method: SizingMethod, {scaleTier}: GuideComparison): string {
+function formatMethodName(method: SizingMethod, {scaleTier}: ScalingGuideComparison): string {
   return method === "guide" ? `NKP guide (${scaleTier})` : "Calculated";
 }
 
-function mismatchNote({mismatches, matchingChanges}: GuideComparison): HTMLElement {
+function mismatchNote({mismatches, matchingChanges}: ScalingGuideComparison): HTMLElement {
   if (!mismatches.length)
     return el(
       "p",
@@ -139,7 +143,7 @@ function matchButton(changes: ScenarioInput): ElementChild {
   );
 }
 
-function comparisonTable(comparison: GuideComparison): HTMLElement {
+function comparisonTable(comparison: ScalingGuideComparison): HTMLElement {
   const names = sizingMethods.map((method) => formatMethodName(method, comparison));
   const head = el(
     "tr",
@@ -169,10 +173,10 @@ interface RowContents {
   readonly name: ElementChild;
   readonly sizing: (method: SizingMethod) => ElementChild;
   readonly cost: (method: SizingMethod) => ElementChild;
-  readonly reasons: readonly DifferenceReason[];
+  readonly reasons: readonly SizingDifferenceReason[];
 }
 
-function tableRow({name, sizing, cost, reasons}: RowContents, comparison: GuideComparison): HTMLElement {
+function tableRow({name, sizing, cost, reasons}: RowContents, comparison: ScalingGuideComparison): HTMLElement {
   const sizingCells = sizingMethods.map((method) =>
     el("td", {"data-plan": method, "data-label": formatMethodName(method, comparison)}, sizing(method))
   );
@@ -183,7 +187,7 @@ function tableRow({name, sizing, cost, reasons}: RowContents, comparison: GuideC
   return el("tr", "", el("th", {scope: "row"}, name), sizingCells, costCells, el("td", "why", why));
 }
 
-function clusterCountRow(comparison: GuideComparison): HTMLElement {
+function clusterCountRow(comparison: ScalingGuideComparison): HTMLElement {
   const sizing = (method: SizingMethod) => {
     const {management, demand} = comparison[method].plan;
     const maxClustersEach = Math.max(...demand.managementClusters.map(({clusters}) => clusters));
@@ -194,7 +198,7 @@ function clusterCountRow(comparison: GuideComparison): HTMLElement {
   return tableRow({name: "Management clusters", sizing, cost: () => "", reasons}, comparison);
 }
 
-function tierRow(row: GuideComparisonRow, comparison: GuideComparison): HTMLElement {
+function tierRow(row: ScalingGuideComparisonRow, comparison: ScalingGuideComparison): HTMLElement {
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, comparison.guide.bom.currency);
   const sizing = (method: SizingMethod) => {
     const group = row[method];
@@ -226,7 +230,7 @@ function vcpuAndMemory({vcpu, memoryGiB}: Pick<BomTotals, "vcpu" | "memoryGiB">,
   ];
 }
 
-function totalRow(comparison: GuideComparison): HTMLElement {
+function totalRow(comparison: ScalingGuideComparison): HTMLElement {
   const formatAmount = (amount: number) => formatCurrencyAmount(amount, comparison.guide.bom.currency);
   const sizing = (method: SizingMethod) => {
     const {totals} = comparison[method];

@@ -5,7 +5,7 @@ import {formatScaleTierName} from "../../lib/text/format.js";
 import {el} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
-import {sourceDocumentLinks} from "./source-list.js";
+import {renderSourceDocumentLinks} from "./source-list.js";
 
 /** A total stated in the NKP scaling guide, compared with the sum of the line items that it should equal. */
 interface GuideTotalComparison {
@@ -30,10 +30,10 @@ const guideTableNames: Readonly<Record<string, string>> = {
   "xl-three-regions": "XL, three regions"
 };
 
-export function sourceCorrectionTable({corrections}: ReferenceTables, catalog: Catalog): HTMLElement {
+export function renderSourceCorrectionTable({corrections}: ReferenceTables, catalog: Catalog): HTMLElement {
   const rows = corrections.map(({title, stated, used, evidence, sources}) => ({
     Topic: title,
-    "The source says": el("div", "", stated, sourceDocumentLinks(sources, catalog)),
+    "The source says": el("div", "", stated, renderSourceDocumentLinks(sources, catalog)),
     "The model uses": linkRelatedEntries(used),
     Evidence: linkRelatedEntries(evidence)
   }));
@@ -49,7 +49,7 @@ function linkRelatedEntries(text: string): HTMLElement {
   return el("span", "", parts);
 }
 
-export function guideTotalMismatchTable(totals: readonly GuideTotalComparison[]): HTMLElement {
+export function renderScalingGuideMismatchTable(totals: readonly GuideTotalComparison[]): HTMLElement {
   const rows = totals
     .filter(({differs}) => differs)
     .map((total) => ({
@@ -69,7 +69,7 @@ export function guideTotalMismatchTable(totals: readonly GuideTotalComparison[])
 }
 
 /** Shows what the Cluster API scaling document recommends for the plan's largest management cluster. */
-export function clusterApiGuideSizingTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderClusterApiRecommendations({plan, catalog}: LivePlan): HTMLElement {
   const {etcd, apiServer, source} = plan.ladder.largest;
   const row = (name: string, value: number, path: string) => ({
     Resource: name,

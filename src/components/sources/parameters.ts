@@ -3,12 +3,12 @@
 import {sort} from "d3-array";
 import {compareWithMeasuredRanges} from "../../lib/sizing/demand/demand.js";
 import {formatCount, formatExact, formatRoundedNumber} from "../../lib/text/format.js";
-import {deferred, el} from "../dom.js";
+import {el, markAsBackgroundResult} from "../dom.js";
 import type {LivePlan} from "../live-plan.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
-import {sourceDocumentLinks} from "./source-list.js";
+import {renderSourceDocumentLinks} from "./source-list.js";
 
-export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
+export function renderExtrapolationSummary({plan, catalog}: LivePlan): HTMLElement {
   const ranges = compareWithMeasuredRanges(plan, catalog);
   const exceeded = ranges.filter(({beyond}) => beyond).length;
   const tested = ranges.filter(({here}) => here).length;
@@ -19,7 +19,7 @@ export function testedRangeSummary({plan, catalog}: LivePlan): HTMLElement {
   return el("span", "", "This plan is within the tested range for all ", link(tested), untested);
 }
 
-export function modelParameterTable({plan, catalog}: LivePlan): HTMLElement {
+export function renderModelParameterTable({plan, catalog}: LivePlan): HTMLElement {
   const ranges = sort(compareWithMeasuredRanges(plan, catalog), ({beyond}) => !beyond);
   const rows = ranges.map(({constant, here, beyond}) => ({
     Parameter: constant.label,
@@ -30,10 +30,10 @@ export function modelParameterTable({plan, catalog}: LivePlan): HTMLElement {
     "Tested range": constant.measuredRange || "Not specified",
     "This plan's scale": here ? renderExplainableNumber(here.value, here.path, formatRoundedNumber) : "–",
     Status: here ? (beyond ? "Above range" : "Within range") : "–",
-    Source: sourceDocumentLinks([constant.source], catalog)
+    Source: renderSourceDocumentLinks([constant.source], catalog)
   }));
   const ids = ranges.map(({constant}) => constant.id);
-  return deferred(
+  return markAsBackgroundResult(
     renderTable(
       "Model parameters and the scale at which they were measured. Scale is a count of clusters, machines or series, or a database size in MB.",
       rows,

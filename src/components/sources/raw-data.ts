@@ -6,12 +6,12 @@ import {formatCount, formatExact} from "../../lib/text/format.js";
 import {getDataColumnLabel, getDataTableLabel} from "../data-labels.js";
 import {el} from "../dom.js";
 import {renderTable} from "../table.js";
-import {sourceDocumentLinks, sourceKindLabels} from "./source-list.js";
+import {renderSourceDocumentLinks, sourceKindLabels} from "./source-list.js";
 
 const FIRST_TABLE = "tiers";
 const sourceColumns = ["source", "sources", "evidenceSources", "supportedIn", "foundIn"];
 
-export function rawDataBrowser(
+export function createRawDataBrowser(
   catalog: Catalog,
   reference: ReferenceTables,
   operations: OperationsPageTables
@@ -47,7 +47,7 @@ function formatRow(row: object, catalog: Catalog): Record<string, Node | string>
 
 function formatCell(column: string, value: unknown, catalog: Catalog): Node | string {
   if (value === null || value === "") return "–";
-  if (sourceColumns.includes(column)) return sourceDocumentLinks([value].flat().map(String), catalog);
+  if (sourceColumns.includes(column)) return renderSourceDocumentLinks([value].flat().map(String), catalog);
   if (column === "kind" && typeof value === "string") return sourceKindLabels[value] ?? value;
   if (typeof value === "number") return formatExact(value);
   if (typeof value === "boolean") return value ? "Yes" : "No";

@@ -11,17 +11,17 @@ export const sourceKindLabels: Readonly<Record<string, string>> = {
   estimate: "Estimate"
 };
 
-/** Links to a source's row in `sourceDocumentTable`. */
-export function sourceDocumentLink(id: string, {sources}: Catalog): HTMLElement {
+/** Links to a source's row in `renderSourceDocumentTable`. */
+export function renderSourceDocumentLink(id: string, {sources}: Catalog): HTMLElement {
   return el("a", {href: `#${id}`}, sources.find((source) => source.id === id)?.title ?? id);
 }
 
-export function sourceDocumentLinks(ids: readonly string[], catalog: Catalog): HTMLElement {
-  const links = ids.map((id) => el("small", "", sourceDocumentLink(id, catalog)));
+export function renderSourceDocumentLinks(ids: readonly string[], catalog: Catalog): HTMLElement {
+  const links = ids.map((id) => el("small", "", renderSourceDocumentLink(id, catalog)));
   return el("div", "source-links", links);
 }
 
-export function sourceDocumentTable({sources}: Catalog): HTMLElement {
+export function renderSourceDocumentTable({sources}: Catalog): HTMLElement {
   const rows = sources.map(({title, url, publisher, kind, date, read, note}) => ({
     Title: url ? el("a", {href: url, rel: "noreferrer"}, title) : title,
     Publisher: publisher,

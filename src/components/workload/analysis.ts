@@ -3,7 +3,7 @@
 import type {ScenarioInput} from "../../lib/scenario/fields.js";
 import {splitSentences} from "../../lib/text/format.js";
 import type {WorkloadTables} from "../../lib/workload/figures.js";
-import {applyProfile, findProfile} from "../../lib/workload/profiles.js";
+import {findProfileOrLargest, withProfileNodeCount} from "../../lib/workload/profiles.js";
 import {
   explainWorkload,
   findExtrapolationWarnings,
@@ -27,7 +27,10 @@ export function analyzeWorkload(
   reference: WorkloadTables["reference"]
 ): WorkloadAnalysis {
   const tables = {catalog, reference};
-  const settings = applyProfile(selection.settings, findProfile(plan.scenario.classes, selection.profile));
+  const settings = withProfileNodeCount(
+    selection.settings,
+    findProfileOrLargest(plan.scenario.classes, selection.profile)
+  );
   registerPagePlan(plan, catalog, "", (currentPlan, _, path) => explainWorkload(currentPlan, settings, tables, path));
 
   const cluster = sizeWorkloadCluster(plan, settings, tables);

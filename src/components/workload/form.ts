@@ -33,7 +33,7 @@ export interface WorkloadForm extends HTMLElement {
 }
 
 /** Creates the workload cluster settings form as an input for Observable's `view`, with initial values from the URL. */
-export function workloadForm(): WorkloadForm {
+export function createWorkloadForm(): WorkloadForm {
   const {input, problems} = parseWorkloadParameters(location.search);
   const createField = (key: WorkloadFieldKey) => workloadField(key, input[key], (value) => update({[key]: value}));
   const isBasic = (key: WorkloadFieldKey) => workloadFields[key].group === "cluster";

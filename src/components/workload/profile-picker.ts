@@ -2,11 +2,16 @@
 
 import type {Scenario} from "../../lib/scenario/fields.js";
 import {formatCount} from "../../lib/text/format.js";
-import {countProfileNodes, FLEET_AVERAGE, findProfile, hasExplicitNodeCount} from "../../lib/workload/profiles.js";
+import {
+  countProfileNodes,
+  FLEET_AVERAGE,
+  findProfileOrLargest,
+  hasExplicitNodeCount
+} from "../../lib/workload/profiles.js";
 import {createSegmentedControl, el} from "../dom.js";
 import type {WorkloadFormValue} from "./form.js";
 
-export function clusterProfilePicker(
+export function createClusterProfilePicker(
   {classes: profiles}: Scenario,
   {settings, profile}: WorkloadFormValue,
   onSelect: (name: string) => void
@@ -25,7 +30,9 @@ export function clusterProfilePicker(
     ]),
     [FLEET_AVERAGE, "Fleet average"]
   ]);
-  const selected = hasExplicitNodeCount(settings) ? undefined : (findProfile(profiles, profile)?.name ?? FLEET_AVERAGE);
+  const selected = hasExplicitNodeCount(settings)
+    ? undefined
+    : (findProfileOrLargest(profiles, profile)?.name ?? FLEET_AVERAGE);
   return el(
     "p",
     "row profile-picker",

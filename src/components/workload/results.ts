@@ -2,7 +2,7 @@
 
 import {formatPercent} from "../../lib/text/format.js";
 import type {WorkloadTables} from "../../lib/workload/figures.js";
-import {deferred} from "../dom.js";
+import {markAsBackgroundResult} from "../dom.js";
 import {renderLimitUtilizationChart} from "../limits.js";
 import {isCurrentScenario} from "../scenario.js";
 import {renderExplainableNumber, renderTable} from "../table.js";
@@ -10,7 +10,7 @@ import type {WorkloadAnalysis} from "./analysis.js";
 
 const FIRST_LIMITS = 8;
 
-export function workloadUtilizationChart({limits}: WorkloadAnalysis): HTMLElement {
+export function renderWorkloadUtilizationChart({limits}: WorkloadAnalysis): HTMLElement {
   const bars = limits.slice(0, FIRST_LIMITS).map(({label, status, used}) => ({
     label,
     of: "",
@@ -22,7 +22,7 @@ export function workloadUtilizationChart({limits}: WorkloadAnalysis): HTMLElemen
   return renderLimitUtilizationChart("Utilization, with uncertainty range (%)", bars);
 }
 
-export function workloadLimitTable({limits}: WorkloadAnalysis): HTMLElement {
+export function renderWorkloadLimitTable({limits}: WorkloadAnalysis): HTMLElement {
   const rows = limits.map(({id, label, unit, used, demand, capacity}) => ({
     Resource: label,
     Utilization: renderExplainableNumber(used.likely, `workload.limits.${id}.used.likely`, formatPercent),
@@ -53,7 +53,7 @@ const categories = {
  * Renders a workload cluster's estimated load and requirements. Debounce its input: it is too slow to run on every
  * frame.
  */
-export function workloadRequirementTable({figures, input}: WorkloadAnalysis): HTMLElement {
+export function renderWorkloadRequirementTable({figures, input}: WorkloadAnalysis): HTMLElement {
   const rows = Object.entries(categories).flatMap(([prefix, category]) =>
     Object.entries(figures)
       .filter(([id]) => id.startsWith(`${prefix}.`))
@@ -66,13 +66,13 @@ export function workloadRequirementTable({figures, input}: WorkloadAnalysis): HT
         Unit: unit
       }))
   );
-  return deferred(
+  return markAsBackgroundResult(
     renderTable("Estimated load and requirements", rows, {few: 14, hideCaption: true}),
     isCurrentScenario(input)
   );
 }
 
-export function workloadRecommendationTable({catalog, reference}: WorkloadTables): HTMLElement {
+export function renderWorkloadRecommendationTable({catalog, reference}: WorkloadTables): HTMLElement {
   const rows = reference.workloadPractices.map(({item, meaning, source}) => ({
     Recommendation: item,
     Details: meaning,

@@ -9,7 +9,7 @@ import {GLOBAL_REGION} from "../scenario/parse.js";
 import type {Bom, BomLine} from "./bom.js";
 
 /** A card in the architecture diagram, for one management cluster or several with the same hardware. */
-export interface ClusterCard {
+export interface ManagementClusterCard {
   readonly ids: readonly string[];
   /** The environment that the management clusters serve, or "" if the fleet has no environments. */
   readonly environment: string;
@@ -20,13 +20,13 @@ export interface ClusterCard {
 }
 
 /** A region in the architecture diagram, with its workload clusters and the management hardware that runs there. */
-export interface RegionBox {
+export interface DiagramRegion {
   readonly name: string;
   readonly workloadClusters: number;
   readonly machines: number;
   /** The region whose management clusters manage this region's workload clusters. It can be this region itself. */
   readonly managedFrom: string;
-  readonly cards: readonly ClusterCard[];
+  readonly cards: readonly ManagementClusterCard[];
   /** The BOM lines in the region that belong to no management cluster, such as regional observability. */
   readonly shared: readonly BomLine[];
   readonly lines: readonly BomLine[];
@@ -37,23 +37,23 @@ export interface ArchitectureDiagram {
   readonly global: readonly BomLine[];
   /** The region that hosts the global tier, which is the services that all management clusters share. */
   readonly globalRegion: string;
-  readonly regions: readonly RegionBox[];
+  readonly regions: readonly DiagramRegion[];
 }
 
 /** The management cluster counts, per fleet and per region, above which identical clusters are merged into one card. */
 const MAX_CARDS = {fleet: 12, region: 4};
 
 /** Groups a BOM's lines into the global tier, regions and management clusters for the architecture diagram. */
-export function buildArchitecture(plan: Plan, {lines}: Bom): ArchitectureDiagram {
+export function buildArchitectureDiagram(plan: Plan, {lines}: Bom): ArchitectureDiagram {
   const byRegion = group(lines, ({region}) => region);
   const workloadClusters = new Map(listAllClusterDemands(plan).map(({id, clusters}) => [id, clusters]));
   const environments = new Map(plan.management.environments?.flatMap(({name, ids}) => ids.map((id) => [id, name])));
 
-  const regions = plan.management.regions.map(({name, managedFrom, ...load}): RegionBox => {
+  const regions = plan.management.regions.map(({name, managedFrom, ...load}): DiagramRegion => {
     const inRegion = byRegion.get(name) ?? [];
     const inClusters = inRegion.filter(({managementCluster}) => managementCluster);
     const cards = groups(inClusters, ({managementCluster}) => managementCluster).map(
-      ([id, pools]): ClusterCard => ({
+      ([id, pools]): ManagementClusterCard => ({
         ids: [id],
         environment: environments.get(id) ?? "",
         workloadClusters: workloadClusters.get(id) ?? 0,
@@ -74,22 +74,22 @@ export function buildArchitecture(plan: Plan, {lines}: Bom): ArchitectureDiagram
   return {global: byRegion.get(GLOBAL_REGION) ?? [], globalRegion: plan.scenario.regions[0]?.name ?? "", regions};
 }
 
-function mergeIdentical(cards: readonly ClusterCard[]): ClusterCard[] {
-  const signature = ({ids, environment, pools}: ClusterCard) =>
+function mergeIdentical(cards: readonly ManagementClusterCard[]): ManagementClusterCard[] {
+  const signature = ({ids, environment, pools}: ManagementClusterCard) =>
     JSON.stringify([
       environment,
       ids.includes("canary"),
       pools.map(({role, quantity, vcpu, memoryGiB}) => [role, quantity, vcpu, memoryGiB])
     ]);
   return groups(cards, signature).map(([, identical]) => ({
-    ...(identical[0] as ClusterCard),
+    ...(identical[0] as ManagementClusterCard),
     ids: identical.flatMap(({ids}) => ids),
     workloadClusters: Math.max(...identical.map(({workloadClusters}) => workloadClusters))
   }));
 }
 
 /** Returns the title of a diagram card: "mc1", "mc1–mc7" or, if the IDs are not consecutive, "mc1 and 6 more". */
-export function formatClusterCardTitle({ids}: Pick<ClusterCard, "ids">): string {
+export function formatClusterCardTitle({ids}: Pick<ManagementClusterCard, "ids">): string {
   const [first = ""] = ids;
   const last = ids.at(-1) ?? "";
   if (ids.length === 1) return first;

@@ -5,15 +5,15 @@ import {group, sum} from "d3-array";
 import {roundPreservingTotal} from "../cost/cost.js";
 import {computeDiskPerVmGiB} from "../cost/disk-size.js";
 import type {ProvisionedLine} from "../cost/purchase-summary.js";
-import type {BillLine} from "../model/bill.js";
-import {isRunByCloud, type Plan} from "../plan/plan.js";
+import type {PlanBomLine} from "../model/bill.js";
+import {isProvidedByManagedService, type Plan} from "../plan/plan.js";
 import {listNonHardwareCosts} from "../plan/roll-up.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {type Currency, getDisplayCurrency} from "../text/currency.js";
 import {formatCount, formatNumber} from "../text/format.js";
-import {type BillRole, getTier, getTierForRole, type TierId} from "../tiers/registry.js";
+import {type BomRole, type BomTierId, getBomTier, getBomTierContainingRole} from "../tiers/registry.js";
 
-export type {TierId};
+export type {BomTierId as TierId};
 
 /** The cost columns of the BOM. */
 export const bomCostKeys = ["upfront", "monthly", "amortized"] as const;
@@ -32,8 +32,8 @@ export interface BomLine extends BomCosts {
   readonly region: string;
   readonly managementCluster: string;
   /** The line's BOM tier, or `undefined` for a non-hardware cost, such as data transfer or licenses. */
-  readonly tier: TierId | undefined;
-  readonly role: BillRole | undefined;
+  readonly tier: BomTierId | undefined;
+  readonly role: BomRole | undefined;
   readonly component: string;
   /** The item to order: "VM", an instance type, "Object storage", "Managed service" or "Not priced". */
   readonly item: string;
@@ -64,17 +64,17 @@ export interface BomOptions {
   /** The currency of the costs. It defaults to the scenario's display currency. */
   readonly currency?: Currency;
   /** Extra hardware that the growth forecast recommends buying now, in addition to what today's fleet requires. */
-  readonly addedPurchase?: AddedPurchase | undefined;
+  readonly addedPurchase?: UpfrontGrowthPurchase | undefined;
 }
 
 /** Hardware that is bought upfront for future growth, with its price in USD. */
-export interface AddedPurchase {
+export interface UpfrontGrowthPurchase {
   readonly name: string;
   readonly usd: number;
 }
 
 /** The ID of the BOM line for hardware that is bought upfront for future growth. */
-export const ADDED_PURCHASE_ID = "added-purchase";
+export const GROWTH_PURCHASE_LINE_ID = "added-purchase";
 
 /** Builds a plan's BOM: its hardware lines, followed by non-hardware costs such as data transfer and licenses. */
 export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
@@ -96,29 +96,33 @@ export function buildBom(plan: Plan, options: BomOptions = {}): Bom {
   );
   if (addedPurchase)
     others.push(
-      createCostOnlyLine(ADDED_PURCHASE_ID, addedPurchase.name, {upfront: addedPurchase.usd, monthly: 0, amortized: 0})
+      createCostOnlyLine(GROWTH_PURCHASE_LINE_ID, addedPurchase.name, {
+        upfront: addedPurchase.usd,
+        monthly: 0,
+        amortized: 0
+      })
     );
 
   return {lines: roundCosts([...hardware, ...others], currency.rate), currency, scope: "Required today"};
 }
 
 /** Returns the display name of the BOM tier that contains a role, such as "Thanos" for "thanos-query". */
-export function getTierNameForRole(role: BillRole): string {
-  return getTierForRole(role).name;
+export function getBomTierNameForRole(role: BomRole): string {
+  return getBomTierContainingRole(role).name;
 }
 
 /** Returns the display name of a BOM tier, such as "Dedicated etcd". */
-export function getTierName(tier: TierId): string {
-  return getTier(tier).name;
+export function getBomTierName(tier: BomTierId): string {
+  return getBomTier(tier).name;
 }
 
-function describeLine(line: BillLine, bought: ProvisionedLine | undefined, plan: Plan): Omit<BomLine, BomCostKey> {
-  const hasTargets = !isRunByCloud(line, plan);
+function describeLine(line: PlanBomLine, bought: ProvisionedLine | undefined, plan: Plan): Omit<BomLine, BomCostKey> {
+  const hasTargets = !isProvidedByManagedService(line, plan);
   return {
     id: line.id,
     region: line.region,
     managementCluster: line.managementCluster ?? "",
-    tier: getTierForRole(line.role).id,
+    tier: getBomTierContainingRole(line.role).id,
     role: line.role,
     component: line.component,
     item: describeOrderedItem(line, bought, plan),
@@ -145,10 +149,10 @@ function describeServers(region: string, {bought, cost, scenario}: Plan): string
   return `${servers} (${formatNumber(order.cores)} cores and ${formatNumber(order.memoryGiB)} GiB RAM each)`;
 }
 
-function describeOrderedItem(line: BillLine, bought: ProvisionedLine | undefined, plan: Plan): string {
+function describeOrderedItem(line: PlanBomLine, bought: ProvisionedLine | undefined, plan: Plan): string {
   if (bought) return bought.hosts ? "VM" : bought.item;
   if (line.objectTB) return "Object storage";
-  return isRunByCloud(line, plan) ? "Managed service" : "Not priced";
+  return isProvidedByManagedService(line, plan) ? "Managed service" : "Not priced";
 }
 
 function createCostOnlyLine(id: string, name: string, usd: BomCosts): BomLine {

@@ -4,17 +4,17 @@
 import {greatest, groups, least, sum} from "d3-array";
 import type {PublishedSettingRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import type {GuideTierId as ScaleTierId} from "../catalog/vocabulary.js";
+import type {ScalingGuideTierId as ScaleTierId} from "../catalog/vocabulary.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
-import type {BillLine} from "../model/bill.js";
+import type {PlanBomLine} from "../model/bill.js";
 import type {Plan} from "../plan/plan.js";
 import {buildBom, type TierId} from "./bom.js";
 import {getBomLineName} from "./groups.js";
 
 /** A set of identical disks in the BOM, with their count, size and performance targets. */
-export interface DiskTarget {
+export interface DiskRequirement {
   /** The first BOM line that has this disk. It provides the disk type, IOPS and latency. */
-  readonly line: BillLine;
+  readonly line: PlanBomLine;
   readonly name: string;
   readonly tier: TierId | undefined;
   readonly count: number;
@@ -22,19 +22,19 @@ export interface DiskTarget {
 }
 
 /** Lists the disks to order, with one entry per component and disk specification. Stateless components are left out. */
-export function listDiskTargets(plan: Plan): DiskTarget[] {
+export function listDiskRequirements(plan: Plan): DiskRequirement[] {
   const required = new Map(plan.bill.map((line) => [line.id, line]));
-  const disks = buildBom(plan).lines.flatMap((bomLine): DiskTarget[] => {
+  const disks = buildBom(plan).lines.flatMap((bomLine): DiskRequirement[] => {
     const line = required.get(bomLine.id);
     const sizeGiB = roundUpToOrderableDiskGiB(getRequiredDiskGiB(plan, bomLine.id));
     if (!line || !sizeGiB || !line.storageGB.high) return [];
     return [{line, name: getBomLineName(bomLine), tier: bomLine.tier, count: bomLine.quantity, sizeGiB}];
   });
 
-  const specification = ({name, sizeGiB, line}: DiskTarget) =>
+  const specification = ({name, sizeGiB, line}: DiskRequirement) =>
     JSON.stringify([name, sizeGiB, line.storageClass, line.iops, line.latencyMs]);
   return groups(disks, specification).map(([, identical]) => ({
-    ...(identical[0] as DiskTarget),
+    ...(identical[0] as DiskRequirement),
     count: sum(identical, ({count}) => count)
   }));
 }
@@ -46,7 +46,7 @@ export function getRequiredDiskGiB({bought}: Plan, lineId: string): number {
 }
 
 /** The NKP scaling guide's IOPS and fsync latency targets for etcd disks. */
-export interface GuideDiskTargets {
+export interface ScalingGuideDiskTargets {
   /**
    * The scale tier that the targets come from. XL and Extreme fleets use Large, the last scale tier with disk targets.
    */
@@ -58,7 +58,10 @@ export interface GuideDiskTargets {
 const GUIDE_SOURCE = "S001";
 
 /** Returns the NKP scaling guide's strictest IOPS and fsync latency targets for etcd disks at a scale tier. */
-export function findGuideDiskTargets(tier: ScaleTierId, {settings}: Pick<Catalog, "settings">): GuideDiskTargets {
+export function findScalingGuideDiskTargets(
+  tier: ScaleTierId,
+  {settings}: Pick<Catalog, "settings">
+): ScalingGuideDiskTargets {
   const scaleTier = tier === "xl" || tier === "extreme" ? "large" : tier;
   const findRows = (metric: PublishedSettingRow["metric"]) =>
     settings.filter(

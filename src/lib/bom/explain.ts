@@ -3,32 +3,32 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {DISK_STEP_GIB, roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
-import {filterBillLines} from "../model/bill.js";
+import {selectMatchingBomLines} from "../model/bill.js";
 import type {Explanation} from "../model/explanation.js";
 import {explain} from "../plan/explain.js";
 import type {Plan} from "../plan/plan.js";
 import {formatNumber} from "../text/format.js";
 import {buildBom} from "./bom.js";
-import {findGuideDiskTargets, getRequiredDiskGiB} from "./disk-targets.js";
+import {findScalingGuideDiskTargets, getRequiredDiskGiB} from "./disk-targets.js";
 import {sumBomLines} from "./groups.js";
 
 /**
- * Returns the dotted path that `explainWithBom()` takes to explain the total disk space of BOM lines. `condition`
+ * Returns the dotted path that `explainPlanOrBomValue()` takes to explain the total disk space of BOM lines. `condition`
  * selects the lines, such as `role=etcd`, and defaults to all lines.
  */
-export const buildDiskSpacePath = (condition = ""): string => `bom.${condition}.diskGiB`;
+export const buildTotalDiskExplanationPath = (condition = ""): string => `bom.${condition}.diskGiB`;
 
-/** Returns the dotted path that `explainWithBom()` takes to explain the size of one disk of a BOM line. */
-export const buildDiskSizePath = (lineId: string): string => `bom.${lineId}.diskSizeGiB`;
+/** Returns the dotted path that `explainPlanOrBomValue()` takes to explain the size of one disk of a BOM line. */
+export const buildDiskSizeExplanationPath = (lineId: string): string => `bom.${lineId}.diskSizeGiB`;
 
-/** Returns the dotted path that `explainWithBom()` takes to explain an etcd disk target of the NKP scaling guide. */
-export const buildGuideDiskTargetPath = (metric: "iops" | "latency"): string => `bom.${metric}.guideTarget`;
+/** Returns the dotted path that `explainPlanOrBomValue()` takes to explain an etcd disk target of the NKP scaling guide. */
+export const buildDiskTargetExplanationPath = (metric: "iops" | "latency"): string => `bom.${metric}.guideTarget`;
 
 /**
  * Explains the number at a dotted path, as `explain()` does. It also accepts paths that start with "bom.", which
  * address disk sizes and disk targets that appear only in the BOM.
  */
-export function explainWithBom(plan: Plan, catalog: Catalog, path: string): Explanation {
+export function explainPlanOrBomValue(plan: Plan, catalog: Catalog, path: string): Explanation {
   const [, subject = "", figure] = /^bom\.(.*)\.(\w+)$/.exec(path) ?? [];
   if (figure === "diskGiB") return explainDiskSpace(plan, catalog, subject);
   if (figure === "diskSizeGiB") return explainDiskSize(plan, catalog, subject);
@@ -37,7 +37,7 @@ export function explainWithBom(plan: Plan, catalog: Catalog, path: string): Expl
 }
 
 function explainDiskSpace(plan: Plan, catalog: Catalog, condition: string): Explanation {
-  const ids = new Set((condition ? filterBillLines(plan.bill, condition) : plan.bill).map(({id}) => id));
+  const ids = new Set((condition ? selectMatchingBomLines(plan.bill, condition) : plan.bill).map(({id}) => id));
   const lines = buildBom(plan).lines.filter(({id, diskGiB}) => ids.has(id) && diskGiB > 0);
   return {
     label: "Disk space to order",
@@ -63,7 +63,7 @@ function explainDiskSize(plan: Plan, catalog: Catalog, lineId: string): Explanat
 }
 
 function explainGuideTarget(plan: Plan, catalog: Catalog, metric: string): Explanation {
-  const targets = findGuideDiskTargets(plan.tier.id, catalog);
+  const targets = findScalingGuideDiskTargets(plan.tier.id, catalog);
   const row = metric === "iops" ? targets.iops : targets.latency;
   if (!row) throw new Error(`the guide has no ${metric} target for this scale tier`);
 

@@ -1,11 +1,11 @@
 // Sums the lines of a BOM by tier, by region or line by line.
 
 import {group, groups, max, min, sum} from "d3-array";
-import {billTierGroups} from "../catalog/vocabulary.js";
-import {buildLineSelector} from "../model/bill.js";
+import {bomTiersWithRoles} from "../catalog/vocabulary.js";
+import {buildBomLineSelector} from "../model/bill.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatNumber} from "../text/format.js";
-import {type Bom, type BomCosts, type BomLine, getTierName, type TierId} from "./bom.js";
+import {type Bom, type BomCosts, type BomLine, getBomTierName, type TierId} from "./bom.js";
 
 /** How the BOM table groups its rows: by BOM tier, by region, or one row per BOM line. */
 export type BomGrouping = "tier" | "region" | "line";
@@ -58,19 +58,26 @@ export function groupBom({lines}: Bom, by: BomGrouping): BomGroup[] {
 const groupers: Readonly<Record<BomGrouping, (lines: readonly BomLine[]) => BomGroup[]>> = {
   tier(lines) {
     const byTier = group(lines, ({tier}) => tier);
-    return billTierGroups.flatMap(({id, name, roles}) => {
+    return bomTiersWithRoles.flatMap(({id, name, roles}) => {
       const groupLines = byTier.get(id);
-      return groupLines ? createGroup(id, name, groupLines, buildLineSelector({role: roles}), id) : [];
+      return groupLines ? createGroup(id, name, groupLines, buildBomLineSelector({role: roles}), id) : [];
     });
   },
   region: (lines) =>
     groups(lines, ({region}) => region)
       .sort(([a], [b]) => Number(a === GLOBAL_REGION) - Number(b === GLOBAL_REGION))
       .map(([region, groupLines]) =>
-        createGroup(region, region === GLOBAL_REGION ? "Global tier" : region, groupLines, buildLineSelector({region}))
+        createGroup(
+          region,
+          region === GLOBAL_REGION ? "Global tier" : region,
+          groupLines,
+          buildBomLineSelector({region})
+        )
       ),
   line: (lines) =>
-    lines.map((line) => createGroup(line.id, getBomLineName(line), [line], buildLineSelector({id: line.id}), line.tier))
+    lines.map((line) =>
+      createGroup(line.id, getBomLineName(line), [line], buildBomLineSelector({id: line.id}), line.tier)
+    )
 };
 
 /**
@@ -78,7 +85,7 @@ const groupers: Readonly<Record<BomGrouping, (lines: readonly BomLine[]) => BomG
  * lines after their component.
  */
 export function getBomLineName({tier, component, managementCluster}: BomLine): string {
-  return tier && managementCluster ? getTierName(tier) : component;
+  return tier && managementCluster ? getBomTierName(tier) : component;
 }
 
 function createGroup(key: string, name: string, lines: readonly BomLine[], selector: string, tier?: TierId): BomGroup {

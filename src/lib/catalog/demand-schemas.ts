@@ -58,7 +58,7 @@ export const diskWriteLoadSchema = createSourcedRowSchema({
  * A table row for a resource type, such as Machine, that an infrastructure provider's controller caches in addition to
  * the provider's own types. A row without `provider` applies to every provider.
  */
-export const cachedKindSchema = createSourcedRowSchema({
+export const cachedResourceKindSchema = createSourcedRowSchema({
   type: textCellSchema,
   provider: enumCellSchema(providers).nullable().default(null),
   why: optionalTextCellSchema
@@ -147,7 +147,7 @@ export const operatorApiLoadSchema = createSourcedRowSchema({
  * `whole` means that the test used a complete management cluster or that the vendor supports the count, so a plan may
  * reach the full count. Otherwise only an API server was tested, and a plan keeps a safety margin.
  */
-export const largestTestedCountSchema = createSourcedRowSchema({
+export const maxTestedObjectCountSchema = createSourcedRowSchema({
   id: enumCellSchema(["machine", ...tenantIds]),
   label: textCellSchema,
   /** The resource name as it appears in API server metrics. */
@@ -193,7 +193,7 @@ export const reconcilerSchema = createSourcedRowSchema({
 });
 
 /** A table row for one calculated quantity of a workload cluster. data/workload/figures.yaml documents the syntax. */
-export const workloadFigureSchema = z.strictObject({
+export const workloadFormulaSchema = z.strictObject({
   id: textCellSchema,
   field: textCellSchema.optional(),
   label: textCellSchema.default(""),

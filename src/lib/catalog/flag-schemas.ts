@@ -82,7 +82,7 @@ export const oldestCatalogedVersionSchema = createSourcedRowSchema({
  * `above` names another flag that this flag must exceed: `--other`, `1.2*--other`, or `=--other` if they may be equal.
  * `unless` names a feature gate setting, such as `EKS=false`, under which the minimum and maximum do not apply.
  */
-export const flagRangeSchema = createSourcedRowSchema({
+export const flagAllowedValuesSchema = createSourcedRowSchema({
   components: enumListCellSchema(configComponents),
   name: textCellSchema,
   since: nullableCellSchema(versionCellSchema),
@@ -148,7 +148,7 @@ export const requiredOperatorSchema = createSourcedRowSchema({
 /**
  * A table row for the minimum Cluster API version that a provider requires, starting with the provider version `since`.
  */
-export const providerContractSchema = createSourcedRowSchema({
+export const providerMinCapiVersionSchema = createSourcedRowSchema({
   component: enumCellSchema(capiComponents),
   since: versionCellSchema,
   capi: versionCellSchema
@@ -387,7 +387,7 @@ export const scriptVariableSchema = z.strictObject({
  * A table row for a metric that kube-state-metrics exposes for Cluster API objects in a range of versions. Each entry
  * in `labels` has the form `labelName=fieldPath`.
  */
-export const stateMetricSchema = createRowWithNoteSchema({
+export const kubeStateMetricSchema = createRowWithNoteSchema({
   group: textCellSchema,
   object: textCellSchema,
   resource: textCellSchema,
@@ -417,7 +417,7 @@ export const generatedSettingSchema = z.strictObject({
 });
 
 /** A table row for a default API Priority and Fairness priority level, with its concurrency shares. */
-export const priorityLevelSchema = createSourcedRowSchema({shares: integerCellSchema});
+export const apiPriorityLevelSchema = createSourcedRowSchema({shares: integerCellSchema});
 
 export const dashboardPanelSchema = createSourcedRowSchema({
   title: textCellSchema,
@@ -432,4 +432,4 @@ export type InfrastructureKindsRow = z.infer<typeof infrastructureKindsSchema>;
 export type CapiSupportRow = z.infer<typeof capiSupportSchema>;
 export type ClusterAddonRow = z.infer<typeof clusterAddonSchema>;
 export type DashboardPanelRow = z.infer<typeof dashboardPanelSchema>;
-export type StateMetricRow = z.infer<typeof stateMetricSchema>;
+export type KubeStateMetricRow = z.infer<typeof kubeStateMetricSchema>;

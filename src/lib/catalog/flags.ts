@@ -1,6 +1,6 @@
 // Lists the components that Headroom configures, and looks up the parameters and files for generated configuration.
 
-import type {RuleRow} from "./schemas.js";
+import type {ModelParameterRow} from "./schemas.js";
 import {capiComponents} from "./vocabulary.js";
 
 /** The components whose flags and configuration fields Headroom knows. */
@@ -30,14 +30,14 @@ export const fullyCatalogedComponents = [...capiComponents, "etcd"] as const;
 
 export type ConfigComponent = (typeof configComponents)[number];
 
-type WithRules = {readonly tables: {readonly configRules: readonly RuleRow[]}};
+type WithRules = {readonly tables: {readonly configRules: readonly ModelParameterRow[]}};
 
 /** Returns the value of a parameter for generated configuration, from data/flags/rules.csv. */
-export function getConfigRuleValue(context: WithRules, id: string): number {
-  return getConfigRuleRow(context, id).value;
+export function getConfigParameterValue(context: WithRules, id: string): number {
+  return getConfigParameterRow(context, id).value;
 }
 
-export function getConfigRuleRow({tables}: WithRules, id: string): RuleRow {
+export function getConfigParameterRow({tables}: WithRules, id: string): ModelParameterRow {
   const row = tables.configRules.find((rule) => rule.id === id);
   if (!row) throw new Error(`flags/rules.csv: no row ${id}`);
   return row;

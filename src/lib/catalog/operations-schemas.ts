@@ -10,7 +10,7 @@ import {
   quantityCellSchema,
   textCellSchema
 } from "./read-table.js";
-import {demandFigureKeys, managedObjectCountKeys, providers, targetMetricIds} from "./vocabulary.js";
+import {demandMetricKeys, managedObjectCountKeys, providers, targetMetricIds} from "./vocabulary.js";
 
 /** The quantities in a plan that Headroom can compare with a provider limit. Users check other limits by hand. */
 export const providerLimitQuantities = [
@@ -146,7 +146,7 @@ export const healthCheckQuerySchema = createSourcedRowSchema({
   take: enumCellSchema(["max", "min", "sum"]),
   /** The label that distinguishes the series of a result. */
   by: optionalTextCellSchema,
-  figure: enumCellSchema(["", ...managedObjectCountKeys, ...demandFigureKeys]),
+  figure: enumCellSchema(["", ...managedObjectCountKeys, ...demandMetricKeys]),
   limit: optionalTextCellSchema,
   target: enumCellSchema(["", ...targetMetricIds]),
   check: optionalTextCellSchema,
@@ -182,7 +182,7 @@ const alternativesSchema = optionalTextCellSchema.transform((cell) => cell.split
  * column's numbers are multiplied by `times` to convert their unit. An inventory row is skipped if its value in this
  * column is listed in `leftOutAt`.
  */
-export const importHeadingSchema = createSourcedRowSchema({
+export const inventoryHeadingSchema = createSourcedRowSchema({
   list: textCellSchema,
   column: textCellSchema,
   headings: alternativesSchema,
@@ -194,4 +194,4 @@ export const importHeadingSchema = createSourcedRowSchema({
  * A table row for a regular expression that recognizes a line item in a vendor's price quote. Patterns for hardware
  * sizes capture a count and a size per unit.
  */
-export const quoteItemPatternSchema = z.strictObject({id: textCellSchema, pattern: textCellSchema});
+export const vendorQuoteItemPatternSchema = z.strictObject({id: textCellSchema, pattern: textCellSchema});

@@ -11,7 +11,7 @@ import {
   quantityCellSchema,
   textCellSchema
 } from "./read-table.js";
-import {componentIds, componentTopics, platformIds} from "./vocabulary.js";
+import {componentIds, platformComponentCategories, platformIds} from "./vocabulary.js";
 
 const createVersionedRowSchema = <T extends z.ZodRawShape>(columns: T) =>
   createSourcedRowSchema(columns).extend({version: textCellSchema, why: optionalTextCellSchema});
@@ -45,7 +45,7 @@ export const platformSchema = createVersionedRowSchema({
 export const platformComponentSchema = createVersionedRowSchema({
   id: enumCellSchema(componentIds),
   label: textCellSchema,
-  topic: enumCellSchema(componentTopics),
+  topic: enumCellSchema(platformComponentCategories),
   per: enumCellSchema(["hub", "node"]),
   cores: quantityCellSchema,
   memoryGiB: quantityCellSchema,
@@ -73,7 +73,7 @@ export const platformComponentSchema = createVersionedRowSchema({
 });
 
 /** A table row for a pod that caches every Secret or every object in its cluster, with its memory per item in kB. */
-export const watcherPodSchema = createVersionedRowSchema({
+export const cachingPodSchema = createVersionedRowSchema({
   label: textCellSchema,
   components: enumListCellSchema(componentIds),
   watches: enumCellSchema(["secrets", "objects"]),
@@ -112,4 +112,4 @@ export type PlatformRow = z.infer<typeof platformSchema>;
 export type PlatformComponentRow = z.infer<typeof platformComponentSchema>;
 export type VendorNodeSizeRow = z.infer<typeof vendorNodeSizeSchema>;
 export type MeasuredPlatformUsageRow = z.infer<typeof measuredPlatformUsageSchema>;
-export type WatcherPodRow = z.infer<typeof watcherPodSchema>;
+export type CachingPodRow = z.infer<typeof cachingPodSchema>;

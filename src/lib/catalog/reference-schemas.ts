@@ -15,7 +15,7 @@ import {
   textCellSchema,
   versionCellSchema
 } from "./read-table.js";
-import {capiComponents, capiProducts, capiSettings} from "./vocabulary.js";
+import {capiComponents, capiSettings, versionedCapiProjects} from "./vocabulary.js";
 
 /** A table row for a size class in etcd's hardware recommendations. The largest class has no upper bounds. */
 export const etcdHardwareClassSchema = createRowWithNoteSchema({
@@ -67,7 +67,7 @@ export const capiDefaultSchema = createRowWithNoteSchema({
 
 /** A table row for a minor release of Cluster API or of a provider. */
 export const capiVersionSchema = createRowWithNoteSchema({
-  component: enumCellSchema(capiProducts),
+  component: enumCellSchema(versionedCapiProjects),
   version: versionCellSchema,
   rank: integerCellSchema,
   /** The latest patch release of the minor version at the time the row was last checked. */

@@ -16,7 +16,14 @@ import {
   versionCellSchema,
   yesNoCellSchema
 } from "./read-table.js";
-import {billRoles, evidenceKinds, guideBillTableIds, guideTierIds, sitePageIds, targetMetricIds} from "./vocabulary.js";
+import {
+  bomRoles,
+  evidenceKinds,
+  scalingGuideBomTableIds,
+  scalingGuideTierIds,
+  sitePageIds,
+  targetMetricIds
+} from "./vocabulary.js";
 
 /**
  * A table row for a cited source. `date` is its publication date, if known, and `read` is the date it was last checked.
@@ -38,7 +45,7 @@ export const citedSourceSchema = z.strictObject({
  * A table row for a scale tier's range of clusters and machines. Upper bounds are inclusive, except `machinesBelow`.
  */
 export const scaleTierSchema = createSourcedRowSchema({
-  id: enumCellSchema(guideTierIds),
+  id: enumCellSchema(scalingGuideTierIds),
   label: textCellSchema,
   rank: integerCellSchema,
   clustersFrom: integerCellSchema,
@@ -52,9 +59,9 @@ export const scaleTierSchema = createSourcedRowSchema({
 });
 
 /** A row of the NKP scaling guide's hardware tables. Sizes are per node, or per instance if the row has no nodes. */
-export const guideBillRowSchema = createSourcedRowSchema({
-  table: enumCellSchema(guideBillTableIds),
-  role: enumCellSchema(["management-cluster", ...billRoles]),
+export const scalingGuideBomRowSchema = createSourcedRowSchema({
+  table: enumCellSchema(scalingGuideBomTableIds),
+  role: enumCellSchema(["management-cluster", ...bomRoles]),
   component: textCellSchema,
   hostsEtcd: yesNoCellSchema,
   per: enumCellSchema(["management-cluster", "fleet", "hub", "region"]),
@@ -74,8 +81,8 @@ export const guideBillRowSchema = createSourcedRowSchema({
 });
 
 /** A table row for a hardware total as printed in the NKP scaling guide, which may differ from the sum of its rows. */
-export const statedTotalSchema = createSourcedRowSchema({
-  table: enumCellSchema([...guideBillTableIds, "xl-three-regions"]),
+export const scalingGuideTotalSchema = createSourcedRowSchema({
+  table: enumCellSchema([...scalingGuideBomTableIds, "xl-three-regions"]),
   row: textCellSchema,
   quantity: enumCellSchema(["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"]),
   low: integerCellSchema,
@@ -87,7 +94,7 @@ export const statedTotalSchema = createSourcedRowSchema({
 /** A table row for a published setting or performance target, in a normalized unit and in its original wording. */
 export const publishedSettingSchema = createSourcedRowSchema({
   component: enumCellSchema(["etcd", "kube-apiserver", "kube-scheduler"]),
-  scope: enumListCellSchema([...guideTierIds, "all", "nodes>=1000"]),
+  scope: enumListCellSchema([...scalingGuideTierIds, "all", "nodes>=1000"]),
   metric: enumCellSchema(targetMetricIds),
   value: quantityCellSchema,
   unit: textCellSchema,
@@ -98,7 +105,7 @@ export const publishedSettingSchema = createSourcedRowSchema({
 });
 
 /** A table row for a model parameter that has a single value, with its source and rationale. */
-export const ruleRowSchema = createSourcedRowSchema({
+export const modelParameterSchema = createSourcedRowSchema({
   label: textCellSchema,
   value: quantityCellSchema,
   unit: optionalTextCellSchema,
@@ -127,7 +134,7 @@ export const nkpEditionSchema = createSourcedRowSchema({
 /**
  * A table row for the control plane size that the NKP scaling guide gives for one fleet size. Sizes are per replica.
  */
-export const controlPlaneSizePointSchema = createSourcedRowSchema({
+export const controlPlaneReferenceSizeSchema = createSourcedRowSchema({
   clusters: integerCellSchema,
   machines: integerCellSchema,
   etcdMembers: integerCellSchema,
@@ -151,7 +158,7 @@ export const storagePerformanceSchema = createSourcedRowSchema({
 });
 
 export const prismCentralSizeSchema = createSourcedRowSchema({
-  tiers: enumListCellSchema(guideTierIds),
+  tiers: enumListCellSchema(scalingGuideTierIds),
   size: textCellSchema,
   vmsFrom: integerCellSchema,
   vmsTo: nullableCellSchema(integerCellSchema),
@@ -196,13 +203,13 @@ export const sourceCorrectionSchema = z.strictObject({
 });
 
 export type CitedSource = z.infer<typeof citedSourceSchema>;
-export type GuideTierRow = z.infer<typeof scaleTierSchema>;
-export type GuideBillRow = z.infer<typeof guideBillRowSchema>;
-export type GuideStatedTotal = z.infer<typeof statedTotalSchema>;
+export type ScalingGuideTierRow = z.infer<typeof scaleTierSchema>;
+export type ScalingGuideBomRow = z.infer<typeof scalingGuideBomRowSchema>;
+export type ScalingGuideTotalRow = z.infer<typeof scalingGuideTotalSchema>;
 export type PublishedSettingRow = z.infer<typeof publishedSettingSchema>;
-export type RuleRow = z.infer<typeof ruleRowSchema>;
+export type ModelParameterRow = z.infer<typeof modelParameterSchema>;
 export type NkpEditionRow = z.infer<typeof nkpEditionSchema>;
-export type ControlPlaneSizePoint = z.infer<typeof controlPlaneSizePointSchema>;
+export type ControlPlaneReferenceSize = z.infer<typeof controlPlaneReferenceSizeSchema>;
 
 export const clusterctlRateLimitSchema = createSourcedRowSchema({
   label: textCellSchema,
@@ -239,7 +246,7 @@ export const rolloutCheckSchema = createSourcedRowSchema({
 
 export type RolloutBatchRow = z.infer<typeof rolloutBatchSchema>;
 
-export const workloadPracticeSchema = createSourcedRowSchema({
+export const workloadBestPracticeSchema = createSourcedRowSchema({
   topic: textCellSchema,
   item: textCellSchema,
   meaning: textCellSchema,
@@ -250,7 +257,7 @@ export const workloadPracticeSchema = createSourcedRowSchema({
 export const messageTemplateSchema = z.strictObject({id: textCellSchema, text: textCellSchema});
 
 /** A table row with the text templates for one line item of a purchase order. */
-export const orderItemTemplateSchema = z.strictObject({
+export const purchaseOrderItemTemplateSchema = z.strictObject({
   id: textCellSchema,
   item: textCellSchema,
   specification: optionalTextCellSchema,

@@ -1,10 +1,11 @@
 // Checks the totals that the NKP scaling guide prints against the sums of its own hardware rows.
 
 import * as aq from "arquero";
-import type {GuideStatedTotal} from "./schemas.js";
+import type {ScalingGuideTotalRow} from "./schemas.js";
 import type {Catalog} from "./tables.js";
 
-interface AuditedTotal extends Pick<GuideStatedTotal, "id" | "table" | "row" | "quantity" | "printed" | "correction"> {
+interface AuditedTotal
+  extends Pick<ScalingGuideTotalRow, "id" | "table" | "row" | "quantity" | "printed" | "correction"> {
   readonly statedLow: number;
   readonly statedHigh: number;
   readonly low: number;
@@ -18,7 +19,7 @@ const joinKeys = ["table", "row", "quantity"];
  * Recomputes each hardware total in the NKP scaling guide from the guide's own rows. Returns the printed total, the
  * recomputed total and whether they differ.
  */
-export function auditGuideTotals({bill, stated, rules}: Catalog): AuditedTotal[] {
+export function recomputeScalingGuideTotals({bill, stated, rules}: Catalog): AuditedTotal[] {
   const rows = aq.from(bill.flatMap(computeRowTotals));
   const sumBounds = {low: (d: {low: number}) => aq.op.sum(d.low), high: (d: {high: number}) => aq.op.sum(d.high)};
   const totals = rows

@@ -1,6 +1,6 @@
 // Defines the fixed identifiers that the data tables and the model share, along with their display names.
 
-import {type BillRole, bomTiers, getRoleDefinition, listTierRoles, type TierId} from "../tiers/registry.js";
+import {type BomRole, type BomTierId, bomTiers, getRoleDefinition, listBomTierRoles} from "../tiers/registry.js";
 import {componentIds, hostedFlavours, platformNames, providerFacts, tenantIds} from "./names.js";
 import type {ProviderFacts} from "./provider-schema.js";
 
@@ -31,7 +31,7 @@ export const providersByAlias: ReadonlyMap<string, Provider> = new Map(
     [id.replace("-", ""), ...(getProviderFacts(id).alsoCalled ?? [])].map((alias) => [alias, id] as const)
   )
 );
-export const unknownProvider = "other" satisfies Provider;
+export const genericProviderId = "other" satisfies Provider;
 
 /** Finds a provider's metadata by its ID or its controller manager's ID. Returns `undefined` if none matches. */
 export function findProviderFacts(name: string): ProviderFacts | undefined {
@@ -42,20 +42,20 @@ export function findProviderFacts(name: string): ProviderFacts | undefined {
 /** The kinds of evidence behind a parameter, from most to least reliable. "guide" is the NKP scaling guide. */
 export const evidenceKinds = ["measured", "published", "guide", "estimate"] as const;
 
-export const guideTierIds = ["small", "medium", "large", "xl", "extreme"] as const;
+export const scalingGuideTierIds = ["small", "medium", "large", "xl", "extreme"] as const;
 
 /** The BOM tiers, such as Control plane or Thanos. `roles` lists the kinds of BOM line that belong to each one. */
-export const billTierGroups: readonly {
-  readonly id: TierId;
+export const bomTiersWithRoles: readonly {
+  readonly id: BomTierId;
   readonly name: string;
-  readonly roles: readonly BillRole[];
-}[] = bomTiers.map((tier) => ({id: tier.id, name: tier.name, roles: listTierRoles(tier)}));
-export const billRoles = billTierGroups.flatMap(({roles}) => roles);
+  readonly roles: readonly BomRole[];
+}[] = bomTiers.map((tier) => ({id: tier.id, name: tier.name, roles: listBomTierRoles(tier)}));
+export const bomRoles = bomTiersWithRoles.flatMap(({roles}) => roles);
 
 /** Returns the capitalized display name for the `role` of a BOM line. */
-export const getRoleDisplayName = (role: BillRole): string => getRoleDefinition(role).name;
+export const getBomRoleDisplayName = (role: BomRole): string => getRoleDefinition(role).name;
 
-export const guideBillTableIds = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
+export const scalingGuideBomTableIds = ["small", "medium", "large", "xl", "fleet", "federated", "extreme"] as const;
 export const targetMetricLabels = {
   "disk-class": "Disk class",
   iops: "IOPS (parallel I/O)",
@@ -89,8 +89,8 @@ export const targetMetricIds = listKeys(targetMetricLabels);
 export const sitePageIds = ["home", "bill", "targets", "workload", "operations", "sources"] as const;
 
 export type EvidenceKind = (typeof evidenceKinds)[number];
-export type GuideTierId = (typeof guideTierIds)[number];
-export type {BillRole};
+export type ScalingGuideTierId = (typeof scalingGuideTierIds)[number];
+export type {BomRole as BillRole};
 export type TargetMetricId = (typeof targetMetricIds)[number];
 
 /** Returns the path of the data file that contains a row. A provider's rows are in that provider's folder. */
@@ -101,7 +101,7 @@ export function getRowFilePath(table: string, row: object): string {
 export const platformIds = listKeys(platformNames);
 export type PlatformId = keyof typeof platformNames;
 /** The categories by which small platform components are grouped in reports. */
-export const componentTopics = [
+export const platformComponentCategories = [
   "console",
   "gitops",
   "metrics",
@@ -112,7 +112,7 @@ export const componentTopics = [
   "extra"
 ] as const;
 /** The groups in the breakdown of a management cluster's resources by component. */
-export const platformGroups = ["control-plane", "cluster-api", "monitoring", "platform", "node"] as const;
+export const resourceBreakdownGroups = ["control-plane", "cluster-api", "monitoring", "platform", "node"] as const;
 
 /** The resource types that can manage workers: MachineDeployments, MachinePools or a cloud's managed node pools. */
 export const workerManagementKinds = [
@@ -184,7 +184,7 @@ export const capiComponents = ["core", "kcp", "cabpk", ...providerManagers, "bmo
  * The products that have their own version numbers: Cluster API and each provider. The remaining controllers use
  * Cluster API's version, except Bare Metal Operator, which uses the Metal3 provider's.
  */
-export const capiProducts = ["capi", ...providerManagers] as const;
+export const versionedCapiProjects = ["capi", ...providerManagers] as const;
 export const capiSettings = [
   "qps",
   "burst",
@@ -202,7 +202,7 @@ export const capiSettings = [
 export type CapiComponent = (typeof capiComponents)[number];
 export type CapiSetting = (typeof capiSettings)[number];
 
-interface DemandFigureInfo {
+interface DemandMetricInfo {
   readonly label: string;
   readonly unit: string;
   /** How to combine the management clusters' values into one for the fleet, or `null` if they cannot be combined. */
@@ -210,71 +210,71 @@ interface DemandFigureInfo {
   readonly group: "etcd" | "API server" | "Controllers" | "Metrics" | "Infrastructure";
 }
 
-const defineSummedFigure = (group: DemandFigureInfo["group"], label: string, unit: string) =>
+const defineSummedMetric = (group: DemandMetricInfo["group"], label: string, unit: string) =>
   ({group, label, unit, fleet: "sum"}) as const;
-const definePerClusterFigure = (group: DemandFigureInfo["group"], label: string, unit: string) =>
+const definePerClusterMetric = (group: DemandMetricInfo["group"], label: string, unit: string) =>
   ({group, label, unit, fleet: null}) as const;
 
 /**
  * The label, unit and group of each load metric that the model estimates, such as etcd database size or API server
  * memory. MB, GB and TB are decimal units, and MiB and GiB are binary.
  */
-export const demandFigures = {
-  objects: defineSummedFigure("etcd", "Objects", "objects"),
-  customResources: defineSummedFigure("etcd", "Custom resources", "objects"),
-  logicalMB: defineSummedFigure("etcd", "Logical data size", "MB"),
-  etcdDbMB: defineSummedFigure("etcd", "etcd database size", "MB"),
-  etcdCleanMB: defineSummedFigure("etcd", "etcd database size after defragmentation", "MB"),
-  etcdQuotaGiB: definePerClusterFigure("etcd", "etcd quota", "GiB"),
-  etcdAlarmMB: definePerClusterFigure("etcd", "Database size alert threshold", "MB"),
-  etcdMemoryGiB: definePerClusterFigure("etcd", "Memory per etcd member", "GiB"),
-  steadyWritesPerSecond: defineSummedFigure("etcd", "Steady-state write rate", "writes/s"),
-  peakWritesPerSecond: defineSummedFigure("etcd", "Write rate during an upgrade", "writes/s"),
-  apiServerMemoryGB: defineSummedFigure("API server", "Memory per API server", "GB"),
-  apiServerRestartMemoryGB: defineSummedFigure("API server", "Memory per API server after a restart", "GB"),
-  apiServerCores: defineSummedFigure("API server", "Total API server CPU", "cores"),
-  reconcilesPerSecond: defineSummedFigure("Controllers", "Reconcile rate", "reconciles/s"),
-  controllerQps: defineSummedFigure("Controllers", "Controller API call rate", "calls/s"),
-  restartDrainMinutes: definePerClusterFigure("Controllers", "Controller catch-up time after a restart", "min"),
-  probesPerSecond: defineSummedFigure("Controllers", "Workload cluster health probes", "probes/s"),
-  workloadConnections: defineSummedFigure("Controllers", "Connections to workload clusters", "connections"),
-  controllerMemoryGiB: defineSummedFigure("Controllers", "Controller memory", "GiB"),
-  controllerCores: defineSummedFigure("Controllers", "Controller CPU", "cores"),
-  shards: definePerClusterFigure("Controllers", "Namespace shards required", "shards"),
-  capiSeries: defineSummedFigure("Metrics", "Series from Cluster API objects", "series"),
-  series: defineSummedFigure("Metrics", "Total series", "series"),
-  stateMetricsMemoryGB: defineSummedFigure("Metrics", "kube-state-metrics memory", "GB"),
-  prometheusMemoryGB: defineSummedFigure("Metrics", "Prometheus memory (all series)", "GB"),
-  prometheusCores: defineSummedFigure("Metrics", "Prometheus CPU (all series)", "cores"),
-  prometheusDiskGB: defineSummedFigure("Metrics", "Prometheus disk (all series)", "GB"),
-  objectStorageTB: defineSummedFigure("Metrics", "Object storage (all resolutions)", "TB"),
-  compactorDiskGB: {...definePerClusterFigure("Metrics", "Thanos Compactor disk", "GB"), fleet: "largest"},
-  prismVms: defineSummedFigure("Infrastructure", "Provisioned machines", "machines"),
-  createSeconds: definePerClusterFigure("Infrastructure", "Provisioning time per machine", "s"),
-  createdAtOnce: definePerClusterFigure("Infrastructure", "Provisioning concurrency", "machines"),
-  provisioningHours: definePerClusterFigure("Infrastructure", "Time to provision all machines", "h"),
-  ipAddresses: defineSummedFigure("Infrastructure", "IP addresses", "addresses")
-} as const satisfies Record<string, DemandFigureInfo>;
+export const demandMetrics = {
+  objects: defineSummedMetric("etcd", "Objects", "objects"),
+  customResources: defineSummedMetric("etcd", "Custom resources", "objects"),
+  logicalMB: defineSummedMetric("etcd", "Logical data size", "MB"),
+  etcdDbMB: defineSummedMetric("etcd", "etcd database size", "MB"),
+  etcdCleanMB: defineSummedMetric("etcd", "etcd database size after defragmentation", "MB"),
+  etcdQuotaGiB: definePerClusterMetric("etcd", "etcd quota", "GiB"),
+  etcdAlarmMB: definePerClusterMetric("etcd", "Database size alert threshold", "MB"),
+  etcdMemoryGiB: definePerClusterMetric("etcd", "Memory per etcd member", "GiB"),
+  steadyWritesPerSecond: defineSummedMetric("etcd", "Steady-state write rate", "writes/s"),
+  peakWritesPerSecond: defineSummedMetric("etcd", "Write rate during an upgrade", "writes/s"),
+  apiServerMemoryGB: defineSummedMetric("API server", "Memory per API server", "GB"),
+  apiServerRestartMemoryGB: defineSummedMetric("API server", "Memory per API server after a restart", "GB"),
+  apiServerCores: defineSummedMetric("API server", "Total API server CPU", "cores"),
+  reconcilesPerSecond: defineSummedMetric("Controllers", "Reconcile rate", "reconciles/s"),
+  controllerQps: defineSummedMetric("Controllers", "Controller API call rate", "calls/s"),
+  restartDrainMinutes: definePerClusterMetric("Controllers", "Controller catch-up time after a restart", "min"),
+  probesPerSecond: defineSummedMetric("Controllers", "Workload cluster health probes", "probes/s"),
+  workloadConnections: defineSummedMetric("Controllers", "Connections to workload clusters", "connections"),
+  controllerMemoryGiB: defineSummedMetric("Controllers", "Controller memory", "GiB"),
+  controllerCores: defineSummedMetric("Controllers", "Controller CPU", "cores"),
+  shards: definePerClusterMetric("Controllers", "Namespace shards required", "shards"),
+  capiSeries: defineSummedMetric("Metrics", "Series from Cluster API objects", "series"),
+  series: defineSummedMetric("Metrics", "Total series", "series"),
+  stateMetricsMemoryGB: defineSummedMetric("Metrics", "kube-state-metrics memory", "GB"),
+  prometheusMemoryGB: defineSummedMetric("Metrics", "Prometheus memory (all series)", "GB"),
+  prometheusCores: defineSummedMetric("Metrics", "Prometheus CPU (all series)", "cores"),
+  prometheusDiskGB: defineSummedMetric("Metrics", "Prometheus disk (all series)", "GB"),
+  objectStorageTB: defineSummedMetric("Metrics", "Object storage (all resolutions)", "TB"),
+  compactorDiskGB: {...definePerClusterMetric("Metrics", "Thanos Compactor disk", "GB"), fleet: "largest"},
+  prismVms: defineSummedMetric("Infrastructure", "Provisioned machines", "machines"),
+  createSeconds: definePerClusterMetric("Infrastructure", "Provisioning time per machine", "s"),
+  createdAtOnce: definePerClusterMetric("Infrastructure", "Provisioning concurrency", "machines"),
+  provisioningHours: definePerClusterMetric("Infrastructure", "Time to provision all machines", "h"),
+  ipAddresses: defineSummedMetric("Infrastructure", "IP addresses", "addresses")
+} as const satisfies Record<string, DemandMetricInfo>;
 
-export type DemandFigure = keyof typeof demandFigures;
-export const demandFigureKeys = listKeys(demandFigures);
+export type DemandMetricKey = keyof typeof demandMetrics;
+export const demandMetricKeys = listKeys(demandMetrics);
 
 /** The key of a load metric that can be combined across management clusters into one value for the fleet. */
-export type FleetWideFigureKey = {
-  [K in DemandFigure]: (typeof demandFigures)[K]["fleet"] extends null ? never : K;
-}[DemandFigure];
-export const fleetFigureKeys = demandFigureKeys.filter(
-  (key): key is FleetWideFigureKey => demandFigures[key].fleet !== null
+export type FleetWideMetricKey = {
+  [K in DemandMetricKey]: (typeof demandMetrics)[K]["fleet"] extends null ? never : K;
+}[DemandMetricKey];
+export const fleetWideMetricKeys = demandMetricKeys.filter(
+  (key): key is FleetWideMetricKey => demandMetrics[key].fleet !== null
 );
 
 /** The load metrics that can be measured on a running management cluster without Prometheus. */
-export const measurableFigures = [
+export const directlyMeasurableMetricKeys = [
   "etcdDbMB",
   "apiServerMemoryGB",
   "apiServerCores",
   "controllerMemoryGiB",
   "controllerCores"
-] as const satisfies readonly DemandFigure[];
+] as const satisfies readonly DemandMetricKey[];
 
 /** The keys of the object counts of a management cluster. They are scenario inputs, but can also be measured. */
 export const managedObjectCountKeys = ["clusters", "machines", "machineDeployments", "controlPlaneMachines"] as const;
@@ -295,5 +295,5 @@ export const priceUnits = [
   "USD/GiB",
   "USD/GiB at each end"
 ] as const;
-export type Commitment = (typeof commitmentTerms)[number];
+export type CommitmentTerm = (typeof commitmentTerms)[number];
 export type Confidence = (typeof confidenceLevels)[number];

@@ -3,7 +3,7 @@
 import {MAX_COMPARED_SCENARIOS} from "../compare/comparison.js";
 import type {ImportableFieldKey} from "../lists/lists.js";
 import {fieldKeys, fields, type ScenarioInput, toFlagName} from "../scenario/fields.js";
-import {toReleasedFlagName, toReleasedFlagValue, toStandardFlagName} from "../scenario/flag-names.js";
+import {toLegacyFlagName, toLegacyFlagValue, toPreferredFlagName} from "../scenario/flag-names.js";
 import {parseFieldText} from "../scenario/parse.js";
 import {findInfrastructureOptionByName} from "../scenario/runs-on.js";
 import {
@@ -88,13 +88,13 @@ export function parseArguments(
   rejectRepeatedStdin(given, words);
   reject(checkPositionalArguments(name, words));
 
-  const releasedNames = given.flatMap(({flag, typed}) => (typed === toStandardFlagName(flag) ? [] : flag));
+  const releasedNames = given.flatMap(({flag, typed}) => (typed === toPreferredFlagName(flag) ? [] : flag));
   let command: ParsedCommand = {name, words, input: {}, axes: [], ...(releasedNames.length > 0 && {releasedNames})};
   for (const {flag, typed, text = ""} of given) {
     if (isIgnored(flag, name)) continue;
     command = {
       ...command,
-      ...withErrorPrefix(`--${typed}`, () => readFlag(flag, toReleasedFlagValue(flag, text), command))
+      ...withErrorPrefix(`--${typed}`, () => readFlag(flag, toLegacyFlagValue(flag, text), command))
     };
   }
   reject(findConflict(command));
@@ -109,7 +109,7 @@ export function parseArguments(
  */
 export function formatFlagAsTyped(key: string, {releasedNames = []}: Pick<ParsedCommand, "releasedNames">): string {
   const flag = toFlagName(key);
-  return `--${releasedNames.includes(flag) ? flag : toStandardFlagName(flag)}`;
+  return `--${releasedNames.includes(flag) ? flag : toPreferredFlagName(flag)}`;
 }
 
 function helpCommand(positional: readonly string[]): ParsedCommand {
@@ -148,7 +148,7 @@ function splitArguments(args: readonly string[]): {given: GivenFlag[]; words: st
       continue;
     }
 
-    const flag = toReleasedFlagName(typed);
+    const flag = toLegacyFlagName(typed);
     const {value} = flagsByName.get(flag) ?? {};
     const earlier = value !== "FILE..." && given.find((other) => other.flag === flag);
     if (earlier) {
@@ -229,8 +229,8 @@ function describeUnknownFlag(typed: string, name: string): string {
   const available = [...fieldKeys.map(toFlagName), ...flagsByName.keys()].filter(
     (flag) => !name || findCommandsForFlag(flag)?.includes(name)
   );
-  const suggestion = suggestClosestName(typed, [...available.map(toStandardFlagName), ...available]);
-  return `unknown flag --${typed}${suggestion ? `. Did you mean --${toStandardFlagName(suggestion)}?` : ""}`;
+  const suggestion = suggestClosestName(typed, [...available.map(toPreferredFlagName), ...available]);
+  return `unknown flag --${typed}${suggestion ? `. Did you mean --${toPreferredFlagName(suggestion)}?` : ""}`;
 }
 
 /** Parses one flag's value, and returns the `ParsedCommand` properties that the flag sets. */

@@ -11,7 +11,7 @@ import {
   type SnapshotWithFileName
 } from "../operations/health-check/snapshot-history.js";
 import {
-  describeExcessGrowth,
+  describeGrowthOutpacingFleet,
   estimateObservedGrowth,
   findTrendsOutgrowingFleet,
   toLinearGrowthSettings
@@ -108,7 +108,9 @@ export function deriveScenarioFromSnapshots(
       report(sentence);
   const pace = estimateObservedGrowth(snapshots, tables);
   for (const trend of command.name === "verify" ? [] : findTrendsOutgrowingFleet(pace))
-    files.say(`--cluster: ${formatMessage(tables, "faster/unplanned", {what: describeExcessGrowth(trend, tables)})}`);
+    files.say(
+      `--cluster: ${formatMessage(tables, "faster/unplanned", {what: describeGrowthOutpacingFleet(trend, tables)})}`
+    );
 
   if (specifiesGrowth(input) || Object.keys(flagInput).some(isGrowthModeSpecific)) return input;
   const observedGrowth = toLinearGrowthSettings(pace);

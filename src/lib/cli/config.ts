@@ -20,7 +20,7 @@ import {
   type SelectedComponentVersions,
   VERSION_SELECTABLE_COMPONENTS
 } from "../operations/config/versions.js";
-import {listAllClusterDemands, plan, withReferenceCluster} from "../plan/plan.js";
+import {listAllClusterDemands, plan, withConfigSizedForCluster} from "../plan/plan.js";
 import {formatCount} from "../text/format.js";
 import {withErrorPrefix} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
@@ -41,7 +41,7 @@ export async function runConfigCommand(call: CommandContext): Promise<PartialCom
     requestedId === undefined
       ? undefined
       : withErrorPrefix("--management-cluster", () => parseFlagChoice(ids, requestedId));
-  const clusterPlan = id ? withReferenceCluster(fleetPlan, id) : fleetPlan;
+  const clusterPlan = id ? withConfigSizedForCluster(fleetPlan, id) : fleetPlan;
 
   const growthSummary = specifiesGrowth(input)
     ? summarizeGrowth(clusterPlan.scenario, await call.loadPricedCatalog(input), today)

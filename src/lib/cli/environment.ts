@@ -4,8 +4,8 @@
 import type {CloudWithPublicPriceList, PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {InstanceTypeRow} from "../catalog/price-schemas.js";
 import type {ConfigTables, OperationsTables} from "../catalog/tables.js";
-import type {Commitment} from "../catalog/vocabulary.js";
-import type {ListImportTables} from "../lists/list.js";
+import type {CommitmentTerm} from "../catalog/vocabulary.js";
+import type {InventoryImportLookups} from "../lists/list.js";
 import type {ConfigFile} from "../operations/config/config-file.js";
 import type {HealthCheckData} from "../operations/health-check/tables.js";
 import type {SweepFormat, SweepJob, SweepLineStream} from "../sweep/rows.js";
@@ -53,7 +53,7 @@ export interface CliEnvironment {
   readonly read: (file: string, maxBytes?: number) => string;
   /** Loads the data for `headroom config`: the known component flags and the file templates. */
   readonly loadConfigTables: () => ConfigTables;
-  readonly operations: Pick<OperationsTables, "alerts" | "queries" | "orders" | keyof ListImportTables>;
+  readonly operations: Pick<OperationsTables, "alerts" | "queries" | "orders" | keyof InventoryImportLookups>;
   /** Reads the configuration files below a directory, keyed by their relative paths. */
   readonly readFolder: (directory: string) => ReadonlyMap<string, string>;
   /** Returns the text of a file below a directory, or undefined if the file does not exist. */
@@ -104,7 +104,7 @@ export interface PriceListRequest {
 /** A cloud's list price for one instance type and commitment term. */
 export interface CloudListPrice {
   readonly instance: string;
-  readonly term: Commitment;
+  readonly term: CommitmentTerm;
   /** The price in USD per hour. An upfront payment is spread over the hours of the commitment term. */
   readonly usd: number;
   readonly allUpfront: boolean;

@@ -9,17 +9,17 @@ import {
   formatPaymentsCsv,
   formatPurchasesCsv
 } from "../export/growth.js";
-import {defaultToFirstMilestone, type ResolvedGrowth, specifiesGrowth} from "../growth/fleet.js";
+import {type GrowthForecastInputs, inferFleetFromFirstMilestone, specifiesGrowth} from "../growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {forecastHeadroom} from "../growth/headroom/table.js";
-import {addIdleCostToBands} from "../growth/limit-timelines.js";
+import {addIdleCostToPercentiles} from "../growth/limit-timelines.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {simulateP90Budget} from "../risk/budget.js";
 import {listGrowthRateParameters, simulateGrowthRisk} from "../risk/growth-risk.js";
 import {listSimulationParameters} from "../risk/parameters.js";
 import {toFlagName} from "../scenario/fields.js";
 import {fieldsByGrowthMode, isGrowthModeSpecific} from "../scenario/growth-fields.js";
-import {formatLink} from "../scenario/link.js";
+import {formatScenarioQuery} from "../scenario/link.js";
 import {listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
 import {formatList} from "../text/format.js";
 import type {ParsedCommand} from "./arguments.js";
@@ -31,7 +31,7 @@ import {type CommandContext, resolveScenarioWithPrices, resolveSimulationSetting
 export async function runGrowCommand(call: CommandContext): Promise<PartialCommandResult> {
   const {command, files, today} = call;
   const {input: scenario, catalog} = await resolveScenarioWithPrices(call);
-  const input = defaultToFirstMilestone(scenario, today);
+  const input = inferFleetFromFirstMilestone(scenario, today);
   if (input.mode === "milestones" && !input.milestones?.length)
     throw new Error("--mode milestones requires at least one milestone, such as --milestones 2027-06:400:8000");
 
@@ -40,7 +40,7 @@ export async function runGrowCommand(call: CommandContext): Promise<PartialComma
   const [firstMonth] = forecast.months;
   if (firstMonth) await reportExistingNodeCapacity(firstMonth.plan, catalog, files, forecast);
 
-  const link = formatLink(input, catalog);
+  const link = formatScenarioQuery(input, catalog);
   return {
     output: formatGrowOutput(command, forecast, link),
     over: describeFailedChecks(forecast.months, catalog, call)
@@ -58,7 +58,7 @@ function formatGrowOutput(command: ParsedCommand, forecast: GrowthForecast, link
   const uncertainty =
     (uncertain ?? draws ?? seed) === undefined ? undefined : resolveSimulationSettings(command, parameters());
   const simulation = uncertainty && simulateGrowthRisk(growth, catalog, uncertainty);
-  const risk = simulation && {...simulation, bands: addIdleCostToBands(simulation.bands, months)};
+  const risk = simulation && {...simulation, bands: addIdleCostToPercentiles(simulation.bands, months)};
 
   if (format === "json") return formatJsonOutput({...buildForecastJson(forecast, catalog), risk});
   if (format === "table")
@@ -70,7 +70,7 @@ function formatGrowOutput(command: ParsedCommand, forecast: GrowthForecast, link
 /** Returns warnings about flags that have no effect, each with the reason. */
 function describeUnusedFlags(
   {input, step}: ParsedCommand,
-  {settings: {mode, milestones}, scenario, start}: ResolvedGrowth
+  {settings: {mode, milestones}, scenario, start}: GrowthForecastInputs
 ): string[] {
   const [first] = milestones;
   const findFlags = (isUnused: (key: string) => boolean) =>

@@ -7,7 +7,7 @@ import {DEFAULT_VERSION_DESCRIPTIONS} from "../operations/config/versions.js";
 import {defaultSimulationSettings} from "../risk/parameters.js";
 import {type ChoiceField, type FieldDefinition, getFieldKeyword, type NumberField} from "../scenario/field-kinds.js";
 import {type FieldKey, fieldGroupNames, fieldKeys, fields, listFieldsInGroup, toFlagName} from "../scenario/fields.js";
-import {toStandardFlagName, toStandardFlagValue} from "../scenario/flag-names.js";
+import {toPreferredFlagName, toPreferredFlagValue} from "../scenario/flag-names.js";
 import {infrastructureOptions} from "../scenario/runs-on.js";
 import {formatList, joinParagraphs} from "../text/format.js";
 import {formatTitledSection, preventLineBreaks, wrapText} from "../text/terminal.js";
@@ -137,7 +137,7 @@ interface HelpEntry {
 
 function formatFlagHelp(key: Key, command: string): string {
   const released = toFlagName(key);
-  const name = toStandardFlagName(released);
+  const name = toPreferredFlagName(released);
   const {value, sentences} = isField(key) ? fieldEntry(key) : flagEntry(cliFlagDefinitions[key], command);
   const alias = name !== released && preventLineBreaks(`Formerly --${released}.`);
   const description = [...sentences, alias].filter(Boolean).join(" ");
@@ -199,7 +199,7 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
       return entry(
         "NAME",
         listValues(field.options.map((option) => nameOption(option, field, flag))),
-        byDefault(toStandardFlagValue(flag, field.default))
+        byDefault(toPreferredFlagValue(flag, field.default))
       );
     case "text":
       return entry("TEXT", `Up to ${field.most} characters.`);
@@ -223,7 +223,7 @@ function describeValues(field: FieldDefinition, flag: string): HelpEntry {
       );
     case "amounts": {
       if (flag === "currency") return entry("CODE:RATE");
-      const keys = field.names?.map((name) => toStandardFlagValue(flag, name));
+      const keys = field.names?.map((name) => toPreferredFlagValue(flag, name));
       const lead = field.spoken ? "You can also enter key:number pairs with these keys" : "Keys";
       const accepted = keys ? `${lead}: ${keys.join(", ")}.` : `Up to ${field.most} entries.`;
       if (!field.sizes) return entry("KEY:N,...", accepted);
@@ -240,7 +240,7 @@ function describeRange(field: NumberField): string {
 
 /** Formats an allowed flag value for the help, adding the site's label if it differs: "demand (Calculated)". */
 function nameOption(option: string, {words: labels}: ChoiceField, flag: string): string {
-  const name = toStandardFlagValue(flag, option);
+  const name = toPreferredFlagValue(flag, option);
   const label = labels?.[option];
   const letters = (text: string) => text.toLowerCase().replace(/[^a-z\d]/g, "");
   return label && name === option && !letters(label).includes(letters(name))

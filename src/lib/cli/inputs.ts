@@ -3,13 +3,13 @@
 import {type PriceBook, type PriceBookId, priceBookIds} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {findSuspiciousPrices, loadCustomPriceBook} from "../cost/custom-price-book.js";
-import {priceBookTableFormat} from "../cost/custom-price-rows.js";
+import {priceBookImportSpec} from "../cost/custom-price-rows.js";
 import {getOverridablePriceIds} from "../cost/pricing.js";
 import {memoize} from "../engine/memoize.js";
 import type {ImportableFieldKey} from "../lists/lists.js";
 import type {SnapshotWithFileName} from "../operations/health-check/snapshot-history.js";
 import {findUnknownQuotaName} from "../plan/open-quotas.js";
-import {findOverrideProblem} from "../risk/overrides.js";
+import {findDistributionOverrideProblem} from "../risk/overrides.js";
 import {defaultSimulationSettings, type SimulationParameter, type SimulationSettings} from "../risk/parameters.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {type GrowthFile, parseGrowthFile, parseScenarioFile} from "../scenario/file.js";
@@ -104,7 +104,7 @@ export async function readWithErrorPrefix<T>(flagAndFile: string, read: () => T 
 /** Returns the scenario to plan. Flags override the --scenario file, which overrides the --cluster snapshots. */
 export async function resolveCommandScenario(call: CommandContext): Promise<ScenarioInput> {
   const {snapshots: looks, command} = call;
-  const saved = await readScenarioFlagFile(call);
+  const saved = await readScenarioFileIfGiven(call);
   const input = looks.length
     ? (await import("./cluster.js")).deriveScenarioFromSnapshots(looks, saved, call)
     : call.withFlags(saved);
@@ -129,7 +129,7 @@ export async function resolveScenarioWithPrices(
 }
 
 /** Reads the file that --scenario names, or returns an empty scenario if that flag is not set. */
-export async function readScenarioFlagFile(call: CommandContext): Promise<ScenarioInput> {
+export async function readScenarioFileIfGiven(call: CommandContext): Promise<ScenarioInput> {
   const {scenario} = call.command;
   return scenario === undefined ? {} : readScenarioFromFile(scenario, `--scenario ${scenario}`, call);
 }
@@ -214,7 +214,7 @@ async function readCustomBook(
   files: CliEnvironment
 ): Promise<PriceBook> {
   const {readTable: table, say} = files;
-  const {text, notes} = await table(file, priceBookTableFormat);
+  const {text, notes} = await table(file, priceBookImportSpec);
 
   const quote = (await import("../lists/quote.js")).parseVendorQuote(text, builtIn, files.operations);
   const prices = quote && formatAmounts(quote.prices);
@@ -246,7 +246,7 @@ export function resolveSimulationSettings(
     seed = defaultSimulationSettings.seed
   } = command;
   for (const [id, distribution] of Object.entries(marks)) {
-    const problem = findOverrideProblem(id, distribution, parameters);
+    const problem = findDistributionOverrideProblem(id, distribution, parameters);
     if (problem) throw new Error(`--uncertain ${id} ${problem}`);
   }
   return {marks, draws, seed};

@@ -3,7 +3,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {countMaxClustersDown} from "../failure/messages.js";
 import {recommendLayout} from "../layout/advice.js";
-import {buildLayoutCostTable, describeAmortizationGap, getLayoutLabel} from "../layout/compare.js";
+import {buildLayoutCostTable, describeAmortizedVsPaidCost, getLayoutLabel} from "../layout/compare.js";
 import {describeLayoutRejection, planAllLayouts} from "../layout/layouts.js";
 import {scheduleUpgradeStages} from "../rollout/upgrade-order.js";
 import type {FieldKey, ScenarioInput} from "../scenario/fields.js";
@@ -85,7 +85,7 @@ export function formatLayoutsReport(input: ScenarioInput, catalog: Catalog, form
     ]
   );
   const notes = [
-    ...(current ? [describeAmortizationGap(current, catalog)] : []),
+    ...(current ? [describeAmortizedVsPaidCost(current, catalog)] : []),
     ...layouts
       .filter(({fault, hypothetical}) => fault || hypothetical)
       .map(({id, fault}) => `${layoutNames[id]}: ${fault || "assumes a second region."}`)

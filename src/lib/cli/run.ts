@@ -2,28 +2,28 @@
 
 import {buildBom} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type ComparedPlan, comparePlansInFull} from "../compare/compare.js";
+import {type ComparedPlan, comparePlansOnAllMetrics} from "../compare/compare.js";
 import {renderBomCsv} from "../export/bom.js";
 import {formatComparisonCsv, formatPullRequestComment} from "../export/compare.js";
 import {formatComparisonReport} from "../export/compare-text.js";
 import {formatExplanationJson, formatExplanationTree} from "../export/explanation.js";
-import {formatOrderListCsv} from "../export/order.js";
+import {formatPurchaseOrderCsv} from "../export/order.js";
 import {formatDetailedBomCsv, formatPlanJson} from "../export/plan.js";
 import {formatPlanReport} from "../export/plan-text.js";
 import {formatRiskResultsCsv, formatSensitivityCsv, formatUncertainParametersCsv} from "../export/risk.js";
 import {formatRiskReport} from "../export/risk-text.js";
 import {summarizeGrowth} from "../growth/actions.js";
 import {forecastGrowth} from "../growth/forecast.js";
-import {findAddedPurchase} from "../growth/money.js";
+import {findExtraHostPurchase} from "../growth/money.js";
 import {explainLayoutComparisonValue} from "../layout/compare.js";
 import {type Plan, plan} from "../plan/plan.js";
-import {listAvailableOutcomes} from "../queries/protocol.js";
-import {forecastWithBudget} from "../risk/budget.js";
+import {listSimulationOutcomes} from "../queries/protocol.js";
+import {forecastGrowthWithP90Budget} from "../risk/budget.js";
 import {listSimulationParameters} from "../risk/parameters.js";
 import {simulateCostPercentiles, simulatePlanRisk} from "../risk/risk.js";
-import {analyzeSensitivity, planRangeEnds} from "../risk/sensitivity.js";
+import {analyzeSensitivity, planAtParameterExtremes} from "../risk/sensitivity.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {formatLink} from "../scenario/link.js";
+import {formatScenarioQuery} from "../scenario/link.js";
 import type {ParsedCommand} from "./arguments.js";
 import {type CliEnvironment, type CommandResult, formatJsonOutput, type PartialCommandResult} from "./environment.js";
 import {describeFailedChecks, formatFailedChecksMarkdown} from "./exit-codes.js";
@@ -61,7 +61,7 @@ const handlers: Readonly<Record<string, (call: CommandContext) => Promise<Partia
     const input = await resolveCommandScenario(call);
     // A query would replace the site's opening scenario with the CLI's defaults.
     const hasScenario = call.command.scenario !== undefined || Object.keys(input).length > 0;
-    const link = hasScenario ? formatLink(input, call.catalog) : "";
+    const link = hasScenario ? formatScenarioQuery(input, call.catalog) : "";
     return {output: `${await call.files.serve({port, host})}${link}\n`};
   }
 };
@@ -103,15 +103,15 @@ function formatPlanOutput(
     return formatDetailedBomCsv(
       planned,
       catalog,
-      formatLink(input, catalog),
+      formatScenarioQuery(input, catalog),
       simulateCostPercentiles(planned, catalog)
     );
   if (format === "bom") {
-    const addedPurchase = findAddedPurchase(planned, forecastGrowth(input, catalog, today).money);
+    const addedPurchase = findExtraHostPurchase(planned, forecastGrowth(input, catalog, today).money);
     return renderBomCsv(buildBom(planned, {addedPurchase}));
   }
-  const forecast = forecastWithBudget(input, catalog, today);
-  if (format === "order") return formatOrderListCsv(planned, catalog, files.operations.orders, forecast, neededBy);
+  const forecast = forecastGrowthWithP90Budget(input, catalog, today);
+  if (format === "order") return formatPurchaseOrderCsv(planned, catalog, files.operations.orders, forecast, neededBy);
   return `${formatPlanReport(planned, catalog, forecast, {details})}\n`;
 }
 
@@ -152,7 +152,7 @@ async function runCompare(call: CommandContext): Promise<PartialCommandResult> {
 
   const scenarios = plans.map(({name, plan}) => ({name, scenario: plan.scenario, cost: plan.cost?.month}));
   return {
-    output: formatJsonOutput({schema: "headroom.compare/1", scenarios, rows: comparePlansInFull(plans)}),
+    output: formatJsonOutput({schema: "headroom.compare/1", scenarios, rows: comparePlansOnAllMetrics(plans)}),
     over: failure
   };
 }
@@ -167,16 +167,16 @@ async function runRisk(call: CommandContext): Promise<PartialCommandResult> {
   const simulation = simulatePlanRisk(input, catalog, uncertainty);
   const {plan: planned, parameters, limits, seed, draws, dataVersion} = simulation.risk;
 
-  const outcomeLabel = listAvailableOutcomes(simulation.risk).find((candidate) => candidate.outcome === outcome);
+  const outcomeLabel = listSimulationOutcomes(simulation.risk).find((candidate) => candidate.outcome === outcome);
   if (!outcomeLabel)
     throw new Error(`--outcome must be one of this plan's limits, such as limit/${limits[0]?.id}, got "${outcome}"`);
-  const sensitivity = analyzeSensitivity(outcome, simulation, planRangeEnds(input, catalog, parameters));
+  const sensitivity = analyzeSensitivity(outcome, simulation, planAtParameterExtremes(input, catalog, parameters));
   const {bars: tornado, correlations} = sensitivity;
 
   if (format === "json") return {output: formatJsonOutput({...simulation.risk, outcome, tornado, correlations})};
   if (format === "table") return {output: `${formatRiskReport(simulation.risk, sensitivity, outcomeLabel, catalog)}\n`};
 
-  const permalink = formatLink(input, catalog);
+  const permalink = formatScenarioQuery(input, catalog);
   const origin = {seed, draws, scenario: planned.scenario.name, permalink, data_version: dataVersion};
   if (rows === "results") return {output: formatRiskResultsCsv(simulation.risk, origin)};
   if (rows === "tornado") return {output: formatSensitivityCsv(sensitivity, outcomeLabel, origin)};

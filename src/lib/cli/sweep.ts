@@ -1,9 +1,9 @@
 // Implements `headroom sweep`, which plans every combination of inputs, either locally or as a Kubernetes Job.
 
-import {getConfigRuleValue} from "../catalog/flags.js";
+import {getConfigParameterValue} from "../catalog/flags.js";
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {ConfigTables} from "../catalog/tables.js";
-import {renderNamedObjects, toYaml} from "../operations/config/template-renderer.js";
+import {renderObjectTemplatesById, toYaml} from "../operations/config/template-renderer.js";
 import {type ScenarioInput, toFlagName} from "../scenario/fields.js";
 import {serializeFieldValue} from "../scenario/link.js";
 import {resolvePriceBookId} from "../scenario/scenario.js";
@@ -14,14 +14,14 @@ import {parseLocalizedNumber} from "../text/numbers.js";
 import {throwInvalidValue, valueOrThrow, withErrorPrefix} from "../text/parse.js";
 import type {ParsedCommand} from "./arguments.js";
 import type {PartialCommandResult} from "./environment.js";
-import {type CommandContext, readScenarioFlagFile} from "./inputs.js";
+import {type CommandContext, readScenarioFileIfGiven} from "./inputs.js";
 
 /** Runs `headroom sweep` and streams one row per scenario. With --job, it returns a Kubernetes Job manifest instead. */
 export async function runSweepCommand(call: CommandContext): Promise<PartialCommandResult> {
   const {command, catalog, files} = call;
   const {axes, job, shard = FULL_SWEEP_SHARD, input} = command;
   const format = command.format === "ndjson" ? "ndjson" : "csv";
-  const fixed = {...(await readScenarioFlagFile(call)), ...input};
+  const fixed = {...(await readScenarioFileIfGiven(call)), ...input};
   // A Job's pods receive the scenario file's prices as flags, so those prices must be valid too.
   await call.rejectUnknownPrice(job === undefined ? input : fixed);
   const grid = createSweepGrid(axes, fixed);
@@ -118,12 +118,12 @@ ${toYaml(buildSweepJobManifest(job, tables))}`;
 /** Builds the manifest of a Kubernetes Indexed Job that runs one shard of a sweep in each pod. */
 export function buildSweepJobManifest({grid, ...job}: JobInput, tables: ConfigTables): object {
   const [retries, cpu, memory] = ["retries", "cpu", "memory"].map((name) =>
-    getConfigRuleValue({tables}, `sweep-${name}`)
+    getConfigParameterValue({tables}, `sweep-${name}`)
   );
   // Kubernetes expands $(NAME) in arguments, so escape each dollar sign by doubling it.
   const args = [...formatSweepFlags(grid), `--format=${job.format}`].map((flag) => flag.replaceAll("$", "$$$$"));
   const digits = String(job.shards).length;
-  return renderNamedObjects(tables, "sweep-job", {...job, retries, cpu, memory, args, digits})[0] ?? {};
+  return renderObjectTemplatesById(tables, "sweep-job", {...job, retries, cpu, memory, args, digits})[0] ?? {};
 }
 
 /** Returns the flags that reproduce a sweep without reading any file. */

@@ -6,12 +6,12 @@ import {buildFioCommand, parseFioResults} from "../operations/health-check/fio.j
 import {runHealthCheck} from "../operations/health-check/measurements.js";
 import {MAX_OBJECT_LIST_BYTES, parseObjectLists} from "../operations/health-check/objects.js";
 import {buildPromqlScript, parsePrometheusResults} from "../operations/health-check/prometheus.js";
-import {addSnapshotMachinePools, inferFleetFromMetrics} from "../operations/health-check/snapshot.js";
+import {adjustInputsForSnapshotPools, inferFleetFromMetrics} from "../operations/health-check/snapshot.js";
 import {formatHealthCheckTerminalReport} from "../operations/health-check/terminal-report.js";
 import {
   applyMeasuredInputs,
   formatHealthCheckVerdict,
-  hasNoCheckedResults,
+  hasNoComparableMeasurements,
   listHealthCheckFailures
 } from "../operations/health-check/verdict.js";
 import {reviewRunningCluster} from "../operations/review.js";
@@ -97,7 +97,8 @@ export async function runVerifyCommand(call: CommandContext): Promise<PartialCom
     cluster,
     assumptions,
     // This can be passed back to --scenario.
-    scenario: values && addSnapshotMachinePools(applyMeasuredInputs(values, planned, command.input), measurements.own)
+    scenario:
+      values && adjustInputsForSnapshotPools(applyMeasuredInputs(values, planned, command.input), measurements.own)
   });
   const sections =
     format === "markdown"
@@ -109,7 +110,7 @@ export async function runVerifyCommand(call: CommandContext): Promise<PartialCom
         ];
   const output = format === "json" ? formatJsonOutput(asJson()) : `${joinParagraphs(...sections)}\n`;
 
-  if (hasNoCheckedResults(results))
+  if (hasNoComparableMeasurements(results))
     return {output, over: "nothing was checked", exitCode: getExitCode("nothingChecked")};
   if (!failOn) return {output, over: missed.length ? `targets missed: ${missed.join("; ")}` : ""};
 

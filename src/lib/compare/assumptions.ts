@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {formatForecastDate} from "../growth/dates.js";
-import {fleetAtMonth, type ResolvedGrowth, resolveGrowthSettings} from "../growth/fleet.js";
+import {type GrowthForecastInputs, projectFleetAtMonth, resolveForecastInputs} from "../growth/fleet.js";
 import {type FieldKey, fieldGroupNames, fieldKeys, fields, type Scenario} from "../scenario/fields.js";
 import {isGrowthModeSpecific} from "../scenario/growth-fields.js";
 import {formatFieldForDisplay, getOptionLabel} from "../scenario/link.js";
@@ -70,13 +70,13 @@ export function listAssumptions(scenario: Scenario, catalog: Catalog, today: str
   };
   const toAssumption = (key: FieldKey): Assumption => ({
     label: fields[key].label,
-    value: formatSetting(key, scenario),
+    value: formatSettingValue(key, scenario),
     isDefault: !(key in changed)
   });
 
   return fieldGroupNames.flatMap((name) => {
     const settings = fieldKeys.filter((key) => fields[key].group === name && isListed(key)).map(toAssumption);
-    const growth = name === "Growth" ? growthAssumptions(resolveGrowthSettings(scenario, today)) : [];
+    const growth = name === "Growth" ? growthAssumptions(resolveForecastInputs(scenario, today)) : [];
     const assumptions = [...growth, ...settings];
     return assumptions.length ? {name, assumptions} : [];
   });
@@ -85,7 +85,7 @@ export function listAssumptions(scenario: Scenario, catalog: Catalog, today: str
 /**
  * Formats a setting's value for display. Regions become a list, and an "auto" platform becomes the resolved platform.
  */
-export function formatSetting(key: FieldKey, scenario: Scenario): string {
+export function formatSettingValue(key: FieldKey, scenario: Scenario): string {
   if (key === "platform") return getOptionLabel(fields.platform, resolvePlatformId(scenario));
   if (key === "regions") return formatRegions(scenario);
   if (key === "currency")
@@ -104,9 +104,9 @@ function formatRegions({regions}: Scenario): string {
   return names.join(", ");
 }
 
-function growthAssumptions(growth: ResolvedGrowth): Assumption[] {
+function growthAssumptions(growth: GrowthForecastInputs): Assumption[] {
   const {scenario, settings, start, isAssumed} = growth;
-  const end = fleetAtMonth(settings.horizon, growth);
+  const end = projectFleetAtMonth(settings.horizon, growth);
   return [
     {label: "Growth", value: describeGrowthModel(growth), isDefault: isAssumed},
     {label: fields.start.label, value: formatForecastDate(start), isDefault: scenario.start === "auto"},
@@ -123,7 +123,7 @@ function growthAssumptions(growth: ResolvedGrowth): Assumption[] {
   ];
 }
 
-function describeGrowthModel({scenario, settings}: ResolvedGrowth): string {
+function describeGrowthModel({scenario, settings}: GrowthForecastInputs): string {
   if (scenario.to !== "none") return `Linear, to ${formatCount(scenario.to, "clusters")}`;
   if (settings.mode === "milestones") return formatFieldForDisplay("milestones", scenario) || "None";
 

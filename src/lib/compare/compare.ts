@@ -2,7 +2,7 @@
 
 import {commitmentLabels} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {billRoles} from "../catalog/vocabulary.js";
+import {bomRoles} from "../catalog/vocabulary.js";
 import {type Cost, FLEET_WIDE_COST_ID, roundPreservingTotal} from "../cost/cost.js";
 import {formatPriceDateRange} from "../cost/notices.js";
 import {fleetWideCostKinds} from "../cost/pricing.js";
@@ -10,7 +10,7 @@ import {hardwareTotalLabels} from "../cost/purchase-summary.js";
 import {fixedRange, type Range} from "../engine/estimates.js";
 import {analyzeFailures} from "../failure/failure.js";
 import {failureScopes} from "../failure/losses.js";
-import {type FailureRow, findWorstFailure, getUnmanagedMinutes} from "../failure/messages.js";
+import {type FailureRow, findWorstFailure, getRecoveryMinutes} from "../failure/messages.js";
 import type {GrowthSummary} from "../growth/actions.js";
 import {type InventoryResource, inventoryResources} from "../growth/inventory.js";
 import {type CostSummary, roundDepreciation, tcoLabel} from "../growth/money.js";
@@ -19,7 +19,7 @@ import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
 import {listPurchaseRegions} from "../plan/headline.js";
 import {getPurchasedServerCount, type Plan} from "../plan/plan.js";
-import {rollUpSingleRole} from "../plan/roll-up.js";
+import {sumBomForRole} from "../plan/roll-up.js";
 import {fields, type ScenarioInput} from "../scenario/fields.js";
 import {getOptionLabel} from "../scenario/link.js";
 import {formatNumber, formatPercent, formatUsd} from "../text/format.js";
@@ -37,7 +37,7 @@ export interface ComparedPlan {
 }
 
 /** The label and unit of each metric on which plans can be compared, in display order. */
-export const comparedFigures = {
+export const comparisonMetrics = {
   managementClusters: {label: "Management clusters", unit: ""},
   hosts: {label: hardwareTotalLabels.hosts, unit: ""},
   virtualMachines: {label: hardwareTotalLabels.nodes, unit: ""},
@@ -63,9 +63,9 @@ export const comparedFigures = {
 } as const;
 
 /** The key of a metric on which plans can be compared, such as "vcpu". */
-export type ComparedFigure = keyof typeof comparedFigures;
+export type ComparisonMetric = keyof typeof comparisonMetrics;
 
-type FigureReaders<Source> = {readonly [Figure in ComparedFigure]?: (source: Source) => Range | number | undefined};
+type FigureReaders<Source> = {readonly [Figure in ComparisonMetric]?: (source: Source) => Range | number | undefined};
 
 const totalFigures: FigureReaders<Plan> = {
   managementClusters: ({management}) => management.clusters,
@@ -90,7 +90,7 @@ const failureFigures: FigureReaders<FailureRow> = {
   clustersDown: ({down}) => down.clusters,
   clustersUnmanaged: ({unmanaged}) => unmanaged.clusters,
   recoveryMinutes(row) {
-    const minutes = getUnmanagedMinutes(row);
+    const minutes = getRecoveryMinutes(row);
     return minutes && {low: minutes.low, plan: minutes.likely, high: minutes.high};
   },
   missingVcpu: ({missing}) => missing.vcpu,
@@ -106,17 +106,17 @@ function amountFigures<Source>(
 }
 
 /** One metric across all compared plans, with each plan's value and its difference from the first plan. */
-export interface ComparedRow {
+export interface PlanComparisonRow {
   readonly level: "total" | "role" | "line" | "failure";
   /** What the row is about: the ID of a node role, BOM line, fleet-wide cost or failure scope. It is "" for totals. */
   readonly id: string;
-  readonly figure: ComparedFigure;
+  readonly figure: ComparisonMetric;
   readonly values: readonly (Range | undefined)[];
   readonly deltas: readonly (number | undefined)[];
 }
 
 /** Compares plans on every metric: totals, node roles, BOM lines, costs over the planning horizon, and failures. */
-export function comparePlansInFull(compared: readonly ComparedPlan[]): ComparedRow[] {
+export function comparePlansOnAllMetrics(compared: readonly ComparedPlan[]): PlanComparisonRow[] {
   const plans = compared.map(({plan}) => plan);
   return [
     ...comparePlanHardwareAndCost(plans),
@@ -126,13 +126,14 @@ export function comparePlansInFull(compared: readonly ComparedPlan[]): ComparedR
 }
 
 /** Compares the hardware and cost totals of several plans. */
-export const compareTotals = (plans: readonly Plan[]): ComparedRow[] => buildRows("total", "", totalFigures, plans);
+export const comparePlanTotals = (plans: readonly Plan[]): PlanComparisonRow[] =>
+  buildRows("total", "", totalFigures, plans);
 
 /** Compares the hardware and cost of several plans in total, by node role and by BOM line. */
-export function comparePlanHardwareAndCost(plans: readonly Plan[]): ComparedRow[] {
-  const roleRows = [...billRoles, ...fleetWideCostKinds].flatMap((id) => {
-    const role = billRoles.find((candidate) => candidate === id);
-    const sums = plans.map((plan) => ({...(role && rollUpSingleRole(plan, role)), paid: plan.cost?.byRole}));
+export function comparePlanHardwareAndCost(plans: readonly Plan[]): PlanComparisonRow[] {
+  const roleRows = [...bomRoles, ...fleetWideCostKinds].flatMap((id) => {
+    const role = bomRoles.find((candidate) => candidate === id);
+    const sums = plans.map((plan) => ({...(role && sumBomForRole(plan, role)), paid: plan.cost?.byRole}));
     return buildComponentRows("role", id, sums);
   });
 
@@ -145,20 +146,24 @@ export function comparePlanHardwareAndCost(plans: readonly Plan[]): ComparedRow[
     return buildComponentRows("line", id, lines);
   });
 
-  return [...compareTotals(plans), ...roleRows, ...lineRows];
+  return [...comparePlanTotals(plans), ...roleRows, ...lineRows];
 }
 
 type PlanComponent = {readonly [key in InventoryResource]?: Range | undefined} & {
   readonly paid: readonly {readonly id: string; readonly month: Range}[] | undefined;
 };
 
-function buildComponentRows(level: "role" | "line", id: string, components: readonly PlanComponent[]): ComparedRow[] {
+function buildComponentRows(
+  level: "role" | "line",
+  id: string,
+  components: readonly PlanComponent[]
+): PlanComparisonRow[] {
   const usdPerMonth = ({paid}: PlanComponent) => paid?.find((share) => share.id === id)?.month;
   return buildRows(level, id, {...amountFigures((component: PlanComponent) => component), usdPerMonth}, components);
 }
 
 /** Compares the effect of each plan's worst site, management cluster and region failure. */
-export function compareFailures(compared: readonly ComparedPlan[]): ComparedRow[] {
+export function compareFailures(compared: readonly ComparedPlan[]): PlanComparisonRow[] {
   const failures = compared.map(({plan, catalog}) => analyzeFailures(plan, catalog));
   return failureScopes.flatMap((scope) => {
     const worst = failures.map((failure) => findWorstFailure(failure, scope));
@@ -168,31 +173,31 @@ export function compareFailures(compared: readonly ComparedPlan[]): ComparedRow[
 
 /** Builds a comparison row for each metric that is above zero in at least one plan. */
 function buildRows<Source>(
-  level: ComparedRow["level"],
+  level: PlanComparisonRow["level"],
   id: string,
   figures: FigureReaders<Source>,
   sources: readonly Source[]
-): ComparedRow[] {
+): PlanComparisonRow[] {
   return Object.entries(figures).flatMap(([figure, getFigure]) => {
     const values = sources.map(getFigure).map((value) => (typeof value === "number" ? fixedRange(value) : value));
-    const row = withDeltas({level, id, figure: figure as ComparedFigure, values});
+    const row = withDeltas({level, id, figure: figure as ComparisonMetric, values});
     return values.some((value) => value && value.high > 0) ? [row] : [];
   });
 }
 
 /** Adds each value's difference from the first, rounded to remove floating-point noise. */
-function withDeltas(row: Omit<ComparedRow, "deltas">): ComparedRow {
+function withDeltas(row: Omit<PlanComparisonRow, "deltas">): PlanComparisonRow {
   const base = row.values[0]?.plan ?? 0;
   return {...row, deltas: row.values.map((value) => Math.round(((value?.plan ?? 0) - base) * 1e6) / 1e6)};
 }
 
 /** Rounds the costs in comparison rows to whole USD, keeping the sum of the per-role costs equal to the total. */
-export function roundCostRows(rows: readonly ComparedRow[]): ComparedRow[] {
+export function roundCostRows(rows: readonly PlanComparisonRow[]): PlanComparisonRow[] {
   const parts = rows.filter(({level, figure}) => level === "role" && figure === "usdPerMonth");
-  const exact = (figure: ComparedFigure, index: number) =>
+  const exact = (figure: ComparisonMetric, index: number) =>
     rows.find((row) => row.figure === figure)?.values[index]?.plan ?? 0;
 
-  const round = (row: ComparedRow, index: number): number => {
+  const round = (row: PlanComparisonRow, index: number): number => {
     if (row.figure === "usdDepreciation")
       return roundDepreciation({total: exact("usdInAll", index), tco: exact("usdTco", index)});
     const roundedTogether = parts.includes(row) ? parts : [row];
@@ -208,23 +213,26 @@ export function roundCostRows(rows: readonly ComparedRow[]): ComparedRow[] {
   });
 }
 
-const isUsd = (figure: ComparedFigure): boolean => comparedFigures[figure].unit.startsWith("USD");
+const isUsd = (figure: ComparisonMetric): boolean => comparisonMetrics[figure].unit.startsWith("USD");
 
 /**
  * Compares the hardware totals, costs and TCO of several plans for display, with costs rounded to whole USD. If a plan
  * uses existing hosts, extra rows split the TCO into depreciation and payments.
  */
-export function summarizeTotals(compared: readonly ComparedPlan[]): ComparedRow[] {
-  const rows = [...compareTotals(compared.map(({plan}) => plan)), ...buildRows("total", "", horizonFigures, compared)];
+export function compareTotalsForDisplay(compared: readonly ComparedPlan[]): PlanComparisonRow[] {
+  const rows = [
+    ...comparePlanTotals(compared.map(({plan}) => plan)),
+    ...buildRows("total", "", horizonFigures, compared)
+  ];
   const hasDepreciation = rows.some(({figure}) => figure === "usdDepreciation");
   const shown = rows.filter(({figure}) => figure !== "usdAhead" && (figure !== "usdInAll" || hasDepreciation));
 
-  const order = Object.keys(comparedFigures);
+  const order = Object.keys(comparisonMetrics);
   return roundCostRows(shown).sort((a, b) => order.indexOf(a.figure) - order.indexOf(b.figure));
 }
 
 /** Returns the name of the plans' TCO: "3-year TCO", or "TCO (36 / 60 months)" if their horizons differ. */
-export function formatSharedTcoLabel(compared: readonly Pick<ComparedPlan, "money">[]): string {
+export function formatComparisonTcoLabel(compared: readonly Pick<ComparedPlan, "money">[]): string {
   const horizons = compared.flatMap(({money}) => money?.months ?? []);
   const [first = 0] = horizons;
   return horizons.every((months) => months === first) ? tcoLabel(first) : `TCO (${horizons.join(" / ")} months)`;
@@ -233,17 +241,17 @@ export function formatSharedTcoLabel(compared: readonly Pick<ComparedPlan, "mone
 /**
  * Returns the row heading for a metric, such as "Disk (GB)". Cost headings have no unit, because their values show "$".
  */
-export function formatComparedFigureName(
-  figure: ComparedFigure,
+export function formatComparisonMetricLabel(
+  figure: ComparisonMetric,
   compared: readonly Pick<ComparedPlan, "money">[]
 ): string {
-  if (figure === "usdTco") return formatSharedTcoLabel(compared);
-  const {label, unit} = comparedFigures[figure];
+  if (figure === "usdTco") return formatComparisonTcoLabel(compared);
+  const {label, unit} = comparisonMetrics[figure];
   return unit && !isUsd(figure) ? `${label} (${unit})` : label;
 }
 
 /** Formats a metric's value: "$1,234" for costs and "1,234" for everything else. */
-export function formatComparedValue(figure: ComparedFigure, value: number): string {
+export function formatComparisonMetricValue(figure: ComparisonMetric, value: number): string {
   return isUsd(figure) ? formatUsd(value) : formatNumber(value);
 }
 
@@ -265,7 +273,7 @@ export function formatDeltaWithPercent(
  * Returns a warning if the plans use different price books or price book versions, or else `undefined`. Their costs may
  * then differ only because the prices do.
  */
-export function findMixedPricesNotice(compared: readonly ComparedPlan[], catalog: Catalog): Notice | undefined {
+export function findPriceBookMismatchWarning(compared: readonly ComparedPlan[], catalog: Catalog): Notice | undefined {
   const priced = compared.flatMap(({name, plan: {cost}}) => (cost ? {name, cost} : []));
   if (new Set(priced.map(({cost}) => `${bookName(cost)} ${cost.bookVersion}`)).size < 2) return undefined;
   const books = priced

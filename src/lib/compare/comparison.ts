@@ -19,7 +19,7 @@ export const comparisonLetters = ["a", "b", "c", "d", "e"] as const;
 export const MAX_COMPARED_SCENARIOS = comparisonLetters.length;
 
 /** The maximum length, in characters, of the user's stated reason for selecting a scenario. */
-export const MAX_REASON_LENGTH = 600;
+export const MAX_SELECTION_REASON_LENGTH = 600;
 
 /** Returns the name under which a scenario is saved: its own name, or else its size and layout. */
 export function formatScenarioName({scenario, management}: Pick<Plan, "scenario" | "management">): string {

@@ -5,7 +5,7 @@ import type {Estimate} from "../engine/estimates.js";
 import {formatMessage} from "../model/messages.js";
 
 /** A measurement of a real system, together with the model's prediction for it. */
-export interface MeasuredEvidence extends Estimate {
+export interface MeasurementWithPrediction extends Estimate {
   readonly id: string;
   readonly system: string;
   readonly what: string;
@@ -37,11 +37,11 @@ export function formatPredictionError(percent: number): string {
  * Returns a sentence that counts the measurements that fall within their predicted range, those that calibrated the
  * model, and those listed only for reference.
  */
-export function summarizeEvidenceCounts(
-  rows: readonly Pick<MeasuredEvidence, "checks" | "within">[],
+export function summarizePredictionAccuracy(
+  rows: readonly Pick<MeasurementWithPrediction, "checks" | "within">[],
   catalog: Pick<Catalog, "sentences">
 ): string {
-  const count = (role: MeasuredEvidence["checks"]) => rows.filter(({checks}) => checks === role).length;
+  const count = (role: MeasurementWithPrediction["checks"]) => rows.filter(({checks}) => checks === role).length;
   const ranges = rows.filter(({checks, within}) => checks === "checked" && within !== null);
   const within = ranges.filter((row) => row.within).length;
   return formatMessage(catalog, "tally", {

@@ -2,35 +2,35 @@
 
 import {greatest, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
-import {describeTierSwitch, optionalTierIds} from "../bom/switches.js";
+import {getBomTierSwitch, switchableBomTierIds} from "../bom/switches.js";
 import type {Catalog} from "../catalog/tables.js";
 import {getPlannedHardware} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatLimitUsage} from "../sizing/base/limits.js";
 import {formatCurrencyAmount} from "../text/currency.js";
 import {formatList, formatNumber, formatPercent, formatScaleTierName as scaleTierName} from "../text/format.js";
-import type {MeasuredEvidence} from "./evidence.js";
+import type {MeasurementWithPrediction} from "./evidence.js";
 import {
+  type BomTierPair,
   type BySizingMethod,
-  buildGuideAndCalculatedDesigns,
-  pairTiers,
-  type SizedDesign,
-  sizingMethods,
-  type TierPair
+  pairBomTiers,
+  planWithBothSizingMethods,
+  type SizingMethodResult,
+  sizingMethods
 } from "./guide-designs.js";
 import {
   countEtcdMembers,
-  type DifferenceReason,
-  describeTierCapability,
-  explainClusterCount,
-  explainTierDifference,
-  isCapabilityTier,
+  describeBomTierFeature,
+  explainBomTierDifference,
+  explainManagementClusterCounts,
+  isFeatureBomTier,
+  type SizingDifferenceReason,
   shortenPlatformLabel
 } from "./guide-reasons.js";
 
 /** One BOM tier as sized by the NKP scaling guide and by Headroom's calculation, with the reasons why they differ. */
-export interface GuideComparisonRow extends TierPair {
-  readonly reasons: readonly DifferenceReason[];
+export interface ScalingGuideComparisonRow extends BomTierPair {
+  readonly reasons: readonly SizingDifferenceReason[];
 }
 
 /**
@@ -43,13 +43,13 @@ export interface DesignMismatch {
 }
 
 /** The NKP scaling guide's design and Headroom's calculated design for one fleet, with their differences explained. */
-export interface GuideComparison extends BySizingMethod<SizedDesign> {
+export interface ScalingGuideComparison extends BySizingMethod<SizingMethodResult> {
   /** The name of the fleet's scale tier, such as "XL". */
   readonly scaleTier: string;
   /** Sentences that summarize the comparison, starting with the overall difference in vCPU and cost. */
   readonly summary: readonly string[];
-  readonly clusterCountReasons: readonly DifferenceReason[];
-  readonly rows: readonly GuideComparisonRow[];
+  readonly clusterCountReasons: readonly SizingDifferenceReason[];
+  readonly rows: readonly ScalingGuideComparisonRow[];
   readonly mismatches: readonly DesignMismatch[];
   /**
    * The scenario changes that would give the calculated design the same components and etcd member count as the NKP
@@ -64,20 +64,23 @@ export interface GuideComparison extends BySizingMethod<SizedDesign> {
  *
  * @param evidence the benchmark measurements that the explanations may cite
  */
-export function compareWithGuide(
+export function compareWithScalingGuide(
   input: ScenarioInput,
   catalog: Catalog,
-  evidence: readonly MeasuredEvidence[] = []
-): GuideComparison {
-  const designs = buildGuideAndCalculatedDesigns(input, catalog);
+  evidence: readonly MeasurementWithPrediction[] = []
+): ScalingGuideComparison {
+  const designs = planWithBothSizingMethods(input, catalog);
   const scaleTier = scaleTierName(designs.guide.plan.tier.id);
 
-  const rows = pairTiers(designs).map((row) => ({...row, reasons: explainTierDifference(row, designs, evidence)}));
+  const rows = pairBomTiers(designs).map((row) => ({
+    ...row,
+    reasons: explainBomTierDifference(row, designs, evidence)
+  }));
   return {
     ...designs,
     scaleTier,
     summary: summarize(scaleTier, designs, rows),
-    clusterCountReasons: explainClusterCount(designs, catalog),
+    clusterCountReasons: explainManagementClusterCounts(designs, catalog),
     rows,
     mismatches: findMismatches(designs, rows),
     matchingChanges: findMatchingChanges(designs, rows)
@@ -86,16 +89,16 @@ export function compareWithGuide(
 
 function summarize(
   scaleTier: string,
-  designs: BySizingMethod<SizedDesign>,
-  rows: readonly GuideComparisonRow[]
+  designs: BySizingMethod<SizingMethodResult>,
+  rows: readonly ScalingGuideComparisonRow[]
 ): string[] {
   const {guide, calculated} = designs;
   const result = `The NKP scaling guide's ${scaleTier} design ${describeGap(designs)}.`;
   const cause = "The guide uses standard sizes per scale tier, while Headroom sizes for this fleet's load.";
   if (guide.totals.vcpu <= calculated.totals.vcpu) return [result, cause];
 
-  const vcpuGap = (row: GuideComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
-  const largest = greatest(rows, vcpuGap) as GuideComparisonRow;
+  const vcpuGap = (row: ScalingGuideComparisonRow) => (row.guide?.vcpu ?? 0) - (row.calculated?.vcpu ?? 0);
+  const largest = greatest(rows, vcpuGap) as ScalingGuideComparisonRow;
   const highVcpu = getPlannedHardware(calculated.plan).vcpu.high;
   const relation = highVcpu < guide.totals.vcpu ? "still less than" : "at least";
   return [
@@ -107,7 +110,7 @@ function summarize(
   ];
 }
 
-function describeGap({guide, calculated}: BySizingMethod<SizedDesign>): string {
+function describeGap({guide, calculated}: BySizingMethod<SizingMethodResult>): string {
   const ratio = guide.totals.vcpu / calculated.totals.vcpu;
   const share = ratio < 1 ? `${formatPercent(ratio)} of` : `${formatNumber(Number(ratio.toFixed(1)))}×`;
   const compute = `has ${share} the vCPU of the calculated sizing`;
@@ -117,17 +120,20 @@ function describeGap({guide, calculated}: BySizingMethod<SizedDesign>): string {
   return `${compute}, and costs ${formatCurrencyAmount(Math.abs(extra), guide.bom.currency)} ${extra > 0 ? "more" : "less"} per month`;
 }
 
-function findMismatches(designs: BySizingMethod<SizedDesign>, rows: readonly GuideComparisonRow[]): DesignMismatch[] {
+function findMismatches(
+  designs: BySizingMethod<SizingMethodResult>,
+  rows: readonly ScalingGuideComparisonRow[]
+): DesignMismatch[] {
   const {guide, calculated} = designs;
   const mismatches: DesignMismatch[] = [];
 
   for (const method of sizingMethods) {
     const subject = method === "guide" ? "the guide's design" : "the calculated sizing";
     const only = rows.filter(
-      (row) => row[method] && !(row.guide && row.calculated) && row.tier && isCapabilityTier(row.tier)
+      (row) => row[method] && !(row.guide && row.calculated) && row.tier && isFeatureBomTier(row.tier)
     );
     if (!only.length) continue;
-    const names = formatList(only.map(({tier}) => describeTierCapability(tier as TierId)));
+    const names = formatList(only.map(({tier}) => describeBomTierFeature(tier as TierId)));
     const monthly = sum(only, (row) => row[method]?.monthly);
     const cost = monthly ? ` (${formatCurrencyAmount(monthly, guide.bom.currency)}/month)` : "";
     mismatches.push({kind: "components", text: `Only ${subject} includes ${names}${cost}.`});
@@ -157,11 +163,13 @@ function findMismatches(designs: BySizingMethod<SizedDesign>, rows: readonly Gui
 }
 
 function findMatchingChanges(
-  {guide, calculated}: BySizingMethod<SizedDesign>,
-  rows: readonly GuideComparisonRow[]
+  {guide, calculated}: BySizingMethod<SizingMethodResult>,
+  rows: readonly ScalingGuideComparisonRow[]
 ): ScenarioInput {
-  const missing = optionalTierIds.filter((id) => rows.some((row) => row.tier === id && row.guide && !row.calculated));
-  const switches = missing.map((id) => describeTierSwitch(id, calculated.plan, calculated.bom));
+  const missing = switchableBomTierIds.filter((id) =>
+    rows.some((row) => row.tier === id && row.guide && !row.calculated)
+  );
+  const switches = missing.map((id) => getBomTierSwitch(id, calculated.plan, calculated.bom));
   const changes = switches.flatMap(({changes, lockedBecause}) => (lockedBecause ? [] : Object.entries(changes)));
 
   const members = countEtcdMembers(guide);

@@ -3,7 +3,7 @@
 import {type Bom, buildBom, type TierId} from "../bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
-import {billTierGroups} from "../catalog/vocabulary.js";
+import {bomTiersWithRoles} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {getDisplayCurrency} from "../text/currency.js";
@@ -14,7 +14,7 @@ export type SizingMethod = (typeof sizingMethods)[number];
 export type BySizingMethod<Value> = Readonly<Record<SizingMethod, Value>>;
 
 /** The plan, BOM and totals that one sizing method produces. */
-export interface SizedDesign {
+export interface SizingMethodResult {
   readonly plan: Plan;
   readonly bom: Bom;
   readonly totals: BomTotals;
@@ -24,20 +24,20 @@ export interface SizedDesign {
  * One BOM tier, or one cost outside any BOM tier, under both sizing methods. `guide` or `calculated` is `undefined` if
  * that method's BOM lacks it.
  */
-export interface TierPair extends BySizingMethod<BomGroup | undefined> {
+export interface BomTierPair extends BySizingMethod<BomGroup | undefined> {
   readonly name: string;
   readonly tier: TierId | undefined;
 }
 
 /** Plans a scenario twice: sized by the NKP scaling guide, and sized by calculated load. */
-export function buildGuideAndCalculatedDesigns(input: ScenarioInput, catalog: Catalog): BySizingMethod<SizedDesign> {
+export function planWithBothSizingMethods(input: ScenarioInput, catalog: Catalog): BySizingMethod<SizingMethodResult> {
   return {
     guide: buildDesign({...input, basis: "guide"}, catalog),
     calculated: buildDesign({...input, basis: "demand"}, catalog)
   };
 }
 
-function buildDesign(input: ScenarioInput, catalog: Catalog): SizedDesign {
+function buildDesign(input: ScenarioInput, catalog: Catalog): SizingMethodResult {
   const planned = plan(input, catalog);
   const bom = buildBom(planned, {currency: getDisplayCurrency(input)});
   return {plan: planned, bom, totals: sumBomLines(bom.lines)};
@@ -46,11 +46,11 @@ function buildDesign(input: ScenarioInput, catalog: Catalog): SizedDesign {
 /**
  * Pairs each BOM tier of the NKP scaling guide's design with the same BOM tier of the calculated design, in BOM order.
  */
-export function pairTiers(designs: BySizingMethod<SizedDesign>): TierPair[] {
+export function pairBomTiers(designs: BySizingMethod<SizingMethodResult>): BomTierPair[] {
   const guideGroups = groupBom(designs.guide.bom, "tier");
   const calculatedGroups = groupBom(designs.calculated.bom, "tier");
   const keys = new Set([
-    ...billTierGroups.map(({id}) => id),
+    ...bomTiersWithRoles.map(({id}) => id),
     ...[...guideGroups, ...calculatedGroups].map(({key}) => key)
   ]);
 

@@ -4,23 +4,23 @@ import {greatest, max, sum} from "d3-array";
 import type {TierId} from "../bom/bom.js";
 import {type BomGroup, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
-import {getRuleRow} from "../model/catalog-lookup.js";
-import {isRunByCloud, type Plan} from "../plan/plan.js";
-import {describeConstraint} from "../plan/summary.js";
-import {isAboveLargeTier} from "../sizing/base/guide.js";
+import {getModelParameterRow} from "../model/catalog-lookup.js";
+import {isProvidedByManagedService, type Plan} from "../plan/plan.js";
+import {describeTightestLimit} from "../plan/summary.js";
+import {isXlOrExtremeScaleTier} from "../sizing/base/guide.js";
 import {formatCount, formatList, formatNumber, formatPercent, formatRoundedNumber} from "../text/format.js";
-import type {MeasuredEvidence} from "./evidence.js";
-import type {BySizingMethod, SizedDesign, TierPair} from "./guide-designs.js";
+import type {MeasurementWithPrediction} from "./evidence.js";
+import type {BomTierPair, BySizingMethod, SizingMethodResult} from "./guide-designs.js";
 
 /** One explanation for a difference between the NKP scaling guide's design and the calculated design. */
-export interface DifferenceReason {
+export interface SizingDifferenceReason {
   readonly kind: "count" | "scope" | "placement" | "redundancy" | "load" | "measurement" | "estimate";
   readonly text: string;
   /** The id of the measurement that the reason cites. */
   readonly evidenceId?: string;
 }
 
-type Designs = BySizingMethod<SizedDesign>;
+type Designs = BySizingMethod<SizingMethodResult>;
 type PlatformPart = NonNullable<Plan["platform"]>["parts"][number];
 
 /**
@@ -35,10 +35,10 @@ const capabilities: Readonly<Partial<Record<TierId, string>>> = {
 };
 
 /** Returns whether a BOM tier adds a feature, as Thanos does, rather than giving existing pods dedicated nodes. */
-export const isCapabilityTier = (tier: TierId): boolean => tier in capabilities;
+export const isFeatureBomTier = (tier: TierId): boolean => tier in capabilities;
 
 /** Names the feature that a BOM tier adds, such as "fleet-wide metrics", for use in a sentence. */
-export function describeTierCapability(tier: TierId): string {
+export function describeBomTierFeature(tier: TierId): string {
   return tier === "fleet" ? "a fleet controller" : (capabilities[tier] ?? tier);
 }
 
@@ -48,38 +48,43 @@ export function shortenPlatformLabel(label: string): string {
 }
 
 /** Returns the etcd member count of the largest management cluster, or 0 if a cloud provider runs etcd. */
-export function countEtcdMembers({plan}: SizedDesign): number {
-  const lines = plan.bill.filter((line) => line.hostsEtcd && line.managementCluster && !isRunByCloud(line, plan));
+export function countEtcdMembers({plan}: SizingMethodResult): number {
+  const lines = plan.bill.filter(
+    (line) => line.hostsEtcd && line.managementCluster && !isProvidedByManagedService(line, plan)
+  );
   return max(lines, ({nodes}) => nodes.plan) ?? 0;
 }
 
 /** Explains how the NKP scaling guide and Headroom's calculation each arrive at their number of management clusters. */
-export function explainClusterCount({guide, calculated}: Designs, catalog: Catalog): DifferenceReason[] {
-  const reason = (text: string): DifferenceReason => ({kind: "count", text});
+export function explainManagementClusterCounts(
+  {guide, calculated}: Designs,
+  catalog: Catalog
+): SizingDifferenceReason[] {
+  const reason = (text: string): SizingDifferenceReason => ({kind: "count", text});
   if (guide.plan.scenario.managementClusters !== "auto")
     return [reason("Both designs use the number of management clusters that you set.")];
   if (guide.plan.management.clusters === calculated.plan.management.clusters)
     return [reason("Both designs have the same number of management clusters.")];
 
   const {id} = guide.plan.tier;
-  const rule = (name: string) => formatNumber(getRuleRow(catalog, `${name}-per-management-cluster`).value);
-  const guideRule = isAboveLargeTier(id)
+  const rule = (name: string) => formatNumber(getModelParameterRow(catalog, `${name}-per-management-cluster`).value);
+  const guideRule = isXlOrExtremeScaleTier(id)
     ? `The guide puts up to ${rule(`${id}-clusters`)} clusters and ${rule("xl-machines")} machines on each management cluster.`
     : "In the guide, the scale tier determines the number of management clusters.";
   const {regions} = calculated.plan.management;
   const isOnePerRegion = regions.length > 1 && regions.every(({managementClusters}) => managementClusters === 1);
   const calculatedRule = isOnePerRegion
     ? "Calculated sizing places one management cluster in each region."
-    : `Calculated sizing is based on scaling limits. ${describeConstraint(calculated.plan)}`.trim();
+    : `Calculated sizing is based on scaling limits. ${describeTightestLimit(calculated.plan)}`.trim();
   return [reason(guideRule), reason(calculatedRule)];
 }
 
 /** Explains why the two sizing methods size one BOM tier differently, citing a benchmark measurement if one exists. */
-export function explainTierDifference(
-  row: TierPair,
+export function explainBomTierDifference(
+  row: BomTierPair,
   designs: Designs,
-  evidence: readonly MeasuredEvidence[]
-): DifferenceReason[] {
+  evidence: readonly MeasurementWithPrediction[]
+): SizingDifferenceReason[] {
   const {tier, guide, calculated} = row;
   if (!tier) return [];
   if ([guide, calculated].every((group) => !group || group.lines.every(({item}) => item === "Managed service")))
@@ -88,19 +93,19 @@ export function explainTierDifference(
   const reasons = [
     guide && calculated ? explainRedundancy(guide, calculated, designs) : explainAbsence(tier, !guide, designs),
     calculated &&
-      (isCapabilityTier(tier) ? explainGlobalTier(tier, guide, designs) : explainLoad(calculated, guide, designs)),
+      (isFeatureBomTier(tier) ? explainGlobalTier(tier, guide, designs) : explainLoad(calculated, guide, designs)),
     calculated && citeEvidence(tier, designs.calculated.plan, evidence)
   ];
   return reasons.filter((reason) => reason !== undefined);
 }
 
-function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Designs): DifferenceReason {
+function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Designs): SizingDifferenceReason {
   const subject = isMissingFromGuide ? "The guide's design" : "The calculated sizing";
   const capability = capabilities[tier];
   if (capability) return {kind: "scope", text: `${subject} has no ${capability}.`};
 
   const {lines} = (isMissingFromGuide ? designs.guide : designs.calculated).bom;
-  const placement = (text: string): DifferenceReason => ({kind: "placement", text: `${subject} ${text}.`});
+  const placement = (text: string): SizingDifferenceReason => ({kind: "placement", text: `${subject} ${text}.`});
   if (tier === "etcd") return placement("runs etcd on the control plane nodes");
   const prometheus = sumBomLines(lines.filter(({role}) => role === "prometheus"));
   if (tier === "observability" && prometheus.vcpu) {
@@ -114,7 +119,11 @@ function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Desi
   return placement(`runs ${pods} on ${hasPlatformWorkers ? "the platform workers" : "its other nodes"}`);
 }
 
-function explainRedundancy(guide: BomGroup, calculated: BomGroup, designs: Designs): DifferenceReason | undefined {
+function explainRedundancy(
+  guide: BomGroup,
+  calculated: BomGroup,
+  designs: Designs
+): SizingDifferenceReason | undefined {
   if (guide.tier !== "control-plane" && guide.tier !== "etcd") return undefined;
   const countNodes = ({lines}: BomGroup) => max(lines, ({quantity}) => quantity) ?? 0;
   const guideNodes = countNodes(guide);
@@ -137,7 +146,7 @@ function explainLoad(
   calculated: BomGroup,
   guide: BomGroup | undefined,
   designs: Designs
-): DifferenceReason | undefined {
+): SizingDifferenceReason | undefined {
   const {platform} = designs.calculated.plan;
   const parts = platform?.parts.filter(({role}) => calculated.lines.some((line) => line.role === role)) ?? [];
   if (!platform || !parts.length) return undefined;
@@ -162,10 +171,10 @@ function explainGlobalTier(
   tier: TierId,
   guide: BomGroup | undefined,
   {calculated}: Designs
-): DifferenceReason | undefined {
+): SizingDifferenceReason | undefined {
   const {demand, scenario} = calculated.plan;
   const series = `an estimated ${formatRoundedNumber(demand.fleet.series.likely / 1e6)} million series`;
-  const estimate = (text: string): DifferenceReason => ({kind: "estimate", text});
+  const estimate = (text: string): SizingDifferenceReason => ({kind: "estimate", text});
 
   if (tier === "fleet")
     return estimate("Calculated sizing assumes the smallest standard nodes. This cluster has not been benchmarked.");
@@ -195,8 +204,8 @@ const benchmarks: Readonly<Partial<Record<TierId, {readonly subject: string; rea
 function citeEvidence(
   tier: TierId,
   {platform}: Plan,
-  evidence: readonly MeasuredEvidence[]
-): DifferenceReason | undefined {
+  evidence: readonly MeasurementWithPrediction[]
+): SizingDifferenceReason | undefined {
   if (tier === "platform" && platform) {
     const minimum = platform.minimum
       ? ` ${shortenPlatformLabel(platform.name)} requires at least ${formatNumber(platform.minimum.vcpu)} vCPU per management cluster.`

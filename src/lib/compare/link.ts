@@ -2,17 +2,22 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import type {ScenarioInterpretation} from "../scenario/link.js";
-import {formatLink, hasBasisParameter, parseStoredLink} from "../scenario/link.js";
+import {formatScenarioQuery, hasBasisParameter, parseSavedScenarioQuery} from "../scenario/link.js";
 import {quoteForMessage} from "../text/parse.js";
-import {comparisonLetters, MAX_COMPARED_SCENARIOS, MAX_REASON_LENGTH, type ScenarioComparison} from "./comparison.js";
+import {
+  comparisonLetters,
+  MAX_COMPARED_SCENARIOS,
+  MAX_SELECTION_REASON_LENGTH,
+  type ScenarioComparison
+} from "./comparison.js";
 
 /**
  * Formats a comparison as a URL query, such as "?a=clusters=300&b=clusters=300;layout=multi". Each lettered parameter
  * holds one scenario's own URL query, with semicolons in place of ampersands.
  */
-export function formatComparison({scenarios, pick, reason}: ScenarioComparison, catalog: Catalog): string {
+export function formatComparisonQuery({scenarios, pick, reason}: ScenarioComparison, catalog: Catalog): string {
   const parts = scenarios.map(
-    (input, index) => `${comparisonLetters[index]}=${escapeLink(formatLink(input, catalog))}`
+    (input, index) => `${comparisonLetters[index]}=${escapeLink(formatScenarioQuery(input, catalog))}`
   );
   if (pick !== undefined) parts.push(`pick=${comparisonLetters[pick]}`);
   if (reason) parts.push(`reason=${encodeURIComponent(reason).replace(/%20/g, "+")}`);
@@ -39,7 +44,7 @@ export interface ParsedComparison {
  * Parses a comparison from a URL query, with one scenario in each of the parameters `a`, `b` and so on. It never
  * throws.
  */
-export function parseComparison(query: string, catalog: Catalog): ParsedComparison {
+export function parseComparisonQuery(query: string, catalog: Catalog): ParsedComparison {
   const entries = [...new URLSearchParams(query)];
   const getParameter = (name: string) => entries.find(([other]) => other === name)?.[1];
   const names = entries.map(([name]) => name);
@@ -50,7 +55,7 @@ export function parseComparison(query: string, catalog: Catalog): ParsedComparis
   const queries = used.map((letter) => toScenarioQuery(getParameter(letter) ?? ""));
   // If any scenario uses the first link format, an empty scenario means the defaults of that format.
   const isVersion1 = queries.some((query) => query && !hasBasisParameter(query));
-  const parsed = queries.map((query) => parseStoredLink(query || (isVersion1 ? "v=1" : ""), catalog));
+  const parsed = queries.map((query) => parseSavedScenarioQuery(query || (isVersion1 ? "v=1" : ""), catalog));
 
   const reason = getParameter("reason") ?? "";
   const letter = getParameter("pick");
@@ -66,15 +71,19 @@ export function parseComparison(query: string, catalog: Catalog): ParsedComparis
       .map((extra) => `scenario ${extra} was ignored: at most ${MAX_COMPARED_SCENARIOS} scenarios can be compared`),
     ...unknown.map((name) => `${quoteForMessage(name, 40)} is not part of a comparison and was ignored`)
   ];
-  if (reason.length > MAX_REASON_LENGTH)
+  if (reason.length > MAX_SELECTION_REASON_LENGTH)
     problems.push(
-      `reason must be at most ${MAX_REASON_LENGTH} characters long, got ${reason.length}; the text was truncated`
+      `reason must be at most ${MAX_SELECTION_REASON_LENGTH} characters long, got ${reason.length}; the text was truncated`
     );
   if (letter !== undefined && pick === undefined)
     problems.push(
       `pick must be one of ${used.join(", ")}, got ${quoteForMessage(letter, 40)}; no scenario is selected`
     );
-  const comparison = {scenarios: parsed.map(({input}) => input), pick, reason: reason.slice(0, MAX_REASON_LENGTH)};
+  const comparison = {
+    scenarios: parsed.map(({input}) => input),
+    pick,
+    reason: reason.slice(0, MAX_SELECTION_REASON_LENGTH)
+  };
   return {comparison, problems, readings: parsed.map(({readings = []}) => readings)};
 }
 

@@ -1,21 +1,21 @@
 // Defines the rows that compare the options of a decision memo. The page and the exported memo share them.
 
 import {type Bom, buildBom} from "../bom/bom.js";
-import {buildDiskSpacePath} from "../bom/explain.js";
+import {buildTotalDiskExplanationPath} from "../bom/explain.js";
 import {type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {failureScopes} from "../failure/losses.js";
 import {failureScopeLabels} from "../failure/messages.js";
 import {formatForecastDate} from "../growth/dates.js";
-import {findAddedPurchase, roundDepreciation} from "../growth/money.js";
+import {findExtraHostPurchase, roundDepreciation} from "../growth/money.js";
 import {describeInitialReservation} from "../growth/reserve.js";
 import {getLayoutLabel} from "../layout/compare.js";
 import {getPurchasedServerCount} from "../plan/plan.js";
 import {fields} from "../scenario/fields.js";
 import type {Currency} from "../text/currency.js";
 import {formatPercent, upperFirst} from "../text/format.js";
-import {formatSetting} from "./assumptions.js";
-import {formatSharedTcoLabel} from "./compare.js";
+import {formatSettingValue} from "./assumptions.js";
+import {formatComparisonTcoLabel} from "./compare.js";
 import type {MemoOption} from "./memo.js";
 import {findDifferingSettings} from "./options.js";
 
@@ -54,7 +54,7 @@ export function compareMemoOptions(
 }
 
 /** Returns the amortized monthly cost of each BOM tier that any option has. */
-export function compareTierCosts(options: readonly MemoOption[], currency: Currency): MemoOptionRow[] {
+export function compareBomTierCosts(options: readonly MemoOption[], currency: Currency): MemoOptionRow[] {
   const tiers = options.map((option) => groupBom(buildOptionBom(option, currency), "tier"));
   const names = new Set(tiers.flat().flatMap(({name, amortized}) => (amortized ? name : [])));
   return Array.from(names, (name) => ({
@@ -65,7 +65,7 @@ export function compareTierCosts(options: readonly MemoOption[], currency: Curre
 }
 
 function buildOptionBom({plan, money}: MemoOption, currency: Currency): Bom {
-  return buildBom(plan, {currency, addedPurchase: findAddedPurchase(plan, money)});
+  return buildBom(plan, {currency, addedPurchase: findExtraHostPurchase(plan, money)});
 }
 
 const hasValue = ({values}: MemoOptionRow) => values.some(Boolean);
@@ -80,7 +80,7 @@ function settingRows(options: readonly MemoOption[], catalog: Catalog): MemoOpti
   return keys.map((key) => ({
     name: fields[key].label,
     values: plans.map(({scenario}) =>
-      key === "clusters" || key === "machines" ? scenario[key] : formatSetting(key, scenario)
+      key === "clusters" || key === "machines" ? scenario[key] : formatSettingValue(key, scenario)
     )
   }));
 }
@@ -102,7 +102,7 @@ function hardwareRows(options: readonly MemoOption[], totals: readonly BomTotals
     total("VMs", "vms", "bought.totals.instances.plan"),
     total("vCPU", "vcpu", "bought.totals.vcpu.plan"),
     total("RAM (GiB)", "memoryGiB", "bought.totals.memoryGiB.plan"),
-    total("Disk (GiB)", "diskGiB", buildDiskSpacePath("")),
+    total("Disk (GiB)", "diskGiB", buildTotalDiskExplanationPath("")),
     total("Object storage (TB)", "objectTB", "totals.objectTB.plan")
   ];
   return rows.filter(hasValue);
@@ -123,7 +123,7 @@ function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], 
   const monthly = totals.map((optionTotals) => optionTotals.monthly);
   const lastMonth = options.map(({money}) => convert(money?.lastMonth));
   const depreciation = options.map(({money}) => convert(money && roundDepreciation(money)));
-  const hasAddedPurchase = options.some(({plan, money}) => findAddedPurchase(plan, money));
+  const hasAddedPurchase = options.some(({plan, money}) => findExtraHostPurchase(plan, money));
   const [end, ...otherEnds] = new Set(options.map(({money}) => money?.until));
   const lastMonthName =
     end && !otherEnds.length ? `Monthly OpEx in ${formatForecastDate(end)}` : "Monthly OpEx in the final month";
@@ -141,7 +141,7 @@ function costRows(options: readonly MemoOption[], totals: readonly BomTotals[], 
       "cost.month.plan"
     ),
     row(
-      formatSharedTcoLabel(options),
+      formatComparisonTcoLabel(options),
       options.map(({money}) => convert(money?.tco))
     ),
     ...(depreciation.some(Boolean) ? [row("Depreciation in the TCO", depreciation)] : []),
@@ -163,7 +163,7 @@ function capacityRows(options: readonly MemoOption[]): MemoOptionRow[] {
   });
   return [
     ...(reserves.some(Boolean) ? [reserveRow] : []),
-    buildOutgrownRow(options),
+    buildScaleOutThresholdRow(options),
     {name: "Closest limit", values: closestLimits}
   ];
 }
@@ -172,7 +172,7 @@ function capacityRows(options: readonly MemoOption[]): MemoOptionRow[] {
  * Builds the row that shows the fleet size at which each option is outgrown, with a heading such as
  * "Next management cluster".
  */
-export function buildOutgrownRow(options: readonly MemoOption[]): MemoOptionRow {
+export function buildScaleOutThresholdRow(options: readonly MemoOption[]): MemoOptionRow {
   const [name = "", ...others] = new Set(options.map(({next}) => next));
   return {name: others.length ? "Next management cluster" : name, values: options.map(({lasts}) => upperFirst(lasts))};
 }

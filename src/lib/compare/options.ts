@@ -7,10 +7,10 @@ import {getLayoutLabel} from "../layout/compare.js";
 import type {Plan} from "../plan/plan.js";
 import {findChangedSettings} from "../scenario/describe-changes.js";
 import {type FieldKey, fieldKeys, fields, listFieldsInGroup, type ScenarioInput} from "../scenario/fields.js";
-import {formatLink} from "../scenario/link.js";
-import {openingScenario} from "../scenario/scale-tiers.js";
+import {formatScenarioQuery} from "../scenario/link.js";
+import {initialExampleScenario} from "../scenario/scale-tiers.js";
 import {formatCount, upperFirst} from "../text/format.js";
-import {formatSetting} from "./assumptions.js";
+import {formatSettingValue} from "./assumptions.js";
 import {MAX_COMPARED_SCENARIOS} from "./comparison.js";
 
 /** The scenarios that a decision memo can include. */
@@ -23,7 +23,7 @@ export interface MemoCandidates {
 }
 
 /** The scenarios that a decision memo compares, in display order. */
-export interface ArrangedOptions {
+export interface OrderedMemoOptions {
   readonly inputs: readonly ScenarioInput[];
   /** The index of the current scenario. */
   readonly selected: number;
@@ -35,7 +35,7 @@ export interface ArrangedOptions {
  * Returns a key that is equal for scenarios with the same plan and forecast. It ignores the name and display currency.
  */
 function scenarioKey(input: ScenarioInput, catalog: Catalog, today: string): string {
-  return formatLink({...pinStartDate(input, catalog, today), name: "", currency: {}}, catalog);
+  return formatScenarioQuery({...pinStartDate(input, catalog, today), name: "", currency: {}}, catalog);
 }
 
 /**
@@ -47,11 +47,11 @@ export function arrangeMemoOptions(
   {baseline, alternatives, current}: MemoCandidates,
   catalog: Catalog,
   today: string
-): ArrangedOptions {
+): OrderedMemoOptions {
   const toKey = (input: ScenarioInput) => scenarioKey(input, catalog, today);
 
   // A saving against the example that the site opens with would be a saving against a fleet that does not exist.
-  if (!alternatives.length && toKey(baseline) === toKey(openingScenario))
+  if (!alternatives.length && toKey(baseline) === toKey(initialExampleScenario))
     return {inputs: [current], selected: 0, omitted: 0};
 
   const all = [baseline, ...alternatives.map((input) => inheritGrowthSettings(current, input)), current];
@@ -122,8 +122,8 @@ function describeSetting(key: FieldKey, plans: readonly Plan[], catalog: Catalog
     if (key === "clusters" || key === "machines") return formatCount(scenario[key], key);
     if (key === "regions" && regionCounts.size > 1) return formatCount(scenario.regions.length, "regions");
     if (key === "layout") return `${getLayoutLabel(plan, catalog).name} layout`;
-    if (key === "basis" && scenario.basis !== "larger") return `${formatSetting(key, scenario)} sizing`;
-    if (key === "provider" || key === "platform") return formatSetting(key, scenario);
-    return `${fields[key].label}: ${formatSetting(key, scenario)}`;
+    if (key === "basis" && scenario.basis !== "larger") return `${formatSettingValue(key, scenario)} sizing`;
+    if (key === "provider" || key === "platform") return formatSettingValue(key, scenario);
+    return `${fields[key].label}: ${formatSettingValue(key, scenario)}`;
   });
 }

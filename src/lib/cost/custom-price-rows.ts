@@ -46,7 +46,7 @@ export const customPriceColumns = Object.keys(columnKinds) as CustomPriceColumn[
 const numberColumns = customPriceColumns.filter((column) => columnKinds[column] === "number");
 
 /** The rules that recognize the header row of a price book CSV. */
-export const priceBookTableFormat: TableImportSpec = {
+export const priceBookImportSpec: TableImportSpec = {
   columns: "id and usd, or id and likely",
   isHeader: (names) => names.includes("id") && (names.includes("usd") || names.includes("likely")),
   dates: "as_of"
@@ -207,7 +207,7 @@ export function parseCustomPriceRows(text: string, problems: string[]): ParsedCu
   if (text.length > MAX_CHARACTERS)
     throw new Error(`must be at most ${MAX_CHARACTERS} characters long, got ${text.length}`);
 
-  const {rows, header, bodyRows: dataRows, separator} = readTextTable(text, priceBookTableFormat);
+  const {rows, header, bodyRows: dataRows, separator} = readTextTable(text, priceBookImportSpec);
   if (!header) throw new Error(describeMissingHeader(rows, separator));
   const names = header.cells;
   const columns = matchColumns(names, header.number);

@@ -5,10 +5,10 @@ import type {Catalog} from "../catalog/tables.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {type Evaluated, evaluateAsNumbers, type Value} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
-import {type NamedAmounts, splitAmountsByHostSize} from "../scenario/field-kinds.js";
+import {type NamedAmounts, splitAmountsByHostType} from "../scenario/field-kinds.js";
 import type {Scenario} from "../scenario/fields.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
-import {type HostedStoragePlan, sumObjectStorageOnHostsTB} from "./cost.js";
+import {type OnPremStoragePlan, sumObjectStorageOnHostsTB} from "./cost.js";
 import {
   canFitVmsOnHosts,
   convertVcpuToCores,
@@ -72,7 +72,7 @@ export interface ExistingHostFit {
   readonly usd: number;
 }
 
-type HostedPlan = HostedStoragePlan & {readonly bought?: ProvisionedHardware};
+type HostedPlan = OnPremStoragePlan & {readonly bought?: ProvisionedHardware};
 
 /** Returns whether the scenario uses existing hosts and gives their sizes or free capacity. */
 export function hasExistingHostInventory({priceBook, hosts, ownHosts, free}: Scenario): boolean {
@@ -114,10 +114,10 @@ export function checkExistingHostFitByRegion(
   const pricing = createPricingContext(scenario, catalog);
   if (!hasExistingHostInventory(scenario) || !pricing) return [];
 
-  const [largest = evaluateAsNumbers(() => describeHostGroup({}, pricing)), ...smaller] = splitAmountsByHostSize(
+  const [largest = evaluateAsNumbers(() => buildExistingHostGroup({}, pricing)), ...smaller] = splitAmountsByHostType(
     scenario.ownHosts
   )
-    .map((size) => evaluateAsNumbers(() => describeHostGroup(size, pricing)))
+    .map((size) => evaluateAsNumbers(() => buildExistingHostGroup(size, pricing)))
     .sort((a, b) => b.installed.memoryGiB - a.installed.memoryGiB || b.installed.cores - a.installed.cores);
   const checkFit = Object.keys(scenario.free).length ? checkFreeCapacity : checkPacking;
 
@@ -212,7 +212,7 @@ type HostGroups = readonly [HostGroup, ...HostGroup[]];
  * Computes the capacity of a group of existing hosts and the price of one more. Sizes that the user omitted come from
  * the price book. The price is that of the cheapest server model that is at least as large.
  */
-function describeHostGroup(
+function buildExistingHostGroup(
   {hosts = 0, usedPercent = 0, cpuPercent = usedPercent, cores, memoryGiB, diskTB}: NamedAmounts,
   pricing: PricingContext
 ): HostGroupValues {

@@ -3,7 +3,7 @@
 import {max, sum} from "d3-array";
 import type {BillRole} from "../catalog/vocabulary.js";
 import {productFormula} from "../engine/common-formulas.js";
-import {fixedRange, type Range, type RangeBound} from "../engine/estimates.js";
+import {fixedRange, type Range, type RangeKey} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {
   branchOn,
@@ -14,19 +14,19 @@ import {
   toRepresentativeNumbers,
   type Value
 } from "../engine/value.js";
-import {type BillLineValues, getNodeOrInstanceCount} from "../model/bill.js";
+import {type BomLineValues, getNodeOrInstanceCount} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import type {MessageParams} from "../text/message-template.js";
-import {getControllingSwitch, getRoleDefinition, getTierForRole} from "../tiers/registry.js";
+import {getBomTierContainingRole, getGlobalTierSwitch, getRoleDefinition} from "../tiers/registry.js";
 import {getBootDiskGB} from "./instances.js";
 import {
+  type BomLineSizing,
+  getBomLineSizeEstimate,
   getCostParameter,
-  getLineSizeAtBound,
-  type LineSizing,
-  memoizeByLineSize,
+  memoizeByBomLineSize,
   type PricingContext,
-  pickLineSizing,
+  pickBomLineSizing,
   type UnpricedItem
 } from "./pricing.js";
 import type {HostSpec} from "./servers.js";
@@ -46,8 +46,8 @@ export function canSplitRoleAcrossVms(role: BillRole): boolean {
   return getRoleDefinition(role).isDivisible === true;
 }
 
-export function isObjectStorageLine({role}: Pick<BillLineValues, "role">): boolean {
-  return getTierForRole(role).storage === "object";
+export function isObjectStorageLine({role}: Pick<BomLineValues, "role">): boolean {
+  return getBomTierContainingRole(role).storage === "object";
 }
 
 /**
@@ -92,16 +92,16 @@ export function convertVcpuToCores(
  * VMs if its role allows that.
  */
 export function buildVmGroup(
-  line: LineSizing,
-  bound: RangeBound,
+  line: BomLineSizing,
+  bound: RangeKey,
   {host, overcommit}: Evaluated<HostPackingSettings>
 ): VmGroup {
   const {id, role} = line;
-  const {vcpu, memoryGiB, storageGB, nodes, count, iops} = getLineSizeAtBound(line, bound);
+  const {vcpu, memoryGiB, storageGB, nodes, count, iops} = getBomLineSizeEstimate(line, bound);
   const isObjects = isObjectStorageLine({role});
   const cores = isObjects ? 0 : convertVcpuToCores(line, vcpu, overcommit);
   const isOnDrives = host.drivesGB > 0 && isObjects;
-  const parts = canSplitRoleAcrossVms(role) ? countParts(cores, memoryGiB, host) : 1;
+  const parts = canSplitRoleAcrossVms(role) ? countVmSplits(cores, memoryGiB, host) : 1;
   return {
     id,
     group: isControlPlaneOrEtcdRole(role) ? id : null,
@@ -115,37 +115,37 @@ export function buildVmGroup(
 }
 
 /** Returns the fewest equal VMs into which a VM must be split to fit on a host, or 1 if that exceeds `MAX_PARTS`. */
-function countParts(cores: number, memoryGiB: number, host: HostResources): number {
+function countVmSplits(cores: number, memoryGiB: number, host: HostResources): number {
   const parts = Math.max(1, countHostsForLoad(cores, host.cores), countHostsForLoad(memoryGiB, host.memoryGiB));
   return parts <= MAX_PARTS ? parts : 1;
 }
 
 /** The BOM lines that run on one region's hosts. */
-export interface RegionHostedLines {
+export interface RegionBomLines {
   readonly region: string;
-  readonly lines: BillLineValues[];
+  readonly lines: BomLineValues[];
   /** The lines whose VMs are too large for a host, and so have no price. */
   readonly unpriced: UnpricedItem[];
 }
 
 /** Groups BOM lines by the region whose hosts run them, in the fleet's region order. */
-export function groupHostedLinesByRegion(
-  bill: readonly BillLineValues[],
+export function groupBomLinesByHostRegion(
+  bill: readonly BomLineValues[],
   host: HostSpec,
   pricing: PricingContext
-): RegionHostedLines[] {
+): RegionBomLines[] {
   const setting = getHostPackingSettings(host, pricing);
   return pricing.scenario.regions.map(({name: region}, index) => {
     const unpriced = (lineId: string, oversize: MessageParams): UnpricedItem => {
       const message = formatMessage(pricing.catalog, "unpriced/host", {line: lineId, end: "", ...oversize});
       return {lineId, region, message, field: "prices"};
     };
-    const regionLines = filterLinesHostedInRegion(bill, region, index === 0, pricing);
+    const regionLines = listBomLinesHostedInRegion(bill, region, index === 0, pricing);
     // A simulated VM that outgrows the plan's server still counts with its load: a larger server would be bought for
     // it.
     if (pricing.book.packing) return {region, lines: regionLines, unpriced: []};
 
-    const checked = regionLines.map((line) => ({line, wrong: findOversize(line, setting)}));
+    const checked = regionLines.map((line) => ({line, wrong: findOversizedLineResource(line, setting)}));
     return {
       region,
       lines: checked.flatMap(({line, wrong: oversize}) => (oversize === undefined ? [line] : [])),
@@ -174,22 +174,24 @@ export function getHostPackingSettings(
  * Returns message parameters that say why a BOM line's VMs are too large for a host, or `undefined` if they fit even in
  * the high estimate.
  */
-const findOversize = memoizeByLineSize((billLine, setting: HostPackingSettings): MessageParams | undefined => {
-  const numbers = {line: pickLineSizing(billLine), setting};
-  const oversizeAt = ({line, setting}: Evaluated<typeof numbers>, bound: RangeBound) =>
-    findOversizedVmResource(buildVmGroup(line, bound, setting), setting.host);
-  if (branchOnFields(numbers, (all) => !oversizeAt(all, "high"))) return undefined;
-  const shown = toRepresentativeNumbers(numbers);
-  return oversizeAt(shown, "plan") ?? {...oversizeAt(shown, "high"), end: "high"};
-});
+const findOversizedLineResource = memoizeByBomLineSize(
+  (billLine, setting: HostPackingSettings): MessageParams | undefined => {
+    const numbers = {line: pickBomLineSizing(billLine), setting};
+    const oversizeAt = ({line, setting}: Evaluated<typeof numbers>, bound: RangeKey) =>
+      findOversizedVmResource(buildVmGroup(line, bound, setting), setting.host);
+    if (branchOnFields(numbers, (all) => !oversizeAt(all, "high"))) return undefined;
+    const shown = toRepresentativeNumbers(numbers);
+    return oversizeAt(shown, "plan") ?? {...oversizeAt(shown, "high"), end: "high"};
+  }
+);
 
 /** Returns the BOM lines that run on a region's hosts. The global tier runs in the first region. */
-export function filterLinesHostedInRegion(
-  bill: readonly BillLineValues[],
+export function listBomLinesHostedInRegion(
+  bill: readonly BomLineValues[],
   region: string,
   isFirst: boolean,
   pricing: PricingContext
-): BillLineValues[] {
+): BomLineValues[] {
   const regionLines = bill.filter((line) => line.region === region || (isFirst && line.region === GLOBAL_REGION));
   const isExternal = regionLines.some(isObjectStorageLine) && isObjectStorageExternal(pricing);
   return isExternal ? regionLines.filter((line) => !isObjectStorageLine(line)) : regionLines;
@@ -206,11 +208,11 @@ const GIB_STEP = 4;
  * Rounds a BOM line's vCPU and memory up to realistic on-premises VM sizes, and adds a boot disk to stateless VMs.
  * Other VMs get no boot disk, because their data disks include space for the operating system.
  */
-export function roundUpToVmSizes(line: BillLineValues, pricing: PricingContext): BillLineValues {
+export function roundUpToVmSizes(line: BomLineValues, pricing: PricingContext): BomLineValues {
   return isObjectStorageLine(line) ? withObjectStorageDisk(line) : {...line, ...computeVmSizes(line, pricing)};
 }
 
-const computeVmSizes = memoizeByLineSize((line, {catalog}: PricingContext) => {
+const computeVmSizes = memoizeByBomLineSize((line, {catalog}: PricingContext) => {
   const total = (label: string, unit: string, each: Range<Value>) =>
     figure(label, unit, productFormula, getNodeOrInstanceCount(line), each);
   const vcpu = figure("vCPU per VM", "vCPU", vcpuPerVmFormula(1), line.vcpu);
@@ -231,19 +233,19 @@ const computeVmSizes = memoizeByLineSize((line, {catalog}: PricingContext) => {
 /**
  * Returns an object storage BOM line with `storageGB` set to the host disk space it needs. Other lines are unchanged.
  */
-export function withObjectStorageDisk(line: BillLineValues): BillLineValues {
+export function withObjectStorageDisk(line: BomLineValues): BomLineValues {
   const {objectTB, total} = line;
-  const tier = getTierForRole(line.role);
+  const tier = getBomTierContainingRole(line.role);
   if (!objectTB || tier.storage !== "object") return line;
 
   const disk = figure("Disk for object storage", "GB");
   const storageGB = disk`{TB}${objectTB} × 1000`;
-  const instances = fromScenario(getControllingSwitch(tier).setting, "Object stores", "", 1);
+  const instances = fromScenario(getGlobalTierSwitch(tier).setting, "Object stores", "", 1);
   return {...line, instances, storageGB, total: {...total, storageGB}};
 }
 
 /** Returns whether a BOM line needs a data disk. */
-export function needsDataDisk({storageGB}: Pick<BillLineValues, "storageGB">): boolean {
+export function needsDataDisk({storageGB}: Pick<BomLineValues, "storageGB">): boolean {
   return branchOn((gb) => gb > 0, storageGB.high);
 }
 
@@ -259,8 +261,8 @@ export const vcpuPerVmFormula = (parts: number): Formula => roundUpToStep(VCPU_S
 export const memoryPerVmFormula = (parts: number): Formula => roundUpToStep(GIB_STEP, parts);
 
 /** The constraints that can determine the host count, in tie-breaking order. "disk" covers both disk space and IOPS. */
-const hostReasons = ["cpu", "memory", "disk", "anti-affinity"] as const;
-export type HostCountConstraint = (typeof hostReasons)[number];
+const hostCountConstraints = ["cpu", "memory", "disk", "anti-affinity"] as const;
+export type HostCountConstraint = (typeof hostCountConstraints)[number];
 
 /**
  * The most hosts for which packing also tries to spread VMs evenly. With more hosts, spreading is slow, and saving one
@@ -311,15 +313,15 @@ export function packVmsOntoHosts(vms: readonly VmGroup[], host: HostResources): 
 export interface HostCountLowerBound {
   /** The number of hosts that each constraint, such as CPU or memory, requires by itself. */
   readonly needs: Readonly<Record<HostCountConstraint, number>>;
-  /** The constraint that requires the most hosts. Ties go to the first in `hostReasons`. */
+  /** The constraint that requires the most hosts. Ties go to the first in `hostCountConstraints`. */
   readonly reason: HostCountConstraint;
 }
 
 /** Counts the hosts that the total load requires, without packing the VMs. */
 export function countHostsByLoad(vms: readonly VmGroup[], host: HostResources): HostCountLowerBound {
   const needs = countHostsByConstraint(vms, host);
-  const maxHosts = Math.max(...hostReasons.map((reason) => needs[reason]));
-  return {needs, reason: hostReasons.find((candidate) => needs[candidate] === maxHosts) ?? "cpu"};
+  const maxHosts = Math.max(...hostCountConstraints.map((reason) => needs[reason]));
+  return {needs, reason: hostCountConstraints.find((candidate) => needs[candidate] === maxHosts) ?? "cpu"};
 }
 
 /** A number of hosts that all have the same size. */

@@ -4,27 +4,27 @@
 import {getPriceTablePath} from "../catalog/price-books.js";
 import type {PriceRow} from "../catalog/price-schemas.js";
 import {HOURS_PER_MONTH, MONTHS_PER_YEAR} from "../engine/common-formulas.js";
-import {buildRange, type Range, type RangeBound} from "../engine/estimates.js";
+import {buildRange, type Range, type RangeKey} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
 import {figure, fromTable, type Value} from "../engine/value.js";
-import {type BillLineValues, getNodeOrInstanceCount} from "../model/bill.js";
+import {type BomLineValues, getNodeOrInstanceCount} from "../model/bill.js";
 import {
   computeMinVolumeGiBForIops,
-  computeQuantityInTier,
+  computeQuantityInPriceTier,
   type DiskChoice,
   getBootDiskGB,
   type InstanceCandidate,
-  type InstanceMarket,
   type InstanceOffer,
   type InstanceRequirements,
-  type PricedVolume
+  type PricedVolume,
+  type RegionOfferings
 } from "./instances.js";
 import {
   type CostKind,
   type CostLineValues,
-  createBomLineCostOwner,
+  createBomLineCostAttribution,
   createCostLine,
   getEffectivePriceValue,
   type PricingContext
@@ -74,7 +74,7 @@ export const formatVolumeSizeExpression = (minGiB: number, gb: string): string =
 function findPurchases(
   candidate: InstanceCandidate,
   need: InstanceRequirements,
-  market: InstanceMarket
+  market: RegionOfferings
 ): BillableInstanceItem[] {
   const offer = market.offers.find(({shape}) => shape.instance === candidate.instance);
   if (!offer) return [];
@@ -97,7 +97,7 @@ function listBootDiskPurchases(volume: PricedVolume, {sizeGiB}: DiskChoice, part
     return buildTierPurchases("system", volume.disk, () => ({each: parts, rule: perMachineFormula(parts), terms: []}));
   const size = formatVolumeSizeExpression(volume.volume.minGiB, "{boot disk GB}");
   return buildTierPurchases("system", volume.capacity, (row) => ({
-    each: parts * computeQuantityInTier(sizeGiB, row),
+    each: parts * computeQuantityInPriceTier(sizeGiB, row),
     rule: perMachineFormula(parts, formatTierOperand(size, row)),
     terms: ["systemGB"]
   }));
@@ -115,14 +115,14 @@ function listDataDiskPurchases(
     formatDividedOperand("storage in GB", parts)
   );
   const capacity = buildTierPurchases("capacity", volume.capacity, (row) => ({
-    each: parts * computeQuantityInTier(disk.sizeGiB, row),
+    each: parts * computeQuantityInPriceTier(disk.sizeGiB, row),
     rule: perMachineFormula(parts, formatTierOperand(size, row)),
     terms: ["storageGB"]
   }));
   if (disk.extraIops === 0) return capacity;
 
   const iops = buildTierPurchases("iops", volume.iops, (row) => ({
-    each: parts * computeQuantityInTier((need.iops ?? 0) / parts, row),
+    each: parts * computeQuantityInPriceTier((need.iops ?? 0) / parts, row),
     rule: perMachineFormula(parts, formatTierOperand(formatDividedOperand("IOPS per instance", parts), row)),
     terms: ["iops"]
   }));
@@ -148,7 +148,7 @@ function buildTierPurchases(
 }
 
 /** Returns the low, planned or high estimate of a BOM line's node count, or its replica count if it is a workload. */
-export function getLineNodeCount(line: BillLineValues, bound: RangeBound): Value {
+export function getBomLineNodeCount(line: BomLineValues, bound: RangeKey): Value {
   return getNodeOrInstanceCount(line)[bound];
 }
 
@@ -159,13 +159,13 @@ export function getLineNodeCount(line: BillLineValues, bound: RangeBound): Value
  * such as an extra volume or price tier, has a quantity of 0 in the other estimates.
  */
 export function priceBillableInstanceItems(
-  line: BillLineValues,
+  line: BomLineValues,
   bought: Range<readonly BillableInstanceItem[]>,
   pricing: PricingContext
 ): CostLineValues[] {
   const parts = new Set([...bought.plan, ...bought.high, ...bought.low].map(({part: itemName}) => itemName));
   return Array.from(parts, (itemName) => {
-    const at = (bound: RangeBound) => bought[bound].find((purchase) => purchase.part === itemName);
+    const at = (bound: RangeKey) => bought[bound].find((purchase) => purchase.part === itemName);
     const template = (at("plan") ?? at("high") ?? at("low")) as BillableInstanceItem;
     const fallback = at("plan") ?? withZeroQuantity(template);
     const purchases = buildRange((bound) => at(bound) ?? fallback);
@@ -180,13 +180,13 @@ function withZeroQuantity(purchase: BillableInstanceItem): BillableInstanceItem 
 }
 
 function pricePurchase(
-  line: BillLineValues,
+  line: BomLineValues,
   bought: Range<BillableInstanceItem>,
   pricing: PricingContext
 ): CostLineValues {
   const {part: itemName, kind, row} = bought.plan;
   const identity = {
-    ...createBomLineCostOwner(line, itemName, kind),
+    ...createBomLineCostAttribution(line, itemName, kind),
     item: row.item,
     priceId: row.id,
     unit: row.unit.replace("USD/", "")
@@ -202,7 +202,7 @@ function pricePurchase(
       row.item,
       identity.unit,
       rule,
-      getLineNodeCount(line, bound),
+      getBomLineNodeCount(line, bound),
       ...terms.flatMap((term) => operands[term] ?? [])
     );
   });

@@ -4,13 +4,13 @@ import {sum} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
 import type {InstanceTypeRow, PriceRow, VolumeTypeRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type Commitment, commitmentTerms} from "../catalog/vocabulary.js";
+import {type CommitmentTerm, commitmentTerms} from "../catalog/vocabulary.js";
 import {HOURS_PER_MONTH} from "../engine/common-formulas.js";
-import type {rangeBounds} from "../engine/estimates.js";
+import type {rangeKeys} from "../engine/estimates.js";
 import {gbToGib} from "../engine/formula-compiler.js";
 import {memoize} from "../engine/memoize.js";
 import type {Value} from "../engine/value.js";
-import {getRuleValue} from "../model/catalog-lookup.js";
+import {getModelParameterValue} from "../model/catalog-lookup.js";
 import type {Scenario} from "../scenario/fields.js";
 import {formatList, formatNumber} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
@@ -75,11 +75,11 @@ interface Rejection {
 }
 
 /** The instance types chosen for a BOM line's low, planned and high estimates, and the alternatives considered. */
-export interface BomLineInstanceFit {
+export interface BomLineInstanceSelection {
   readonly lineId: string;
   readonly region: string;
   readonly priceRegion: string;
-  readonly chosen: Readonly<Record<(typeof rangeBounds)[number], InstanceCandidate>>;
+  readonly chosen: Readonly<Record<(typeof rangeKeys)[number], InstanceCandidate>>;
   /** The next cheapest instance types that also meet the requirements. */
   readonly runnersUp: readonly InstanceCandidate[];
   /** Up to five instance types that do not meet the requirements, starting with the one that comes closest. */
@@ -99,10 +99,10 @@ export type InstanceSearchResult =
       readonly runnersUp: readonly InstanceCandidate[];
       readonly rejected: readonly Rejection[];
     }
-  | ({readonly chosen: null; readonly rejected: readonly Rejection[]} & NoInstanceReason);
+  | ({readonly chosen: null; readonly rejected: readonly Rejection[]} & NoMatchingInstanceReason);
 
 /** Finds the cheapest instance that meets a node's requirements. Ties go to fewer vCPU, then less memory, then ID. */
-export const findCheapestInstance = memoize(searchMarket, (need, market) => [market, getRequirementsKey(need)]);
+export const findCheapestInstance = memoize(searchOfferings, (need, market) => [market, getRequirementsKey(need)]);
 
 function getRequirementsKey({
   vcpu,
@@ -122,7 +122,7 @@ function getRequirementsKey({
  * Finds the cheapest instance on offer for a node. If none is large enough and the node is `divisible`, the node is
  * split across the fewest equal instances that fit.
  */
-function searchMarket(need: InstanceRequirements, market: InstanceMarket): InstanceSearchResult {
+function searchOfferings(need: InstanceRequirements, market: RegionOfferings): InstanceSearchResult {
   for (let parts = 1; parts <= (need.divisible ? MAX_PARTS : 1); parts++) {
     const perInstance = divideRequirements(need, parts);
     const [chosen, ...runnersUp] = findCandidates(perInstance, market, parts);
@@ -140,7 +140,7 @@ function divideRequirements(need: InstanceRequirements, parts: number): Instance
 /** Returns the few cheapest combinations of instance type and disks that meet the requirements, cheapest first. */
 function findCandidates(
   need: InstanceRequirements,
-  market: InstanceMarket,
+  market: RegionOfferings,
   parts: number,
   similarTo?: InstanceCandidate
 ): InstanceCandidate[] {
@@ -184,7 +184,7 @@ function isSimilar({shape, row}: InstanceOffer, {vcpu, memoryGiB, allUpfront}: I
 }
 
 /** Returns "fixed" for any volume type that is sold in fixed sizes, and otherwise the volume type's own name. */
-function getVolumeFamily(name: string, {volumes}: InstanceMarket): string {
+function getVolumeFamily(name: string, {volumes}: RegionOfferings): string {
   return volumes.some((priced) => priced.name === name && priced.disk.length) ? "fixed" : name;
 }
 
@@ -195,7 +195,7 @@ function getVolumeFamily(name: string, {volumes}: InstanceMarket): string {
 export function findSimilarLargerInstance(
   candidate: InstanceCandidate,
   need: InstanceRequirements,
-  market: InstanceMarket
+  market: RegionOfferings
 ): InstanceCandidate | undefined {
   const {parts} = candidate;
   return findCandidates(divideRequirements(need, parts), market, parts, candidate)[0];
@@ -207,7 +207,7 @@ export function findSimilarLargerInstance(
 export function resizeCandidateDisk(
   candidate: InstanceCandidate,
   need: InstanceRequirements,
-  {volumes}: InstanceMarket
+  {volumes}: RegionOfferings
 ): InstanceCandidate {
   const {disk, parts, usdPerMonth} = candidate;
   const volume = volumes.find(({name}) => name === disk.volume);
@@ -228,7 +228,7 @@ export interface InstanceOffer {
 }
 
 /** The instance types and volume types on sale in one cloud region, with the scenario's commitment and discount. */
-export interface InstanceMarket {
+export interface RegionOfferings {
   readonly book: PriceBook;
   readonly region: string;
   readonly scenario: Scenario;
@@ -243,8 +243,8 @@ export interface InstanceMarket {
  * Returns the instance types and volume types on sale in a cloud region, with their prices. The result is cached,
  * because the site replans on every input change.
  */
-export const getInstanceMarket = memoize(
-  buildMarket,
+export const getRegionOfferings = memoize(
+  buildRegionOfferings,
   (book, region, {commitment, architecture, discountPercent, prices}) => [
     book,
     JSON.stringify([region, commitment, architecture, discountPercent, prices])
@@ -252,7 +252,7 @@ export const getInstanceMarket = memoize(
   64
 );
 
-function buildMarket(book: PriceBook, region: string, scenario: Scenario): InstanceMarket {
+function buildRegionOfferings(book: PriceBook, region: string, scenario: Scenario): RegionOfferings {
   const volumes = listPricedVolumes(book, region, scenario);
   return {
     book,
@@ -283,7 +283,7 @@ function compareShapes(a: InstanceTypeRow, b: InstanceTypeRow): number {
  * Finds an instance's price for a commitment term. If the term has no price, it uses the next shorter term that has
  * one, so that a longer commitment never costs more.
  */
-function findInstancePrice(book: PriceBook, region: string, instance: string, term: Commitment) {
+function findInstancePrice(book: PriceBook, region: string, instance: string, term: CommitmentTerm) {
   for (let length = commitmentTerms.indexOf(term); length >= 0; length--) {
     const row = findPriceTiers(book, region, instance, commitmentTerms[length])[0];
     if (row) return {row, shorterTerm: row.term !== term};
@@ -442,17 +442,17 @@ export function computeVolumeMonthlyCost(
   allIops: number
 ): number {
   const usd = (rows: readonly PriceRow[], quantity: number) =>
-    rows.map((row) => getEffectivePriceUsd(row, scenario) * computeQuantityInTier(quantity, row));
+    rows.map((row) => getEffectivePriceUsd(row, scenario) * computeQuantityInPriceTier(quantity, row));
   return sum([...(disk.length ? usd(disk, 1) : usd(capacity, sizeGiB)), ...usd(iops, allIops)]);
 }
 
 /** Returns the GB that every VM needs for its operating system, container images and logs. */
 export function getBootDiskGB(catalog: Catalog): Value {
-  return getRuleValue(catalog, "node-system-storage");
+  return getModelParameterValue(catalog, "node-system-storage");
 }
 
 /** Returns how much of a quantity falls within one price tier. */
-export function computeQuantityInTier(quantity: number, {above, upTo}: Pick<PriceRow, "above" | "upTo">): number {
+export function computeQuantityInPriceTier(quantity: number, {above, upTo}: Pick<PriceRow, "above" | "upTo">): number {
   return Math.max(0, Math.min(quantity, upTo ?? Number.POSITIVE_INFINITY) - above);
 }
 
@@ -462,9 +462,12 @@ const MAX_REJECTIONS = 5;
  * Lists the rejected instance types that came closest to the requirements, each with a reason. It includes types that
  * would have been cheaper than the chosen one if their local disks had qualified.
  */
-function listRejections(need: InstanceRequirements, market: InstanceMarket, chosen?: InstanceCandidate): Rejection[] {
+function listRejections(need: InstanceRequirements, market: RegionOfferings, chosen?: InstanceCandidate): Rejection[] {
   const suitableVolumes = market.volumes.filter((priced) => sizeDisk(need, priced)).map(({name}) => name);
-  const misses = market.offers.map((offer) => ({offer, miss: scoreMiss(need, offer, suitableVolumes, chosen)}));
+  const misses = market.offers.map((offer) => ({
+    offer,
+    miss: scoreInstanceShortfall(need, offer, suitableVolumes, chosen)
+  }));
   const nearest = misses.filter(({miss}) => miss > 0).sort((a, b) => a.miss - b.miss);
   return nearest.slice(0, MAX_REJECTIONS).map(({offer}) => ({
     instance: offer.shape.instance,
@@ -476,7 +479,7 @@ function listRejections(need: InstanceRequirements, market: InstanceMarket, chos
  * Scores how far an instance type falls short: the largest ratio of required to available resources, 1 if it only lacks
  * a feature such as dedicated cores, or 0 if it meets the requirements.
  */
-function scoreMiss(
+function scoreInstanceShortfall(
   need: InstanceRequirements,
   {shape, usdPerMonth}: InstanceOffer,
   suitableVolumes: readonly string[],
@@ -496,7 +499,7 @@ function describeRejection(
   need: InstanceRequirements,
   shape: InstanceTypeRow,
   suitableVolumes: readonly string[],
-  market: InstanceMarket
+  market: RegionOfferings
 ): string {
   const {vcpu, memoryGiB, critical} = need;
   if (shape.memoryGiB < memoryGiB) return `${shape.memoryGiB} GiB < ${formatNumber(memoryGiB)} GiB`;
@@ -521,7 +524,7 @@ function describeLocalDiskRejection(
 
 function describeMissingVolume(
   {storageGB, iops, latencyMs}: InstanceRequirements,
-  {unpricedVolumes, volumes}: InstanceMarket
+  {unpricedVolumes, volumes}: RegionOfferings
 ): string {
   const [unpriced] = unpricedVolumes;
   if (!volumes.length) return `no priced volume type${unpriced ? ` (such as ${unpriced.label})` : ""}`;
@@ -534,12 +537,12 @@ function describeMissingVolume(
 }
 
 /** The reason why no instance meets a node's requirements, with the parameters for its message. */
-export interface NoInstanceReason {
+export interface NoMatchingInstanceReason {
   readonly lacks: "instances" | "size" | "cores" | "disk";
   readonly params: MessageParams;
 }
 
-function diagnoseNoFit(need: InstanceRequirements, market: InstanceMarket): NoInstanceReason {
+function diagnoseNoFit(need: InstanceRequirements, market: RegionOfferings): NoMatchingInstanceReason {
   const {offers, scenario, region: place} = market;
   const {vcpu, memoryGiB, critical} = need;
   const architecture = scenario.architecture !== "any" && scenario.architecture;

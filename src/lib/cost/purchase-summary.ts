@@ -7,7 +7,7 @@ import type {VolumeTypeRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {BillRole} from "../catalog/vocabulary.js";
 import {sumOfProductsFormula, sumValues} from "../engine/common-formulas.js";
-import {buildRange, fixedRange, type Range, type RangeBound} from "../engine/estimates.js";
+import {buildRange, fixedRange, type Range, type RangeKey} from "../engine/estimates.js";
 import {type Formula, formula, variadicFormula} from "../engine/formula.js";
 import {GB_PER_GIB} from "../engine/formula-compiler.js";
 import {
@@ -17,11 +17,11 @@ import {
   figure,
   fromScenario,
   fromTable,
-  representativeNumber,
+  toRepresentativeNumber,
   type Value,
   withLocation
 } from "../engine/value.js";
-import type {BillLineValues} from "../model/bill.js";
+import type {BomLineValues} from "../model/bill.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {formatList, formatNumber} from "../text/format.js";
@@ -35,30 +35,30 @@ import {
   roundUpToVmSizes,
   vcpuPerVmFormula
 } from "./host-packing.js";
-import {computeLineAllocationWeights, groupPricedLinesByRegion, type RegionServerPurchase} from "./hosts.js";
-import {formatDividedOperand, formatVolumeSizeExpression, getLineNodeCount} from "./instance-purchases.js";
-import {type BomLineInstanceFit, computeMinVolumeGiBForIops, getBootDiskGB} from "./instances.js";
+import {computeLineAllocationWeights, groupPricedBomLinesByRegion, type RegionServerPurchase} from "./hosts.js";
+import {formatDividedOperand, formatVolumeSizeExpression, getBomLineNodeCount} from "./instance-purchases.js";
+import {type BomLineInstanceSelection, computeMinVolumeGiBForIops, getBootDiskGB} from "./instances.js";
 import {
+  type BomLineSizing,
   type CostablePlan,
-  getLineSizeAtBound,
-  type LineSizing,
-  memoizeByLineSize,
-  type PricedLines,
+  getBomLineSizeEstimate,
+  memoizeByBomLineSize,
   type PricingContext,
-  pickLineSizing
+  type PricingResult,
+  pickBomLineSizing
 } from "./pricing.js";
 import {computeHostSpec, getServerParameter} from "./servers.js";
 
 /** Cost lines together with the cloud instances or on-premises servers that they pay for. */
-export type PricedInfrastructure = PricedLines & {
-  readonly fits: readonly BomLineInstanceFit[];
+export type PricedInfrastructure = PricingResult & {
+  readonly fits: readonly BomLineInstanceSelection[];
   readonly hosts: readonly RegionServerPurchase[];
 };
 
 /**
  * Lists the cloud instances or VMs that a priced plan provisions. `orders` and `totals` are computed on first access.
  */
-export function summarizePurchases(
+export function summarizeProvisionedHardware(
   plan: CostablePlan,
   cost: PricedInfrastructure,
   pricing: PricingContext
@@ -74,14 +74,14 @@ function listCloudInstances(
   {bill}: CostablePlan,
   {fits}: PricedInfrastructure,
   pricing: PricingContext
-): BoughtLineValues[] {
+): ProvisionedLineValues[] {
   return fits.map((fit) => {
     const line = getRowById(bill, fit.lineId, "bill");
     return {...getLineIdentity(line), ...describeInstances(line, fit, pricing), hosts: null};
   });
 }
 
-function getLineIdentity({id: lineId, role, region, managementCluster}: BillLineValues) {
+function getLineIdentity({id: lineId, role, region, managementCluster}: BomLineValues) {
   return {lineId, role, region, managementCluster};
 }
 
@@ -97,12 +97,12 @@ function listServerOrders({lines, hosts}: PricedInfrastructure, pricing: Pricing
 }
 
 /** Counts the cloud instances to order by type, or the on-premises VMs by size, using the planned type or size. */
-function listInstanceOrders(lines: readonly BoughtLineValues[]): HardwareOrder[] {
-  const formatSize = ({vcpu, memoryGiB}: BoughtLineValues) =>
-    `${formatNumber(representativeNumber(vcpu.plan))} vCPU, ${formatNumber(representativeNumber(memoryGiB.plan))} GiB`;
+function listInstanceOrders(lines: readonly ProvisionedLineValues[]): HardwareOrder[] {
+  const formatSize = ({vcpu, memoryGiB}: ProvisionedLineValues) =>
+    `${formatNumber(toRepresentativeNumber(vcpu.plan))} vCPU, ${formatNumber(toRepresentativeNumber(memoryGiB.plan))} GiB`;
   const orders = groups(lines, (line) => (line.hosts ? formatSize(line) : line.item)).map(
     ([id, matching]): HardwareOrder => {
-      const {vcpu, memoryGiB} = matching[0] as BoughtLineValues;
+      const {vcpu, memoryGiB} = matching[0] as ProvisionedLineValues;
       return {
         id,
         count: sumOfCounts(`Instances (${id})`, "instances", matching),
@@ -111,14 +111,14 @@ function listInstanceOrders(lines: readonly BoughtLineValues[]): HardwareOrder[]
       };
     }
   );
-  const size = ({count, cores}: HardwareOrder) => representativeNumber(count.plan) * representativeNumber(cores);
+  const size = ({count, cores}: HardwareOrder) => toRepresentativeNumber(count.plan) * toRepresentativeNumber(cores);
   return orders.sort((a, b) => size(b) - size(a) || (a.id < b.id ? -1 : 1));
 }
 
 const storageOfDisks = variadicFormula((...terms) => `${GB_PER_GIB} × (${sumOfProductsFormula.format(...terms)})`);
 
 /** Totals the VM count, vCPU, memory and disk space that are provisioned for the given BOM lines. */
-export function sumProvisionedHardware(lines: readonly BoughtLineValues[]): ProvisionedHardwareValues["totals"] {
+export function sumProvisionedHardware(lines: readonly ProvisionedLineValues[]): ProvisionedHardwareValues["totals"] {
   if (!lines.length) return createEmptyTotals();
 
   const products = (label: string, unit: string, size: "vcpu" | "memoryGiB") => {
@@ -143,7 +143,7 @@ function createEmptyTotals(): ProvisionedHardwareValues["totals"] {
   return {instances: none("machines"), vcpu: none("vCPU"), memoryGiB: none("GiB"), storageGB: none("GB")};
 }
 
-function sumOfCounts(label: string, unit: string, lines: readonly BoughtLineValues[]): Range<Value> {
+function sumOfCounts(label: string, unit: string, lines: readonly ProvisionedLineValues[]): Range<Value> {
   const counts = lines.map(({lineId, count}) => withLocation(lineId, count));
   return sumValues(label, unit, counts);
 }
@@ -152,7 +152,7 @@ function machineCountFormula(parts: number) {
   return formula(parts === 1 ? "{units}" : `{units} × ${parts}`);
 }
 
-function describeInstances(line: BillLineValues, fit: BomLineInstanceFit, pricing: PricingContext) {
+function describeInstances(line: BomLineValues, fit: BomLineInstanceSelection, pricing: PricingContext) {
   const {book} = pricing;
   const {chosen} = fit;
   const {system} = chosen.plan;
@@ -164,7 +164,7 @@ function describeInstances(line: BillLineValues, fit: BomLineInstanceFit, pricin
     item: chosen.plan.instance,
     itemAtHigh: chosen.high.instance,
     count: buildRange((bound) =>
-      figure("Instances", "instances", machineCountFormula(chosen[bound].parts), getLineNodeCount(line, bound))
+      figure("Instances", "instances", machineCountFormula(chosen[bound].parts), getBomLineNodeCount(line, bound))
     ),
     vcpu: size("vcpu"),
     memoryGiB: size("memoryGiB"),
@@ -183,14 +183,14 @@ const diskSizeFormula = (parts: number, minGiB: number) =>
   formula(formatVolumeSizeExpression(minGiB, formatDividedOperand("storage in GB", parts)));
 
 function describeDataDisk(
-  line: BillLineValues,
-  {chosen, warnings}: BomLineInstanceFit,
+  line: BomLineValues,
+  {chosen, warnings}: BomLineInstanceSelection,
   pricing: PricingContext
 ): ProvisionedDisk | null {
   const {volume: item} = chosen.plan.disk;
   if (item === "none") return null;
   const volume = findVolume(item, pricing.book);
-  const requiredIops = line.iops === null ? 0 : representativeNumber(line.iops);
+  const requiredIops = line.iops === null ? 0 : toRepresentativeNumber(line.iops);
 
   const sizeGiB = buildRange((bound) => {
     const {parts, disk} = chosen[bound];
@@ -209,7 +209,7 @@ function describeDataDisk(
 }
 
 function computeVolumeIops(
-  {iops}: BillLineValues,
+  {iops}: BomLineValues,
   volume: VolumeTypeRow,
   sizeGiB: Value,
   pricing: PricingContext
@@ -233,12 +233,16 @@ function getLocalIops(instance: string, {book}: PricingContext): Value | null {
 const getShape = ({id, shapes}: PriceBook, instance: string) =>
   getRowById(shapes, `${id}/${instance}`, getPriceTablePath(id, "shapes"));
 
-function listOnPremVms(plan: CostablePlan, cost: PricedInfrastructure, pricing: PricingContext): BoughtLineValues[] {
+function listOnPremVms(
+  plan: CostablePlan,
+  cost: PricedInfrastructure,
+  pricing: PricingContext
+): ProvisionedLineValues[] {
   const setting = getHostPackingSettings(computeHostSpec(pricing, cost.hosts[0]?.server), pricing);
   const shares = new Map(
     cost.lines.flatMap(({kind, lineId, quantity}) => (kind === "hosts" ? [[lineId, quantity]] : []))
   );
-  return groupPricedLinesByRegion(plan, cost, pricing).flatMap(({region, lines}) => {
+  return groupPricedBomLinesByRegion(plan, cost, pricing).flatMap(({region, lines}) => {
     const hostShares =
       pricing.scenario.hosts === "existing" ? shares : allocateServerShares(region, lines, cost, pricing);
     return lines.flatMap((line) => {
@@ -253,7 +257,7 @@ function listOnPremVms(plan: CostablePlan, cost: PricedInfrastructure, pricing: 
 /** Divides a region's new servers among its BOM lines. Returns a fractional number of servers for each BOM line ID. */
 function allocateServerShares(
   region: string,
-  lines: readonly BillLineValues[],
+  lines: readonly BomLineValues[],
   cost: PricedInfrastructure,
   pricing: PricingContext
 ) {
@@ -266,9 +270,9 @@ function allocateServerShares(
   return new Map(lines.map(({id}, index) => [id, computeShare(weights[index] as Value)]));
 }
 
-const describeVms = memoizeByLineSize((line, setting: HostPackingSettings, pricing: PricingContext) => {
+const describeVms = memoizeByBomLineSize((line, setting: HostPackingSettings, pricing: PricingContext) => {
   const rounded = roundUpToVmSizes(line, pricing);
-  const numbers = {line: pickLineSizing(rounded), setting};
+  const numbers = {line: pickBomLineSizing(rounded), setting};
   const parts = buildRange((bound) =>
     branchOnFields(numbers, ({line, setting}) => countVmsPerNode(line, setting, bound))
   );
@@ -285,7 +289,7 @@ const describeVms = memoizeByLineSize((line, setting: HostPackingSettings, prici
     item: "virtual machine",
     itemAtHigh: "virtual machine",
     count: buildRange((bound) =>
-      figure("VMs", "machines", machineCountFormula(parts[bound]), getLineNodeCount(line, bound))
+      figure("VMs", "machines", machineCountFormula(parts[bound]), getBomLineNodeCount(line, bound))
     ),
     vcpu: perVm("vCPU per VM", "vCPU", vcpuPerVmFormula, line.vcpu),
     ...(line.unsharedVcpu && {unsharedVcpu: line.unsharedVcpu}),
@@ -295,8 +299,8 @@ const describeVms = memoizeByLineSize((line, setting: HostPackingSettings, prici
   };
 });
 
-function countVmsPerNode(line: LineSizing, setting: Evaluated<HostPackingSettings>, bound: RangeBound): number {
-  const {nodes, count} = getLineSizeAtBound(line, bound);
+function countVmsPerNode(line: BomLineSizing, setting: Evaluated<HostPackingSettings>, bound: RangeKey): number {
+  const {nodes, count} = getBomLineSizeEstimate(line, bound);
   const units = Math.max(nodes, count);
   return units > 0 ? buildVmGroup(line, bound, setting).count / units : 1;
 }
@@ -321,7 +325,7 @@ interface SystemDisk {
   readonly sizeGiB: Value;
 }
 
-interface BoughtLineValues {
+interface ProvisionedLineValues {
   readonly lineId: string;
   readonly role: BillRole;
   readonly region: string;
@@ -351,7 +355,7 @@ interface HardwareOrder {
 
 /** The hardware that a plan provisions to meet its BOM. BOM lines without a price are omitted. */
 export interface ProvisionedHardwareValues {
-  readonly lines: readonly BoughtLineValues[];
+  readonly lines: readonly ProvisionedLineValues[];
   /** The instance types, VM sizes or servers to order, sorted by total vCPU in descending order. */
   readonly orders: readonly HardwareOrder[];
   /** The total number of VMs and their combined resources. Storage is in GB (10^9 bytes). */
@@ -366,7 +370,7 @@ export interface ProvisionedHardwareValues {
 /** The provisioned hardware of a plan, evaluated to plain numbers. */
 export type ProvisionedHardware = Evaluated<ProvisionedHardwareValues>;
 /** The VMs that are provisioned for one BOM line, evaluated to plain numbers. */
-export type ProvisionedLine = Evaluated<BoughtLineValues>;
+export type ProvisionedLine = Evaluated<ProvisionedLineValues>;
 
 /** The display labels for hardware totals. `nodes` is labeled "VMs" both in a cloud and on premises. */
 export const hardwareTotalLabels = {

@@ -31,11 +31,11 @@ export interface HostSpec {
 }
 
 /** The names of the cost parameters that differ between server models. All other cost parameters are shared. */
-const sizedInputs = ["server-usd", "cores", "memory-gib", "disk-tb"] as const;
+const perModelParameters = ["server-usd", "cores", "memory-gib", "disk-tb"] as const;
 
 /** Returns a cost parameter for a server model such as "one-socket". The default model is "". */
 export function getServerParameter(name: string, size: string, pricing: PricingContext): Value {
-  const isSized = size !== "" && sizedInputs.some((sizedName) => sizedName === name);
+  const isSized = size !== "" && perModelParameters.some((sizedName) => sizedName === name);
   return getCostParameter(`onprem/${isSized ? `${size}/` : ""}${name}`, pricing);
 }
 
@@ -45,7 +45,7 @@ export function getServerParameter(name: string, size: string, pricing: PricingC
  */
 export function listServerModels({book, scenario}: PricingContext): readonly string[] {
   if (book.server !== undefined) return [book.server];
-  const isCustomized = sizedInputs.some((name) => {
+  const isCustomized = perModelParameters.some((name) => {
     const id = `onprem/${name}`;
     return (
       Object.hasOwn(scenario.prices, id) ||
@@ -156,7 +156,7 @@ export function computeServerMonthlyCost(host: HostSpec, size: string, pricing: 
 }
 
 /** Returns the fraction of a host's amortized monthly cost that is depreciation. */
-export function computeDepreciationShare(pricing: PricingContext): Value {
+export function computeDepreciationFraction(pricing: PricingContext): Value {
   const price = getServerParameter("server-usd", "", pricing);
   const months = getCostParameter("onprem/amortisation-months", pricing);
   const share = figure("Depreciation per month", "USD/month", monthlyDepreciation, price, months);

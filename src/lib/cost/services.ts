@@ -4,31 +4,31 @@
 import {sumValuesBy} from "../engine/common-formulas.js";
 import type {Range} from "../engine/estimates.js";
 import {figure, fromScenario, type Operand, type Value} from "../engine/value.js";
-import type {BillLineValues} from "../model/bill.js";
+import type {BomLineValues} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
-import {computeFleetLoad, createSizingContext} from "../sizing/base/context.js";
+import {countFleetMachines, createSizingContext} from "../sizing/base/context.js";
 import {estimateWorkloadClusterSeries} from "../sizing/demand/demand.js";
-import {countHostedControlPlanes, getPerHostedControlPlaneValue} from "../sizing/demand/hosted-control-planes.js";
-import type {BucketRequests, BucketUsageContext} from "../tiers/definition.js";
-import {getTierForRole} from "../tiers/registry.js";
+import {countHostedControlPlanes, getResourcePerHostedControlPlane} from "../sizing/demand/hosted-control-planes.js";
+import type {BucketUsageContext, MonthlyBucketRequests} from "../tiers/definition.js";
+import {getBomTierContainingRole} from "../tiers/registry.js";
 import {
   type CostablePlan,
   type CostKind,
   type CostLineValues,
-  createBomLineCostOwner,
-  createFleetCostOwner,
+  createBomLineCostAttribution,
+  createFleetCostAttribution,
   findPriceRegion,
   findPriceTiers,
   getTrafficParameter,
-  type PricedLines,
   type PricingContext,
+  type PricingResult,
   priceTieredUsage
 } from "./pricing.js";
 
 /** A BOM line that uses cloud services, with the price book region (`place`) whose prices apply. */
 interface ServiceUsage {
-  readonly line: BillLineValues;
+  readonly line: BomLineValues;
   readonly plan: CostablePlan;
   readonly place: string;
   readonly pricing: PricingContext;
@@ -43,7 +43,7 @@ const priceService = (
 ) =>
   priceTieredUsage(
     findPriceTiers(pricing.book, place, item),
-    createBomLineCostOwner(line, idSuffix, kind),
+    createBomLineCostAttribution(line, idSuffix, kind),
     used,
     pricing
   );
@@ -60,7 +60,7 @@ export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: Range<Val
   return [
     ...priceTieredUsage(
       capacity,
-      createBomLineCostOwner(line, "", "object"),
+      createBomLineCostAttribution(line, "", "object"),
       gib,
       pricing,
       (_, tier) => `${line.id}/tier-${tier}`
@@ -70,8 +70,8 @@ export function priceCloudObjectStorage(usage: ServiceUsage, objectTB: Range<Val
   ];
 }
 
-function estimateBucketRequests({line, plan, pricing}: ServiceUsage, objectTB: Range<Value>): BucketRequests {
-  const tier = getTierForRole(line.role);
+function estimateBucketRequests({line, plan, pricing}: ServiceUsage, objectTB: Range<Value>): MonthlyBucketRequests {
+  const tier = getBomTierContainingRole(line.role);
   if (tier.storage !== "object") throw new Error(`${line.id} has object storage, but its tier has block storage`);
 
   const {input, rule, constant} = createSizingContext(pricing.scenario, pricing.catalog);
@@ -124,7 +124,7 @@ export function priceCloudNetworking(usage: ServiceUsage): CostLineValues[] {
       (load && countHostedControlPlanes(load, context)) ??
       fromScenario("classes", "No hosted control planes", "clusters", 0);
     const balancers = figure("Load balancers for hosted control planes", "load balancers")`
-      max(1, ceil({load balancers per control plane}${getPerHostedControlPlaneValue("balancers", context)} × {control planes}${hosted}))`;
+      max(1, ceil({load balancers per control plane}${getResourcePerHostedControlPlane("balancers", context)} × {control planes}${hosted}))`;
     return priceHourly("load-balancer", balancers);
   }
 
@@ -139,7 +139,7 @@ export function priceCloudNetworking(usage: ServiceUsage): CostLineValues[] {
 }
 
 /** Prices the cloud's managed Prometheus. Each sample is billed once, and price tiers apply to the fleet's total. */
-export function priceManagedMetrics(pricing: PricingContext): PricedLines {
+export function priceManagedMetrics(pricing: PricingContext): PricingResult {
   const {book, scenario, catalog} = pricing;
   if (!scenario.managedMetrics) return {lines: [], unpriced: []};
   const tiers = findPriceTiers(book, findPriceRegion(GLOBAL_REGION, pricing) ?? "", "metrics/samples");
@@ -149,10 +149,10 @@ export function priceManagedMetrics(pricing: PricingContext): PricedLines {
 
   const context = createSizingContext(scenario, catalog);
   const samples = figure("Samples per month", "million samples")`
-    {series}${estimateWorkloadClusterSeries(computeFleetLoad(context), context)} / {scrape interval in s}${context.input("scrapeSeconds")}
+    {series}${estimateWorkloadClusterSeries(countFleetMachines(context), context)} / {scrape interval in s}${context.input("scrapeSeconds")}
     × 2628000 / 1,000,000`;
   return {
-    lines: priceTieredUsage(tiers, createFleetCostOwner("metrics", "metrics", GLOBAL_REGION), samples, pricing),
+    lines: priceTieredUsage(tiers, createFleetCostAttribution("metrics", "metrics", GLOBAL_REGION), samples, pricing),
     unpriced: []
   };
 }

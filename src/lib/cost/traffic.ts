@@ -8,18 +8,18 @@ import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import {createSizingContext, getDemandConstant, type SizingContext} from "../sizing/base/context.js";
 import {type DemandValues, listScrapedSeriesCounts} from "../sizing/demand/demand.js";
-import {managementNodeCount} from "../sizing/nodes/node-groups.js";
+import {getAssumedManagementNodeCount} from "../sizing/nodes/node-groups.js";
 import {listManagedRegions} from "../sizing/placement/placement.js";
 import type {MessageParams} from "../text/message-template.js";
-import {includesTier} from "../tiers/registry.js";
+import {includesBomTier} from "../tiers/registry.js";
 import {
   type CostablePlan,
-  createFleetCostOwner,
+  createFleetCostAttribution,
   findPriceRegion,
   findPriceTiers,
   getTrafficParameter,
-  type PricedLines,
   type PricingContext,
+  type PricingResult,
   priceTieredUsage,
   type UnpricedItem
 } from "./pricing.js";
@@ -81,12 +81,12 @@ const findManagementClusters = (name: string, {demand}: CostablePlan) =>
 function listGlobalTierTraffic(site: RegionContext): Traffic[] {
   const {plan, region, first, managers, catalog} = site;
   const traffic: Traffic[] = [];
-  const hasThanos = includesTier(plan.bill, "thanos");
+  const hasThanos = includesBomTier(plan.bill, "thanos");
   if (hasThanos) {
     const stored = sumValuesBy("Metrics stored", "GB", managers, ({prometheusDiskGB}) => prometheusDiskGB);
     const queries = figure("Metrics queried per month", "GiB")`
       {share queried}${getTrafficParameter("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
-    if (region === first) return [["zone-queries", computeCrossZoneShare(queries, site)]];
+    if (region === first) return [["zone-queries", computeCrossZoneGiB(queries, site)]];
     const blocks = computeSampleTraffic(
       "Blocks uploaded",
       sumStoredSeries(managers),
@@ -96,7 +96,7 @@ function listGlobalTierTraffic(site: RegionContext): Traffic[] {
     traffic.push(["upload", blocks, first], ["queries", queries, first]);
   }
 
-  if (region === first || !(hasThanos || includesTier(plan.bill, "fleet"))) return traffic;
+  if (region === first || !(hasThanos || includesBomTier(plan.bill, "fleet"))) return traffic;
   const clusters = plan.management.regions.find(({name}) => name === region)?.managementClusters ?? 0;
   const pulls = figure("Repositories and images pulled", "GiB")`
     {management clusters}${clusters} × {GB per cluster}${getTrafficParameter("sync-gb-per-management-cluster", site)} / 1.073741824`;
@@ -116,7 +116,7 @@ function listCrossZoneTraffic(site: RegionContext): Traffic[] {
     getTrafficParameter("bytes-per-scrape", site),
     site
   );
-  const scrapes: Traffic = ["scrapes", computeCrossZoneShare(scraped, site)];
+  const scrapes: Traffic = ["scrapes", computeCrossZoneGiB(scraped, site)];
   if (scenario.managedControlPlane) return [scrapes];
 
   const replication = sumValuesBy(
@@ -165,7 +165,7 @@ function listWorkloadTraffic(site: RegionContext): Traffic[] {
     );
     return [
       ...watches,
-      to === region ? ["zone-write", computeCrossZoneShare(written, site)] : [`remote-write${idSuffix}`, written, to]
+      to === region ? ["zone-write", computeCrossZoneGiB(written, site)] : [`remote-write${idSuffix}`, written, to]
     ];
   });
 }
@@ -174,7 +174,7 @@ const sumStoredSeries = (managers: readonly DemandValues[]) =>
   sumValuesBy("Series stored", "series", managers, ({series}) => series);
 
 function sumScrapedSeries(managers: readonly DemandValues[], {context}: RegionContext): Operand {
-  const nodes = managementNodeCount(context);
+  const nodes = getAssumedManagementNodeCount(context);
   return sumValuesBy("Total series scraped", "series", managers, ({capiSeries}) =>
     sumValues("Series scraped per management cluster", "series", listScrapedSeriesCounts(capiSeries, nodes, context))
   );
@@ -183,7 +183,7 @@ function sumScrapedSeries(managers: readonly DemandValues[], {context}: RegionCo
 /**
  * Returns the GiB of traffic that cross zones, assuming that senders and receivers are spread evenly over the zones.
  */
-const computeCrossZoneShare = (gib: Operand, {catalog}: RegionContext) => figure("Cross-zone traffic", "GiB")`
+const computeCrossZoneGiB = (gib: Operand, {catalog}: RegionContext) => figure("Cross-zone traffic", "GiB")`
   {GiB}${gib} × ({zones}${getLayoutConstant("sites", catalog).likely} − 1) / {zones}`;
 
 /** Returns the GiB per month that the samples of a number of Prometheus series generate, counting every replica. */
@@ -201,13 +201,13 @@ const computeWatchTraffic = (label: string, clusters: Value, site: RegionContext
 type TransferItem = "transfer/zone" | "transfer/region" | "transfer/continent";
 
 /** Prices a plan's cross-zone and cross-region data transfer. On-premises plans have no transfer cost. */
-export function priceDataTransfer(plan: CostablePlan, pricing: PricingContext): PricedLines {
+export function priceDataTransfer(plan: CostablePlan, pricing: PricingContext): PricingResult {
   if (pricing.book.id === "onprem") return {lines: [], unpriced: []};
   const priced = listFlows(plan, pricing).map((flow) => priceFlow(flow, pricing));
   return {lines: priced.flatMap(({lines}) => lines), unpriced: priced.flatMap(({unpriced}) => unpriced)};
 }
 
-function priceFlow(flow: Flow, pricing: PricingContext): PricedLines {
+function priceFlow(flow: Flow, pricing: PricingContext): PricingResult {
   const {book} = pricing;
   const from = findPriceRegion(flow.from, pricing);
   const to = findPriceRegion(flow.to, pricing);
@@ -226,7 +226,7 @@ function priceFlow(flow: Flow, pricing: PricingContext): PricedLines {
     ? figure("Billed traffic", "GiB")`2 × {GiB}${flow.gib}, billed to both sender and receiver`
     : flow.gib;
   return {
-    lines: priceTieredUsage(tiers, createFleetCostOwner(flow.id, "transfer", flow.from), gib, pricing),
+    lines: priceTieredUsage(tiers, createFleetCostAttribution(flow.id, "transfer", flow.from), gib, pricing),
     unpriced: []
   };
 }

@@ -7,7 +7,7 @@ import type {Scenario} from "../scenario/fields.js";
 import {countCloudManagedClusters} from "../sizing/placement/placement.js";
 import {findPriceRegion, findPriceTiers} from "./pricing.js";
 
-export interface WorkloadFees {
+export interface WorkloadControlPlaneFees {
   readonly clusters: number;
   /** The total fee in USD per month, at the list price of the cloud's standard control plane. */
   readonly monthly: number;
@@ -17,7 +17,10 @@ export interface WorkloadFees {
  * Estimates the monthly fees for the workload clusters' managed control planes, such as those of EKS. Returns
  * `undefined` if no workload cluster has a managed control plane, or if the price book is for another provider.
  */
-export function estimateWorkloadFees(scenario: Scenario, book: PriceBook): WorkloadFees | undefined {
+export function estimateWorkloadControlPlaneFees(
+  scenario: Scenario,
+  book: PriceBook
+): WorkloadControlPlaneFees | undefined {
   if (scenario.provider !== book.id) return undefined;
 
   const clusters = evaluateAsNumbers(() => toConcreteNumber(countCloudManagedClusters(scenario)));

@@ -54,7 +54,7 @@ function findNextRecipient(weights: readonly number[], shares: readonly number[]
  * Returns a formula that splits a total in proportion to weights and yields the part at the zero-based `index`. The
  * formula's operands are the total, followed by all weights.
  */
-export function createWeightedShareFormula(index: number, noun = "region"): Formula {
+export function createWeightedSplitFormula(index: number, noun = "region"): Formula {
   return {
     prose: "apportioned",
     names: [],
@@ -74,7 +74,7 @@ export const apportionByWeightCached = memoize(
  * Returns a formula that splits a total evenly and yields the part at the zero-based `index`. The first parts get the
  * remainder, so 10 splits into 4, 3 and 3.
  */
-export function createEvenShareFormula(index: number): Formula {
+export function createEvenSplitFormula(index: number): Formula {
   return {
     names: ["total", "management clusters"],
     format: (total, shareCount) =>

@@ -30,11 +30,11 @@ export interface Range<V = number> {
   readonly high: V;
 }
 
-export const rangeBounds = ["low", "plan", "high"] as const;
-export type RangeBound = (typeof rangeBounds)[number];
+export const rangeKeys = ["low", "plan", "high"] as const;
+export type RangeKey = (typeof rangeKeys)[number];
 
 /** Builds a range by calling a function once each for "low", "plan" and "high". */
-export function buildRange<V>(value: (bound: RangeBound) => V): Range<V> {
+export function buildRange<V>(value: (bound: RangeKey) => V): Range<V> {
   return {low: value("low"), plan: value("plan"), high: value("high")};
 }
 
@@ -43,7 +43,7 @@ export function fixedRange<V>(value: V): Range<V> {
   return {low: value, plan: value, high: value};
 }
 
-export const estimateLevelByBound: Readonly<Record<keyof Range, EstimateLevel>> = {
+export const estimateLevelByRangeKey: Readonly<Record<keyof Range, EstimateLevel>> = {
   low: "low",
   plan: "likely",
   high: "high"

@@ -6,7 +6,7 @@ import {
   buildRange,
   type Estimate,
   type EstimateLevel,
-  estimateLevelByBound,
+  estimateLevelByRangeKey,
   type Range
 } from "./estimates.js";
 import {type Formula, formulaFromTemplate} from "./formula.js";
@@ -150,7 +150,7 @@ export const toEstimate = (term: Operand): Estimate<Value> =>
 
 /** Converts an operand to a low/plan/high range. A single value is used for all three. */
 export const toValueRange = (term: Operand): Range<Value> =>
-  buildRange((bound) => selectValueAtLevel(term, estimateLevelByBound[bound]));
+  buildRange((bound) => selectValueAtLevel(term, estimateLevelByRangeKey[bound]));
 
 function hasBounds(term: Operand): term is Estimate<Value> | Range<Value> {
   return typeof term === "object" && "low" in term;
@@ -247,7 +247,7 @@ export function branchOnFields<Structure extends object, T>(
 export function toRepresentativeNumbers<Structure extends object>(structure: Structure): Evaluated<Structure> {
   if (isNumberEvaluatorActive()) return structure as Evaluated<Structure>;
   const {terms, substitute} = extractValues(structure);
-  return substitute(terms.map(representativeNumber));
+  return substitute(terms.map(toRepresentativeNumber));
 }
 
 interface ExtractedValues<Structure> {
@@ -304,7 +304,7 @@ export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...t
  * Returns a model value as a plain number. A Monte Carlo simulation returns the value of just one sample, so use it
  * only for messages and for results that need not vary between samples.
  */
-export function representativeNumber(value: Value): number {
+export function toRepresentativeNumber(value: Value): number {
   const key = getValueCacheKey(value);
   return typeof key === "number" ? key : activeEvaluator.pickRepresentative(key);
 }

@@ -1,15 +1,15 @@
 // Draws the architecture diagram as a standalone SVG for slides and print, with fixed light colors and no stylesheet.
 
 import {groups, max, sum} from "d3-array";
-import {type ArchitectureDiagram, formatClusterCardTitle, type RegionBox} from "../bom/architecture.js";
-import {type BomLine, getTierName, type TierId} from "../bom/bom.js";
+import {type ArchitectureDiagram, type DiagramRegion, formatClusterCardTitle} from "../bom/architecture.js";
+import {type BomLine, getBomTierName, type TierId} from "../bom/bom.js";
 import {describeBomLineSizes, sumBomLines} from "../bom/groups.js";
 import type {Plan} from "../plan/plan.js";
-import {describeDesign} from "../plan/summary.js";
+import {describeManagementClusterCount} from "../plan/summary.js";
 import {formatCount, formatNumber} from "../text/format.js";
-import {getTier} from "../tiers/registry.js";
+import {getBomTier} from "../tiers/registry.js";
 
-const getTierColor = (tier: TierId) => getTier(tier).color;
+const getTierColor = (tier: TierId) => getBomTier(tier).color;
 const colors = {ink: "#1b1e23", soft: "#5d6470", line: "#d5d4cf", zone: "#f7f7f5", paper: "#ffffff"};
 
 const WIDTH = 900;
@@ -36,7 +36,7 @@ type Draw = (width: number) => Block;
 /** Returns the SVG markup of the architecture diagram, with a box per region and a square per VM. */
 export function renderArchitectureSvg(architecture: ArchitectureDiagram, plan: Plan, {hasTitle = true} = {}): string {
   const {global, regions} = architecture;
-  const title = describeDesign(plan);
+  const title = describeManagementClusterCount(plan);
   const regionRows = chunk(regions.map(drawRegion), REGIONS_PER_ROW).map((zones) =>
     row(zones, Math.min(regions.length, REGIONS_PER_ROW))
   );
@@ -61,12 +61,12 @@ function drawGlobalTier({global, globalRegion}: ArchitectureDiagram): Draw {
     const {objectTB} = sumBomLines(lines);
     const contents = tier && objectTB ? bar(getTierColor(tier)) : drawVmSquares(lines);
     const size = objectTB ? `${formatNumber(objectTB)} TB` : describeTotals(lines);
-    return box(colors.paper, [textLine(tier ? getTierName(tier) : "", size), contents]);
+    return box(colors.paper, [textLine(tier ? getBomTierName(tier) : "", size), contents]);
   });
   return box(colors.zone, [textLine("Global tier", `Hosted in ${globalRegion}`), row(cards, cards.length)]);
 }
 
-function drawRegion({name, cards, shared, lines, managedFrom, workloadClusters, machines}: RegionBox): Draw {
+function drawRegion({name, cards, shared, lines, managedFrom, workloadClusters, machines}: DiagramRegion): Draw {
   const clusters = cards.map((card) => {
     const isGroup = card.ids.length > 1;
     const title = isGroup ? `${formatClusterCardTitle(card)} × ${card.ids.length}` : formatClusterCardTitle(card);
@@ -89,7 +89,7 @@ function describeTotals(lines: readonly BomLine[]): string {
 function drawLegend(pools: readonly BomLine[]): Draw {
   const entries = groups(pools, ({tier}) => tier).flatMap(([tier, [first]]): Draw[] => {
     if (!tier || !first) return [];
-    const label = text(`${getTierName(tier)}: ${describeBomLineSizes([first]).join()}`, SQUARE + 6, {
+    const label = text(`${getBomTierName(tier)}: ${describeBomLineSizes([first]).join()}`, SQUARE + 6, {
       fill: colors.soft
     });
     return [() => ({markup: square(0, 3, getTierColor(tier)) + label, height: LINE_HEIGHT})];

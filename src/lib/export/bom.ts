@@ -1,6 +1,6 @@
 // Exports the BOM as CSV, with the same content as the table on screen.
 
-import {type Bom, type BomLine, getTierName} from "../bom/bom.js";
+import {type Bom, type BomLine, getBomTierName} from "../bom/bom.js";
 import {type ColumnDefinitions, renderCsv} from "../text/columns.js";
 import type {Currency} from "../text/currency.js";
 
@@ -14,7 +14,7 @@ export function buildBomColumns(currency: Currency): ColumnDefinitions<BomLine> 
   return {
     Region: ({region}) => region,
     "Management cluster": ({managementCluster}) => managementCluster,
-    Tier: ({tier}) => (tier ? getTierName(tier) : "Other costs"),
+    Tier: ({tier}) => (tier ? getBomTierName(tier) : "Other costs"),
     Component: ({component}) => component,
     Item: ({item}) => item,
     "Runs on": ({runsOn}) => runsOn,

@@ -3,9 +3,9 @@
 import {groups, sum} from "d3-array";
 import {type Bom, buildBom} from "../bom/bom.js";
 import {type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
-import {type ComparedPlan, comparedFigures, compareFailures, formatSharedTcoLabel} from "../compare/compare.js";
+import {type ComparedPlan, compareFailures, comparisonMetrics, formatComparisonTcoLabel} from "../compare/compare.js";
 import type {FailureScope} from "../failure/losses.js";
-import {buildHeadlineCostRows, findAddedPurchase} from "../growth/money.js";
+import {buildCostSummaryRows, findExtraHostPurchase} from "../growth/money.js";
 import {formatPlanHeadline} from "../plan/headline.js";
 import {getPlannedHardware} from "../plan/plan.js";
 import {
@@ -70,7 +70,7 @@ export function formatComparisonReport(compared: readonly ComparedPlan[]): strin
 
 function summarize({name, plan, catalog, money}: ComparedPlan, currency: Currency): string {
   const lines = [name, formatPlanHeadline(plan, catalog)];
-  const tco = money && buildHeadlineCostRows(money, catalog).at(-1);
+  const tco = money && buildCostSummaryRows(money, catalog).at(-1);
   if (tco) {
     const notes = convertDollarAmountsInText(tco.notes.map(upperFirst).join(" "), currency);
     lines.push(`${tco.name}: ${formatMoney(money.tco, currency)}. ${notes}`);
@@ -81,7 +81,7 @@ function summarize({name, plan, catalog, money}: ComparedPlan, currency: Currenc
 /** Lists the rows of the comparison: hardware and cost totals, then each BOM tier, then each kind of failure. */
 function listMetrics(compared: readonly ComparedPlan[], currency: Currency): Metric[] {
   const boms = compared.map(({plan, money}) =>
-    buildBom(plan, {currency, addedPurchase: findAddedPurchase(plan, money)})
+    buildBom(plan, {currency, addedPurchase: findExtraHostPurchase(plan, money)})
   );
   const totals = boms.map(({lines}) => sumBomLines(lines));
   const hasValues = ({values}: Metric) => values.some(Boolean);
@@ -124,7 +124,7 @@ function costTotals(compared: readonly ComparedPlan[], totals: readonly BomTotal
     metric("Upfront (CapEx)", fromBom("upfront")),
     metric("Monthly (OpEx)", fromBom("monthly")),
     metric("Amortized monthly", fromBom("amortized")),
-    metric(formatSharedTcoLabel(compared), tco),
+    metric(formatComparisonTcoLabel(compared), tco),
     ...(sum(depreciation) ? tcoParts : [])
   ];
 }
@@ -142,7 +142,7 @@ function tierMetrics(boms: readonly Bom[]): Metric[] {
 
 function failureMetrics(compared: readonly ComparedPlan[], {rate}: Currency): Metric[] {
   return compareFailures(compared).map(({id, figure, values}) => {
-    const {label, unit} = comparedFigures[figure];
+    const {label, unit} = comparisonMetrics[figure];
     const isMoney = unit.startsWith("USD");
     return {
       group: failureTitles[id as FailureScope],

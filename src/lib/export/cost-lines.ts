@@ -1,7 +1,7 @@
 // Defines the columns of the cost line items, which the Cost page, the CSV file and the workbook share.
 
 import type {Catalog} from "../catalog/tables.js";
-import {getRoleDisplayName} from "../catalog/vocabulary.js";
+import {getBomRoleDisplayName} from "../catalog/vocabulary.js";
 import {type CostLine, getCostLineTermMonths} from "../cost/cost.js";
 import {findPriceRegionMapping, getCostItemLabel, getCostKindLabel} from "../cost/pricing.js";
 import {formatMessage} from "../model/messages.js";
@@ -91,7 +91,7 @@ export function formatAmortizationNote({cost}: Plan, catalog: Catalog, headings:
 const formatUnitPriceCell = (usd: number) => (usd < 10 ? formatUnitPrice(usd) : formatPrice(usd));
 
 function describeComponent({role, managementCluster, kind}: CostLine, count = 1): string {
-  const name = role ? getRoleDisplayName(role) : getCostKindLabel(kind);
+  const name = role ? getBomRoleDisplayName(role) : getCostKindLabel(kind);
   return count > 1 ? `${name} × ${count}` : [name, role && managementCluster].filter(Boolean).join(" ");
 }
 

@@ -1,18 +1,18 @@
 // Defines the columns of the detailed BOM, which the page, the CSV file and the workbook share.
 
 import {formatBomRegion} from "../cost/pricing.js";
-import type {BillLine} from "../model/bill.js";
+import type {PlanBomLine} from "../model/bill.js";
 import type {Plan} from "../plan/plan.js";
-import {type BillRollUp, describeBillLinePurchases} from "../plan/roll-up.js";
+import {type BomSubtotal, describeBomLinePurchases} from "../plan/roll-up.js";
 import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 import {formatList} from "../text/format.js";
 
 /** A row of the detailed BOM: one BOM line, a group of identical lines, or a cost without hardware, such as traffic. */
 export interface DetailedBomRow {
-  readonly line: Pick<BillLine, "id" | "component"> & Partial<BillLine>;
-  readonly lines: readonly BillLine[];
+  readonly line: Pick<PlanBomLine, "id" | "component"> & Partial<PlanBomLine>;
+  readonly lines: readonly PlanBomLine[];
   readonly regions: readonly string[];
-  readonly sum: Partial<BillRollUp>;
+  readonly sum: Partial<BomSubtotal>;
 }
 
 /** Lists the names of up to three regions, or returns a count such as "5 regions" if there are more. */
@@ -50,8 +50,8 @@ export function buildDetailedBomColumns(plan: Plan): ColumnDefinitions<DetailedB
     region: defineColumn({title: "Region"}, ({lines, regions}) =>
       lines.length ? formatRegionList(regions, plan) : regions[0]
     ),
-    buy: defineColumn({title: "Specification"}, ({lines}) => describeBillLinePurchases(plan, lines).machines),
-    disk_of_each: defineColumn({title: "Disk per VM"}, ({lines}) => describeBillLinePurchases(plan, lines).disks),
+    buy: defineColumn({title: "Specification"}, ({lines}) => describeBomLinePurchases(plan, lines).machines),
+    disk_of_each: defineColumn({title: "Disk per VM"}, ({lines}) => describeBomLinePurchases(plan, lines).disks),
     nodes: defineColumn({title: "Total nodes", path: totalPath("nodes")}, ({sum}) => sum.nodes),
     instances: ({line}) => line.instances,
     vcpu_per_unit: perUnitColumn("vcpu", "vCPU per node"),

@@ -1,21 +1,21 @@
 // Writes the comparison of the NKP scaling guide's design with calculated sizing as CSV.
 
 import {describeBomLineSizes} from "../bom/groups.js";
-import type {GuideComparison, GuideComparisonRow} from "../compare/guide-comparison.js";
+import type {ScalingGuideComparison, ScalingGuideComparisonRow} from "../compare/guide-comparison.js";
 import type {SizingMethod} from "../compare/guide-designs.js";
 import {type ColumnDefinitions, renderCsv} from "../text/columns.js";
 
 /** Formats one row per BOM tier or other cost, with both designs side by side and the reasons why they differ. */
-export function formatGuideComparisonCsv(comparison: GuideComparison): string {
+export function formatGuideComparisonCsv(comparison: ScalingGuideComparison): string {
   const {code} = comparison.guide.bom.currency;
-  const defineColumns = (method: SizingMethod, name: string): ColumnDefinitions<GuideComparisonRow> => ({
+  const defineColumns = (method: SizingMethod, name: string): ColumnDefinitions<ScalingGuideComparisonRow> => ({
     [`${name}: specification`]: (row) => (row.tier ? describeBomLineSizes(row[method]?.lines ?? []).join("; ") : ""),
     [`${name}: vCPU`]: (row) => row[method]?.vcpu || "",
     [`${name}: RAM (GiB)`]: (row) => row[method]?.memoryGiB || "",
     [`${name}: monthly (${code})`]: (row) => row[method]?.monthly
   });
 
-  const columns: ColumnDefinitions<GuideComparisonRow> = {
+  const columns: ColumnDefinitions<ScalingGuideComparisonRow> = {
     Component: ({name}) => name,
     ...defineColumns("guide", `NKP guide (${comparison.scaleTier})`),
     ...defineColumns("calculated", "Calculated"),

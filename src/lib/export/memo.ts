@@ -3,7 +3,7 @@
 import type {Catalog} from "../catalog/tables.js";
 import {type DecisionMemo, summarizeSelectedOption} from "../compare/memo.js";
 import {compareMemoOptions} from "../compare/option-rows.js";
-import {buildHeadlineCostRows} from "../growth/money.js";
+import {buildCostSummaryRows} from "../growth/money.js";
 import {convertDollarAmountsInText, formatMoney, getDisplayCurrency} from "../text/currency.js";
 import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../text/format.js";
 
@@ -13,12 +13,17 @@ import {BYTE_ORDER_MARK, type CsvCell, formatCsvLine} from "../text/format.js";
  * @param reason The user's rationale for the selected option, or "" to omit that row.
  * @param budget The P90 budget of the selected option in USD.
  */
-export function buildMemoCells(memo: DecisionMemo, reason: string, catalog: Catalog, budget?: number): CsvCell[][] {
+export function buildDecisionMemoCells(
+  memo: DecisionMemo,
+  reason: string,
+  catalog: Catalog,
+  budget?: number
+): CsvCell[][] {
   const {title, date, options, selected, fleet, warnings, openIssues, assumptions, prices} = memo;
   const {plan, money} = options[selected] ?? {};
   const currency = getDisplayCurrency(plan?.scenario ?? {});
   const convert = (text: string) => convertDollarAmountsInText(text, currency);
-  const tco = money && buildHeadlineCostRows(money, catalog, budget).at(-1);
+  const tco = money && buildCostSummaryRows(money, catalog, budget).at(-1);
   const rows = compareMemoOptions(options, currency, catalog).flatMap((section) => section.rows);
 
   return [
@@ -39,6 +44,6 @@ export function buildMemoCells(memo: DecisionMemo, reason: string, catalog: Cata
 }
 
 /** Formats the cells of a decision memo as CSV, with a byte order mark so that Excel reads it as UTF-8. */
-export function formatMemoCsv(cells: readonly (readonly CsvCell[])[]): string {
+export function formatDecisionMemoCsv(cells: readonly (readonly CsvCell[])[]): string {
   return `${BYTE_ORDER_MARK}${cells.map(formatCsvLine).join("")}`;
 }

@@ -1,15 +1,15 @@
 // Defines the columns of the month-by-month forecast table.
 
-import type {GrowthMonth} from "../growth/inventory.js";
+import type {GrowthForecastMonth} from "../growth/inventory.js";
 import {getPlannedHardware} from "../plan/plan.js";
 import {type ColumnDefinitions, defineColumn} from "../text/columns.js";
 
-const monthPath = (path: string) => (month: GrowthMonth) => `growth.${month.fleet.month}.${path}`;
+const monthPath = (path: string) => (month: GrowthForecastMonth) => `growth.${month.fleet.month}.${path}`;
 const purchasedColumn = (key: "vcpu" | "memoryGiB", headings: {title: string}) =>
   defineColumn({...headings, path: monthPath(`bought.totals.${key}`)}, ({plan}) => getPlannedHardware(plan)[key]);
 
 /** The columns of the monthly forecast table. Columns without a title appear only in the CSV file, not on the page. */
-export const forecastMonthColumns: ColumnDefinitions<GrowthMonth> = {
+export const forecastMonthColumns: ColumnDefinitions<GrowthForecastMonth> = {
   date: defineColumn({title: "Date"}, ({fleet}) => fleet.date),
   clusters: defineColumn({title: "Clusters"}, ({fleet}) => fleet.clusters),
   machines: defineColumn({title: "Machines"}, ({fleet}) => fleet.machines),

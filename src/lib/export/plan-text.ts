@@ -1,19 +1,19 @@
 // Formats the report of `headroom plan --format table`.
 
 import {groups} from "d3-array";
-import {ADDED_PURCHASE_ID, type Bom, bomCostKeys, buildBom} from "../bom/bom.js";
+import {type Bom, bomCostKeys, buildBom, GROWTH_PURCHASE_LINE_ID} from "../bom/bom.js";
 import {getRequiredDiskGiB} from "../bom/disk-targets.js";
 import {type BomGroup, type BomTotals, describeBomLineSizes, groupBom, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
-import {getRoleDisplayName} from "../catalog/vocabulary.js";
-import {listUnpricedExclusions} from "../cost/cost.js";
+import {getBomRoleDisplayName} from "../catalog/vocabulary.js";
+import {listOmittedCostNames} from "../cost/cost.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
 import {checkExistingHostFit, describeExistingHostFit} from "../cost/existing-hosts.js";
 import {formatBomRegion} from "../cost/pricing.js";
-import {buildForecastVerdict, describeFleetGrowth} from "../growth/headline.js";
+import {buildForecastSummaryText, describeFleetGrowth} from "../growth/headline.js";
 import {forecastHeadroom} from "../growth/headroom/table.js";
-import {findAddedPurchase} from "../growth/money.js";
-import type {BillLine} from "../model/bill.js";
+import {findExtraHostPurchase} from "../growth/money.js";
+import type {PlanBomLine} from "../model/bill.js";
 import {formatMessage} from "../model/messages.js";
 import {
   describeAmortizedCost,
@@ -24,12 +24,16 @@ import {
   hasPrice
 } from "../plan/headline.js";
 import {buildQuotaTableRows, type QuotaTableRow} from "../plan/open-quotas.js";
-import {getPlannedHardware, isRunByCloud, type Plan} from "../plan/plan.js";
-import {describeBillLinePurchases} from "../plan/roll-up.js";
-import {listOptionalTiers, quoteCanaryCluster, quoteManagedControlPlane} from "../plan/tiers.js";
+import {getPlannedHardware, isProvidedByManagedService, type Plan} from "../plan/plan.js";
+import {describeBomLinePurchases} from "../plan/roll-up.js";
+import {
+  estimateCanaryClusterCost,
+  estimateManagedControlPlaneCost,
+  listBomTiersAvailableToEnable
+} from "../plan/tiers.js";
 import type {FieldKey} from "../scenario/fields.js";
 import {formatFlag} from "../scenario/flag-names.js";
-import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
+import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
 import type {PlanLimit} from "../sizing/base/limits.js";
 import {type Currency, convertDollarAmountsInText, formatCurrencyAmount} from "../text/currency.js";
 import {
@@ -88,7 +92,7 @@ export function formatPlanReport(
 ): string {
   const warnings = plan.notices.filter(({level, code}) => level === "warning" || code === FLAGS_NEEDED);
   const notes = plan.notices.filter((notice) => !warnings.includes(notice));
-  const bom = buildBom(plan, {addedPurchase: findAddedPurchase(plan, forecast?.money)});
+  const bom = buildBom(plan, {addedPurchase: findExtraHostPurchase(plan, forecast?.money)});
 
   return joinParagraphs(
     wrapText(formatSummary(plan, catalog, forecast)),
@@ -111,7 +115,7 @@ export function formatPlanReport(
 
 function formatSummary(plan: Plan, catalog: Catalog, forecast: ForecastWithBudget | undefined): string {
   if (!forecast) return formatPlanHeadline(plan, catalog);
-  const {heading, lead} = buildForecastVerdict(forecast);
+  const {heading, lead} = buildForecastSummaryText(forecast);
   return `${heading} ${lead}`;
 }
 
@@ -130,8 +134,8 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: ForecastWi
   const groupRow = (group: BomGroup) => row(group.name, group.tier ? describeBomLineSizes(group.lines) : [], group);
 
   const tierGroups = groupBom(bom, "tier");
-  const today = tierGroups.filter(({key}) => key !== ADDED_PURCHASE_ID);
-  const added = tierGroups.find(({key}) => key === ADDED_PURCHASE_ID);
+  const today = tierGroups.filter(({key}) => key !== GROWTH_PURCHASE_LINE_ID);
+  const added = tierGroups.find(({key}) => key === GROWTH_PURCHASE_LINE_ID);
   const rows = [
     ...today.map(groupRow),
     row("Required today", [], sumBomLines(today.flatMap(({lines}) => lines))),
@@ -143,7 +147,7 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: ForecastWi
   const servers = getPlannedHardware(plan).hosts;
   const reserve = forecast && formatReserveNowLine(forecast);
   return formatTitledSection(
-    `Bill of materials (${describeManagementClusters(plan, catalog, getSizingBasisTraits(plan.scenario).usesScaleTiers)})`,
+    `Bill of materials (${describeManagementClusters(plan, catalog, getSizingMethodTraits(plan.scenario).usesScaleTiers)})`,
     formatTerminalTable(
       ["TIER", "SPECIFICATION", ...hardwareHeadings, "UPFRONT", "MONTHLY", "AMORTIZED\nMONTHLY"],
       rows
@@ -201,7 +205,7 @@ function formatDetails(plan: Plan, bom: Bom, catalog: Catalog, forecast: Forecas
 
 function requirementsSection(plan: Plan): string {
   const withUnit = (value: number | null | undefined, unit: string) => (value ? `${formatNumber(value)} ${unit}` : "");
-  const lineRow = (line: BillLine) => [
+  const lineRow = (line: PlanBomLine) => [
     line.managementCluster ? `${line.component} (${line.managementCluster})` : line.component,
     formatWhole(line.nodes.plan || (line.instances ?? 0)),
     line.vcpu.plan ? formatNumber(line.vcpu.plan) : "",
@@ -218,7 +222,7 @@ function requirementsSection(plan: Plan): string {
   ]);
 
   const {vcpu, memoryGiB} = plan.totals;
-  const isManaged = plan.bill.some((line) => isRunByCloud(line, plan));
+  const isManaged = plan.bill.some((line) => isProvidedByManagedService(line, plan));
   const scope = isManaged ? ", including the managed control plane (not counted in the BOM)" : "";
   return formatTitledSection(
     "Minimum requirements per node or pod",
@@ -231,7 +235,7 @@ function requirementsSection(plan: Plan): string {
 }
 
 function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency): string {
-  const tiers = listOptionalTiers(plan, catalog);
+  const tiers = listBomTiersAvailableToEnable(plan, catalog);
   const rows = tiers.map(({name, added, input}) => [
     name,
     formatMessage(catalog, "added", {...added}),
@@ -249,9 +253,9 @@ function optionalTiersSection(plan: Plan, catalog: Catalog, currency: Currency):
 
 function listOtherOptions(plan: Plan, catalog: Catalog): string[] {
   if (!plan.cost) return [];
-  const managed = quoteManagedControlPlane(plan, catalog);
+  const managed = estimateManagedControlPlaneCost(plan, catalog);
   const metrics = describeMetricsCostOptions(plan, catalog);
-  const canary = quoteCanaryCluster(plan, catalog);
+  const canary = estimateCanaryClusterCost(plan, catalog);
   const change = Math.round(managed?.month ?? 0);
   return [
     managed &&
@@ -269,19 +273,19 @@ function costBreakdownSection(plan: Plan, {lines, currency}: Bom, catalog: Catal
   const {cost} = plan;
   if (!cost) return "";
 
-  const components = groups(lines, ({role, component}) => (role ? getRoleDisplayName(role) : component));
+  const components = groups(lines, ({role, component}) => (role ? getBomRoleDisplayName(role) : component));
   const rows = components.map(([name, componentLines]) => {
     const {upfront, monthly} = sumBomLines(componentLines);
     const ids = new Set(componentLines.map(({id}) => id));
     const required = plan.bill.filter(({id}) => ids.has(id));
-    const {machines, disks} = describeBillLinePurchases(plan, required);
+    const {machines, disks} = describeBomLinePurchases(plan, required);
     return [name, formatCost(upfront, currency), formatCost(monthly, currency), machines, disks];
   });
 
   const notes = [
     cost.priceBook === "onprem" && components.length > 1 && formatMessage(catalog, "cost-shares"),
     convertDollarAmountsInText(describeAmortizedCost(plan, catalog), currency),
-    formatMessage(catalog, "memo-not-included", {parts: listUnpricedExclusions(cost).map(lowerFirst).join("; ")})
+    formatMessage(catalog, "memo-not-included", {parts: listOmittedCostNames(cost).map(lowerFirst).join("; ")})
   ];
   return formatTitledSection(
     "Cost by component",

@@ -2,9 +2,9 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {formatMessage} from "../model/messages.js";
-import {getOutcomeUnitSuffix, type OutcomeLabel, planResultLabels} from "../queries/protocol.js";
+import {getOutcomeUnitSuffix, planResultLabels, type SimulationOutcomeLabel} from "../queries/protocol.js";
 import type {RiskReport} from "../risk/risk.js";
-import {getPlanOutcome, type OutcomeSensitivity} from "../risk/sensitivity.js";
+import {getOutcomeValueInPlan, type OutcomeSensitivity} from "../risk/sensitivity.js";
 import type {Chance, Summary} from "../risk/summary.js";
 import {
   formatNumber,
@@ -31,7 +31,7 @@ type FormatValue = (value: number) => string;
 export function formatRiskReport(
   risk: RiskReport,
   sensitivity: OutcomeSensitivity,
-  analyzed: OutcomeLabel,
+  analyzed: SimulationOutcomeLabel,
   catalog: Catalog
 ): string {
   const {draws, seed, parameters, tiers, managementClusters} = risk;
@@ -51,7 +51,7 @@ export function formatRiskReport(
   );
 }
 
-function formatResultName(outcomeLabel: OutcomeLabel): string {
+function formatResultName(outcomeLabel: SimulationOutcomeLabel): string {
   if (outcomeLabel.outcome === "month") return "Amortized monthly cost";
   const unit = outcomeLabel.outcome.startsWith("limit/") ? "utilization" : getOutcomeUnitSuffix(outcomeLabel);
   return unit ? `${outcomeLabel.name} (${unit})` : outcomeLabel.name;
@@ -72,7 +72,9 @@ function resultsTable({plan, results}: RiskReport): string {
     const summary = outcome === "managementClusters" ? undefined : results[outcome];
     if (!summary) return [];
     const format: FormatValue = (value) => getFormatter(outcome)(Math.round(value));
-    return [[formatResultName(outcomeLabel), ...percentileCells(getPlanOutcome(outcome, plan), summary, format)]];
+    return [
+      [formatResultName(outcomeLabel), ...percentileCells(getOutcomeValueInPlan(outcome, plan), summary, format)]
+    ];
   });
   return formatTerminalTable(["RESULT", ...PERCENTILE_HEADINGS], rows);
 }

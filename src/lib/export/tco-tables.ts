@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {buildCashFlow, buildHeadlineCostRows} from "../growth/money.js";
+import {buildCashFlow, buildCostSummaryRows} from "../growth/money.js";
 
 /** The cost totals and payments of a growth forecast, and its P90 budget in USD if that was simulated. */
 export interface ForecastPaymentsAndBudget extends Pick<GrowthForecast, "money" | "payments"> {
@@ -17,7 +17,7 @@ export function buildTcoSheetTables(
   catalog: Pick<Catalog, "sentences">
 ): Cells[] {
   if (!money) return [];
-  const costs = buildHeadlineCostRows(money, catalog, budget).map(({name, usd, notes}) => [name, usd, notes.join(" ")]);
+  const costs = buildCostSummaryRows(money, catalog, budget).map(({name, usd, notes}) => [name, usd, notes.join(" ")]);
   const {years, totals} = buildCashFlow(payments, money);
   const cashFlow = [...years, ...totals].map((row) => Object.values(row));
   return [

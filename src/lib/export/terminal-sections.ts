@@ -3,12 +3,12 @@
 import {buildBom} from "../bom/bom.js";
 import {sumBomLines} from "../bom/groups.js";
 import {formatLimitSubject, type LimitClass} from "../catalog/vocabulary.js";
-import {formatActionLine, scheduleActions} from "../growth/actions.js";
+import {buildActionPlan, formatActionLine} from "../growth/actions.js";
 import {formatForecastDate} from "../growth/dates.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {formatHeadroomCells, type HeadroomRow} from "../growth/headroom/table.js";
-import {buildCashFlow, buildHeadlineCostRows, type CostSummary, type HeadlineCostRow} from "../growth/money.js";
-import {describeInitialReservation, findReservedPlan} from "../growth/reserve.js";
+import {formatHeadroomRow, type HeadroomRow} from "../growth/headroom/table.js";
+import {buildCashFlow, buildCostSummaryRows, type CostSummary, type CostSummaryRow} from "../growth/money.js";
+import {describeInitialReservation, findLargestPlanInReservation} from "../growth/reserve.js";
 import {getPlannedHardware, type Plan} from "../plan/plan.js";
 import type {UtilizationStatus} from "../sizing/base/limits.js";
 import {type Currency, convertDollarAmountsInText, formatMoney, getDisplayCurrency, USD} from "../text/currency.js";
@@ -67,7 +67,7 @@ export function listForecastWarnings({warnings}: GrowthForecast): {code: string;
 
 /** Formats the "Action plan" section, a numbered list of the dated steps that growth requires. */
 export function formatActionPlanSection(forecast: GrowthForecast): string {
-  const actions = scheduleActions(forecast, forecast.catalog);
+  const actions = buildActionPlan(forecast, forecast.catalog);
   const markerWidth = `${actions.length}. `.length;
   const steps = actions.map((action, index) => {
     const text = convertDollarAmountsInText(
@@ -83,7 +83,7 @@ export function formatActionPlanSection(forecast: GrowthForecast): string {
  * Returns the upfront, monthly and amortized monthly cost and the TCO, in USD. They are unrounded, so that converting
  * them to another currency gives the same amounts as the site.
  */
-export function getHeadlineCostsUsd(money: CostSummary): Readonly<Record<HeadlineCostRow["id"], number>> {
+export function getHeadlineCostsUsd(money: CostSummary): Readonly<Record<CostSummaryRow["id"], number>> {
   return {start: money.atStart, month: money.eachMonth, amortized: money.amortizedMonthly, total: money.tco};
 }
 
@@ -93,7 +93,7 @@ export function formatCostSummaryTable(forecast: ForecastWithBudget): string {
   if (!money) return "";
 
   const currency = getForecastCurrency(forecast);
-  const rows = buildHeadlineCostRows(money, catalog, budget).map(({id, name, notes}) => [
+  const rows = buildCostSummaryRows(money, catalog, budget).map(({id, name, notes}) => [
     name,
     formatMoney(getHeadlineCostsUsd(money)[id], currency),
     convertDollarAmountsInText(notes.map(upperFirst).join("\n"), currency)
@@ -129,7 +129,7 @@ export function formatHardwareTotals(plan: Plan, servers = getPlannedHardware(pl
  */
 export function formatReserveNowLine(forecast: GrowthForecast): string | undefined {
   const reserve = describeInitialReservation(forecast);
-  const plan = findReservedPlan(forecast);
+  const plan = findLargestPlanInReservation(forecast);
   if (!reserve || !plan) return undefined;
   return `Reserve now (covers growth to ${reserve.until}): ${formatHardwareTotals(plan, forecast.money?.servers)}`;
 }
@@ -153,7 +153,7 @@ function selectClosestLimits(rows: readonly HeadroomRow[]): HeadroomRow[] {
  */
 export function formatClosestLimitsTable(rows: readonly HeadroomRow[], endDate?: string): string {
   const cells = selectClosestLimits(rows).map((row) => {
-    const {now, later, enough, until} = formatHeadroomCells(row);
+    const {now, later, enough, until} = formatHeadroomRow(row);
     return [row.name, now, later, enough, until];
   });
   const forecastHeading = endDate ? formatForecastDate(endDate).toUpperCase() : "FORECAST";

@@ -4,11 +4,11 @@ import type {Row} from "write-excel-file/universal";
 import writeExcelFile from "write-excel-file/universal";
 import {buildBom} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
-import {listUnpricedExclusions} from "../cost/cost.js";
+import {listOmittedCostNames} from "../cost/cost.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
-import {findAddedPurchase} from "../growth/money.js";
+import {findExtraHostPurchase} from "../growth/money.js";
 import type {Plan} from "../plan/plan.js";
-import {listBillLinesUngrouped} from "../plan/roll-up.js";
+import {listBomLinesUngrouped} from "../plan/roll-up.js";
 import {type ColumnDefinitions, keyColumnsByTitle} from "../text/columns.js";
 import {USD} from "../text/currency.js";
 import type {CsvCell} from "../text/format.js";
@@ -16,7 +16,12 @@ import {buildBomColumns} from "./bom.js";
 import {buildCostTableRows, defineCostWorkbookSheet} from "./cost.js";
 import type {CostTableRow} from "./cost-lines.js";
 import type {DetailedBomRow} from "./detailed-bom.js";
-import {buildOrderListRows, laterOrdersSheetDefinition, type OrderListRow, quoteSheetDefinition} from "./order.js";
+import {
+  buildPurchaseOrderRows,
+  laterOrdersSheetDefinition,
+  type PurchaseOrderRow,
+  purchaseOrderSheetDefinition
+} from "./order.js";
 import {buildExcelRows, cachedFormulaResultsFeature} from "./sheet.js";
 import {buildTcoSheetTables, type ForecastPaymentsAndBudget} from "./tco-tables.js";
 
@@ -24,7 +29,7 @@ const columnWidths = (...widths: readonly number[]) => widths.map((width) => ({w
 
 const boldRow = (headings: readonly CsvCell[]): Row =>
   headings.map((value) => ({value: String(value), fontWeight: "bold"}));
-const TOTAL: OrderListRow = {item: "Total", list: "total", upfront: 0, eachMonth: 0};
+const TOTAL: PurchaseOrderRow = {item: "Total", list: "total", upfront: 0, eachMonth: 0};
 const QUOTE_COLUMNS = columnWidths(28, 60, 10, 14, 28, 22, 26, 22, 20, 12, 12, 22, 28);
 
 /** Builds the cost workbook, which has sheets for the line items, the TCO and the scenario details. */
@@ -47,28 +52,28 @@ export function buildCostWorkbook(
 /**
  * Builds the purchase order workbook. Its first sheet lists what to order from vendors; other costs and the BOM follow.
  */
-export function buildOrderWorkbook(
+export function buildPurchaseOrderWorkbook(
   permalink: string,
   displayedColumns: ColumnDefinitions<DetailedBomRow>,
-  ...orderArgs: Parameters<typeof buildOrderListRows>
+  ...orderArgs: Parameters<typeof buildPurchaseOrderRows>
 ): Promise<Blob> {
   const [plan, catalog, , forecast] = orderArgs;
-  const rows = buildOrderListRows(...orderArgs);
-  const rowsInList = (list: OrderListRow["list"]) => rows.filter((row) => row.list === list);
+  const rows = buildPurchaseOrderRows(...orderArgs);
+  const rowsInList = (list: PurchaseOrderRow["list"]) => rows.filter((row) => row.list === list);
 
-  const buildListSheet = (sheet: string, items: readonly OrderListRow[]) => {
+  const buildListSheet = (sheet: string, items: readonly PurchaseOrderRow[]) => {
     const usd = (key: "upfront" | "eachMonth") => exactCostSumFormula.apply(0, ...items.map((row) => row[key] ?? 0));
     const specification = "This sheet only. See the TCO sheet for the full cost.";
     const total = {...TOTAL, specification, upfront: usd("upfront"), eachMonth: usd("eachMonth")};
-    return {sheet, data: buildExcelRows(quoteSheetDefinition, [...items, total]), columns: QUOTE_COLUMNS};
+    return {sheet, data: buildExcelRows(purchaseOrderSheetDefinition, [...items, total]), columns: QUOTE_COLUMNS};
   };
 
   const later = buildExcelRows(laterOrdersSheetDefinition, rowsInList("later"));
   const lines = buildExcelRows(
     {columns: keyColumnsByTitle(displayedColumns, "title"), numberFormats: {}},
-    listBillLinesUngrouped(plan)
+    listBomLinesUngrouped(plan)
   );
-  const bom = buildBom(plan, {currency: USD, addedPurchase: findAddedPurchase(plan, forecast.money)});
+  const bom = buildBom(plan, {currency: USD, addedPurchase: findExtraHostPurchase(plan, forecast.money)});
   const bomRows = buildExcelRows({columns: buildBomColumns(USD), numberFormats: {}}, bom.lines);
 
   const sheets = [
@@ -84,14 +89,14 @@ export function buildOrderWorkbook(
 }
 
 /** Builds a request-for-quote workbook in which a vendor enters prices. It reveals no expected price or budget. */
-export function buildQuoteRequestWorkbook(...orderArgs: Parameters<typeof buildOrderListRows>): Promise<Blob> {
-  const rows = buildOrderListRows(...orderArgs).flatMap(
+export function buildQuoteRequestWorkbook(...orderArgs: Parameters<typeof buildPurchaseOrderRows>): Promise<Blob> {
+  const rows = buildPurchaseOrderRows(...orderArgs).flatMap(
     ({unitUpfront, upfront, unitEachMonth, eachMonth, more: extraQuantity = 0, ...row}) => {
       const quantity = (row.quantity ?? 0) + extraQuantity;
       return row.list === "order" && quantity ? {...row, quantity} : [];
     }
   );
-  const data = buildExcelRows(quoteSheetDefinition, [...rows, TOTAL]);
+  const data = buildExcelRows(purchaseOrderSheetDefinition, [...rows, TOTAL]);
   const sheet = {sheet: "Request for quote", data, columns: QUOTE_COLUMNS, stickyRowsCount: 1};
   return writeExcelFile([sheet], {features: [cachedFormulaResultsFeature]}).toBlob();
 }
@@ -127,6 +132,6 @@ function buildAboutRows({scenario, dataVersion, cost}: Plan, permalink: string):
     ["Price book", cost ? cost.ownBook || cost.priceBook : "not loaded"],
     ["Price book version", cost?.bookVersion ?? ""],
     ["Data version", dataVersion],
-    ["Not included", cost ? listUnpricedExclusions(cost).join("; ") : ""]
+    ["Not included", cost ? listOmittedCostNames(cost).join("; ") : ""]
   ];
 }

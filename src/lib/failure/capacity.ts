@@ -13,8 +13,8 @@ import {
   sumValuesBy
 } from "../engine/common-formulas.js";
 import {figure, fromScenario, toConcreteNumber, type Value, withLocation} from "../engine/value.js";
-import type {BillLineValues} from "../model/bill.js";
-import {isRunByCloud, type PlanValues} from "../plan/plan.js";
+import type {BomLineValues} from "../model/bill.js";
+import {isProvidedByManagedService, type PlanValues} from "../plan/plan.js";
 import {formatLimitUsage, toNumericLimitUsage} from "../sizing/base/limits.js";
 import {getZonesPerRegion} from "./losses.js";
 
@@ -72,14 +72,14 @@ export function sumRoleShortfalls(
  * @param lostRegion the failed region, or `undefined` if only a management cluster failed
  */
 export function computeFailoverShortfall(
-  isGone: (line: BillLineValues) => boolean,
+  isGone: (line: BomLineValues) => boolean,
   before: PlanValues,
   after: PlanValues,
   lostRegion: string | undefined
 ): HardwareShortfall {
   const surviving = before.bill.filter((line) => !isGone(line));
   const isPriced = before.cost !== undefined && after.cost !== undefined;
-  const fitsOnRemainingServers = hostsSuffice(before, after, lostRegion);
+  const fitsOnRemainingServers = areRemainingServersEnough(before, after, lostRegion);
 
   const byRole = Array.from(
     group(after.bill, ({role}) => role),
@@ -97,7 +97,7 @@ export function computeFailoverShortfall(
   );
 
   const lacking = new Set(byRole.filter((role) => hasHardwareShortfall(role)).map(({role}) => role));
-  const changes = (lines: readonly BillLineValues[], plan: PlanValues, sign: number) =>
+  const changes = (lines: readonly BomLineValues[], plan: PlanValues, sign: number) =>
     lines.flatMap((line) =>
       lacking.has(line.role)
         ? toInstanceChanges(line, plan, sign * toConcreteNumber(getLineAmount("nodes", line, plan)))
@@ -112,7 +112,7 @@ export function hasHardwareShortfall({nodes, vcpu, memoryGiB}: HardwareAmounts):
 }
 
 /** Returns whether the remaining servers can run the post-failover plan, in which case failover adds no cost. */
-function hostsSuffice(before: PlanValues, after: PlanValues, lostRegion: string | undefined): boolean {
+function areRemainingServersEnough(before: PlanValues, after: PlanValues, lostRegion: string | undefined): boolean {
   const existing = before.cost?.hosts ?? [];
   const needed = after.cost?.hosts ?? [];
   if (!needed.length) return false;
@@ -150,14 +150,15 @@ export function computeZoneFailureShortfall(region: string, plan: PlanValues, ca
  * Returns a BOM line's provisioned nodes, vCPU or memory, or its monthly cost. A managed control plane counts as no
  * hardware. If the plan has no prices, the required hardware is returned instead of the provisioned hardware.
  */
-function getLineAmount(amount: Amount, line: BillLineValues, plan: PlanValues): Value {
+function getLineAmount(amount: Amount, line: BomLineValues, plan: PlanValues): Value {
   const unit = units[amount];
   if (amount === "month")
     return (
       plan.cost?.byLine.find(({id}) => id === line.id)?.month.plan ??
       fromScenario("prices", `No price for ${line.id}`, unit, 0)
     );
-  if (isRunByCloud(line, plan)) return fromScenario("managedControlPlane", "Managed by the cloud provider", unit, 0);
+  if (isProvidedByManagedService(line, plan))
+    return fromScenario("managedControlPlane", "Managed by the cloud provider", unit, 0);
   const bought = plan.bought?.lines.find(({lineId}) => lineId === line.id);
   if (amount === "nodes") return (bought?.count ?? line.nodes).plan;
   return bought
@@ -169,9 +170,9 @@ function getLineAmount(amount: Amount, line: BillLineValues, plan: PlanValues): 
  * Returns a one-item list that adds `added` instances of a BOM line's cloud instance type. The list is empty on
  * premises or without prices.
  */
-function toInstanceChanges(line: BillLineValues, plan: PlanValues, added: number): InstanceCountChange[] {
+function toInstanceChanges(line: BomLineValues, plan: PlanValues, added: number): InstanceCountChange[] {
   const machines = plan.bought?.lines.find(({lineId}) => lineId === line.id);
-  return !machines || machines.hosts || isRunByCloud(line, plan) ? [] : [{item: machines.item, added}];
+  return !machines || machines.hosts || isProvidedByManagedService(line, plan) ? [] : [{item: machines.item, added}];
 }
 
 /** A hard or soft limit that is exceeded after failover. */

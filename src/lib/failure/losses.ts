@@ -104,7 +104,7 @@ function computeManagementClusterLoss(
   catalog: Catalog
 ): FailureBlastRadiusValues {
   const {id, region, clusters, machines} = cluster;
-  const {down, unmanaged} = withHosted(createEmptyClusterLoad(), {clusters, machines}, [
+  const {down, unmanaged} = markHostedClustersDown(createZeroClusterCounts(), {clusters, machines}, [
     {clusters, context: findManagementClusterContext(id, plan.management, createSizingContext(plan.scenario, catalog))}
   ]);
   return buildLoss("management-cluster", id, region, down, unmanaged, plan);
@@ -125,7 +125,11 @@ function computeRegionLoss(region: string, plan: PlanValues, catalog: Catalog): 
 
   const inRegion = loadsIn(management.regions, ({name}) => name === region);
   const elsewhere = remote.flatMap(({loads}) => loads);
-  const {down, unmanaged} = withHosted(sumLoads(`in ${region}`, inRegion), sumLoads(where, elsewhere), remote);
+  const {down, unmanaged} = markHostedClustersDown(
+    sumLoads(`in ${region}`, inRegion),
+    sumLoads(where, elsewhere),
+    remote
+  );
   return buildLoss("region", region, region, down, unmanaged, plan);
 }
 
@@ -161,7 +165,7 @@ function sumLoads(
 }
 
 /** Returns a count of zero workload clusters and zero machines. */
-export const createEmptyClusterLoad = (): ClusterAndMachineCounts => sumLoads("affected", []);
+export const createZeroClusterCounts = (): ClusterAndMachineCounts => sumLoads("affected", []);
 
 /** Finds the management cluster with the most workload clusters. Ties go to the most machines, then to the first. */
 const findLargestCluster = (managementClusters: readonly DemandValues[]) =>
@@ -175,7 +179,7 @@ const findLargestCluster = (managementClusters: readonly DemandValues[]) =>
 /**
  * Counts unmanaged workload clusters as down if their hosted control planes fail, although their machines keep running.
  */
-function withHosted(
+function markHostedClustersDown(
   down: ClusterAndMachineCounts,
   unmanaged: ClusterAndMachineCounts,
   byEnvironment: readonly {readonly clusters: Value; readonly context: SizingContext}[]

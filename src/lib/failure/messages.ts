@@ -8,7 +8,7 @@ import {formatMessage} from "../model/messages.js";
 import type {PlanValues} from "../plan/plan.js";
 import {formatDuration, formatNumber, formatQuantity} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
-import {includesTier} from "../tiers/registry.js";
+import {includesBomTier} from "../tiers/registry.js";
 import type {HardwareShortfall, LimitExceededAfterFailover} from "./capacity.js";
 import {type FailureBlastRadiusValues, type FailureScope, failureScopes, losesHostedControlPlanes} from "./losses.js";
 
@@ -142,11 +142,11 @@ function describeGlobalTierLoss(
 ): string[] {
   if (scope !== "region") return [];
   const first = scenario.regions[0]?.name;
-  const hasMetrics = includesTier(bill, "thanos");
+  const hasMetrics = includesBomTier(bill, "thanos");
   if (region !== first) return hasMetrics ? [formatMessage(catalog, "failure-metrics-elsewhere", {first, region})] : [];
   const isMultiRegion = scenario.regions.length > 1;
   return [
-    ...(isMultiRegion && includesTier(bill, "fleet") ? [formatMessage(catalog, "failure-fleet-controller")] : []),
+    ...(isMultiRegion && includesBomTier(bill, "fleet") ? [formatMessage(catalog, "failure-fleet-controller")] : []),
     ...(hasMetrics ? [formatMessage(catalog, "failure-metrics")] : [])
   ];
 }
@@ -331,6 +331,6 @@ export function recoversWithoutRestore(row: FailureRow): boolean {
 }
 
 /** Returns the minutes until every cluster is managed again, or `undefined` if no cluster becomes unmanaged. */
-export function getUnmanagedMinutes({recoveryMinutes}: Pick<FailureRow, "recoveryMinutes">): Estimate | undefined {
+export function getRecoveryMinutes({recoveryMinutes}: Pick<FailureRow, "recoveryMinutes">): Estimate | undefined {
   return recoveryMinutes.likely ? recoveryMinutes : undefined;
 }

@@ -6,7 +6,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {checkExistingHostFit, type ExistingHostFit, hasExistingHostInventory} from "../cost/existing-hosts.js";
 import {defineLazyProperties} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
-import {formatOrderList} from "../plan/headline.js";
+import {formatItemsToOrder} from "../plan/headline.js";
 import {getPlannedHardware, type Plan} from "../plan/plan.js";
 import {findProviderContractRemoval} from "../plan/version-notices.js";
 import {describeUpgradeStages} from "../rollout/upgrade-order.js";
@@ -23,7 +23,7 @@ import {forecastGrowth, type GrowthForecast} from "./forecast.js";
 import {describePurchase, isOutgrownBeforeDelivery} from "./headline.js";
 import {type CapacityShortage, createHeadroomSearch} from "./headroom/search.js";
 import {forecastHeadroom, type HeadroomForecast} from "./headroom/table.js";
-import {type GrowthMonth, roundUsdToCents} from "./inventory.js";
+import {type GrowthForecastMonth, roundUsdToCents} from "./inventory.js";
 import type {CostSummary} from "./money.js";
 import {computePurchaseDeadline, type GrowthPurchase, isDueNow} from "./purchases.js";
 
@@ -35,7 +35,7 @@ export interface HardwareSize {
 }
 
 /** The fleet, its hardware and its cost in one month of a forecast. */
-export interface OutlookMonth {
+export interface MonthlyHardwareAndCost {
   /** The first day of the forecast month, as an ISO date in UTC. */
   readonly date: string;
   readonly clusters: number;
@@ -62,11 +62,11 @@ export interface OutlookMonth {
 }
 
 /** The hardware and cost of a growing fleet, month by month up to the planning horizon. */
-export interface GrowthOutlook {
+export interface HardwareAndCostForecast {
   readonly from: string;
   readonly to: string;
   /** The months from the start up to and including the planning horizon. */
-  readonly months: readonly OutlookMonth[];
+  readonly months: readonly MonthlyHardwareAndCost[];
   /** The amortized cost in USD of each calendar year before the horizon. The list is empty without prices. */
   readonly years: readonly {readonly year: number; readonly months: number; readonly usd: number}[];
   /** The amortized cost in USD of all months before the horizon, or `undefined` without prices. */
@@ -81,11 +81,12 @@ export interface GrowthOutlook {
 }
 
 /** Summarizes a forecast as the hardware and amortized cost of each month and year. */
-export function buildGrowthOutlook(
+export function buildHardwareAndCostForecast(
   {months, purchases, money}: Pick<GrowthForecast, "months" | "purchases" | "money">,
   catalog: Catalog
-): GrowthOutlook {
-  const reservedIn = ({fleet}: GrowthMonth) => purchases.findLast(({month}) => month <= fleet.month)?.reserved?.after;
+): HardwareAndCostForecast {
+  const reservedIn = ({fleet}: GrowthForecastMonth) =>
+    purchases.findLast(({month}) => month <= fleet.month)?.reserved?.after;
   const monthlyCosts = months
     .slice(0, -1)
     .flatMap(({fleet, cost}) => (cost ? {year: fleet.date.slice(0, 4), usd: cost.plan} : []));
@@ -105,17 +106,20 @@ export function buildGrowthOutlook(
   };
 }
 
-function forecastExistingHostFit(months: readonly GrowthMonth[], catalog: Catalog): GrowthOutlook["hosts"] {
+function forecastExistingHostFit(
+  months: readonly GrowthForecastMonth[],
+  catalog: Catalog
+): HardwareAndCostForecast["hosts"] {
   const now = months[0] && checkExistingHostFit(months[0].plan, catalog);
   const full = now && months.find(({plan}) => !checkExistingHostFit(plan, catalog)?.fitsWithOneLost);
   return now && {...now, tooFewFrom: full?.fleet.date};
 }
 
 function summarizeMonth(
-  {fleet: {date, clusters, machines}, plan, cost}: GrowthMonth,
+  {fleet: {date, clusters, machines}, plan, cost}: GrowthForecastMonth,
   reserved: HardwareSize | undefined,
   catalog: Catalog
-): OutlookMonth {
+): MonthlyHardwareAndCost {
   const {vcpu, memoryGiB, storageGB} = getPlannedHardware(plan);
   const planned = {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, storageGB: Math.round(storageGB.plan)};
   const available = checkExistingHostFit(plan, catalog)?.free ?? sumExistingNodes(plan) ?? reserved ?? planned;
@@ -141,7 +145,7 @@ function sumExistingNodes({scenario}: Plan) {
   return pools.length ? {vcpu: total("vcpu"), memoryGiB: total("memoryGiB"), storageGB: undefined} : undefined;
 }
 
-function sumRequestsWithHeadroom({platform, scenario: {headroomPercent}}: Plan): OutlookMonth["needed"] {
+function sumRequestsWithHeadroom({platform, scenario: {headroomPercent}}: Plan): MonthlyHardwareAndCost["needed"] {
   if (!platform) return undefined;
   const withHeadroom = (key: "vcpu" | "memoryGiB") =>
     platform.parts.reduce((sum, part) => sum + part[key].plan, 0) / (1 - headroomPercent / 100);
@@ -149,11 +153,19 @@ function sumRequestsWithHeadroom({platform, scenario: {headroomPercent}}: Plan):
 }
 
 /** The kinds of action that an action plan can contain. */
-export const actionKinds = ["order", "reserve", "flags", "quota", "management-clusters", "version", "limit"] as const;
+export const growthActionKinds = [
+  "order",
+  "reserve",
+  "flags",
+  "quota",
+  "management-clusters",
+  "version",
+  "limit"
+] as const;
 
 /** One step of the action plan, such as ordering servers or adding a management cluster. */
 export interface GrowthAction {
-  readonly kind: (typeof actionKinds)[number];
+  readonly kind: (typeof growthActionKinds)[number];
   /** The last day to act, as an ISO date that allows for lead time. An overdue action has today's date. */
   readonly date: string;
   /** The ISO date by which the result must be in place. */
@@ -184,7 +196,7 @@ interface Task {
 }
 
 /** Returns the action plan for a forecast, the earliest deadline first. All pages and exports share this list. */
-export function scheduleActions(forecast: GrowthForecast, catalog: Catalog): GrowthAction[] {
+export function buildActionPlan(forecast: GrowthForecast, catalog: Catalog): GrowthAction[] {
   const {scenario, start, today} = forecast.growth;
   const {shortagesIn, timelines: supplies} = createHeadroomSearch(forecast);
   // The etcd quota comes first, because a full etcd rejects every other change.
@@ -257,7 +269,7 @@ const vcpuPathAt = (month: number) => `growth.${month}.bought.totals.vcpu.plan`;
 function initialOrderTasks({months: [now], purchases}: GrowthForecast): Task[] {
   if (!now?.plan.bought || purchases[0]?.month === 0) return [];
   const {date, clusters} = now.fleet;
-  const params = {what: formatOrderList(now.plan.bought), clusters};
+  const params = {what: formatItemsToOrder(now.plan.bought), clusters};
   return [{kind: "order", id: "start", deadline: withoutLeadTime(date), params, path: vcpuPathAt(0)}];
 }
 
@@ -269,7 +281,7 @@ function shortageTasks(
 ): Task[] {
   const {kind, month, date} = shortage;
   const {growth, months, catalog} = forecast;
-  const {plan, fleet} = months[month] as GrowthMonth;
+  const {plan, fleet} = months[month] as GrowthForecastMonth;
   const due = computePurchaseDeadline(fleet, growth);
   const path = vcpuPathAt(month);
 
@@ -341,7 +353,7 @@ function purchaseTasks(
 ): Task[] {
   const {month, reserved, hosts} = purchase;
   const {growth, months, catalog} = forecast;
-  const {plan, fleet} = months[month] as GrowthMonth;
+  const {plan, fleet} = months[month] as GrowthForecastMonth;
 
   const [first] = shortages;
   const hardwareShortage = shortages.find(({kind}) => kind === "hardware");
@@ -379,12 +391,15 @@ function purchaseTasks(
  * Returns the message parameters that explain why the first capacity reservation is larger than today's requirement.
  * Returns an empty object if it is not larger.
  */
-function describeReservedGrowth({reserved, lastsTo}: GrowthPurchase, months: readonly GrowthMonth[]): MessageParams {
-  const {plan} = months[0] as GrowthMonth;
+function describeReservedGrowth(
+  {reserved, lastsTo}: GrowthPurchase,
+  months: readonly GrowthForecastMonth[]
+): MessageParams {
+  const {plan} = months[0] as GrowthForecastMonth;
   const {vcpu, memoryGiB} = getPlannedHardware(plan);
   if (!reserved || (reserved.after.vcpu <= vcpu.plan && reserved.after.memoryGiB <= memoryGiB.plan)) return {};
 
-  const added = (months[lastsTo] as GrowthMonth).plan.management.clusters - plan.management.clusters;
+  const added = (months[lastsTo] as GrowthForecastMonth).plan.management.clusters - plan.management.clusters;
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan, laterManagers: Math.max(0, added)};
 }
 
@@ -453,7 +468,7 @@ function contractEndTasks({growth, months}: GrowthForecast, catalog: Catalog): T
 
 /** The parts of a growth forecast that are included in an exported plan. */
 export interface GrowthSummary {
-  readonly outlook: GrowthOutlook;
+  readonly outlook: HardwareAndCostForecast;
   readonly actions: readonly GrowthAction[];
   readonly room: HeadroomForecast;
 }
@@ -468,8 +483,8 @@ export function summarizeGrowth(scenario: Scenario, catalog: Catalog, today: str
   return defineLazyProperties(
     {},
     {
-      outlook: () => buildGrowthOutlook(forecast, catalog),
-      actions: () => scheduleActions(forecast, catalog),
+      outlook: () => buildHardwareAndCostForecast(forecast, catalog),
+      actions: () => buildActionPlan(forecast, catalog),
       room: () => forecastHeadroom(forecast)
     }
   );

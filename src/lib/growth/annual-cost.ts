@@ -1,14 +1,14 @@
 // Splits the TCO of a forecast into calendar years.
 
 import {groups, sum} from "d3-array";
-import type {AddedPurchase} from "../bom/bom.js";
+import type {UpfrontGrowthPurchase} from "../bom/bom.js";
 import {roundPreservingTotal} from "../cost/cost.js";
 import {MONTHS_PER_YEAR} from "../engine/common-formulas.js";
 import type {Currency} from "../text/currency.js";
-import {monthlyDepreciation} from "./depreciation.js";
+import {computeMonthlyDepreciation} from "./depreciation.js";
 import type {GrowthForecast} from "./forecast.js";
-import type {GrowthMonth} from "./inventory.js";
-import {type CostSummary, findAddedPurchase, roundDepreciation} from "./money.js";
+import type {GrowthForecastMonth} from "./inventory.js";
+import {type CostSummary, findExtraHostPurchase, roundDepreciation} from "./money.js";
 import {describePaymentPeriod} from "./purchases.js";
 
 /** The parts of the TCO. `later` is for servers and commitments that are paid for after the start. */
@@ -17,7 +17,7 @@ export const tcoParts = ["upfront", "later", "recurring", "depreciation"] as con
 export type TcoPart = (typeof tcoParts)[number];
 
 /** The cost of one calendar year in USD, split into the parts of the TCO. */
-export interface CostYear extends Readonly<Record<TcoPart, number>> {
+export interface CalendarYearCost extends Readonly<Record<TcoPart, number>> {
   /** The name of the period, such as "2027", or "Apr–Dec 2027" for part of a year. */
   readonly name: string;
   /** The number of workload clusters in the last month of the period. */
@@ -27,8 +27,8 @@ export interface CostYear extends Readonly<Record<TcoPart, number>> {
 /** The cost of a forecast by calendar year. All amounts are in USD. */
 export interface CostForecast {
   readonly money: CostSummary;
-  readonly years: readonly CostYear[];
-  readonly addedPurchase: AddedPurchase | undefined;
+  readonly years: readonly CalendarYearCost[];
+  readonly addedPurchase: UpfrontGrowthPurchase | undefined;
   /** The part of the TCO that pays for server life or commitment terms beyond the planning horizon. */
   readonly residualValue: number;
 }
@@ -40,7 +40,7 @@ export function forecastAnnualCosts({months, payments, money, catalog}: GrowthFo
   if (!money) return undefined;
 
   const paidMonths = new Map(groups(months.slice(0, -1), ({fleet}) => getYear(fleet.date)));
-  const years = payments.slice(1).map((payment, index): CostYear => {
+  const years = payments.slice(1).map((payment, index): CalendarYearCost => {
     const inYear = paidMonths.get(getYear(payment.from)) ?? [];
     return {
       name: payment.months === MONTHS_PER_YEAR ? getYear(payment.from) : describePaymentPeriod(payment),
@@ -48,7 +48,7 @@ export function forecastAnnualCosts({months, payments, money, catalog}: GrowthFo
       upfront: index === 0 ? money.atStart : 0,
       later: payment.bought + payment.renewed,
       recurring: payment.byMonth,
-      depreciation: sum(inYear, ({plan}) => monthlyDepreciation(plan, catalog))
+      depreciation: sum(inYear, ({plan}) => computeMonthlyDepreciation(plan, catalog))
     };
   });
 
@@ -56,7 +56,7 @@ export function forecastAnnualCosts({months, payments, money, catalog}: GrowthFo
   return {
     money,
     years,
-    addedPurchase: findAddedPurchase((months[0] as GrowthMonth).plan, money),
+    addedPurchase: findExtraHostPurchase((months[0] as GrowthForecastMonth).plan, money),
     residualValue: Math.max(0, Math.round(money.tco - consumed))
   };
 }

@@ -2,9 +2,14 @@
 
 import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {getRuleRow} from "../model/catalog-lookup.js";
+import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {describeNodeUpgrade, findRequiredNodeUpgrades, type NodeUpgrade, nodeResourceLimits} from "../plan/capacity.js";
+import {
+  describeNodePoolResize,
+  findRequiredNodePoolResizes,
+  type NodePoolResize,
+  nodePoolCapacityLimits
+} from "../plan/capacity.js";
 import type {Plan} from "../plan/plan.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {formatLimitUsage, getTightUtilizationThreshold, type PlanLimit} from "../sizing/base/limits.js";
@@ -44,12 +49,12 @@ function findRaisableEtcdQuota({limits}: Plan): PlanLimit["withoutFlags"] {
 export function describeEtcdQuotaAlarm(plan: Plan, catalog: Catalog): string {
   const quota = findRaisableEtcdQuota(plan);
   if (quota?.status !== "over") return "";
-  const share = (quota.utilisation * getRuleRow(catalog, "quota-alarm").value) / 100;
+  const share = (quota.utilisation * getModelParameterRow(catalog, "quota-alarm").value) / 100;
   return `${formatMessage(catalog, "nodes/quota", {share: formatPercent(share)})} `;
 }
 
 /** The result of checking a running management cluster's nodes against its fleet. */
-export interface ExistingNodeVerdict {
+export interface ExistingNodeCheckResult {
   readonly enough: boolean;
   /** The number of workload clusters that the nodes support. */
   readonly clusters: number;
@@ -70,7 +75,7 @@ export function checkExistingNodeCapacity(
   plan: Plan,
   catalog: Catalog,
   {rows}: HeadroomForecast = computeCurrentHeadroom(plan.scenario, catalog)
-): ExistingNodeVerdict {
+): ExistingNodeCheckResult {
   const quota = findRaisableEtcdQuota(plan) && rows.find(({id}) => id === "etcd-db");
   const bottleneck = rows.find((row) => row !== quota && row.clusters !== null);
   const clusters = bottleneck?.clusters ?? fields.clusters.max;
@@ -101,16 +106,16 @@ export function recommendNodeUpgrades(
   plan: Plan,
   limits: readonly PlanLimit[],
   catalog: Catalog
-): Pick<NodeUpgrade, "needed" | "what" | "why">[] {
+): Pick<NodePoolResize, "needed" | "what" | "why">[] {
   const nodes = listExistingNodeGroups(plan.scenario);
   const changes = new Map(
-    findRequiredNodeUpgrades(nodes, plan, catalog).map(({needed, why, current: pool}) => [
+    findRequiredNodePoolResizes(nodes, plan, catalog).map(({needed, why, current: pool}) => [
       pool.role,
       {own: pool, needed, why}
     ])
   );
 
-  for (const {nodes: poolName, resource, limit: id} of nodeResourceLimits) {
+  for (const {nodes: poolName, resource, limit: id} of nodePoolCapacityLimits) {
     const limit = limits.find((candidate) => candidate.id === id && candidate.status !== "ok");
     const pool = nodes.find(({role}) => (role === "worker") === (poolName === "others"));
     if (!limit || !pool) continue;
@@ -130,7 +135,7 @@ export function recommendNodeUpgrades(
 
   return Array.from(changes.values(), ({own: pool, needed, why}) => ({
     needed,
-    what: describeNodeUpgrade(pool, needed, catalog),
+    what: describeNodePoolResize(pool, needed, catalog),
     why
   }));
 }

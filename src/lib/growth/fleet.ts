@@ -19,7 +19,7 @@ export type GrowthSettings = Pick<Scenario, Exclude<GrowthFieldKey, "startsOnDel
 };
 
 /** Everything that is needed to project a fleet: the scenario, its resolved growth settings and the dates. */
-export interface ResolvedGrowth {
+export interface GrowthForecastInputs {
   readonly scenario: Scenario;
   /** The ISO date of month 0, in UTC. */
   readonly start: string;
@@ -35,7 +35,7 @@ export interface ResolvedGrowth {
  *
  * @param today the current ISO date, which the caller supplies because the model has no clock
  */
-export function resolveGrowthSettings(scenario: Scenario, today: string): ResolvedGrowth {
+export function resolveForecastInputs(scenario: Scenario, today: string): GrowthForecastInputs {
   const start = scenario.start === "auto" ? firstOfNextMonth(findEarliestStart(scenario, today)) : scenario.start;
   const {clusters, to, by, growthPercent, mode, per, machinesPercent, clustersNumber, machinesNumber} = scenario;
   const {milestones, leadMonths, leadDays, purchaseMonths: step} = scenario;
@@ -66,7 +66,7 @@ export function resolveGrowthSettings(scenario: Scenario, today: string): Resolv
  * Returns a copy of a scenario with an explicit start date, so that its deadlines do not move when it is opened later.
  */
 export function pinStartDate(input: ScenarioInput, catalog: Catalog, today: string): ScenarioInput {
-  return {...input, start: resolveGrowthSettings(completeScenario(input, catalog), today).start};
+  return {...input, start: resolveForecastInputs(completeScenario(input, catalog), today).start};
 }
 
 /** Returns the ISO date on which hardware arrives if it is ordered today. Cloud instances have no lead time. */
@@ -104,7 +104,7 @@ export const specifiesGrowth = (input: ScenarioInput): boolean => findGrowthFiel
  * Uses the first growth milestone as the fleet size if the scenario gives no size. If that milestone is in the future
  * and no start date is set, its date also becomes the start date.
  */
-export function defaultToFirstMilestone(input: ScenarioInput, today: string): ScenarioInput {
+export function inferFleetFromFirstMilestone(input: ScenarioInput, today: string): ScenarioInput {
   const {mode, start = "auto", milestones: [first] = []} = input;
   if (mode !== "milestones" || !first || input.clusters !== undefined || input.classes?.length) return input;
   const {date, clusters, machines} = first;
@@ -113,7 +113,7 @@ export function defaultToFirstMilestone(input: ScenarioInput, today: string): Sc
 }
 
 /** The projected size of the fleet in one month of a forecast. */
-export interface MonthlyFleet {
+export interface MonthlyFleetSize {
   readonly month: number;
   readonly date: string;
   readonly clusters: number;
@@ -137,7 +137,7 @@ interface Projection {
  * interpolated by day, because months differ in length. The scenario's own fleet is the first point, unless a milestone
  * is on or before the start date. After the last milestone, the fleet stays the same.
  */
-export function fleetAtMonth(month: number, growth: ResolvedGrowth): MonthlyFleet {
+export function projectFleetAtMonth(month: number, growth: GrowthForecastInputs): MonthlyFleetSize {
   const date = addMonths(growth.start, month);
   const projection = projectFleet(month, date, growth);
   const clusters = clamp(fields.clusters, Math.round(projection.clusters));
@@ -159,12 +159,12 @@ export function fleetAtMonth(month: number, growth: ResolvedGrowth): MonthlyFlee
 }
 
 /** Returns whether a fleet has no more clusters and no more machines than another. */
-export function isFleetNoLarger(fleet: Pick<MonthlyFleet, "clusters" | "machines">, other: typeof fleet): boolean {
+export function isFleetNoLarger(fleet: Pick<MonthlyFleetSize, "clusters" | "machines">, other: typeof fleet): boolean {
   return fleet.clusters <= other.clusters && fleet.machines <= other.machines;
 }
 
 /** The scenario fields that change as a fleet grows. */
-export type FleetSize = Pick<MonthlyFleet, "clusters" | "machines" | "classes">;
+export type FleetSize = Pick<MonthlyFleetSize, "clusters" | "machines" | "classes">;
 
 /** Returns a copy of a scenario with another fleet size. */
 export function withFleetSize(scenario: Scenario, {clusters, machines, classes}: FleetSize): Scenario {
@@ -178,19 +178,19 @@ export function withFleetSize(scenario: Scenario, {clusters, machines, classes}:
 function selectProfiles(
   scenario: Scenario,
   proportional: Scenario,
-  {clusters, machines}: Pick<MonthlyFleet, "clusters" | "machines">
+  {clusters, machines}: Pick<MonthlyFleetSize, "clusters" | "machines">
 ): readonly ClusterProfile[] {
   if (clusters === scenario.clusters && machines === scenario.machines) return scenario.classes;
   return machines === proportional.machines ? proportional.classes : [];
 }
 
 /** Returns whether machines that grow in proportion to clusters would exceed the supported maximum. */
-function exceedsMaxMachines({scenario}: ResolvedGrowth, {machines}: Projection, proportional: Scenario): boolean {
+function exceedsMaxMachines({scenario}: GrowthForecastInputs, {machines}: Projection, proportional: Scenario): boolean {
   const density = scenario.machines / scenario.clusters;
   return machines === undefined && Math.round(density * proportional.clusters) > fields.machines.max;
 }
 
-function projectFleet(month: number, date: string, {scenario, start, settings}: ResolvedGrowth): Projection {
+function projectFleet(month: number, date: string, {scenario, start, settings}: GrowthForecastInputs): Projection {
   const {mode, per, clustersPercent, machinesPercent, clustersNumber, machinesNumber, milestones} = settings;
   const {clusters, machines} = scenario;
   const periods = month / (per === "year" ? MONTHS_PER_YEAR : 1);
@@ -252,8 +252,8 @@ export interface OrderDeadline {
 
 /** Returns the order deadline for hardware that is needed in a month. Cloud instances have no lead time. */
 export function computeOrderDeadline(
-  {month, date}: Pick<MonthlyFleet, "month" | "date">,
-  {settings, scenario, today}: ResolvedGrowth
+  {month, date}: Pick<MonthlyFleetSize, "month" | "date">,
+  {settings, scenario, today}: GrowthForecastInputs
 ): OrderDeadline {
   const lead =
     scenario.priceBook === "onprem" ? {months: settings.leadMonths, days: settings.leadDays} : {months: 0, days: 0};

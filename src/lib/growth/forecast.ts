@@ -3,14 +3,14 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import type {GuideTierId} from "../catalog/vocabulary.js";
+import type {ScalingGuideTierId} from "../catalog/vocabulary.js";
 import {type Cost, sumOneTimeCosts} from "../cost/cost.js";
 import {withFixedServerModel} from "../cost/servers.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
-import {buildRange, rangeBounds} from "../engine/estimates.js";
+import {buildRange, rangeKeys} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {defineLazyProperties, evaluateAsNumbers, lazy} from "../engine/value.js";
-import {getRuleRow} from "../model/catalog-lookup.js";
+import {getModelParameterRow} from "../model/catalog-lookup.js";
 import type {Explanation} from "../model/explanation.js";
 import {formatMessage} from "../model/messages.js";
 import {explain} from "../plan/explain.js";
@@ -19,28 +19,28 @@ import {listPlanWarnings, type Plan, plan} from "../plan/plan.js";
 import {fields, type Scenario, type ScenarioInput} from "../scenario/fields.js";
 import type {GrowthFieldKey} from "../scenario/growth-fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
+import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
 import {getLimitRow} from "../sizing/base/context.js";
 import {sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {formatForecastDate} from "./dates.js";
 import {
   computeOrderDeadline,
   type FleetSize,
-  fleetAtMonth,
-  type MonthlyFleet,
+  type GrowthForecastInputs,
+  type MonthlyFleetSize,
   type OrderDeadline,
-  type ResolvedGrowth,
-  resolveGrowthSettings,
+  projectFleetAtMonth,
+  resolveForecastInputs,
   withFleetSize
 } from "./fleet.js";
 import {
   computeAssetCosts,
-  type GrowthMonth,
+  type GrowthForecastMonth,
+  getRequiredInventory,
   listAddedHostAssets,
   listCommittedAssets,
   type MonthlyAssetCost,
-  type MonthlyAssetRequirement,
-  requiredInventory
+  type MonthlyAssetRequirement
 } from "./inventory.js";
 import {buildLimitTimelines, type LimitTimeline} from "./limit-timelines.js";
 import {type CostSummary, summarizeForecastCosts} from "./money.js";
@@ -49,9 +49,9 @@ import {
   countMonthsCoveredByOrder,
   type GrowthPurchase,
   groupPaymentsByYear,
-  type InventoryOrder,
+  type HardwarePurchaseOrder,
   type PeriodPayments,
-  scheduleOrders
+  schedulePurchaseOrders
 } from "./purchases.js";
 
 /**
@@ -59,10 +59,10 @@ import {
  * lazily.
  */
 export interface GrowthForecast {
-  readonly growth: ResolvedGrowth;
+  readonly growth: GrowthForecastInputs;
   readonly catalog: Catalog;
   /** The months from the start up to and including the planning horizon. */
-  readonly months: readonly GrowthMonth[];
+  readonly months: readonly GrowthForecastMonth[];
   /** Plans a fleet of any size with the forecast's settings and server model, and caches the result. */
   readonly planFleet: FleetPlanner;
   /**
@@ -70,7 +70,7 @@ export interface GrowthForecast {
    * unreliable.
    */
   readonly sizeFleet: FleetPlanner;
-  readonly orders: readonly InventoryOrder[];
+  readonly orders: readonly HardwarePurchaseOrder[];
   /** The additions of management clusters, one per month and region. */
   readonly rises: readonly RegionScaleOut[];
   readonly purchases: readonly GrowthPurchase[];
@@ -107,8 +107,8 @@ interface RegionScaleOut extends PurchaseDeadline {
 
 /** A month in which the fleet enters another scale tier. */
 interface ScaleTierChange extends PurchaseDeadline {
-  readonly from: GuideTierId;
-  readonly to: GuideTierId;
+  readonly from: ScalingGuideTierId;
+  readonly to: ScalingGuideTierId;
 }
 
 /** The first increase in the number of management clusters, and its causes. */
@@ -138,19 +138,19 @@ interface ForecastWarning {
  * @param today the current ISO date, in UTC
  */
 export function forecastGrowth(scenario: ScenarioInput, catalog: Catalog, today: string): GrowthForecast {
-  const growth = resolveGrowthSettings(completeScenario(scenario, catalog), today);
+  const growth = resolveForecastInputs(completeScenario(scenario, catalog), today);
   return forecastThroughMonth(growth.settings.horizon, growth, catalog);
 }
 
 /** Forecasts the months up to and including `last`, as if the planning horizon ended there. */
-export function forecastThroughMonth(last: number, growth: ResolvedGrowth, catalog: Catalog): GrowthForecast {
-  const fleets = Array.from({length: last + 1}, (_, month) => fleetAtMonth(month, growth));
+export function forecastThroughMonth(last: number, growth: GrowthForecastInputs, catalog: Catalog): GrowthForecast {
+  const fleets = Array.from({length: last + 1}, (_, month) => projectFleetAtMonth(month, growth));
   const planners = createFleetPlanners(growth.scenario, catalog);
   const plans = fleets.map((fleet) => planners.planFleet(fleet));
 
-  const orders = scheduleOrders(
+  const orders = schedulePurchaseOrders(
     fleets,
-    plans.map((monthPlan) => requiredInventory(monthPlan, catalog)),
+    plans.map((monthPlan) => getRequiredInventory(monthPlan, catalog)),
     growth
   );
   const months = buildMonths(fleets, plans, orders, growth, catalog);
@@ -173,7 +173,7 @@ export function forecastThroughMonth(last: number, growth: ResolvedGrowth, catal
   return defineLazyProperties(eagerResults, {
     limits: () => buildLimitTimelines(months, growth, catalog),
     tiers: () => findScaleTierChanges(months, purchases, growth),
-    moreManagers: () => firstScaleOut(months, rises, growth, catalog),
+    moreManagers: () => findFirstScaleOut(months, rises, growth, catalog),
     warnings: () => [...quotaWarnings(), ...collectWarnings(months, catalog)].sort((a, b) => a.month - b.month),
     quotaWarnings,
     notices: () => growthNotices(months, growth, catalog)
@@ -184,12 +184,12 @@ export function forecastThroughMonth(last: number, growth: ResolvedGrowth, catal
  * Combines each month's fleet and plan with its cost and payments. Totals are summed in cents so that they are exact.
  */
 function buildMonths(
-  fleets: readonly MonthlyFleet[],
+  fleets: readonly MonthlyFleetSize[],
   plans: readonly Plan[],
-  orders: readonly InventoryOrder[],
-  growth: ResolvedGrowth,
+  orders: readonly HardwarePurchaseOrder[],
+  growth: GrowthForecastInputs,
   catalog: Catalog
-): GrowthMonth[] {
+): GrowthForecastMonth[] {
   const monthsCovered = new Map(
     orders.map(({month, months = countMonthsCoveredByOrder(month, growth, false)}) => [month, months])
   );
@@ -216,7 +216,7 @@ function buildMonths(
       plan.cost &&
       buildRange((bound) => addUsd(plan.cost?.month[bound] ?? 0, addUsd(commitments.idle, commitments.rounding)));
     const spent = cost && buildRange((bound) => cents[bound] / 100);
-    for (const bound of rangeBounds) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
+    for (const bound of rangeKeys) cents[bound] += Math.round((cost?.[bound] ?? 0) * 100);
     const paid = plan.cost && cost && computePayments(plan.cost, cost.plan, commitments, index === 0);
     return [{fleet, plan, cost, idle: cost ? commitments.idle : 0, spent, paid, begun: commitments.begun}];
   });
@@ -266,18 +266,18 @@ function buildFleetPlanners(scenario: Scenario, catalog: Catalog): FleetPlanners
 }
 
 /** Returns the plan of one forecast month, without planning the months before it. */
-export function planForecastMonth(month: number, growth: ResolvedGrowth, catalog: Catalog): Plan {
-  return createFleetPlanners(growth.scenario, catalog).planFleet(fleetAtMonth(month, growth));
+export function planForecastMonth(month: number, growth: GrowthForecastInputs, catalog: Catalog): Plan {
+  return createFleetPlanners(growth.scenario, catalog).planFleet(projectFleetAtMonth(month, growth));
 }
 
 /**
  * Returns the first month that adds management clusters and the reasons for adding them, or `undefined` if no month
  * does.
  */
-function firstScaleOut(
-  months: readonly GrowthMonth[],
+function findFirstScaleOut(
+  months: readonly GrowthForecastMonth[],
   rises: readonly RegionScaleOut[],
-  growth: ResolvedGrowth,
+  growth: GrowthForecastInputs,
   catalog: Catalog
 ): FirstScaleOut | undefined {
   const countAt = (index: number) => months[index]?.plan.management.clusters ?? 0;
@@ -295,8 +295,8 @@ function firstScaleOut(
   );
   const requiresScaleOut = ({id, demand, usable}: (typeof figures.limits)[number]) =>
     demand > usable && getLimitRow(id, catalog).mend === "clusters";
-  const hubClusters = getRuleRow(catalog, "hub-clusters").value;
-  const isTooLarge = getSizingBasisTraits(figures.scenario).nodesGrow && sized.some(({sizeRatio}) => sizeRatio > 1);
+  const hubClusters = getModelParameterRow(catalog, "hub-clusters").value;
+  const isTooLarge = getSizingMethodTraits(figures.scenario).nodesGrow && sized.some(({sizeRatio}) => sizeRatio > 1);
 
   return {
     ...computeOrderDeadline(after.fleet, growth),
@@ -309,9 +309,9 @@ function firstScaleOut(
 }
 
 function findScaleTierChanges(
-  months: readonly GrowthMonth[],
+  months: readonly GrowthForecastMonth[],
   purchases: readonly GrowthPurchase[],
-  growth: ResolvedGrowth
+  growth: GrowthForecastInputs
 ): ScaleTierChange[] {
   return months.flatMap(({fleet, plan}, index) => {
     const from = months[index - 1]?.plan.tier.id ?? plan.tier.id;
@@ -321,9 +321,9 @@ function findScaleTierChanges(
 
 /** Lists each month in which a region needs more management clusters than in any earlier month. */
 function findRegionScaleOuts(
-  months: readonly GrowthMonth[],
+  months: readonly GrowthForecastMonth[],
   purchases: readonly GrowthPurchase[],
-  growth: ResolvedGrowth
+  growth: GrowthForecastInputs
 ): RegionScaleOut[] {
   const highestCounts = new Map<string, number>();
   return months.flatMap(({fleet, plan: {management}}) =>
@@ -343,9 +343,9 @@ function findRegionScaleOuts(
  * is used.
  */
 function findPurchaseDeadline(
-  fleet: MonthlyFleet,
+  fleet: MonthlyFleetSize,
   purchases: readonly GrowthPurchase[],
-  growth: ResolvedGrowth
+  growth: GrowthForecastInputs
 ): PurchaseDeadline {
   const last = purchases.findLast(
     ({month, onHosts, reserved, hosts}) =>
@@ -362,7 +362,7 @@ function findPurchaseDeadline(
 }
 
 /** Returns the plan warnings that growth introduces, except for quotas, each with the first month that has it. */
-function collectWarnings([start, ...later]: readonly GrowthMonth[], catalog: Catalog): ForecastWarning[] {
+function collectWarnings([start, ...later]: readonly GrowthForecastMonth[], catalog: Catalog): ForecastWarning[] {
   const seenCodes = new Set([QUOTA_WARNING_CODE, ...(start?.plan.notices ?? []).map(({code}) => code)]);
   return later.flatMap(({fleet: {month, date}, plan}) =>
     listPlanWarnings(plan, catalog).flatMap(({code, message}) => {
@@ -379,7 +379,7 @@ const QUOTA_WARNING_CODE = "quotas";
  * Returns at most one request to raise provider quotas, sized for the largest fleet and dated to the first month that
  * needs an increase. A running fleet is assumed to already have enough quota for its current usage.
  */
-function collectQuotaRequests(months: readonly GrowthMonth[], catalog: Catalog): ForecastWarning[] {
+function collectQuotaRequests(months: readonly GrowthForecastMonth[], catalog: Catalog): ForecastWarning[] {
   const requests = months.flatMap(({fleet, plan}) => {
     const notice = buildQuotaNotice(plan, catalog, months[0]?.plan);
     return notice ? {fleet, message: notice.message} : [];
@@ -403,7 +403,7 @@ function collectQuotaRequests(months: readonly GrowthMonth[], catalog: Catalog):
  * @throws Error if the path does not exist. The message names the invalid segment.
  */
 export function explainForecastValue(
-  months: readonly GrowthMonth[],
+  months: readonly GrowthForecastMonth[],
   current: Plan,
   catalog: Catalog,
   path: string
@@ -425,11 +425,15 @@ interface GrowthNotice {
   readonly field: GrowthFieldKey;
 }
 
-function growthNotices(months: readonly GrowthMonth[], growth: ResolvedGrowth, catalog: Catalog): GrowthNotice[] {
+function growthNotices(
+  months: readonly GrowthForecastMonth[],
+  growth: GrowthForecastInputs,
+  catalog: Catalog
+): GrowthNotice[] {
   const {settings, scenario, start, today} = growth;
-  const isClamped = ({fleet}: GrowthMonth) => fleet.bounded;
-  const hasNoProfiles = ({fleet}: GrowthMonth) => !fleet.classes.length;
-  const formatMonth = (month: GrowthMonth | undefined) => month && formatForecastDate(month.fleet.date);
+  const isClamped = ({fleet}: GrowthForecastMonth) => fleet.bounded;
+  const hasNoProfiles = ({fleet}: GrowthForecastMonth) => !fleet.classes.length;
+  const formatMonth = (month: GrowthForecastMonth | undefined) => month && formatForecastDate(month.fleet.date);
   const last = settings.milestones.at(-1)?.date;
   const end = months.at(-1)?.fleet.date ?? "";
 

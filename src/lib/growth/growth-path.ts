@@ -1,25 +1,25 @@
 // Traces a fleet's growth month by month, and finds the months in which its design or its scale tier changes.
 
 import {range} from "d3-array";
-import type {GuideTierId} from "../catalog/vocabulary.js";
+import type {ScalingGuideTierId} from "../catalog/vocabulary.js";
 import type {Scenario} from "../scenario/fields.js";
 import {formatCount, formatScaleTierName} from "../text/format.js";
 import {formatForecastDate} from "./dates.js";
-import {fleetAtMonth, type MonthlyFleet, resolveGrowthSettings} from "./fleet.js";
+import {type MonthlyFleetSize, projectFleetAtMonth, resolveForecastInputs} from "./fleet.js";
 
 /** The fleet size and the resulting design in one month of a forecast. */
 export interface PlannedMonth {
   readonly date: string;
   readonly clusters: number;
   readonly machines: number;
-  readonly tier: GuideTierId;
+  readonly tier: ScalingGuideTierId;
   readonly managementClusters: number;
   /** Why the month's plan is infeasible or exceeds a capacity limit, or "" if neither applies. */
   readonly problem: string;
 }
 
 /** An entry in a fleet's growth timeline: a month, and a short text such as "Enters the Large tier". */
-export interface GrowthEvent extends PlannedMonth {
+export interface GrowthTimelineEntry extends PlannedMonth {
   readonly text: string;
 }
 
@@ -27,16 +27,16 @@ export interface GrowthEvent extends PlannedMonth {
  * Returns the fleet size in each month up to the planning horizon. It sizes no hardware, so it is fast enough to call
  * on every animation frame.
  */
-export function projectMonthlyFleets(scenario: Scenario, today: string): MonthlyFleet[] {
-  const growth = resolveGrowthSettings(scenario, today);
-  return range(growth.settings.horizon + 1).map((month) => fleetAtMonth(month, growth));
+export function projectMonthlyFleets(scenario: Scenario, today: string): MonthlyFleetSize[] {
+  const growth = resolveForecastInputs(scenario, today);
+  return range(growth.settings.horizon + 1).map((month) => projectFleetAtMonth(month, growth));
 }
 
 /**
  * Returns timeline entries for the first and last month, and for each month in which the scale tier or management
  * cluster count changes or a capacity limit becomes exceeded.
  */
-export function findGrowthEvents(months: readonly PlannedMonth[]): GrowthEvent[] {
+export function buildGrowthTimeline(months: readonly PlannedMonth[]): GrowthTimelineEntry[] {
   return months.flatMap((month, index) => {
     const before = months[index - 1];
     const design = formatCount(month.managementClusters, "management clusters");
@@ -56,7 +56,7 @@ export function findGrowthEvents(months: readonly PlannedMonth[]): GrowthEvent[]
  * Describes the next change that requires action, as a phrase to follow "Your fleet". For example:
  * "needs 3 more management clusters in August 2028".
  */
-export function describeNextChange(months: readonly PlannedMonth[]): string {
+export function describeNextRequiredChange(months: readonly PlannedMonth[]): string {
   const [first] = months;
   const last = months.at(-1);
   if (!first || !last) return "";

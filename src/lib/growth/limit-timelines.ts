@@ -6,8 +6,8 @@ import type {Catalog} from "../catalog/tables.js";
 import {limitClasses} from "../catalog/vocabulary.js";
 import {getLimitRow} from "../sizing/base/context.js";
 import type {PlanLimit} from "../sizing/base/limits.js";
-import {computeOrderDeadline, type OrderDeadline, type ResolvedGrowth} from "./fleet.js";
-import type {GrowthMonth} from "./inventory.js";
+import {computeOrderDeadline, type GrowthForecastInputs, type OrderDeadline} from "./fleet.js";
+import type {GrowthForecastMonth} from "./inventory.js";
 
 /** The month in which a limit reaches a threshold, with the limit's state in that month. */
 interface LimitCrossing extends OrderDeadline {
@@ -44,8 +44,8 @@ export interface LimitTimeline {
  * ones, then the rest by peak utilization.
  */
 export function buildLimitTimelines(
-  months: readonly GrowthMonth[],
-  growth: ResolvedGrowth,
+  months: readonly GrowthForecastMonth[],
+  growth: GrowthForecastInputs,
   catalog: Catalog
 ): LimitTimeline[] {
   const ids = new Set(months.flatMap(({plan}) => plan.limits.map(({id}) => id)));
@@ -54,8 +54,8 @@ export function buildLimitTimelines(
 
 function trackLimit(
   id: string,
-  months: readonly GrowthMonth[],
-  growth: ResolvedGrowth,
+  months: readonly GrowthForecastMonth[],
+  growth: GrowthForecastInputs,
   catalog: Catalog
 ): LimitTimeline {
   const samples = months.flatMap(({fleet, plan}) => {
@@ -134,9 +134,9 @@ export interface ForecastPercentileBands {
 }
 
 /** Adds the cost of unused servers and commitments to simulated cost percentiles, which otherwise omit it. */
-export function addIdleCostToBands(
+export function addIdleCostToPercentiles(
   bands: ForecastPercentileBands,
-  months: readonly GrowthMonth[]
+  months: readonly GrowthForecastMonth[]
 ): ForecastPercentileBands {
   const idle = months.map(({idle}) => idle);
   const cumulativeIdle = idle.map((_, month) => sum(idle.slice(0, month)));

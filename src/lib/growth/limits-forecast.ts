@@ -1,7 +1,7 @@
 // Summarizes a forecast for the Limits page. The result holds only data, because it comes from a worker.
 
 import {getPlannedHardware} from "../plan/plan.js";
-import {type GrowthAction, scheduleActions} from "./actions.js";
+import {buildActionPlan, type GrowthAction} from "./actions.js";
 import type {GrowthForecast} from "./forecast.js";
 import {describeFleetGrowth} from "./headline.js";
 import {forecastHeadroom, type HeadroomRow} from "./headroom/table.js";
@@ -79,6 +79,6 @@ export function buildLimitsPageForecast(forecast: GrowthForecast): LimitsPageFor
     months,
     limits,
     resources: forecastHeadroom(forecast).rows,
-    orders: scheduleActions(forecast, forecast.catalog).filter(({kind}) => orderKinds.includes(kind))
+    orders: buildActionPlan(forecast, forecast.catalog).filter(({kind}) => orderKinds.includes(kind))
   };
 }

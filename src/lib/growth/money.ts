@@ -1,7 +1,7 @@
 // Adds up a forecast's payments into the headline costs (upfront, monthly and TCO) and the cash flow table.
 
 import {sum} from "d3-array";
-import type {AddedPurchase} from "../bom/bom.js";
+import type {UpfrontGrowthPurchase} from "../bom/bom.js";
 import type {Catalog} from "../catalog/tables.js";
 import {formatTcoLabel, lacksLicenseCosts, roundPreservingTotal, sumOneTimeCosts} from "../cost/cost.js";
 import {exactCostSumFormula} from "../engine/common-formulas.js";
@@ -9,8 +9,8 @@ import {formatMessage} from "../model/messages.js";
 import type {Plan} from "../plan/plan.js";
 import {formatCount} from "../text/format.js";
 import {formatForecastDate} from "./dates.js";
-import {monthlyDepreciation} from "./depreciation.js";
-import {type CommittedAsset, type GrowthMonth, roundUsdToCents} from "./inventory.js";
+import {computeMonthlyDepreciation} from "./depreciation.js";
+import {type CommittedAsset, type GrowthForecastMonth, roundUsdToCents} from "./inventory.js";
 import {buildPaymentRows, type PeriodPayments} from "./purchases.js";
 
 // The label is defined one layer down because the plan's cost headline uses it too.
@@ -66,7 +66,7 @@ export interface CostSummary {
  * @param payments the upfront payment, followed by the payments of each calendar year
  */
 export function summarizeForecastCosts(
-  months: readonly GrowthMonth[],
+  months: readonly GrowthForecastMonth[],
   payments: readonly PeriodPayments[],
   catalog: Catalog
 ): CostSummary | undefined {
@@ -78,7 +78,7 @@ export function summarizeForecastCosts(
   const sumUsd = (paid: readonly PeriodPayments[], getAmount: (payment: PeriodPayments) => number) =>
     roundUsdToCents(sum(paid, getAmount));
   const total = sumUsd(payments, (payment) => payment.total);
-  const depreciation = roundUsdToCents(sum(months.slice(0, -1), ({plan}) => monthlyDepreciation(plan, catalog)));
+  const depreciation = roundUsdToCents(sum(months.slice(0, -1), ({plan}) => computeMonthlyDepreciation(plan, catalog)));
   return {
     atStart: start.total,
     ownAtStart: sumOneTimeCosts(first.plan.cost),
@@ -98,7 +98,7 @@ export function summarizeForecastCosts(
     isOnHosts: first.plan.scenario.priceBook === "onprem",
     lacksNetwork: first.plan.cost.hosts.length > 0 && !("network" in first.plan.scenario.oneTimeCosts),
     lacksLicences: lacksLicenseCosts(first.plan.cost),
-    forGrowth: first.plan.cost.hosts.length && countServers(listAssetsBeyondPlan(first))
+    forGrowth: first.plan.cost.hosts.length && countServers(listExtraPurchasedHardware(first))
   };
 }
 
@@ -106,7 +106,7 @@ const countServers = (assets: readonly CommittedAsset[]) =>
   sum(assets, ({family, units}) => (family === "hosts" ? units : 0));
 
 /** Lists the servers and drives that are bought in a month but are not included in the cost of that month's plan. */
-export function listAssetsBeyondPlan({begun, plan: {cost}}: GrowthMonth): CommittedAsset[] {
+export function listExtraPurchasedHardware({begun, plan: {cost}}: GrowthForecastMonth): CommittedAsset[] {
   return (cost?.priceBook === "onprem" ? begun : []).flatMap((asset) => {
     const planned = cost?.hosts.find(({region}) => region === asset.region);
     const units = asset.units - (planned?.[asset.family === "hosts" ? "hosts" : "drives"].plan ?? 0);
@@ -124,7 +124,7 @@ export function roundDepreciation({total, tco}: Pick<CostSummary, "total" | "tco
 /**
  * One row of the cost summary, such as the upfront cost or the TCO, in whole USD. Each note consists of full sentences.
  */
-export interface HeadlineCostRow {
+export interface CostSummaryRow {
   readonly id: "start" | "month" | "amortized" | "total";
   readonly name: string;
   readonly usd: number;
@@ -135,11 +135,11 @@ export interface HeadlineCostRow {
  * Returns the cost summary rows: upfront, monthly, amortized monthly and TCO. If `budget` is given, a note on the TCO
  * row states it as the P90 budget.
  */
-export function buildHeadlineCostRows(
+export function buildCostSummaryRows(
   money: CostSummary,
   catalog: Pick<Catalog, "sentences">,
   budget?: number
-): HeadlineCostRow[] {
+): CostSummaryRow[] {
   const upfront = Math.round(money.atStart);
   const monthly = Math.round(money.eachMonth);
   const amortized = Math.round(money.amortizedMonthly);
@@ -237,7 +237,7 @@ export function buildCashFlow(
  * Returns the upfront cost in USD of hosts that are bought at the start but omitted from `plan.cost`. These are hosts
  * that supplement the existing ones, or servers bought early for growth.
  */
-export function computeAddedHostCost({cost}: Pick<Plan, "cost">, money: CostSummary | undefined): number {
+export function computeExtraHostUpfrontCost({cost}: Pick<Plan, "cost">, money: CostSummary | undefined): number {
   return money && cost?.priceBook === "onprem" ? exactCostSumFormula.apply(money.atStart, -cost.upfront.plan) : 0;
 }
 
@@ -245,8 +245,11 @@ export function computeAddedHostCost({cost}: Pick<Plan, "cost">, money: CostSumm
  * Returns the name and cost of the hosts that are bought at the start but omitted from `plan.cost`, or `undefined` if
  * there are none.
  */
-export function findAddedPurchase(plan: Pick<Plan, "cost">, money: CostSummary | undefined): AddedPurchase | undefined {
-  const usd = computeAddedHostCost(plan, money);
+export function findExtraHostPurchase(
+  plan: Pick<Plan, "cost">,
+  money: CostSummary | undefined
+): UpfrontGrowthPurchase | undefined {
+  const usd = computeExtraHostUpfrontCost(plan, money);
   if (!usd) return undefined;
   return {name: money?.forGrowth ? `${formatCount(money.forGrowth, "servers")} for growth` : "Additional hosts", usd};
 }

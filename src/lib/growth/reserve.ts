@@ -48,7 +48,7 @@ export function describeInitialReservation({
  * Returns the plan of the largest fleet that the first purchase or reservation supports, or `undefined` if that
  * purchase covers only today's fleet.
  */
-export function findReservedPlan(forecast: GrowthForecast): Plan | undefined {
+export function findLargestPlanInReservation(forecast: GrowthForecast): Plan | undefined {
   if (!describeInitialReservation(forecast)) return undefined;
 
   // Among plans of the same size, the latest has the most disk and object storage.

@@ -2,20 +2,20 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
-import {describeRecoveryTimeScope} from "../failure/failure.js";
-import {getLayoutConstant, getRowById, getRuleRow} from "../model/catalog-lookup.js";
+import {describeRecoveryTimeSteps} from "../failure/failure.js";
+import {getLayoutConstant, getModelParameterRow, getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {describeManagementClusters, formatInitialPayments} from "../plan/headline.js";
+import {describeManagementClusters, formatUpfrontAndMonthlyPayments} from "../plan/headline.js";
 import {shouldUsePullBasedGitOps} from "../plan/layout-notices.js";
 import {type Plan, plan} from "../plan/plan.js";
 import {diffPlans} from "../plan/tiers.js";
 import type {Environment} from "../scenario/field-kinds.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
-import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
+import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
 import {createSizingContext} from "../sizing/base/context.js";
 import {hasCanaryCluster, hasSeparatelyManagedEnvironments, splitIntoSubfleets} from "../sizing/base/environments.js";
-import {classifyGlobalTier} from "../sizing/cluster/shared-services.js";
-import {hostsControlPlanes} from "../sizing/placement/placement.js";
+import {getFleetControllerKind} from "../sizing/cluster/shared-services.js";
+import {usesHostedControlPlanes} from "../sizing/placement/placement.js";
 import {estimateSingleClusterRecoveryMinutes} from "../sizing/placement/recovery-time.js";
 import {formatDuration, upperFirst} from "../text/format.js";
 import type {MessageParams} from "../text/message-template.js";
@@ -44,7 +44,7 @@ const DEFAULT_OUTAGE_MINUTES = ["none", 240, 0] as const;
 const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) => Choice[]>> = {
   remote(scenario) {
     const regions = scenario.regions.length;
-    const special = regions < 2 ? "one" : hostsControlPlanes(scenario) && "hosted";
+    const special = regions < 2 ? "one" : usesHostedControlPlanes(scenario) && "hosted";
     return [true, false].map((remoteManagement) => ({
       id: remoteManagement ? "yes" : "no",
       isGiven: scenario.remoteManagement === remoteManagement,
@@ -79,7 +79,7 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
     const recoveryParams = {
       likely: formatDuration(recovery.likely),
       high: formatDuration(recovery.high),
-      counted: describeRecoveryTimeScope(scenario, catalog)
+      counted: describeRecoveryTimeSteps(scenario, catalog)
     };
     return [...new Set([...DEFAULT_OUTAGE_MINUTES, scenario.outageMinutes])].map((outageMinutes) => {
       const minutes = outageMinutes === "none" ? Infinity : outageMinutes;
@@ -214,9 +214,9 @@ export function recommendLayout(input: ScenarioInput, catalog: Catalog): LayoutA
   const adviceParams = {
     managers: describeManagementClusters(advised, catalog),
     name: getLayoutLabel(advised, catalog).name,
-    paid: formatInitialPayments(advised, catalog)
+    paid: formatUpfrontAndMonthlyPayments(advised, catalog)
   };
-  const canAddFleetController = advised.management.clusters > 1 && classifyGlobalTier(advised) === "none";
+  const canAddFleetController = advised.management.clusters > 1 && getFleetControllerKind(advised) === "none";
   const isSet = (input.layout ?? "auto") !== "auto" || (input.managementClusters ?? "auto") !== "auto";
 
   return {
@@ -246,9 +246,9 @@ export function doesQuestionAffectPlan({answers}: LayoutQuestion, catalog: Catal
 /** Describes the rule that determines the number of management clusters, and its result for this plan. */
 function describeCountRule({scenario, management, room}: Plan, catalog: Catalog): string {
   const {clusters, raised, environments = []} = management;
-  return formatMessage(catalog, `layout-rule/${getSizingBasisTraits(scenario).usesScaleTiers ? "guide" : "demand"}`, {
+  return formatMessage(catalog, `layout-rule/${getSizingMethodTraits(scenario).usesScaleTiers ? "guide" : "demand"}`, {
     percent: 100 - scenario.headroomPercent,
-    most: getRuleRow(catalog, "hub-clusters").value,
+    most: getModelParameterRow(catalog, "hub-clusters").value,
     isSplit: environments.length > 1,
     raised: raised && clusters,
     clusters,
@@ -264,7 +264,7 @@ function compareEdgeSiteOptions(advised: Plan, catalog: Catalog): EdgeSiteCompar
     cores,
     memoryGiB,
     managers: upperFirst(describeManagementClusters(advised, catalog)),
-    paid: formatInitialPayments(advised, catalog),
+    paid: formatUpfrontAndMonthlyPayments(advised, catalog),
     advised: likely("workload-rtt-advised"),
     tested: likely("workload-rtt-validated"),
     mbit: likely("workload-mbit-validated")

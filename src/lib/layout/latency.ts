@@ -11,7 +11,7 @@ import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {PlanValues} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
-import {classifyGlobalTier} from "../sizing/cluster/shared-services.js";
+import {getFleetControllerKind} from "../sizing/cluster/shared-services.js";
 import {listManagedRegions} from "../sizing/placement/placement.js";
 import {formatRoundedNumber} from "../text/format.js";
 
@@ -77,7 +77,7 @@ export function estimateRttFromDistance(distance: Value, catalog: Catalog): Esti
 }
 
 /** A cross-region connection over which one region manages clusters in another. */
-export interface ManagementLink {
+export interface CrossRegionConnection {
   readonly from: string;
   readonly to: string;
   readonly rtt: RegionRttValues;
@@ -88,11 +88,11 @@ export interface ManagementLink {
 /**
  * Lists the cross-region connections from the global tier to management clusters, and from those to workload clusters.
  */
-export function listManagementLinks(
+export function listCrossRegionConnections(
   plan: PlanValues,
   rtts: readonly RegionRttValues[],
   catalog: Catalog
-): ManagementLink[] {
+): CrossRegionConnection[] {
   const advised = toConcreteNumber(getLayoutConstant("workload-rtt-advised", catalog).likely);
   const toLinks = (pairs: readonly [string, string][], maxMs: number) =>
     pairs.flatMap(([from, to]) => {
@@ -104,7 +104,7 @@ export function listManagementLinks(
 
 /** Lists a [from, to] pair from the global tier's region to each other region that has management clusters. */
 function listGlobalTierPairs({management, scenario, bill}: PlanValues): [string, string][] {
-  if (classifyGlobalTier({bill}) === "none") return [];
+  if (getFleetControllerKind({bill}) === "none") return [];
   const home = scenario.regions[0]?.name ?? "";
   return management.regions
     .filter(({name, managementClusters}) => name !== home && toConcreteNumber(managementClusters) > 0)

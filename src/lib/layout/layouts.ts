@@ -11,15 +11,15 @@ import {formatLimitUsage} from "../sizing/base/limits.js";
 import {isSingleRegionLayout, type ManagementLayout} from "../sizing/placement/placement.js";
 import {splitSentences} from "../text/format.js";
 import {
+  type CrossRegionConnection,
   describeStretchedEtcdRisk,
-  listManagementLinks,
+  listCrossRegionConnections,
   listRegionPairRtts,
-  type ManagementLink,
   type RegionRttValues
 } from "./latency.js";
 
 /** One layout in the comparison, with its plan, blast radius and latency. */
-export interface LayoutOption extends LayoutInput, Evaluated<LayoutFigures> {
+export interface LayoutOption extends LayoutInput, Evaluated<LayoutMetrics> {
   readonly id: ManagementLayout;
   readonly isCurrent: boolean;
 }
@@ -32,7 +32,7 @@ export function planAllLayouts(input: ScenarioInput, catalog: Catalog): LayoutOp
   const current = plan(input, catalog);
   return comparedLayouts.map((id) => {
     const planned = planInLayout(id, current, input, catalog);
-    const figures = evaluateAsNumbers(() => computeLayoutFigures(planned.plan, catalog));
+    const figures = evaluateAsNumbers(() => computeLayoutMetrics(planned.plan, catalog));
     return {id, isCurrent: planned.plan === current, ...planned, ...figures};
   });
 }
@@ -94,22 +94,22 @@ const splitRegion = (first: Region): Region[] =>
   [first.name, first.name === "region-2" ? "region-3" : "region-2"].map((name) => ({...first, name, share: 0.5}));
 
 /** The blast radii and cross-region latencies that the layout comparison shows next to each layout's plan. */
-export interface LayoutFigures {
+export interface LayoutMetrics {
   /** The blast radius of each failure. The slower failover analysis is in `analyzeFailures`. */
   readonly losses: FailureBlastRadiusValues[];
   /** The explanation of why etcd should not span regions, or "" for a single region. */
   readonly stretched: string;
-  readonly fleetRtt: ManagementLink[];
+  readonly fleetRtt: CrossRegionConnection[];
   readonly rtt: RegionRttValues[];
 }
 
 /** Computes the blast radius and cross-region latency of a plan's layout. */
-export function computeLayoutFigures(plan: PlanValues, catalog: Catalog): LayoutFigures {
+export function computeLayoutMetrics(plan: PlanValues, catalog: Catalog): LayoutMetrics {
   const rtt = listRegionPairRtts(plan.scenario, catalog);
   return {
     losses: computeBlastRadii(plan, catalog),
     stretched: describeStretchedEtcdRisk(rtt, plan.scenario, catalog),
-    fleetRtt: listManagementLinks(plan, rtt, catalog),
+    fleetRtt: listCrossRegionConnections(plan, rtt, catalog),
     rtt
   };
 }

@@ -12,12 +12,12 @@ import {
 import {MAX_NAME_LENGTH, makeUniqueName} from "../text/parse.js";
 import {mergeClusterProfiles} from "./grouping.js";
 import {
-  formatListImportMessage,
+  formatInventoryImportMessage,
   type ImportedList,
+  type InventoryImportLookups,
   type InventoryRow,
-  type ListImportTables,
-  parseInventoryTable,
-  quoteRowNames
+  listQuotedRowNames,
+  parseInventoryTable
 } from "./list.js";
 
 /**
@@ -26,13 +26,13 @@ import {
  *
  * @throws Error whose message is meant to follow the file name
  */
-export function parseClusterList(text: string, tables: ListImportTables): ImportedList<ClusterProfile[]> {
+export function parseClusterList(text: string, tables: InventoryImportLookups): ImportedList<ClusterProfile[]> {
   const {rows, notes, has} = parseInventoryTable(text, "classes", tables);
   const allRows = rows.map((row) => parseProfile(row, has("workers") && has("controlPlaneMachines")));
   const listed = allRows.filter((row) => !isEmpty(row)).map(withOddControlPlane);
-  if (!listed.length) throw new Error(formatListImportMessage(tables, "empty"));
+  if (!listed.length) throw new Error(formatInventoryImportMessage(tables, "empty"));
 
-  if (!has("controlPlaneMachines")) notes.push(formatListImportMessage(tables, "clusters/assumed"));
+  if (!has("controlPlaneMachines")) notes.push(formatInventoryImportMessage(tables, "clusters/assumed"));
   const duplicates = groups(listed, ({name}) => name).flatMap(([, sameName]) => sameName[1] ?? []);
   for (const [id, profiles] of Object.entries({
     empty: allRows.filter(isEmpty),
@@ -40,7 +40,7 @@ export function parseClusterList(text: string, tables: ListImportTables): Import
     twice: duplicates
   }))
     if (profiles.length)
-      notes.push(formatListImportMessage(tables, `clusters/${id}`, {names: quoteRowNames(profiles)}));
+      notes.push(formatInventoryImportMessage(tables, `clusters/${id}`, {names: listQuotedRowNames(profiles)}));
   if (listed.length <= fields.classes.most) return {value: withValidNames(listed), notes};
 
   const {classes, members} = mergeClusterProfiles(listed, fields.classes.most);
@@ -48,13 +48,17 @@ export function parseClusterList(text: string, tables: ListImportTables): Import
     const workers = formatRange(profiles, "workers");
     const deployments = formatRange(profiles, "machineDeployments");
     return workers || deployments
-      ? formatListImportMessage(tables, "clusters/merged", {names: quoteRowNames(profiles), workers, deployments})
+      ? formatInventoryImportMessage(tables, "clusters/merged", {
+          names: listQuotedRowNames(profiles),
+          workers,
+          deployments
+        })
       : [];
   });
   const counts = {rows: listed.length, classes: classes.length, ...sumProfileTotals(classes)};
   return {
     value: withValidNames(classes),
-    notes: [...notes, formatListImportMessage(tables, "clusters/grouped", counts), ...merged]
+    notes: [...notes, formatInventoryImportMessage(tables, "clusters/grouped", counts), ...merged]
   };
 }
 

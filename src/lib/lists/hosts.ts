@@ -1,10 +1,15 @@
 // Imports the user's list of existing hosts and groups the hosts by size.
 
 import {groups, sum} from "d3-array";
-import {getHostSizeKey, type NamedAmounts} from "../scenario/field-kinds.js";
+import {getHostTypePropertyKey, type NamedAmounts} from "../scenario/field-kinds.js";
 import {fields} from "../scenario/fields.js";
 import {formatFieldForInput} from "../scenario/link.js";
-import {formatListImportMessage, type ImportedList, type ListImportTables, parseInventoryTable} from "./list.js";
+import {
+  formatInventoryImportMessage,
+  type ImportedList,
+  type InventoryImportLookups,
+  parseInventoryTable
+} from "./list.js";
 
 /** The largest plausible host memory in GiB. A larger value suggests that the list is in MiB. */
 const MAX_HOST_MEMORY_GIB = 30_000;
@@ -14,7 +19,7 @@ const MAX_HOST_MEMORY_GIB = 30_000;
  *
  * @throws Error whose message is meant to follow the file name
  */
-export function parseHostList(text: string, tables: ListImportTables): ImportedList<NamedAmounts> {
+export function parseHostList(text: string, tables: InventoryImportLookups): ImportedList<NamedAmounts> {
   const {rows, notes, has} = parseInventoryTable(text, "ownHosts", tables);
   const percent = {max: 100, unit: "%", percents: true};
   const listed = rows.map(({number}) => ({
@@ -29,7 +34,7 @@ export function parseHostList(text: string, tables: ListImportTables): ImportedL
   const sizes = groups(listed, ({cores, memoryGiB, diskTB}) => [cores, memoryGiB, diskTB].join());
   const maxSizes = fields.ownHosts.sizes;
   if (sizes.length > maxSizes)
-    throw new Error(formatListImportMessage(tables, "hosts/sizes", {most: maxSizes, sizes: sizes.length}));
+    throw new Error(formatInventoryImportMessage(tables, "hosts/sizes", {most: maxSizes, sizes: sizes.length}));
 
   const entries = sizes.flatMap(([, sameSize], size) => {
     const hosts = sum(sameSize, (row) => row.hosts);
@@ -42,18 +47,18 @@ export function parseHostList(text: string, tables: ListImportTables): ImportedL
       cpuPercent: mean("cpuPercent")
     });
     return amounts.flatMap(([name, amount]) =>
-      name === "hosts" || has(name) ? [[getHostSizeKey(name, size), amount]] : []
+      name === "hosts" || has(name) ? [[getHostTypePropertyKey(name, size), amount]] : []
     );
   });
   const value: NamedAmounts = Object.fromEntries(entries);
 
   const pools = [...new Set(rows.map(({cell}) => cell("pool")).filter(Boolean))];
   notes.push(
-    formatListImportMessage(tables, "hosts/read", {
+    formatInventoryImportMessage(tables, "hosts/read", {
       sizes: formatFieldForInput("ownHosts", {ownHosts: value}),
       isEmpty: !has("usedPercent")
     })
   );
-  if (pools.length > 1) notes.push(formatListImportMessage(tables, "hosts/pools", {pools}));
+  if (pools.length > 1) notes.push(formatInventoryImportMessage(tables, "hosts/pools", {pools}));
   return {value, notes};
 }

@@ -18,7 +18,7 @@ import {
  * The lookup tables for importing cluster lists, host lists and vendor quotes, such as known column headings. They come
  * from data/lists, and are loaded only when the user imports a file.
  */
-export type ListImportTables = Pick<OperationsTables, "headings" | "quoted" | "listSentences">;
+export type InventoryImportLookups = Pick<OperationsTables, "headings" | "quoted" | "listSentences">;
 
 /** A scenario value that was imported from a file, with notes that tell the user how the file was interpreted. */
 export interface ImportedList<T> {
@@ -49,10 +49,10 @@ export interface InventoryTable {
 }
 
 /** A recognized column, with its index (`at`) in the header row. */
-type MatchedColumn = ListImportTables["headings"][number] & {readonly at: number};
+type MatchedColumn = InventoryImportLookups["headings"][number] & {readonly at: number};
 
 /** The rules that recognize the header row and the columns of an imported table. */
-export interface InventoryTableForm extends TableImportSpec {
+export interface InventoryImportSpec extends TableImportSpec {
   readonly most: number;
   /** Matches header cells to known columns. If two headings mean the same column, the first in headings.csv wins. */
   readonly columnsIn: (cells: readonly string[]) => Map<string, MatchedColumn>;
@@ -69,8 +69,8 @@ type ListKind = keyof typeof requiredColumns;
 const MAX_ROWS = 50_000;
 
 /** Formats a note or error about an imported cluster list, host list or vendor quote, given its message ID. */
-export const formatListImportMessage = (
-  {listSentences}: ListImportTables,
+export const formatInventoryImportMessage = (
+  {listSentences}: InventoryImportLookups,
   id: string,
   params?: MessageParams
 ): string => formatMessage({sentences: listSentences}, id, params);
@@ -78,7 +78,7 @@ export const formatListImportMessage = (
 const normalizeHeading = (heading: string) => heading.toLowerCase().replace(/[^\p{L}#%]/gu, "");
 
 /** Builds the rules that recognize the header row and the columns of a cluster list, host list or vendor quote. */
-export function buildInventoryTableForm(list: ListKind, tables: ListImportTables): InventoryTableForm {
+export function buildInventoryImportSpec(list: ListKind, tables: InventoryImportLookups): InventoryImportSpec {
   const known = tables.headings.flatMap((row) =>
     row.headings.map((heading) => ({...row, heading: normalizeHeading(heading)}))
   );
@@ -94,7 +94,7 @@ export function buildInventoryTableForm(list: ListKind, tables: ListImportTables
   const hasRequiredColumns = (columns: ReadonlyMap<string, unknown>) =>
     columns.has("name") && requiredColumns[list].some((set) => set.every((column) => columns.has(column)));
   const isHeader: TableImportSpec["isHeader"] = (names) => hasRequiredColumns(columnsIn(names));
-  return {columns: formatListImportMessage(tables, `columns/${list}`), isHeader, most: MAX_ROWS + 1, columnsIn};
+  return {columns: formatInventoryImportMessage(tables, `columns/${list}`), isHeader, most: MAX_ROWS + 1, columnsIn};
 }
 
 /**
@@ -103,17 +103,20 @@ export function buildInventoryTableForm(list: ListKind, tables: ListImportTables
  *
  * @throws Error whose message is meant to follow the file name
  */
-export function parseInventoryTable(text: string, list: ListKind, tables: ListImportTables): InventoryTable {
-  const form = buildInventoryTableForm(list, tables);
+export function parseInventoryTable(text: string, list: ListKind, tables: InventoryImportLookups): InventoryTable {
+  const form = buildInventoryImportSpec(list, tables);
   const {rows, header, bodyRows: nonEmptyRows, separator, problem} = readTextTable(text, form);
   if (problem) throw new Error(problem);
   const names = header?.cells;
   const got = quoteForMessage(nonEmptyRows[0]?.cells.join(", ").replace(/\s+/g, " ") ?? "", 100);
   if (!names)
     throw new Error(
-      formatListImportMessage(tables, nonEmptyRows.length ? `unnamed/${list}` : "nothing", {columns: form.columns, got})
+      formatInventoryImportMessage(tables, nonEmptyRows.length ? `unnamed/${list}` : "nothing", {
+        columns: form.columns,
+        got
+      })
     );
-  if (rows.length > form.most) throw new Error(formatListImportMessage(tables, "long", {most: MAX_ROWS}));
+  if (rows.length > form.most) throw new Error(formatInventoryImportMessage(tables, "long", {most: MAX_ROWS}));
 
   const columns = form.columnsIn(names);
   const numberIndexes = [...columns.values()].flatMap(({column, at}) => (column === "name" ? [] : at));
@@ -149,8 +152,8 @@ export function parseInventoryTable(text: string, list: ListKind, tables: ListIm
     const excluded = included.filter(isExcluded);
     if (excluded[0])
       notes.push(
-        formatListImportMessage(tables, "left-out", {
-          names: quoteRowNames(excluded),
+        formatInventoryImportMessage(tables, "left-out", {
+          names: listQuotedRowNames(excluded),
           heading: names[at],
           value: excluded[0].cell(column)
         })
@@ -158,10 +161,10 @@ export function parseInventoryTable(text: string, list: ListKind, tables: ListIm
     included = included.filter((row) => !isExcluded(row));
   }
 
-  if (!included.length) throw new Error(formatListImportMessage(tables, "empty"));
+  if (!included.length) throw new Error(formatInventoryImportMessage(tables, "empty"));
   return {rows: included, notes, has: (column: string) => columns.has(column)};
 }
 
 /** Returns the name of each row in quotation marks, for use in a message. */
-export const quoteRowNames = (rows: readonly {readonly name: string}[]): string[] =>
+export const listQuotedRowNames = (rows: readonly {readonly name: string}[]): string[] =>
   rows.map(({name}) => quoteForMessage(name));

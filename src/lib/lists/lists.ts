@@ -8,7 +8,7 @@ import type {TableFileContents} from "../text/files.js";
 import type {TableImportSpec} from "../text/tables.js";
 import {parseClusterList} from "./clusters.js";
 import {parseHostList} from "./hosts.js";
-import {buildInventoryTableForm, type ListImportTables} from "./list.js";
+import {buildInventoryImportSpec, type InventoryImportLookups} from "./list.js";
 
 /** The scenario fields that can be imported from a file. */
 export type ImportableFieldKey = keyof typeof readers;
@@ -29,10 +29,10 @@ export interface ImportedScenarioField {
 export async function importScenarioField(
   key: ImportableFieldKey,
   loadTable: (form: TableImportSpec) => Promise<TableFileContents>,
-  tables: ListImportTables
+  tables: InventoryImportLookups
 ): Promise<ImportedScenarioField> {
   const {text, notes} = await loadTable(
-    key === "milestones" ? milestonesTableSpec : buildInventoryTableForm(key, tables)
+    key === "milestones" ? milestonesTableSpec : buildInventoryImportSpec(key, tables)
   );
   const parsed = readers[key](text, tables);
 

@@ -2,14 +2,14 @@
 
 import {greatest, rollup, sum} from "d3-array";
 import type {PriceBook} from "../catalog/price-books.js";
-import {priceBookTableFormat} from "../cost/custom-price-rows.js";
+import {priceBookImportSpec} from "../cost/custom-price-rows.js";
 import {normalizePastedText, quoteForMessage} from "../text/parse.js";
 import {readTextTable, type TableImportSpec} from "../text/tables.js";
 import {
-  buildInventoryTableForm,
-  formatListImportMessage,
+  buildInventoryImportSpec,
+  formatInventoryImportMessage,
+  type InventoryImportLookups,
   type InventoryRow,
-  type ListImportTables,
   parseInventoryTable
 } from "./list.js";
 
@@ -19,7 +19,7 @@ const MAX_NAME_LENGTH = 500;
 const MAX_LINES = 20;
 
 /** The price overrides that a hardware vendor's quote implies, for the user to accept. */
-export interface QuoteSuggestions {
+export interface VendorQuoteSuggestions {
   /** Messages that tell the user which price IDs each row matches. */
   readonly lines: string[];
   /** The suggested overrides for one server, by price ID. */
@@ -45,11 +45,11 @@ interface QuoteItem {
 export function parseVendorQuote(
   text: string,
   book: PriceBook,
-  tables: ListImportTables
-): QuoteSuggestions | undefined {
+  tables: InventoryImportLookups
+): VendorQuoteSuggestions | undefined {
   const hasHeader = ({isHeader}: TableImportSpec) =>
     readTextTable(text, {isHeader, most: MAX_LINES}).header !== undefined;
-  if (hasHeader(priceBookTableFormat) || !hasHeader(buildInventoryTableForm("quote", tables))) return undefined;
+  if (hasHeader(priceBookImportSpec) || !hasHeader(buildInventoryImportSpec("quote", tables))) return undefined;
 
   // Rows without a name are subtotals.
   const pricedRows = parseInventoryTable(text, "quote", tables).rows.filter(({cell}) => cell("price") && cell("name"));
@@ -70,14 +70,17 @@ export function parseVendorQuote(
     const ids = serverItems.includes(item)
       ? [...new Set([SERVER_PRICE_ID, ...item.amounts.keys()])]
       : mentioned.map(({id}) => id);
-    return formatListImportMessage(tables, "quote/fits", {row: `${item.place}, ${quoteForMessage(item.name)}`, ids});
+    return formatInventoryImportMessage(tables, "quote/fits", {
+      row: `${item.place}, ${quoteForMessage(item.name)}`,
+      ids
+    });
   });
-  const offer = server ? [formatListImportMessage(tables, "quote/server", {servers: server.count})] : [];
+  const offer = server ? [formatInventoryImportMessage(tables, "quote/server", {servers: server.count})] : [];
   const prices = Object.fromEntries(rollup(entries, sumPerServer, ([id]) => id));
-  return {lines: [formatListImportMessage(tables, "quote/asked"), ...lines, ...offer], prices};
+  return {lines: [formatInventoryImportMessage(tables, "quote/asked"), ...lines, ...offer], prices};
 }
 
-function parseQuoteItem({place, name, number}: InventoryRow, tables: ListImportTables): QuoteItem {
+function parseQuoteItem({place, name, number}: InventoryRow, tables: InventoryImportLookups): QuoteItem {
   const count = number("quantity", {whole: true, min: 1}) ?? 1;
   const usd = number("price", {unit: "USD", min: -1e9}) ?? 0;
   const amounts = tables.quoted.flatMap(({id, pattern}) => {

@@ -1,6 +1,6 @@
 // Defines the lines of the bill of materials (BOM), the selectors that filter them, and the notices of a plan.
 
-import type {GuideBillRow} from "../catalog/schemas.js";
+import type {ScalingGuideBomRow} from "../catalog/schemas.js";
 import type {BillRole} from "../catalog/vocabulary.js";
 import {productFormula} from "../engine/common-formulas.js";
 import {fixedRange, type Range} from "../engine/estimates.js";
@@ -8,7 +8,7 @@ import {type Evaluated, figure, type Value} from "../engine/value.js";
 import type {FieldKey} from "../scenario/fields.js";
 
 /** The hardware of a BOM line, regardless of its region or cluster. Sizes are per node or per instance. */
-export interface BillLineSpec {
+export interface BomLineSpec {
   readonly role: BillRole;
   readonly component: string;
   readonly hostsEtcd: boolean;
@@ -32,7 +32,7 @@ export interface BillLineSpec {
 }
 
 /** A BOM line with its region, management cluster and disk requirements. Its quantities are `Value`s, not numbers. */
-export interface BillLineValues extends BillLineSpec {
+export interface BomLineValues extends BomLineSpec {
   readonly id: string;
   readonly region: string;
   readonly managementCluster: string | null;
@@ -48,25 +48,29 @@ export interface BillLineValues extends BillLineSpec {
 }
 
 /** A BOM line with plain numbers, as it appears in a plan. */
-export type BillLine = Evaluated<BillLineValues>;
+export type PlanBomLine = Evaluated<BomLineValues>;
 
-export const GUIDE_BILL_FILE = "guide/bill.csv";
+export const SCALING_GUIDE_BOM_FILE = "guide/bill.csv";
 
-type LineSizes = Pick<BillLineValues, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
+type LineSizes = Pick<BomLineValues, "nodes" | "vcpu" | "memoryGiB" | "storageGB">;
 
 /** Builds a BOM line's hardware from a row of the NKP scaling guide, with totals for `count` nodes or instances. */
-export function createLineSpecFromGuideRow(row: GuideBillRow, sizes: LineSizes, count: Range<Value>): BillLineSpec {
+export function createBomLineSpecFromScalingGuide(
+  row: ScalingGuideBomRow,
+  sizes: LineSizes,
+  count: Range<Value>
+): BomLineSpec {
   const {component, hostsEtcd, storageClass, source} = row;
   const role = row.role as BillRole;
-  return createLineSpecWithTotals({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
+  return createBomLineSpecWithTotals({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
 }
 
 /** Builds a BOM line specification whose totals are the per-unit sizes multiplied by `count`. */
-export function createLineSpecWithTotals(
-  row: Omit<BillLineSpec, keyof LineSizes | "total">,
+export function createBomLineSpecWithTotals(
+  row: Omit<BomLineSpec, keyof LineSizes | "total">,
   sizes: LineSizes,
   count: Range<Value>
-): BillLineSpec {
+): BomLineSpec {
   const total = (resource: string, unit: string, size: Range<Value>) =>
     figure(`${row.component}: total ${resource}`, unit, productFormula, count, size);
   const vcpu = total("vCPU", "vCPU", sizes.vcpu);
@@ -88,7 +92,7 @@ export const getNodeOrInstanceCount = <V>(line: {
  * Returns the BOM lines that match a selector such as `role=etcd&region=us-east`. "|" separates alternative values, and
  * `like=mc1-etcd` matches every line with the same role and sizes as that line.
  */
-export function filterBillLines(bill: readonly BillLine[], selector: string): BillLine[] {
+export function selectMatchingBomLines(bill: readonly PlanBomLine[], selector: string): PlanBomLine[] {
   const conditions = selector.split("&").map((condition) => {
     const [key = "", values = ""] = condition.split("=");
     return {key, values: values.split("|").map(decodeURIComponent)};
@@ -104,7 +108,7 @@ export function filterBillLines(bill: readonly BillLine[], selector: string): Bi
  * Builds a BOM line selector such as `role=etcd&region=us-east`. Dots are escaped, because selectors are embedded in
  * dotted paths to plan values.
  */
-export function buildLineSelector(conditions: Readonly<Record<string, string | readonly string[]>>): string {
+export function buildBomLineSelector(conditions: Readonly<Record<string, string | readonly string[]>>): string {
   const encode = (value: string) => encodeURIComponent(value).replaceAll(".", "%2E");
   return Object.entries(conditions)
     .map(([key, values]) => `${key}=${[values].flat().map(encode).join("|")}`)
@@ -112,7 +116,7 @@ export function buildLineSelector(conditions: Readonly<Record<string, string | r
 }
 
 /** Returns a key that is equal for BOM lines with the same role, component and sizes, regardless of their location. */
-export function getBillLineSizeKey(line: BillLine): string {
+export function getBomLineSizeKey(line: PlanBomLine): string {
   const {role, component, instances, nodes, vcpu, memoryGiB, storageGB, objectTB, iops, latencyMs} = line;
   const ranges = [nodes, vcpu, memoryGiB, storageGB, objectTB].map(
     (range) => range && [range.low, range.plan, range.high]
@@ -120,13 +124,13 @@ export function getBillLineSizeKey(line: BillLine): string {
   return JSON.stringify([role, component, instances, ranges, iops, latencyMs]);
 }
 
-function isSizedLikeAny(bill: readonly BillLine[], line: BillLine, ids: readonly string[]): boolean {
+function isSizedLikeAny(bill: readonly PlanBomLine[], line: PlanBomLine, ids: readonly string[]): boolean {
   const referenceLines = bill.filter(({id}) => ids.includes(id));
-  return referenceLines.some((reference) => getBillLineSizeKey(reference) === getBillLineSizeKey(line));
+  return referenceLines.some((reference) => getBomLineSizeKey(reference) === getBomLineSizeKey(line));
 }
 
-function getPropertyText(line: BillLine, key: string): string {
-  return String(Object.hasOwn(line, key) ? line[key as keyof BillLine] : "");
+function getPropertyText(line: PlanBomLine, key: string): string {
+  return String(Object.hasOwn(line, key) ? line[key as keyof PlanBomLine] : "");
 }
 
 /** A warning or informational message about a plan. */

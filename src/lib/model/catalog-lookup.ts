@@ -1,6 +1,6 @@
 // Looks up catalog rows by ID and wraps their cells as model values.
 
-import type {RuleRow} from "../catalog/schemas.js";
+import type {ModelParameterRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {buildEstimate, type Estimate} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
@@ -34,11 +34,11 @@ export function getRowById<R extends {readonly id: string}>(rows: readonly R[], 
   return row;
 }
 
-export function getRuleRow(catalog: Catalog, id: string): RuleRow {
+export function getModelParameterRow(catalog: Catalog, id: string): ModelParameterRow {
   return getRowById(catalog.rules, id, "rules.csv");
 }
 
 /** Returns a parameter from data/rules.csv as a `Value`, so that explanations can cite its row. */
-export function getRuleValue(catalog: Catalog, id: string): Value {
-  return fromTable("rules.csv", getRuleRow(catalog, id), "value");
+export function getModelParameterValue(catalog: Catalog, id: string): Value {
+  return fromTable("rules.csv", getModelParameterRow(catalog, id), "value");
 }

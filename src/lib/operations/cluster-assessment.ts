@@ -1,7 +1,7 @@
 // Assesses whether a running management cluster is large enough for a plan, and lists the changes that it needs.
 
 import {sort} from "d3-array";
-import {getBundledFile, getConfigRuleValue} from "../catalog/flags.js";
+import {getBundledFile, getConfigParameterValue} from "../catalog/flags.js";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import {compareVersions, toMinorVersion} from "../catalog/versions.js";
 import type {CapiComponent} from "../catalog/vocabulary.js";
@@ -13,11 +13,11 @@ import {
 import type {HeadroomRow} from "../growth/headroom/table.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import {nodeResourceLimits} from "../plan/capacity.js";
+import {nodePoolCapacityLimits} from "../plan/capacity.js";
 import {type Plan, plan as planOf} from "../plan/plan.js";
 import {capiVersions} from "../scenario/fields.js";
 import {formatLimitUsage, type PlanLimit} from "../sizing/base/limits.js";
-import {resolveManagerComponent} from "../sizing/demand/controllers.js";
+import {getControllerManagerComponentId} from "../sizing/demand/controllers.js";
 import {PLATFORMS_FILE} from "../sizing/demand/platform.js";
 import {findNumericTarget} from "../sizing/demand/targets.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../sizing/nodes/existing-nodes.js";
@@ -135,7 +135,7 @@ function remediateLimits(
   catalog: Catalog,
   texts: Tables
 ): ClusterRemediation[] {
-  const needsOtherRemedy = (id: string) => id !== "etcd-db" && nodeResourceLimits.every(({limit}) => limit !== id);
+  const needsOtherRemedy = (id: string) => id !== "etcd-db" && nodePoolCapacityLimits.every(({limit}) => limit !== id);
   const uses = [
     ...limits
       .filter(({id, status}) => status !== "ok" && needsOtherRemedy(id))
@@ -185,7 +185,7 @@ function buildRunningContext({managers}: ClusterSnapshot, plan: Plan, catalog: C
         catalog.capiVersions.some((row) => row.component === product && row.version === toMinorVersion(version))
     )?.version;
   const capi = findRunningVersion("core", "capi") ?? scenario.capiVersion;
-  const infrastructure = resolveManagerComponent("infrastructure", {...scenario, capiVersion: capi});
+  const infrastructure = getControllerManagerComponentId("infrastructure", {...scenario, capiVersion: capi});
   const provider = infrastructure && findRunningVersion(infrastructure);
 
   const versions = {
@@ -280,7 +280,7 @@ const SELF_INSTALLED_PLATFORMS: readonly ClusterSnapshot["platform"][] = ["clust
 function findUpgradePath(capi: string, kubernetes: string, context: ConfigContext): string[] {
   const next = capiVersions
     .filter((version) => compareVersions(version, capi) > 0)
-    .slice(0, getConfigRuleValue(context, "capi-skip"))
+    .slice(0, getConfigParameterValue(context, "capi-skip"))
     .findLast(
       (version) => compareVersions(getClusterApiSupport(context.tables, version).managementFrom, kubernetes) <= 0
     );

@@ -2,18 +2,22 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import type {LoadedFiles} from "./health-check/measurements.js";
+import type {ParsedHealthCheckFiles} from "./health-check/measurements.js";
 import {inferFleetFromMetrics, inferScenarioFromSnapshot} from "./health-check/snapshot.js";
 import type {HealthCheckData} from "./health-check/tables.js";
 import {estimateObservedGrowth, toLinearGrowthSettings} from "./observed-growth.js";
 
-export type {LoadedFiles};
+export type {ParsedHealthCheckFiles as LoadedFiles};
 
 /**
  * Infers scenario settings from health check files: the fleet size, nodes and versions, and also the growth rate if
  * there are enough snapshots.
  */
-export function detectScenarioFromFiles(files: LoadedFiles, tables: HealthCheckData, catalog: Catalog): ScenarioInput {
+export function detectScenarioFromFiles(
+  files: ParsedHealthCheckFiles,
+  tables: HealthCheckData,
+  catalog: Catalog
+): ScenarioInput {
   const {own: snapshot, looks: snapshots, answers = []} = files;
   if (!snapshot) return inferFleetFromMetrics(answers, tables.queries, catalog);
   return {

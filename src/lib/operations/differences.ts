@@ -1,7 +1,7 @@
 // Describes how a running management cluster differs from the baseline plan that it was deployed from.
 
 import type {Catalog} from "../catalog/tables.js";
-import {measurableFigures} from "../catalog/vocabulary.js";
+import {directlyMeasurableMetricKeys} from "../catalog/vocabulary.js";
 import {toConcreteNumber} from "../engine/value.js";
 import {describeNodeDifference} from "../growth/existing-node-check.js";
 import {formatMessage} from "../model/messages.js";
@@ -14,7 +14,7 @@ import {compareMeasurementsWithPlan} from "./health-check/compare.js";
 import {listPlannedNodes} from "./health-check/limits.js";
 import {type ClusterSnapshot, inferScenarioFromSnapshot, summarizeExistingNodes} from "./health-check/snapshot.js";
 import type {HealthCheckData} from "./health-check/tables.js";
-import {getReviewRuleValue} from "./observed-growth.js";
+import {getClusterReviewParameter} from "./observed-growth.js";
 
 /**
  * Returns one sentence, with the probable cause, for each difference between a cluster snapshot and the plan that the
@@ -40,7 +40,11 @@ export function describeBaselineDifferences(
   const {clusters: actualClusters = 0, machines: actualMachines = Number.NaN} = detected;
   const describeDeviation = (name: string, actual: number, planned: number) => {
     const params = {is: roundToThreeDigits(actual), planned: roundToThreeDigits(planned), isMore: actual > planned};
-    return describeIf(Math.abs(actual / planned - 1) > getReviewRuleValue(tables, "off-plan") / 100, name, params);
+    return describeIf(
+      Math.abs(actual / planned - 1) > getClusterReviewParameter(tables, "off-plan") / 100,
+      name,
+      params
+    );
   };
   const fleet = [
     describeDeviation("clusters", actualClusters, clusters),
@@ -73,7 +77,7 @@ export function describeBaselineDifferences(
   const targetQuota = findNumericTarget(baseline.targets, "quota") ?? 0;
 
   const {demand} = compareMeasurementsWithPlan(plan(detected, catalog), [snapshot.answers], {...tables, catalog});
-  const figures = measurableFigures.flatMap((key) => {
+  const figures = directlyMeasurableMetricKeys.flatMap((key) => {
     const row = demand.find(({id}) => tables.queries.some((query) => query.id === id && query.figure === key));
     if (!row?.measured || row.place === "inside") return [];
     const [value, low, high, factor] = [row.measured, row.modelled.low, row.modelled.high, factors[key] ?? 1].map(

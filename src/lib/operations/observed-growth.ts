@@ -15,7 +15,7 @@ const MS_PER_DAY = 86_400_000;
 const DAYS_PER_MONTH = 365.25 / 12;
 
 /** Returns a parameter from data/verify/rules.csv, such as the number of months of snapshots to analyze. */
-export const getReviewRuleValue = ({reviewRules}: HealthCheckData, id: string): number =>
+export const getClusterReviewParameter = ({reviewRules}: HealthCheckData, id: string): number =>
   getRowById(reviewRules, id, "verify/rules.csv").value;
 export const countDaysBetween = (from: string, to: string): number => (Date.parse(to) - Date.parse(from)) / MS_PER_DAY;
 export const formatSnapshotDate = ({taken}: ClusterSnapshot): string => formatLongDate(taken.slice(0, 10));
@@ -59,17 +59,18 @@ function findJumps(intervals: readonly Interval[], tables: HealthCheckData): Int
   const typicalRate = intervals.length > 2 ? (median(intervals, ({change, months}) => change / months) ?? 0) : 0;
   const outliers = intervals.filter(({change, months, before}) => {
     const minJump = Math.max(
-      getReviewRuleValue(tables, "jump-clusters"),
-      (before * getReviewRuleValue(tables, "jump-share")) / 100
+      getClusterReviewParameter(tables, "jump-clusters"),
+      (before * getClusterReviewParameter(tables, "jump-share")) / 100
     );
     return (
       Math.abs(change - typicalRate * months) >=
-      Math.max(minJump, getReviewRuleValue(tables, "jump-times") * Math.abs(typicalRate * months))
+      Math.max(minJump, getClusterReviewParameter(tables, "jump-times") * Math.abs(typicalRate * months))
     );
   });
   const rises = outliers.filter(({change}) => change > 0);
   const areRare =
-    intervals.length > 2 && rises.length <= Math.min(getReviewRuleValue(tables, "most-jumps"), intervals.length / 3);
+    intervals.length > 2 &&
+    rises.length <= Math.min(getClusterReviewParameter(tables, "most-jumps"), intervals.length / 3);
   return outliers.filter(({change}) => change < 0 || (change > 0 && areRare));
 }
 
@@ -135,12 +136,12 @@ export interface ObservedGrowth {
  */
 export function estimateObservedGrowth(history: readonly ClusterSnapshot[], tables: HealthCheckData): ObservedGrowth {
   const last = history.at(-1) as ClusterSnapshot;
-  const since = last.taken && addMonths(last.taken.slice(0, 10), -getReviewRuleValue(tables, "window"));
+  const since = last.taken && addMonths(last.taken.slice(0, 10), -getClusterReviewParameter(tables, "window"));
   const snapshots: ClusterSnapshot[] = [];
   for (const snapshot of history.filter(({taken}, index) => taken >= since || index === history.length - 2).reverse())
     if (
       !snapshots[0] ||
-      countDaysBetween(snapshot.taken, snapshots[0].taken) >= getReviewRuleValue(tables, "least-step")
+      countDaysBetween(snapshot.taken, snapshots[0].taken) >= getClusterReviewParameter(tables, "least-step")
     )
       snapshots.unshift(snapshot);
 
@@ -153,12 +154,13 @@ export function estimateObservedGrowth(history: readonly ClusterSnapshot[], tabl
     const intervals = listIntervals(snapshots, row.id, tables).filter(isTypical);
     const now = getSnapshotMetric(last, row.id, tables);
     const isKnown =
-      now >= 0 && sum(intervals, ({months}) => months * DAYS_PER_MONTH) >= getReviewRuleValue(tables, "least-span");
+      now >= 0 &&
+      sum(intervals, ({months}) => months * DAYS_PER_MONTH) >= getClusterReviewParameter(tables, "least-span");
     return isKnown ? fitTrend(row, intervals, now) : [];
   });
 
   const notes = clusterIntervals.flatMap((interval) => {
-    const isGap = interval.months * DAYS_PER_MONTH > getReviewRuleValue(tables, "gap");
+    const isGap = interval.months * DAYS_PER_MONTH > getClusterReviewParameter(tables, "gap");
     const kind = jumps.includes(interval) ? (interval.change > 0 ? "jump" : "drop") : isGap && "gap";
     const {before, after, change} = interval;
     const params = {
@@ -178,7 +180,7 @@ export function estimateObservedGrowth(history: readonly ClusterSnapshot[], tabl
   });
   const none =
     history.length > 1 && !trends.length
-      ? [formatMessage(tables, "pace/none", {days: getReviewRuleValue(tables, "least-span") + 1})]
+      ? [formatMessage(tables, "pace/none", {days: getClusterReviewParameter(tables, "least-span") + 1})]
       : [];
   return {span, trends, notes: [...notes, ...none]};
 }
@@ -201,21 +203,21 @@ export const getClusterAndMachineTrends = ({trends}: ObservedGrowth): (MetricTre
  * Returns the trend that represents fleet growth. This is the cluster count, unless the machine count clearly grows
  * faster.
  */
-export function findLeadingFleetTrend(growth: ObservedGrowth): MetricTrend | undefined {
+export function findFleetGrowthTrend(growth: ObservedGrowth): MetricTrend | undefined {
   const [clusters, machines] = getClusterAndMachineTrends(growth);
   return clusters && machines && growsFasterThan(machines, clusters) ? machines : clusters;
 }
 
 /** Returns the etcd size and memory trends that are clearly growing faster than the fleet. */
 export function findTrendsOutgrowingFleet(growth: ObservedGrowth): MetricTrend[] {
-  const leading = findLeadingFleetTrend(growth);
+  const leading = findFleetGrowthTrend(growth);
   return growth.trends.filter(
     (trend) => leading && trend.unit && trend.perMonth.low > 0 && growsFasterThan(trend, leading)
   );
 }
 
 /** Describes the monthly growth of a metric, such as etcd size, that is growing faster than the fleet. */
-export const describeExcessGrowth = ({id, unit, perMonth}: MetricTrend, tables: HealthCheckData): string =>
+export const describeGrowthOutpacingFleet = ({id, unit, perMonth}: MetricTrend, tables: HealthCheckData): string =>
   formatMessage(tables, `faster-what/${id}`, {unit, more: roundToThreeDigits(perMonth.likely)});
 
 /** The scenario's growth settings for a fixed number of new clusters and machines per month. */

@@ -4,7 +4,7 @@
 import {sort} from "d3-array";
 import type {Catalog, ConfigTables} from "../catalog/tables.js";
 import type {Estimate} from "../engine/estimates.js";
-import {formatActionDeadline, type GrowthAction, scheduleActions} from "../growth/actions.js";
+import {buildActionPlan, formatActionDeadline, type GrowthAction} from "../growth/actions.js";
 import {addMonths, firstOfNextMonth, formatForecastDate, monthsUntil} from "../growth/dates.js";
 import {forecastGrowth, type GrowthForecast} from "../growth/forecast.js";
 import {createHeadroomSearch} from "../growth/headroom/search.js";
@@ -23,12 +23,12 @@ import type {HealthCheckData} from "./health-check/tables.js";
 import {
   computeRelativeMonthlyGrowth,
   countDaysBetween,
-  describeExcessGrowth,
+  describeGrowthOutpacingFleet,
   estimateObservedGrowth,
-  findLeadingFleetTrend,
+  findFleetGrowthTrend,
   findTrendsOutgrowingFleet,
   formatSnapshotDate,
-  getReviewRuleValue,
+  getClusterReviewParameter,
   type MetricTrend,
   type ObservedGrowth,
   toLinearGrowthSettings
@@ -98,7 +98,7 @@ export function reviewRunningCluster(
     (Object.keys(observedSettings) as (keyof typeof observedSettings)[]).every(
       (key) => settings[key] === observedSettings[key]
     );
-  const isStale = previous && countDaysBetween(latest.taken, today) > getReviewRuleValue(tables, "gap");
+  const isStale = previous && countDaysBetween(latest.taken, today) > getClusterReviewParameter(tables, "gap");
   const notes = [
     ...observed.notes,
     ...(isStale ? [formatMessage(tables, "pace/old", {day: formatSnapshotDate(latest)})] : [])
@@ -167,7 +167,7 @@ function describeOutlook(
   const {mode, clustersPercent, per} = growth.settings;
   const next = nextShortage(forecast);
   const last = months.at(-1)?.fleet;
-  const trend = observed && findLeadingFleetTrend(observed);
+  const trend = observed && findFleetGrowthTrend(observed);
 
   const dateAt = (end: "low" | "high") => {
     const times = trend ? trend.perMonth.likely / trend.perMonth[end] : 0;
@@ -229,7 +229,7 @@ function findGrowthOutliers(
     return {
       id,
       date: addMonths(first, monthsUntilFull("likely") - 1),
-      what: describeExcessGrowth(trend, tables),
+      what: describeGrowthOutpacingFleet(trend, tables),
       lack: formatMessage(tables, `faster-lack/${id}`),
       range: formatMessage(tables, "outlook-range", early === late ? {} : {early, late}),
       note: formatMessage(tables, "faster/note"),
@@ -293,7 +293,7 @@ function scheduleSteps(
   const {today, start} = forecast.growth;
   // Without known nodes, the forecast's hardware orders would be for a new cluster.
   const hasNodes = listExistingNodeGroups(forecast.growth.scenario).length > 0;
-  const actions = scheduleActions(forecast, forecast.catalog).filter(
+  const actions = buildActionPlan(forecast, forecast.catalog).filter(
     ({kind}) => hasNodes || !["order", "reserve"].includes(kind)
   );
   const changes = createHeadroomSearch(forecast).timelines.hardware.flatMap(({changes = []}) => changes);

@@ -6,11 +6,11 @@ import type {Catalog} from "../catalog/tables.js";
 import {type LimitClass, limitClasses} from "../catalog/vocabulary.js";
 import {memoize} from "../engine/memoize.js";
 import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
-import type {BillLineSpec} from "../model/bill.js";
-import {getRuleRow} from "../model/catalog-lookup.js";
+import type {BomLineSpec} from "../model/bill.js";
+import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
 import type {Scenario} from "../scenario/fields.js";
-import {createSizingContext, type FleetShare} from "../sizing/base/context.js";
+import {createSizingContext, type FleetPartition} from "../sizing/base/context.js";
 import {findManagementClusterContext, hasEnvironmentsOrCustomers} from "../sizing/base/environments.js";
 import {classifyFleetScaleTier} from "../sizing/base/guide.js";
 import {type PlanLimit, summarizeFleetLimits, withFixedNodeSizes} from "../sizing/base/limits.js";
@@ -18,9 +18,13 @@ import {computeLimitUsage} from "../sizing/cluster/limit-usage.js";
 import {estimateClusterDemand} from "../sizing/demand/demand.js";
 import {findCapacityByBisection} from "../sizing/fleet/capacity-search.js";
 import {sizeAllSubfleets} from "../sizing/fleet/subfleets.js";
-import {type ExistingNodeGroup, existingNodeGroupToBillLine} from "../sizing/nodes/existing-nodes.js";
-import {managementNodeCount} from "../sizing/nodes/node-groups.js";
-import {placeManagementClusters, scaleScenario, splitFleet} from "../sizing/placement/placement.js";
+import {convertExistingNodeGroupToBomLine, type ExistingNodeGroup} from "../sizing/nodes/existing-nodes.js";
+import {getAssumedManagementNodeCount} from "../sizing/nodes/node-groups.js";
+import {
+  placeManagementClusters,
+  scaleScenario,
+  splitFleetAmongManagementClusters
+} from "../sizing/placement/placement.js";
 import {getPlannedHardware, type Plan, type PlannedHardware, plan} from "./plan.js";
 
 /**
@@ -32,7 +36,7 @@ export function isLimitInClassOrStricter(limit: Pick<PlanLimit, "class">, upTo: 
 
 interface Hardware {
   readonly managementClusters: number;
-  readonly rows: readonly Evaluated<BillLineSpec>[];
+  readonly rows: readonly Evaluated<BomLineSpec>[];
 }
 
 /**
@@ -57,17 +61,18 @@ export function evaluateLimitsOnHardware(
       : placeManagementClusters(fleetContext);
 
     // Only the fullest management cluster counts, so clusters with the same share of the fleet are evaluated once.
-    const uses = groups(splitFleet(management), (fleetShare) => `${fleetShare.clusters} ${fleetShare.machines}`).map(
-      ([, [first]]) => {
-        const share = first as FleetShare;
-        const context = findManagementClusterContext(share.id, management, fleetContext);
-        const demand = estimateClusterDemand(share, managementNodeCount(context), context);
-        return {
-          ...share,
-          uses: computeLimitUsage({...management, demand, rows, fleetTier: classifyFleetScaleTier(context).id, context})
-        };
-      }
-    );
+    const uses = groups(
+      splitFleetAmongManagementClusters(management),
+      (fleetShare) => `${fleetShare.clusters} ${fleetShare.machines}`
+    ).map(([, [first]]) => {
+      const share = first as FleetPartition;
+      const context = findManagementClusterContext(share.id, management, fleetContext);
+      const demand = estimateClusterDemand(share, getAssumedManagementNodeCount(context), context);
+      return {
+        ...share,
+        uses: computeLimitUsage({...management, demand, rows, fleetTier: classifyFleetScaleTier(context).id, context})
+      };
+    });
     return summarizeFleetLimits(uses, fleetContext);
   });
 }
@@ -75,7 +80,7 @@ export function evaluateLimitsOnHardware(
 /**
  * Links the CPU or memory of a node pool to the ID of the capacity limit that is exceeded when the pool runs out of it.
  */
-interface NodeResourceLimit {
+interface NodePoolCapacityLimit {
   readonly nodes: "control plane" | "others";
   readonly resource: "vcpu" | "memoryGiB";
   readonly limit: string;
@@ -88,7 +93,7 @@ interface NodeResourceLimit {
 function createRequirementEstimator(
   scenario: Scenario,
   {managementClusters, rows}: Hardware,
-  resource: NodeResourceLimit,
+  resource: NodePoolCapacityLimit,
   baseCatalog: Catalog
 ): (clusters: number) => number {
   const workerSize = rows.find(({role}) => role === "platform")?.[resource.resource].plan;
@@ -105,13 +110,13 @@ function createRequirementEstimator(
 }
 
 /** A resize that a node pool of a running management cluster needs to support the fleet: more nodes or larger nodes. */
-export interface NodeUpgrade {
+export interface NodePoolResize {
   /** The node pool as it is now. */
   readonly current: ExistingNodeGroup;
   /** The node pool after the change. */
   readonly needed: ExistingNodeGroup;
   /** The resource, vCPU or memory, with the largest shortfall. */
-  readonly resource: NodeResourceLimit["resource"] | undefined;
+  readonly resource: NodePoolCapacityLimit["resource"] | undefined;
   /** The change, as an instruction for the user. */
   readonly what: string;
   /** The reason for the change. */
@@ -122,12 +127,12 @@ export interface NodeUpgrade {
  * Returns the resizes that existing node pools need to support a plan's fleet: more worker nodes, or larger control
  * plane nodes. Pools that are already large enough are left out.
  */
-export function findRequiredNodeUpgrades(
+export function findRequiredNodePoolResizes(
   nodes: readonly ExistingNodeGroup[],
   {scenario}: Plan,
   catalog: Catalog
-): NodeUpgrade[] {
-  const hardware = {managementClusters: 1, rows: nodes.map(existingNodeGroupToBillLine)};
+): NodePoolResize[] {
+  const hardware = {managementClusters: 1, rows: nodes.map(convertExistingNodeGroupToBomLine)};
   const {clusters} = scenario;
   const exceeded = evaluateLimitsOnHardware(scenario, hardware, clusters, catalog).filter(
     ({status}) => status === "over"
@@ -135,16 +140,16 @@ export function findRequiredNodeUpgrades(
 
   // A cluster without workers gets an empty pool of default workers, to which nodes can be added.
   const defaultSize = {
-    vcpu: getRuleRow(catalog, "worker-vcpu").value,
-    memoryGiB: getRuleRow(catalog, "worker-memory").value
+    vcpu: getModelParameterRow(catalog, "worker-vcpu").value,
+    memoryGiB: getModelParameterRow(catalog, "worker-memory").value
   };
   const emptyPools = nodes.some(({role}) => role === "worker")
     ? []
     : [{...defaultSize, role: "worker", nodes: 0, storageGB: 0} as const];
 
-  return [...nodes, ...emptyPools].flatMap((pool): NodeUpgrade | [] => {
+  return [...nodes, ...emptyPools].flatMap((pool): NodePoolResize | [] => {
     const isWorker = pool.role === "worker";
-    const resources = nodeResourceLimits.filter((resource) => (resource.nodes === "others") === isWorker);
+    const resources = nodePoolCapacityLimits.filter((resource) => (resource.nodes === "others") === isWorker);
     const requirements = resources.map((resource) => {
       const requiredFor = createRequirementEstimator(scenario, hardware, resource, catalog);
       const required = requiredFor(clusters);
@@ -165,7 +170,7 @@ export function findRequiredNodeUpgrades(
       current: pool,
       needed,
       resource: resources[maxIndex(requirements, ({count}) => count)]?.resource,
-      what: describeNodeUpgrade(pool, needed, catalog),
+      what: describeNodePoolResize(pool, needed, catalog),
       why: formatMessage(catalog, "nodes/needed", {clusters})
     };
   });
@@ -174,7 +179,11 @@ export function findRequiredNodeUpgrades(
 /**
  * Describes how to get from a current node pool to the required one, by adding workers or resizing the control plane.
  */
-export function describeNodeUpgrade(current: ExistingNodeGroup, needed: ExistingNodeGroup, catalog: Catalog): string {
+export function describeNodePoolResize(
+  current: ExistingNodeGroup,
+  needed: ExistingNodeGroup,
+  catalog: Catalog
+): string {
   const from = `${current.vcpu} vCPU and ${current.memoryGiB} GiB`;
   return formatMessage(catalog, `nodes/${current.role}`, {
     ...needed,
@@ -199,7 +208,7 @@ const workerSizeRuleIds = {vcpu: "worker-vcpu", memoryGiB: "worker-memory"} as c
  * server CPU limit already leaves capacity for etcd.
  */
 const withExistingWorkerSize = memoize(
-  (resource: NodeResourceLimit["resource"], size: number | undefined, catalog: Catalog): Catalog => {
+  (resource: NodePoolCapacityLimit["resource"], size: number | undefined, catalog: Catalog): Catalog => {
     const overrideRule = (id: string, defaultValue: number) => {
       // If workers exist, even a small fleet uses them.
       if (id === "usual-fleet-clusters" && size) return 0;
@@ -214,14 +223,14 @@ const withExistingWorkerSize = memoize(
 );
 
 /** The IDs of the capacity limits for CPU and memory, on control plane nodes and on worker nodes. */
-export const nodeResourceLimits: readonly NodeResourceLimit[] = [
+export const nodePoolCapacityLimits: readonly NodePoolCapacityLimit[] = [
   {nodes: "control plane", resource: "vcpu", limit: "api-cpu"},
   {nodes: "control plane", resource: "memoryGiB", limit: "api-memory"},
   {nodes: "others", resource: "vcpu", limit: "controller-cpu"},
   {nodes: "others", resource: "memoryGiB", limit: "controller-memory"}
 ];
 
-function sumPoolResource(rows: readonly Evaluated<BillLineSpec>[], {nodes, resource}: NodeResourceLimit): number {
+function sumPoolResource(rows: readonly Evaluated<BomLineSpec>[], {nodes, resource}: NodePoolCapacityLimit): number {
   const poolRows = rows.filter(
     ({role}) => (role === "control-plane" || role === "etcd") === (nodes === "control plane")
   );
@@ -229,7 +238,7 @@ function sumPoolResource(rows: readonly Evaluated<BillLineSpec>[], {nodes, resou
 }
 
 /** The smallest fleet that exceeds the capacity of a plan's management clusters. */
-export interface OutgrownFleet {
+export interface FleetOverCapacity {
   readonly clusters: number;
   readonly machines: number;
   /** The capacity limit that this fleet exceeds. It is absent if the planner would add a management cluster instead. */
@@ -242,7 +251,10 @@ export interface OutgrownFleet {
  * Returns the label for the point at which a growing fleet outgrows its plan: "Next management cluster" if one would be
  * added, or else "Capacity exceeded".
  */
-export function labelOutgrownEvent(outgrown: OutgrownFleet | null, {management}: Pick<Plan, "management">): string {
+export function getOverCapacityLabel(
+  outgrown: FleetOverCapacity | null,
+  {management}: Pick<Plan, "management">
+): string {
   return outgrown && outgrown.takes <= management.clusters ? "Capacity exceeded" : "Next management cluster";
 }
 
@@ -250,7 +262,12 @@ export function labelOutgrownEvent(outgrown: OutgrownFleet | null, {management}:
  * Returns the smallest fleet that a plan's management clusters cannot support, or `null` if they support even the
  * largest fleet that Headroom accepts.
  */
-export function findOutgrownFleet({room: headroom, scenario, management, limits}: Plan): OutgrownFleet | null {
+export function findSmallestFleetOverCapacity({
+  room: headroom,
+  scenario,
+  management,
+  limits
+}: Plan): FleetOverCapacity | null {
   const {next} = headroom;
   if (!next) return null;
 

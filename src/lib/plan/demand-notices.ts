@@ -4,8 +4,8 @@ import {extent, greatest, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {type BillRole, formatLimitSubject, getProviderFacts} from "../catalog/vocabulary.js";
 import {toConcreteNumber} from "../engine/value.js";
-import type {BillLineValues, Notice} from "../model/bill.js";
-import {getRuleRow} from "../model/catalog-lookup.js";
+import type {BomLineValues, Notice} from "../model/bill.js";
+import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {createNotice, formatMessage} from "../model/messages.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {getOptionLabel} from "../scenario/link.js";
@@ -20,10 +20,10 @@ import {
 import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
 import {compareWithMeasuredRanges} from "../sizing/demand/demand.js";
 import {
-  computeHostedResourceLoads,
+  computeHostedControlPlaneUsage,
   countHostedControlPlaneNodes,
   countHostedControlPlanes,
-  findUnderestimatedHostedSize,
+  detectUndersizedHostedControlPlanes,
   getHostedControlPlaneRow
 } from "../sizing/demand/hosted-control-planes.js";
 import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
@@ -42,7 +42,7 @@ type PlanWithoutNotices = Omit<PlanValues, "notices">;
  *
  * @param skipComparison whether to omit the comparison with the NKP scaling guide, which sizes the fleet again
  */
-export function buildDemandNotices(
+export function buildCapacityAndAssumptionNotices(
   plan: PlanWithoutNotices,
   {sized, bills, context}: FleetSizing,
   skipComparison = false
@@ -69,7 +69,7 @@ export function buildDemandNotices(
     checkMachinePools(plan, catalog),
     checkExternalControlPlanes(plan, catalog),
     checkHostedControlPlanes(plan, sized, catalog),
-    checkHostedSize(plan, catalog),
+    checkHostedControlPlaneSize(plan, catalog),
     checkIgnoredShards(plan, catalog)
   ];
   return notices.flatMap((notice) => notice || []);
@@ -158,7 +158,7 @@ function explainAddedClusters(
     clusters,
     regions: isOnePerRegion && regions,
     limit: strictest && lowerFirst(strictest.label),
-    most: getRuleRow(catalog, "hub-clusters").value
+    most: getModelParameterRow(catalog, "hub-clusters").value
   });
 }
 
@@ -182,7 +182,7 @@ function checkExtrapolation(
   catalog: Catalog
 ): Notice[] {
   const maxClusters = Math.max(...sized.map(({fleetShare}) => toConcreteNumber(fleetShare.clusters)));
-  const {value: known, source} = getRuleRow(catalog, "measured-clusters");
+  const {value: known, source} = getModelParameterRow(catalog, "measured-clusters");
   const exceeded = compareWithMeasuredRanges(plan, catalog).flatMap(({constant, here, beyond}) =>
     beyond && constant.kind !== "estimate" ? {...constant, ...here} : []
   );
@@ -210,7 +210,7 @@ function checkExtrapolation(
 
 /** Reports the ratio of the NKP scaling guide's hardware to the calculated hardware, and which nodes cause the gap. */
 function compareGuideWithDemand({bases}: PlanWithoutNotices, bills: FleetSizing["bills"], catalog: Catalog) {
-  const {value: threshold} = getRuleRow(catalog, "guide-above-demand");
+  const {value: threshold} = getModelParameterRow(catalog, "guide-above-demand");
   const vcpu = toConcreteNumber(bases.guide.vcpu.plan);
   const calculatedVcpu = toConcreteNumber(bases.demand.vcpu.plan);
   const memory = toConcreteNumber(bases.guide.memoryGiB.plan);
@@ -234,7 +234,7 @@ function compareGuideWithDemand({bases}: PlanWithoutNotices, bills: FleetSizing[
   });
 }
 
-function countManagementClusters(bill: readonly BillLineValues[]): number {
+function countManagementClusters(bill: readonly BomLineValues[]): number {
   return new Set(bill.flatMap(({managementCluster}) => managementCluster?.match(/^mc\d+$/) ?? [])).size;
 }
 
@@ -253,7 +253,7 @@ const comparedNodeGroups: readonly {readonly name: string; readonly roles: reado
  */
 function sumVcpuByNodeGroup(bills: FleetSizing["bills"]) {
   return comparedNodeGroups.map(({name, roles}) => {
-    const sum = (bill: readonly BillLineValues[]) =>
+    const sum = (bill: readonly BomLineValues[]) =>
       bill.reduce(
         (vcpuSum, {role, total}) => vcpuSum + (roles.includes(role) ? toConcreteNumber(total.vcpu.plan) : 0),
         0
@@ -310,8 +310,8 @@ function checkHostedControlPlanes(
 
   const {fleetShare, context} = busiest;
   const {flavour: flavor, atOnce, surgePercent, volumes} = getHostedControlPlaneRow(context);
-  const loads = computeHostedResourceLoads(fleetShare, context);
-  const allAtOnce = computeHostedResourceLoads(fleetShare, context, "plan", true);
+  const loads = computeHostedControlPlaneUsage(fleetShare, context);
+  const allAtOnce = computeHostedControlPlaneUsage(fleetShare, context, "plan", true);
   const extraNodes =
     toConcreteNumber(countHostedControlPlaneNodes(allAtOnce)) - toConcreteNumber(countHostedControlPlaneNodes(loads));
   const pods = Math.round((toConcreteNumber(loads[0]?.used ?? 0) * surgePercent) / 100);
@@ -339,9 +339,9 @@ function checkHostedControlPlanes(
  * Warns that hosted control planes may be undersized when the average cluster has just enough worker nodes to need the
  * vendor's next larger control plane size.
  */
-function checkHostedSize({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
+function checkHostedControlPlaneSize({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
   const size =
-    bill.some(({role}) => role === "hosted-control-planes") && findUnderestimatedHostedSize({scenario, catalog});
+    bill.some(({role}) => role === "hosted-control-planes") && detectUndersizedHostedControlPlanes({scenario, catalog});
   if (!size) return undefined;
   const {label, cores, memoryGiB, source} = size;
   const workers = Math.round(scenario.machines / scenario.clusters);
@@ -352,7 +352,7 @@ function checkHostedSize({scenario, bill}: PlanWithoutNotices, catalog: Catalog)
 function checkSmallFleet({scenario, bill}: PlanWithoutNotices, catalog: Catalog) {
   const [only, ...others] = bill;
   const isAllInOne = only?.role === "control-plane" && !others.length && scenario.hosts === "existing";
-  const isSmall = isAllInOne && scenario.clusters <= getRuleRow(catalog, "small-fleet-clusters").value;
+  const isSmall = isAllInOne && scenario.clusters <= getModelParameterRow(catalog, "small-fleet-clusters").value;
   return isSmall && createNotice(catalog, "small-fleet");
 }
 
@@ -391,7 +391,8 @@ function checkGitOpsSync({platform}: PlanWithoutNotices, catalog: Catalog) {
     );
   }
 
-  if (toConcreteNumber(sync.byDefault.likely) <= getRuleRow(catalog, "argo-reconciliation").value) return undefined;
+  if (toConcreteNumber(sync.byDefault.likely) <= getModelParameterRow(catalog, "argo-reconciliation").value)
+    return undefined;
   const [byDefault, tuned] = [sync.byDefault, sync.tuned].map(({likely}) => formatMinutes(toConcreteNumber(likely)));
   return createNotice(catalog, "gitops-sync", {byDefault, tuned});
 }
@@ -402,10 +403,10 @@ function checkCustomOperatorQueue(
   sized: readonly SizedManagementCluster[],
   catalog: Catalog
 ) {
-  const {seconds, workers = getRuleRow(catalog, "own-operator-workers").value} = scenario.ownTenant;
+  const {seconds, workers = getModelParameterRow(catalog, "own-operator-workers").value} = scenario.ownTenant;
   const clusters = Math.max(...sized.map(({fleetShare}) => toConcreteNumber(fleetShare.clusters)));
   const objects = Math.round((scenario.tenants.own ?? 0) * clusters);
-  const secondsPerReconcile = seconds ?? getRuleRow(catalog, "own-operator-seconds").value;
+  const secondsPerReconcile = seconds ?? getModelParameterRow(catalog, "own-operator-seconds").value;
   const periodMinutes = scenario.syncPeriodMin;
   const work = (secondsPerReconcile * objects) / 60;
   if (work <= periodMinutes * workers) return undefined;

@@ -9,23 +9,23 @@ import {plan} from "./plan.js";
  * A range of fleet sizes on a slider that all need the same number of management clusters. It runs from `from` to the
  * start of the next range.
  */
-export interface DesignZone {
+export interface ManagementClusterCountRange {
   readonly from: number;
   readonly managementClusters: number;
 }
 
 /** The quantity that a slider changes. "linked-clusters" changes the clusters and keeps the machines per cluster. */
-export type SliderKind = "clusters" | "linked-clusters" | "machines";
+export type FleetSizeSliderKind = "clusters" | "linked-clusters" | "machines";
 
 /** Divides a fleet size slider into ranges that each need the same number of management clusters. */
-export function findDesignZones(
+export function findManagementClusterCountRanges(
   input: ScenarioInput & {readonly clusters: number; readonly machines: number},
-  kind: SliderKind,
+  kind: FleetSizeSliderKind,
   {min, max, step}: SliderRange,
   catalog: Catalog
-): DesignZone[] {
+): ManagementClusterCountRange[] {
   // The bisection assumes that a larger fleet never needs fewer management clusters.
-  const zoneAt = (stop: number): DesignZone => {
+  const zoneAt = (stop: number): ManagementClusterCountRange => {
     const from = min + stop * step;
     const clusters = kind === "machines" ? input.clusters : from;
     const linked = Math.round((clusters * input.machines) / input.clusters);
@@ -33,7 +33,12 @@ export function findDesignZones(
     return {from, managementClusters: plan({...input, clusters, machines}, catalog).management.clusters};
   };
 
-  const findChanges = (low: number, high: number, atLow: DesignZone, atHigh: DesignZone): DesignZone[] => {
+  const findChanges = (
+    low: number,
+    high: number,
+    atLow: ManagementClusterCountRange,
+    atHigh: ManagementClusterCountRange
+  ): ManagementClusterCountRange[] => {
     if (atLow.managementClusters === atHigh.managementClusters) return [];
     if (high - low === 1) return [atHigh];
     const middle = Math.floor((low + high) / 2);

@@ -1,19 +1,19 @@
 // Resolves a path into a plan and explains the number at that path as a tree of formulas.
 
-import type {GuideBillRow, GuideStatedTotal} from "../catalog/schemas.js";
+import type {ScalingGuideBomRow, ScalingGuideTotalRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import {findIdenticalCostLines} from "../cost/cost.js";
 import {sumProvisionedHardware} from "../cost/purchase-summary.js";
 import {exactCostSumFormula, productFormula, sumValues} from "../engine/common-formulas.js";
 import {memoize} from "../engine/memoize.js";
 import {figure, fromScenario, fromTable, type Value, withLocation} from "../engine/value.js";
-import {filterBillLines, GUIDE_BILL_FILE} from "../model/bill.js";
-import {getRuleValue} from "../model/catalog-lookup.js";
+import {SCALING_GUIDE_BOM_FILE, selectMatchingBomLines} from "../model/bill.js";
+import {getModelParameterValue} from "../model/catalog-lookup.js";
 import {type Explanation, evaluateWithExplanations} from "../model/explanation.js";
 import {buildRolloutValues} from "../rollout/rollout.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {unescapePathSegment} from "../text/format.js";
-import {buildPlan, type Plan, type PlanValues, plan} from "./plan.js";
+import {buildPlanValues, type Plan, type PlanValues, plan} from "./plan.js";
 
 /**
  * Explains a number in a plan as a tree of formulas whose leaves are scenario inputs and rows of the data tables.
@@ -21,7 +21,7 @@ import {buildPlan, type Plan, type PlanValues, plan} from "./plan.js";
  * A path follows the plan's JSON. BOM lines are addressed by ID, and targets by role and metric: `totals.nodes.plan`,
  * `bill.mc1-etcd.vcpu.high`, `targets.etcd.iops`. A dot in an ID may be written as %2E. Other forms are:
  *
- * - `bill.role=etcd.total.vcpu.plan` sums the lines that match a condition, as parsed by `filterBillLines()`. This
+ * - `bill.role=etcd.total.vcpu.plan` sums the lines that match a condition, as parsed by `selectMatchingBomLines()`. This
  *   also works for `bought.role=etcd.vcpu.plan` and `cost.byLine.role=etcd.month.plan`.
  * - `cost.lines.like=mc1-etcd/compute.month.plan` sums the cost lines with the same purchase as the named line.
  * - `with:basis=guide.totals.nodes.plan` explains a number after changing one choice field of the scenario.
@@ -37,9 +37,9 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
 
   if (keys[0] === "costInterval")
     throw new Error(`${path}: comes from simulations, not from a formula; run headroom risk to see what drives it`);
-  if (keys[0] === "stated") return explainGuideTotal(catalog, keys[1] ?? "", keys[2] ?? "");
+  if (keys[0] === "stated") return explainScalingGuideTotal(catalog, keys[1] ?? "", keys[2] ?? "");
   if (keys[0] === "scenario") return explainInput(scenario, keys.slice(1), path);
-  if (keys[0]?.startsWith("with:")) return explainChanged(scenario, catalog, keys, path);
+  if (keys[0]?.startsWith("with:")) return explainWithChangedField(scenario, catalog, keys, path);
   if (keys[0] === "cost" && keys[1] === "lines" && keys[2]?.startsWith("like=")) {
     const matchingLines = findIdenticalCostLines(
       explained.cost?.lines ?? [],
@@ -54,7 +54,7 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
 
   const [list, secondKey = "", thirdKey = ""] = keys;
   const filterLines = <Line>(lines: readonly Line[] = [], getLineId: (line: Line) => string, condition: string) => {
-    const matchingIds = new Set(filterBillLines(bill, condition).map(({id}) => id));
+    const matchingIds = new Set(selectMatchingBomLines(bill, condition).map(({id}) => id));
     return lines.filter((line) => matchingIds.has(getLineId(line)));
   };
   const sumMatching = (condition: string, rest: readonly string[], lines: readonly {readonly id: string}[] = []) => {
@@ -64,7 +64,7 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
     return sumOver(matching, rest, missing, getLabel);
   };
 
-  const explainAt = (from: unknown, rest = keys) => requireExplanation(resolvePlanPath(from, rest, path), path);
+  const explainAt = (from: unknown, rest = keys) => requireExplanation(getPlanValueAtPath(from, rest, path), path);
   if (list === "rollout")
     return explainAt({rollout: evaluateWithExplanations(() => buildRolloutValues(explained, catalog))});
   if (list === "bill" && secondKey.includes("=")) return sumMatching(secondKey, keys.slice(2), explained.bill);
@@ -78,7 +78,7 @@ export function explain(planned: Plan, catalog: Catalog, path: string): Explanat
 }
 
 const buildExplainedPlan = memoize(
-  ({scenario}: Plan, catalog: Catalog): PlanValues => evaluateWithExplanations(() => buildPlan(scenario, catalog))
+  ({scenario}: Plan, catalog: Catalog): PlanValues => evaluateWithExplanations(() => buildPlanValues(scenario, catalog))
 );
 
 function sumOver(
@@ -102,7 +102,12 @@ function sumOver(
 }
 
 /** Explains a dotted path that starts with `with:field=option`, by planning the fleet again with that field changed. */
-function explainChanged(scenario: Scenario, catalog: Catalog, keys: readonly string[], path: string): Explanation {
+function explainWithChangedField(
+  scenario: Scenario,
+  catalog: Catalog,
+  keys: readonly string[],
+  path: string
+): Explanation {
   const [field = "", choice = ""] = (keys[0] ?? "").slice("with:".length).split("=");
   const known = Object.hasOwn(fields, field) ? fields[field as FieldKey] : undefined;
   if (known?.type !== "choice" || !(known.options as readonly string[]).includes(choice))
@@ -113,7 +118,7 @@ function explainChanged(scenario: Scenario, catalog: Catalog, keys: readonly str
 }
 
 function explainInput(scenario: Plan["scenario"], keys: readonly string[], path: string): Explanation {
-  const value = resolvePlanPath(scenario, keys, path);
+  const value = getPlanValueAtPath(scenario, keys, path);
   if (typeof value !== "number")
     throw new Error(`${path}: is not a numeric setting; try a path such as scenario.clusters`);
   return evaluateWithExplanations(() => fromScenario(keys[0] ?? "", keys.join("."), "", value));
@@ -133,7 +138,7 @@ function requireExplanation(target: unknown, path: string): Explanation {
  *
  * @throws Error if `id` or `bound` is invalid.
  */
-export function explainGuideTotal(catalog: Catalog, id: string, bound: string): Explanation {
+export function explainScalingGuideTotal(catalog: Catalog, id: string, bound: string): Explanation {
   const stated = catalog.stated.find((row) => row.id === id);
   if (!stated || (bound !== "low" && bound !== "high"))
     throw new Error(
@@ -152,14 +157,20 @@ export function explainGuideTotal(catalog: Catalog, id: string, bound: string): 
     const unit = terms[0]?.unit ?? "";
     const sum = sumValues(label, unit, terms);
     if (stated.table === table) return sum;
-    return figure(`${label}, all regions`, unit, productFormula, getRuleValue(catalog, "regions-in-the-guide"), sum);
+    return figure(
+      `${label}, all regions`,
+      unit,
+      productFormula,
+      getModelParameterValue(catalog, "regions-in-the-guide"),
+      sum
+    );
   });
 }
 
-function computeRowTotal(row: GuideBillRow, {quantity}: GuideStatedTotal, end: "Low" | "High"): Value {
-  const size = fromTable(GUIDE_BILL_FILE, row, `${quantity}${end}`) as Explanation;
+function computeRowTotal(row: ScalingGuideBomRow, {quantity}: ScalingGuideTotalRow, end: "Low" | "High"): Value {
+  const size = fromTable(SCALING_GUIDE_BOM_FILE, row, `${quantity}${end}`) as Explanation;
   if (quantity === "nodes") return size;
-  const count = fromTable(GUIDE_BILL_FILE, row, `${row.instancesLow === null ? "nodes" : "instances"}${end}`);
+  const count = fromTable(SCALING_GUIDE_BOM_FILE, row, `${row.instancesLow === null ? "nodes" : "instances"}${end}`);
   return figure(`${row.component}: total`, size.unit, productFormula, count, size);
 }
 
@@ -168,7 +179,7 @@ function computeRowTotal(row: GuideBillRow, {quantity}: GuideStatedTotal, end: "
  *
  * @throws Error if a key does not exist. The message names the key.
  */
-export function resolvePlanPath(from: unknown, keys: readonly string[], path: string): unknown {
+export function getPlanValueAtPath(from: unknown, keys: readonly string[], path: string): unknown {
   let value = from;
   for (let index = 0; index < keys.length; ) {
     const [next, consumed] = resolveNextKey(value, keys, index);

@@ -6,19 +6,19 @@ import type {Notice} from "../model/bill.js";
 import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {SizingContext} from "../sizing/base/context.js";
-import {isAboveLargeTier} from "../sizing/base/guide.js";
-import type {FleetFigureValues, FleetSizing} from "../sizing/fleet/size-fleet.js";
+import {isXlOrExtremeScaleTier} from "../sizing/base/guide.js";
+import type {FleetSizing, FleetSizingResultValues} from "../sizing/fleet/size-fleet.js";
 import {
   hasResidencyOutsideFirstRegion,
-  hostsControlPlanes,
   isSingleRegionLayout,
   listManagedRegions,
   type ManagedRegion,
   type ManagementPlacement,
-  needsSecondManagementCluster
+  needsSecondManagementCluster,
+  usesHostedControlPlanes
 } from "../sizing/placement/placement.js";
 
-type PlanLayout = Pick<FleetFigureValues, "scenario" | "management" | "tier">;
+type PlanLayout = Pick<FleetSizingResultValues, "scenario" | "management" | "tier">;
 type Check = (plan: PlanLayout, sizing: FleetSizing) => Notice | false | undefined;
 
 /** Builds the messages that explain a plan's layout and warn about requirements that the layout violates. */
@@ -72,7 +72,7 @@ function checkRemoteManagementAllowed(plan: PlanLayout, {context: {catalog, scen
 }
 
 function checkRemoteHostedControlPlanes(_: PlanLayout, {subfleets, context: {catalog}}: FleetSizing) {
-  const hosted = subfleets.filter(({context}) => hostsControlPlanes(context.scenario));
+  const hosted = subfleets.filter(({context}) => usesHostedControlPlanes(context.scenario));
   const violations = hosted.flatMap((subfleet) => listRemoteRegions(subfleet));
   return violations.length > 0 && createNotice(catalog, "hosted-from-afar", collectRegionNames(violations));
 }
@@ -104,12 +104,12 @@ function explainMultipleClusters(
   if (scenario.managementClusters !== "auto")
     return (
       !hasResidencyRule &&
-      !isAboveLargeTier(tier.id) &&
+      !isXlOrExtremeScaleTier(tier.id) &&
       subfleets.length < 2 &&
       createNotice(catalog, "several-as-set", {managementClusters})
     );
   if (hasResidencyRule) return createNotice(catalog, "several-as-kept", {regions: scenario.residency});
-  return scenario.regions.length > 1 && hostsControlPlanes(scenario) && createNotice(catalog, "several-as-hosted");
+  return scenario.regions.length > 1 && usesHostedControlPlanes(scenario) && createNotice(catalog, "several-as-hosted");
 }
 
 /**
@@ -151,11 +151,11 @@ function checkEnvironmentSizes(
  */
 export const shouldUsePullBasedGitOps = ({scenario, catalog}: Pick<SizingContext, "scenario" | "catalog">): boolean =>
   scenario.connection === "unsteady" &&
-  !hostsControlPlanes(scenario) &&
+  !usesHostedControlPlanes(scenario) &&
   scenario.clusters >= toConcreteNumber(getLayoutConstant("pulling-sites", catalog).likely);
 
 function checkUnreliableConnections({scenario}: PlanLayout, {context}: FleetSizing) {
   if (scenario.connection === "steady") return undefined;
-  const id = shouldUsePullBasedGitOps(context) ? "pull" : hostsControlPlanes(scenario) ? "hosted" : "few";
+  const id = shouldUsePullBasedGitOps(context) ? "pull" : usesHostedControlPlanes(scenario) ? "hosted" : "few";
   return createNotice(context.catalog, `unsteady/${id}`, {clusters: scenario.clusters});
 }

@@ -4,28 +4,28 @@ import type {Catalog} from "../catalog/tables.js";
 import {getProviderFacts} from "../catalog/vocabulary.js";
 import {type Evaluated, evaluateAsNumbers, toConcreteNumber, toRepresentativeNumbers} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import {getRuleRow} from "../model/catalog-lookup.js";
+import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import {describeUpgradeOverrun, estimateUpgrade} from "../rollout/upgrade.js";
 import {fields} from "../scenario/fields.js";
-import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
-import {createSizingContext, type FleetShare} from "../sizing/base/context.js";
+import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
+import {createSizingContext, type FleetPartition} from "../sizing/base/context.js";
 import {findManagementClusterContext} from "../sizing/base/environments.js";
 import {findNkpEditionRow} from "../sizing/base/guide.js";
-import {classifyGlobalTier} from "../sizing/cluster/shared-services.js";
+import {getFleetControllerKind} from "../sizing/cluster/shared-services.js";
 import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
 import {formatScaleTierName} from "../text/format.js";
-import {buildDemandNotices, buildExceededLimitNotices} from "./demand-notices.js";
+import {buildCapacityAndAssumptionNotices, buildExceededLimitNotices} from "./demand-notices.js";
 import {buildLayoutNotices} from "./layout-notices.js";
 import type {PlanValues} from "./values.js";
 
 /** The codes of the plan's messages that the growth forecast's list of recommended actions already covers. */
-export const noticeCodesCoveredByActions: readonly string[] = ["quotas", "contract-ends", "flags-needed"];
+export const noticeCodesCoveredByForecast: readonly string[] = ["quotas", "contract-ends", "flags-needed"];
 
 interface NoticeInput {
   readonly plan: Omit<PlanValues, "notices">;
   readonly managementClusters: number;
-  readonly parts: readonly Evaluated<FleetShare>[];
+  readonly parts: readonly Evaluated<FleetPartition>[];
   readonly catalog: Catalog;
 }
 
@@ -34,17 +34,17 @@ export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing,
   const {catalog} = sizing.context;
   const parts = sizing.sized.map(({fleetShare}) => toRepresentativeNumbers(fleetShare));
   const facts: NoticeInput = {plan, managementClusters: toConcreteNumber(plan.management.clusters), parts, catalog};
-  const applicableChecks = getSizingBasisTraits(plan.scenario).usesScaleTiers ? [...guideChecks, ...checks] : checks;
+  const applicableChecks = getSizingMethodTraits(plan.scenario).usesScaleTiers ? [...guideChecks, ...checks] : checks;
 
   return sortWarningsFirst([
     ...applicableChecks.flatMap((check) => check(facts) || []),
     ...buildLayoutNotices(plan, sizing),
-    ...buildDemandNotices(plan, sizing, skipComparison)
+    ...buildCapacityAndAssumptionNotices(plan, sizing, skipComparison)
   ]);
 }
 
 /** Builds only the messages that can mark a plan as infeasible, which is faster than `buildPlanNotices()`. */
-export function buildBlockingNotices(plan: NoticeInput["plan"], sizing: FleetSizing): Notice[] {
+export function buildInfeasibilityNotices(plan: NoticeInput["plan"], sizing: FleetSizing): Notice[] {
   const {catalog} = sizing.context;
   return [
     checkProviderSharding({plan, catalog}) ?? [],
@@ -83,9 +83,9 @@ function checkTierConflict({plan: {tier, scenario}, catalog}: NoticeInput) {
 }
 
 function checkGuideRange({parts, catalog, plan: {management}}: NoticeInput) {
-  const {value: maxClusters, source} = getRuleRow(catalog, "xl-clusters-per-management-cluster");
-  const {value: maxMachines} = getRuleRow(catalog, "xl-machines-per-management-cluster");
-  const load = (fleetShare: Evaluated<FleetShare>) =>
+  const {value: maxClusters, source} = getModelParameterRow(catalog, "xl-clusters-per-management-cluster");
+  const {value: maxMachines} = getModelParameterRow(catalog, "xl-machines-per-management-cluster");
+  const load = (fleetShare: Evaluated<FleetPartition>) =>
     Math.max(fleetShare.clusters / maxClusters, fleetShare.machines / maxMachines);
   const beyond = parts.filter((fleetShare) => load(fleetShare) > 1).sort((a, b) => load(b) - load(a));
   const [worst] = beyond;
@@ -100,8 +100,8 @@ function checkGuideRange({parts, catalog, plan: {management}}: NoticeInput) {
 
 function checkMachineDensity({plan: {scenario}, catalog}: NoticeInput) {
   const machines = scenario.machines / scenario.clusters;
-  const low = getRuleRow(catalog, "density-low").value;
-  const high = getRuleRow(catalog, "density-high").value;
+  const low = getModelParameterRow(catalog, "density-low").value;
+  const high = getModelParameterRow(catalog, "density-high").value;
   return (machines < low || machines > high) && createNotice(catalog, "density", {machines, low, high});
 }
 
@@ -131,7 +131,7 @@ function checkEditionLimit({plan: {scenario}, parts, catalog}: NoticeInput) {
  */
 function checkEditionSizing({plan: {scenario}, catalog}: NoticeInput) {
   const row =
-    !getSizingBasisTraits(scenario).usesScaleTiers &&
+    !getSizingMethodTraits(scenario).usesScaleTiers &&
     scenario.edition !== "none" &&
     findNkpEditionRow(scenario.edition, catalog);
   return row && createNotice(catalog, "edition-by-guide", {edition: row.label}, {source: row.source});
@@ -149,12 +149,12 @@ function checkEditionFleetManagement({plan: {scenario}, managementClusters, cata
 }
 
 function checkStretchedEtcd({plan: {scenario}, catalog}: NoticeInput) {
-  const {value, source} = getRuleRow(catalog, "stretched-rtt");
+  const {value, source} = getModelParameterRow(catalog, "stretched-rtt");
   return scenario.rttMs > value && createNotice(catalog, "stretched-etcd", {ms: scenario.rttMs}, {source});
 }
 
 function checkHierarchicalLayout({plan: {management, bill, tier}, managementClusters, catalog}: NoticeInput) {
-  if (management.layout !== "hierarchical" || classifyGlobalTier({bill}) === "hierarchical") return undefined;
+  if (management.layout !== "hierarchical" || getFleetControllerKind({bill}) === "hierarchical") return undefined;
   const id = `hierarchical-as-regional/${managementClusters < 2 ? "one" : "tier"}`;
   return createNotice(catalog, id, {tier: formatScaleTierName(tier.id)});
 }

@@ -6,10 +6,10 @@ import type {Notice} from "../model/bill.js";
 import {createNotice, formatMessage} from "../model/messages.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {
-  filterExceededQuotas,
   formatQuotaShortfalls,
   listProviderQuotaRows,
   type QuotaShortfall,
+  selectExceededQuotas,
   type UncheckedQuotaValues
 } from "../sizing/fleet/quotas.js";
 import type {Plan, PlanValues} from "./values.js";
@@ -42,7 +42,7 @@ const toLookupShortfall = ({noun, region, demand}: UncheckedQuotaValues): QuotaS
 export function buildQuotaNotice(plan: Quotas, catalog: Catalog, start = plan): Notice | undefined {
   const isOpen = (id: string) =>
     !start.quotas.some((quota) => quota.id === id && isQuotaAlreadyRaised(quota, start.scenario));
-  const over = filterExceededQuotas(plan.quotas).filter(({id}) => isOpen(id));
+  const over = selectExceededQuotas(plan.quotas).filter(({id}) => isOpen(id));
   const isRunning = countRunningClusters(start.scenario) >= plan.scenario.clusters;
   const unknown = plan.uncheckedQuotas.filter(({demand}) => demand !== null && !isRunning);
   const [first] = [...over, ...unknown];
@@ -56,7 +56,7 @@ export function buildQuotaNotice(plan: Quotas, catalog: Catalog, start = plan): 
   const [request, lookups] = [needed, unknown.flatMap(toLookupShortfall)].map((shortfalls) =>
     formatQuotaShortfalls(shortfalls, plan.scenario, catalog)
   );
-  const inOthers = over.some(({places}) => filterExceededQuotas(places).length > 1);
+  const inOthers = over.some(({places}) => selectExceededQuotas(places).length > 1);
   const isDefault = over.some(({isEntered}) => !isEntered);
   return createNotice(
     catalog,
@@ -70,7 +70,7 @@ export function buildQuotaNotice(plan: Quotas, catalog: Catalog, start = plan): 
  * The validation error for a quota name that the provider does not have, with the scenario field that contains the
  * name.
  */
-export type UnknownQuotaName = {
+export type UnknownQuotaNameProblem = {
   readonly field: "quota" | "quotaEach";
   readonly message: string;
 };
@@ -83,7 +83,7 @@ export function findUnknownQuotaName(
   {provider, regions, quota, quotaEach}: Scenario,
   catalog: Catalog,
   isStrict = false
-): UnknownQuotaName | undefined {
+): UnknownQuotaNameProblem | undefined {
   const rows = listProviderQuotaRows(catalog.providerLimits, provider).filter(({against}) => against);
   const ids = rows.map(({id}) => id);
   const places = regions.map(({name}) => name);

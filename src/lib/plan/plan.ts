@@ -3,23 +3,23 @@
 import type {Catalog} from "../catalog/tables.js";
 import {isCloudManagedRole} from "../cost/cloud.js";
 import {computeCost} from "../cost/cost.js";
-import {buildCostNotices} from "../cost/notices.js";
+import {buildPriceWarningsAndNotes} from "../cost/notices.js";
 import {createPricingContext} from "../cost/pricing.js";
-import {summarizePurchases} from "../cost/purchase-summary.js";
+import {summarizeProvisionedHardware} from "../cost/purchase-summary.js";
 import type {Range} from "../engine/estimates.js";
 import {memoize} from "../engine/memoize.js";
 import {defineLazyProperties, evaluateAsNumbers, lazy, toConcreteNumber} from "../engine/value.js";
-import type {BillLineValues, Notice} from "../model/bill.js";
+import type {BomLineValues, Notice} from "../model/bill.js";
 import {getRowById} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario} from "../scenario/scenario.js";
-import type {FleetShare, SizingContext} from "../sizing/base/context.js";
-import {interpolateControlPlaneLadder, mapSizeDimensions, type SizeDimension} from "../sizing/base/guide.js";
+import type {FleetPartition, SizingContext} from "../sizing/base/context.js";
+import {interpolateReferenceControlPlaneSizes, mapSizeDimensions, type SizeDimension} from "../sizing/base/guide.js";
 import type {ManagementClusterDemand} from "../sizing/demand/demand.js";
-import {checkProviderQuotas, sumManagementPlaneByRegion} from "../sizing/fleet/quotas.js";
+import {checkProviderQuotas, sumManagementResourcesByRegion} from "../sizing/fleet/quotas.js";
 import {findLargestManagementCluster, sizeFleet} from "../sizing/fleet/size-fleet.js";
-import {buildBlockingNotices, buildPlanNotices, sortWarningsFirst} from "./notices.js";
+import {buildInfeasibilityNotices, buildPlanNotices, sortWarningsFirst} from "./notices.js";
 import type {Plan, PlanValues} from "./values.js";
 
 export type {Plan, PlanValues};
@@ -30,14 +30,14 @@ export type {Plan, PlanValues};
  * @param scenario the fields that differ from the defaults. They must already be validated.
  */
 export function plan(scenario: ScenarioInput, catalog: Catalog): Plan {
-  return evaluateAsNumbers(() => buildPlan(scenario, catalog));
+  return evaluateAsNumbers(() => buildPlanValues(scenario, catalog));
 }
 
 /**
  * Builds a plan like `plan()`, but leaves the choice of evaluator to the caller. Depending on the active evaluator,
  * each value is a plain number, an explanation tree or a set of Monte Carlo samples.
  */
-export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
+export function buildPlanValues(input: ScenarioInput, catalog: Catalog): PlanValues {
   const scenario = completeScenario(input, catalog);
   const sizing = sizeFleet(scenario, catalog);
   const {figures, sized, context} = sizing;
@@ -45,7 +45,10 @@ export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
 
   const notices = lazy(() => buildPlanNotices(plan, sizing));
   const quotaReport = lazy(() =>
-    checkProviderQuotas({scenario, regions: management.regions, managers: sumManagementPlaneByRegion(figures)}, catalog)
+    checkProviderQuotas(
+      {scenario, regions: management.regions, managers: sumManagementResourcesByRegion(figures)},
+      catalog
+    )
   );
   const plan: PlanValues = defineLazyProperties(figures, {
     ladder: () => buildLadder(findLargestManagementCluster(sized)?.fleetShare, context),
@@ -56,7 +59,7 @@ export function buildPlan(input: ScenarioInput, catalog: Catalog): PlanValues {
 
   blockingNoticesByPlan.set(
     plan,
-    lazy(() => sortWarningsFirst(buildBlockingNotices(plan, sizing)))
+    lazy(() => sortWarningsFirst(buildInfeasibilityNotices(plan, sizing)))
   );
   sizingWarningsByPlan.set(
     plan,
@@ -79,7 +82,7 @@ export function listPlanWarnings(plan: Plan, catalog: Catalog): Notice[] {
 
   const costNotices = evaluateAsNumbers(() => {
     const pricing = createPricingContext(plan.scenario, catalog);
-    return pricing && plan.cost ? buildCostNotices(plan, plan.cost, pricing.book, catalog) : [];
+    return pricing && plan.cost ? buildPriceWarningsAndNotes(plan, plan.cost, pricing.book, catalog) : [];
   });
   return [...sizingWarnings, ...costNotices.filter(isWarning)];
 }
@@ -107,14 +110,15 @@ export function addPricesToPlan(plan: PlanValues, scenario: Scenario, catalog: C
 
 function addCost(plan: PlanValues, notices: () => PlanValues["notices"], catalog: Catalog): PlanValues {
   const pricing = createPricingContext(plan.scenario, catalog);
-  const sizingNotices = () => addMeasurementLimitNotices(notices(), plan, catalog);
+  const sizingNotices = () => addBenchmarkLimitNotices(notices(), plan, catalog);
   if (pricing === undefined) return defineLazyProperties(plan, {notices: sizingNotices});
 
   const cost = lazy(() => computeCost(plan, pricing));
   return defineLazyProperties(plan, {
     cost,
-    bought: () => summarizePurchases(plan, cost(), pricing),
-    notices: () => sortWarningsFirst([...sizingNotices(), ...buildCostNotices(plan, cost(), pricing.book, catalog)])
+    bought: () => summarizeProvisionedHardware(plan, cost(), pricing),
+    notices: () =>
+      sortWarningsFirst([...sizingNotices(), ...buildPriceWarningsAndNotes(plan, cost(), pricing.book, catalog)])
   });
 }
 
@@ -130,7 +134,7 @@ const liftMachineBenchmarkLimit = memoize((catalog: Catalog): Catalog => {
  * Returns `notices` with an added message if the plan has extra management clusters only because larger ones were never
  * benchmarked. The message gives the cost of the extra clusters.
  */
-function addMeasurementLimitNotices(notices: readonly Notice[], current: PlanValues, catalog: Catalog): Notice[] {
+function addBenchmarkLimitNotices(notices: readonly Notice[], current: PlanValues, catalog: Catalog): Notice[] {
   return notices.flatMap((notice) => {
     // Drop this notice if an unpriced plan already added it, because it is rebuilt below with the cost.
     if (notice.code !== "raised-by-limit") return notice.code === "not-measured-further" ? [] : notice;
@@ -152,11 +156,11 @@ function addMeasurementLimitNotices(notices: readonly Notice[], current: PlanVal
   });
 }
 
-function buildLadder(largest: FleetShare | undefined, {input, catalog}: SizingContext): PlanValues["ladder"] {
-  const fleet = interpolateControlPlaneLadder(input("clusters"), input("machines"), catalog);
+function buildLadder(largest: FleetPartition | undefined, {input, catalog}: SizingContext): PlanValues["ladder"] {
+  const fleet = interpolateReferenceControlPlaneSizes(input("clusters"), input("machines"), catalog);
   return {
     fleet,
-    largest: largest ? interpolateControlPlaneLadder(largest.clusters, largest.machines, catalog) : fleet,
+    largest: largest ? interpolateReferenceControlPlaneSizes(largest.clusters, largest.machines, catalog) : fleet,
     largestManagementCluster: largest?.id ?? ""
   };
 }
@@ -194,15 +198,15 @@ function buildTotalPaths(prefix: string, nodes: string): PlannedHardware["paths"
 }
 
 /** Returns whether a managed Kubernetes service provides a BOM line, so that no machines are purchased for it. */
-export function isRunByCloud(
-  line: Pick<BillLineValues, "role">,
+export function isProvidedByManagedService(
+  line: Pick<BomLineValues, "role">,
   {scenario, cost}: Pick<PlanValues, "scenario" | "cost">
 ): boolean {
   return scenario.managedControlPlane && cost !== undefined && cost.priceBook !== "onprem" && isCloudManagedRole(line);
 }
 
 /**
- * Returns the estimated load on the largest management cluster, or on the one selected with `withReferenceCluster()`.
+ * Returns the estimated load on the largest management cluster, or on the one selected with `withConfigSizedForCluster()`.
  */
 export function findLargestClusterDemand(plan: Pick<Plan, "demand" | "ladder">): ManagementClusterDemand | undefined {
   return listAllClusterDemands(plan).find(({id}) => id === plan.ladder.largestManagementCluster);
@@ -215,7 +219,7 @@ export const listAllClusterDemands = ({demand}: Pick<Plan, "demand">): Managemen
 /**
  * Returns a copy of a plan whose configuration files are sized for the management cluster `id` instead of the largest.
  */
-export const withReferenceCluster = (plan: Plan, id: string): Plan => ({
+export const withConfigSizedForCluster = (plan: Plan, id: string): Plan => ({
   ...plan,
   ladder: {...plan.ladder, largestManagementCluster: id}
 });

@@ -5,15 +5,15 @@ import type {Catalog} from "../catalog/tables.js";
 import type {EstimateLevel} from "../engine/estimates.js";
 import {toConcreteNumber, toEstimate} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import {getRuleRow} from "../model/catalog-lookup.js";
+import {getModelParameterRow} from "../model/catalog-lookup.js";
 import {createNotice} from "../model/messages.js";
 import type {SizingContext} from "../sizing/base/context.js";
 import type {SizedManagementCluster} from "../sizing/cluster/size-cluster.js";
 import {
   countComponentObjects,
   estimateComponentRequestRange,
-  type PlatformComponent,
-  resolvePlatform
+  getConfiguredPlatform,
+  type PlatformComponent
 } from "../sizing/demand/platform.js";
 import {platformHasSeparateBackup} from "../sizing/placement/recovery-time.js";
 import {formatQuantity, formatRoundedNumber} from "../text/format.js";
@@ -24,7 +24,7 @@ import {formatQuantity, formatRoundedNumber} from "../text/format.js";
  */
 export function buildPlatformNotices(sized: readonly SizedManagementCluster[], context: SizingContext): Notice[] {
   const {catalog} = context;
-  const {row, components} = resolvePlatform(context);
+  const {row, components} = getConfiguredPlatform(context);
   const findMax = (key: "clusters" | "machines") =>
     Math.max(...sized.map(({fleetShare}) => toConcreteNumber(fleetShare[key])));
   const clusters = findMax("clusters");
@@ -49,7 +49,7 @@ export function buildPlatformNotices(sized: readonly SizedManagementCluster[], c
     checkNextVendorSize(row, clusters, machines, catalog),
     use && checkMeasuredRange({label: platform, source: use.source}, use.clusters, "clusters", clusters, catalog),
     isGrowthUnknown &&
-      clusters > getRuleRow(catalog, "platform-growth-unknown").value &&
+      clusters > getModelParameterRow(catalog, "platform-growth-unknown").value &&
       createNotice(catalog, "platform-growth-unknown", {platform, clusters}, {source}),
     platformHasSeparateBackup(context) && createNotice(catalog, "restore-stalls", {platform}),
     ...components.map(

@@ -12,7 +12,7 @@ import {getPlannedHardware, type Plan, plan} from "./plan.js";
  * Describes how many management clusters a fleet needs, such as "1,800 clusters need 6 management clusters in 3
  * regions".
  */
-export function describeDesign({scenario, management}: Plan): string {
+export function describeManagementClusterCount({scenario, management}: Plan): string {
   const regions = management.regions.filter(({managementClusters}) => managementClusters > 0).length;
   const fleet = formatCount(scenario.clusters, "clusters");
   const design =
@@ -24,7 +24,7 @@ export function describeDesign({scenario, management}: Plan): string {
 }
 
 /** Returns the reason why the plan cannot be built or exceeds a limit, or "" if there is none. */
-export function describeProblem(planned: Plan, catalog: Catalog): string {
+export function describePlanProblem(planned: Plan, catalog: Catalog): string {
   const exceeded = planned.limits.find(({status}) => status === "over");
   return describeInfeasibility(planned, catalog) || (exceeded ? `Limit exceeded: ${formatLimitUsage(exceeded)}.` : "");
 }
@@ -33,7 +33,7 @@ export function describeProblem(planned: Plan, catalog: Catalog): string {
  * Describes the capacity limit that determines the number of management clusters or, if none does, the most utilized
  * limit.
  */
-export function describeConstraint({scenario, management, needed, limits, binding}: Plan): string {
+export function describeTightestLimit({scenario, management, needed, limits, binding}: Plan): string {
   const strictest = greatest(Object.values(needed), ({managementClusters}) => managementClusters);
   const deciding = limits.find(({id}) => id === strictest?.limit);
 
@@ -56,7 +56,7 @@ export function describeConstraint({scenario, management, needed, limits, bindin
  * Describes what the other sizing method would require: the NKP scaling guide if the plan uses calculated sizing, and
  * vice versa.
  */
-export function describeOtherSizing(planned: Plan, catalog: Catalog): string {
+export function describeAlternativeSizingMethod(planned: Plan, catalog: Catalog): string {
   const isGuide = planned.scenario.basis === "guide";
   const other = plan({...planned.scenario, basis: isGuide ? "demand" : "guide"}, catalog);
   const tier = catalog.tiers.find(({id}) => id === planned.tier.id)?.label ?? upperFirst(planned.tier.id);

@@ -5,25 +5,25 @@ import type {Catalog} from "../catalog/tables.js";
 import {type Evaluated, evaluateAsNumbers} from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
 import type {ScenarioInput} from "../scenario/fields.js";
-import {getSizingBasisTraits} from "../sizing/base/basis-traits.js";
+import {getSizingMethodTraits} from "../sizing/base/basis-traits.js";
 import {createSizingContext} from "../sizing/base/context.js";
 import {estimateClusterDemand} from "../sizing/demand/demand.js";
 import {decideDedicatedNodes} from "../sizing/nodes/dedicated-nodes.js";
-import {managementNodeCount} from "../sizing/nodes/node-groups.js";
+import {getAssumedManagementNodeCount} from "../sizing/nodes/node-groups.js";
 import {formatPercent} from "../text/format.js";
-import type {ThresholdCheck, TierRequest} from "../tiers/definition.js";
+import type {GlobalTierDecisionInput, ThresholdCheck} from "../tiers/definition.js";
 import {
   type BomTier,
-  type DedicatedTierId,
+  type BomTierScenarioFieldKey,
+  type DedicatedNodesTierId,
   type GlobalBomTier,
-  getControllingSwitch,
-  includesTier,
-  type TierSettingKey
+  getGlobalTierSwitch,
+  includesBomTier
 } from "../tiers/registry.js";
-import {findLargestClusterDemand, isRunByCloud, type Plan} from "./plan.js";
+import {findLargestClusterDemand, isProvidedByManagedService, type Plan} from "./plan.js";
 
 /** Why a BOM tier is on or off, and how to enable it. */
-export interface TierStatus {
+export interface BomTierStatus {
   /** A sentence that explains why the tier is enabled or disabled. */
   readonly why: string;
   /** The scenario change that enables the tier, or null if it is already enabled or cannot be. */
@@ -40,18 +40,18 @@ export interface TierStatus {
  * Returns why a BOM tier is on or off in a plan, the load at which it turns on, and the scenario change that enables
  * it.
  */
-export function explainTierStatus(tier: BomTier, planned: Plan, catalog: Catalog): TierStatus {
+export function explainBomTierStatus(tier: BomTier, planned: Plan, catalog: Catalog): BomTierStatus {
   if (tier.scope === "global") return explainGlobalTier(tier, planned, catalog);
 
   switch (tier.switch.kind) {
     case "none":
       return createStatus("always", null, catalog);
     case "dedicated-nodes":
-      return explainDedicatedNodes(tier.id as DedicatedTierId, tier.switch.setting, planned, catalog);
+      return explainDedicatedNodes(tier.id as DedicatedNodesTierId, tier.switch.setting, planned, catalog);
   }
 }
 
-function createStatus(reason: string, input: ScenarioInput | null, catalog: Catalog): TierStatus {
+function createStatus(reason: string, input: ScenarioInput | null, catalog: Catalog): BomTierStatus {
   return {why: formatMessage(catalog, `tier/${reason}`), input, thresholdClusters: null};
 }
 
@@ -59,7 +59,7 @@ function createStatus(reason: string, input: ScenarioInput | null, catalog: Cata
  * Collects the inputs that decide whether a global BOM tier, such as Thanos, is enabled: its setting and the plan's
  * layout.
  */
-export function buildTierRequest({management}: Plan, isRequested: boolean): TierRequest {
+export function buildGlobalTierDecisionInput({management}: Plan, isRequested: boolean): GlobalTierDecisionInput {
   return {
     isRequested,
     hasSeveralManagementClusters: management.clusters >= 2,
@@ -67,26 +67,26 @@ export function buildTierRequest({management}: Plan, isRequested: boolean): Tier
   };
 }
 
-function explainGlobalTier(tier: GlobalBomTier, planned: Plan, catalog: Catalog): TierStatus {
-  const {setting, decide} = getControllingSwitch(tier);
+function explainGlobalTier(tier: GlobalBomTier, planned: Plan, catalog: Catalog): BomTierStatus {
+  const {setting, decide} = getGlobalTierSwitch(tier);
 
   // The NKP scaling guide can add or omit a tier regardless of its setting, so the BOM shows whether it was requested.
-  const isOn = includesTier(planned.bill, tier.id);
-  const {reason} = decide(buildTierRequest(planned, isOn));
-  const canEnable = !isOn && decide(buildTierRequest(planned, true)).isOn;
+  const isOn = includesBomTier(planned.bill, tier.id);
+  const {reason} = decide(buildGlobalTierDecisionInput(planned, isOn));
+  const canEnable = !isOn && decide(buildGlobalTierDecisionInput(planned, true)).isOn;
   return createStatus(reason, canEnable ? {[setting]: true} : null, catalog);
 }
 
 function explainDedicatedNodes(
-  tier: DedicatedTierId,
-  setting: TierSettingKey,
+  tier: DedicatedNodesTierId,
+  setting: BomTierScenarioFieldKey,
   planned: Plan,
   catalog: Catalog
-): TierStatus {
-  if (isRunByCloud({role: tier}, planned)) return createStatus("managed", null, catalog);
-  if (getSizingBasisTraits(planned.scenario).usesScaleTiers) return createStatus("guide", null, catalog);
+): BomTierStatus {
+  if (isProvidedByManagedService({role: tier}, planned)) return createStatus("managed", null, catalog);
+  if (getSizingMethodTraits(planned.scenario).usesScaleTiers) return createStatus("guide", null, catalog);
 
-  const isOn = includesTier(planned.bill, tier);
+  const isOn = includesBomTier(planned.bill, tier);
   const input = isOn ? null : {[setting]: "own"};
   const {reason, checks} = decideAtScale(1, tier, planned, catalog);
   const check = checks.find((candidate) => candidate.reason === reason) ?? checks[0];
@@ -105,7 +105,7 @@ function explainDedicatedNodes(
     load: check.load,
     share: formatPercent(check.load),
     threshold: check.threshold,
-    isWithEtcd: tier === "etcd" || !includesTier(planned.bill, "platform"),
+    isWithEtcd: tier === "etcd" || !includesBomTier(planned.bill, "platform"),
     ...forecast
   };
 
@@ -121,7 +121,7 @@ type Check = Evaluated<ThresholdCheck>;
  */
 function decideAtScale(
   scale: number,
-  tier: DedicatedTierId,
+  tier: DedicatedNodesTierId,
   planned: Plan,
   catalog: Catalog
 ): {readonly reason: string; readonly checks: readonly Check[]} {
@@ -129,7 +129,7 @@ function decideAtScale(
   return evaluateAsNumbers(() => {
     const context = createSizingContext(planned.scenario, catalog);
     const fleetShare = {id, region, clusters: scale * clusters, machines: scale * machines};
-    const demand = estimateClusterDemand(fleetShare as never, managementNodeCount(context), context);
+    const demand = estimateClusterDemand(fleetShare as never, getAssumedManagementNodeCount(context), context);
     const {reason, listChecks} = decideDedicatedNodes(tier, demand, context);
     return {reason, checks: listChecks()};
   });

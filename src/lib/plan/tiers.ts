@@ -7,10 +7,16 @@ import {roundToCents} from "../engine/formula-compiler.js";
 import {formatMessage} from "../model/messages.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {formatPercent, formatUsdDelta} from "../text/format.js";
-import {type BomTier, bomTiers, getControllingSwitch, getTierForRole, type TierId} from "../tiers/registry.js";
+import {
+  type BomTier,
+  type BomTierId,
+  bomTiers,
+  getBomTierContainingRole,
+  getGlobalTierSwitch
+} from "../tiers/registry.js";
 import {getPlannedHardware, type Plan, plan} from "./plan.js";
-import {type BillRollUp, rollUpTier} from "./roll-up.js";
-import {explainTierStatus, type TierStatus} from "./tier-status.js";
+import {type BomSubtotal, sumBomForTier} from "./roll-up.js";
+import {type BomTierStatus, explainBomTierStatus} from "./tier-status.js";
 
 /** The change in hardware and cost from one plan to another. Negative numbers are savings. */
 export interface PlanDifference {
@@ -25,8 +31,8 @@ export interface PlanDifference {
 }
 
 /** The totals of one BOM tier, with whether it is enabled and what enabling it would add. */
-export interface BomTierRow extends BillRollUp, TierStatus {
-  readonly id: TierId;
+export interface BomTierRow extends BomSubtotal, BomTierStatus {
+  readonly id: BomTierId;
   readonly isOn: boolean;
   readonly iops: number | null;
   readonly writeMBps: number | null;
@@ -38,7 +44,7 @@ export interface BomTierRow extends BillRollUp, TierStatus {
 }
 
 /** A disabled BOM tier that the user can enable. */
-export interface OptionalTier extends BomTierRow {
+export interface AvailableBomTier extends BomTierRow {
   readonly input: ScenarioInput;
   readonly added: PlanDifference;
 }
@@ -47,22 +53,25 @@ export interface OptionalTier extends BomTierRow {
  * Returns one table row per BOM tier. A disabled tier has zero totals and the estimated cost of enabling it. Each
  * estimate builds another plan, so this is too slow to call while a slider is dragged.
  */
-export function buildTierRows(planned: Plan, catalog: Catalog): BomTierRow[] {
-  const quotes = new Map<TierId, PlanDifference>();
+export function buildBomTierRows(planned: Plan, catalog: Catalog): BomTierRow[] {
+  const quotes = new Map<BomTierId, PlanDifference>();
   return bomTiers.flatMap((tier) => {
     const {id} = tier;
-    const lines = planned.bill.filter(({role}) => getTierForRole(role) === tier);
+    const lines = planned.bill.filter(({role}) => getBomTierContainingRole(role) === tier);
     const {iops = null, writeMBps = null} = greatest(lines, ({iops}) => iops ?? -1) ?? {};
     const latencyMs = min(lines, ({latencyMs}) => latencyMs) ?? null;
     const isOn = lines.length > 0;
     if (!isOn && tier.switch.kind === "none") return [];
 
-    const {why, input, thresholdClusters} = explainTierStatus(tier, planned, catalog);
+    const {why, input, thresholdClusters} = explainBomTierStatus(tier, planned, catalog);
     if (input && !quotes.has(id)) {
-      for (const [quotedId, quote] of quoteSwitch(tier, input, planned, catalog)) quotes.set(quotedId, quote);
+      for (const [quotedId, quote] of estimateCostOfEnablingTier(tier, input, planned, catalog))
+        quotes.set(quotedId, quote);
     }
     const added = (input && quotes.get(id)) ?? null;
-    return [{...rollUpTier(planned, tier), id, isOn, why, thresholdClusters, iops, writeMBps, latencyMs, input, added}];
+    return [
+      {...sumBomForTier(planned, tier), id, isOn, why, thresholdClusters, iops, writeMBps, latencyMs, input, added}
+    ];
   });
 }
 
@@ -70,21 +79,21 @@ export function buildTierRows(planned: Plan, catalog: Catalog): BomTierRow[] {
  * Estimates the hardware and cost of enabling a BOM tier. If that also enables a bucket, as Thanos does, the bucket's
  * cost is reported separately. Either cost can be zero if the purchased servers have spare capacity.
  */
-function quoteSwitch(
+function estimateCostOfEnablingTier(
   tier: BomTier,
   input: ScenarioInput,
   planned: Plan,
   catalog: Catalog
-): Map<TierId, PlanDifference> {
+): Map<BomTierId, PlanDifference> {
   const enabled = plan({...planned.scenario, ...input}, catalog);
   let rest = diffPlans(planned, enabled, catalog);
-  const quotes = new Map<TierId, PlanDifference>();
+  const quotes = new Map<BomTierId, PlanDifference>();
 
   // The NKP scaling guide can omit a tier whose setting is already on. The switch then adds no cost to split.
-  const isAlreadySet = tier.scope === "global" && planned.scenario[getControllingSwitch(tier).setting] === true;
+  const isAlreadySet = tier.scope === "global" && planned.scenario[getGlobalTierSwitch(tier).setting] === true;
   const buckets = bomTiers.filter((other) => other.switch.kind === "follows" && other.switch.tier === tier);
   for (const bucket of isAlreadySet ? [] : buckets) {
-    const storage = rollUpTier(enabled, bucket);
+    const storage = sumBomForTier(enabled, bucket);
     const month = storage.month && Math.max(0, Math.min(storage.month.plan, rest.month ?? 0));
     quotes.set(bucket.id, {nodes: 0, vcpu: 0, memoryGiB: 0, objectTB: storage.objectTB.plan, month, price: ""});
     rest = {
@@ -97,11 +106,13 @@ function quoteSwitch(
 }
 
 /** Returns the disabled BOM tiers that the user can enable, each with the hardware and cost that it would add. */
-export const listOptionalTiers = (planned: Plan, catalog: Catalog): OptionalTier[] =>
-  buildTierRows(planned, catalog).flatMap(({added, input, ...row}) => (added && input ? [{...row, added, input}] : []));
+export const listBomTiersAvailableToEnable = (planned: Plan, catalog: Catalog): AvailableBomTier[] =>
+  buildBomTierRows(planned, catalog).flatMap(({added, input, ...row}) =>
+    added && input ? [{...row, added, input}] : []
+  );
 
 /** The cost of moving the management clusters to a cloud's managed Kubernetes service. */
-export interface ManagedControlPlaneQuote extends Pick<PlanDifference, "price"> {
+export interface ManagedControlPlaneCostEstimate extends Pick<PlanDifference, "price"> {
   /** The name of the service, such as EKS. */
   readonly name: string;
   readonly input: {readonly managedControlPlane: boolean};
@@ -113,7 +124,10 @@ export interface ManagedControlPlaneQuote extends Pick<PlanDifference, "price"> 
  * Estimates the change in cost if the management clusters ran on the cloud's managed Kubernetes service, such as EKS.
  * Returns `undefined` if they already do, the cloud has no such service, or the plan has no prices.
  */
-export function quoteManagedControlPlane(planned: Plan, catalog: Catalog): ManagedControlPlaneQuote | undefined {
+export function estimateManagedControlPlaneCost(
+  planned: Plan,
+  catalog: Catalog
+): ManagedControlPlaneCostEstimate | undefined {
   const {scenario, cost} = planned;
   const name = cost && findProviderFacts(cost.priceBook)?.managedService;
   if (!name || scenario.managedControlPlane) return undefined;
@@ -124,7 +138,7 @@ export function quoteManagedControlPlane(planned: Plan, catalog: Catalog): Manag
 }
 
 /** The scenario change that adds a canary management cluster, and a sentence that gives its price. */
-export interface CanaryQuote {
+export interface CanaryClusterCostEstimate {
   readonly input: {readonly upgradeFirst: "canary"};
   readonly text: string;
 }
@@ -133,7 +147,7 @@ export interface CanaryQuote {
  * Estimates the cost of adding a canary management cluster. Returns `undefined` if the plan already has a canary, the
  * plan has no prices, or the user has chosen an upgrade order.
  */
-export function quoteCanaryCluster(planned: Plan, catalog: Catalog): CanaryQuote | undefined {
+export function estimateCanaryClusterCost(planned: Plan, catalog: Catalog): CanaryClusterCostEstimate | undefined {
   if (!planned.cost || planned.management.canary !== undefined || planned.scenario.upgradeFirst !== "auto")
     return undefined;
 

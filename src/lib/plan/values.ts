@@ -4,22 +4,22 @@ import type {CostValues} from "../cost/cost.js";
 import type {ProvisionedHardwareValues} from "../cost/purchase-summary.js";
 import type {Evaluated} from "../engine/value.js";
 import type {Notice} from "../model/bill.js";
-import type {ControlPlaneLadderSizing} from "../sizing/base/guide.js";
+import type {ReferenceControlPlaneSizes} from "../sizing/base/guide.js";
 import type {QuotaValues, UncheckedQuotaValues} from "../sizing/fleet/quotas.js";
-import type {FleetFigureValues} from "../sizing/fleet/size-fleet.js";
+import type {FleetSizingResultValues} from "../sizing/fleet/size-fleet.js";
 
 /**
  * A complete plan: sizing, quotas, cost, warnings and informational messages. Its JSON follows the schema
  * headroom.plan/2.
  */
-export interface PlanValues extends FleetFigureValues {
+export interface PlanValues extends FleetSizingResultValues {
   /**
    * Control plane sizes from the tables of the article "Cluster API Scaling: Known Solutions", for the whole fleet and
    * for the largest management cluster. They are for comparison only and do not affect the BOM.
    */
   readonly ladder: {
-    readonly fleet: ControlPlaneLadderSizing;
-    readonly largest: ControlPlaneLadderSizing;
+    readonly fleet: ReferenceControlPlaneSizes;
+    readonly largest: ReferenceControlPlaneSizes;
     readonly largestManagementCluster: string;
   };
   /** The fleet's usage of its provider's quotas. The quota that a growing fleet would exhaust first is listed first. */

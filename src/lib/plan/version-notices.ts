@@ -6,8 +6,8 @@ import {createNotice} from "../model/messages.js";
 import {getDefaultCapiVersion} from "../scenario/scenario.js";
 import {
   type CapiVersionSelection,
-  resolveComponentVersion,
-  resolveManagerComponent
+  getControllerManagerComponentId,
+  resolveComponentVersion
 } from "../sizing/demand/controllers.js";
 import {formatMonthAndYear} from "../text/dates.js";
 
@@ -24,7 +24,7 @@ export function findProviderRelease(
   scenario: CapiVersionSelection,
   {capiVersions}: Catalog
 ): ProviderRelease | undefined {
-  const component = resolveManagerComponent("infrastructure", scenario);
+  const component = getControllerManagerComponentId("infrastructure", scenario);
   const version = component && resolveComponentVersion(component, scenario);
   const row = capiVersions.find((candidate) => candidate.component === component && candidate.version === version);
   return row?.builtWith ? {...row, name: `${row.component.toUpperCase()} ${row.version}`} : undefined;

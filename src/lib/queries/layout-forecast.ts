@@ -8,7 +8,7 @@ import {analyzeSingleFailure} from "../failure/failure.js";
 import {computeBlastRadii, type FailureScope} from "../failure/losses.js";
 import {type FailureRow, findLargestBlastRadius} from "../failure/messages.js";
 import {formatForecastDate} from "../growth/dates.js";
-import {resolveGrowthSettings} from "../growth/fleet.js";
+import {resolveForecastInputs} from "../growth/fleet.js";
 import {forecastGrowth, type GrowthForecast, planForecastMonth} from "../growth/forecast.js";
 import {getLayoutLabel} from "../layout/compare.js";
 import {describeLayoutRejection, type LayoutOption, planAllLayouts} from "../layout/layouts.js";
@@ -21,7 +21,7 @@ import {type Currency, formatMoney, getDisplayCurrency} from "../text/currency.j
 import {formatList, formatPercent} from "../text/format.js";
 
 /** The cost and blast radius of one layout, as a column of the comparison table. */
-export interface LayoutColumn extends Pick<LayoutOption, "id" | "isCurrent" | "hypothetical"> {
+export interface LayoutComparisonColumn extends Pick<LayoutOption, "id" | "isCurrent" | "hypothetical"> {
   readonly name: string;
   /** A short description of the layout's management clusters. */
   readonly what: string;
@@ -46,11 +46,11 @@ export interface LayoutColumn extends Pick<LayoutOption, "id" | "isCurrent" | "h
 /** The comparison of a fleet's layouts up to the planning horizon. */
 export interface LayoutForecasts {
   /** The current layout, followed by the other viable layouts. */
-  readonly columns: readonly LayoutColumn[];
+  readonly columns: readonly LayoutComparisonColumn[];
   /**
    * The same fleet sized by the method that the plan does not use: the NKP scaling guide, or else calculated sizing.
    */
-  readonly otherSizing: LayoutColumn;
+  readonly otherSizing: LayoutComparisonColumn;
   readonly clusters: number;
   readonly months: number;
   /** The planning horizon, formatted for display. */
@@ -65,8 +65,8 @@ export interface LayoutForecasts {
 /**
  * A layout that was considered for the comparison table. `column` is set only if it is viable or the current layout.
  */
-interface LayoutCandidate extends Pick<LayoutColumn, "name" | "fault"> {
-  readonly column?: LayoutColumn;
+interface LayoutCandidate extends Pick<LayoutComparisonColumn, "name" | "fault"> {
+  readonly column?: LayoutComparisonColumn;
 }
 
 /**
@@ -127,14 +127,14 @@ export function forecastLayouts(input: ScenarioInput, catalog: Catalog, today: s
 
 /** Returns why a layout is not viable, either now or at the planning horizon, or "" if it is viable. */
 function findLayoutFault({input, plan}: LayoutOption, catalog: Catalog, today: string): string {
-  const growth = resolveGrowthSettings(completeScenario(input, catalog), today);
+  const growth = resolveForecastInputs(completeScenario(input, catalog), today);
   return (
     describeLayoutRejection(plan) ||
     describeLayoutRejection(planForecastMonth(growth.settings.horizon, growth, catalog))
   );
 }
 
-function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string): LayoutColumn {
+function otherSizingColumn(input: ScenarioInput, catalog: Catalog, today: string): LayoutComparisonColumn {
   const changes = {
     basis: input.basis === "guide" ? "demand" : "guide",
     layout: "auto",
@@ -162,7 +162,7 @@ function buildColumn(
   option: Pick<LayoutOption, "id" | "isCurrent" | "hypothetical" | "input" | "plan" | "losses">,
   forecast: GrowthForecast,
   catalog: Catalog
-): LayoutColumn {
+): LayoutComparisonColumn {
   const {id, isCurrent, hypothetical, input, plan, losses} = option;
   const lastMonth = getLastMonth(forecast);
   const finalCount =
@@ -239,7 +239,7 @@ function describePurchases(forecast: GrowthForecast, plan: Plan, catalog: Catalo
  * compared with the cheapest layout that has a smaller regional blast radius.
  */
 function compareWithBestAlternative(
-  [current, ...others]: readonly LayoutColumn[],
+  [current, ...others]: readonly LayoutComparisonColumn[],
   months: number,
   currency: Currency,
   catalog: Catalog

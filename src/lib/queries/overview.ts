@@ -1,23 +1,23 @@
 // Computes the slow parts of the Overview page. They run in a Web Worker, starting with the forecast.
 
-import type {AddedPurchase} from "../bom/bom.js";
+import type {UpfrontGrowthPurchase} from "../bom/bom.js";
 import {analyzeFailures} from "../failure/failure.js";
 import {describeFailureTolerance} from "../failure/messages.js";
-import {type GrowthAction, scheduleActions} from "../growth/actions.js";
+import {buildActionPlan, type GrowthAction} from "../growth/actions.js";
 import {describeEtcdQuotaAlarm} from "../growth/existing-node-check.js";
 import type {GrowthForecast} from "../growth/forecast.js";
-import {buildForecastVerdict} from "../growth/headline.js";
+import {buildForecastSummaryText} from "../growth/headline.js";
 import {forecastHeadroom, type HeadroomForecast, type HeadroomRow} from "../growth/headroom/table.js";
-import type {GrowthMonth} from "../growth/inventory.js";
-import {type CostSummary, findAddedPurchase} from "../growth/money.js";
-import {describeInitialReservation, findReservedPlan, type InitialReservation} from "../growth/reserve.js";
+import type {GrowthForecastMonth} from "../growth/inventory.js";
+import {type CostSummary, findExtraHostPurchase} from "../growth/money.js";
+import {describeInitialReservation, findLargestPlanInReservation, type InitialReservation} from "../growth/reserve.js";
 import {
-  buildTierRows,
-  type CanaryQuote,
+  buildBomTierRows,
+  type CanaryClusterCostEstimate,
   describeAssumedPlatformCost,
-  type ManagedControlPlaneQuote,
-  quoteCanaryCluster,
-  quoteManagedControlPlane
+  estimateCanaryClusterCost,
+  estimateManagedControlPlaneCost,
+  type ManagedControlPlaneCostEstimate
 } from "../plan/tiers.js";
 import type {Scenario} from "../scenario/fields.js";
 
@@ -25,7 +25,7 @@ import type {Scenario} from "../scenario/fields.js";
 export interface OverviewForecast extends Pick<HeadroomForecast, "enough" | "months" | "shortages"> {
   /** The upfront cost, monthly cost and TCO, or `undefined` without prices. */
   readonly money: CostSummary | undefined;
-  readonly addedPurchase: AddedPurchase | undefined;
+  readonly addedPurchase: UpfrontGrowthPurchase | undefined;
   readonly reserve: InitialReservation | undefined;
   /**
    * The scenario and server model of the largest fleet that `reserve` supports. A page uses them to build that fleet's
@@ -40,19 +40,21 @@ export interface OverviewForecast extends Pick<HeadroomForecast, "enough" | "mon
 /** Extracts the capacity, cost and action plan for the Overview page from a forecast. */
 export function buildOverviewForecast(forecast: GrowthForecast): OverviewForecast {
   const {money, catalog} = forecast;
-  const {plan} = forecast.months[0] as GrowthMonth;
+  const {plan} = forecast.months[0] as GrowthForecastMonth;
   const {enough, months, shortages} = forecastHeadroom(forecast);
-  const reserved = findReservedPlan(forecast);
+  const reserved = findLargestPlanInReservation(forecast);
   return {
     enough,
     months,
     shortages,
     money,
-    addedPurchase: findAddedPurchase(plan, money),
+    addedPurchase: findExtraHostPurchase(plan, money),
     reserve: describeInitialReservation(forecast),
     reservedFor: reserved && {scenario: reserved.scenario, server: reserved.cost?.hosts[0]?.server},
-    actions: scheduleActions(forecast, catalog),
-    verdict: [describeEtcdQuotaAlarm(plan, catalog), buildForecastVerdict(forecast).heading].filter(Boolean).join(" ")
+    actions: buildActionPlan(forecast, catalog),
+    verdict: [describeEtcdQuotaAlarm(plan, catalog), buildForecastSummaryText(forecast).heading]
+      .filter(Boolean)
+      .join(" ")
   };
 }
 
@@ -61,8 +63,8 @@ export interface OverviewDetails {
   readonly utilization: readonly HeadroomRow[];
   /** The added cost of enabling each disabled BOM tier, as display text, by BOM tier ID. */
   readonly tierPrices: Readonly<Record<string, string>>;
-  readonly managed: ManagedControlPlaneQuote | undefined;
-  readonly canary: CanaryQuote | undefined;
+  readonly managed: ManagedControlPlaneCostEstimate | undefined;
+  readonly canary: CanaryClusterCostEstimate | undefined;
   /**
    * Text that names the platform assumed by default and its part of the cost, or `undefined` if the user chose a
    * platform.
@@ -75,13 +77,13 @@ export interface OverviewDetails {
 /** Computes the utilization, the cost of optional BOM tiers and the failure tolerance for the Overview page. */
 export function computeOverviewDetails(forecast: GrowthForecast): OverviewDetails {
   const {catalog} = forecast;
-  const {plan} = forecast.months[0] as GrowthMonth;
-  const prices = buildTierRows(plan, catalog).flatMap(({id, added}) => (added ? [[id, added.price]] : []));
+  const {plan} = forecast.months[0] as GrowthForecastMonth;
+  const prices = buildBomTierRows(plan, catalog).flatMap(({id, added}) => (added ? [[id, added.price]] : []));
   return {
     utilization: forecastHeadroom(forecast).rows,
     tierPrices: Object.fromEntries(prices),
-    managed: quoteManagedControlPlane(plan, catalog),
-    canary: quoteCanaryCluster(plan, catalog),
+    managed: estimateManagedControlPlaneCost(plan, catalog),
+    canary: estimateCanaryClusterCost(plan, catalog),
     platform: describeAssumedPlatformCost(plan, catalog),
     resilience: describeFailureTolerance(analyzeFailures(plan, catalog), catalog)
   };

@@ -5,8 +5,8 @@ import type {CostForecast} from "../growth/annual-cost.js";
 import type {GrowthForecast} from "../growth/forecast.js";
 import type {LimitsPageForecast} from "../growth/limits-forecast.js";
 import type {InitialReservation} from "../growth/reserve.js";
-import type {DesignZone, SliderKind} from "../plan/design-zones.js";
-import type {GrowthRisk} from "../risk/growth-risk.js";
+import type {FleetSizeSliderKind, ManagementClusterCountRange} from "../plan/design-zones.js";
+import type {GrowthSimulationResults} from "../risk/growth-risk.js";
 import type {RiskReport} from "../risk/risk.js";
 import type {OutcomeSensitivity, SimulationOutcome} from "../risk/sensitivity.js";
 import type {ScenarioInput} from "../scenario/fields.js";
@@ -20,7 +20,7 @@ import type {OverviewDetails, OverviewForecast} from "./overview.js";
  * The scenario, simulation settings and prices for a query. It holds only plain data, because it is sent to a Web
  * Worker.
  */
-export interface QueryContext {
+export interface PlannerQueryContext {
   readonly input: ScenarioInput;
   /** A URL query with the simulation settings. Any other parameters in it are ignored. */
   readonly uncertainty: string;
@@ -36,7 +36,7 @@ export type PlannerQuery =
   | ({readonly about: "cost" | "limits"} & DatedQuery)
   | {readonly about: "outcome"; readonly outcome: SimulationOutcome}
   | ({readonly about: "growth"} & DatedQuery)
-  | {readonly about: "zones"; readonly kind: SliderKind; readonly range: SliderRange}
+  | {readonly about: "zones"; readonly kind: FleetSizeSliderKind; readonly range: SliderRange}
   | ({readonly about: "forecast" | "overview" | "layouts" | "money"} & DatedQuery)
   | BudgetQuery;
 
@@ -66,8 +66,8 @@ export interface PlannerQueryResults {
   /** The simulation results, and a message for each user-defined parameter range that was ignored as invalid. */
   readonly risk: {readonly risk: RiskSummary; readonly problems: readonly string[]};
   readonly outcome: OutcomeSensitivity;
-  readonly growth: GrowthRisk;
-  readonly zones: readonly DesignZone[];
+  readonly growth: GrowthSimulationResults;
+  readonly zones: readonly ManagementClusterCountRange[];
   readonly fleets: readonly FleetSummary[];
   readonly forecast: OverviewForecast;
   readonly overview: OverviewDetails;
@@ -80,7 +80,7 @@ export interface PlannerQueryResults {
 }
 
 /** The display name and unit of a simulated result, such as vCPU or monthly cost. */
-export interface OutcomeLabel {
+export interface SimulationOutcomeLabel {
   readonly outcome: SimulationOutcome;
   readonly name: string;
   readonly unit: string;
@@ -95,21 +95,24 @@ export const planResultLabels = [
   {outcome: "storageGB", name: "Disk required", unit: "GB"},
   {outcome: "objectTB", name: "Object storage", unit: "TB"},
   {outcome: "managementClusters", name: "Management clusters", unit: "management clusters"}
-] as const satisfies readonly OutcomeLabel[];
+] as const satisfies readonly SimulationOutcomeLabel[];
 
 /** Lists the results available for sensitivity analysis: hardware and cost totals, then each limit's utilization. */
-export function listAvailableOutcomes({results, limits}: Pick<RiskSummary, "results" | "limits">): OutcomeLabel[] {
+export function listSimulationOutcomes({
+  results,
+  limits
+}: Pick<RiskSummary, "results" | "limits">): SimulationOutcomeLabel[] {
   const available = planResultLabels.filter(
     ({outcome}) => outcome === "managementClusters" || results[outcome] !== undefined
   );
   const limitOutcomes = limits.map(
-    ({id, label}): OutcomeLabel => ({outcome: `limit/${id}`, name: label, unit: "used"})
+    ({id, label}): SimulationOutcomeLabel => ({outcome: `limit/${id}`, name: label, unit: "used"})
   );
   return [...available, ...limitOutcomes];
 }
 
 /** Returns the unit to show after an outcome's name, or `undefined` if the name already begins with it. */
-export function getOutcomeUnitSuffix({name, unit}: Pick<OutcomeLabel, "name" | "unit">): string | undefined {
+export function getOutcomeUnitSuffix({name, unit}: Pick<SimulationOutcomeLabel, "name" | "unit">): string | undefined {
   if (unit.startsWith("USD")) return "USD";
   return name.toLowerCase().startsWith(unit.toLowerCase()) ? undefined : unit;
 }

@@ -3,13 +3,13 @@
 import type {PriceBook, PriceBookId} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
 import {memoize} from "../engine/memoize.js";
-import {resolveGrowthSettings} from "../growth/fleet.js";
+import {resolveForecastInputs} from "../growth/fleet.js";
 import {forecastGrowth} from "../growth/forecast.js";
 import {describeInitialReservation} from "../growth/reserve.js";
-import {findDesignZones} from "../plan/design-zones.js";
+import {findManagementClusterCountRanges} from "../plan/design-zones.js";
 import {completeScenario} from "../scenario/scenario.js";
 import {summarizeFleets} from "../sweep/fleet-summary.js";
-import type {PlannerQuery, PlannerQueryKind, PlannerQueryResults, QueryContext} from "./protocol.js";
+import type {PlannerQuery, PlannerQueryContext, PlannerQueryKind, PlannerQueryResults} from "./protocol.js";
 import type {ScenarioSimulation} from "./simulation.js";
 
 interface CatalogLoaders {
@@ -25,7 +25,7 @@ export interface PlannerQueryService {
    * @throws Error if the catalog or a price book cannot be loaded
    */
   answer<S extends PlannerQueryKind>(
-    setting: QueryContext,
+    setting: PlannerQueryContext,
     query: PlannerQuery & {readonly about: S}
   ): Promise<PlannerQueryResults[S]>;
 }
@@ -36,7 +36,7 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
   let simulationKey: string | undefined;
   let simulation: ScenarioSimulation | undefined;
 
-  async function getSimulation(setting: QueryContext): Promise<ScenarioSimulation> {
+  async function getSimulation(setting: PlannerQueryContext): Promise<ScenarioSimulation> {
     const key = JSON.stringify(setting);
     if (key !== simulationKey || !simulation) {
       simulation = (await import("./simulation.js")).simulateScenario(setting, await catalogFor(setting));
@@ -45,7 +45,10 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     return simulation;
   }
 
-  async function answer(setting: QueryContext, query: PlannerQuery): Promise<PlannerQueryResults[PlannerQueryKind]> {
+  async function answer(
+    setting: PlannerQueryContext,
+    query: PlannerQuery
+  ): Promise<PlannerQueryResults[PlannerQueryKind]> {
     if (query.about === "risk" || query.about === "outcome" || query.about === "growth")
       return (await import("./simulation.js")).answerSimulationQuery(await getSimulation(setting), query);
 
@@ -54,14 +57,14 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
     if (query.about === "layouts")
       return (await import("./layout-forecast.js")).forecastLayouts(input, catalog, query.today);
     if (query.about === "zones")
-      return findDesignZones(completeScenario(input, catalog), query.kind, query.range, catalog);
+      return findManagementClusterCountRanges(completeScenario(input, catalog), query.kind, query.range, catalog);
     if (query.about === "fleets") return summarizeFleets(input, query.fleets, catalog, query.isPriced);
     if (query.about === "marginal")
       return (await import("../whatif/marginal-cost.js")).computeMarginalCost(input, catalog);
     if (query.about === "budget") {
-      const growth = resolveGrowthSettings(completeScenario(input, catalog), query.today);
+      const growth = resolveForecastInputs(completeScenario(input, catalog), query.today);
       const money = query.money ?? forecastCached(input, catalog, query.today).money;
-      return (await import("../risk/budget.js")).simulateP90BudgetFromQuery({growth, money, catalog}, uncertainty);
+      return (await import("../risk/budget.js")).simulateP90BudgetFromUrlQuery({growth, money, catalog}, uncertainty);
     }
 
     const forecast = forecastCached(input, catalog, query.today);
@@ -78,14 +81,14 @@ export function createPlannerQueryService(tables: CatalogLoaders): PlannerQueryS
 
 /** Runs `forecastGrowth` and caches the latest result, because a page sends several queries about the same scenario. */
 const forecastCached = memoize(
-  (input: QueryContext["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
+  (input: PlannerQueryContext["input"], catalog: Catalog, today: string) => forecastGrowth(input, catalog, today),
   (input, catalog, today) => [catalog, JSON.stringify([input, today])],
   1
 );
 
-function createCatalogCache({catalog, book}: CatalogLoaders): (setting: QueryContext) => Promise<Catalog> {
+function createCatalogCache({catalog, book}: CatalogLoaders): (setting: PlannerQueryContext) => Promise<Catalog> {
   const cache = new Map<string, Promise<Catalog>>();
-  const load = async ({book: requested}: QueryContext): Promise<Catalog> => {
+  const load = async ({book: requested}: PlannerQueryContext): Promise<Catalog> => {
     if (!requested) return catalog();
     const [tables, shipped] = await Promise.all([catalog(), book(requested.id)]);
     if (!requested.own) return {...tables, prices: shipped};

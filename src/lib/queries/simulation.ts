@@ -2,16 +2,16 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {memoize} from "../engine/memoize.js";
-import {resolveGrowthSettings} from "../growth/fleet.js";
+import {resolveForecastInputs} from "../growth/fleet.js";
 import {plan} from "../plan/plan.js";
-import type {GrowthRisk} from "../risk/growth-risk.js";
+import type {GrowthSimulationResults} from "../risk/growth-risk.js";
 import {simulateGrowthRisk} from "../risk/growth-risk.js";
-import {parseUncertainty} from "../risk/link.js";
-import {filterValidDistributions} from "../risk/overrides.js";
+import {parseSimulationUrlQuery} from "../risk/link.js";
+import {keepValidDistributions} from "../risk/overrides.js";
 import {type DistributionOverrides, listSimulationParameters} from "../risk/parameters.js";
 import {type RiskSimulation, simulatePlanRisk} from "../risk/risk.js";
-import {analyzeSensitivity, planRangeEnds, type RangeEndPlans} from "../risk/sensitivity.js";
-import type {PlannerQuery, PlannerQueryKind, PlannerQueryResults, QueryContext} from "./protocol.js";
+import {analyzeSensitivity, type ParameterExtremePlans, planAtParameterExtremes} from "../risk/sensitivity.js";
+import type {PlannerQuery, PlannerQueryContext, PlannerQueryKind, PlannerQueryResults} from "./protocol.js";
 
 /** A completed simulation of one scenario, from which several queries can be answered. */
 export interface ScenarioSimulation {
@@ -20,7 +20,7 @@ export interface ScenarioSimulation {
   /**
    * Returns the plans at each parameter's low and high value, for the tornado chart. They are computed on first use.
    */
-  readonly ends: () => RangeEndPlans;
+  readonly ends: () => ParameterExtremePlans;
   /** The user's distributions that apply to the plan. */
   readonly marks: DistributionOverrides;
   /** A message for each of the user's distributions that was ignored. */
@@ -30,12 +30,18 @@ export interface ScenarioSimulation {
 type GrowthQuery = PlannerQuery & {readonly about: "growth"};
 
 /** Runs the Monte Carlo simulation of a scenario, with the simulation settings from the context's URL query. */
-export function simulateScenario({input, uncertainty}: QueryContext, catalog: Catalog): ScenarioSimulation {
-  const {uncertainty: requested} = parseUncertainty(uncertainty);
+export function simulateScenario({input, uncertainty}: PlannerQueryContext, catalog: Catalog): ScenarioSimulation {
+  const {uncertainty: requested} = parseSimulationUrlQuery(uncertainty);
   const planned = plan(input, catalog);
-  const {marks, problems} = filterValidDistributions(requested.marks, listSimulationParameters(planned, catalog, {}));
+  const {marks, problems} = keepValidDistributions(requested.marks, listSimulationParameters(planned, catalog, {}));
   const run = simulatePlanRisk(input, catalog, {marks, seed: requested.seed, draws: requested.draws});
-  return {catalog, run, ends: memoize(() => planRangeEnds(input, catalog, run.risk.parameters)), marks, problems};
+  return {
+    catalog,
+    run,
+    ends: memoize(() => planAtParameterExtremes(input, catalog, run.risk.parameters)),
+    marks,
+    problems
+  };
 }
 
 /** Answers a risk, sensitivity or growth query from a completed simulation. */
@@ -56,8 +62,8 @@ export function answerSimulationQuery(
  */
 const MAX_GROWTH_SIMULATIONS = 500;
 
-function answerGrowthQuery({today}: GrowthQuery, {catalog, run, marks}: ScenarioSimulation): GrowthRisk {
-  const growth = resolveGrowthSettings(run.risk.plan.scenario, today);
+function answerGrowthQuery({today}: GrowthQuery, {catalog, run, marks}: ScenarioSimulation): GrowthSimulationResults {
+  const growth = resolveForecastInputs(run.risk.plan.scenario, today);
   const {draws, seed} = run.risk;
   return simulateGrowthRisk(growth, catalog, {marks, seed, draws: Math.min(draws, MAX_GROWTH_SIMULATIONS)});
 }

@@ -2,13 +2,13 @@
 
 import {max, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {withFixedPacking} from "../cost/hosts.js";
+import {withFixedServerPacking} from "../cost/hosts.js";
 import {forecastGrowth, type GrowthForecast, planForecastMonth} from "../growth/forecast.js";
 import {plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {simulateForecastMonths} from "./growth-risk.js";
-import {parseUncertainty} from "./link.js";
-import {filterValidDistributions} from "./overrides.js";
+import {parseSimulationUrlQuery} from "./link.js";
+import {keepValidDistributions} from "./overrides.js";
 import {defaultSimulationSettings, listSimulationParameters, type SimulationSettings} from "./parameters.js";
 import {type SimulatedCosts, simulateCosts} from "./simulate.js";
 import {roundSimulatedValue, summarizeSamples} from "./summary.js";
@@ -16,14 +16,14 @@ import {roundSimulatedValue, summarizeSamples} from "./summary.js";
 /**
  * The parts of a forecast that the P90 budget is computed from. It needs only the cost summary, not the monthly plans.
  */
-export type BudgetInput = Pick<GrowthForecast, "growth" | "money" | "catalog">;
+export type P90BudgetInput = Pick<GrowthForecast, "growth" | "money" | "catalog">;
 
 /**
  * Returns the P90 budget in USD, which is the TCO that 90% of simulations stay below, or `undefined` without prices.
  * The budget is rounded to three significant digits and is never below the planned TCO.
  */
 export function simulateP90Budget(
-  {growth, money, catalog}: BudgetInput,
+  {growth, money, catalog}: P90BudgetInput,
   uncertainty: SimulationSettings = defaultSimulationSettings
 ): number | undefined {
   if (!money) return undefined;
@@ -33,7 +33,7 @@ export function simulateP90Budget(
   // planned capacity lost to fragmentation.
   const ends = [0, money.months].map((month) => {
     const {scenario, cost} = planForecastMonth(month, growth, catalog);
-    const fixedCatalog = withFixedPacking(cost?.hosts, catalog);
+    const fixedCatalog = withFixedServerPacking(cost?.hosts, catalog);
     const [results] = simulateForecastMonths([month], growth, fixedCatalog, uncertainty, simulateCosts) as [
       SimulatedCosts
     ];
@@ -64,9 +64,9 @@ export function simulateP90Budget(
 }
 
 /** Returns the P90 budget in USD using the uncertainty settings of a URL query. Invalid ranges are ignored. */
-export function simulateP90BudgetFromQuery(forecast: BudgetInput, query: string): number | undefined {
-  const {uncertainty} = parseUncertainty(query);
-  const {marks} = filterValidDistributions(
+export function simulateP90BudgetFromUrlQuery(forecast: P90BudgetInput, query: string): number | undefined {
+  const {uncertainty} = parseSimulationUrlQuery(query);
+  const {marks} = keepValidDistributions(
     uncertainty.marks,
     listSimulationParameters(plan(forecast.growth.scenario, forecast.catalog), forecast.catalog, {})
   );
@@ -74,19 +74,19 @@ export function simulateP90BudgetFromQuery(forecast: BudgetInput, query: string)
 }
 
 /** A growth forecast together with its P90 budget. */
-export interface BudgetedForecast extends GrowthForecast {
+export interface ForecastWithP90Budget extends GrowthForecast {
   /** The P90 budget in USD, or `undefined` without prices. */
   readonly budget: number | undefined;
 }
 
 /** Forecasts a scenario and adds its P90 budget. Passing a known budget skips the simulation. */
-export function forecastWithBudget(
+export function forecastGrowthWithP90Budget(
   input: ScenarioInput,
   catalog: Catalog,
   today: string,
   query = "",
   knownBudget?: number
-): BudgetedForecast {
+): ForecastWithP90Budget {
   const forecast = forecastGrowth(input, catalog, today);
-  return Object.assign(forecast, {budget: knownBudget ?? simulateP90BudgetFromQuery(forecast, query)});
+  return Object.assign(forecast, {budget: knownBudget ?? simulateP90BudgetFromUrlQuery(forecast, query)});
 }

@@ -23,7 +23,7 @@ const MAX_UNCACHED_OPERANDS = 6;
  * One vectorized evaluation of the model over a batch of simulations. If they branch differently, the largest group
  * continues and the others are deferred to later runs.
  */
-export interface ColumnRun {
+export interface VectorizedModelRun {
   readonly evaluator: Evaluator<SampledValue>;
   /**
    * Returns the batch indexes of the simulations that are still in this run, having always taken the most common
@@ -42,11 +42,11 @@ export interface ColumnRun {
  * @param leaves creates the functions that read scenario inputs and data table values, substituting sampled values
  * @param draws the number of simulations in the run
  */
-export function startColumnRun(
+export function startVectorizedModelRun(
   leaves: (apply: ApplyFormula) => ModelInputs,
   draws: number,
   nextColumn: () => SampleColumn
-): ColumnRun {
+): VectorizedModelRun {
   let active: Int32Array = Int32Array.from({length: draws}, (_, index) => index);
   const deferred: Int32Array[] = [];
 

@@ -19,7 +19,7 @@ const PERT_WEIGHT = 4;
  * The number of intervals in the piecewise linear approximation of the PERT density. It is accurate to a millionth of
  * the range.
  */
-const CELLS = 400;
+const DENSITY_INTERVALS = 400;
 const LOGIT_OF_P90 = Math.log(9);
 
 /** Returns the central value of a distribution: the mode for PERT, or else the median. */
@@ -69,7 +69,7 @@ export function computeQuantiles(distribution: Distribution, probabilities: Floa
  * Returns the quantiles of a model constant. A range that spans orders of magnitude is sampled on a logarithmic scale,
  * so that its high estimate, often a single old measurement, does not outweigh the likely estimate.
  */
-export function computeConstantQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
+export function computeModelConstantQuantiles(distribution: Distribution, probabilities: Float64Array): Float64Array {
   if (
     distribution.kind === "quantiles" ||
     distribution.low <= 0 ||
@@ -101,7 +101,7 @@ function probabilityBelowMode({low, likely, high}: PertDistribution): number {
   const mode = (likely - low) / (high - low);
   const {density, cumulative} = tabulatePert(mode);
   let cell = 0;
-  while (cell < CELLS - 1 && valueAt(boundaries, cell + 1) < mode) cell++;
+  while (cell < DENSITY_INTERVALS - 1 && valueAt(boundaries, cell + 1) < mode) cell++;
   const from = valueAt(density, cell);
   const offset = mode - valueAt(boundaries, cell);
   const slope = (valueAt(density, cell + 1) - from) / (valueAt(boundaries, cell + 1) - valueAt(boundaries, cell));
@@ -121,9 +121,9 @@ function pertQuantiles({low, likely, high}: PertDistribution, probabilities: Flo
   const values = new Float64Array(probabilities.length);
   for (let index = 0, cell = 0; index < probabilities.length; index++) {
     const probability = valueAt(probabilities, index);
-    while (cell < CELLS - 1 && valueAt(cumulative, cell + 1) < probability) cell++;
+    while (cell < DENSITY_INTERVALS - 1 && valueAt(cumulative, cell + 1) < probability) cell++;
     const width = valueAt(boundaries, cell + 1) - valueAt(boundaries, cell);
-    const offset = solveWithinCell(
+    const offset = solveWithinInterval(
       (probability - valueAt(cumulative, cell)) / width,
       valueAt(density, cell),
       valueAt(density, cell + 1)
@@ -137,7 +137,10 @@ function pertQuantiles({low, likely, high}: PertDistribution, probabilities: Flo
  * The boundaries of the intervals that divide 0 to 1. They are closer together near 0 and 1, where the density can be
  * steep.
  */
-const boundaries = Float64Array.from({length: CELLS + 1}, (_, index) => Math.sin((Math.PI * index) / (2 * CELLS)) ** 2);
+const boundaries = Float64Array.from(
+  {length: DENSITY_INTERVALS + 1},
+  (_, index) => Math.sin((Math.PI * index) / (2 * DENSITY_INTERVALS)) ** 2
+);
 
 /** The logarithm of each boundary x. The boundaries are symmetric, so reading backward gives the logarithm of 1 - x. */
 const logBoundaries = boundaries.map(Math.log);
@@ -146,20 +149,20 @@ const logBoundaries = boundaries.map(Math.log);
 function tabulatePert(mode: number): {density: Float64Array; cumulative: Float64Array} {
   const p = PERT_WEIGHT * mode;
   const q = PERT_WEIGHT * (1 - mode);
-  const density = new Float64Array(CELLS + 1);
-  const cumulative = new Float64Array(CELLS + 1);
+  const density = new Float64Array(DENSITY_INTERVALS + 1);
+  const cumulative = new Float64Array(DENSITY_INTERVALS + 1);
 
-  for (let end = 0; end <= CELLS; end++)
+  for (let end = 0; end <= DENSITY_INTERVALS; end++)
     density[end] = Math.exp(
-      logOfPower(p, valueAt(logBoundaries, end)) + logOfPower(q, valueAt(logBoundaries, CELLS - end))
+      logOfPower(p, valueAt(logBoundaries, end)) + logOfPower(q, valueAt(logBoundaries, DENSITY_INTERVALS - end))
     );
-  for (let cell = 0; cell < CELLS; cell++) {
+  for (let cell = 0; cell < DENSITY_INTERVALS; cell++) {
     const width = valueAt(boundaries, cell + 1) - valueAt(boundaries, cell);
     cumulative[cell + 1] =
       valueAt(cumulative, cell) + (width * (valueAt(density, cell) + valueAt(density, cell + 1))) / 2;
   }
 
-  const total = valueAt(cumulative, CELLS);
+  const total = valueAt(cumulative, DENSITY_INTERVALS);
   return {density: density.map((value) => value / total), cumulative: cumulative.map((value) => value / total)};
 }
 
@@ -172,7 +175,7 @@ function logOfPower(power: number, log: number): number {
  * Returns how far into an interval, from 0 to 1, the cumulative probability reaches `probability`. The density is
  * linear between `from` and `to`.
  */
-function solveWithinCell(probability: number, from: number, to: number): number {
+function solveWithinInterval(probability: number, from: number, to: number): number {
   const slope = to - from;
   const root = Math.sqrt(Math.max(0, from * from + 2 * slope * probability));
   const denominator = from + root;

@@ -2,14 +2,14 @@
 
 import {range, sort} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {fleetAtMonth, type ResolvedGrowth, withFleetSize} from "../growth/fleet.js";
+import {type GrowthForecastInputs, projectFleetAtMonth, withFleetSize} from "../growth/fleet.js";
 import type {ForecastPercentileBands, PercentileBand} from "../growth/limit-timelines.js";
 import {plan} from "../plan/plan.js";
 import type {Scenario} from "../scenario/fields.js";
 import {fieldsByGrowthMode} from "../scenario/growth-fields.js";
 import type {DistributionOverrides} from "./parameters.js";
 import {
-  createFieldParameter,
+  createScenarioFieldParameter,
   growthRateFields,
   listSimulationParameters,
   type SimulationParameter,
@@ -37,14 +37,14 @@ const MAX_SIMULATED_MONTHS = 25;
  */
 export function simulateForecastMonths<Results>(
   months: readonly number[],
-  growth: ResolvedGrowth,
+  growth: GrowthForecastInputs,
   catalog: Catalog,
   {marks, draws, seed}: SimulationSettings,
   simulate: (scenario: Scenario, catalog: Catalog, draws: SimulationInputs) => Results
 ): Results[] {
   const fleets = createFleetSampler(growth, catalog, {marks, draws, seed});
   return months.map((month) => {
-    const scenario = withFleetSize(growth.scenario, fleetAtMonth(month, growth));
+    const scenario = withFleetSize(growth.scenario, projectFleetAtMonth(month, growth));
     const parameters = listSimulationParameters(plan(scenario, catalog), catalog, marks);
     const others = selectParametersToSample(parameters.filter((parameter) => !isFleetSize(parameter)));
     const sample = sampleParameters(others, draws, seed);
@@ -53,7 +53,7 @@ export function simulateForecastMonths<Results>(
 }
 
 /** The results of simulating a growth forecast. */
-export interface GrowthRisk {
+export interface GrowthSimulationResults {
   readonly draws: number;
   readonly seed: number;
   /** The months that were simulated, always including the first and the last. */
@@ -67,10 +67,10 @@ export interface GrowthRisk {
 
 /** Simulates a forecast at evenly spaced months and summarizes its cost, utilization and exceeded limits. */
 export function simulateGrowthRisk(
-  growth: ResolvedGrowth,
+  growth: GrowthForecastInputs,
   catalog: Catalog,
   uncertainty: SimulationSettings
-): GrowthRisk {
+): GrowthSimulationResults {
   const {draws, seed} = uncertainty;
   const months = selectMonths(growth.settings.horizon);
   const plans = simulateForecastMonths(months, growth, catalog, uncertainty, simulatePlans);
@@ -86,15 +86,18 @@ export function simulateGrowthRisk(
 }
 
 /** Returns a forecast's growth rates as simulation parameters, with the user's distributions applied. */
-export function listGrowthRateParameters(growth: ResolvedGrowth, marks: DistributionOverrides): SimulationParameter[] {
+export function listGrowthRateParameters(
+  growth: GrowthForecastInputs,
+  marks: DistributionOverrides
+): SimulationParameter[] {
   return listGrowthRates(growth).map((field) => {
-    const parameter = createFieldParameter({way: "growth", field}, Number(growth.settings[field]));
+    const parameter = createScenarioFieldParameter({way: "growth", field}, Number(growth.settings[field]));
     return {...parameter, spread: marks[parameter.id] ?? parameter.spread};
   });
 }
 
 /** Lists the growth rate settings that the growth mode uses, except a machine growth rate that is set to "auto". */
-function listGrowthRates({settings}: ResolvedGrowth) {
+function listGrowthRates({settings}: GrowthForecastInputs) {
   return growthRateFields.filter((key) => fieldsByGrowthMode[settings.mode].includes(key) && settings[key] !== "auto");
 }
 
@@ -118,7 +121,7 @@ type FleetSampler = (month: number) => SampledFleet;
  * size nor the growth rate is uncertain, or if the fleet is defined by cluster profiles.
  */
 function createFleetSampler(
-  growth: ResolvedGrowth,
+  growth: GrowthForecastInputs,
   catalog: Catalog,
   {marks, draws, seed}: SimulationSettings
 ): FleetSampler | undefined {
@@ -145,7 +148,7 @@ function createFleetSampler(
         scenario: {...growth.scenario, clusters: clustersNow, machines: machinesNow},
         settings: {...growth.settings, ...Object.fromEntries(rates)}
       };
-      const fleet = fleetAtMonth(month, sampledGrowth);
+      const fleet = projectFleetAtMonth(month, sampledGrowth);
       clusters[draw] = fleet.clusters;
       machines[draw] = fleet.machines;
     }

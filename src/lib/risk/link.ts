@@ -10,13 +10,13 @@ const bounds = {draws: {min: 100, max: 100_000}, seed: {min: 0, max: 999_999}};
 type RiskField = keyof typeof bounds;
 
 /** The simulation settings parsed from a URL query, and a message for each setting that was ignored. */
-export interface ParsedUncertainty {
+export interface ParsedSimulationSettings {
   readonly uncertainty: SimulationSettings;
   readonly problems: readonly string[];
 }
 
 /** Parses the simulation settings in a URL query, which are the parameters that start with `u.`. It never throws. */
-export function parseUncertainty(query: string): ParsedUncertainty {
+export function parseSimulationUrlQuery(query: string): ParsedSimulationSettings {
   const overrides: Record<string, Distribution> = {};
   const numbers = {draws: defaultSimulationSettings.draws, seed: defaultSimulationSettings.seed};
   const problems: string[] = [];

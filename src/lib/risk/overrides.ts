@@ -10,8 +10,8 @@ import {
   growthRateFields,
   isFractionParameter,
   type ParameterTarget,
-  parameterKinds,
   type SimulationParameter,
+  simulationParameterKinds,
   uncertainFields
 } from "./parameters.js";
 
@@ -56,14 +56,14 @@ function parseParameterValue(text: string, id: string, options: NumberParseOptio
 }
 
 /** Returns an error message if a parameter is unknown or its distribution is out of bounds, or else `undefined`. */
-export function findOverrideProblem(
+export function findDistributionOverrideProblem(
   id: string,
   distribution: Distribution,
   parameters: readonly SimulationParameter[]
 ): string | undefined {
   const parameter = parameters.find((other) => other.id === id) ?? resolveFieldParameter(id);
   if (!parameter)
-    return `is not a parameter of this plan; use an ID such as input/clusters, starting with one of ${parameterKinds.join(", ")}`;
+    return `is not a parameter of this plan; use an ID such as input/clusters, starting with one of ${simulationParameterKinds.join(", ")}`;
 
   const {min, max} = getParameterBounds(parameter);
   const [lowest, , highest] = getDistributionPoints(distribution);
@@ -95,13 +95,13 @@ export interface ValidatedDistributions {
  * Returns the user's valid distributions, and a message for each one that names an unknown parameter or is out of
  * range.
  */
-export function filterValidDistributions(
+export function keepValidDistributions(
   overrides: DistributionOverrides,
   parameters: readonly SimulationParameter[]
 ): ValidatedDistributions {
   const problems: string[] = [];
   const valid = Object.entries(overrides).filter(([id, distribution]) => {
-    const problem = findOverrideProblem(id, distribution, parameters);
+    const problem = findDistributionOverrideProblem(id, distribution, parameters);
     if (problem) problems.push(`u.${id} ${problem}; using the plan's default`);
     return !problem;
   });

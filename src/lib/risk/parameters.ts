@@ -3,7 +3,7 @@
 
 import {greatest} from "d3-array";
 import {fractionalCostInputIds} from "../catalog/price-books.js";
-import type {GuideBillRow} from "../catalog/schemas.js";
+import type {ScalingGuideBomRow} from "../catalog/schemas.js";
 import type {Catalog} from "../catalog/tables.js";
 import type {Estimate} from "../engine/estimates.js";
 import {evaluateAsNumbers, type SourcedRow} from "../engine/value.js";
@@ -11,17 +11,17 @@ import {getRowById} from "../model/catalog-lookup.js";
 import {type FieldKey, fields, type Scenario} from "../scenario/fields.js";
 import {createSizingContext} from "../sizing/base/context.js";
 import {
-  computePositionInScaleTier,
+  computeFractionOfScaleTierRange,
   findNkpEditionRow,
   getScaleTierRow,
-  selectGuideTable
+  selectScalingGuideTable
 } from "../sizing/base/guide.js";
-import type {FleetFigures} from "../sizing/fleet/size-fleet.js";
+import type {FleetSizingResults} from "../sizing/fleet/size-fleet.js";
 import {type Distribution, isSingleValued} from "./distributions.js";
 
 /** The kinds of simulation parameter. A parameter's ID begins with its kind. */
-export const parameterKinds = ["constant", "guide", "price", "input", "growth"] as const;
-type ParameterKind = (typeof parameterKinds)[number];
+export const simulationParameterKinds = ["constant", "guide", "price", "input", "growth"] as const;
+type ParameterKind = (typeof simulationParameterKinds)[number];
 
 /**
  * How a sampled parameter is applied to the model, selected by `way`:
@@ -122,7 +122,7 @@ const PRICE_LEVEL = "price-level";
  * @param figures the sized plan, which determines the most likely value in each size range of the NKP scaling guide
  */
 export function listSimulationParameters(
-  figures: FleetFigures,
+  figures: FleetSizingResults,
   catalog: Catalog,
   overrides: DistributionOverrides
 ): SimulationParameter[] {
@@ -163,7 +163,7 @@ function createParameter(row: ParameterRow, kind: ParameterKind, enters: Paramet
 }
 
 /** Creates the simulation parameter for a scenario input or growth rate, with its distribution fixed at `value`. */
-export function createFieldParameter(
+export function createScenarioFieldParameter(
   enters: Extract<ParameterTarget, {readonly field: string}>,
   value: number
 ): SimulationParameter {
@@ -173,7 +173,7 @@ export function createFieldParameter(
   return {...createParameter(row, enters.way, enters), whole};
 }
 
-function guideParameters(figures: FleetFigures, catalog: Catalog): SimulationParameter[] {
+function guideParameters(figures: FleetSizingResults, catalog: Catalog): SimulationParameter[] {
   const likely = positionsIn(figures, catalog);
   const rows = catalog.bill
     .filter(hasRange)
@@ -192,19 +192,21 @@ function guideParameter(row: SourcedRow, id: string, subject: string, likely: nu
   return createParameter(positionRow, "guide", {way: "share", row});
 }
 
-function hasRange(row: GuideBillRow): boolean {
+function hasRange(row: ScalingGuideBomRow): boolean {
   return (["nodes", "vcpu", "memoryGiB", "storageGB", "objectTB"] as const).some(
     (column) => row[`${column}Low`] !== row[`${column}High`]
   );
 }
 
-function positionsIn({scenario, tier, demand}: FleetFigures, catalog: Catalog): (table: string) => number {
+function positionsIn({scenario, tier, demand}: FleetSizingResults, catalog: Catalog): (table: string) => number {
   const {clusters, machines} = scenario;
   const positionInTier = (id: "small" | "medium" | "large" | "xl", fleet = {clusters, machines}) =>
-    evaluateAsNumbers(() => computePositionInScaleTier(getScaleTierRow(id, catalog), fleet.clusters, fleet.machines));
+    evaluateAsNumbers(() =>
+      computeFractionOfScaleTierRange(getScaleTierRow(id, catalog), fleet.clusters, fleet.machines)
+    );
   const largestShare = greatest(demand.managementClusters, ({clusters}) => clusters) ?? {clusters, machines};
   const planTable = evaluateAsNumbers(() =>
-    selectGuideTable(largestShare, tier.id, createSizingContext(scenario, catalog))
+    selectScalingGuideTable(largestShare, tier.id, createSizingContext(scenario, catalog))
   );
   return (table) => {
     if (table === planTable.tier) return planTable.position;
@@ -234,5 +236,5 @@ function inputParameters(scenario: Scenario, overrides: DistributionOverrides): 
   const fieldsWithValue = uncertainFields.filter(
     (field) => scenario[field] !== "auto" || Object.hasOwn(overrides, `input/${field}`)
   );
-  return fieldsWithValue.map((field) => createFieldParameter({way: "input", field}, Number(scenario[field])));
+  return fieldsWithValue.map((field) => createScenarioFieldParameter({way: "input", field}, Number(scenario[field])));
 }

@@ -2,12 +2,12 @@
 
 import type {ScalingLimitRow} from "../catalog/demand-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type GuideTierId, guideTierIds, type LimitClass, limitClasses} from "../catalog/vocabulary.js";
+import {type LimitClass, limitClasses, type ScalingGuideTierId, scalingGuideTierIds} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 import {pickNonDefaultFields} from "../scenario/scenario.js";
 import {formatLimitLabel} from "../sizing/base/limits.js";
-import {filterValidDistributions} from "./overrides.js";
+import {keepValidDistributions} from "./overrides.js";
 import {
   defaultSimulationSettings,
   listSimulationParameters,
@@ -60,7 +60,7 @@ export interface RiskReport {
   /** The hardware totals and the amortized monthly cost in USD. The cost is missing without a price book. */
   readonly results: Partial<Record<(typeof summarizedKeys)[number], Summary>>;
   readonly limits: readonly LimitRisk[];
-  readonly tiers: readonly Chance<GuideTierId>[];
+  readonly tiers: readonly Chance<ScalingGuideTierId>[];
   readonly managementClusters: readonly Chance<number>[];
   /** The probability of a scale tier other than the plan's. */
   readonly otherTier: number;
@@ -106,7 +106,7 @@ function summarizeRisk(
 ): RiskReport {
   const {needed, count} = plans;
   const tiers = computeValueProbabilities(plans.results.tier).map(({value, chance}) => ({
-    value: guideTierIds[value] as GuideTierId,
+    value: scalingGuideTierIds[value] as ScalingGuideTierId,
     chance
   }));
   const managementClusters: readonly Chance<number>[] = computeValueProbabilities(plans.results.managementClusters);
@@ -170,7 +170,7 @@ export function simulateCostPercentiles(
   {marks: requested, draws, seed}: SimulationSettings = defaultSimulationSettings
 ): PercentileRange | undefined {
   if (!catalog.prices) return undefined;
-  const {marks} = filterValidDistributions(requested, listSimulationParameters(plan, catalog, {}));
+  const {marks} = keepValidDistributions(requested, listSimulationParameters(plan, catalog, {}));
   const sample = sampleParameters(
     selectParametersToSample(listSimulationParameters(plan, catalog, marks), marks),
     draws,

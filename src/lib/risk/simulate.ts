@@ -5,7 +5,7 @@ import {uniformFloat64} from "pure-rand/distribution/uniformFloat64";
 import {uniformInt} from "pure-rand/distribution/uniformInt";
 import {xoroshiro128plus} from "pure-rand/generator/xoroshiro128plus";
 import type {Catalog} from "../catalog/tables.js";
-import {guideTierIds, type LimitClass, limitClasses} from "../catalog/vocabulary.js";
+import {type LimitClass, limitClasses, scalingGuideTierIds} from "../catalog/vocabulary.js";
 import {computeCostTotals} from "../cost/cost.js";
 import {createPricingContext} from "../cost/pricing.js";
 import type {Formula} from "../engine/formula.js";
@@ -20,11 +20,11 @@ import {
 } from "../engine/value.js";
 import type {Scenario, ScenarioInput} from "../scenario/fields.js";
 import {completeScenario, getDefaultMachineCount} from "../scenario/scenario.js";
-import {type FleetFigureValues, sizeFleet} from "../sizing/fleet/size-fleet.js";
+import {type FleetSizingResultValues, sizeFleet} from "../sizing/fleet/size-fleet.js";
 import {computeChecksum} from "../text/parse.js";
-import {createSampledInputReaders, type SampledValue, startColumnRun} from "./columns.js";
+import {createSampledInputReaders, type SampledValue, startVectorizedModelRun} from "./columns.js";
 import {
-  computeConstantQuantiles,
+  computeModelConstantQuantiles,
   computePriceQuantiles,
   computeQuantiles,
   getDistributionPoints
@@ -150,7 +150,7 @@ function runSimulations<Results>(
     let columns = 0;
     const next = () => columnAt(columns++);
     const value = memoize((parameter: number) => gatherColumn(readParameter(parameter), group, next()));
-    const run = startColumnRun(
+    const run = startVectorizedModelRun(
       (apply) => createSampledInputReaders(scenario, density, draws.parameters, value, apply),
       group.length,
       next
@@ -209,7 +209,7 @@ function createRecorder(count: number, {limits}: Catalog) {
     const {totals, management, tier} = figures;
     for (const key of simulatedHardwareKeys) store(results[key], totals[key].plan);
     store(results.managementClusters, management.clusters);
-    store(results.tier, guideTierIds.indexOf(tier.id));
+    store(results.tier, scalingGuideTierIds.indexOf(tier.id));
     for (const key of simulatedCostKeys) store(results[key], usd[key] ?? Number.NaN);
     for (const name of limitClasses) store(needed[name], figures.needed[name].managementClusters);
     for (const limit of figures.limits) {
@@ -237,7 +237,7 @@ function createRecorder(count: number, {limits}: Catalog) {
 
 /** The sizing and cost of one plan, without its text. Costs are in USD, and are `undefined` without a price book. */
 export interface SizingAndCost {
-  readonly figures: Pick<FleetFigureValues, "tier" | "management" | "totals" | "limits" | "needed">;
+  readonly figures: Pick<FleetSizingResultValues, "tier" | "management" | "totals" | "limits" | "needed">;
   readonly month: Value | undefined;
   readonly upfront: Value | undefined;
   readonly eachMonth: Value | undefined;
@@ -253,7 +253,7 @@ export function computeSizingAndCost(scenario: Scenario, catalog: Catalog): Sizi
   return {figures: {tier, management, totals, limits, needed}, ...computePlanCosts(figures, catalog)};
 }
 
-function computePlanCosts(figures: FleetFigureValues, catalog: Catalog): Omit<SizingAndCost, "figures"> {
+function computePlanCosts(figures: FleetSizingResultValues, catalog: Catalog): Omit<SizingAndCost, "figures"> {
   const pricing = createPricingContext(figures.scenario, catalog);
   const cost = pricing && computeCostTotals(figures, pricing);
   return {
@@ -301,7 +301,7 @@ function sampleParameter(parameter: SimulationParameter, {ranks, shares}: LatinH
 
 function selectQuantileFunction({kind}: SimulationParameter): typeof computeQuantiles {
   if (kind === "price") return computePriceQuantiles;
-  return kind === "constant" ? computeConstantQuantiles : computeQuantiles;
+  return kind === "constant" ? computeModelConstantQuantiles : computeQuantiles;
 }
 
 /** Clamps sorted quantiles to the parameter's bounds and rounds them if it is a whole number. */

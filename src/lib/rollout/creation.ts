@@ -10,21 +10,21 @@ import {maxFormula, minFormula, productFormula, sumFormula, sumValuesBy} from ".
 import type {Estimate} from "../engine/estimates.js";
 import {formula} from "../engine/formula.js";
 import {branchOn, figure, fromScenario, fromTable, type Value, withLocation} from "../engine/value.js";
-import type {BillLineValues} from "../model/bill.js";
+import type {BomLineValues} from "../model/bill.js";
 import type {Scenario} from "../scenario/fields.js";
-import type {FleetShare, SizingContext} from "../sizing/base/context.js";
-import {computeClusterLoad, estimateCreationLoad} from "../sizing/base/context.js";
+import type {FleetPartition, SizingContext} from "../sizing/base/context.js";
+import {countManagedMachines, estimateClusterCreationWork} from "../sizing/base/context.js";
 import {
+  getControllerManagerComponentId,
   getProvisioningPace,
   type ProvisioningPace,
-  resolveComponentVersion,
-  resolveManagerComponent
+  resolveComponentVersion
 } from "../sizing/demand/controllers.js";
 import {countHostedControlPlanes} from "../sizing/demand/hosted-control-planes.js";
-import {countMachineDeployments, getRolloutConstant, listUpgradeGroups} from "./groups.js";
+import {countMachineDeployments, getRolloutConstant, listWorkloadClusterGroups} from "./groups.js";
 import {getTunedMetal3BenchmarkSteps, METAL3_SCALE_OUT_FILE} from "./scale-out.js";
 
-export const minutesAtCallRateFormula = formula("{calls} / ({calls/s} × 60)");
+export const rateLimitedMinutesFormula = formula("{calls} / ({calls/s} × 60)");
 
 /** The time to create all clusters at one client QPS limit. */
 interface CreationAtQpsLimit {
@@ -36,7 +36,7 @@ interface CreationAtQpsLimit {
 }
 
 /** The API calls needed to create all clusters, and the time that they take at the default and tuned QPS limits. */
-export interface RateLimitedCreation {
+export interface RateLimitedCreationTime {
   readonly calls: Estimate<Value>;
   readonly limits: readonly [atDefault: CreationAtQpsLimit, atTuned: CreationAtQpsLimit];
 }
@@ -45,10 +45,13 @@ export interface RateLimitedCreation {
  * Estimates the time to create all clusters when the lowest client QPS limit is the bottleneck. It gives one result for
  * the default limits, and one for the raised limits in Metal3's benchmark.
  */
-export function estimateRateLimitedCreation(fleetShare: FleetShare, context: SizingContext): RateLimitedCreation {
+export function estimateRateLimitedCreationTime(
+  fleetShare: FleetPartition,
+  context: SizingContext
+): RateLimitedCreationTime {
   const {scenario, catalog} = context;
   const constant = (id: string) => getRolloutConstant(id, catalog);
-  const deployments = countMachineDeployments(listUpgradeGroups(fleetShare, context));
+  const deployments = countMachineDeployments(listWorkloadClusterGroups(fleetShare, context));
   // The calls per cluster include the cluster's first machine.
   const calls = figure("API calls by the busiest controller", "calls")`
     {clusters}${fleetShare.clusters} × {calls per cluster}${constant("calls-per-cluster")}
@@ -61,7 +64,7 @@ export function estimateRateLimitedCreation(fleetShare: FleetShare, context: Siz
     const [only] = rates;
     const slowest = () => figure(`Lowest client QPS limit (${id})`, "calls/s", minFormula, ...rates);
     const qps = rates.length === 1 && only !== undefined ? only : slowest();
-    const minutes = figure(`Creation time at the ${id} QPS limit`, "min", minutesAtCallRateFormula, calls, qps);
+    const minutes = figure(`Creation time at the ${id} QPS limit`, "min", rateLimitedMinutesFormula, calls, qps);
     const components = fixed.map(({component}) => component);
     return {id, qps, minutes, fixed: components};
   };
@@ -80,7 +83,7 @@ export function estimateRateLimitedCreation(fleetShare: FleetShare, context: Siz
 }
 
 function listDefaultQpsRows(scenario: Scenario, catalog: Catalog): CapiDefault[] {
-  const manager = resolveManagerComponent("infrastructure", scenario);
+  const manager = getControllerManagerComponentId("infrastructure", scenario);
   const row = (component: CapiComponent) =>
     findControllerDefaultRow(catalog, component, "qps", resolveComponentVersion(component, scenario));
   return [row("core"), manager ? row(manager) : undefined].filter((found) => found !== undefined);
@@ -92,7 +95,7 @@ const programs = Object.entries({api: "API server", etcd: "etcd", ...controllerM
  * Counts the worker nodes beyond the contention threshold, which is the MachineDeployment size at which the CPU time to
  * create machines starts to grow faster than linearly.
  */
-export const contendedWorkerCountFormula = formula(
+export const workersAboveContentionLimitFormula = formula(
   "{clusters} × max(0, {workers} − {contention threshold} × max(1, {MachineDeployments}))"
 );
 
@@ -102,7 +105,7 @@ export const cpuBoundCreationMinutesFormula = formula(
 );
 
 /** The control plane CPU time needed to create all clusters, and the resulting minimum duration. */
-export interface CpuBoundCreation {
+export interface CpuBoundCreationTime {
   readonly seconds: Estimate<Value>;
   /** The vCPU of one control plane node. */
   readonly vcpu: Value;
@@ -110,15 +113,15 @@ export interface CpuBoundCreation {
 }
 
 /** Estimates the time to create all clusters when the CPU of one control plane node is the bottleneck. */
-export function estimateCpuBoundCreation(
-  fleetShare: FleetShare,
-  bill: readonly BillLineValues[],
+export function estimateCpuBoundCreationTime(
+  fleetShare: FleetPartition,
+  bill: readonly BomLineValues[],
   context: SizingContext
-): CpuBoundCreation {
+): CpuBoundCreationTime {
   // The benchmark used one node. Each manager also keeps a single connection, so one API server handles all of its
   // calls.
   const cpuSeconds = programs.map(([id, name]) =>
-    estimateCreationLoad(
+    estimateClusterCreationWork(
       {label: `${name} CPU time to create all machines`, unit: "s"},
       `${id}-seconds`,
       fleetShare,
@@ -131,12 +134,12 @@ export function estimateCpuBoundCreation(
   const contendedWorkers = sumValuesBy(
     label,
     "machines",
-    listUpgradeGroups(fleetShare, context),
+    listWorkloadClusterGroups(fleetShare, context),
     ({clusters, workers, machineDeployments}) =>
       figure(
         label,
         "machines",
-        contendedWorkerCountFormula,
+        workersAboveContentionLimitFormula,
         clusters,
         workers,
         constant("uncrowded").likely,
@@ -153,7 +156,7 @@ export function estimateCpuBoundCreation(
   if (!node) throw new Error(`${fleetShare.id} has no control plane`);
   const vcpu = node.vcpu.plan;
   const startupOperands = [
-    computeClusterLoad(fleetShare, context).controlPlaneMachines,
+    countManagedMachines(fleetShare, context).controlPlaneMachines,
     estimateNodeJoinMinutes(context)
   ];
   const minutes = figure(
@@ -208,9 +211,9 @@ function estimateNodeJoinMinutes(context: SizingContext): Estimate<Value> {
  * Estimates the minutes to create one workload cluster on an idle management cluster. With several cluster profiles, it
  * returns the time of the slowest profile.
  */
-export function estimateNewClusterMinutes(fleetShare: FleetShare, context: SizingContext): Estimate<Value> {
+export function estimateMinutesToCreateCluster(fleetShare: FleetPartition, context: SizingContext): Estimate<Value> {
   const minutesPerMachine = estimateNodeJoinMinutes(context);
-  const clusters = listUpgradeGroups(fleetShare, context).map(({id, controlPlaneMachines, workers}) => {
+  const clusters = listWorkloadClusterGroups(fleetShare, context).map(({id, controlPlaneMachines, workers}) => {
     // Control plane machines are created one at a time. Workers start as soon as the first one is ready.
     const sequentialMachines = figure("Machines created sequentially", "machines")`
       max(ceil({control plane machines}${controlPlaneMachines}),
@@ -228,7 +231,10 @@ export function estimateNewClusterMinutes(fleetShare: FleetShare, context: Sizin
  * Estimates the minutes to create all hosted control planes one after another. Returns `undefined` if none are hosted,
  * or if the implementation creates them in parallel.
  */
-export function estimateHostedCreationMinutes(fleetShare: FleetShare, context: SizingContext): Value | undefined {
+export function estimateHostedControlPlaneMinutes(
+  fleetShare: FleetPartition,
+  context: SizingContext
+): Value | undefined {
   const {scenario, catalog} = context;
   const id = `${scenario.hostedControlPlanes}-seconds-per-cluster`;
   const clusters = countHostedControlPlanes(fleetShare, context);
@@ -256,7 +262,7 @@ export interface ProvisioningEstimate extends ProvisioningPace {
  * Estimates the hours and IP addresses needed to provision all machines that one management cluster manages. Source:
  * the NKP scaling guide, checklist (IP pools).
  */
-export function estimateProvisioning({machines}: FleetShare, context: SizingContext): ProvisioningEstimate {
+export function estimateProvisioning({machines}: FleetPartition, context: SizingContext): ProvisioningEstimate {
   const {constant} = context;
   const {seconds, atOnce} = getProvisioningPace(context);
   const {perMinute, hours} = computeProvisioningRate(machines, seconds.likely, atOnce);

@@ -7,16 +7,16 @@ import {formula} from "../engine/formula.js";
 import {figure, fromScenario, toConcreteNumber, type Value} from "../engine/value.js";
 import {lookUpEstimate} from "../model/catalog-lookup.js";
 import type {ClusterProfile} from "../scenario/field-kinds.js";
-import type {ClusterLoad, FleetShare, SizingContext} from "../sizing/base/context.js";
+import type {FleetPartition, ManagedMachineCounts, SizingContext} from "../sizing/base/context.js";
 
 /** Computes how many of a management cluster's workload clusters belong to one cluster profile. */
-export const profileClusterShareFormula = formula("{clusters} × {profile clusters} / {fleet clusters}");
+export const clustersInProfileFormula = formula("{clusters} × {profile clusters} / {fleet clusters}");
 
 /** A group of identical workload clusters. The machine and MachineDeployment counts are per cluster. */
-export type UpgradeGroup = Omit<ClusterLoad, "region" | "machines" | "pools">;
+export type WorkloadClusterGroup = Omit<ManagedMachineCounts, "region" | "machines" | "pools">;
 
 /** Returns one group per cluster profile, or a single group of average clusters if the fleet has no profiles. */
-export function listUpgradeGroups(fleetShare: FleetShare, context: SizingContext): UpgradeGroup[] {
+export function listWorkloadClusterGroups(fleetShare: FleetPartition, context: SizingContext): WorkloadClusterGroup[] {
   const {classes} = context.scenario;
   return classes.length
     ? classes.map((profile) => buildProfileGroup(profile, fleetShare, context))
@@ -27,7 +27,7 @@ export function listUpgradeGroups(fleetShare: FleetShare, context: SizingContext
  * Returns one group in which every cluster has the average size. Its machines fill the control plane first, and the
  * rest are worker nodes.
  */
-function buildAverageGroup(fleetShare: FleetShare, {scenario}: SizingContext): UpgradeGroup {
+function buildAverageGroup(fleetShare: FleetPartition, {scenario}: SizingContext): WorkloadClusterGroup {
   const input = (key: "controlPlaneMachines" | "machineDeployments", label: string, unit: string) =>
     fromScenario(key, label, unit, scenario[key]);
   const machines = figure("Average machines per cluster", "machines")`
@@ -50,7 +50,11 @@ function buildAverageGroup(fleetShare: FleetShare, {scenario}: SizingContext): U
 /**
  * Returns the group for one cluster profile, assuming that every management cluster has the fleet's mix of profiles.
  */
-function buildProfileGroup(profile: ClusterProfile, fleetShare: FleetShare, {scenario}: SizingContext): UpgradeGroup {
+function buildProfileGroup(
+  profile: ClusterProfile,
+  fleetShare: FleetPartition,
+  {scenario}: SizingContext
+): WorkloadClusterGroup {
   const input = (label: string, unit: string, number: number) =>
     fromScenario("classes", `${label} in profile ${profile.name}`, unit, number);
   const clusters = input("Clusters", "clusters", profile.clusters);
@@ -64,7 +68,7 @@ function buildProfileGroup(profile: ClusterProfile, fleetShare: FleetShare, {sce
       : figure(
           `Clusters in profile ${profile.name} on this management cluster`,
           "clusters",
-          profileClusterShareFormula,
+          clustersInProfileFormula,
           fleetShare.clusters,
           clusters,
           fleetClusters
@@ -75,7 +79,7 @@ function buildProfileGroup(profile: ClusterProfile, fleetShare: FleetShare, {sce
   };
 }
 
-export const countMachineDeployments = (groups: readonly UpgradeGroup[]): Value =>
+export const countMachineDeployments = (groups: readonly WorkloadClusterGroup[]): Value =>
   sumValuesBy("MachineDeployments", "MachineDeployments", groups, ({clusters, machineDeployments}) =>
     figure("MachineDeployments", "MachineDeployments", productFormula, clusters, machineDeployments)
   );

@@ -2,7 +2,7 @@
 
 import type {Catalog} from "../catalog/tables.js";
 import {formatMessage} from "../model/messages.js";
-import type {FleetFigures} from "../sizing/fleet/size-fleet.js";
+import type {FleetSizingResults} from "../sizing/fleet/size-fleet.js";
 import {formatDuration} from "../text/format.js";
 import {formatTruncatedList} from "../text/message-template.js";
 import {describeProvisioningPace, type RolloutEstimate} from "./rollout.js";
@@ -13,7 +13,7 @@ const MAX_SECONDARY_BOTTLENECKS = 2;
 
 /** Summarizes the time to create the fleet, its bottlenecks, and whether an upgrade fits in the upgrade window. */
 export function formatRolloutHeadline(
-  {management, scenario}: Pick<FleetFigures, "management" | "scenario">,
+  {management, scenario}: Pick<FleetSizingResults, "management" | "scenario">,
   rollout: RolloutEstimate,
   catalog: Catalog
 ): string {

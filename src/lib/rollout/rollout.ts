@@ -7,26 +7,40 @@ import {type Evaluated, evaluateAsNumbers, figure, fromScenario, type Value} fro
 import {formatMessage} from "../model/messages.js";
 import {fields, type Scenario} from "../scenario/fields.js";
 import {getOptionLabel} from "../scenario/link.js";
-import {createSizingContext, type FleetShare} from "../sizing/base/context.js";
+import {createSizingContext, type FleetPartition} from "../sizing/base/context.js";
 import {findManagementClusterContext} from "../sizing/base/environments.js";
 import type {ProvisioningPace} from "../sizing/demand/controllers.js";
-import type {FleetFigureValues} from "../sizing/fleet/size-fleet.js";
-import {countCloudManagedClusters, hasNoControlPlaneMachines, splitFleet} from "../sizing/placement/placement.js";
+import type {FleetSizingResultValues} from "../sizing/fleet/size-fleet.js";
+import {
+  countCloudManagedClusters,
+  hasNoControlPlaneMachines,
+  splitFleetAmongManagementClusters
+} from "../sizing/placement/placement.js";
 import {formatDuration} from "../text/format.js";
 import {
-  type CpuBoundCreation,
+  type CpuBoundCreationTime,
   type CreationTime,
-  estimateCpuBoundCreation,
-  estimateHostedCreationMinutes,
-  estimateNewClusterMinutes,
+  estimateCpuBoundCreationTime,
+  estimateHostedControlPlaneMinutes,
+  estimateMinutesToCreateCluster,
   estimateProvisioning,
-  estimateRateLimitedCreation,
+  estimateRateLimitedCreationTime,
   findCreationBottleneck,
   type ProvisioningEstimate,
-  type RateLimitedCreation
+  type RateLimitedCreationTime
 } from "./creation.js";
-import {type CreationBatchPlan, estimateScaleOutTime, planCreationBatches, type ScaleOutCurve} from "./scale-out.js";
-import {estimateUpgrade, type FleetUpgradeTotals, sumFleetUpgrades, type UpgradeEstimate} from "./upgrade.js";
+import {
+  type ClusterCreationTimeCurve,
+  type CreationBatchPlan,
+  estimateControllerCreationTime,
+  planCreationBatches
+} from "./scale-out.js";
+import {
+  estimateUpgrade,
+  type FleetUpgradeTotals,
+  sumUpgradeConcurrencyAndSurge,
+  type UpgradeEstimate
+} from "./upgrade.js";
 
 /**
  * The time to create and to upgrade workload clusters. Management clusters work in parallel, so the values describe the
@@ -36,10 +50,10 @@ export interface RolloutValues {
   readonly managementCluster: string;
   readonly clusters: Value;
   readonly machines: Value;
-  readonly scaleOut: ScaleOutCurve;
+  readonly scaleOut: ClusterCreationTimeCurve;
   readonly time: CreationTime;
-  readonly creation: RateLimitedCreation;
-  readonly cpu: CpuBoundCreation;
+  readonly creation: RateLimitedCreationTime;
+  readonly cpu: CpuBoundCreationTime;
   readonly provisioning: ProvisioningEstimate;
   /** The minutes to create one cluster when nothing else is in progress. */
   readonly newCluster: Estimate<Value>;
@@ -55,7 +69,7 @@ export interface RolloutValues {
 /** The time to create and upgrade a plan's workload clusters, with plain numbers. */
 export type RolloutEstimate = Evaluated<RolloutValues>;
 
-type RolloutInput = Pick<FleetFigureValues, "scenario" | "management" | "bill"> & {
+type RolloutInput = Pick<FleetSizingResultValues, "scenario" | "management" | "bill"> & {
   readonly ladder: {readonly largestManagementCluster: string};
 };
 
@@ -71,21 +85,21 @@ export function buildRolloutValues(plan: RolloutInput, catalog: Catalog): Rollou
   const {scenario, management, bill, ladder} = plan;
   const fleetContext = createSizingContext(scenario, catalog);
   const context = findManagementClusterContext(ladder.largestManagementCluster, management, fleetContext);
-  const fleetShares = splitFleet(management);
+  const fleetShares = splitFleetAmongManagementClusters(management);
   const canary = {id: "canary", region: "", clusters: context.input("clusters"), machines: context.input("machines")};
   // The reference cluster is the canary when configuration files are generated for it.
-  const largest: FleetShare = fleetShares.find(({id}) => id === ladder.largestManagementCluster) ?? canary;
+  const largest: FleetPartition = fleetShares.find(({id}) => id === ladder.largestManagementCluster) ?? canary;
 
-  const curve = estimateScaleOutTime(largest.clusters, catalog);
-  const creation = estimateRateLimitedCreation(largest, context);
-  const cpu = estimateCpuBoundCreation(largest, bill, context);
+  const curve = estimateControllerCreationTime(largest.clusters, catalog);
+  const creation = estimateRateLimitedCreationTime(largest, context);
+  const cpu = estimateCpuBoundCreationTime(largest, bill, context);
   const provisioning = estimateProvisioning(largest, context);
-  const newCluster = estimateNewClusterMinutes(largest, context);
+  const newCluster = estimateMinutesToCreateCluster(largest, context);
   const upgrades = fleetShares.map((fleetShare) => ({
     id: fleetShare.id,
     ...estimateUpgrade(fleetShare, findManagementClusterContext(fleetShare.id, management, fleetContext))
   }));
-  const controlPlanes = estimateHostedCreationMinutes(largest, context);
+  const controlPlanes = estimateHostedControlPlaneMinutes(largest, context);
 
   const waits = [
     {id: "clients", minutes: creation.limits[0].minutes.likely},
@@ -107,7 +121,7 @@ export function buildRolloutValues(plan: RolloutInput, catalog: Catalog): Rollou
     provisioning,
     newCluster,
     upgrade: estimateUpgrade(largest, context),
-    fleet: sumFleetUpgrades(upgrades),
+    fleet: sumUpgradeConcurrencyAndSurge(upgrades),
     /** The clusters and nodes that count toward the quotas of a managed Kubernetes service. */
     managedService: {clusters: countCloudManagedClusters(scenario), nodes: countManagedServiceNodes(scenario)},
     batches: planCreationBatches(largest, curve, context)

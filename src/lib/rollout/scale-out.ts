@@ -6,7 +6,7 @@ import type {Catalog} from "../catalog/tables.js";
 import {sumValues, sumValuesBy} from "../engine/common-formulas.js";
 import {type Formula, formatOperandGroups, formula} from "../engine/formula.js";
 import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../engine/value.js";
-import type {FleetShare, SizingContext} from "../sizing/base/context.js";
+import type {FleetPartition, SizingContext} from "../sizing/base/context.js";
 import {getProvisioningPace} from "../sizing/demand/controllers.js";
 
 /** A phase of cluster creation in which all batches have the same size. */
@@ -40,8 +40,8 @@ const BATCHES_FILE = "rollout/batches.csv";
  * guide's scale tests, and Metal3's benchmark with raised rate limits.
  */
 export function planCreationBatches(
-  fleetShare: FleetShare,
-  curve: ScaleOutCurve,
+  fleetShare: FleetPartition,
+  curve: ClusterCreationTimeCurve,
   context: SizingContext
 ): CreationBatchPlan {
   const {catalog} = context;
@@ -68,8 +68,8 @@ export function planCreationBatches(
 function planPhase(
   row: RolloutBatchRow,
   from: Value,
-  fleetShare: FleetShare,
-  {a, b}: ScaleOutCurve,
+  fleetShare: FleetPartition,
+  {a, b}: ClusterCreationTimeCurve,
   context: SizingContext
 ): CreationBatchPhase {
   // The controllers and the provider work in parallel. Controller time comes from Metal3's benchmark of single-machine
@@ -86,7 +86,7 @@ function planPhase(
   const batches = figure("Batches", "batches")`
     ceil(({final clusters}${clusters} − {initial clusters}${from}) / {batch size}${size})`;
 
-  const controllerMinutes = figure("Controller time", "min", curveBetween, a, b, clusters, from);
+  const controllerMinutes = figure("Controller time", "min", minutesBetweenCountsFormula, a, b, clusters, from);
   const providerMinutes = figure("Provisioning time", "min")`
     ({final clusters}${clusters} − {initial clusters}${from}) × {machines}${fleetShare.machines} / {clusters}${fleetShare.clusters}
     × {seconds per machine}${seconds.likely} / ({concurrency}${atOnce} × 60)`;
@@ -97,7 +97,7 @@ function planPhase(
 }
 
 /** Computes the minutes to grow from one cluster count to another along the curve a × n + b × n². */
-const curveBetween = formula(
+const minutesBetweenCountsFormula = formula(
   "{a} × ({final clusters} − {initial clusters}) + {b} × ({final clusters}² − {initial clusters}²)",
   "a",
   "b",
@@ -118,7 +118,7 @@ export function getTunedMetal3BenchmarkSteps({metal3ScaleOut}: Catalog): [ScaleO
 }
 
 /** The controllers' time to create n clusters, modeled as a × n + b × n² and fitted to Metal3's benchmark. */
-export interface ScaleOutCurve {
+export interface ClusterCreationTimeCurve {
   /** The linear coefficient, in minutes per cluster. */
   readonly a: Value;
   /** The quadratic coefficient, in minutes per cluster squared. */
@@ -131,7 +131,7 @@ export interface ScaleOutCurve {
 }
 
 /** Estimates the minutes that the controllers need to create a number of clusters, from Metal3's benchmark. */
-export function estimateScaleOutTime(clusters: Value, catalog: Catalog): ScaleOutCurve {
+export function estimateControllerCreationTime(clusters: Value, catalog: Catalog): ClusterCreationTimeCurve {
   const steps = getTunedMetal3BenchmarkSteps(catalog);
   const stepMinutes = steps.map((row) => fromTable(METAL3_SCALE_OUT_FILE, row, "minutes"));
   const points = steps.flatMap((row, index) => [

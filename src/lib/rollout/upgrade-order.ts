@@ -5,9 +5,9 @@ import type {Catalog} from "../catalog/tables.js";
 import {evaluateAsNumbers} from "../engine/value.js";
 import {getLayoutConstant} from "../model/catalog-lookup.js";
 import {formatMessage} from "../model/messages.js";
-import type {FleetFigures} from "../sizing/fleet/size-fleet.js";
+import type {FleetSizingResults} from "../sizing/fleet/size-fleet.js";
 
-type UpgradeOrderInput = Pick<FleetFigures, "management" | "demand">;
+type UpgradeOrderInput = Pick<FleetSizingResults, "management" | "demand">;
 
 /** One stage of a Cluster API upgrade, in which a group of management clusters is upgraded. */
 export interface ManagementUpgradeStage {

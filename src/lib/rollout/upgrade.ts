@@ -14,11 +14,11 @@ import {
   withLocation
 } from "../engine/value.js";
 import {formatMessage} from "../model/messages.js";
-import type {FleetShare, SizingContext} from "../sizing/base/context.js";
+import type {FleetPartition, SizingContext} from "../sizing/base/context.js";
 import {getProvisioningPace} from "../sizing/demand/controllers.js";
 import {formatDuration} from "../text/format.js";
 import {provisioningHoursFormula} from "./creation.js";
-import {getRolloutConstant, listUpgradeGroups, type UpgradeGroup} from "./groups.js";
+import {getRolloutConstant, listWorkloadClusterGroups, type WorkloadClusterGroup} from "./groups.js";
 
 /** The duration and concurrency of replacing every machine that one management cluster manages. */
 export interface UpgradeEstimate {
@@ -50,7 +50,7 @@ export type FleetUpgradeTotals = Pick<UpgradeEstimate, "clustersAtOnce" | "surge
  * cluster manages. Sources: "Container Orchestration System - Scaling Considerations", node scaling; Cluster API's
  * rollout with one surge machine.
  */
-export function estimateUpgrade(fleetShare: FleetShare, context: SizingContext): UpgradeEstimate {
+export function estimateUpgrade(fleetShare: FleetPartition, context: SizingContext): UpgradeEstimate {
   const {scenario, catalog} = context;
   const {seconds, atOnce} = getProvisioningPace(context);
   const {machines} = fleetShare;
@@ -59,7 +59,7 @@ export function estimateUpgrade(fleetShare: FleetShare, context: SizingContext):
   const minutesPerMachine = figure("Replacement time per machine", "min")`
     max({minutes to join}${constant("node-add")}, {seconds to provision}${seconds} / 60)
     + {minutes to drain}${constant("node-drain")}`;
-  const groups = listUpgradeGroups(fleetShare, context).map((group) =>
+  const groups = listWorkloadClusterGroups(fleetShare, context).map((group) =>
     estimateGroupUpgrade(group, minutesPerMachine, windowHours, constant("surge").likely)
   );
 
@@ -106,7 +106,9 @@ export function estimateUpgrade(fleetShare: FleetShare, context: SizingContext):
   };
 }
 
-export function sumFleetUpgrades(upgrades: readonly (UpgradeEstimate & {readonly id: string})[]): FleetUpgradeTotals {
+export function sumUpgradeConcurrencyAndSurge(
+  upgrades: readonly (UpgradeEstimate & {readonly id: string})[]
+): FleetUpgradeTotals {
   const sumUpgrades = (key: "clustersAtOnce" | "surgeMachines" | "surgeOfAll", label: string, unit = "machines") =>
     sumValuesBy(label, unit, upgrades, (upgrade) => upgrade[key]);
   return {
@@ -131,7 +133,7 @@ export function classifyUpgradeWindowFit({
  * Estimates the upgrade of a group of identical clusters, at the lowest concurrency that fits in the upgrade window.
  */
 function estimateGroupUpgrade(
-  {id, clusters, controlPlaneMachines, workers, machineDeployments}: UpgradeGroup,
+  {id, clusters, controlPlaneMachines, workers, machineDeployments}: WorkloadClusterGroup,
   minutesPerMachine: Estimate<Value>,
   windowHours: Value,
   surge: Value

@@ -4,7 +4,7 @@ import {sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
 import {getDisplayCurrency, USD} from "../text/currency.js";
 import {formatCount, formatDelta, formatExact, formatPercent} from "../text/format.js";
-import {type NamedAmounts, splitAmountsByHostSize} from "./field-kinds.js";
+import {type NamedAmounts, splitAmountsByHostType} from "./field-kinds.js";
 import {type FieldKey, fieldKeys, fields, type Scenario, type ScenarioInput} from "./fields.js";
 import {getAmountLabel} from "./forms/amount-labels.js";
 import {formatFieldForDisplay, serializeFieldValue} from "./link.js";
@@ -62,7 +62,7 @@ function describeStructured(key: FieldKey, scenario: Scenario): string {
     return currency === USD ? USD.code : `${currency.code} (${formatExact(currency.rate)} per USD)`;
   }
   if (key === "ownHosts") {
-    const hosts = sum(splitAmountsByHostSize(scenario.ownHosts), (size) => size.hosts);
+    const hosts = sum(splitAmountsByHostType(scenario.ownHosts), (size) => size.hosts);
     return hosts ? formatCount(hosts, "hosts") : "";
   }
   if (fields[key].type !== "amounts") return "";

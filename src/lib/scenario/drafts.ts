@@ -81,7 +81,7 @@ export function createProfileDraft(drafts: readonly ProfileDraft[]): ProfileDraf
 }
 
 /** The unvalidated text of a form row for a region or environment, with its percentage of the fleet. */
-export interface ShareDraft {
+export interface FleetPercentDraft {
   readonly name: string;
   readonly percent: string;
   readonly priceRegion?: string;
@@ -91,12 +91,12 @@ export interface ShareDraft {
 const TOLERANCE_PERCENT = 0.05;
 const EQUAL_SHARE_TOLERANCE = 2e-4;
 
-export function toRegionDrafts(regions: readonly Region[]): ShareDraft[] {
+export function toRegionDrafts(regions: readonly Region[]): FleetPercentDraft[] {
   return toPercentDrafts(regions.map(({share, ...region}) => ({...region, weight: share})));
 }
 
 /** Converts form rows to regions. Each region's `share` is omitted if all percentages are equal apart from rounding. */
-export function parseRegionDrafts(drafts: readonly ShareDraft[]): RegionInput[] {
+export function parseRegionDrafts(drafts: readonly FleetPercentDraft[]): RegionInput[] {
   const total = sum(drafts, parsePercent);
   const isEven = drafts.every(
     (draft) => Math.abs(parsePercent(draft) / total - 1 / drafts.length) < EQUAL_SHARE_TOLERANCE
@@ -109,7 +109,7 @@ export function parseRegionDrafts(drafts: readonly ShareDraft[]): RegionInput[] 
 }
 
 /** Returns an error sentence if a percentage is missing or the total is not 100%, and otherwise `undefined`. */
-export function findShareDraftProblem(drafts: readonly ShareDraft[]): string | undefined {
+export function findFleetPercentDraftProblem(drafts: readonly FleetPercentDraft[]): string | undefined {
   const invalid = drafts.find((draft) => !(parsePercent(draft) > 0));
   if (invalid?.percent.trim() === "") return `Enter a share for ${invalid.name || "each region"}, such as 50%.`;
   if (invalid) return `The share for ${invalid.name || "each region"} must be greater than 0%, got ${invalid.percent}.`;
@@ -119,7 +119,7 @@ export function findShareDraftProblem(drafts: readonly ShareDraft[]): string | u
 }
 
 /** Rescales percentages to total 100% after a row is added or removed. A row without a percentage gets 100/n. */
-export function rebalanceShares(drafts: readonly ShareDraft[]): ShareDraft[] {
+export function rescaleTo100Percent(drafts: readonly FleetPercentDraft[]): FleetPercentDraft[] {
   const withShare = drafts.filter((draft) => parsePercent(draft) > 0);
   const total = sum(withShare, parsePercent) || 1;
   const equalShare = 1 / drafts.length;
@@ -133,7 +133,9 @@ export function rebalanceShares(drafts: readonly ShareDraft[]): ShareDraft[] {
 }
 
 /** Converts weights to percentages with two decimals. The first row absorbs rounding, so that they total 100. */
-function toPercentDrafts(regions: readonly (Omit<ShareDraft, "percent"> & {readonly weight: number})[]): ShareDraft[] {
+function toPercentDrafts(
+  regions: readonly (Omit<FleetPercentDraft, "percent"> & {readonly weight: number})[]
+): FleetPercentDraft[] {
   const total = sum(regions, ({weight}) => weight);
   const hundredths = regions.map(({weight}) => Math.round((10_000 * weight) / total));
   const roundingError = 10_000 - sum(hundredths);
@@ -143,7 +145,7 @@ function toPercentDrafts(regions: readonly (Omit<ShareDraft, "percent"> & {reado
   }));
 }
 
-function parsePercent(draft: ShareDraft | undefined): number {
+function parsePercent(draft: FleetPercentDraft | undefined): number {
   const text = draft?.percent ?? "";
   // A percentage never has a thousands separator, so 33,333 is a decimal number.
   const parsed = parseLocalizedNumber(text, {unit: "%", decimal: text.includes(",") ? "," : "."});

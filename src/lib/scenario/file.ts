@@ -13,7 +13,7 @@ import {
 import {type FieldKey, fields, type ScenarioInput} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION, getLegacyDefaults} from "./legacy-defaults.js";
-import {interpretAsVersion2Or3, type LoadedScenario, withAlternativeInterpretations} from "./link.js";
+import {interpretWithVersion3Defaults, type LoadedScenario, withAlternativeInterpretations} from "./link.js";
 import {parseFieldFromJson} from "./parse.js";
 import {findScenarioProblem, formatFieldProblem, withoutDerivedFields} from "./scenario.js";
 
@@ -40,7 +40,7 @@ export function parseScenarioFile(text: string, catalog?: Catalog): LoadedScenar
 
   const input = checkScenario(rest);
   if (schema === firstScenarioId) return {input: applyLegacyDefaults(input, 1)};
-  if (schema && version === undefined && catalog) return interpretAsVersion2Or3(input, catalog);
+  if (schema && version === undefined && catalog) return interpretWithVersion3Defaults(input, catalog);
   if (version === undefined) return withAlternativeInterpretations(input);
   return {input: applyLegacyDefaults(input, checkVersion(version))};
 }

@@ -45,22 +45,22 @@ const standardKeywords: ReadonlyMap<string, KeywordMap> = new Map([
 ]);
 
 /** Converts a legacy flag name to the name that help shows: "own-hosts" becomes "existing-hosts". */
-export function toStandardFlagName(flag: string): string {
+export function toPreferredFlagName(flag: string): string {
   return standardFlags.get(flag) ?? flag;
 }
 
 /** Converts a flag name to the legacy name that the parsers expect: "existing-hosts" becomes "own-hosts". */
-export function toReleasedFlagName(flag: string): string {
+export function toLegacyFlagName(flag: string): string {
   return [...standardFlags].find(([, standard]) => standard === flag)?.[0] ?? flag;
 }
 
 /** Replaces legacy keywords in a flag's value with the ones that help shows: "own" becomes "dedicated". */
-export function toStandardFlagValue(flag: string, value: string): string {
+export function toPreferredFlagValue(flag: string, value: string): string {
   return replaceWords(value, Object.entries(standardKeywords.get(flag) ?? {}));
 }
 
 /** Replaces keywords in a flag's value with the legacy ones that the parsers expect: "dedicated" becomes "own". */
-export function toReleasedFlagValue(flag: string, value: string): string {
+export function toLegacyFlagValue(flag: string, value: string): string {
   const pairs = Object.entries(standardKeywords.get(flag) ?? {});
   return replaceWords(
     value,
@@ -71,7 +71,7 @@ export function toReleasedFlagValue(flag: string, value: string): string {
 /** Formats a scenario field as the user would type it: `--etcd-nodes dedicated`. */
 export function formatFlag(key: keyof ScenarioInput, value: string): string {
   const flag = toFlagName(key);
-  return `--${toStandardFlagName(flag)} ${toStandardFlagValue(flag, value)}`;
+  return `--${toPreferredFlagName(flag)} ${toPreferredFlagValue(flag, value)}`;
 }
 
 function replaceWords(text: string, pairs: readonly (readonly [from: string, to: string])[]): string {

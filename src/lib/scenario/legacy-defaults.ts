@@ -1,7 +1,12 @@
 // Keeps old links and files producing the same plan by applying the defaults of the version that wrote them.
 
 import type {ScenarioInput} from "./fields.js";
-import {buysServers, findScenarioProblem, getDefaultControlPlaneMachines, resolvePriceBookId} from "./scenario.js";
+import {
+  findScenarioProblem,
+  getDefaultControlPlaneMachines,
+  resolvePriceBookId,
+  usesNewOnPremServers
+} from "./scenario.js";
 
 /**
  * The former defaults that old share links and files rely on. The first entry holds the defaults that changed after
@@ -60,7 +65,7 @@ const version2Fields =
   commitment architecture managedControlPlane prices ownBook ownCosts regionRtt residency`.split(/\s+/);
 
 /** Returns whether a scenario is nonempty and uses only the fields that existed in defaults versions 1 and 2. */
-export function couldBeVersion1Or2(input: ScenarioInput): boolean {
+export function usesOnlyVersion2Fields(input: ScenarioInput): boolean {
   const keys = Object.keys(input);
   return keys.length > 0 && keys.every((key) => version2Fields.includes(key));
 }
@@ -90,7 +95,7 @@ export function applyLegacyDefaults(input: ScenarioInput, version: number): Scen
     input.prices?.[SERVER_PRICE_ID] !== undefined && {prices: {...serverSpec, ...input.prices}};
   const isOnPrem = resolvePriceBookId({...defaults, ...input}) === "onprem";
   const purchases = isOnPrem && purchaseMonths && {purchaseMonths};
-  const start = startsOnDelivery === false && buysServers({...defaults, ...input}) && {startsOnDelivery};
+  const start = startsOnDelivery === false && usesNewOnPremServers({...defaults, ...input}) && {startsOnDelivery};
   const capi = version <= 5 && getVersion5CapiDefault(input);
   const controlPlane = controlPlaneMachines && getDefaultControlPlaneMachines(input) === 0 && {controlPlaneMachines};
   const merged = {...defaults, ...series, ...purchases, ...start, ...controlPlane, ...input, ...prices, ...capi};

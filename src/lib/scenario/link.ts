@@ -12,15 +12,15 @@ import {
   formatFieldLabelWithUnit,
   type Milestone,
   type NamedAmounts,
-  splitAmountsByHostSize
+  splitAmountsByHostType
 } from "./field-kinds.js";
 import {type FieldKey, fieldKeys, fields, findFieldKey, type ScenarioInput} from "./fields.js";
 import {findGrowthFieldKey} from "./growth-fields.js";
 import {
   applyLegacyDefaults,
   CURRENT_DEFAULTS_VERSION,
-  couldBeVersion1Or2,
   legacyVersionEndDates,
+  usesOnlyVersion2Fields,
   withImpliedOnPremPriceBook
 } from "./legacy-defaults.js";
 import {formatMilestones} from "./milestones.js";
@@ -60,7 +60,7 @@ export interface ScenarioInterpretation {
 }
 
 /** A scenario parsed from a share link, with one message for each parameter that was ignored or corrected. */
-export interface ParsedScenarioLink extends LoadedScenario {
+export interface ParsedScenarioQuery extends LoadedScenario {
   readonly problems: readonly string[];
 }
 
@@ -70,7 +70,7 @@ export interface ParsedScenarioLink extends LoadedScenario {
  * The query is never empty, because a URL without a query opens the example scenario. It always includes `basis`,
  * because early releases recognize a share link by that parameter.
  */
-export function formatLink(input: ScenarioInput, catalog: Catalog): string {
+export function formatScenarioQuery(input: ScenarioInput, catalog: Catalog): string {
   const changed = {basis: fields.basis.default, ...pickNonDefaultFields(input, catalog)};
   const parameters = fieldKeys.flatMap((key) =>
     changed[key] === undefined ? [] : `${key}=${encode(serializeFieldValue(key, changed))}`
@@ -97,7 +97,7 @@ export function formatFieldForInput(key: FieldKey, input: ScenarioInput): string
   const units = Object.entries(field.spoken);
   const formatSize = (size: NamedAmounts) =>
     units.flatMap(([name, [unit]]) => (size[name] === undefined ? [] : formatQuantity(size[name], unit, String)));
-  return splitAmountsByHostSize((input[key] ?? {}) as NamedAmounts)
+  return splitAmountsByHostType((input[key] ?? {}) as NamedAmounts)
     .map((size) => formatSize(size).join(", "))
     .join("; ");
 }
@@ -113,14 +113,14 @@ function encode(text: string): string {
  * Parses a share link's query string into a scenario, and never throws. Out-of-range numbers are clamped, and other
  * invalid values fall back to their defaults.
  */
-export function parseLink(query: string, catalog: Catalog): ParsedScenarioLink {
+export function parseScenarioQuery(query: string, catalog: Catalog): ParsedScenarioQuery {
   const {input, problems, readings: alternatives} = parseFields(query, catalog);
 
   const findKey = (name: string) => findGrowthFieldKey(name.slice(2));
   const growthParameters = listQueryParameters(query).filter(
     ([name, text]) => name.startsWith("g.") && findKey(name) && `${name}=${text}` !== "g.step=auto"
   );
-  const {input: growth, problems: growthProblems} = parseLinkParameters(
+  const {input: growth, problems: growthProblems} = parseQueryParameters(
     growthParameters,
     "growth",
     findKey,
@@ -139,9 +139,9 @@ export function parseLink(query: string, catalog: Catalog): ParsedScenarioLink {
  * Parses a query's scenario fields, except the `g.` growth parameters. Those are the same in every release, so they
  * must not affect which defaults version is inferred.
  */
-function parseFields(query: string, catalog: Catalog): ParsedScenarioLink {
+function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
   const parameters = listQueryParameters(query).filter(([name]) => !isPageParameter(name) && name !== "v");
-  const {input, problems} = parseLinkParameters(parameters, "a scenario", findFieldKey, parseParameter);
+  const {input, problems} = parseQueryParameters(parameters, "a scenario", findFieldKey, parseParameter);
 
   const version = new URLSearchParams(query).get("v");
   const isKnownVersion =
@@ -155,7 +155,10 @@ function parseFields(query: string, catalog: Catalog): ParsedScenarioLink {
   if (isKnownVersion) return {...resolved, input: applyLegacyDefaults(resolved.input, Number(version))};
   return {
     ...resolved,
-    ...(hasBasisParameter(query) ? interpretAsVersion2Or3 : interpretAsCurrentOrVersion1)(resolved.input, catalog)
+    ...(hasBasisParameter(query) ? interpretWithVersion3Defaults : interpretAsCurrentOrVersion1)(
+      resolved.input,
+      catalog
+    )
   };
 }
 
@@ -163,10 +166,10 @@ function parseFields(query: string, catalog: Catalog): ParsedScenarioLink {
  * Parses a query string that Headroom itself wrote, such as a saved scenario. If it has neither a `basis` nor a `v`
  * parameter, it comes from the first release, so the defaults of version 1 apply.
  */
-export function parseStoredLink(query: string, catalog: Catalog): ParsedScenarioLink {
-  const link = parseLink(query, catalog);
+export function parseSavedScenarioQuery(query: string, catalog: Catalog): ParsedScenarioQuery {
+  const link = parseScenarioQuery(query, catalog);
   const isVersion1 =
-    !hasBasisParameter(query) && !new URLSearchParams(query).has("v") && couldBeVersion1Or2(link.input);
+    !hasBasisParameter(query) && !new URLSearchParams(query).has("v") && usesOnlyVersion2Fields(link.input);
   return isVersion1 ? {input: applyLegacyDefaults(link.input, 1), problems: link.problems} : link;
 }
 
@@ -183,7 +186,7 @@ const interpretAsCurrentOrVersion1 = (original: ScenarioInput, catalog: Catalog)
  * that either version could have written: a share link with `basis` but no `v`, or a `headroom.scenario/2` file without
  * `version`.
  */
-export function interpretAsVersion2Or3(original: ScenarioInput, catalog: Catalog): LoadedScenario {
+export function interpretWithVersion3Defaults(original: ScenarioInput, catalog: Catalog): LoadedScenario {
   const input = applyLegacyDefaults(original, 3);
   return withAlternativeInterpretations(input, listLegacyAlternatives(original, input, 2, catalog));
 }
@@ -226,7 +229,7 @@ function listLegacyAlternatives(
   const current = completeScenario(newer, catalog);
   const legacy = completeScenario(input, catalog);
   const differing = highImpactFields.filter((key) => current[key] !== legacy[key]);
-  if (!differing.length || !couldBeVersion1Or2(original)) return [];
+  if (!differing.length || !usesOnlyVersion2Fields(original)) return [];
 
   const differences = differing.map((key) => `${fields[key].label}: ${formatFieldForDisplay(key, legacy)}`).join(", ");
   const note = `If this plan was created before ${legacyVersionEndDates[version]}, it used different defaults (${differences})`;
@@ -241,7 +244,7 @@ function parseParameter(key: FieldKey, text: string): FieldValidationResult {
 }
 
 /** Drops fields that conflict with others, one at a time, until the scenario is valid, and reports each one. */
-function resolveConflicts(input: ScenarioInput, problems: readonly string[], catalog: Catalog): ParsedScenarioLink {
+function resolveConflicts(input: ScenarioInput, problems: readonly string[], catalog: Catalog): ParsedScenarioQuery {
   const problem = findScenarioProblem(input);
   if (!problem) return {input, problems};
   const key = problem.field;
@@ -262,7 +265,7 @@ const isPageParameter = (name: string) => /^[a-z]\./.test(name);
 export const listQueryParameters = (query: string): [name: string, value: string][] => [...new URLSearchParams(query)];
 
 /** The field values read from URL parameters, with one message for each parameter that was ignored or corrected. */
-export interface ParsedLinkParameters<Input = Record<string, unknown>> {
+export interface ParsedQueryParameters<Input = Record<string, unknown>> {
   readonly input: Input;
   readonly problems: string[];
 }
@@ -273,13 +276,13 @@ export interface ParsedLinkParameters<Input = Record<string, unknown>> {
  * @param subject What the fields configure, such as "a scenario", for error messages.
  * @param prefix The text that precedes a field's key in messages, such as "w.".
  */
-export function parseLinkParameters<Key extends string>(
+export function parseQueryParameters<Key extends string>(
   parameters: readonly (readonly [name: string, text: string])[],
   subject: string,
   findKey: (name: string) => Key | undefined,
   parse: (key: Key, text: string) => FieldValidationResult,
   prefix = ""
-): ParsedLinkParameters {
+): ParsedQueryParameters {
   const input: Record<string, unknown> = {};
   const problems = parameters.flatMap(([name, text]) => {
     const key = findKey(name);

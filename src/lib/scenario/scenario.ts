@@ -5,7 +5,7 @@ import {getProviderPriceBookId, type PriceBookId} from "../catalog/price-books.j
 import type {Catalog} from "../catalog/tables.js";
 import {isVersionAtLeast} from "../catalog/versions.js";
 import {getProviderFacts, type Provider} from "../catalog/vocabulary.js";
-import {splitAmountsByHostSize} from "./field-kinds.js";
+import {splitAmountsByHostType} from "./field-kinds.js";
 import {
   capiVersions,
   derivedChoiceKeys,
@@ -55,7 +55,7 @@ const getDefaultClusterCount = ({environments = []}: ScenarioInput) =>
 export const resolvePriceBookId = (input: ScenarioInput): PriceBookId => resolveDerivedChoices(input).priceBook;
 
 /** Returns whether a scenario runs on-premises on newly purchased servers. */
-export const buysServers = (input: ScenarioInput): boolean =>
+export const usesNewOnPremServers = (input: ScenarioInput): boolean =>
   resolvePriceBookId(input) === "onprem" && resolveDerivedChoices(input).hosts === "new";
 
 /** Resolves the fields whose "auto" value depends on the provider. */
@@ -161,7 +161,7 @@ function findExistingHostsProblem({ownHosts = {}, free = {}}: ScenarioInput): Fi
   if (free.hosts !== undefined && (free.hosts < 1 || !Number.isInteger(free.hosts)))
     return {field: "free", message: `must specify a whole number of hosts (at least 1), got ${free.hosts}`};
 
-  const sizes = splitAmountsByHostSize(ownHosts);
+  const sizes = splitAmountsByHostType(ownHosts);
   const [message] = sizes.flatMap((size, index) => {
     const {hosts = 0, usedPercent = 0, cpuPercent = 0} = size;
     const used = Math.max(usedPercent, cpuPercent);

@@ -3,9 +3,9 @@
 import {buildBom} from "../bom/bom.js";
 import {type BomTotals, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
-import type {GuideTierId} from "../catalog/vocabulary.js";
+import type {ScalingGuideTierId} from "../catalog/vocabulary.js";
 import {type Plan, plan} from "../plan/plan.js";
-import {describeProblem} from "../plan/summary.js";
+import {describePlanProblem} from "../plan/summary.js";
 import type {ScenarioInput} from "../scenario/fields.js";
 
 /** A fleet's cluster and machine count, which is one point on the scale map (the chart of plans by fleet size). */
@@ -16,7 +16,7 @@ export interface FleetPoint {
 
 /** The results that the scale map shows for the plan of one fleet size. */
 export interface FleetSummary extends FleetPoint {
-  readonly tier: GuideTierId;
+  readonly tier: ScalingGuideTierId;
   readonly managementClusters: number;
   /** The name of the limit with the highest utilization. */
   readonly closestLimit: string;
@@ -46,7 +46,7 @@ export function summarizePlanForScaleMap(planned: Plan, catalog: Catalog, isPric
     managementClusters: planned.management.clusters,
     closestLimit: closest?.label ?? "None",
     utilization: closest?.utilisation ?? 0,
-    problem: describeProblem(planned, catalog),
+    problem: describePlanProblem(planned, catalog),
     bom: isPriced ? sumBomLines(buildBom(planned).lines) : undefined
   };
 }

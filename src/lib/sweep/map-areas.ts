@@ -5,10 +5,10 @@ import {type Currency, formatCurrencyAmount} from "../text/currency.js";
 import {formatCount} from "../text/format.js";
 import type {FleetSummary} from "./fleet-summary.js";
 
-export type MapColorMode = "count" | "limit" | "cost";
+export type ScaleMapColorMode = "count" | "limit" | "cost";
 
 /** A labeled, colored area of the scale map, in which all fleet sizes have a similar result. */
-export interface MapArea {
+export interface ScaleMapArea {
   /** The text on the map. Plans with the same label form one area. */
   readonly label: string;
   /** A shorter text for areas in which the label does not fit. */
@@ -20,7 +20,7 @@ export interface MapArea {
 }
 
 /** A function that assigns a plan to an area of the scale map. */
-export type MapAreaClassifier = (summary: FleetSummary) => MapArea;
+export type ScaleMapAreaClassifier = (summary: FleetSummary) => ScaleMapArea;
 
 const LEVELS = 6;
 
@@ -30,7 +30,7 @@ const LEVELS = 6;
  *
  * @param mergesLargest whether all counts in the highest color band form one area, so that fewer fleets need planning
  */
-export function createClusterCountClassifier(regions: number, mergesLargest: boolean): MapAreaClassifier {
+export function createClusterCountClassifier(regions: number, mergesLargest: boolean): ScaleMapAreaClassifier {
   const bounds = regions > 1 ? [1, regions, 2 * regions, 3 * regions, 4 * regions] : [1, 2, 3, 5, 10];
 
   return ({managementClusters: count}) => {
@@ -46,7 +46,7 @@ export function createClusterCountClassifier(regions: number, mergesLargest: boo
 }
 
 /** Creates a classifier that groups plans by the capacity limit with the highest utilization. */
-export function createClosestLimitClassifier(): MapAreaClassifier {
+export function createClosestLimitClassifier(): ScaleMapAreaClassifier {
   return ({closestLimit}) => ({label: closestLimit, legend: closestLimit});
 }
 
@@ -54,7 +54,7 @@ export function createClosestLimitClassifier(): MapAreaClassifier {
  * Creates a classifier that groups plans into bands of amortized monthly cost. The band limits are round numbers,
  * evenly spaced on a log scale between the cheapest and the most expensive of `samples`.
  */
-export function createCostBandClassifier(samples: readonly FleetSummary[], currency: Currency): MapAreaClassifier {
+export function createCostBandClassifier(samples: readonly FleetSummary[], currency: Currency): ScaleMapAreaClassifier {
   const getMonthlyCost = ({bom}: FleetSummary) => Math.max(1, bom?.amortized ?? 0);
   const [lowest = 1, highest = 1] = extent(samples, getMonthlyCost);
   const steps = range(1, LEVELS).map((level) => roundBound(lowest * (highest / lowest) ** (level / LEVELS)));

@@ -5,12 +5,12 @@ import {fields} from "../scenario/fields.js";
 import type {FleetPoint} from "./fleet-summary.js";
 
 /** The cluster counts and machine counts at the scale map's grid lines, in ascending order. */
-export interface MapAxes {
+export interface ScaleMapAxes {
   readonly clusters: readonly number[];
   readonly machines: readonly number[];
 }
 
-type Dimension = keyof MapAxes;
+type Dimension = keyof ScaleMapAxes;
 
 /**
  * The grid lines within each power of ten, in tenths: 15 stands for 1.5, 15, 150 and so on. The machine axis has more
@@ -27,14 +27,14 @@ const defaultRange: Readonly<Record<Dimension, {readonly from: number; readonly 
   machines: {from: 100, to: 250_000}
 };
 
-const CLOSE_UP_CELLS = 16;
+const ZOOM_CELLS = 16;
 /** The margin around the forecast fleet sizes in the zoomed-in map, as a fraction of the largest size. */
-const CLOSE_UP_MARGIN = 0.15;
+const ZOOM_MARGIN = 0.15;
 /** The smallest margin around the forecast fleet sizes in the zoomed-in map, in clusters or machines. */
-const MIN_CLOSE_UP_MARGIN = 3;
+const MIN_ZOOM_MARGIN = 3;
 
 /** Returns the logarithmic axes of the full scale map. They cover a default range, extended to include all `fleets`. */
-export function computeFullMapAxes(fleets: readonly FleetPoint[]): MapAxes {
+export function computeFullMapAxes(fleets: readonly FleetPoint[]): ScaleMapAxes {
   const computeStops = (dimension: Dimension): number[] => {
     const {max} = fields[dimension];
     const [smallest = 1, largest = 1] = extent(fleets, (fleet) => fleet[dimension]);
@@ -54,17 +54,17 @@ export function computeFullMapAxes(fleets: readonly FleetPoint[]): MapAxes {
  * Returns the linear axes of the scale map when zoomed in on a fleet's forecast sizes (`path`). They also cover the
  * `baseline` fleet that the user compares with, if it is within a factor of two of today's size.
  */
-export function computeCloseUpAxes(path: readonly FleetPoint[], baseline: FleetPoint): MapAxes {
+export function computeZoomedMapAxes(path: readonly FleetPoint[], baseline: FleetPoint): ScaleMapAxes {
   const [today = baseline] = path;
   const isNearby = (dimension: Dimension) => Math.abs(Math.log2(baseline[dimension] / today[dimension])) <= 1;
   const fleets = isNearby("clusters") && isNearby("machines") ? [...path, baseline] : path;
 
   const computeStops = (dimension: Dimension): number[] => {
     const [smallest = 1, largest = 1] = extent(fleets, (fleet) => fleet[dimension]);
-    const margin = Math.max(MIN_CLOSE_UP_MARGIN, CLOSE_UP_MARGIN * largest);
+    const margin = Math.max(MIN_ZOOM_MARGIN, ZOOM_MARGIN * largest);
     const from = Math.max(0, smallest - margin);
     const to = Math.min(fields[dimension].max, largest + margin);
-    const step = Math.max(1, tickStep(from, to, CLOSE_UP_CELLS));
+    const step = Math.max(1, tickStep(from, to, ZOOM_CELLS));
     return range(Math.floor(from / step), Math.ceil(to / step) + 1).map((index) => index * step);
   };
   return {clusters: computeStops("clusters"), machines: computeStops("machines")};

@@ -3,15 +3,15 @@
 
 import {bisectLeft, cross, pairs, range} from "d3-array";
 import type {FleetPoint, FleetSummary} from "./fleet-summary.js";
-import type {MapAxes} from "./map-axes.js";
+import type {ScaleMapAxes} from "./map-axes.js";
 
 /** A cell of the scale map, identified by the indexes of the grid lines at its upper right corner. */
-export interface MapCellPosition {
+export interface ScaleMapCellPosition {
   readonly column: number;
   readonly row: number;
 }
 
-export interface MapCell extends MapCellPosition {
+export interface SampledMapCell extends ScaleMapCellPosition {
   /**
    * The plan summary that determines the map cell's color. Its numbers may be for a nearby fleet size, because a block
    * of cells with the same color shares the plan at one corner.
@@ -19,8 +19,8 @@ export interface MapCell extends MapCellPosition {
   readonly sample: FleetSummary;
 }
 
-export interface MapGrid {
-  readonly cells: readonly MapCell[];
+export interface SampledMapGrid {
+  readonly cells: readonly SampledMapCell[];
   /** The fleet sizes that must be planned to refine the map. If the list is empty, `cells` is final. */
   readonly missing: readonly FleetPoint[];
 }
@@ -37,20 +37,20 @@ export function getFleetSizeKey({clusters, machines}: FleetPoint): string {
 }
 
 /** Returns the fleet size where two grid lines cross, with the cluster count capped at the machine count. */
-export function getFleetAtGridPoint(axes: MapAxes, {column, row}: MapCellPosition): FleetPoint {
+export function getFleetAtGridPoint(axes: ScaleMapAxes, {column, row}: ScaleMapCellPosition): FleetPoint {
   const machines = Math.max(1, axes.machines[row] ?? 1);
   const clusters = Math.max(1, axes.clusters[column] ?? 1);
   return {clusters: Math.min(clusters, machines), machines};
 }
 
 /** Returns whether a cell is on the scale map and contains a fleet with at least as many machines as clusters. */
-export function isValidMapCell(axes: MapAxes, {column, row}: MapCellPosition): boolean {
+export function isValidMapCell(axes: ScaleMapAxes, {column, row}: ScaleMapCellPosition): boolean {
   const isOnMap = column > 0 && column < axes.clusters.length && row > 0 && row < axes.machines.length;
   return isOnMap && (axes.machines[row] ?? 0) > (axes.clusters[column - 1] ?? 0);
 }
 
 /** Returns the scale map cell that contains a fleet size, or `undefined` if there is none. */
-export function findMapCell(axes: MapAxes, {clusters, machines}: FleetPoint): MapCellPosition | undefined {
+export function findMapCell(axes: ScaleMapAxes, {clusters, machines}: FleetPoint): ScaleMapCellPosition | undefined {
   const findStopIndex = (stops: readonly number[], value: number) =>
     value === stops[0] ? 1 : bisectLeft(stops, value);
   const position = {column: findStopIndex(axes.clusters, clusters), row: findStopIndex(axes.machines, machines)};
@@ -64,12 +64,12 @@ export function findMapCell(axes: MapAxes, {clusters, machines}: FleetPoint): Ma
  * @param lookUp returns a fleet's plan summary if it has been computed
  * @param classify returns the same text for plans that look the same on the map
  */
-export function fillMapGrid(
-  axes: MapAxes,
+export function fillScaleMapGrid(
+  axes: ScaleMapAxes,
   lookUp: (fleet: FleetPoint) => FleetSummary | undefined,
   classify: (summary: FleetSummary) => string
-): MapGrid {
-  const cells: MapCell[] = [];
+): SampledMapGrid {
+  const cells: SampledMapCell[] = [];
   const missing = new Map<string, FleetPoint>();
 
   function fillBlock(columns: Span, rows: Span, enclosing?: FleetSummary): void {
@@ -97,9 +97,9 @@ export function fillMapGrid(
 }
 
 /** Lists the fleet sizes to plan first for a scale map: those at the corners of its largest blocks of cells. */
-export function listCoarseGridFleets(axes: MapAxes): readonly FleetPoint[] {
+export function listCoarseGridFleets(axes: ScaleMapAxes): readonly FleetPoint[] {
   const nothingKnown = () => undefined;
-  return fillMapGrid(axes, nothingKnown, () => "").missing;
+  return fillScaleMapGrid(axes, nothingKnown, () => "").missing;
 }
 
 function coarseSpans(stops: readonly number[]): Span[] {

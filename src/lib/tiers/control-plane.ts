@@ -1,6 +1,6 @@
 // Defines the tier of each management cluster's control plane nodes.
 
-import type {ClusterTierDefinition} from "./definition.js";
+import type {NodePoolTierDefinition} from "./definition.js";
 
 export const controlPlaneTier = {
   id: "control-plane",
@@ -10,4 +10,4 @@ export const controlPlaneTier = {
   storage: "block",
   roles: {"control-plane": {name: "Control plane", isControlPlane: true, isCloudManaged: true}},
   switch: {kind: "none"}
-} as const satisfies ClusterTierDefinition;
+} as const satisfies NodePoolTierDefinition;

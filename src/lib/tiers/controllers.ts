@@ -1,7 +1,7 @@
 // Defines the tier of dedicated nodes for the Cluster API controllers. Without it, they run on the platform workers.
 
-import {checkWorkerFill} from "./dedicated-node-rules.js";
-import type {ClusterTierDefinition} from "./definition.js";
+import {checkWorkerNodeUtilization} from "./dedicated-node-rules.js";
+import type {NodePoolTierDefinition} from "./definition.js";
 
 export const controllersTier = {
   id: "controllers",
@@ -10,5 +10,5 @@ export const controllersTier = {
   scope: "cluster",
   storage: "block",
   roles: {controllers: {name: "Controllers"}},
-  switch: {kind: "dedicated-nodes", setting: "controllerNodes", rules: [checkWorkerFill]}
-} as const satisfies ClusterTierDefinition;
+  switch: {kind: "dedicated-nodes", setting: "controllerNodes", rules: [checkWorkerNodeUtilization]}
+} as const satisfies NodePoolTierDefinition;

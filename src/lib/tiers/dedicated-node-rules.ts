@@ -1,8 +1,8 @@
 // Defines the rules for moving to dedicated nodes that several tiers share.
 
-import type {DedicatedNodesContext, ThresholdCheck} from "./definition.js";
+import type {DedicatedNodesRuleInput, ThresholdCheck} from "./definition.js";
 
 /** The rule that gives a BOM tier dedicated nodes once its load would nearly fill a default-size worker node. */
-export function checkWorkerFill({estimateWorkerFill, rule}: DedicatedNodesContext): ThresholdCheck {
+export function checkWorkerNodeUtilization({estimateWorkerFill, rule}: DedicatedNodesRuleInput): ThresholdCheck {
   return {reason: "separate", load: estimateWorkerFill(), threshold: rule("own-nodes-from"), isPercent: true};
 }

@@ -8,8 +8,8 @@ import type {Operand, Value} from "../engine/value.js";
  * The definition of a BOM tier, which is a section of the BOM such as Control plane or Thanos. `Role` lists the kinds
  * of BOM line in the tier, and `Setting` is the scenario field that enables it.
  */
-export type TierDefinition<Role extends string = string, Setting extends string = string> =
-  | ClusterTierDefinition<Role, Setting>
+export type BomTierDefinition<Role extends string = string, Setting extends string = string> =
+  | NodePoolTierDefinition<Role, Setting>
   | GlobalVmTierDefinition<Role, Setting>
   | ObjectStorageTierDefinition<Role, Setting>;
 
@@ -39,7 +39,7 @@ export interface RoleDefinition {
  * A BOM tier that is a node pool in each management cluster, priced as VMs with disks. It has no sizing function,
  * because load moves between pools and `sizeNodeGroupsByDemand()` therefore sizes them together.
  */
-export interface ClusterTierDefinition<Role extends string = string, Setting extends string = string>
+export interface NodePoolTierDefinition<Role extends string = string, Setting extends string = string>
   extends TierIdentity<Role> {
   readonly scope: "cluster";
   readonly storage: "block";
@@ -59,8 +59,8 @@ interface GlobalTierIdentity<Role extends string> extends TierIdentity<Role> {
 export interface GlobalVmTierDefinition<Role extends string = string, Setting extends string = string>
   extends GlobalTierIdentity<Role> {
   readonly storage: "block";
-  readonly switch: SettingSwitch<Setting>;
-  readonly sizeComponents: (context: TierSizingContext) => readonly ComponentSize<Role>[];
+  readonly switch: BooleanTierSwitch<Setting>;
+  readonly sizeComponents: (context: GlobalTierSizingContext) => readonly ComponentSize<Role>[];
 }
 
 /**
@@ -70,14 +70,14 @@ export interface GlobalVmTierDefinition<Role extends string = string, Setting ex
 export interface ObjectStorageTierDefinition<Role extends string = string, Setting extends string = string>
   extends GlobalTierIdentity<Role> {
   readonly storage: "object";
-  readonly switch: SettingSwitch<Setting> | FollowerSwitch<Setting>;
+  readonly switch: BooleanTierSwitch<Setting> | DependentTierSwitch<Setting>;
   /**
    * The scenario field that holds the bucket's retention in days. Omit it to show no retention in the architecture
    * diagram.
    */
   readonly retentionSetting?: Setting;
-  readonly sizeBucket: (context: TierSizingContext) => BucketSize<Role>;
-  readonly estimateRequests: (context: BucketUsageContext) => BucketRequests;
+  readonly sizeBucket: (context: GlobalTierSizingContext) => BucketSize<Role>;
+  readonly estimateRequests: (context: BucketUsageContext) => MonthlyBucketRequests;
 }
 
 /**
@@ -99,10 +99,10 @@ export interface DedicatedNodesSwitch<Setting extends string = string> {
 }
 
 /** A rule that returns a management cluster's load and the threshold at which a BOM tier gets dedicated nodes. */
-export type DedicatedNodesRule = (context: DedicatedNodesContext) => ThresholdCheck;
+export type DedicatedNodesRule = (context: DedicatedNodesRuleInput) => ThresholdCheck;
 
 /** The input of a `DedicatedNodesRule`: the load on one management cluster. */
-export interface DedicatedNodesContext extends Pick<ModelInputs, "rule"> {
+export interface DedicatedNodesRuleInput extends Pick<ModelInputs, "rule"> {
   readonly clusters: Value;
   readonly machines: Value;
   /** Returns the fraction of a default-size worker node that the BOM tier would use. */
@@ -123,25 +123,25 @@ export interface ThresholdCheck {
 }
 
 /** A switch that turns a BOM tier on or off through a boolean scenario field. */
-export interface SettingSwitch<Setting extends string = string> {
+export interface BooleanTierSwitch<Setting extends string = string> {
   readonly kind: "setting";
   readonly setting: Setting;
-  readonly decide: (request: TierRequest) => TierDecision;
+  readonly decide: (request: GlobalTierDecisionInput) => BomTierDecision;
   /** Returns why the user cannot toggle the switch, or "" if they can. Omit it for a switch that is never locked. */
-  readonly describeLock?: (state: TierSwitchState) => string;
+  readonly describeLock?: (state: GlobalTierSwitchState) => string;
 }
 
 /**
  * A switch that enables a bucket whenever `tier`, the BOM tier that writes to it, is enabled. In the registry, `tier`
  * must come before the bucket.
  */
-export interface FollowerSwitch<Setting extends string = string> {
+export interface DependentTierSwitch<Setting extends string = string> {
   readonly kind: "follows";
   readonly tier: GlobalVmTierDefinition<string, Setting>;
 }
 
 /** The inputs that decide whether a global BOM tier, such as Thanos, is enabled. */
-export interface TierRequest {
+export interface GlobalTierDecisionInput {
   /** Whether the user turned on the scenario field that enables the BOM tier. */
   readonly isRequested: boolean;
   readonly hasSeveralManagementClusters: boolean;
@@ -149,13 +149,13 @@ export interface TierRequest {
 }
 
 /** Whether a BOM tier is enabled, and why. `reason` selects the message `tier/<reason>` in data/text/messages. */
-export interface TierDecision {
+export interface BomTierDecision {
   readonly isOn: boolean;
   readonly reason: string;
 }
 
 /** The state of a global BOM tier in a finished plan, which decides whether its switch is locked. */
-export interface TierSwitchState extends TierRequest {
+export interface GlobalTierSwitchState extends GlobalTierDecisionInput {
   /**
    * Whether the BOM contains the tier. Sizing from the NKP scaling guide can add or omit it regardless of the user's
    * setting.
@@ -179,7 +179,7 @@ interface ModelInputs {
 }
 
 /** The inputs for sizing a global BOM tier, such as Thanos. */
-export interface TierSizingContext extends ModelInputs {
+export interface GlobalTierSizingContext extends ModelInputs {
   readonly isHierarchical: boolean;
   /** Returns the demand of all management clusters together. */
   readonly demand: () => Readonly<Record<"series" | "compactorDiskGB" | "objectStorageTB", Estimate<Value>>>;
@@ -228,7 +228,7 @@ export interface BucketUsageContext extends ModelInputs {
 }
 
 /** The requests to a bucket, in thousands per month. Writes include list requests. */
-export interface BucketRequests {
+export interface MonthlyBucketRequests {
   readonly reads: Operand;
   readonly writes: Operand;
 }

@@ -1,7 +1,7 @@
 // Defines the tier of dedicated etcd nodes. Without it, etcd runs on the control plane nodes.
 
-import {checkWorkerFill} from "./dedicated-node-rules.js";
-import type {ClusterTierDefinition} from "./definition.js";
+import {checkWorkerNodeUtilization} from "./dedicated-node-rules.js";
+import type {NodePoolTierDefinition} from "./definition.js";
 
 export const etcdTier = {
   id: "etcd",
@@ -10,5 +10,5 @@ export const etcdTier = {
   scope: "cluster",
   storage: "block",
   roles: {etcd: {name: "Dedicated etcd", isControlPlane: true, isCloudManaged: true}},
-  switch: {kind: "dedicated-nodes", setting: "etcdNodes", rules: [checkWorkerFill]}
-} as const satisfies ClusterTierDefinition;
+  switch: {kind: "dedicated-nodes", setting: "etcdNodes", rules: [checkWorkerNodeUtilization]}
+} as const satisfies NodePoolTierDefinition;

@@ -1,12 +1,12 @@
 // Defines the fleet controller tier: a hub cluster that runs the services that all management clusters share.
 
 import type {
+  BomTierDecision,
   ComponentSize,
-  GlobalVmTierDefinition,
-  TierDecision,
-  TierRequest,
-  TierSizingContext,
-  TierSwitchState
+  GlobalTierDecisionInput,
+  GlobalTierSizingContext,
+  GlobalTierSwitchState,
+  GlobalVmTierDefinition
 } from "./definition.js";
 
 type Role = "fleet-control-plane" | "fleet-workers" | "federation-controller";
@@ -27,18 +27,18 @@ export const fleetControllerTier = {
   sizeComponents
 } as const satisfies GlobalVmTierDefinition<Role>;
 
-function decide({isRequested, isHierarchical, hasSeveralManagementClusters}: TierRequest): TierDecision {
+function decide({isRequested, isHierarchical, hasSeveralManagementClusters}: GlobalTierDecisionInput): BomTierDecision {
   if (!hasSeveralManagementClusters) return {isOn: false, reason: "no-fleet"};
   return isRequested || isHierarchical ? {isOn: true, reason: "fleet"} : {isOn: false, reason: "fleet-off"};
 }
 
-function describeLock({isOn, isHierarchical, hasSeveralManagementClusters, guideLock}: TierSwitchState): string {
+function describeLock({isOn, isHierarchical, hasSeveralManagementClusters, guideLock}: GlobalTierSwitchState): string {
   if (!isOn && !hasSeveralManagementClusters) return "Needs two or more management clusters";
   if (isOn && isHierarchical) return "Part of the hierarchical layout";
   return guideLock;
 }
 
-function sizeComponents({isHierarchical, getMinimumWorkers, rule}: TierSizingContext): ComponentSize<Role>[] {
+function sizeComponents({isHierarchical, getMinimumWorkers, rule}: GlobalTierSizingContext): ComponentSize<Role>[] {
   const workers = getMinimumWorkers();
   const controlPlaneRole = isHierarchical ? "federation-controller" : "fleet-control-plane";
   return [

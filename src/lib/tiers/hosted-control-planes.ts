@@ -1,6 +1,6 @@
 // Defines the tier of nodes that run the workload clusters' hosted control planes.
 
-import type {ClusterTierDefinition} from "./definition.js";
+import type {NodePoolTierDefinition} from "./definition.js";
 
 export const hostedControlPlanesTier = {
   id: "hosted-control-planes",
@@ -10,4 +10,4 @@ export const hostedControlPlanesTier = {
   storage: "block",
   roles: {"hosted-control-planes": {name: "Hosted control planes"}},
   switch: {kind: "none"}
-} as const satisfies ClusterTierDefinition;
+} as const satisfies NodePoolTierDefinition;

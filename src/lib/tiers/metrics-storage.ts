@@ -2,11 +2,11 @@
 
 import {figure} from "../engine/value.js";
 import type {
-  BucketRequests,
   BucketSize,
   BucketUsageContext,
-  ObjectStorageTierDefinition,
-  TierSizingContext
+  GlobalTierSizingContext,
+  MonthlyBucketRequests,
+  ObjectStorageTierDefinition
 } from "./definition.js";
 import {estimateFleetSampleRate, thanosTier} from "./thanos.js";
 
@@ -24,7 +24,7 @@ export const metricsStorageTier = {
   estimateRequests
 } as const satisfies ObjectStorageTierDefinition<"object-storage">;
 
-function sizeBucket(context: TierSizingContext): BucketSize<"object-storage"> {
+function sizeBucket(context: GlobalTierSizingContext): BucketSize<"object-storage"> {
   const objectTB = context.demand().objectStorageTB;
   return {role: "object-storage", objectTB, writeLoad: estimateFleetSampleRate(context)};
 }
@@ -34,7 +34,7 @@ function sizeBucket(context: TierSizingContext): BucketSize<"object-storage"> {
  * not with stored TB, because the compactor and stores poll every block of every Prometheus, however small. Source:
  * Thanos, issue 2643.
  */
-function estimateRequests(context: BucketUsageContext): BucketRequests {
+function estimateRequests(context: BucketUsageContext): MonthlyBucketRequests {
   const {objectTB, managementClusters, input, rule, constant, traffic} = context;
   const days = figure("Block lifetime", "days")`
     {retention}${input("objectRetentionDays")} + {deletion delay}${constant("object-days-beyond")}`;

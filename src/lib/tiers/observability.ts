@@ -1,7 +1,7 @@
 // Defines the tier of dedicated Prometheus nodes. Without it, Prometheus runs on the platform workers.
 
-import {checkWorkerFill} from "./dedicated-node-rules.js";
-import type {ClusterTierDefinition} from "./definition.js";
+import {checkWorkerNodeUtilization} from "./dedicated-node-rules.js";
+import type {NodePoolTierDefinition} from "./definition.js";
 
 export const observabilityTier = {
   id: "observability",
@@ -10,5 +10,10 @@ export const observabilityTier = {
   scope: "cluster",
   storage: "block",
   roles: {observability: {name: "Observability"}},
-  switch: {kind: "dedicated-nodes", setting: "observabilityNodes", rules: [checkWorkerFill], isInMeasuredUsage: true}
-} as const satisfies ClusterTierDefinition;
+  switch: {
+    kind: "dedicated-nodes",
+    setting: "observabilityNodes",
+    rules: [checkWorkerNodeUtilization],
+    isInMeasuredUsage: true
+  }
+} as const satisfies NodePoolTierDefinition;

@@ -1,6 +1,6 @@
 // Defines the tier of workers that run the platform, and everything else that has no dedicated nodes.
 
-import type {ClusterTierDefinition} from "./definition.js";
+import type {NodePoolTierDefinition} from "./definition.js";
 
 export const platformTier = {
   id: "platform",
@@ -10,4 +10,4 @@ export const platformTier = {
   storage: "block",
   roles: {platform: {name: "Platform workers"}},
   switch: {kind: "none"}
-} as const satisfies ClusterTierDefinition;
+} as const satisfies NodePoolTierDefinition;

@@ -3,7 +3,7 @@
 
 import {controlPlaneTier} from "./control-plane.js";
 import {controllersTier} from "./controllers.js";
-import type {RoleDefinition, SettingSwitch, TierDefinition} from "./definition.js";
+import type {BomTierDefinition, BooleanTierSwitch, RoleDefinition} from "./definition.js";
 import {etcdTier} from "./etcd.js";
 import {fleetControllerTier} from "./fleet-controller.js";
 import {hostedControlPlanesTier} from "./hosted-control-planes.js";
@@ -30,25 +30,25 @@ type Intersection<Union> = (Union extends unknown ? (member: Union) => void : ne
   ? All
   : never;
 
-export type TierId = Definition["id"];
+export type BomTierId = Definition["id"];
 /** The kind of a BOM line, such as "control-plane" or "thanos-query". Each role belongs to one BOM tier. */
-export type BillRole = KeysOfEach<Definition["roles"]>;
+export type BomRole = KeysOfEach<Definition["roles"]>;
 
 /**
  * The ID of a BOM tier that can run on either shared or dedicated nodes. Such a tier has one role, with the same ID.
  */
-export type DedicatedTierId = Extract<Definition, {switch: {kind: "dedicated-nodes"}}>["id"];
+export type DedicatedNodesTierId = Extract<Definition, {switch: {kind: "dedicated-nodes"}}>["id"];
 
 /**
  * The names of the scenario fields that BOM tiers refer to. A misspelled name causes a type error where the field is
  * read.
  */
-export type TierSettingKey =
+export type BomTierScenarioFieldKey =
   | Extract<Definition["switch"], {setting: string}>["setting"]
   | Extract<Definition, {retentionSetting: string}>["retentionSetting"];
 
 /** The definition of a registered BOM tier, such as Control plane or Thanos. */
-export type BomTier = TierDefinition<string, TierSettingKey> & {readonly id: TierId};
+export type BomTier = BomTierDefinition<string, BomTierScenarioFieldKey> & {readonly id: BomTierId};
 
 /** A BOM tier that all management clusters share, such as Thanos. */
 export type GlobalBomTier = Extract<BomTier, {scope: "global"}>;
@@ -63,36 +63,36 @@ type TierSettings = object & Intersection<Extract<Definition, {settings: object}
 /**
  * The scenario fields that BOM tiers add. scenario/fields.ts merges them with the other fields and checks their types.
  */
-export const tierSettings: TierSettings = Object.assign({}, ...bomTiers.map(({settings}) => settings));
+export const bomTierScenarioFields: TierSettings = Object.assign({}, ...bomTiers.map(({settings}) => settings));
 
 /**
  * Returns the roles in a BOM tier, such as "thanos-query" and "thanos-store", in the order in which the BOM lists them.
  */
-export const listTierRoles = (tier: BomTier): BillRole[] => Object.keys(tier.roles) as BillRole[];
+export const listBomTierRoles = (tier: BomTier): BomRole[] => Object.keys(tier.roles) as BomRole[];
 
-const tiersById = Object.fromEntries(bomTiers.map((tier) => [tier.id, tier])) as Record<TierId, BomTier>;
+const tiersById = Object.fromEntries(bomTiers.map((tier) => [tier.id, tier])) as Record<BomTierId, BomTier>;
 
 const tiersByRole = Object.fromEntries(
-  bomTiers.flatMap((tier) => listTierRoles(tier).map((role) => [role, tier]))
-) as Record<BillRole, BomTier>;
+  bomTiers.flatMap((tier) => listBomTierRoles(tier).map((role) => [role, tier]))
+) as Record<BomRole, BomTier>;
 
-const rolesById: Record<BillRole, RoleDefinition> = Object.assign({}, ...bomTiers.map(({roles}) => roles));
+const rolesById: Record<BomRole, RoleDefinition> = Object.assign({}, ...bomTiers.map(({roles}) => roles));
 
-export const getTier = (id: TierId): BomTier => tiersById[id];
+export const getBomTier = (id: BomTierId): BomTier => tiersById[id];
 
-export const getTierForRole = (role: BillRole): BomTier => tiersByRole[role];
+export const getBomTierContainingRole = (role: BomRole): BomTier => tiersByRole[role];
 
-export const getRoleDefinition = (role: BillRole): RoleDefinition => rolesById[role];
+export const getRoleDefinition = (role: BomRole): RoleDefinition => rolesById[role];
 
 /** Returns whether any of `lines` belongs to the BOM tier `id`. */
-export function includesTier(lines: readonly {readonly role: BillRole}[], id: TierId): boolean {
-  return lines.some(({role}) => getTierForRole(role).id === id);
+export function includesBomTier(lines: readonly {readonly role: BomRole}[], id: BomTierId): boolean {
+  return lines.some(({role}) => getBomTierContainingRole(role).id === id);
 }
 
 /**
  * Returns the switch that enables a global BOM tier. For a bucket that depends on another tier, it returns that tier's
  * switch.
  */
-export function getControllingSwitch({switch: tierSwitch}: GlobalBomTier): SettingSwitch<TierSettingKey> {
+export function getGlobalTierSwitch({switch: tierSwitch}: GlobalBomTier): BooleanTierSwitch<BomTierScenarioFieldKey> {
   return tierSwitch.kind === "follows" ? tierSwitch.tier.switch : tierSwitch;
 }

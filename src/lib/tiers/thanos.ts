@@ -10,12 +10,12 @@ import {
 import {formula} from "../engine/formula.js";
 import {figure, type Operand, type Value} from "../engine/value.js";
 import type {
+  BomTierDecision,
   ComponentSize,
-  GlobalVmTierDefinition,
-  TierDecision,
-  TierRequest,
-  TierSizingContext,
-  TierSwitchState
+  GlobalTierDecisionInput,
+  GlobalTierSizingContext,
+  GlobalTierSwitchState,
+  GlobalVmTierDefinition
 } from "./definition.js";
 
 const roles = {
@@ -42,29 +42,29 @@ export const thanosTier = {
   sizeComponents
 } as const satisfies GlobalVmTierDefinition<keyof typeof roles>;
 
-function decide({isRequested}: TierRequest): TierDecision {
+function decide({isRequested}: GlobalTierDecisionInput): BomTierDecision {
   return {isOn: isRequested, reason: isRequested ? "metrics" : "metrics-off"};
 }
 
-function describeLock({isOn, isRequested, isAboveLargeScaleTier, basis, guideLock}: TierSwitchState): string {
+function describeLock({isOn, isRequested, isAboveLargeScaleTier, basis, guideLock}: GlobalTierSwitchState): string {
   const isFromGuide = isOn && (!isRequested || isAboveLargeScaleTier);
   return isFromGuide || basis === "guide" ? guideLock : "";
 }
 
-function sizeComponents(context: TierSizingContext): Component[] {
+function sizeComponents(context: GlobalTierSizingContext): Component[] {
   const sampleRate = estimateFleetSampleRate(context);
   return [...sizeHubs(context), ...sizeQueryAndStore(sampleRate, context), sizeCompactor(sampleRate, context)];
 }
 
 /** Returns the samples per second that all Prometheus replicas in the fleet write. */
-export function estimateFleetSampleRate({demand, input, rule}: TierSizingContext): Value {
+export function estimateFleetSampleRate({demand, input, rule}: GlobalTierSizingContext): Value {
   const perReplica = figure("Samples per second", "samples/s")`${demand().series.likely} / ${input("scrapeSeconds")}`;
   return figure("Sample rate of all Prometheus replicas", "samples/s")`
     {replicas}${rule("prometheus-replicas")} × {samples/s per replica}${perReplica}`;
 }
 
 /** Sizes the Thanos instance in each regional observability hub. Only the hierarchical layout has hubs. */
-function sizeHubs(context: TierSizingContext): Component[] {
+function sizeHubs(context: GlobalTierSizingContext): Component[] {
   const hubs = context.countHubs();
   if (hubs === undefined) return [];
 
@@ -76,7 +76,7 @@ function sizeHubs(context: TierSizingContext): Component[] {
  * Sizes the Thanos Query and Store instances. The metric series are sharded across them, with two copies of each
  * series.
  */
-function sizeQueryAndStore(sampleRate: Value, context: TierSizingContext): Component[] {
+function sizeQueryAndStore(sampleRate: Value, context: GlobalTierSizingContext): Component[] {
   const {rule} = context;
   const {series} = context.demand();
   const replicas = rule("thanos-instances");
@@ -110,7 +110,7 @@ function sizeQueryAndStore(sampleRate: Value, context: TierSizingContext): Compo
 }
 
 /** Sizes the Thanos Compactor. There is only one, because two compactors would corrupt the same blocks. */
-function sizeCompactor(sampleRate: Value, context: TierSizingContext): Component {
+function sizeCompactor(sampleRate: Value, context: GlobalTierSizingContext): Component {
   const {rule} = context;
   const {series, compactorDiskGB} = context.demand();
   const size = sizeInstance(series, context);
@@ -137,7 +137,7 @@ const vcpuFormula = formula(
 
 function sizeInstance(
   series: Operand,
-  {rule}: TierSizingContext,
+  {rule}: GlobalTierSizingContext,
   hubs: readonly Value[] = []
 ): Pick<Component, "vcpu" | "memoryGiB"> {
   const cores = rule("thanos-vcpu");

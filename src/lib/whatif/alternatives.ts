@@ -3,7 +3,7 @@
 import {sum} from "d3-array";
 import {type PriceBook, type PriceBookId, priceBookIds, priceBookNames} from "../catalog/price-books.js";
 import type {Catalog} from "../catalog/tables.js";
-import {type Commitment, commitmentTerms} from "../catalog/vocabulary.js";
+import {type CommitmentTerm, commitmentTerms} from "../catalog/vocabulary.js";
 import {buildPaymentSchedule, type Cost, type PaymentSchedule} from "../cost/cost.js";
 import {convertVcpuToCores, getCpuOvercommitRatios} from "../cost/host-packing.js";
 import {findNearestPlace, getCostParameter, type PricingContext} from "../cost/pricing.js";
@@ -34,7 +34,7 @@ export function comparePriceBooks(
   const books = priceBookIds.flatMap((id) => catalogs[id]?.prices ?? []);
   return books.flatMap((book) => {
     const catalog = catalogs[book.id];
-    const repricedInput = moveToPriceBook(input, book, books);
+    const repricedInput = switchScenarioPriceBook(input, book, books);
     const {cost, bought, scenario} = (catalog && plan(repricedInput, catalog)) ?? {};
     if (!catalog || !cost || !bought || !scenario) return [];
 
@@ -53,7 +53,11 @@ export function comparePriceBooks(
 }
 
 /** Returns the scenario with another price book, and with each region priced as that book's nearest region. */
-export function moveToPriceBook(input: ScenarioInput, book: PriceBook, books: readonly PriceBook[]): ScenarioInput {
+export function switchScenarioPriceBook(
+  input: ScenarioInput,
+  book: PriceBook,
+  books: readonly PriceBook[]
+): ScenarioInput {
   const {regions} = input;
   return {
     ...input,
@@ -65,7 +69,7 @@ export function moveToPriceBook(input: ScenarioInput, book: PriceBook, books: re
 
 /** The cost of a fleet under one cloud commitment, such as on-demand or a 3-year term. */
 export interface CommitmentComparison extends Pick<Cost, "month" | "year" | "upfront" | "eachMonth"> {
-  readonly commitment: Commitment;
+  readonly commitment: CommitmentTerm;
   /** The amortized saving over on-demand pricing, in USD per month. */
   readonly saving: number;
   /** The saving as a fraction of the on-demand cost. */

@@ -8,7 +8,7 @@ import {
   type SwitchField,
   switchFieldKind
 } from "../scenario/field-kinds.js";
-import {listQueryParameters, type ParsedLinkParameters, parseLinkParameters} from "../scenario/link.js";
+import {listQueryParameters, type ParsedQueryParameters, parseQueryParameters} from "../scenario/link.js";
 import {parseFieldText} from "../scenario/parse.js";
 
 const nodesChanged = integerFieldKind(0, 100_000, "nodes");
@@ -114,11 +114,11 @@ export function completeWorkloadSettings(input: WorkloadInput): WorkloadSettings
 }
 
 /** Parses the "w." parameters of a query string. It reports invalid parameters instead of throwing. */
-export function parseWorkloadParameters(query: string): ParsedLinkParameters<WorkloadInput> {
+export function parseWorkloadParameters(query: string): ParsedQueryParameters<WorkloadInput> {
   const parse = (key: WorkloadFieldKey, text: string) => parseFieldText(workloadFields[key], text);
   const findKey = (name: string) => workloadFieldKeys.find((key) => `w.${key}` === name);
   const parameters = listQueryParameters(query).filter(([name]) => name.startsWith("w."));
-  const {input, problems} = parseLinkParameters(parameters, "the workload cluster", findKey, parse, "w.");
+  const {input, problems} = parseQueryParameters(parameters, "the workload cluster", findKey, parse, "w.");
   return {input: input as WorkloadInput, problems};
 }
 

@@ -26,7 +26,7 @@ export interface WorkloadTables {
   readonly reference: ReferenceTables;
 }
 
-export interface WorkloadFigure extends Estimate<Value> {
+export interface WorkloadQuantity extends Estimate<Value> {
   readonly label: string;
   readonly unit: string;
 }
@@ -39,7 +39,7 @@ const ETCD_CLASSES_FILE = "upstream/etcd-hardware-classes.csv";
 /** Evaluates the formulas of the workload cluster model on demand. */
 export interface WorkloadCalculator {
   /** Calculates the quantity with the given ID in data/workload/figures.yaml, such as "cluster.nodes". */
-  readonly evaluateFigure: (id: string) => WorkloadFigure;
+  readonly evaluateFigure: (id: string) => WorkloadQuantity;
   /**
    * Returns the value of a formula operand: a quantity's ID, or a prefixed reference such as "set:cores" for an input.
    */
@@ -52,7 +52,7 @@ export function createWorkloadCalculator(
   settings: WorkloadSettings,
   {catalog, reference}: WorkloadTables
 ): WorkloadCalculator {
-  const evaluateFigure = memoize((id: string): WorkloadFigure => {
+  const evaluateFigure = memoize((id: string): WorkloadQuantity => {
     const {field, formula, ...row} = getRowById(reference.workloadFigures, id, FIGURES_FILE);
     const {label, unit} = field ? getWorkloadField(field) : row;
     if (field && settings[field as WorkloadFieldKey] !== "auto")
@@ -115,7 +115,7 @@ const getWorkloadField = (key: string) => getRequiredEntry(workloadFields, key);
 const swapBounds = ({low, likely, high}: Estimate<Value>) => ({low: high, likely, high: low});
 
 /** Returns the smallest etcd hardware class whose example cluster has enough nodes, or else the largest class. */
-function selectEtcdClass(nodes: WorkloadFigure, {etcdClasses}: Catalog) {
+function selectEtcdClass(nodes: WorkloadQuantity, {etcdClasses}: Catalog) {
   const found =
     etcdClasses.find(({exampleNodes}) => exampleNodes >= toConcreteNumber(nodes.likely)) ?? etcdClasses.at(-1);
   return getRowById(etcdClasses, found?.id ?? "", ETCD_CLASSES_FILE);

@@ -15,7 +15,7 @@ export function countProfileNodes({controlPlaneMachines, workers}: ClusterProfil
  * Returns the cluster profile with the given name, or else the largest profile. Returns `undefined` if the name is
  * `FLEET_AVERAGE` or there are no profiles.
  */
-export function findProfile(profiles: readonly ClusterProfile[], name: string): ClusterProfile | undefined {
+export function findProfileOrLargest(profiles: readonly ClusterProfile[], name: string): ClusterProfile | undefined {
   if (name === FLEET_AVERAGE) return undefined;
   return profiles.find((profile) => profile.name === name) ?? greatest(profiles, countProfileNodes);
 }
@@ -25,6 +25,6 @@ export function hasExplicitNodeCount({nodes}: WorkloadInput): boolean {
   return typeof nodes === "number";
 }
 
-export function applyProfile(input: WorkloadInput, profile: ClusterProfile | undefined): WorkloadInput {
+export function withProfileNodeCount(input: WorkloadInput, profile: ClusterProfile | undefined): WorkloadInput {
   return profile && !hasExplicitNodeCount(input) ? {...input, nodes: countProfileNodes(profile)} : input;
 }

@@ -13,11 +13,11 @@ import type {Plan} from "../plan/plan.js";
 import {classifyUtilization, getTightUtilizationThreshold, type UtilizationStatus} from "../sizing/base/limits.js";
 import {formatPercent} from "../text/format.js";
 import {completeWorkloadSettings, type WorkloadInput} from "./fields.js";
-import {createWorkloadCalculator, type WorkloadFigure, type WorkloadTables} from "./figures.js";
+import {createWorkloadCalculator, type WorkloadQuantity, type WorkloadTables} from "./figures.js";
 
 /** A row of data/workload/limits.csv, with the cluster's demand and utilization for that limit. */
 interface WorkloadLimit extends Omit<ReferenceTables["workloadLimits"][number], "demand" | "capacity"> {
-  readonly demand: WorkloadFigure;
+  readonly demand: WorkloadQuantity;
   readonly capacity: Value;
   /** The demand as a fraction of the capacity. */
   readonly used: Estimate<Value>;
@@ -26,7 +26,7 @@ interface WorkloadLimit extends Omit<ReferenceTables["workloadLimits"][number], 
 
 /** The calculated quantities and capacity limits of one workload cluster, as `Value`s that can be explained. */
 export interface WorkloadClusterValues {
-  readonly figures: Readonly<Record<string, WorkloadFigure>>;
+  readonly figures: Readonly<Record<string, WorkloadQuantity>>;
   /** The capacity limits, highest utilization first. In a tie, hard limits come before soft limits. */
   readonly limits: readonly WorkloadLimit[];
 }

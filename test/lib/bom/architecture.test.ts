@@ -2,20 +2,20 @@ import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {
   type ArchitectureDiagram,
-  buildArchitecture,
+  buildArchitectureDiagram,
   findRegionBlastRadius,
   formatClusterCardTitle
 } from "../../../src/lib/bom/architecture.js";
 import {buildBom} from "../../../src/lib/bom/bom.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {USD} from "../../../src/lib/text/currency.js";
 import {onprem} from "../../priced.js";
 
 function planArchitecture(input: ScenarioInput): ArchitectureDiagram {
   const planned = plan(input, onprem);
-  return buildArchitecture(planned, buildBom(planned, {currency: USD}));
+  return buildArchitectureDiagram(planned, buildBom(planned, {currency: USD}));
 }
 
 describe("architecture diagram", () => {

@@ -1,11 +1,15 @@
 import {describe, expect, test} from "vitest";
-import {findGuideDiskTargets, listDiskTargets} from "../../../src/lib/bom/disk-targets.js";
-import {buildDiskSizePath, buildGuideDiskTargetPath, explainWithBom} from "../../../src/lib/bom/explain.js";
-import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {findScalingGuideDiskTargets, listDiskRequirements} from "../../../src/lib/bom/disk-targets.js";
+import {
+  buildDiskSizeExplanationPath,
+  buildDiskTargetExplanationPath,
+  explainPlanOrBomValue
+} from "../../../src/lib/bom/explain.js";
+import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {onprem} from "../../priced.js";
 import {buildPricedPlan} from "./plans.js";
 
-const xl = buildPricedPlan(openingScenario);
+const xl = buildPricedPlan(initialExampleScenario);
 
 describe("etcd disk requirements from the NKP scaling guide", () => {
   // Source: the guide's "etcd Configuration" of each tier, and the 25 ms of its "Scale Testing Checklist".
@@ -16,16 +20,19 @@ describe("etcd disk requirements from the NKP scaling guide", () => {
     ["xl", 5_000, 5],
     ["extreme", 5_000, 5]
   ] as const)("the %s scale tier requires %i IOPS and %i ms latency", (tier, iops, latencyMs) => {
-    expect(findGuideDiskTargets(tier, onprem)).toMatchObject({iops: {value: iops}, latency: {value: latencyMs}});
+    expect(findScalingGuideDiskTargets(tier, onprem)).toMatchObject({iops: {value: iops}, latency: {value: latencyMs}});
   });
 
   test("the IOPS requirement cites the NKP scaling guide as its source", () => {
-    expect(explainWithBom(xl, onprem, buildGuideDiskTargetPath("iops"))).toMatchObject({value: 5_000, source: "S001"});
+    expect(explainPlanOrBomValue(xl, onprem, buildDiskTargetExplanationPath("iops"))).toMatchObject({
+      value: 5_000,
+      source: "S001"
+    });
   });
 });
 
 describe("disk requirements list", () => {
-  const disks = listDiskTargets(xl);
+  const disks = listDiskRequirements(xl);
 
   test("merges the identical disks of all management clusters", () => {
     // Six management clusters have three etcd members each. 50 GB is 46.6 GiB.
@@ -34,6 +41,6 @@ describe("disk requirements list", () => {
 
   test("shows the same disk sizes as their explanations", () => {
     for (const {line, sizeGiB} of disks)
-      expect(explainWithBom(xl, onprem, buildDiskSizePath(line.id)).value).toBe(sizeGiB);
+      expect(explainPlanOrBomValue(xl, onprem, buildDiskSizeExplanationPath(line.id)).value).toBe(sizeGiB);
   });
 });

@@ -2,7 +2,7 @@ import {sum} from "d3";
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
 import {describeBomLineSizes, describeVmSpecification, groupBom, sumBomLines} from "../../../src/lib/bom/groups.js";
-import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {bomScenarios, buildPricedPlan} from "./plans.js";
 
 describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
@@ -22,7 +22,7 @@ describe.each(bomScenarios)("BOM grouping for %s", (_, input) => {
 });
 
 describe("BOM grouping", () => {
-  const bom = buildBom(buildPricedPlan(openingScenario));
+  const bom = buildBom(buildPricedPlan(initialExampleScenario));
 
   test("lists the regions in scenario order, followed by the global tier", () => {
     expect(groupBom(bom, "region").map(({name}) => name)).toEqual(["us-west", "us-east", "eu", "Global tier"]);

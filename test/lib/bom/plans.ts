@@ -3,7 +3,7 @@
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {catalogs} from "../../priced.js";
 
@@ -14,9 +14,9 @@ const twoRegions = ["us-east-1", "eu-west-1"].map((name) => ({name, share: 0.5})
 
 /** Scenarios that cover each kind of BOM line, and display currencies with small and large rates. */
 export const bomScenarios: readonly [name: string, input: ScenarioInput][] = Object.entries<ScenarioInput>({
-  "XL on existing hosts": openingScenario,
-  "XL sized by the guide": {...openingScenario, basis: "guide"},
-  "new servers in JPY": {...openingScenario, provider: "metal3", currency: {JPY: 151.37}},
+  "XL on existing hosts": initialExampleScenario,
+  "XL sized by the guide": {...initialExampleScenario, basis: "guide"},
+  "new servers in JPY": {...initialExampleScenario, provider: "metal3", currency: {JPY: 151.37}},
   "committed AWS in EUR": {
     clusters: 900,
     provider: "aws",

@@ -2,21 +2,21 @@ import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
 import {sumBomLines} from "../../../src/lib/bom/groups.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {findReservedPlan} from "../../../src/lib/growth/reserve.js";
+import {findLargestPlanInReservation} from "../../../src/lib/growth/reserve.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalogForScenario} from "./plans.js";
 
 const forecastScenario = (input: ScenarioInput) => forecastGrowth(input, catalogForScenario(input), "2026-12-21");
 
 describe("hardware reserved for growth", () => {
   test.each<[string, ScenarioInput]>([
-    ["XL", openingScenario],
+    ["XL", initialExampleScenario],
     ["fast growth", {clusters: 300, to: 1_500, by: "2029-12-01"}],
     ["Rancher", {clusters: 350, machines: 9_000, provider: "vsphere", platform: "rancher", centraliseMetrics: true}]
   ])("has a BOM that adds up to the forecast's first hardware reservation for %s", (_, input) => {
     const forecast = forecastScenario(input);
-    const plan = findReservedPlan(forecast);
+    const plan = findLargestPlanInReservation(forecast);
     const {reserved, reservedDiskGiB} = forecast.purchases[0] ?? {};
 
     expect(plan && sumBomLines(buildBom(plan).lines)).toMatchObject({
@@ -30,10 +30,12 @@ describe("hardware reserved for growth", () => {
     const forecast = forecastScenario({clusters: 1_800, provider: "metal3", to: 3_100, by: "2030-01-01"});
 
     expect(forecast.money?.forGrowth).toBeGreaterThan(0);
-    expect(findReservedPlan(forecast)?.cost?.upfront.plan).toBe(forecast.money?.atStart);
+    expect(findLargestPlanInReservation(forecast)?.cost?.upfront.plan).toBe(forecast.money?.atStart);
   });
 
   test("is empty in a public cloud", () => {
-    expect(findReservedPlan(forecastScenario({clusters: 300, provider: "aws", horizon: 13}))).toBeUndefined();
+    expect(
+      findLargestPlanInReservation(forecastScenario({clusters: 300, provider: "aws", horizon: 13}))
+    ).toBeUndefined();
   });
 });

@@ -1,16 +1,16 @@
 import {describe, expect, test} from "vitest";
 import {buildBom} from "../../../src/lib/bom/bom.js";
-import {describeTierSwitch, optionalTierIds, type TierSwitch} from "../../../src/lib/bom/switches.js";
+import {type BomTierSwitch, getBomTierSwitch, switchableBomTierIds} from "../../../src/lib/bom/switches.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {USD} from "../../../src/lib/text/currency.js";
-import type {TierId} from "../../../src/lib/tiers/registry.js";
+import type {BomTierId} from "../../../src/lib/tiers/registry.js";
 import {aws, onprem} from "../../priced.js";
 
-function getSwitch(tier: TierId, input: ScenarioInput): TierSwitch {
+function getSwitch(tier: BomTierId, input: ScenarioInput): BomTierSwitch {
   const planned = plan(input, input.provider === "aws" ? aws : onprem);
-  return describeTierSwitch(tier, planned, buildBom(planned, {currency: USD}));
+  return getBomTierSwitch(tier, planned, buildBom(planned, {currency: USD}));
 }
 
 const fleets: Readonly<Record<string, ScenarioInput>> = {
@@ -24,7 +24,7 @@ const fleets: Readonly<Record<string, ScenarioInput>> = {
 
 describe("on/off switches for optional BOM tiers", () => {
   test.each(Object.entries(fleets))("can turn each unlocked BOM tier on and off for %s", (_, input) => {
-    for (const tier of optionalTierIds) {
+    for (const tier of switchableBomTierIds) {
       const {isOn, changes, lockedBecause} = getSwitch(tier, input);
       if (lockedBecause) continue;
 
@@ -39,8 +39,8 @@ describe("on/off switches for optional BOM tiers", () => {
     ["a small fleet", ["fleet"]],
     ["a fleet on EKS", ["etcd", "fleet"]],
     ["a hierarchical layout", ["fleet"]],
-    ["the guide's design", optionalTierIds]
+    ["the guide's design", switchableBomTierIds]
   ])("in %s, are locked for exactly these BOM tiers: %j", (name, locked) => {
-    expect(optionalTierIds.filter((tier) => getSwitch(tier, fleets[name] ?? {}).lockedBecause)).toEqual(locked);
+    expect(switchableBomTierIds.filter((tier) => getSwitch(tier, fleets[name] ?? {}).lockedBecause)).toEqual(locked);
   });
 });

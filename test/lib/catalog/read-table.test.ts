@@ -2,9 +2,9 @@ import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
 import {freeformSourcedRowSchema, parseDataTable} from "../../../src/lib/catalog/read-table.js";
 import {
-  guideBillRowSchema,
-  ruleRowSchema,
+  modelParameterSchema,
   scaleTierSchema,
+  scalingGuideBomRowSchema,
   sourceCorrectionSchema
 } from "../../../src/lib/catalog/schemas.js";
 
@@ -51,14 +51,14 @@ describe("the CSV data table reader", () => {
   test("rejects a file that ends inside a quoted cell", () => {
     const bill = readDataFile("guide/bill.csv");
     const truncated = bill.slice(0, bill.lastIndexOf('"'));
-    expect(() => parseDataTable("guide/bill.csv", truncated, guideBillRowSchema)).toThrowError(
+    expect(() => parseDataTable("guide/bill.csv", truncated, scalingGuideBomRowSchema)).toThrowError(
       /guide\/bill\.csv row \d+/
     );
   });
 
   test("reports at most ten errors", () => {
     const rules = readDataFile("rules.csv").replaceAll("2026-11-22", "yesterday");
-    expect(() => parseDataTable("rules.csv", rules, ruleRowSchema)).toThrowError(
+    expect(() => parseDataTable("rules.csv", rules, modelParameterSchema)).toThrowError(
       /^(rules\.csv row .*\n){10}and \d+ more$/
     );
   });

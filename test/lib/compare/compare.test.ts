@@ -1,5 +1,9 @@
 import {describe, expect, test} from "vitest";
-import {type ComparedPlan, comparePlanHardwareAndCost, comparePlansInFull} from "../../../src/lib/compare/compare.js";
+import {
+  type ComparedPlan,
+  comparePlanHardwareAndCost,
+  comparePlansOnAllMetrics
+} from "../../../src/lib/compare/compare.js";
 import {
   buildComparisonRecords,
   formatComparisonSummary,
@@ -77,7 +81,7 @@ describe("plan comparison", () => {
       const planned = plan({clusters: 300, machines: 6_000, layout, regions}, priced);
       return {name: layout, plan: planned, catalog: priced};
     });
-    const rows = comparePlansInFull(compared).filter(({level, id}) => level === "failure" && id === "region");
+    const rows = comparePlansOnAllMetrics(compared).filter(({level, id}) => level === "failure" && id === "region");
     const getValues = (figure: string) => rows.find((row) => row.figure === figure)?.values;
     // With a single management cluster, the other region's 150 clusters become unmanaged.
     expect(getValues("clustersUnmanaged")?.map((value) => value?.plan)).toEqual([0, 150]);

@@ -1,21 +1,21 @@
 import {readFileSync} from "node:fs";
 import {sum} from "d3-array";
 import {describe, expect, test} from "vitest";
-import type {MeasuredEvidence} from "../../../src/lib/compare/evidence.js";
-import {compareWithGuide, type GuideComparison} from "../../../src/lib/compare/guide-comparison.js";
+import type {MeasurementWithPrediction} from "../../../src/lib/compare/evidence.js";
+import {compareWithScalingGuide, type ScalingGuideComparison} from "../../../src/lib/compare/guide-comparison.js";
 import {sizingMethods} from "../../../src/lib/compare/guide-designs.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {scaleTierPresets} from "../../../src/lib/scenario/scale-tiers.js";
 import {aws, onprem} from "../../priced.js";
 
-const evidence: MeasuredEvidence[] = JSON.parse(readFileSync("src/data/evidence.json", "utf8"));
+const evidence: MeasurementWithPrediction[] = JSON.parse(readFileSync("src/data/evidence.json", "utf8"));
 const regions = ["a", "b", "c"].map((name) => ({name, share: 1 / 3}));
-const compare = (input: ScenarioInput) => compareWithGuide(input, onprem, evidence);
-const findRow = ({rows}: GuideComparison, tier: string) => rows.find((row) => row.tier === tier);
-const reasonKinds = (comparison: GuideComparison, tier: string) =>
+const compare = (input: ScenarioInput) => compareWithScalingGuide(input, onprem, evidence);
+const findRow = ({rows}: ScalingGuideComparison, tier: string) => rows.find((row) => row.tier === tier);
+const reasonKinds = (comparison: ScalingGuideComparison, tier: string) =>
   findRow(comparison, tier)?.reasons.map(({kind}) => kind);
-const mismatchKinds = ({mismatches}: GuideComparison) => mismatches.map(({kind}) => kind);
+const mismatchKinds = ({mismatches}: ScalingGuideComparison) => mismatches.map(({kind}) => kind);
 
 describe("comparison with the NKP scaling guide for an XL fleet in three regions", () => {
   const input = {clusters: 800, machines: 20_000, regions};
@@ -71,7 +71,7 @@ describe("comparison with the NKP scaling guide", () => {
 
   test("reports the platform as the only mismatch for a plan on EKS", () => {
     const eks = {clusters: 90, provider: "aws", managedControlPlane: true} as const;
-    expect(mismatchKinds(compareWithGuide(eks, aws))).toEqual(["platform"]);
+    expect(mismatchKinds(compareWithScalingGuide(eks, aws))).toEqual(["platform"]);
   });
 
   test.each(scaleTierPresets)(

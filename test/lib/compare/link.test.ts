@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {formatComparison, parseComparison} from "../../../src/lib/compare/link.js";
+import {formatComparisonQuery, parseComparisonQuery} from "../../../src/lib/compare/link.js";
 import {applyLegacyDefaults, CURRENT_DEFAULTS_VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
 import {pickNonDefaultFields} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const read = (query: string) => parseComparison(query, catalog);
+const read = (query: string) => parseComparisonQuery(query, catalog);
 /** The defaults of version 1, which apply to links without a sizing method. Later versions always include it. */
 const legacyDefaults = applyLegacyDefaults({}, 1);
 const namedScenario = fc
@@ -17,10 +17,10 @@ const namedScenario = fc
 describe("share links for a comparison", () => {
   test("encode all scenarios in one readable query string", () => {
     const scenarios = [{clusters: 300}, {clusters: 300, layout: "multi", name: "R&D; 50% + x"}, {}] as const;
-    expect(formatComparison({scenarios, reason: ""}, catalog)).toBe(
+    expect(formatComparisonQuery({scenarios, reason: ""}, catalog)).toBe(
       `?a=clusters=300;basis=demand;v=${CURRENT_DEFAULTS_VERSION}&b=name=R%2526D%253B+50%2525+%252B+x;clusters=300;layout=multi;basis=demand;v=${CURRENT_DEFAULTS_VERSION}&c=basis=demand;v=${CURRENT_DEFAULTS_VERSION}`
     );
-    expect(formatComparison({scenarios: [{clusters: 300}], pick: 0, reason: "Cheap & calm"}, catalog)).toBe(
+    expect(formatComparisonQuery({scenarios: [{clusters: 300}], pick: 0, reason: "Cheap & calm"}, catalog)).toBe(
       `?a=clusters=300;basis=demand;v=${CURRENT_DEFAULTS_VERSION}&pick=a&reason=Cheap+%26+calm`
     );
   });
@@ -33,7 +33,7 @@ describe("share links for a comparison", () => {
     });
     fc.assert(
       fc.property(comparisons, (comparison) => {
-        const {comparison: parsed, problems} = read(formatComparison(comparison, catalog));
+        const {comparison: parsed, problems} = read(formatComparisonQuery(comparison, catalog));
         expect([problems, parsed.pick, parsed.reason]).toEqual([[], comparison.pick, comparison.reason]);
         expect(parsed.scenarios.map((input) => pickNonDefaultFields(input, catalog))).toEqual(
           comparison.scenarios.map((input) => pickNonDefaultFields(input, catalog))

@@ -3,7 +3,7 @@ import {describe, expect, test} from "vitest";
 import {shortlistLayouts} from "../../../src/lib/compare/compare.js";
 import {comparisonLetters} from "../../../src/lib/compare/comparison.js";
 import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
-import {buildOutgrownRow} from "../../../src/lib/compare/option-rows.js";
+import {buildScaleOutThresholdRow} from "../../../src/lib/compare/option-rows.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatUsd} from "../../../src/lib/text/format.js";
@@ -128,7 +128,7 @@ describe("the decision memo's layout shortlist", () => {
 describe("capacity row of the options table", () => {
   test('is labeled "Next management cluster" only if some option\'s layout can add one', () => {
     const buildRow = (...inputs: ScenarioInput[]) => {
-      const {name, values} = buildOutgrownRow(buildMemo(inputs).options);
+      const {name, values} = buildScaleOutThresholdRow(buildMemo(inputs).options);
       return [name, ...values];
     };
     // At 20 machines per cluster, cluster 501 adds the 10,001st machine to the Prism Central.

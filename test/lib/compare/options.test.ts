@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {arrangeMemoOptions, type MemoCandidates, nameMemoOptions} from "../../../src/lib/compare/options.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 import {numberedRegions} from "../layout/fleets.js";
 
@@ -27,7 +27,7 @@ describe("the list of options in a decision memo", () => {
   });
 
   test("omits the site's default example unless a scenario was saved for comparison", () => {
-    const candidates = {baseline: openingScenario, current: {clusters: 350}};
+    const candidates = {baseline: initialExampleScenario, current: {clusters: 350}};
     expect(arrange({...candidates, alternatives: []}).clusters).toEqual([350]);
     expect(arrange({...candidates, alternatives: [saved(600)]}).clusters).toEqual([1_800, 600, 350]);
   });

@@ -6,7 +6,7 @@ import type {CostablePlan} from "../../../src/lib/cost/pricing.js";
 import type {Range} from "../../../src/lib/engine/estimates.js";
 import {roundToCents} from "../../../src/lib/engine/formula-compiler.js";
 import {type Evaluated, evaluateAsNumbers} from "../../../src/lib/engine/value.js";
-import type {BillLine} from "../../../src/lib/model/bill.js";
+import type {PlanBomLine} from "../../../src/lib/model/bill.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
@@ -22,7 +22,7 @@ const sum = (lines: readonly CostLine[], bound: keyof Range = "plan") =>
   roundToCents(lines.reduce((total, {month}) => total + month[bound], 0));
 
 /** Builds a BOM line that defaults to one node with 16 vCPU, 64 GiB and no disk. */
-const billLine = (line: Partial<BillLine>): BillLine => ({
+const billLine = (line: Partial<PlanBomLine>): PlanBomLine => ({
   id: "mc1-platform",
   region: "region-1",
   managementCluster: "mc1",
@@ -41,7 +41,7 @@ const billLine = (line: Partial<BillLine>): BillLine => ({
   source: "S001",
   ...line
 });
-const costOfLine = (line: Partial<BillLine>, book: PriceBook, input: ScenarioInput = {}) =>
+const costOfLine = (line: Partial<PlanBomLine>, book: PriceBook, input: ScenarioInput = {}) =>
   pricePlan({...planWithBook(input, book), bill: [billLine(line)]}, book);
 const withInstances = (book: PriceBook, ...instances: string[]): PriceBook => ({
   ...book,

@@ -1,12 +1,12 @@
 import {describe, expect, test} from "vitest";
 import {checkExistingHostFit, describeExistingHostFit} from "../../../src/lib/cost/existing-hosts.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {buildForecastVerdict} from "../../../src/lib/growth/headline.js";
+import {buildForecastSummaryText} from "../../../src/lib/growth/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {fields} from "../../../src/lib/scenario/fields.js";
 import {checkScenario} from "../../../src/lib/scenario/file.js";
-import {formatFieldForInput, formatLink, parseLink} from "../../../src/lib/scenario/link.js";
+import {formatFieldForInput, formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {parseFieldText} from "../../../src/lib/scenario/parse.js";
 import {onprem} from "../../priced.js";
 
@@ -110,7 +110,7 @@ describe("parsing a description of existing hosts", () => {
     for (const separator of [";", ",", " +", " and"])
       expect(parseHosts(`3 x 64 cores, 1024 GiB${separator} 1 x 24 cores, 256 GiB`), separator).toEqual(ownHosts);
     expect(parseHosts(formatFieldForInput("ownHosts", {ownHosts}))).toEqual(ownHosts);
-    expect(parseLink(formatLink({ownHosts}, onprem), onprem).input.ownHosts).toEqual(ownHosts);
+    expect(parseScenarioQuery(formatScenarioQuery({ownHosts}, onprem), onprem).input.ownHosts).toEqual(ownHosts);
   });
 
   test("rejects a host size that omits a property that another size specifies", () => {
@@ -154,7 +154,7 @@ describe("the forecast summary for existing hosts", () => {
   test("warns that workload machines need additional host capacity", () => {
     const fleet = {clusters: 15, machines: 90, provider: "openstack", platform: "cluster-api"} as const;
     const ownHosts = parseHosts("3 x 96 cores, 512 GiB, 94 % used");
-    const {heading, lead} = buildForecastVerdict(forecastGrowth({...fleet, ownHosts}, onprem, "2026-12-26"));
+    const {heading, lead} = buildForecastSummaryText(forecastGrowth({...fleet, ownHosts}, onprem, "2026-12-26"));
     expect(`${heading} ${lead}`).toMatch(
       /does not fit on your existing hosts.*New workload machines need additional host capacity/
     );

@@ -4,13 +4,17 @@ import {describe, expect, test} from "vitest";
 import {readDataFile} from "../../../src/data/read-data.js";
 import {costInputMinimums, type PriceBook} from "../../../src/lib/catalog/price-books.js";
 import {loadPriceBook} from "../../../src/lib/catalog/price-tables.js";
-import {allocateServerCosts, computeServerUsageCost, splitByLargestRemainder} from "../../../src/lib/cost/cost.js";
+import {
+  allocateServerCosts,
+  computeUsedServerCapacityCost,
+  splitByLargestRemainder
+} from "../../../src/lib/cost/cost.js";
 import {type HostResources, packVmsOntoHosts, type VmGroup} from "../../../src/lib/cost/host-packing.js";
 import {priceNewServers} from "../../../src/lib/cost/hosts.js";
 import type {CostLineValues, PricingContext} from "../../../src/lib/cost/pricing.js";
 import {buildRange} from "../../../src/lib/engine/estimates.js";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
-import type {BillLine} from "../../../src/lib/model/bill.js";
+import type {PlanBomLine} from "../../../src/lib/model/bill.js";
 import {type Plan, type PlanValues, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {hostBook} from "../../fixtures/host-book.js";
@@ -29,7 +33,7 @@ function priceScenario(input: ScenarioInput, book = onprem) {
   return evaluateAsNumbers(() => priceNewServers(planned, buildPricing(planned, book)));
 }
 
-type Sizes = Pick<BillLine, "id" | "role"> & {
+type Sizes = Pick<PlanBomLine, "id" | "role"> & {
   count: number;
   vcpu: number;
   memoryGiB: number;
@@ -39,7 +43,7 @@ type Sizes = Pick<BillLine, "id" | "role"> & {
 };
 
 /** Builds a BOM line whose low, planned and high values are equal. */
-function line({id, role, count, vcpu, memoryGiB, storageGB, region = "region-1", iops}: Sizes): BillLine {
+function line({id, role, count, vcpu, memoryGiB, storageGB, region = "region-1", iops}: Sizes): PlanBomLine {
   const same = (value: number) => buildRange(() => value);
   return {
     id,
@@ -62,7 +66,7 @@ function line({id, role, count, vcpu, memoryGiB, storageGB, region = "region-1",
 }
 
 /** Builds a single-region plan with the given BOM. */
-function planWithBill(...bill: BillLine[]): Plan {
+function planWithBill(...bill: PlanBomLine[]): Plan {
   return {...plan({}, catalog), bill};
 }
 
@@ -267,7 +271,7 @@ describe("server cost", () => {
     // Memory (352 of 3 × 728 GiB) is fuller than CPU (56 of 3 × 120 cores), so it sets the used share of the
     // $5,601.53.
     expect(hosts[0]?.used).toBeCloseTo(352 / (3 * 728), 9);
-    expect(computeServerUsageCost({hosts, lines})).toEqual({
+    expect(computeUsedServerCapacityCost({hosts, lines})).toEqual({
       part: expect.closeTo(0.161_172, 6),
       month: expect.closeTo(902.81, 2)
     });
@@ -292,7 +296,7 @@ describe("server cost", () => {
   });
 
   /** Builds the BOM line for object storage. */
-  function objects(tb: number): BillLine {
+  function objects(tb: number): PlanBomLine {
     const none = {count: 0, vcpu: 0, memoryGiB: 0, storageGB: 0};
     const stored = line({id: "object-storage", role: "object-storage", region: "global", ...none});
     return {...stored, instances: 1, objectTB: buildRange(() => tb)};

@@ -1,12 +1,13 @@
 import {describe, expect, test} from "vitest";
-import {estimateWorkloadFees} from "../../../src/lib/cost/workload-fees.js";
+import {estimateWorkloadControlPlaneFees} from "../../../src/lib/cost/workload-fees.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {aws, gcp} from "../../price-books.js";
 
 const eks = {clusters: 90, provider: "aws", controlPlaneMachines: 0} as const;
-const estimateFees = (input: ScenarioInput, book = aws) => estimateWorkloadFees(completeScenario(input, catalog), book);
+const estimateFees = (input: ScenarioInput, book = aws) =>
+  estimateWorkloadControlPlaneFees(completeScenario(input, catalog), book);
 
 describe("managed control plane fees of workload clusters", () => {
   test("are the list price of $0.10 per hour for each EKS cluster, without the discount", () => {

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {apportionByWeight, createEvenShareFormula} from "../../../src/lib/engine/apportion.js";
+import {apportionByWeight, createEvenSplitFormula} from "../../../src/lib/engine/apportion.js";
 import {tries} from "../../tries.js";
 
 /** A slow reference implementation of the Sainte-Laguë method that allocates one unit at a time, in integers. */
@@ -64,6 +64,6 @@ describe("proportional allocation", () => {
   });
 
   test("gives the remainder of an even split to the first recipients", () => {
-    expect([0, 1, 2].map((index) => createEvenShareFormula(index).apply(8, 3))).toEqual([3, 3, 2]);
+    expect([0, 1, 2].map((index) => createEvenSplitFormula(index).apply(8, 3))).toEqual([3, 3, 2]);
   });
 });

@@ -1,18 +1,18 @@
 import {JSDOM} from "jsdom";
 import {describe, expect, test} from "vitest";
-import {buildArchitecture} from "../../../src/lib/bom/architecture.js";
+import {buildArchitectureDiagram} from "../../../src/lib/bom/architecture.js";
 import {buildBom} from "../../../src/lib/bom/bom.js";
 import {renderArchitectureSvg} from "../../../src/lib/export/architecture-svg.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {USD} from "../../../src/lib/text/currency.js";
 import {onprem} from "../../priced.js";
 
 /** Returns the diagram as an XML parser reads it. The parser throws if the file is not well formed. */
 function renderSvg(input: ScenarioInput): Element {
   const planned = plan(input, onprem);
-  const svg = renderArchitectureSvg(buildArchitecture(planned, buildBom(planned, {currency: USD})), planned);
+  const svg = renderArchitectureSvg(buildArchitectureDiagram(planned, buildBom(planned, {currency: USD})), planned);
   return new JSDOM(svg, {contentType: "image/svg+xml"}).window.document.documentElement;
 }
 

@@ -3,7 +3,7 @@ import {strFromU8, unzipSync} from "fflate";
 import {describe, expect, test} from "vitest";
 import {buildDetailedBomColumns, type DetailedBomRow} from "../../../src/lib/export/detailed-bom.js";
 import {formatDetailedBomCsv} from "../../../src/lib/export/plan.js";
-import {buildOrderWorkbook} from "../../../src/lib/export/workbooks.js";
+import {buildPurchaseOrderWorkbook} from "../../../src/lib/export/workbooks.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {defineColumn} from "../../../src/lib/text/columns.js";
@@ -24,7 +24,7 @@ describe("custom BOM columns", () => {
     expect(after?.slice(0, expected.length).map((row) => Number(row.watts))).toEqual(expected);
 
     const forecast = forecastGrowth(planned.scenario, catalog, "2026-12-21");
-    const workbook = await buildOrderWorkbook("", columns, planned, catalog, operations.orders, forecast);
+    const workbook = await buildPurchaseOrderWorkbook("", columns, planned, catalog, operations.orders, forecast);
     const xml = Object.values(unzipSync(new Uint8Array(await workbook.arrayBuffer()))).map((part) => strFromU8(part));
     for (const cell of [">Power (W)<", `<v>${expected[0]}</v>`]) expect(xml.join("")).toContain(cell);
   });

@@ -4,13 +4,13 @@ import {strFromU8, unzipSync} from "fflate";
 import {readSheet} from "read-excel-file/node";
 import {describe, expect, test} from "vitest";
 import {buildDetailedBomColumns} from "../../../src/lib/export/detailed-bom.js";
-import {buildOrderListRows, formatOrderListCsv} from "../../../src/lib/export/order.js";
-import {buildOrderWorkbook, buildQuoteRequestWorkbook} from "../../../src/lib/export/workbooks.js";
+import {buildPurchaseOrderRows, formatPurchaseOrderCsv} from "../../../src/lib/export/order.js";
+import {buildPurchaseOrderWorkbook, buildQuoteRequestWorkbook} from "../../../src/lib/export/workbooks.js";
 import {addMonths} from "../../../src/lib/growth/dates.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {operations} from "../../library.js";
 import {catalogs as books} from "../../priced.js";
@@ -40,7 +40,7 @@ describe("order list totals", () => {
       fc.property(scenario, (input) => {
         const order = buildOrderInputs(input);
         const [{cost}] = order;
-        const rows = buildOrderListRows(...order);
+        const rows = buildPurchaseOrderRows(...order);
         for (const {quantity = 0, ...row} of rows.slice(0, -1))
           expect(
             [row.unitPrice, row.unitUpfront, row.unitEachMonth].map((price = 0) => roundToCents(quantity * price))
@@ -76,7 +76,7 @@ describe("a Hetzner plan that needs a volume only in its high estimate", () => {
   });
 
   test("has no volume on its order list", () => {
-    const rows = buildOrderListRows(...buildOrderInputs(input));
+    const rows = buildPurchaseOrderRows(...buildOrderInputs(input));
 
     expect(rows.map(({item}) => item)).not.toContain("Volume");
     // The order has 27 × ccx53, 5 × ccx43, 3 × ccx33, 3 × cpx62 and 2 load balancers, at list price.
@@ -86,7 +86,7 @@ describe("a Hetzner plan that needs a volume only in its high estimate", () => {
 
 describe("the purchase order export", () => {
   test("labels custom costs as user-entered, regardless of their names", () => {
-    const rows = buildOrderListRows(
+    const rows = buildPurchaseOrderRows(
       ...buildOrderInputs({clusters: 20, ownCosts: {support: 300}, oneTimeCosts: {installation: 4_000}})
     );
     expect(rows.filter(({specification}) => specification === "cost that you entered")).toMatchObject([
@@ -98,7 +98,7 @@ describe("the purchase order export", () => {
   const metal = {clusters: 300, provider: "metal3", hosts: "new"} as const;
 
   test("lists the servers and network parts to order separately from running costs", () => {
-    const rows = buildOrderListRows(...buildOrderInputs(metal));
+    const rows = buildPurchaseOrderRows(...buildOrderInputs(metal));
     const [server, ...others] = rows.filter(({list}) => list === "order");
     const servers = server?.quantity ?? 0;
     expect(server?.specification).toMatch(
@@ -117,16 +117,16 @@ describe("the purchase order export", () => {
 
   test("lists a custom server with the user's specification, and its support as a separate item", () => {
     const prices = {"onprem/cores": 32, "onprem/memory-gib": 1_024, "onprem/server-usd": 20_000};
-    const [server, support] = buildOrderListRows(...buildOrderInputs({...metal, prices}));
+    const [server, support] = buildPurchaseOrderRows(...buildOrderInputs({...metal, prices}));
     expect(server?.specification).toMatch(/^32 cores, 1,024 GiB RAM.*60 months of support/);
     expect(support).toMatchObject({item: "Support", list: "order", unitEachMonth: expect.closeTo(2_000 / 12, 2)});
   });
 
   test("orders servers three months before they are needed", () => {
     const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
-    const rows = buildOrderListRows(...order);
+    const rows = buildPurchaseOrderRows(...order);
     expect(rows[0]).toMatchObject({orderBy: TODAY, neededBy: "2027-03-21"});
-    expect(buildOrderListRows(...order, "2027-09-15")[0]).toMatchObject({
+    expect(buildPurchaseOrderRows(...order, "2027-09-15")[0]).toMatchObject({
       orderBy: "2027-06-15",
       neededBy: "2027-09-15"
     });
@@ -137,7 +137,7 @@ describe("the purchase order export", () => {
   });
 
   test("orders cloud instances on the day they are needed", () => {
-    expect(buildOrderListRows(...buildOrderInputs({clusters: 60, provider: "aws"}))[0]).toMatchObject({
+    expect(buildPurchaseOrderRows(...buildOrderInputs({clusters: 60, provider: "aws"}))[0]).toMatchObject({
       orderBy: TODAY,
       neededBy: TODAY
     });
@@ -146,7 +146,9 @@ describe("the purchase order export", () => {
   test("writes totals as formulas with cached results, and user text as plain text", async () => {
     const order = buildOrderInputs({...metal, name: "=1+1|2", regions: [{name: "=A1", share: 1}]}, 36);
     const parts = unzipSync(
-      new Uint8Array(await (await buildOrderWorkbook("", buildDetailedBomColumns(order[0]), ...order)).arrayBuffer())
+      new Uint8Array(
+        await (await buildPurchaseOrderWorkbook("", buildDetailedBomColumns(order[0]), ...order)).arrayBuffer()
+      )
     );
     const readPart = (path: string) => strFromU8(parts[`xl/${path}.xml`] ?? new Uint8Array());
     const listFormulas = (xml: string) =>
@@ -171,7 +173,7 @@ describe("the purchase order export", () => {
 
   test("orders additional hosts upfront if the existing hosts are insufficient", () => {
     const order = buildOrderInputs({clusters: 60, ownHosts: {hosts: 2, cores: 64, memoryGiB: 512}});
-    const rows = buildOrderListRows(...order);
+    const rows = buildPurchaseOrderRows(...order);
     // Three etcd members require three hosts. The cheapest server with 512 GiB in the price book costs $33,300.
     expect(rows.find(({item}) => item === "Host")).toMatchObject({list: "order", quantity: 1, upfront: 33_300});
     expect([rows.at(-1)?.upfront, order[3].money?.atStart]).toEqual([33_300, 33_300]);
@@ -179,7 +181,7 @@ describe("the purchase order export", () => {
 
   test("states costs for future purchases that add up to the forecast's total for them", () => {
     const order = buildOrderInputs({...metal, to: 1_500, by: "2028-12-01"});
-    const statedCosts = buildOrderListRows(...order).map(
+    const statedCosts = buildPurchaseOrderRows(...order).map(
       ({specification = ""}) => /one-time cost of about \$([\d,]+)/.exec(specification)?.[1]
     );
     expect(sum(statedCosts, (usd) => Number(usd?.replaceAll(",", "")))).toBe(order[3].money?.later);
@@ -191,7 +193,7 @@ describe("the purchase order export", () => {
   test("adds servers to the first purchase order if growth requires them within the delivery lead time", () => {
     const order = buildOrderInputs(outgrowing, 36);
     const [{cost}, , , {money}] = order;
-    const rows = buildOrderListRows(...order);
+    const rows = buildPurchaseOrderRows(...order);
     const servers = rows.filter(({list, unit}) => list === "order" && unit === "servers");
     const [today, growthServers] = servers.filter(({upfront}) => upfront);
     expect(growthServers).toMatchObject({item: "Server for growth", unitUpfront: today?.unitUpfront, orderBy: TODAY});
@@ -221,8 +223,8 @@ describe("the purchase order export", () => {
 
 describe("BOM tiers and disk latency targets in the order list", () => {
   const LATENCY = "Max. p99 write latency (ms)";
-  const xl = buildOrderInputs(openingScenario, 36);
-  const parse = (order: typeof xl) => csvParse(formatOrderListCsv(...order).slice(1));
+  const xl = buildOrderInputs(initialExampleScenario, 36);
+  const parse = (order: typeof xl) => csvParse(formatPurchaseOrderCsv(...order).slice(1));
 
   test("the tier and latency columns come last, so existing columns keep their positions", () => {
     expect(parse(xl).columns).toEqual([
@@ -277,7 +279,7 @@ describe("BOM tiers and disk latency targets in the order list", () => {
   });
 
   test("every disk size is rounded to a multiple of 10 GiB", () => {
-    const sizes = [...formatOrderListCsv(...xl).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
+    const sizes = [...formatPurchaseOrderCsv(...xl).matchAll(/([\d,]+) GiB (?:of )?disk/g)].map(([, size]) => size);
 
     expect(sizes.length).toBeGreaterThan(10);
     expect(sizes.filter((size) => !size?.endsWith("0"))).toEqual([]);

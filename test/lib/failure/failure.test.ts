@@ -7,7 +7,7 @@ import {
   findWorstFailure,
   formatFailureSummary
 } from "../../../src/lib/failure/messages.js";
-import type {BillLine} from "../../../src/lib/model/bill.js";
+import type {PlanBomLine} from "../../../src/lib/model/bill.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -87,9 +87,9 @@ describe("failure analysis", () => {
     const missingRoles = rows.find(({scope, id}) => scope === "region" && id === "r2")?.missing.byRole ?? [];
     expect(missingRoles.length).toBeGreaterThan(3);
     for (const {role, nodes, vcpu} of missingRoles) {
-      const sum = (bill: readonly BillLine[], getValue: (line: BillLine) => number) =>
+      const sum = (bill: readonly PlanBomLine[], getValue: (line: PlanBomLine) => number) =>
         bill.filter((line) => line.role === role).reduce((total, line) => total + getValue(line), 0);
-      const shortfall = (getValue: (line: BillLine) => number) =>
+      const shortfall = (getValue: (line: PlanBomLine) => number) =>
         Math.max(0, sum(after.bill, getValue) - sum(surviving, getValue));
       expect([nodes, vcpu]).toEqual([shortfall((line) => line.nodes.plan), shortfall((line) => line.total.vcpu.plan)]);
     }

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
-import {scheduleActions, summarizeGrowth} from "../../../src/lib/growth/actions.js";
+import {buildActionPlan, summarizeGrowth} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
-import {buildForecastVerdict} from "../../../src/lib/growth/headline.js";
+import {buildForecastSummaryText} from "../../../src/lib/growth/headline.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {aws, onprem} from "../../priced.js";
@@ -49,7 +49,7 @@ describe("the schedule of growth actions", () => {
       new Set(["reserve", "order", "version", "management-clusters"])
     );
     expect(onHosts?.actions[0]).toMatchObject({kind: "reserve", date: TODAY, neededBy: "2027-01-01", late: false});
-    const cloud = scheduleActions(
+    const cloud = buildActionPlan(
       forecastGrowth({clusters: 140, provider: "aws", capiVersion: "v1.11"}, aws, TODAY),
       aws
     );
@@ -74,7 +74,7 @@ describe("the schedule of growth actions", () => {
 
   test("includes the estimated price in an action to order another host", () => {
     const ownHosts = {hosts: 3, cores: 32, memoryGiB: 256, usedPercent: 50};
-    const growing = scheduleActions(
+    const growing = buildActionPlan(
       forecastGrowth({clusters: 8, provider: "vsphere", ownHosts}, onprem, TODAY),
       onprem
     );
@@ -116,11 +116,11 @@ describe("the schedule of growth actions", () => {
       number
     ];
     expect(onDelivery).toBeGreaterThan(now);
-    expect(buildForecastVerdict(forecast).heading).toContain(
+    expect(buildForecastSummaryText(forecast).heading).toContain(
       `Build ${onDelivery} management clusters on these servers`
     );
     expect(
-      scheduleActions(forecast, forecast.catalog).find(({kind}) => kind === "management-clusters")?.what
+      buildActionPlan(forecast, forecast.catalog).find(({kind}) => kind === "management-clusters")?.what
     ).toContain(`Build ${onDelivery} management clusters on the new servers: ${now} for today's fleet`);
   });
 });

@@ -8,7 +8,7 @@ import {
   parseClusterSnapshot,
   summarizeExistingNodes
 } from "../../../src/lib/operations/health-check/snapshot.js";
-import {findRequiredNodeUpgrades} from "../../../src/lib/plan/capacity.js";
+import {findRequiredNodePoolResizes} from "../../../src/lib/plan/capacity.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {buildOverviewForecast} from "../../../src/lib/queries/overview.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../../src/lib/sizing/nodes/existing-nodes.js";
@@ -64,12 +64,12 @@ describe("capacity check of a running cluster's nodes", () => {
   test.each([0, 3])("recommends sufficient nodes for an undersized cluster with %i worker nodes", (workers) => {
     const planned = fleet(400);
     const existing = buildNodes(workers, 16);
-    const needed = findRequiredNodeUpgrades(existing, planned, catalog);
+    const needed = findRequiredNodePoolResizes(existing, planned, catalog);
     expect(needed.map(({needed: {role}}) => role)).toEqual(["control-plane", "worker"]);
     const changed = needed.map((change) => change.needed);
     expect(verdictOn(existing, planned).enough).toBe(false);
     expect(verdictOn(changed, planned).enough).toBe(true);
-    expect(findRequiredNodeUpgrades(changed, planned, catalog)).toEqual([]);
+    expect(findRequiredNodePoolResizes(changed, planned, catalog)).toEqual([]);
   });
 
   const planFromSnapshot = (line: string, by: string) =>

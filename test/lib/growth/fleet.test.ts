@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {fleetAtMonth, resolveGrowthSettings, withFleetSize} from "../../../src/lib/growth/fleet.js";
+import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../../src/lib/growth/fleet.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
@@ -10,7 +10,7 @@ import {tries} from "../../tries.js";
 const TODAY = "2026-11-22";
 
 function fleetAt(month: number, fleet: ScenarioInput, input: ScenarioInput) {
-  return fleetAtMonth(month, resolveGrowthSettings(completeScenario({...fleet, ...input}, catalog), TODAY));
+  return projectFleetAtMonth(month, resolveForecastInputs(completeScenario({...fleet, ...input}, catalog), TODAY));
 }
 
 /** Returns the cluster and machine counts in the given months. */
@@ -130,9 +130,9 @@ describe("fleet size by month", () => {
     fc.assert(
       fc.property(scenario, percent, fc.integer({min: 0, max: 120}), (input, clustersPercent, month) => {
         const complete = completeScenario(input, catalog);
-        const growth = resolveGrowthSettings({...complete, clustersPercent}, TODAY);
-        expect(withFleetSize(complete, fleetAtMonth(0, growth))).toEqual(complete);
-        const {clusters, machines} = fleetAtMonth(month, growth);
+        const growth = resolveForecastInputs({...complete, clustersPercent}, TODAY);
+        expect(withFleetSize(complete, projectFleetAtMonth(0, growth))).toEqual(complete);
+        const {clusters, machines} = projectFleetAtMonth(month, growth);
         expect(Number.isInteger(clusters) && Number.isInteger(machines)).toBe(true);
         expect(clusters).toBeGreaterThanOrEqual(1);
         expect(machines).toBeGreaterThanOrEqual(clusters);

@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {
-  describeNextChange,
-  findGrowthEvents,
+  buildGrowthTimeline,
+  describeNextRequiredChange,
   type PlannedMonth,
   projectMonthlyFleets
 } from "../../../src/lib/growth/growth-path.js";
@@ -25,7 +25,7 @@ describe("monthly fleet projection", () => {
 describe("months in which the sizing changes", () => {
   test("include the first month, each month with a change and the last month", () => {
     const grown = {tier: "extreme", managementClusters: 9} as const;
-    const events = findGrowthEvents(buildMonths({}, {}, {tier: "extreme"}, grown, grown, grown));
+    const events = buildGrowthTimeline(buildMonths({}, {}, {tier: "extreme"}, grown, grown, grown));
     expect(events.map(({date}) => date)).toEqual(["2027-01-01", "2027-03-01", "2027-04-01", "2027-06-01"]);
   });
 });
@@ -33,15 +33,17 @@ describe("months in which the sizing changes", () => {
 describe("the message about the next sizing change", () => {
   test("names the first month that requires an additional management cluster", () => {
     const months = buildMonths({}, {}, {managementClusters: 9}, {managementClusters: 12});
-    expect(describeNextChange(months)).toMatch(/3 more .* March 2027/);
+    expect(describeNextRequiredChange(months)).toMatch(/3 more .* March 2027/);
   });
 
   test("reports a limit that is exceeded before a management cluster is added", () => {
     const months = buildMonths({}, {problem: "Over a limit."}, {managementClusters: 9});
-    expect(describeNextChange(months)).toMatch(/limit in February 2027/);
+    expect(describeNextRequiredChange(months)).toMatch(/limit in February 2027/);
   });
 
   test("reports no additional management clusters if the fleet shrinks", () => {
-    expect(describeNextChange(buildMonths({}, {managementClusters: 3}))).toMatch(/no additional .* February 2027/);
+    expect(describeNextRequiredChange(buildMonths({}, {managementClusters: 3}))).toMatch(
+      /no additional .* February 2027/
+    );
   });
 });

@@ -3,9 +3,9 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {withFixedServerModel} from "../../../src/lib/cost/servers.js";
 import {buildPlanFile} from "../../../src/lib/export/plan.js";
-import {scheduleActions} from "../../../src/lib/growth/actions.js";
+import {buildActionPlan} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
-import {buildForecastVerdict} from "../../../src/lib/growth/headline.js";
+import {buildForecastSummaryText} from "../../../src/lib/growth/headline.js";
 import {computeCurrentHeadroom, forecastHeadroom} from "../../../src/lib/growth/headroom/table.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -23,7 +23,7 @@ const forecastFleet = (input: ScenarioInput, horizon = 36) =>
 const headroomRows = (input: ScenarioInput) =>
   computeCurrentHeadroom(plan(input, catalogOf(input)).scenario, catalogOf(input)).rows;
 const steps = (forecast: GrowthForecast) =>
-  scheduleActions(forecast, forecast.catalog).map(({date, what}) => `${date} ${what}`);
+  buildActionPlan(forecast, forecast.catalog).map(({date, what}) => `${date} ${what}`);
 
 describe("headroom forecast", () => {
   test("accepts free host capacity that exactly equals the plan's vCPU and memory", () => {
@@ -39,7 +39,7 @@ describe("headroom forecast", () => {
 
   test("reports a host shortfall in the heading, the actions and the upfront cost", () => {
     const forecast = forecastFleet({free: {vcpu: 30, memoryGiB: 256}});
-    expect(buildForecastVerdict(forecast)).toMatchObject({
+    expect(buildForecastSummaryText(forecast)).toMatchObject({
       heading:
         "Managing 60 clusters requires 44 vCPU and 176 GiB RAM, which does not fit on your existing hosts. You need 1 more host now.",
       lead: expect.stringContaining("Bottleneck: host CPU. 60 clusters require 44 vCPU (available: 30 vCPU).")
@@ -79,7 +79,7 @@ describe("headroom forecast", () => {
   test("schedules one action to add management clusters when a fixed count is outgrown", () => {
     const forecast = forecastFleet({clusters: 450, layout: "single"});
     // Month 8 has 450 × 1.2^(8/12) = 508 clusters, the first count above the 500 that one Prism Central supports.
-    expect(scheduleActions(forecast, forecast.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
+    expect(buildActionPlan(forecast, forecast.catalog).filter(({kind}) => kind === "limit")).toMatchObject([
       {neededBy: "2027-09-01", reason: "prism-vms", what: "Plan more management clusters"}
     ]);
     expect(forecastHeadroom(forecast).months.at(-1)?.room).toBe(500);
@@ -117,9 +117,9 @@ describe("headroom forecast", () => {
 
   test("says that three small VMs are enough only if growth and free host capacity allow it", () => {
     const small = {clusters: 8, provider: "vsphere"} as const;
-    expect(buildForecastVerdict(forecastFleet(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
+    expect(buildForecastSummaryText(forecastFleet(small)).heading).toBe("3 small VMs are enough to manage 8 clusters.");
     expect(
-      [{to: 80}, {free: {vcpu: 8}}].map((more) => buildForecastVerdict(forecastFleet({...small, ...more})).isSmall)
+      [{to: 80}, {free: {vcpu: 8}}].map((more) => buildForecastSummaryText(forecastFleet({...small, ...more})).isSmall)
     ).toEqual([false, false]);
   });
 
@@ -239,7 +239,7 @@ describe("headroom and the action schedule", () => {
         const above = headroom.months.filter(
           ({clusters}, month) => month && clusters > (headroom.months[month - 1]?.room ?? clusters)
         );
-        const buying = scheduleActions(forecast, forecast.catalog).filter(
+        const buying = buildActionPlan(forecast, forecast.catalog).filter(
           ({kind, neededBy, what}) =>
             ["order", "reserve", "management-clusters"].includes(kind) &&
             neededBy > forecast.growth.start &&
@@ -291,7 +291,7 @@ describe("headroom and the action schedule", () => {
         const forecast = forecastFleet({...input, growthPercent: 80}, 3);
         const {enough, rows} = forecastHeadroom(forecast);
         expect(
-          JSON.stringify([buildForecastVerdict(forecast), scheduleActions(forecast, forecast.catalog)])
+          JSON.stringify([buildForecastSummaryText(forecast), buildActionPlan(forecast, forecast.catalog)])
         ).not.toMatch(/NaN|undefined|Infinity/);
         for (const {used, capacity, later} of rows) expect([used, capacity, later].every(Number.isFinite)).toBe(true);
         expect(rows[0]?.clusters).toBe(enough);

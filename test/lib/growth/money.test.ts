@@ -5,8 +5,8 @@ import {buildDecisionMemo} from "../../../src/lib/compare/memo.js";
 import {roundPreservingTotal} from "../../../src/lib/cost/cost.js";
 import {formatCostCsv} from "../../../src/lib/export/cost.js";
 import {formatForecastReport, formatPaymentsCsv} from "../../../src/lib/export/growth.js";
-import {buildMemoCells} from "../../../src/lib/export/memo.js";
-import {formatOrderListCsv} from "../../../src/lib/export/order.js";
+import {buildDecisionMemoCells} from "../../../src/lib/export/memo.js";
+import {formatPurchaseOrderCsv} from "../../../src/lib/export/order.js";
 import {formatDetailedBomCsv} from "../../../src/lib/export/plan.js";
 import {formatPlanReport} from "../../../src/lib/export/plan-text.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
@@ -103,7 +103,10 @@ describe("cost summary", () => {
       const forLastDay = planned.scenario.priceBook === "onprem" ? inCents(forecast.months.at(-1)?.paid?.bought) : 0;
       expect([input, byMonths + forLastDay]).toEqual([input, inCents(money.total)]);
 
-      const order = csvParse(formatOrderListCsv(planned, priced, operations.orders, forecast).slice(1)).slice(0, -1);
+      const order = csvParse(formatPurchaseOrderCsv(planned, priced, operations.orders, forecast).slice(1)).slice(
+        0,
+        -1
+      );
       const bill = csvParse(formatDetailedBomCsv(planned, priced, "").slice(1));
       const cost = csvParse(formatCostCsv(planned, priced, "").slice(1)).slice(0, -1);
       const sums = (rows: typeof order, ...columns: string[]) =>
@@ -120,7 +123,7 @@ describe("cost summary", () => {
       ]).toEqual([input, first, today, today]);
 
       const headlineFigures = [money.atStart, money.eachMonth, money.tco].map(Math.round);
-      const inMemo = buildMemoCells(decisionMemo, "", priced).filter(([name]) =>
+      const inMemo = buildDecisionMemoCells(decisionMemo, "", priced).filter(([name]) =>
         /^(Upfront.*|Monthly \(OpEx\)|\d+-\w+ TCO), USD$/.test(String(name))
       );
       expect(inMemo.map(([, usd]) => usd)).toEqual(headlineFigures);

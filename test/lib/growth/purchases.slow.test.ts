@@ -3,12 +3,12 @@ import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {buildPaymentSchedule} from "../../../src/lib/cost/cost.js";
 import {formatForecastReport, formatPurchasesCsv} from "../../../src/lib/export/growth.js";
-import {buildGrowthOutlook, scheduleActions} from "../../../src/lib/growth/actions.js";
+import {buildActionPlan, buildHardwareAndCostForecast} from "../../../src/lib/growth/actions.js";
 import {subtractLeadTime} from "../../../src/lib/growth/fleet.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
 import {describeNewCommitments, describePurchase} from "../../../src/lib/growth/headline.js";
-import {inventoryResources, requiredInventory} from "../../../src/lib/growth/inventory.js";
-import {listAssetsBeyondPlan} from "../../../src/lib/growth/money.js";
+import {getRequiredInventory, inventoryResources} from "../../../src/lib/growth/inventory.js";
+import {listExtraPurchasedHardware} from "../../../src/lib/growth/money.js";
 import {describePrepaidBalance} from "../../../src/lib/growth/purchases.js";
 import {getPlannedHardware, type Plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -103,7 +103,7 @@ function expectAgreement({months, payments, purchases, growth}: GrowthForecast, 
   const book = books[priceBook].prices;
   if (!cost || !book || !start) throw new Error("The plan has no prices.");
   const planPayments = buildPaymentSchedule(cost, growth.scenario, book);
-  const forGrowth = months.slice(0, 1).flatMap(listAssetsBeyondPlan);
+  const forGrowth = months.slice(0, 1).flatMap(listExtraPurchasedHardware);
   expect(start.total).toBeCloseTo(
     planPayments.upfront + sum(forGrowth.map(({units, upfrontEach}) => units * upfrontEach)),
     2
@@ -212,8 +212,8 @@ describe("purchase schedule", () => {
         const {purchases, months} = forecast;
         const findPeak = (size: (plan: Plan) => number, last = months.length) =>
           Math.max(...months.slice(0, last + 1).map(({plan}) => size(plan)));
-        const outlook = buildGrowthOutlook(forecast, onprem);
-        const reserved = scheduleActions(forecast, onprem).filter(({kind}) => kind === "reserve");
+        const outlook = buildHardwareAndCostForecast(forecast, onprem);
+        const reserved = buildActionPlan(forecast, onprem).filter(({kind}) => kind === "reserve");
         expect(reserved).toHaveLength(purchases.length);
         expect(purchases.length).toBeLessThanOrEqual(Math.ceil(months.length / 13));
         for (const [index, {late, month, lastsTo, reserved: reservation}] of purchases.entries()) {
@@ -265,7 +265,7 @@ describe("purchase schedule", () => {
     expect(servers).toBeGreaterThan(55);
     expect(forecast.purchases[0]).toMatchObject({month: 0, lastsTo: 12, upfront: servers * 14_700 + drives * 12 * 751});
     expect(forecast.purchases.map(({late}) => late)).not.toContain(true);
-    const orders = scheduleActions(forecast, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
+    const orders = buildActionPlan(forecast, onprem).filter(({kind, date}) => kind === "order" && date === DECEMBER);
     expect(orders.map(({what}) => what)).toEqual([`Order ${servers} servers and hard drives for ${drives} servers`]);
     expect(orders[0]?.why).toContain("growth to January 2028. Estimated delivery: March 21, 2027");
   });
@@ -273,7 +273,7 @@ describe("purchase schedule", () => {
   test("orders additional hosts for today's shortfall first and for growth later", () => {
     const ownHosts = {hosts: 4, cores: 64, memoryGiB: 512};
     const forecast = forecastGrowth({...inThreeRegions, metricsFilter: "all", ownHosts}, onprem, DECEMBER);
-    const [now, next] = scheduleActions(forecast, onprem).filter(({what}) => what.includes("more host"));
+    const [now, next] = buildActionPlan(forecast, onprem).filter(({what}) => what.includes("more host"));
     // The first region needs 3,584 GiB (8 hosts) and the other two need 2,128 GiB (5 hosts) each. With N+1 that is 9 +
     // 6 + 6 hosts, of which 12 exist.
     // The smallest server with 512 GiB costs $33,300.
@@ -287,7 +287,7 @@ describe("purchase schedule", () => {
     const start = purchases[0]?.month === 0 ? undefined : months[0];
     const installed = new Map<string, number>();
     const add = (key: string, value: number) => installed.set(key, (installed.get(key) ?? 0) + value);
-    for (const [key, holding] of start ? requiredInventory(start.plan, catalog).roles : [])
+    for (const [key, holding] of start ? getRequiredInventory(start.plan, catalog).roles : [])
       for (const amount of inventoryResources) add(`${key}/${amount}`, holding[amount]);
     for (const host of start?.plan.cost?.hosts ?? []) add(`hosts/${host.region}`, host.hosts.plan);
     for (const purchase of purchases.filter((item) => item.month <= month)) {
@@ -317,7 +317,7 @@ describe("purchase schedule", () => {
           const installed = installedAt(fleet.month, forecast);
           for (const {region, hosts} of plan.cost?.hosts ?? [])
             expect(installed.get(`hosts/${region}`)).toBeGreaterThanOrEqual(hosts.plan);
-          for (const [key, holding] of requiredInventory(plan, catalog).roles)
+          for (const [key, holding] of getRequiredInventory(plan, catalog).roles)
             for (const amount of cloud ? (["nodes", "vcpu", "memoryGiB"] as const) : (["objectTB"] as const))
               expect(installed.get(`${key}/${amount}`) ?? 0).toBeGreaterThanOrEqual(holding[amount]);
         }

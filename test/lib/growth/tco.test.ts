@@ -1,10 +1,14 @@
 import {csvParse, sum} from "d3";
 import {describe, expect, test} from "vitest";
-import {type ComparedPlan, comparePlansInFull, summarizeTotals} from "../../../src/lib/compare/compare.js";
+import {
+  type ComparedPlan,
+  comparePlansOnAllMetrics,
+  compareTotalsForDisplay
+} from "../../../src/lib/compare/compare.js";
 import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
-import {formatOrderListCsv} from "../../../src/lib/export/order.js";
+import {formatPurchaseOrderCsv} from "../../../src/lib/export/order.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
-import {buildCashFlow, buildHeadlineCostRows, type CostSummary, tcoLabel} from "../../../src/lib/growth/money.js";
+import {buildCashFlow, buildCostSummaryRows, type CostSummary, tcoLabel} from "../../../src/lib/growth/money.js";
 import {describeInitialReservation} from "../../../src/lib/growth/reserve.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -106,7 +110,7 @@ describe("cost reports", () => {
   test("list upfront, monthly, amortized monthly and TCO in that order", () => {
     const {money, catalog} = forecast(largeFleet);
     const expected = [money.atStart, money.eachMonth, money.amortizedMonthly, money.tco].map(Math.round);
-    expect(buildHeadlineCostRows(money, catalog).map(({usd}) => usd)).toEqual(expected);
+    expect(buildCostSummaryRows(money, catalog).map(({usd}) => usd)).toEqual(expected);
   });
 
   test("reconcile the cash flow with the TCO", () => {
@@ -118,11 +122,11 @@ describe("cost reports", () => {
 
   test("show the TCO in plan comparisons and keep the usdInAll row for compatibility", () => {
     const compared = [toCompared(largeFleet), toCompared(steadyFleet)];
-    const exact = new Map(comparePlansInFull(compared).map(({figure, values}) => [figure, values[0]?.plan]));
+    const exact = new Map(comparePlansOnAllMetrics(compared).map(({figure, values}) => [figure, values[0]?.plan]));
     expect(exact.get("usdInAll")).toBe(compared[0]?.money?.total);
     expect(exact.get("usdTco")).toBe(compared[0]?.money?.tco);
 
-    const shown = summarizeTotals(compared).slice(-3);
+    const shown = compareTotalsForDisplay(compared).slice(-3);
     expect(shown.map(({values}) => values[0]?.plan)).toEqual([large.tco, large.depreciation, large.payments]);
   });
 
@@ -145,7 +149,7 @@ describe("cost reports", () => {
 
   test("state the TCO and explain the amortized columns in the purchase order CSV", () => {
     const ahead = forecast(largeFleet);
-    const csv = formatOrderListCsv(plan(largeFleet, ahead.catalog), ahead.catalog, operations.orders, ahead);
+    const csv = formatPurchaseOrderCsv(plan(largeFleet, ahead.catalog), ahead.catalog, operations.orders, ahead);
     const rows = csvParse(csv.slice(1));
     expect(rows.find(({Item}) => Item === "3-year TCO")?.Specification).toContain(
       `$${large.tco.toLocaleString("en-US")}`

@@ -4,15 +4,15 @@ import {countMaxClustersDown, findWorstFailure} from "../../../src/lib/failure/m
 import {doesQuestionAffectPlan, recommendLayout} from "../../../src/lib/layout/advice.js";
 import {
   buildLayoutCostTable,
-  describeAmortizationGap,
+  describeAmortizedVsPaidCost,
   explainLayoutComparisonValue,
-  roundCostColumn
+  roundLayoutCostColumn
 } from "../../../src/lib/layout/compare.js";
 import {describeLayoutRejection, planAllLayouts} from "../../../src/lib/layout/layouts.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {scheduleUpgradeStages} from "../../../src/lib/rollout/upgrade-order.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {parseLink} from "../../../src/lib/scenario/link.js";
+import {parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {createEqualRegions} from "../../../src/lib/scenario/parse.js";
 import {catalog, pricedCatalog} from "../../library.js";
 import {aws} from "../../price-books.js";
@@ -20,7 +20,7 @@ import {aws} from "../../price-books.js";
 const onAws = {...catalog, prices: aws};
 
 function fleet(link: string, regions = 0): ScenarioInput {
-  const {input, problems} = parseLink(`?${link.replaceAll("%", "%25")}&v=5`, catalog);
+  const {input, problems} = parseScenarioQuery(`?${link.replaceAll("%", "%25")}&v=5`, catalog);
   expect(problems).toEqual([]);
   return regions ? {...input, regions: createEqualRegions(regions)} : input;
 }
@@ -224,8 +224,8 @@ describe("layout advice", () => {
     const input = fleet("clusters=400");
     const cloudPlan = plan(fleet("clusters=400&provider=aws"), onAws);
     const [, paid] = /at (\$[\d,]+)\/month/.exec(recommendLayout(input, onHosts).sentence) ?? [];
-    expect(describeAmortizationGap(plan(input, onHosts), onHosts)).toContain(`includes ${paid}/month in OpEx`);
-    expect(describeAmortizationGap(cloudPlan, onAws)).toBe("");
+    expect(describeAmortizedVsPaidCost(plan(input, onHosts), onHosts)).toContain(`includes ${paid}/month in OpEx`);
+    expect(describeAmortizedVsPaidCost(cloudPlan, onAws)).toBe("");
   });
 
   test("treats the question about cross-region management as relevant only with several regions", () => {
@@ -239,6 +239,6 @@ describe("layout advice", () => {
 
   test("rounds a column of cost differences so that it adds up to its total", () => {
     // At 0.5 per USD the parts are 5.4, 5.3 and 10.2, which round to 20, and the total is 20.9.
-    expect(roundCostColumn([10.8, 10.6, 20.4], 41.8, {code: "EUR", rate: 0.5})).toEqual([6, 5, 10]);
+    expect(roundLayoutCostColumn([10.8, 10.6, 20.4], 41.8, {code: "EUR", rate: 0.5})).toEqual([6, 5, 10]);
   });
 });

@@ -1,18 +1,18 @@
 import {describe, expect, test} from "vitest";
 import {
   getChecklistStorageKey,
-  parseCheckedSteps,
-  serializeCheckedSteps
+  parseCompletedStepIds,
+  serializeCompletedStepIds
 } from "../../../src/lib/operations/checklists/checklists.js";
 
 describe("saved checklist progress", () => {
   test("round-trips the completed step IDs", () => {
-    expect(parseCheckedSteps(serializeCheckedSteps(new Set(["b", "a"])))).toEqual(new Set(["a", "b"]));
+    expect(parseCompletedStepIds(serializeCompletedStepIds(new Set(["b", "a"])))).toEqual(new Set(["a", "b"]));
   });
 
   test("ignores malformed stored data", () => {
-    for (const text of [null, "", "{", "null", "3", '{"a":1}']) expect(parseCheckedSteps(text)).toEqual(new Set());
-    expect(parseCheckedSteps('["a", 3, null]')).toEqual(new Set(["a"]));
+    for (const text of [null, "", "{", "null", "3", '{"a":1}']) expect(parseCompletedStepIds(text)).toEqual(new Set());
+    expect(parseCompletedStepIds('["a", 3, null]')).toEqual(new Set(["a"]));
   });
 
   test("has a separate storage key for each plan name and scale tier", () => {

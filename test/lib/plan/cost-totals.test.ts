@@ -3,10 +3,10 @@ import {beforeAll, describe, expect, test} from "vitest";
 import {type PriceBookId, priceBookIds} from "../../../src/lib/catalog/price-books.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {commitmentTerms} from "../../../src/lib/catalog/vocabulary.js";
-import {rangeBounds} from "../../../src/lib/engine/estimates.js";
+import {rangeKeys} from "../../../src/lib/engine/estimates.js";
 import {buildCostTableRows} from "../../../src/lib/export/cost.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {listNonHardwareCosts, rollUpByGroup, rollUpByRegion, rollUpByRole} from "../../../src/lib/plan/roll-up.js";
+import {listNonHardwareCosts, sumBomByRegion, sumBomByRole, sumBomByTier} from "../../../src/lib/plan/roll-up.js";
 import {layoutIds, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {billRecords} from "../../bill-records.js";
 import {pricedCatalog} from "../../library.js";
@@ -41,10 +41,10 @@ describe("BOM cost totals", () => {
       const planned = plan(input, catalogs[priceBook]);
       const {cost} = planned;
       const extras = listNonHardwareCosts(planned);
-      for (const bound of rangeBounds) {
+      for (const bound of rangeKeys) {
         const total = inCents(cost?.month[bound]);
         expect(total).toBeGreaterThan(0);
-        for (const rollUp of [rollUpByGroup, rollUpByRole, rollUpByRegion])
+        for (const rollUp of [sumBomByTier, sumBomByRole, sumBomByRegion])
           expect(sum([...rollUp(planned), ...extras].map(({month}) => month?.[bound]))).toBe(total);
       }
       const totalCents = inCents(cost?.month.plan);

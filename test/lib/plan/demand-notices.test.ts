@@ -3,7 +3,7 @@ import {describeLimitRemedy} from "../../../src/lib/plan/demand-notices.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
-import {assessClosestLimit} from "../../../src/lib/sizing/base/limits.js";
+import {summarizeMostUtilizedLimit} from "../../../src/lib/sizing/base/limits.js";
 import {catalog} from "../../library.js";
 import {aws} from "../../priced.js";
 
@@ -32,7 +32,7 @@ describe("plan() messages about capacity limits", () => {
     const {limits, notices} = plan({clusters: 300, capiVersion: "v1.12"}, catalog);
     const wave = limits.find(({id}) => id === "client-wave");
     expect(wave).toMatchObject({status: "ok", withoutFlags: {status: "over"}});
-    expect(assessClosestLimit(limits, catalog)).toMatchObject({
+    expect(summarizeMostUtilizedLimit(limits, catalog)).toMatchObject({
       status: "ok",
       message:
         "Well within all limits. Closest limit: 6,000 VMs per Prism Central vs. an unofficial limit of 12,500 (confirm with Nutanix)."
@@ -64,7 +64,7 @@ describe("plan() messages about capacity limits", () => {
       0.75 * 2 * 1.024 ** 3 * 1_000,
       0
     );
-    expect(assessClosestLimit(limits, catalog)).toMatchObject({status: "over", nearest: {id: "etcd-db"}});
+    expect(summarizeMostUtilizedLimit(limits, catalog)).toMatchObject({status: "over", nearest: {id: "etcd-db"}});
   });
 
   test("name the limit that required extra management clusters, not the most utilized limit", () => {

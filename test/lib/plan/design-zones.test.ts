@@ -1,14 +1,14 @@
 import {describe, expect, test} from "vitest";
-import {findDesignZones} from "../../../src/lib/plan/design-zones.js";
-import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {findManagementClusterCountRanges} from "../../../src/lib/plan/design-zones.js";
+import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 
-const xl = {...openingScenario, clusters: 1_800, machines: 45_000};
+const xl = {...initialExampleScenario, clusters: 1_800, machines: 45_000};
 
 // With 20% headroom a Prism Central holds 10,000 VMs, so every 30,000 machines add a management cluster to each region.
 describe("finding where the management cluster count changes on a fleet size slider", () => {
   test("marks the first slider step past each multiple of 30,000 machines", () => {
-    expect(findDesignZones(xl, "machines", {min: 22_000, max: 90_000, step: 1_000}, catalog)).toEqual([
+    expect(findManagementClusterCountRanges(xl, "machines", {min: 22_000, max: 90_000, step: 1_000}, catalog)).toEqual([
       {from: 22_000, managementClusters: 3},
       {from: 31_000, managementClusters: 6},
       {from: 61_000, managementClusters: 9}
@@ -16,12 +16,12 @@ describe("finding where the management cluster count changes on a fleet size sli
   });
 
   test("scales machines with clusters when the sliders are linked", () => {
-    const zones = findDesignZones(xl, "linked-clusters", {min: 900, max: 3_600, step: 50}, catalog);
+    const zones = findManagementClusterCountRanges(xl, "linked-clusters", {min: 900, max: 3_600, step: 50}, catalog);
     expect(zones.map(({from}) => from)).toEqual([900, 1_250, 2_450]);
   });
 
   test("holds the machine count constant when the sliders are unlinked", () => {
-    expect(findDesignZones(xl, "clusters", {min: 900, max: 3_600, step: 50}, catalog)).toEqual([
+    expect(findManagementClusterCountRanges(xl, "clusters", {min: 900, max: 3_600, step: 50}, catalog)).toEqual([
       {from: 900, managementClusters: 6}
     ]);
   });

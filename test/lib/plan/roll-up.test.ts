@@ -1,15 +1,15 @@
 import * as aq from "arquero";
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
-import {billRoles, getRoleDisplayName} from "../../../src/lib/catalog/vocabulary.js";
+import {bomRoles, getBomRoleDisplayName} from "../../../src/lib/catalog/vocabulary.js";
 import {explain} from "../../../src/lib/plan/explain.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {
-  type BillRollUp,
-  groupIdenticalBillLines,
-  rollUpByGroup,
-  rollUpByRegion,
-  rollUpByRole
+  type BomSubtotal,
+  groupIdenticalBomLines,
+  sumBomByRegion,
+  sumBomByRole,
+  sumBomByTier
 } from "../../../src/lib/plan/roll-up.js";
 import {scenarioPresets} from "../../../src/lib/scenario/scenario.js";
 import {billRecords} from "../../bill-records.js";
@@ -17,7 +17,7 @@ import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const total = (rows: readonly BillRollUp[], getValue: (row: BillRollUp) => number) =>
+const total = (rows: readonly BomSubtotal[], getValue: (row: BomSubtotal) => number) =>
   rows.reduce((sum, row) => sum + getValue(row), 0);
 
 describe("a grouped BOM", () => {
@@ -27,10 +27,10 @@ describe("a grouped BOM", () => {
         const planned = plan(input, catalog);
         const {totals} = planned;
         for (const rows of [
-          rollUpByGroup(planned),
-          rollUpByRole(planned),
-          rollUpByRegion(planned),
-          groupIdenticalBillLines(planned).map(({sum}) => sum)
+          sumBomByTier(planned),
+          sumBomByRole(planned),
+          sumBomByRegion(planned),
+          groupIdenticalBomLines(planned).map(({sum}) => sum)
         ]) {
           expect(total(rows, ({nodes}) => nodes.plan)).toBe(totals.nodes.plan);
           expect(total(rows, ({vcpu}) => vcpu.low)).toBe(totals.vcpu.low);
@@ -45,7 +45,7 @@ describe("a grouped BOM", () => {
   });
 
   /** Returns the role ID for a display name. */
-  const findRole = (name: string) => billRoles.find((role) => getRoleDisplayName(role) === name) ?? name;
+  const findRole = (name: string) => bomRoles.find((role) => getBomRoleDisplayName(role) === name) ?? name;
 
   test("matches an independent group-by-role aggregation of the CSV export", () => {
     for (const {input} of scenarioPresets) {
@@ -55,7 +55,7 @@ describe("a grouped BOM", () => {
         .groupby("role")
         .rollup({vcpu: aq.op.sum("vcpu_total"), nodes: aq.op.sum("nodes")})
         .objects() as {role: string; vcpu: number; nodes: number}[];
-      const rows = rollUpByRole(planned).map(({name, vcpu, nodes}) => ({
+      const rows = sumBomByRole(planned).map(({name, vcpu, nodes}) => ({
         role: findRole(name),
         vcpu: vcpu.plan,
         nodes: nodes.plan
@@ -68,7 +68,7 @@ describe("a grouped BOM", () => {
 
   test("merges identical lines into groups whose totals explain() can trace", () => {
     const planned = plan({...scenarioPresets.find(({id}) => id === "extreme")?.input, basis: "guide"}, catalog);
-    const folds = groupIdenticalBillLines(planned);
+    const folds = groupIdenticalBomLines(planned);
     expect(folds.map(({line, count, regions}) => [line.role, count, regions.length])).toEqual([
       ["control-plane", 30, 5],
       ["etcd", 30, 5],

@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {
-  describeConstraint,
-  describeDesign,
-  describeOtherSizing,
-  describeProblem
+  describeAlternativeSizingMethod,
+  describeManagementClusterCount,
+  describePlanProblem,
+  describeTightestLimit
 } from "../../../src/lib/plan/summary.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {openingScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario as xl} from "../../../src/lib/scenario/scale-tiers.js";
 import {catalog} from "../../library.js";
 
 // A Prism Central manages 12,500 VMs. Each XL region has 15,000, so it needs two management clusters; the guide has one.
@@ -18,44 +18,44 @@ describe("the plan's headline", () => {
     [{...xl, managementClusters: 9}, "1,800 clusters on 9 management clusters in 3 regions"],
     [{...xl, basis: "guide"}, "The NKP scaling guide recommends 3 management clusters in 3 regions for 1,800 clusters"]
   ])("states the workload and management cluster counts (case %#)", (input, headline) => {
-    expect(describeDesign(plan(input, catalog))).toBe(headline);
+    expect(describeManagementClusterCount(plan(input, catalog))).toBe(headline);
   });
 });
 
 describe("exceeded limit summary", () => {
   test("is empty when the plan is within all limits", () => {
-    expect(describeProblem(plan(xl, catalog), catalog)).toBe("");
+    expect(describePlanProblem(plan(xl, catalog), catalog)).toBe("");
   });
 
   test("names the load and the limit that it exceeds", () => {
-    expect(describeProblem(plan({...xl, managementClusters: 3}, catalog), catalog)).toMatch(/15,000.*12,500/);
+    expect(describePlanProblem(plan({...xl, managementClusters: 3}, catalog), catalog)).toMatch(/15,000.*12,500/);
   });
 });
 
 describe("limiting factor summary", () => {
   test("names the limit that sets the number of management clusters", () => {
-    expect(describeConstraint(plan(xl, catalog))).toMatch(/is determined by the limit on VMs per Prism Central/);
+    expect(describeTightestLimit(plan(xl, catalog))).toMatch(/is determined by the limit on VMs per Prism Central/);
   });
 
   test("says when the count follows from planning one management cluster per region", () => {
     // 14,000 VMs exceed one Prism Central, but two would be enough for them.
     const planned = plan({clusters: 700, regions: xl.regions ?? []}, catalog);
     expect(planned.management.clusters).toBe(3);
-    expect(describeConstraint(planned)).toContain("plans one per region");
+    expect(describeTightestLimit(planned)).toContain("plans one per region");
   });
 
   test("names the closest limit if one management cluster is enough", () => {
     // The fleet has 1,200 of the 12,500 VMs allowed.
-    expect(describeConstraint(plan({clusters: 60}, catalog))).toMatch(/^Closest limit: .*Prism Central, 9\.6% used/);
+    expect(describeTightestLimit(plan({clusters: 60}, catalog))).toMatch(/^Closest limit: .*Prism Central, 9\.6% used/);
   });
 });
 
 describe("sizing method comparison", () => {
   test("compares calculated sizing with the NKP scaling guide, whichever one is selected", () => {
-    expect(describeOtherSizing(plan(xl, catalog), catalog)).toMatch(
+    expect(describeAlternativeSizingMethod(plan(xl, catalog), catalog)).toMatch(
       /XL design uses 3 management .* exceeds the limit on /
     );
-    expect(describeOtherSizing(plan({...xl, basis: "guide"}, catalog), catalog)).toMatch(
+    expect(describeAlternativeSizingMethod(plan({...xl, basis: "guide"}, catalog), catalog)).toMatch(
       /^For comparison, calculated sizing uses 6 management clusters and [\d,]+ vCPU\.$/
     );
   });

@@ -1,14 +1,18 @@
 import {describe, expect, test} from "vitest";
 import {formatPlanReport} from "../../../src/lib/export/plan-text.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {buildTierRows, listOptionalTiers, quoteManagedControlPlane} from "../../../src/lib/plan/tiers.js";
+import {
+  buildBomTierRows,
+  estimateManagedControlPlaneCost,
+  listBomTiersAvailableToEnable
+} from "../../../src/lib/plan/tiers.js";
 import {pricedCatalog} from "../../library.js";
 
 const onprem = await pricedCatalog("onprem");
 
 describe("the table of BOM tiers", () => {
   const planned = plan({clusters: 60}, onprem);
-  const rows = buildTierRows(planned, onprem);
+  const rows = buildBomTierRows(planned, onprem);
   const etcd = rows.find(({id}) => id === "etcd");
 
   test("adds up to the plan's monthly cost", () => {
@@ -41,12 +45,12 @@ describe("the table of BOM tiers", () => {
   });
 
   test("shows no added cost for optional BOM tiers that fit on the planned servers", () => {
-    const optional = listOptionalTiers(plan({clusters: 60, hosts: "new"}, onprem), onprem);
+    const optional = listBomTiersAvailableToEnable(plan({clusters: 60, hosts: "new"}, onprem), onprem);
     expect(optional.map(({added}) => added.month)).toEqual([0, 0, 0, 0, 0]);
   });
 
   test("compares the cluster count that requires dedicated etcd with the largest management cluster", () => {
-    const multiRows = buildTierRows(plan({clusters: 1_800, managementClusters: 6, layout: "multi"}, onprem), onprem);
+    const multiRows = buildBomTierRows(plan({clusters: 1_800, managementClusters: 6, layout: "multi"}, onprem), onprem);
     expect(multiRows.find(({id}) => id === "etcd")?.why).toMatch(/per management cluster \(yours have up to 300\)[.]$/);
   });
 });
@@ -60,7 +64,7 @@ describe("managed control plane suggestion", () => {
 
   test("estimates the monthly saving from switching to AKS", () => {
     expect(saved).toBeGreaterThan(100);
-    expect(quoteManagedControlPlane(planned, azure)).toEqual({
+    expect(estimateManagedControlPlaneCost(planned, azure)).toEqual({
       name: "AKS",
       input: {managedControlPlane: true},
       month: expect.closeTo(-saved, 2),
@@ -75,10 +79,12 @@ describe("managed control plane suggestion", () => {
   });
 
   test("is omitted when the control plane is already managed", () => {
-    expect(quoteManagedControlPlane(managed, azure)).toBeUndefined();
+    expect(estimateManagedControlPlaneCost(managed, azure)).toBeUndefined();
   });
 
   test("is omitted when the management cluster runs on premises", () => {
-    expect(quoteManagedControlPlane(plan({provider: "azure", priceBook: "onprem"}, onprem), onprem)).toBeUndefined();
+    expect(
+      estimateManagedControlPlaneCost(plan({provider: "azure", priceBook: "onprem"}, onprem), onprem)
+    ).toBeUndefined();
   });
 });

@@ -1,16 +1,20 @@
 import {describe, expect, test} from "vitest";
 import {summarizeGrowth} from "../../../src/lib/growth/actions.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import type {QueryContext} from "../../../src/lib/queries/protocol.js";
+import type {PlannerQueryContext} from "../../../src/lib/queries/protocol.js";
 import {createPlannerQueryService} from "../../../src/lib/queries/service.js";
-import {parseUncertainty} from "../../../src/lib/risk/link.js";
+import {parseSimulationUrlQuery} from "../../../src/lib/risk/link.js";
 import {simulatePlanRisk} from "../../../src/lib/risk/risk.js";
-import {computeRankCorrelations, computeTornadoBars, planRangeEnds} from "../../../src/lib/risk/sensitivity.js";
+import {
+  computeRankCorrelations,
+  computeTornadoBars,
+  planAtParameterExtremes
+} from "../../../src/lib/risk/sensitivity.js";
 import {catalog, priceBook, pricedCatalog} from "../../library.js";
 import {onprem as priced} from "../../priced.js";
 
 const fewDraws = "u.draws=200";
-const setting: QueryContext = {input: {clusters: 300}, uncertainty: fewDraws, book: {id: "onprem"}};
+const setting: PlannerQueryContext = {input: {clusters: 300}, uncertainty: fewDraws, book: {id: "onprem"}};
 const createService = () => createPlannerQueryService({catalog: async () => catalog, book: priceBook});
 
 describe("the Web Worker's query service", () => {
@@ -19,7 +23,7 @@ describe("the Web Worker's query service", () => {
     const {risk} = simulatePlanRisk(
       {clusters: 300},
       await pricedCatalog("onprem"),
-      parseUncertainty(fewDraws).uncertainty
+      parseSimulationUrlQuery(fewDraws).uncertainty
     );
     const {plan: _plan, parameters: _parameters, ...summary} = risk;
     expect(await service.answer(setting, {about: "risk"})).toEqual({risk: summary, problems: []});
@@ -57,10 +61,16 @@ describe("the Web Worker's query service", () => {
   });
 
   test("answers a query about one plan output with its planned value, tornado bars and correlations", async () => {
-    const {risk, plans, sample} = simulatePlanRisk({clusters: 300}, priced, parseUncertainty(fewDraws).uncertainty);
+    const {risk, plans, sample} = simulatePlanRisk(
+      {clusters: 300},
+      priced,
+      parseSimulationUrlQuery(fewDraws).uncertainty
+    );
     const answer = await createService().answer(setting, {about: "outcome", outcome: "month"});
     expect([answer.plan, answer.base]).toEqual(Array(2).fill(plan({clusters: 300}, priced).cost?.month.plan));
-    expect(answer.bars).toEqual(computeTornadoBars("month", planRangeEnds({clusters: 300}, priced, risk.parameters)));
+    expect(answer.bars).toEqual(
+      computeTornadoBars("month", planAtParameterExtremes({clusters: 300}, priced, risk.parameters))
+    );
     expect(answer.correlations).toEqual(computeRankCorrelations("month", plans, sample));
     const limit = await createService().answer(setting, {about: "outcome", outcome: "limit/objects-per-namespace"});
     expect(limit).toMatchObject({plan: Number.NaN, bars: [], correlations: []});

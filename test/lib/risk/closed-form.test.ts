@@ -2,9 +2,9 @@ import {describe, expect, test} from "vitest";
 import type {Formula} from "../../../src/lib/engine/formula.js";
 import {figure, numberEvaluator, withEvaluator} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {type SampledValue, startColumnRun} from "../../../src/lib/risk/columns.js";
+import {type SampledValue, startVectorizedModelRun} from "../../../src/lib/risk/columns.js";
 import {
-  computeConstantQuantiles,
+  computeModelConstantQuantiles,
   computePriceQuantiles,
   type PertDistribution
 } from "../../../src/lib/risk/distributions.js";
@@ -49,7 +49,7 @@ function simulate(apply: (...values: number[]) => number): Float64Array {
   const sample = sampleParameters(parameters, DRAWS, 1);
   let id = 0;
   const next = () => ({id: id++, values: new Float64Array(DRAWS)});
-  const {evaluator: way} = startColumnRun(() => numberEvaluator, DRAWS, next);
+  const {evaluator: way} = startVectorizedModelRun(() => numberEvaluator, DRAWS, next);
   const columns = parameters.map((_, index): SampledValue => ({...next(), values: sample.getValues(index)}));
   const rule: Formula = {names: [], format: () => "", apply};
   const result = withEvaluator(way, () => figure("", "", rule, ...columns));
@@ -91,7 +91,7 @@ describe("Monte Carlo simulation compared with closed-form results", () => {
   function meanOf(spread: PertDistribution): number {
     if (spread.low <= 0 || spread.high <= 10 * spread.low) return pertMoments(spread).mean;
     const shares = Float64Array.from({length: 20_000}, (_, index) => (index + 0.5) / 20_000);
-    return computeConstantQuantiles(spread, shares).reduce((sum, value) => sum + value, 0) / shares.length;
+    return computeModelConstantQuantiles(spread, shares).reduce((sum, value) => sum + value, 0) / shares.length;
   }
 
   test("gives mean utilizations that match plan() at the parameter means", () => {

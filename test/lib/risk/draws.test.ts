@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
-import {guideTierIds} from "../../../src/lib/catalog/vocabulary.js";
+import {scalingGuideTierIds} from "../../../src/lib/catalog/vocabulary.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {
   type DistributionOverrides,
@@ -52,7 +52,7 @@ function expectPlans(
 
 function readResult({totals, management, tier, cost}: Plan, key: (typeof simulatedResultKeys)[number]): number {
   if (key === "month" || key === "upfront" || key === "eachMonth") return cost?.[key].plan ?? Number.NaN;
-  if (key === "tier") return guideTierIds.indexOf(tier.id);
+  if (key === "tier") return scalingGuideTierIds.indexOf(tier.id);
   return key === "managementClusters" ? management.clusters : totals[key].plan;
 }
 

@@ -1,5 +1,5 @@
 import {describe, expect, test} from "vitest";
-import {fleetAtMonth, resolveGrowthSettings, withFleetSize} from "../../../src/lib/growth/fleet.js";
+import {projectFleetAtMonth, resolveForecastInputs, withFleetSize} from "../../../src/lib/growth/fleet.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {getDistributionPoints} from "../../../src/lib/risk/distributions.js";
 import {simulateGrowthRisk} from "../../../src/lib/risk/growth-risk.js";
@@ -11,7 +11,7 @@ import {onprem as priced} from "../../priced.js";
 
 const TODAY = "2026-11-22";
 const buildGrowth = (input: {clusters: number; machines?: number}, settings: object) =>
-  resolveGrowthSettings({...completeScenario(input, catalog), ...settings}, TODAY);
+  resolveForecastInputs({...completeScenario(input, catalog), ...settings}, TODAY);
 
 describe("growth simulation", () => {
   test("gives each month the same percentiles as simulating that month's plan", () => {
@@ -21,7 +21,7 @@ describe("growth simulation", () => {
     const {bands, months} = simulateGrowthRisk(growth, priced, uncertainty);
     expect(months).toEqual(Array.from({length: 13}, (_, month) => month));
     for (const month of [0, 5, 12]) {
-      const fleet = withFleetSize(growth.scenario, fleetAtMonth(month, growth));
+      const fleet = withFleetSize(growth.scenario, projectFleetAtMonth(month, growth));
       const {risk} = simulatePlanRisk({clusters: fleet.clusters, machines: fleet.machines}, priced, uncertainty);
       const {p10, p50, p90} = risk.results.month ?? {};
       expect(bands.cost?.[month]).toEqual({month, p10, p50, p90});

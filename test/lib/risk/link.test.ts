@@ -1,7 +1,7 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {parseUncertainty} from "../../../src/lib/risk/link.js";
-import {filterValidDistributions, parseDistribution} from "../../../src/lib/risk/overrides.js";
+import {parseSimulationUrlQuery} from "../../../src/lib/risk/link.js";
+import {keepValidDistributions, parseDistribution} from "../../../src/lib/risk/overrides.js";
 import {defaultSimulationSettings, listSimulationParameters} from "../../../src/lib/risk/parameters.js";
 import {simulateCostPercentiles, simulatePlanRisk} from "../../../src/lib/risk/risk.js";
 import {catalog, pricedCatalog} from "../../library.js";
@@ -45,7 +45,7 @@ describe("parsing uncertainty ranges from URL parameters", () => {
   });
 
   test("reports invalid values and keeps the valid ones", () => {
-    const {uncertainty, problems} = parseUncertainty(
+    const {uncertainty, problems} = parseSimulationUrlQuery(
       "?u.input/clusters=250~300~400&u.input/machines=9~8~7&u.draws=7&u.seed=x&u.__proto__=1~2~3&u.input/clusters=1"
     );
     expect(Object.keys(uncertainty.marks)).toEqual(["input/clusters", "__proto__"]);
@@ -56,7 +56,7 @@ describe("parsing uncertainty ranges from URL parameters", () => {
       "u.input/clusters appears twice; using the first value"
     ]);
     const parameters = listSimulationParameters(plan({}, catalog), catalog, {});
-    expect(filterValidDistributions(uncertainty.marks, parameters)).toEqual({
+    expect(keepValidDistributions(uncertainty.marks, parameters)).toEqual({
       marks: {"input/clusters": uncertainty.marks["input/clusters"]},
       problems: [
         "u.__proto__ is not a parameter of this plan; use an ID such as input/clusters, starting with one of constant, guide, price, input, growth; using the plan's default"
@@ -72,7 +72,7 @@ describe("parsing uncertainty ranges from URL parameters", () => {
       "guide/medium/control-plane": pert(0, 0.5, 1.5),
       "constant/fragmentation": pert(-1, 1, 2)
     };
-    expect(filterValidDistributions(marks, parameters).problems).toEqual([
+    expect(keepValidDistributions(marks, parameters).problems).toEqual([
       "u.input/clusters must be from 1 to 50000, got 0; using the plan's default",
       "u.guide/medium/control-plane must be from 0 to 1, got 1.5; using the plan's default",
       "u.constant/fragmentation must be at least 0, got -1; using the plan's default"

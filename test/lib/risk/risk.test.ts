@@ -6,7 +6,7 @@ import {
   computeRankCorrelations,
   computeTornadoBars,
   getOutcomeValues,
-  planRangeEnds,
+  planAtParameterExtremes,
   rankValues
 } from "../../../src/lib/risk/sensitivity.js";
 import {computeProbability, computeValueProbabilities, summarizeSamples} from "../../../src/lib/risk/summary.js";
@@ -69,7 +69,7 @@ describe("sensitivity analysis", () => {
   test("matches plan() at the low and high values of each tornado chart bar", () => {
     const input = {clusters: 300};
     const {sample} = simulatePlanRisk(input, priced, {...defaultSimulationSettings, draws: 100});
-    const ends = planRangeEnds(input, priced, sample.parameters);
+    const ends = planAtParameterExtremes(input, priced, sample.parameters);
     for (const outcome of ["month", "limit/etcd-db"] as const) {
       const bars = computeTornadoBars(outcome, ends);
       expect(bars.length).toBeGreaterThan(outcome === "month" ? 8 : 5);

@@ -4,7 +4,7 @@ import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {estimateRollout} from "../../../src/lib/rollout/rollout.js";
 import {
-  estimateScaleOutTime,
+  estimateControllerCreationTime,
   fitQuadraticThroughOrigin,
   getTunedMetal3BenchmarkSteps
 } from "../../../src/lib/rollout/scale-out.js";
@@ -101,7 +101,8 @@ describe("scale-out curve fitting", () => {
   });
 });
 
-const estimateScaleOut = (clusters: number) => evaluateAsNumbers(() => estimateScaleOutTime(clusters, catalog));
+const estimateScaleOut = (clusters: number) =>
+  evaluateAsNumbers(() => estimateControllerCreationTime(clusters, catalog));
 
 describe("scale-out time", () => {
   // This is golden-domain case G61, from S003.

@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {
+  type FleetPercentDraft,
   findProfileDraftProblem,
   type ProfileDraft,
   parseProfileDrafts,
   parseRegionDrafts,
-  type ShareDraft,
   toProfileDrafts,
   toRegionDrafts
 } from "../../../src/lib/scenario/drafts.js";
@@ -41,9 +41,9 @@ describe("cluster profile form rows", () => {
   });
 });
 
-const regionsWith = (...percents: string[]): ShareDraft[] =>
+const regionsWith = (...percents: string[]): FleetPercentDraft[] =>
   percents.map((percent, index) => ({name: "abcdefghij"[index] ?? "", percent}));
-const percents = (list: readonly ShareDraft[]) => list.map(({percent}) => percent);
+const percents = (list: readonly FleetPercentDraft[]) => list.map(({percent}) => percent);
 
 describe("region form rows", () => {
   test("round percentages so that they add up to 100", () => {

@@ -5,20 +5,20 @@ import {type FieldKey, fieldKeys, fields, type ScenarioInput} from "../../../src
 import {amountForms} from "../../../src/lib/scenario/forms/amount-forms.js";
 import {amountLabels} from "../../../src/lib/scenario/forms/amount-labels.js";
 import {fleetForms} from "../../../src/lib/scenario/forms/fleet-forms.js";
-import type {FormContext, FormRow, ScenarioChanges, SettingForm} from "../../../src/lib/scenario/forms/form.js";
+import type {FormRow, ScenarioChanges, SettingForm, SettingFormData} from "../../../src/lib/scenario/forms/form.js";
 import {explainWhySettingHasNoEffect} from "../../../src/lib/scenario/forms/relevance.js";
-import {convertDaysToLargestUnit, unitForms} from "../../../src/lib/scenario/forms/unit-forms.js";
+import {convertDaysToLargestUnit, valueWithUnitForms} from "../../../src/lib/scenario/forms/unit-forms.js";
 import {CURRENT_DEFAULTS_VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
-import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {completeScenario, resolvePriceBookId} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {catalogs} from "../../priced.js";
 
-const forms = {...amountForms, ...fleetForms, ...unitForms} satisfies Record<string, SettingForm>;
+const forms = {...amountForms, ...fleetForms, ...valueWithUnitForms} satisfies Record<string, SettingForm>;
 type FormKey = keyof typeof forms;
 
-function buildContext(query: string): FormContext {
-  const {input, problems} = parseLink(`?${query}&v=${CURRENT_DEFAULTS_VERSION}`, catalog);
+function buildContext(query: string): SettingFormData {
+  const {input, problems} = parseScenarioQuery(`?${query}&v=${CURRENT_DEFAULTS_VERSION}`, catalog);
   expect(problems).toEqual([]);
   return {input, scenario: completeScenario(input, catalog), catalog: catalogs[resolvePriceBookId(input)]};
 }
@@ -63,7 +63,7 @@ describe("settings forms", () => {
     const context = buildContext(query);
     const changes = forms[key].toChanges(forms[key].toRows(context), context);
     const edited = {...context.input, [key]: undefined, ...changes} as ScenarioInput;
-    expect(formatLink(edited, catalog)).toBe(formatLink(context.input, catalog));
+    expect(formatScenarioQuery(edited, catalog)).toBe(formatScenarioQuery(context.input, catalog));
   });
 
   test.each<[FormKey, FormRow[], RegExp]>([

@@ -7,7 +7,7 @@ import {
   parseGrowthFile,
   parseScenarioFile
 } from "../../../src/lib/scenario/file.js";
-import {extractPageParameters, formatLink, parseLink} from "../../../src/lib/scenario/link.js";
+import {extractPageParameters, formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {pickNonDefaultFields} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -36,20 +36,25 @@ describe("growth settings", () => {
     const query = "?clusters=300&g.mode=milestones&g.start=2027-02&g.milestones=2027-01:5:90&w.nodes=500&g.step=6";
     const milestones = [{date: "2027-01-01", clusters: 5, machines: 90}];
     const growth = {mode: "milestones", start: "2027-02-01", milestones, purchaseMonths: 6};
-    const {input, problems, readings} = parseLink(query, catalog);
+    const {input, problems, readings} = parseScenarioQuery(query, catalog);
     expect([input, problems]).toEqual([{clusters: 300, ...growth}, []]);
     // Version 1 also wrote such links.
     expect(readings?.[0]?.input).toMatchObject({basis: "larger", ...growth});
     expect(extractPageParameters(query)).toBe("w.nodes=500");
-    expect(parseLink("?purchaseMonths=4&g.step=auto", catalog).input).toEqual({purchaseMonths: 4});
-    expect(parseLink("?g.horizon=500", catalog)).toMatchObject({input: {horizon: 120}, problems: [expect.any(String)]});
+    expect(parseScenarioQuery("?purchaseMonths=4&g.step=auto", catalog).input).toEqual({purchaseMonths: 4});
+    expect(parseScenarioQuery("?g.horizon=500", catalog)).toMatchObject({
+      input: {horizon: 120},
+      problems: [expect.any(String)]
+    });
   });
 
   test("round-trip through links, scenario files and growth files", () => {
     fc.assert(
       fc.property(scenario, growthInput, (fleet, growth) => {
         const changed = pickNonDefaultFields({...fleet, ...growth}, catalog);
-        expect(pickNonDefaultFields(parseLink(formatLink(changed, catalog), catalog).input, catalog)).toEqual(changed);
+        expect(
+          pickNonDefaultFields(parseScenarioQuery(formatScenarioQuery(changed, catalog), catalog).input, catalog)
+        ).toEqual(changed);
         expect(parseScenarioFile(formatScenarioFile(growth)).input).toEqual(growth);
         const {purchaseMonths: step, ...others} = growth;
         expect(parseGrowthFile(JSON.stringify({schema: growthFileSchemaId, step, ...others})).input).toEqual(growth);

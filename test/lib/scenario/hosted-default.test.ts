@@ -3,13 +3,13 @@ import {hostedFlavours} from "../../../src/lib/catalog/vocabulary.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {formatScenarioFile, parseScenarioFile} from "../../../src/lib/scenario/file.js";
-import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {completeScenario, pickNonDefaultFields} from "../../../src/lib/scenario/scenario.js";
 import {commandOutput} from "../../cli-files.js";
 import {catalog} from "../../library.js";
 
 const controlPlaneMachines = (input: ScenarioInput) => completeScenario(input, catalog).controlPlaneMachines;
-const fromLink = (link: string) => controlPlaneMachines(parseLink(link, catalog).input);
+const fromLink = (link: string) => controlPlaneMachines(parseScenarioQuery(link, catalog).input);
 const fromFile = (text: string) => controlPlaneMachines(parseScenarioFile(text, catalog).input);
 
 describe("the number of control plane machines per cluster", () => {
@@ -24,7 +24,7 @@ describe("the number of control plane machines per cluster", () => {
 
   test.each([0, 1, 3, 5])("keeps the user's value of %i in share links and files", (count) => {
     const input = {hostedControlPlanes: "kamaji", controlPlaneMachines: count} as const;
-    expect(fromLink(formatLink(input, catalog))).toBe(count);
+    expect(fromLink(formatScenarioQuery(input, catalog))).toBe(count);
     expect(fromFile(formatScenarioFile(pickNonDefaultFields(input, catalog)))).toBe(count);
   });
 
@@ -35,7 +35,7 @@ describe("the number of control plane machines per cluster", () => {
   });
 
   test("defaults to 0 if the user enables hosted control planes in an older share link or plan", async () => {
-    const {input} = parseLink("?basis=demand&clusters=500&v=7", catalog);
+    const {input} = parseScenarioQuery("?basis=demand&clusters=500&v=7", catalog);
     expect(controlPlaneMachines({...input, hostedControlPlanes: "kamaji"})).toBe(0);
 
     const files = {"plan.json": await commandOutput("plan")};

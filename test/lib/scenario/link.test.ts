@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {CURRENT_DEFAULTS_VERSION} from "../../../src/lib/scenario/legacy-defaults.js";
-import {extractPageParameters, formatLink, parseLink, parseStoredLink} from "../../../src/lib/scenario/link.js";
+import {
+  extractPageParameters,
+  formatScenarioQuery,
+  parseSavedScenarioQuery,
+  parseScenarioQuery
+} from "../../../src/lib/scenario/link.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -12,29 +17,31 @@ describe("page-specific URL parameter extraction", () => {
       "c.etcd=v3.5&w.nodes=5&w.pods=a%20b"
     );
     expect(extractPageParameters("?clusters=3&b.rate=20")).toBe("b.rate=20"); // No page registers this prefix.
-    expect(parseLink("?clusters=3&b.rate=20", catalog)).toMatchObject({input: {clusters: 3}, problems: []});
+    expect(parseScenarioQuery("?clusters=3&b.rate=20", catalog)).toMatchObject({input: {clusters: 3}, problems: []});
     expect(extractPageParameters("?clusters=3")).toBe("");
     expect(extractPageParameters("")).toBe("");
   });
 });
 
-const read = (query: string) => parseLink(query, catalog);
+const read = (query: string) => parseScenarioQuery(query, catalog);
 
 describe("scenario share links", () => {
   test("include only non-default values, in field order", () => {
-    expect(formatLink({}, catalog)).toBe(`?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
-    expect(formatLink({clusters: 60, layout: "auto"}, catalog)).toBe(`?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
-    expect(formatLink({machines: 6_000, clusters: 300}, catalog)).toBe(
+    expect(formatScenarioQuery({}, catalog)).toBe(`?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`);
+    expect(formatScenarioQuery({clusters: 60, layout: "auto"}, catalog)).toBe(
+      `?basis=demand&v=${CURRENT_DEFAULTS_VERSION}`
+    );
+    expect(formatScenarioQuery({machines: 6_000, clusters: 300}, catalog)).toBe(
       `?clusters=300&basis=demand&v=${CURRENT_DEFAULTS_VERSION}`
     );
-    expect(formatLink({clusters: 300, machines: 900, rttMs: 0.5}, catalog)).toBe(
+    expect(formatScenarioQuery({clusters: 300, machines: 900, rttMs: 0.5}, catalog)).toBe(
       `?clusters=300&machines=900&basis=demand&rttMs=0.5&v=${CURRENT_DEFAULTS_VERSION}`
     );
   });
 
   test("percent-encode special characters in region names", () => {
     expect(
-      formatLink(
+      formatScenarioQuery(
         {
           regions: [
             {name: "us east", share: 0.75},
@@ -89,24 +96,24 @@ describe("scenario share links", () => {
   });
 
   test("use the defaults of their original version when loaded from browser storage", () => {
-    const stored = (query: string) => parseStoredLink(query, catalog).input;
+    const stored = (query: string) => parseSavedScenarioQuery(query, catalog).input;
     expect(stored("?clusters=60")).toMatchObject({clusters: 60, basis: "larger", headroomPercent: 0});
     expect(stored("?clusters=60&basis=demand")).toEqual({clusters: 60, basis: "demand", purchaseMonths: 3});
     expect(stored("?clusters=60&provider=azure&v=4"), "no servers to buy").toEqual({clusters: 60, provider: "azure"});
     expect(stored("?provider=metal3&v=6")).toEqual({provider: "metal3", startsOnDelivery: false});
-    expect(stored(formatLink({}, catalog))).toEqual({basis: "demand"});
+    expect(stored(formatScenarioQuery({}, catalog))).toEqual({basis: "demand"});
   });
 
   test("offer the older defaults, with the date they changed, if a stored link could be version 2 or 3", () => {
     const query = "?name=Fleet+today&clusters=300&basis=demand";
-    expect(parseStoredLink(query, catalog)).toEqual(read(query));
+    expect(parseSavedScenarioQuery(query, catalog)).toEqual(read(query));
     expect(read(query).readings).toMatchObject([
       {
         input: {platform: "cluster-api"},
         note: expect.stringMatching(/^If this plan was created before December 22, 2026, /)
       }
     ]);
-    expect(parseStoredLink("?clusters=300", catalog)).not.toHaveProperty("readings");
+    expect(parseSavedScenarioQuery("?clusters=300", catalog)).not.toHaveProperty("readings");
   });
 
   test("offer the former default server specification if they have a custom server price and no version", () => {
@@ -133,7 +140,7 @@ describe("scenario share links", () => {
       fc.property(scenario, (input) => {
         fc.pre(Math.abs((input.regions ?? []).reduce((sum, {share}) => sum + share, 0) - 1) < 1e-3);
         const named = {...input, name: "Q3: 50 % more & some"};
-        const parsed = read(formatLink(named, catalog));
+        const parsed = read(formatScenarioQuery(named, catalog));
         expect(parsed.problems).toEqual([]);
         expect(completeScenario(parsed.input, catalog)).toEqual(completeScenario(named, catalog));
       })

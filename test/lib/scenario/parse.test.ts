@@ -4,7 +4,7 @@ import {scenarioFileSchema} from "../../../src/data/scenario-schema.js";
 import {costInputMinimums} from "../../../src/lib/catalog/price-books.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import {type FieldKey, fieldKeys, fields} from "../../../src/lib/scenario/fields.js";
-import {parseLink} from "../../../src/lib/scenario/link.js";
+import {parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {formatAmounts, formatRegions, parseFieldText, validateFieldValue} from "../../../src/lib/scenario/parse.js";
 import {findScenarioProblem, withoutUnusedFields} from "../../../src/lib/scenario/scenario.js";
 import {logUniformReal, realInRange} from "../../distributions.js";
@@ -33,7 +33,7 @@ describe("price overrides", () => {
       "problem": "must have values from 0.1 to 1000000000, got 0 for "onprem/overcommit"",
     }
   `);
-    expect(parseLink("?prices=onprem/amortisation-months:0", catalog)).toMatchInlineSnapshot(`
+    expect(parseScenarioQuery("?prices=onprem/amortisation-months:0", catalog)).toMatchInlineSnapshot(`
     {
       "input": {},
       "problems": [

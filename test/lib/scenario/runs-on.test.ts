@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {parseArguments} from "../../../src/lib/cli/arguments.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {getInfrastructureOption, infrastructureOptions} from "../../../src/lib/scenario/runs-on.js";
 import {completeScenario} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
@@ -21,7 +21,7 @@ describe("provider and managed service choices", () => {
 
   test("round-trip through share links and cause no node pool warnings", () => {
     for (const {name, input} of infrastructureOptions) {
-      expect(getChoiceName(parseLink(formatLink(input, catalog), catalog).input)).toBe(name);
+      expect(getChoiceName(parseScenarioQuery(formatScenarioQuery(input, catalog), catalog).input)).toBe(name);
       expect(
         plan(input, catalog).notices.filter(({level, code}) => level === "warning" && code.includes("pools"))
       ).toEqual([]);

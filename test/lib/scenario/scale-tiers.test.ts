@@ -1,10 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {describeProblem} from "../../../src/lib/plan/summary.js";
+import {describePlanProblem} from "../../../src/lib/plan/summary.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {
   applyScenarioPreset,
-  openingScenario,
+  initialExampleScenario,
   removeExampleSettings,
   scaleTierPresets
 } from "../../../src/lib/scenario/scale-tiers.js";
@@ -29,11 +29,11 @@ describe("scale tier presets", () => {
   });
 
   test.each(scaleTierPresets)("$id is within all capacity limits", ({input}) => {
-    expect(describeProblem(plan(input, catalog), catalog)).toBe("");
+    expect(describePlanProblem(plan(input, catalog), catalog)).toBe("");
   });
 
   test("the site's default scenario is the XL preset", () => {
-    expect(openingScenario).toBe(getPreset("xl"));
+    expect(initialExampleScenario).toBe(getPreset("xl"));
   });
 });
 
@@ -73,15 +73,18 @@ describe("applying a scale tier preset", () => {
 
 describe("removing the default example's settings from a scenario", () => {
   test("leaves an empty scenario if the user changed nothing", () => {
-    expect(removeExampleSettings(openingScenario)).toEqual({});
+    expect(removeExampleSettings(initialExampleScenario)).toEqual({});
   });
 
   test("keeps the user's settings and regions", () => {
     const userSettings = {provider: "aws", etcdNodes: "shared", regions: regionsNamed("dc1", "dc2")} as const;
-    expect(removeExampleSettings({...openingScenario, ...userSettings})).toEqual(userSettings);
+    expect(removeExampleSettings({...initialExampleScenario, ...userSettings})).toEqual(userSettings);
   });
 
   test("keeps both the cluster and machine counts if the user changed either", () => {
-    expect(removeExampleSettings({...openingScenario, clusters: 350})).toEqual({clusters: 350, machines: 45_000});
+    expect(removeExampleSettings({...initialExampleScenario, clusters: 350})).toEqual({
+      clusters: 350,
+      machines: 45_000
+    });
   });
 });

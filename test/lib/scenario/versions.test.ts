@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {compareVersions} from "../../../src/lib/catalog/versions.js";
 import {getProviderFacts, type Provider, providers} from "../../../src/lib/catalog/vocabulary.js";
 import {capiVersions, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {completeScenario, findLatestCompatibleProviderVersion} from "../../../src/lib/scenario/scenario.js";
 import {catalog} from "../../library.js";
 
@@ -20,10 +20,12 @@ describe("Cluster API and provider versions", () => {
     expect(defaults).toEqual(["v1.13", "v1.13", "v1.13", "v1.14"]);
     expect(versions({provider: "azure", providerVersion: "v1.21"})).toBe("v1.10");
     expect(versions({provider: "azure", capiVersion: "v1.14"})).toBe("v1.14");
-    expect(parseLink("?provider=aws&capiVersion=v1.14", catalog).input.capiVersion).toBe("v1.14");
-    expect(formatLink({provider: "aws"}, catalog)).toBe(formatLink({provider: "aws", capiVersion: "v1.13"}, catalog));
+    expect(parseScenarioQuery("?provider=aws&capiVersion=v1.14", catalog).input.capiVersion).toBe("v1.14");
+    expect(formatScenarioQuery({provider: "aws"}, catalog)).toBe(
+      formatScenarioQuery({provider: "aws", capiVersion: "v1.13"}, catalog)
+    );
     for (const link of ["?provider=aws&v=5", "?provider=gcp&providerVersion=v1.12&v=5"])
-      expect(versions(parseLink(link, catalog).input), link).toBe("v1.14"); // Version 5 links keep their default.
+      expect(versions(parseScenarioQuery(link, catalog).input), link).toBe("v1.14"); // Version 5 links keep their default.
   });
 
   test("select the newest provider release built for the chosen Cluster API version", () => {

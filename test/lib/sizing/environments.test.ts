@@ -5,14 +5,15 @@ import {analyzeFailures} from "../../../src/lib/failure/failure.js";
 import {findWorstFailure} from "../../../src/lib/failure/messages.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import {fields, type ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
+import {formatScenarioQuery, parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {parseFieldText} from "../../../src/lib/scenario/parse.js";
 import {scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
 import {decidedScenario} from "../../scenarios.js";
 import {tries} from "../../tries.js";
 
-const openLink = (link: string) => parseLink(`?${link.replaceAll("%", "%25").replaceAll("+", "%2B")}&v=5`, catalog);
+const openLink = (link: string) =>
+  parseScenarioQuery(`?${link.replaceAll("%", "%25").replaceAll("+", "%2B")}&v=5`, catalog);
 const planLink = (link: string) => plan(openLink(link).input, catalog);
 const sizes = (link: string) =>
   planLink(link).management.environments?.map((item) => [item.name, item.workloadClusters, item.machines]);
@@ -60,7 +61,7 @@ describe("planning with environments", () => {
 
   test("treats cluster counts as proportions when the fleet size is also set", () => {
     const {input} = openLink("clusters=60&environments=a:70,b:30");
-    const again = plan(parseLink(formatLink(input, catalog), catalog).input, catalog);
+    const again = plan(parseScenarioQuery(formatScenarioQuery(input, catalog), catalog).input, catalog);
     expect(again.notices.find(({code}) => code === "environment-sizes")?.message).toContain("42 in a and 18 in b");
   });
 

@@ -2,7 +2,7 @@ import {describe, expect, test} from "vitest";
 import {providers} from "../../../src/lib/catalog/vocabulary.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
-import {parseLink} from "../../../src/lib/scenario/link.js";
+import {parseScenarioQuery} from "../../../src/lib/scenario/link.js";
 import {catalog} from "../../library.js";
 
 const hosts = {
@@ -31,7 +31,7 @@ describe("machine provisioning rate", () => {
   });
 
   test("honors a concurrency and creation time set in an older share link", () => {
-    const {input, problems} = parseLink(
+    const {input, problems} = parseScenarioQuery(
       "?clusters=1000&provider=metal3&prismConcurrency=10&prismCreateSeconds=60",
       catalog
     );

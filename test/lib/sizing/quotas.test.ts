@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {evaluateAsNumbers} from "../../../src/lib/engine/value.js";
-import {scheduleActions} from "../../../src/lib/growth/actions.js";
+import {buildActionPlan} from "../../../src/lib/growth/actions.js";
 import {forecastGrowth} from "../../../src/lib/growth/forecast.js";
 import {computeCurrentHeadroom, forecastHeadroom} from "../../../src/lib/growth/headroom/table.js";
 import {explain} from "../../../src/lib/plan/explain.js";
@@ -9,10 +9,10 @@ import {buildQuotaTableRows} from "../../../src/lib/plan/open-quotas.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
 import {
-  filterExceededQuotas,
   formatQuotaShortfalls,
   checkProviderQuotas as quotasFor,
-  sumManagementPlaneByRegion
+  selectExceededQuotas,
+  sumManagementResourcesByRegion
 } from "../../../src/lib/sizing/fleet/quotas.js";
 import {distributeFleetAcrossRegions, scaleScenario} from "../../../src/lib/sizing/placement/placement.js";
 import {catalog} from "../../library.js";
@@ -24,8 +24,8 @@ const withoutVcpu = (quotas: Plan["quotas"]) => quotas.filter(({id}) => !id.ends
 
 function requests(input: ScenarioInput): string[] {
   const {quotas, scenario} = plan(input, catalog);
-  return filterExceededQuotas(withoutVcpu(quotas)).flatMap((each) =>
-    filterExceededQuotas(each.places).map(
+  return selectExceededQuotas(withoutVcpu(quotas)).flatMap((each) =>
+    selectExceededQuotas(each.places).map(
       (place) =>
         `${formatQuotaShortfalls([{...each, ...place, region: place.id}], scenario, catalog)} (cluster ${place.endsAt})`
     )
@@ -77,7 +77,7 @@ describe("the provider quota check", () => {
 
   test("counts networks but no load balancers for EKS clusters", () => {
     // CAPA creates a network for each EKS cluster, but no load balancer.
-    expect(filterExceededQuotas(withoutVcpu(planQuotas({...fleet, provider: "aws"}))).map(({id}) => id)).toEqual([
+    expect(selectExceededQuotas(withoutVcpu(planQuotas({...fleet, provider: "aws"}))).map(({id}) => id)).toEqual([
       "aws/elastic-ips",
       "aws/vpcs",
       "aws/nat-gateways",
@@ -168,7 +168,7 @@ function quotasAt(planned: Plan, clusters: number) {
   const scenario = scaleScenario(planned.scenario, clusters);
   const regions = distributeFleetAcrossRegions(scenario.regions, scenario);
   return evaluateAsNumbers(
-    () => quotasFor({scenario, regions, managers: sumManagementPlaneByRegion(planned)}, catalog).quotas
+    () => quotasFor({scenario, regions, managers: sumManagementResourcesByRegion(planned)}, catalog).quotas
   );
 }
 
@@ -269,7 +269,7 @@ describe("the check of vCPU quotas and user-entered quotas", () => {
     const {enough, rows} = forecastHeadroom(forecast);
     expect([enough, rows[0]]).toMatchObject([9, {id: "azure/vcpu", used: 108, capacity: 350, clusters: 9}]);
     const tenth = forecast.months.find(({fleet}) => fleet.clusters >= 10)?.fleet.date;
-    expect(scheduleActions(forecast, catalog).filter(({kind}) => kind === "quota")).toMatchObject([
+    expect(buildActionPlan(forecast, catalog).filter(({kind}) => kind === "quota")).toMatchObject([
       {neededBy: tenth, why: expect.stringContaining("Ask Azure for an increase to 540 vCPU (currently 350).")}
     ]);
     expect(computeCurrentHeadroom(plan(fleet, catalog).scenario, catalog).enough).toBeGreaterThan(9);

@@ -1,7 +1,7 @@
 import {cross, range} from "d3-array";
 import {describe, expect, test} from "vitest";
 import {plan} from "../../../src/lib/plan/plan.js";
-import {openingScenario} from "../../../src/lib/scenario/scale-tiers.js";
+import {initialExampleScenario} from "../../../src/lib/scenario/scale-tiers.js";
 import {
   type FleetPoint,
   type FleetSummary,
@@ -9,9 +9,9 @@ import {
   withoutFleetSize
 } from "../../../src/lib/sweep/fleet-summary.js";
 import {createClusterCountClassifier, createCostBandClassifier} from "../../../src/lib/sweep/map-areas.js";
-import {computeCloseUpAxes, computeFullMapAxes, type MapAxes} from "../../../src/lib/sweep/map-axes.js";
+import {computeFullMapAxes, computeZoomedMapAxes, type ScaleMapAxes} from "../../../src/lib/sweep/map-axes.js";
 import {
-  fillMapGrid,
+  fillScaleMapGrid,
   findMapCell,
   getFleetAtGridPoint,
   getFleetSizeKey,
@@ -28,10 +28,10 @@ const stubSummary = (figures: Partial<FleetSummary>) => figures as FleetSummary;
 const byCount = ({managementClusters}: FleetSummary) => String(managementClusters);
 
 /** Refines a grid until nothing is missing, and returns its cells and the number of plans that it took. */
-function refineFully(grid: MapAxes, countClusters: (fleet: FleetPoint) => number) {
+function refineFully(grid: ScaleMapAxes, countClusters: (fleet: FleetPoint) => number) {
   const known = new Map<string, FleetSummary>();
   for (;;) {
-    const {cells, missing} = fillMapGrid(grid, (fleet) => known.get(getFleetSizeKey(fleet)), byCount);
+    const {cells, missing} = fillScaleMapGrid(grid, (fleet) => known.get(getFleetSizeKey(fleet)), byCount);
     if (!missing.length) return {cells, plans: known.size};
     for (const fleet of missing)
       known.set(getFleetSizeKey(fleet), stubSummary({...fleet, managementClusters: countClusters(fleet)}));
@@ -53,8 +53,8 @@ describe("the zoomed-in fleet map", () => {
   test("includes the baseline fleet only if its size is close to the current fleet's", () => {
     const near = {clusters: 1_200, machines: 30_000};
     const far = {clusters: 15, machines: 300};
-    expect(findMapCell(computeCloseUpAxes([xl], near), near)).toBeDefined();
-    expect(computeCloseUpAxes([xl], far)).toEqual(computeCloseUpAxes([xl], xl));
+    expect(findMapCell(computeZoomedMapAxes([xl], near), near)).toBeDefined();
+    expect(computeZoomedMapAxes([xl], far)).toEqual(computeZoomedMapAxes([xl], xl));
   });
 });
 
@@ -65,7 +65,7 @@ describe("fleet map cell lookup", () => {
     {clusters: 1_000, machines: 1_000},
     {clusters: 50_000, machines: 2_000_000}
   ])("finds $clusters clusters with $machines machines on both the full and zoomed-in maps", (fleet) => {
-    for (const grid of [computeFullMapAxes([fleet]), computeCloseUpAxes([fleet], fleet)]) {
+    for (const grid of [computeFullMapAxes([fleet]), computeZoomedMapAxes([fleet], fleet)]) {
       expect(findMapCell(grid, fleet)).toBeDefined();
       expect([...grid.clusters, ...grid.machines].every(Number.isInteger)).toBe(true);
       expect(grid.clusters.at(-1)).toBeLessThanOrEqual(50_000);
@@ -89,7 +89,7 @@ describe("adaptive refinement of the fleet map", () => {
   const allCells = positions.filter((position) => isValidMapCell(axes, position));
 
   test("returns no map cells before any plan is computed, and requests plans only for valid fleet sizes", () => {
-    const {cells, missing} = fillMapGrid(axes, () => undefined, byCount);
+    const {cells, missing} = fillScaleMapGrid(axes, () => undefined, byCount);
     expect(cells).toEqual([]);
     expect(missing.filter(({clusters, machines}) => machines < clusters)).toEqual([]);
   });
@@ -98,7 +98,7 @@ describe("adaptive refinement of the fleet map", () => {
     const coarse = new Map(listCoarseGridFleets(axes).map((fleet) => [getFleetSizeKey(fleet), fleet]));
     const lookUp = (fleet: FleetPoint) =>
       coarse.has(getFleetSizeKey(fleet)) ? stubSummary({managementClusters: fleet.machines}) : undefined;
-    expect(fillMapGrid(axes, lookUp, byCount).cells).toHaveLength(allCells.length);
+    expect(fillScaleMapGrid(axes, lookUp, byCount).cells).toHaveLength(allCells.length);
   });
 
   test("requests no further plans if the coarse grid has the same result everywhere", () => {
@@ -117,8 +117,9 @@ describe("adaptive refinement of the fleet map", () => {
   });
 
   test("gives the same result as planning every map cell when zoomed in on the XL preset", () => {
-    const grid = computeCloseUpAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
-    const countClusters = (fleet: FleetPoint) => plan({...openingScenario, ...fleet}, catalog).management.clusters;
+    const grid = computeZoomedMapAxes([xl, {clusters: 3_110, machines: 77_750}], xl);
+    const countClusters = (fleet: FleetPoint) =>
+      plan({...initialExampleScenario, ...fleet}, catalog).management.clusters;
     const {cells} = refineFully(grid, countClusters);
     expect(
       cells.filter((cell) => cell.sample.managementClusters !== countClusters(getFleetAtGridPoint(grid, cell)))
@@ -129,7 +130,7 @@ describe("adaptive refinement of the fleet map", () => {
 describe("the plan summary for a map cell", () => {
   test("adds a management cluster per region once a Prism Central passes 80% of its 12,500-VM limit", () => {
     const fleets = [30_000, 30_003].map((machines) => ({clusters: 1_200, machines}));
-    const summaries = summarizeFleets(withoutFleetSize(openingScenario), fleets, catalog, false);
+    const summaries = summarizeFleets(withoutFleetSize(initialExampleScenario), fleets, catalog, false);
     expect(summaries).toMatchObject([
       {managementClusters: 3, closestLimit: "VMs per Prism Central", utilization: 0.8, bom: undefined},
       {managementClusters: 6}
@@ -137,8 +138,8 @@ describe("the plan summary for a map cell", () => {
   });
 
   test("reports the purchased hardware and its cost in the display currency", () => {
-    const {bought, cost} = plan(openingScenario, catalog);
-    const [summary] = summarizeFleets({...openingScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
+    const {bought, cost} = plan(initialExampleScenario, catalog);
+    const [summary] = summarizeFleets({...initialExampleScenario, currency: {EUR: 0.5}}, [xl], catalog, true);
     expect(summary?.bom).toMatchObject({
       vcpu: bought?.totals.vcpu.plan,
       monthly: Math.round((cost?.eachMonth.plan ?? 0) / 2),

@@ -9,9 +9,9 @@ import {readDataFile} from "../../../src/data/read-data.js";
 import type {DataFileReader} from "../../../src/lib/catalog/read-table.js";
 import type {Catalog} from "../../../src/lib/catalog/tables.js";
 import {type Plan, plan} from "../../../src/lib/plan/plan.js";
-import {type BomTierRow, buildTierRows} from "../../../src/lib/plan/tiers.js";
-import type {TierDefinition} from "../../../src/lib/tiers/definition.js";
-import type {TierId} from "../../../src/lib/tiers/registry.js";
+import {type BomTierRow, buildBomTierRows} from "../../../src/lib/plan/tiers.js";
+import type {BomTierDefinition} from "../../../src/lib/tiers/definition.js";
+import type {BomTierId} from "../../../src/lib/tiers/registry.js";
 import {logStorageTier} from "./log-storage.js";
 
 const modules = [
@@ -91,12 +91,12 @@ const model = await buildModel(
 const onprem = await loadPricedCatalog(model, "onprem");
 const aws = await loadPricedCatalog(model, "aws");
 
-const LOGS = logStorageTier.id as TierId;
+const LOGS = logStorageTier.id as BomTierId;
 
 const planFleet = (query: string, catalog: Catalog) =>
   model.plan(model.parseLink(`?clusters=300&${query}`, catalog).input, catalog);
 
-const findTierRow = (id: TierId, planned: Plan, catalog: Catalog): BomTierRow | undefined =>
+const findTierRow = (id: BomTierId, planned: Plan, catalog: Catalog): BomTierRow | undefined =>
   model.buildTierRows(planned, catalog).find((row) => row.id === id);
 
 // The expected prices use the likely values in data/prices/onprem.csv and data/prices/aws.
@@ -196,14 +196,14 @@ describe("an example BOM tier for log storage", () => {
   });
 
   test.each(["thanos", "object-storage"] as const)("does not change the estimated cost of enabling %s", (id) => {
-    const original = buildTierRows(plan({clusters: 300, provider: "aws"}, aws), aws).find((row) => row.id === id);
+    const original = buildBomTierRows(plan({clusters: 300, provider: "aws"}, aws), aws).find((row) => row.id === id);
     expect(original?.added?.month).toBeGreaterThan(0);
     expect(findTierRow(id, planFleet("provider=aws", aws), aws)?.added).toEqual(original?.added);
   });
 });
 
 describe("an incomplete BOM tier definition", () => {
-  const register = (tier: TierDefinition<"log-storage">) => tier;
+  const register = (tier: BomTierDefinition<"log-storage">) => tier;
 
   test("does not compile", () => {
     const {estimateRequests, ...withoutPricing} = logStorageTier;

@@ -1,7 +1,12 @@
 import fc from "fast-check";
 import {describe, expect, test} from "vitest";
 import {fields} from "../../../src/lib/scenario/fields.js";
-import {extractPageParameters, formatLink, parseLink, withPageParameters} from "../../../src/lib/scenario/link.js";
+import {
+  extractPageParameters,
+  formatScenarioQuery,
+  parseScenarioQuery,
+  withPageParameters
+} from "../../../src/lib/scenario/link.js";
 import {formatWorkloadParameters, parseWorkloadParameters, workloadFields} from "../../../src/lib/workload/fields.js";
 import {catalog, reference} from "../../library.js";
 import {scenario} from "../../scenarios.js";
@@ -43,7 +48,7 @@ describe("workload cluster URL parameters", () => {
       input: {nodes: 500, ownEventsEtcd: true, pods: "auto"},
       problems: []
     });
-    expect(parseLink(query, catalog)).toMatchObject({input: {clusters: 300}, problems: []});
+    expect(parseScenarioQuery(query, catalog)).toMatchObject({input: {clusters: 300}, problems: []});
     expect(parseWorkloadParameters("")).toEqual({input: {}, problems: []});
     expect(parseWorkloadParameters("?nodes=500")).toEqual({input: {}, problems: []});
   });
@@ -60,10 +65,10 @@ describe("workload cluster URL parameters", () => {
     );
     fc.assert(
       fc.property(scenario, cluster, (input, settings) => {
-        const scenarioLink = formatLink(input, catalog);
+        const scenarioLink = formatScenarioQuery(input, catalog);
         const workloadQuery = formatWorkloadParameters(settings);
         const link = withPageParameters(scenarioLink, workloadQuery);
-        expect(parseLink(link, catalog)).toEqual(parseLink(scenarioLink, catalog));
+        expect(parseScenarioQuery(link, catalog)).toEqual(parseScenarioQuery(scenarioLink, catalog));
         expect(formatWorkloadParameters(parseWorkloadParameters(link).input)).toBe(workloadQuery);
         expect(parseWorkloadParameters(link).problems).toEqual([]);
         expect(extractPageParameters(link)).toBe(workloadQuery);

@@ -1,31 +1,31 @@
 import {describe, expect, test} from "vitest";
-import {applyProfile, FLEET_AVERAGE, findProfile} from "../../../src/lib/workload/profiles.js";
+import {FLEET_AVERAGE, findProfileOrLargest, withProfileNodeCount} from "../../../src/lib/workload/profiles.js";
 
 const edge = {name: "edge", clusters: 2_400, controlPlaneMachines: 1, workers: 0, machineDeployments: 0};
 const large = {name: "large", clusters: 12, controlPlaneMachines: 3, workers: 97, machineDeployments: 2};
 
 describe("cluster profile lookup", () => {
   test("finds a profile by name", () => {
-    expect(findProfile([edge, large], "edge")).toBe(edge);
+    expect(findProfileOrLargest([edge, large], "edge")).toBe(edge);
   });
 
   test("falls back to the profile with the most nodes", () => {
-    expect(findProfile([edge, large], "")).toBe(large);
-    expect(findProfile([edge, large], "deleted")).toBe(large);
+    expect(findProfileOrLargest([edge, large], "")).toBe(large);
+    expect(findProfileOrLargest([edge, large], "deleted")).toBe(large);
   });
 
   test("returns undefined if the fleet average is selected or there are no profiles", () => {
-    expect(findProfile([edge, large], FLEET_AVERAGE)).toBeUndefined();
-    expect(findProfile([], "edge")).toBeUndefined();
+    expect(findProfileOrLargest([edge, large], FLEET_AVERAGE)).toBeUndefined();
+    expect(findProfileOrLargest([], "edge")).toBeUndefined();
   });
 });
 
 describe("applying a cluster profile", () => {
   test("counts control plane machines and workers as nodes", () => {
-    expect(applyProfile({pods: 500}, large)).toEqual({pods: 500, nodes: 100});
+    expect(withProfileNodeCount({pods: 500}, large)).toEqual({pods: 500, nodes: 100});
   });
 
   test("keeps a node count that the user entered", () => {
-    expect(applyProfile({nodes: 7}, large)).toEqual({nodes: 7});
+    expect(withProfileNodeCount({nodes: 7}, large)).toEqual({nodes: 7});
   });
 });

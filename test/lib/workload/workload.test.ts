@@ -4,7 +4,7 @@ import {estimateLevels} from "../../../src/lib/engine/estimates.js";
 import type {Evaluated} from "../../../src/lib/engine/value.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {WorkloadInput} from "../../../src/lib/workload/fields.js";
-import type {WorkloadFigure} from "../../../src/lib/workload/figures.js";
+import type {WorkloadQuantity} from "../../../src/lib/workload/figures.js";
 import {
   explainWorkload,
   findExtrapolationWarnings,
@@ -20,10 +20,10 @@ import {workloadInput} from "../../workload-input.js";
 const tables = {catalog, reference};
 const fleet = plan({clusters: 300}, catalog);
 const sizeWorkload = (input: WorkloadInput, from = fleet) => sizeWorkloadCluster(from, input, tables);
-const likely = (figure: Evaluated<WorkloadFigure>) => figure.likely;
+const likely = (figure: Evaluated<WorkloadQuantity>) => figure.likely;
 const overLimits = (limits: WorkloadClusterSizing["limits"]) => limits.filter(({status}) => status === "over");
 
-function getFigure({figures}: WorkloadClusterSizing, id: string): Evaluated<WorkloadFigure> {
+function getFigure({figures}: WorkloadClusterSizing, id: string): Evaluated<WorkloadQuantity> {
   const figure = figures[id];
   if (!figure) throw new Error(`no figure ${id}`);
   return figure;

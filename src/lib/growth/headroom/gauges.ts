@@ -15,20 +15,20 @@ import {computeHostSpec} from "../../cost/servers.js";
 import {memoize} from "../../engine/memoize.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
 import {formatMessage} from "../../model/messages.js";
-import {findRequiredNodeUpgrades} from "../../plan/capacity.js";
+import {findRequiredNodePoolResizes} from "../../plan/capacity.js";
 import {findLargestClusterDemand, type Plan, plan} from "../../plan/plan.js";
 import {createSizingContext, getLimitRow} from "../../sizing/base/context.js";
 import {findManagementClusterContext} from "../../sizing/base/environments.js";
-import {computeHostedResourceLoads} from "../../sizing/demand/hosted-control-planes.js";
+import {computeHostedControlPlaneUsage} from "../../sizing/demand/hosted-control-planes.js";
 import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
 import {formatQuantity, lowerFirst, roundToThreeDigits} from "../../text/format.js";
 import type {MessageParams} from "../../text/message-template.js";
-import {getTierForRole, type TierId} from "../../tiers/registry.js";
+import {type BomTierId, getBomTierContainingRole} from "../../tiers/registry.js";
 import {
+  getRequiredInventory,
   type HardwareInventory,
   type InventoryResource,
-  isInventoryInsufficient,
-  requiredInventory
+  isInventoryInsufficient
 } from "../inventory.js";
 
 /** The usage and capacity of one resource or limit. */
@@ -80,7 +80,7 @@ function createHostGauges(
 }
 
 /** Measures a plan's usage of the existing hosts plus `added`, the number of extra hosts bought in each region. */
-export function measureExistingHosts(
+export function measureExistingHostUsage(
   planned: Plan,
   added: HardwareInventory["hosts"],
   catalog: Catalog
@@ -91,7 +91,7 @@ export function measureExistingHosts(
 }
 
 /** Measures object storage against the disk space that remains on the existing hosts after the VMs are placed. */
-export function measureObjectStorage(planned: Plan, catalog: Catalog): ResourceGauge[] {
+export function measureObjectStorageUsage(planned: Plan, catalog: Catalog): ResourceGauge[] {
   const pricing = createPricingContext(planned.scenario, catalog);
   return checkExistingHostFitByRegion(planned, catalog).flatMap(
     ({region, free: {storageGB}, objectsFit}): ResourceGauge[] => {
@@ -107,7 +107,7 @@ export function measureObjectStorage(planned: Plan, catalog: Catalog): ResourceG
  * Measures a plan's usage of purchased servers. Object storage counts against their dedicated hard drives if they have
  * any, and otherwise against the disks that the VMs use.
  */
-export function measurePurchasedServers(
+export function measurePurchasedServerUsage(
   planned: Plan,
   inventory: HardwareInventory,
   catalog: Catalog
@@ -146,12 +146,12 @@ export function measurePurchasedServers(
 }
 
 /** Returns the BOM tier that a node role belongs to. */
-export const getBomTierForRole = (role: BillRole): TierId => getTierForRole(role).id;
+export const getBomTierIdForRole = (role: BillRole): BomTierId => getBomTierContainingRole(role).id;
 
 /** Returns the BOM tier whose nodes run a role's pods: the role's own tier if it is installed, or else a shared one. */
-function findHostingTier(role: BillRole, installedTiers: ReadonlySet<TierId>): TierId | undefined {
+function findHostingTier(role: BillRole, installedTiers: ReadonlySet<BomTierId>): BomTierId | undefined {
   const shared = ["platform", "controllers", "control-plane"] as const;
-  return [getBomTierForRole(role), ...(role === "etcd" ? shared.toReversed() : shared)].find((id) =>
+  return [getBomTierIdForRole(role), ...(role === "etcd" ? shared.toReversed() : shared)].find((id) =>
     installedTiers.has(id)
   );
 }
@@ -161,10 +161,10 @@ function findHostingTier(role: BillRole, installedTiers: ReadonlySet<TierId>): T
  * modeled.
  */
 function sumRequests(
-  tier: TierId,
+  tier: BomTierId,
   resource: InventoryResource,
   {platform, bill}: Plan,
-  installedTiers: ReadonlySet<TierId>
+  installedTiers: ReadonlySet<BomTierId>
 ): number {
   const runsOnTier = ({role}: {readonly role: BillRole | null}) =>
     role !== null && findHostingTier(role, installedTiers) === tier;
@@ -178,7 +178,7 @@ function sumRequests(
 }
 
 function createNodeGauge(
-  tier: TierId,
+  tier: BomTierId,
   resourceId: string,
   used: number,
   isShort: boolean,
@@ -205,18 +205,22 @@ function createNodeGauge(
  * Measures a plan's usage of each BOM tier's nodes. It applies to cloud instances and to VMs reserved on existing
  * hosts.
  */
-export function measureTierNodes(planned: Plan, inventory: HardwareInventory, catalog: Catalog): ResourceGauge[] {
+export function measureBomTierNodeUsage(
+  planned: Plan,
+  inventory: HardwareInventory,
+  catalog: Catalog
+): ResourceGauge[] {
   const {countedResources: counted} = inventory;
   if (!counted.length) return [];
 
-  const needed = requiredInventory(planned, catalog);
+  const needed = getRequiredInventory(planned, catalog);
   // The inventory has no roles if it consists only of a managed control plane.
   const baseline = inventory.roles.size ? inventory : needed;
   // Roles with no resources belong to a later month.
   const installedRoles = [...baseline.roles.values()].filter((holding) =>
     counted.some((resource) => holding[resource] > 0)
   );
-  const tiers = new Set(installedRoles.map(({role}) => getBomTierForRole(role)));
+  const tiers = new Set(installedRoles.map(({role}) => getBomTierIdForRole(role)));
   const shortTiers = Array.from(isInventoryInsufficient(inventory, needed) ? needed.roles : []).flatMap(
     ([key, holding]) =>
       counted.some((resource) => holding[resource] > (inventory.roles.get(key)?.[resource] ?? 0))
@@ -252,7 +256,9 @@ function hostedGauges(planned: Plan, isShort: boolean, catalog: Catalog): Resour
   const contextAt = (id: string) =>
     findManagementClusterContext(id, planned.management, createSizingContext(planned.scenario, catalog));
   const loads = evaluateAsNumbers(() =>
-    planned.demand.managementClusters.flatMap((cluster) => computeHostedResourceLoads(cluster, contextAt(cluster.id)))
+    planned.demand.managementClusters.flatMap((cluster) =>
+      computeHostedControlPlaneUsage(cluster, contextAt(cluster.id))
+    )
   );
   const total = (key: "used" | "nodes", resource: string) =>
     sum(loads, (load) => (load.resource === resource ? load[key] : 0));
@@ -274,7 +280,7 @@ const withWorkersAtAnySize = memoize(
 );
 
 /** Measures a plan's usage of the CPU and memory on the nodes of a running management cluster. */
-export function measureExistingNodes(
+export function measureExistingNodeUsage(
   {scenario}: Plan,
   nodes: readonly ExistingNodeGroup[],
   catalog: Catalog
@@ -284,7 +290,7 @@ export function measureExistingNodes(
   const single = plan({...scenario, basis: "demand", managementClusters: 1}, tables);
   const tierOfPool = ({role}: ExistingNodeGroup) => (role === "worker" ? "platform" : role);
   const tiers = new Set(nodes.map(tierOfPool));
-  const upgrades = findRequiredNodeUpgrades(nodes, single, catalog);
+  const upgrades = findRequiredNodePoolResizes(nodes, single, catalog);
   return Array.from(tiers).flatMap((tier) => {
     const upgrade = upgrades.find(({current}) => findHostingTier(tierOfPool(current), tiers) === tier);
     return (["vcpu", "memoryGiB"] as const).map((resource) =>
@@ -306,7 +312,7 @@ export function measureExistingNodes(
  *
  * @param useCurrentEtcdQuota whether to apply the etcd quota of the running cluster instead of the planned one
  */
-export function measureScalingLimits(
+export function measureScalingLimitUsage(
   {limits, management, scenario}: Plan,
   catalog: Catalog,
   useCurrentEtcdQuota = false
@@ -348,7 +354,7 @@ export function measureScalingLimits(
 }
 
 /** Measures a plan against the provider quotas that the user entered. Default quotas are too uncertain to count. */
-export function measureProviderQuotas(planned: Plan): ResourceGauge[] {
+export function measureProviderQuotaUsage(planned: Plan): ResourceGauge[] {
   if (!Object.keys(planned.scenario.quota).length) return [];
   return planned.quotas.flatMap(({id, noun, places}) =>
     places.flatMap(({id: scope, demand: used, capacity, isEntered}): ResourceGauge[] => {

@@ -5,21 +5,21 @@ import {greatest, group} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import {checkExistingHostFitByRegion, hasExistingHostInventory} from "../../cost/existing-hosts.js";
 import {MONTHS_PER_YEAR} from "../../engine/common-formulas.js";
-import {getRuleRow} from "../../model/catalog-lookup.js";
-import {findRequiredNodeUpgrades, type NodeUpgrade} from "../../plan/capacity.js";
+import {getModelParameterRow} from "../../model/catalog-lookup.js";
+import {findRequiredNodePoolResizes, type NodePoolResize} from "../../plan/capacity.js";
 import {type Plan, plan} from "../../plan/plan.js";
 import {type ExistingNodeGroup, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import type {GrowthForecast} from "../forecast.js";
-import {type HardwareInventory, isInventoryInsufficient, requiredInventory} from "../inventory.js";
+import {getRequiredInventory, type HardwareInventory, isInventoryInsufficient} from "../inventory.js";
 import {
-  measureExistingHosts,
-  measureExistingNodes,
+  measureBomTierNodeUsage,
+  measureExistingHostUsage,
+  measureExistingNodeUsage,
   measureManagementClusterSize,
-  measureObjectStorage,
-  measureProviderQuotas,
-  measurePurchasedServers,
-  measureScalingLimits,
-  measureTierNodes,
+  measureObjectStorageUsage,
+  measureProviderQuotaUsage,
+  measurePurchasedServerUsage,
+  measureScalingLimitUsage,
   type ResourceGauge
 } from "./gauges.js";
 
@@ -34,7 +34,7 @@ export interface InstalledCapacity {
   /** Whether this capacity can never run out, which lets a capacity search skip it. */
   readonly isUnlimited?: boolean;
   /** The node upgrades that provide this capacity. They are set only for a running management cluster. */
-  readonly changes?: readonly NodeUpgrade[];
+  readonly changes?: readonly NodePoolResize[];
 }
 
 /**
@@ -70,23 +70,23 @@ export function buildCapacityTimelines(forecast: GrowthForecast, catalog: Catalo
 
   return {
     quota: hasEtcdQuota
-      ? untilRaised((planned) => measureScalingLimits(planned, catalog, true).filter(isQuota))
+      ? untilRaised((planned) => measureScalingLimitUsage(planned, catalog, true).filter(isQuota))
       : [unlimitedCapacity()],
     management: buildManagementTimeline(forecast, catalog),
     // A limit that is exceeded even after the plan has added management clusters has no remedy.
-    limits: [capacityFromGauges((planned) => measureScalingLimits(planned, catalog))],
+    limits: [capacityFromGauges((planned) => measureScalingLimitUsage(planned, catalog))],
     hardware: buildHardwareTimeline(forecast, catalog),
     objects: hasExistingHostInventory(scenario)
-      ? untilRaised((planned) => measureObjectStorage(planned, catalog))
+      ? untilRaised((planned) => measureObjectStorageUsage(planned, catalog))
       : [unlimitedCapacity()],
-    account: hasProviderQuotas ? untilRaised(measureProviderQuotas) : [unlimitedCapacity()]
+    account: hasProviderQuotas ? untilRaised(measureProviderQuotaUsage) : [unlimitedCapacity()]
   };
 }
 
 /**
  * Plans a scenario with a given layout and management cluster count, even if the fleet needs more management clusters.
  */
-export function planWithFixedClusterCount(
+export function planWithFixedManagementClusters(
   {layout, clusters}: Plan["management"],
   scenario: Plan["scenario"],
   catalog: Catalog
@@ -118,14 +118,17 @@ function buildManagementTimeline({months, rises}: GrowthForecast, catalog: Catal
     const isShort = (planned: Plan) =>
       planned.management.regions.some(({name, managementClusters}) => managementClusters > (counts.get(name) ?? 0));
     const gauges = (planned: Plan) => {
-      const fixedPlan = isShort(planned) ? planWithFixedClusterCount(management, planned.scenario, catalog) : planned;
+      const fixedPlan = isShort(planned)
+        ? planWithFixedManagementClusters(management, planned.scenario, catalog)
+        : planned;
       const isSolvedByScaleOut = ({id}: ResourceGauge) =>
         planned.limits.every((limit) => limit.id !== id || limit.demand <= limit.usable);
-      const limits = measureScalingLimits(fixedPlan, catalog).filter(isSolvedByScaleOut);
+      const limits = measureScalingLimitUsage(fixedPlan, catalog).filter(isSolvedByScaleOut);
 
       // The cause of a scale-out is the fullest limit if it is nearly full, and otherwise the cluster's size.
       const fullest = isShort(planned) && greatest(limits, gaugeUtilization);
-      const isCausedByLimit = fullest && gaugeUtilization(fullest) > getRuleRow(catalog, "nearly-full").value / 100;
+      const isCausedByLimit =
+        fullest && gaugeUtilization(fullest) > getModelParameterRow(catalog, "nearly-full").value / 100;
       return [
         ...limits.map((gauge) => (isCausedByLimit && gauge === fullest ? {...gauge, isShort: true} : gauge)),
         measureManagementClusterSize(fixedPlan, isShort(planned) && !isCausedByLimit)
@@ -157,14 +160,17 @@ function buildHardwareTimeline(forecast: GrowthForecast, catalog: Catalog): Inst
     isShort: (planned) =>
       hasExistingHosts
         ? checkExistingHostFitByRegion(planned, catalog, inventory.hosts).some(({fitsWithOneLost}) => !fitsWithOneLost)
-        : isInventoryInsufficient(inventory, requiredInventory(planned, catalog)),
+        : isInventoryInsufficient(inventory, getRequiredInventory(planned, catalog)),
     gauges: (planned) =>
       hasExistingHosts
-        ? measureExistingHosts(planned, inventory.hosts, catalog)
-        : [...measurePurchasedServers(planned, inventory, catalog), ...measureTierNodes(planned, inventory, catalog)]
+        ? measureExistingHostUsage(planned, inventory.hosts, catalog)
+        : [
+            ...measurePurchasedServerUsage(planned, inventory, catalog),
+            ...measureBomTierNodeUsage(planned, inventory, catalog)
+          ]
   });
   const inventoryIn = (month: number) =>
-    orders.findLast((order) => order.month <= month)?.after ?? requiredInventory(start.plan, catalog);
+    orders.findLast((order) => order.month <= month)?.after ?? getRequiredInventory(start.plan, catalog);
   const ordersFrom = (firstMonth: number) =>
     orders.flatMap(({month, after: next}) => (month >= firstMonth ? install(next, month) : []));
 
@@ -194,14 +200,14 @@ function buildNodeTimeline(
   catalog: Catalog
 ): InstalledCapacity[] {
   const install = (nodes: readonly ExistingNodeGroup[], since?: number) =>
-    capacityFromGauges((planned) => measureExistingNodes(planned, nodes, catalog), since);
+    capacityFromGauges((planned) => measureExistingNodeUsage(planned, nodes, catalog), since);
 
   let nodes = initialNodes;
   const upgrades = months.flatMap(({plan}, month) => {
-    if (!findRequiredNodeUpgrades(nodes, plan, catalog).length) return [];
+    if (!findRequiredNodePoolResizes(nodes, plan, catalog).length) return [];
 
     const largest = greatest(months.slice(month, month + (month ? MONTHS_PER_YEAR : 1)), ({fleet}) => fleet.machines);
-    const changes = findRequiredNodeUpgrades(nodes, largest?.plan ?? plan, catalog);
+    const changes = findRequiredNodePoolResizes(nodes, largest?.plan ?? plan, catalog);
     const upgraded = changes.map(({needed}) => needed);
     nodes = [...nodes.filter(({role}) => upgraded.every((pool) => pool.role !== role)), ...upgraded];
     return {...install(nodes, month), changes};

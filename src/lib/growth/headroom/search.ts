@@ -10,17 +10,17 @@ import type {Plan} from "../../plan/plan.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {
   type CapacityBounds,
-  type CapacityTest,
+  type ExceedsCapacityPredicate,
   findCapacityByBisection,
-  findCapacityByGalloping,
-  MAX_CLUSTERS
+  findCapacityByExponentialSearch,
+  MAX_WORKLOAD_CLUSTERS
 } from "../../sizing/fleet/capacity-search.js";
 import {scaleScenario} from "../../sizing/placement/placement.js";
 import {formatNumber, formatQuantity, formatRoundedNumber} from "../../text/format.js";
 import {withFleetSize} from "../fleet.js";
 import type {GrowthForecast} from "../forecast.js";
-import type {GrowthMonth} from "../inventory.js";
-import {getBomTierForRole, type ResourceGauge} from "./gauges.js";
+import type {GrowthForecastMonth} from "../inventory.js";
+import {getBomTierIdForRole, type ResourceGauge} from "./gauges.js";
 import {
   buildCapacityTimelines,
   type CapacityKind,
@@ -38,7 +38,7 @@ const FIRST_STEP_FACTOR = 0.5;
  * The largest fleet that the installed hardware, management clusters or quotas support, and the resource that runs out
  * next.
  */
-export interface CapacityCeiling {
+export interface MaxSupportedFleet {
   readonly kind: CapacityKind;
   /** The largest number of workload clusters that fits. */
   readonly clusters: number;
@@ -54,7 +54,7 @@ export interface CapacityCeiling {
 }
 
 /** A month in which the fleet exceeds capacity unless something is bought or changed. */
-export interface CapacityShortage extends CapacityCeiling {
+export interface CapacityShortage extends MaxSupportedFleet {
   readonly month: number;
   readonly date: string;
 }
@@ -65,7 +65,7 @@ export interface CapacityShortage extends CapacityCeiling {
 export interface InitialCapacity {
   /** Returns each resource's usage and capacity with the fleet scaled to the given number of workload clusters. */
   readonly gaugesAt: (clusters: number) => readonly ResourceGauge[];
-  /** The largest number of workload clusters that fits, or `MAX_CLUSTERS` if this capacity never runs out. */
+  /** The largest number of workload clusters that fits, or `MAX_WORKLOAD_CLUSTERS` if this capacity never runs out. */
   readonly maxClusters: number;
   /** Returns the ID of the resource that runs out. Call it only if this capacity does run out. */
   readonly findReason: () => string;
@@ -79,14 +79,14 @@ export interface HeadroomSearch {
   readonly initialTemplate: Scenario;
   /**
    * Returns the largest fleet that the initial capacity supports and its bottleneck, or `undefined` if even
-   * `MAX_CLUSTERS` fits.
+   * `MAX_WORKLOAD_CLUSTERS` fits.
    */
-  readonly initialCeiling: () => CapacityCeiling | undefined;
+  readonly initialCeiling: () => MaxSupportedFleet | undefined;
   readonly initialCapacity: (kind: CapacityKind) => InitialCapacity;
   /** Returns the shortages that begin in a month, starting with the one that supports the fewest workload clusters. */
   readonly shortagesIn: (month: number) => readonly CapacityShortage[];
   /**
-   * Returns how many workload clusters fit after a month's purchases and changes, or `null` if even `MAX_CLUSTERS`
+   * Returns how many workload clusters fit after a month's purchases and changes, or `null` if even `MAX_WORKLOAD_CLUSTERS`
    * fits.
    */
   readonly capacityIn: (month: number) => number | null;
@@ -100,7 +100,7 @@ interface SearchState {
    * Returns the scenario to scale to other cluster counts for a month. It has that month's ratio of machines to
    * clusters.
    */
-  readonly templateFor: (month: GrowthMonth) => Scenario;
+  readonly templateFor: (month: GrowthForecastMonth) => Scenario;
   /** Returns the same probe for the same arguments, so that its results are reused. */
   readonly probeFor: (kind: CapacityKind, installed: InstalledCapacity, template: Scenario) => CapacityProbe;
 }
@@ -111,7 +111,7 @@ interface CapacityProbe {
   readonly installed: InstalledCapacity;
   readonly template: Scenario;
   readonly planAt: (clusters: number) => Plan;
-  readonly exceedsAt: CapacityTest;
+  readonly exceedsAt: ExceedsCapacityPredicate;
   /**
    * Returns the largest cluster count known to fit and the smallest known not to. It is fast, because it tests only the
    * forecast's existing monthly plans.
@@ -124,7 +124,7 @@ interface CapacityProbe {
 /** Returns the capacity search for a forecast. Repeated calls return the same search, with its cached results. */
 export const createHeadroomSearch = memoize((forecast: GrowthForecast): HeadroomSearch => {
   const state = createSearchState(forecast);
-  const start = forecast.months[0] as GrowthMonth;
+  const start = forecast.months[0] as GrowthForecastMonth;
 
   return {
     timelines: state.timelines,
@@ -132,7 +132,7 @@ export const createHeadroomSearch = memoize((forecast: GrowthForecast): Headroom
     initialCeiling: lazy(() => {
       const probes = capacityKinds.map((kind) => probeBeforeActions(state, kind, start));
       const lowest = findLowestCapacity(probes, start);
-      return lowest && createCeiling(lowest.probe, lowest.clusters, start, forecast.catalog);
+      return lowest && createMaxSupportedFleet(lowest.probe, lowest.clusters, start, forecast.catalog);
     }),
     initialCapacity: (kind) => {
       const probe = probeBeforeActions(state, kind, start);
@@ -141,12 +141,12 @@ export const createHeadroomSearch = memoize((forecast: GrowthForecast): Headroom
           probe.installed.isUnlimited ? [] : probe.installed.gauges(probe.planAt(clusters))
         ),
         maxClusters: probe.maxClusters(),
-        findReason: () => createCeiling(probe, probe.maxClusters(), start, forecast.catalog).reason
+        findReason: () => createMaxSupportedFleet(probe, probe.maxClusters(), start, forecast.catalog).reason
       };
     },
     shortagesIn: memoize((index: number) => findShortages(state, index)),
     capacityIn: (index) => {
-      const month = forecast.months[index] as GrowthMonth;
+      const month = forecast.months[index] as GrowthForecastMonth;
       const probes = capacityKinds.map((kind) => probeAfterActions(state, kind, month));
       return findLowestCapacity(probes, month)?.clusters ?? null;
     }
@@ -159,7 +159,7 @@ function createSearchState(forecast: GrowthForecast): SearchState {
     forecast,
     timelines: buildCapacityTimelines(forecast, forecast.catalog),
     // All months share one template, unless machines grow at a different rate than clusters.
-    templateFor: memoize(({fleet}: GrowthMonth) =>
+    templateFor: memoize(({fleet}: GrowthForecastMonth) =>
       scaleScenario(scenario, fleet.clusters).machines === fleet.machines ? scenario : withFleetSize(scenario, fleet)
     ),
     probeFor: memoize((kind: CapacityKind, installed: InstalledCapacity, template: Scenario) =>
@@ -191,13 +191,13 @@ function createProbe(
 }
 
 /** Returns the probe for the capacity that a month begins with, before that month's purchases and changes. */
-function probeBeforeActions(state: SearchState, kind: CapacityKind, month: GrowthMonth): CapacityProbe {
+function probeBeforeActions(state: SearchState, kind: CapacityKind, month: GrowthForecastMonth): CapacityProbe {
   const installed = state.timelines[kind].findLast(({since}) => since === undefined || since < month.fleet.month);
   return state.probeFor(kind, installed as InstalledCapacity, state.templateFor(month));
 }
 
 /** Returns the probe for the capacity that is installed once a month's purchases and changes are done. */
-function probeAfterActions(state: SearchState, kind: CapacityKind, month: GrowthMonth): CapacityProbe {
+function probeAfterActions(state: SearchState, kind: CapacityKind, month: GrowthForecastMonth): CapacityProbe {
   const installed = state.timelines[kind].findLast(({since}) => since === undefined || since <= month.fleet.month);
   return state.probeFor(kind, installed as InstalledCapacity, state.templateFor(month));
 }
@@ -222,12 +222,13 @@ function findForecastBounds({forecast, timelines, templateFor}: SearchState, pro
 }
 
 function findMaxClusters(state: SearchState, probe: CapacityProbe): number {
-  if (probe.installed.isUnlimited) return MAX_CLUSTERS;
+  if (probe.installed.isUnlimited) return MAX_WORKLOAD_CLUSTERS;
 
   const bounds = probe.forecastBounds();
   if (bounds.exceeds === undefined) return searchBeyondForecast(state, probe, bounds.fits);
 
-  const shared = probe.kind === "hardware" ? findSharedCeiling(state, probe, bounds.fits, bounds.exceeds) : undefined;
+  const shared =
+    probe.kind === "hardware" ? findCoincidingCapacity(state, probe, bounds.fits, bounds.exceeds) : undefined;
   return shared ?? findCapacityByBisection(probe.exceedsAt, bounds);
 }
 
@@ -236,7 +237,7 @@ function findMaxClusters(state: SearchState, probe: CapacityProbe): number {
  * else `undefined`. The counts usually match if both run out in the same month, so this check avoids a slower hardware
  * search that prices every plan.
  */
-function findSharedCeiling(
+function findCoincidingCapacity(
   state: SearchState,
   hardware: CapacityProbe,
   fits: number,
@@ -260,11 +261,11 @@ function searchBeyondForecast(state: SearchState, probe: CapacityProbe, fits: nu
   if (probe.kind !== "management") {
     const finalManagement = state.timelines.management.at(-1) as InstalledCapacity;
     const fullAt = state.probeFor("management", finalManagement, probe.template).maxClusters();
-    if (fits < fullAt && fullAt < MAX_CLUSTERS && probe.exceedsAt(fullAt))
+    if (fits < fullAt && fullAt < MAX_WORKLOAD_CLUSTERS && probe.exceedsAt(fullAt))
       return findCapacityByBisection(probe.exceedsAt, {fits, exceeds: fullAt});
   }
 
-  return findCapacityByGalloping(probe.exceedsAt, {
+  return findCapacityByExponentialSearch(probe.exceedsAt, {
     fits,
     guess: Math.ceil(FIRST_GUESS_FACTOR * fits),
     firstStep: Math.ceil(FIRST_STEP_FACTOR * fits) + 1
@@ -279,7 +280,7 @@ interface LowestCapacity {
 /**
  * Returns the probe that supports the fewest workload clusters, or `undefined` if none runs out. The first wins a tie.
  */
-function findLowestCapacity(probes: readonly CapacityProbe[], month: GrowthMonth): LowestCapacity | undefined {
+function findLowestCapacity(probes: readonly CapacityProbe[], month: GrowthForecastMonth): LowestCapacity | undefined {
   let lowest: LowestCapacity | undefined;
   for (const probe of probes) {
     const clusters = findCapacityBelow(probe, lowest, month.fleet.clusters);
@@ -297,7 +298,7 @@ function findCapacityBelow(
   const {kind, exceedsAt} = probe;
   if (kind === "limits" && lowest && !exceedsAt(Math.max(1, lowest.clusters))) return undefined;
 
-  const ceiling = lowest?.clusters ?? MAX_CLUSTERS;
+  const ceiling = lowest?.clusters ?? MAX_WORKLOAD_CLUSTERS;
   if (probe.forecastBounds().fits < ceiling && probe.maxClusters() < ceiling) return probe.maxClusters();
 
   // Hardware that is enough for more management clusters can be too small for fewer that are full.
@@ -310,12 +311,12 @@ function findCapacityBelow(
 
 function findShortages(state: SearchState, index: number): CapacityShortage[] {
   const {months, catalog} = state.forecast;
-  const month = months[index] as GrowthMonth;
+  const month = months[index] as GrowthForecastMonth;
   const previousMonth = months[index - 1];
 
   const shortages = capacityKinds.flatMap((kind) => {
     const probe = probeBeforeActions(state, kind, month);
-    const isExceededIn = (other: GrowthMonth) =>
+    const isExceededIn = (other: GrowthForecastMonth) =>
       state.probeFor(kind, probe.installed, state.templateFor(other)).exceedsAt(other.fleet.clusters);
 
     // A shortage that continues from the previous month is reported again only in the month that resolves it.
@@ -324,27 +325,32 @@ function findShortages(state: SearchState, index: number): CapacityShortage[] {
     if (isAlreadyReported || !isExceededIn(month) || probe.maxClusters() >= month.fleet.clusters) return [];
 
     // Spreading the ceiling would evaluate its lazy properties and lose its bottleneck name.
-    const ceiling = createCeiling(probe, probe.maxClusters(), month, catalog);
+    const ceiling = createMaxSupportedFleet(probe, probe.maxClusters(), month, catalog);
     return Object.assign(ceiling, {month: index, date: month.fleet.date});
   });
   return shortages.sort((a, b) => a.clusters - b.clusters);
 }
 
 /**
- * The bottleneck name of each `CapacityCeiling`. It is not a property, because that would change the public JSON
+ * The bottleneck name of each `MaxSupportedFleet`. It is not a property, because that would change the public JSON
  * output.
  */
-const bottlenecks = new WeakMap<CapacityCeiling, () => string>();
+const bottlenecks = new WeakMap<MaxSupportedFleet, () => string>();
 
 /** Returns the resource that limits capacity as a noun phrase, such as "platform worker CPU". */
-export function getBottleneck(ceiling: CapacityCeiling): string | undefined {
+export function getBottleneckName(ceiling: MaxSupportedFleet): string | undefined {
   return bottlenecks.get(ceiling)?.();
 }
 
 /**
- * Creates a `CapacityCeiling`. Its bottleneck description is computed lazily, because that requires two extra plans.
+ * Creates a `MaxSupportedFleet`. Its bottleneck description is computed lazily, because that requires two extra plans.
  */
-function createCeiling(probe: CapacityProbe, clusters: number, month: GrowthMonth, catalog: Catalog): CapacityCeiling {
+function createMaxSupportedFleet(
+  probe: CapacityProbe,
+  clusters: number,
+  month: GrowthForecastMonth,
+  catalog: Catalog
+): MaxSupportedFleet {
   const description = lazy(() => {
     const fitting = probe.planAt(Math.max(1, clusters));
     const exceeding = clusters ? probe.planAt(clusters + 1) : month.plan;
@@ -359,7 +365,7 @@ function createCeiling(probe: CapacityProbe, clusters: number, month: GrowthMont
   return ceiling;
 }
 
-interface BottleneckDescription extends Pick<CapacityCeiling, "reason" | "lack" | "detail"> {
+interface BottleneckDescription extends Pick<MaxSupportedFleet, "reason" | "lack" | "detail"> {
   readonly bottleneck: string;
 }
 
@@ -400,8 +406,8 @@ function describeBottleneck(
  * does.
  */
 function findNewTier(smaller: Plan, larger: Plan): string | undefined {
-  const existingTiers = smaller.bill.map(({role}) => getBomTierForRole(role));
-  return larger.bill.map(({role}) => getBomTierForRole(role)).find((tier) => !existingTiers.includes(tier));
+  const existingTiers = smaller.bill.map(({role}) => getBomTierIdForRole(role));
+  return larger.bill.map(({role}) => getBomTierIdForRole(role)).find((tier) => !existingTiers.includes(tier));
 }
 
 /** Formats a resource's usage or capacity, with decimals only for values below 100. */

@@ -8,17 +8,17 @@ import {formatMessage} from "../../model/messages.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {
   extrapolateToFullUtilization,
-  findCapacityByGalloping,
-  MAX_CLUSTERS
+  findCapacityByExponentialSearch,
+  MAX_WORKLOAD_CLUSTERS
 } from "../../sizing/fleet/capacity-search.js";
 import {scaleScenario} from "../../sizing/placement/placement.js";
 import {formatCount, formatQuantity} from "../../text/format.js";
 import {toSentenceCase} from "../../text/sentence-case.js";
 import {formatForecastDate} from "../dates.js";
 import {forecastGrowth, type GrowthForecast} from "../forecast.js";
-import type {GrowthMonth} from "../inventory.js";
-import {measureScalingLimits, type ResourceGauge} from "./gauges.js";
-import {getInitialManagementClusters, planWithFixedClusterCount} from "./installed-capacity.js";
+import type {GrowthForecastMonth} from "../inventory.js";
+import {measureScalingLimitUsage, type ResourceGauge} from "./gauges.js";
+import {getInitialManagementClusters, planWithFixedManagementClusters} from "./installed-capacity.js";
 import {type CapacityShortage, createHeadroomSearch, formatGaugeValue, type InitialCapacity} from "./search.js";
 
 /** A placeholder for today's date in a forecast without growth, whose capacity does not depend on the date. */
@@ -44,7 +44,7 @@ export interface HeadroomRow {
   readonly capacity: number;
   /** The usage at the planning horizon, or `null` if there is no forecast. */
   readonly later: number | null;
-  /** The number of workload clusters that the resource supports, or `null` if it supports even `MAX_CLUSTERS`. */
+  /** The number of workload clusters that the resource supports, or `null` if it supports even `MAX_WORKLOAD_CLUSTERS`. */
   readonly clusters: number | null;
   /** The date of the first month in which the resource runs out, or `null` if it lasts through the forecast. */
   readonly runsOut: string | null;
@@ -52,7 +52,7 @@ export interface HeadroomRow {
 
 /** The capacity of a management plane at the start of a forecast and in each of its months. */
 export interface HeadroomForecast {
-  /** The number of workload clusters that fit if no capacity is added, or `null` if even `MAX_CLUSTERS` fits. */
+  /** The number of workload clusters that fit if no capacity is added, or `null` if even `MAX_WORKLOAD_CLUSTERS` fits. */
   readonly enough: number | null;
   /** The resources and limits, in the order in which they run out. */
   readonly rows: readonly HeadroomRow[];
@@ -86,7 +86,7 @@ export function computeCurrentHeadroom(scenario: Scenario, catalog: Catalog): He
 /** Returns each resource's usage and capacity with the fleet scaled to the given number of workload clusters. */
 type GaugeReader = InitialCapacity["gaugesAt"];
 
-/** One resource and the number of workload clusters that it supports, which is `MAX_CLUSTERS` if it never runs out. */
+/** One resource and the number of workload clusters that it supports, which is `MAX_WORKLOAD_CLUSTERS` if it never runs out. */
 interface ResourceCapacity {
   readonly id: string;
   readonly gaugesAt: GaugeReader;
@@ -96,7 +96,7 @@ interface ResourceCapacity {
 /**
  * The cluster capacities that the headroom search already found. Table rows reuse them, so that the two never disagree.
  */
-interface KnownCeilings {
+interface KnownCapacities {
   readonly currentClusters: number;
   /** The number of workload clusters at which the initial management clusters are full. */
   readonly managementCapacity: number;
@@ -113,7 +113,7 @@ function buildRows(forecast: GrowthForecast): HeadroomRow[] {
   const management = initialCapacity("management");
 
   const byResource = new Map<string, number>();
-  if (management.maxClusters < MAX_CLUSTERS) byResource.set(management.findReason(), management.maxClusters);
+  if (management.maxClusters < MAX_WORKLOAD_CLUSTERS) byResource.set(management.findReason(), management.maxClusters);
   if (lowest) byResource.set(lowest.reason, lowest.clusters);
   const known = {currentClusters: initialTemplate.clusters, managementCapacity: management.maxClusters, byResource};
 
@@ -126,7 +126,7 @@ function buildRows(forecast: GrowthForecast): HeadroomRow[] {
   );
 
   // No resource runs out before the plan as a whole does, and the plan's bottleneck comes first in a tie.
-  const planCapacity = lowest?.clusters ?? MAX_CLUSTERS;
+  const planCapacity = lowest?.clusters ?? MAX_WORKLOAD_CLUSTERS;
   const isBottleneck = ({id}: ResourceCapacity) => Number(id === lowest?.reason);
   return [...size, ...limits, ...hardware]
     .map((resource) => ({...resource, maxClusters: Math.max(resource.maxClusters, planCapacity)}))
@@ -137,7 +137,7 @@ function buildRows(forecast: GrowthForecast): HeadroomRow[] {
 /**
  * Lists the IDs of the resources that the current fleet uses, plus any bottleneck that appears only in a larger fleet.
  */
-function listResourceIds(gaugesAt: GaugeReader, {currentClusters, byResource}: KnownCeilings): string[] {
+function listResourceIds(gaugesAt: GaugeReader, {currentClusters, byResource}: KnownCapacities): string[] {
   const current = gaugesAt(currentClusters);
   const bottlenecks = [...byResource.values()]
     .flatMap((maxClusters) => gaugesAt(maxClusters + 1))
@@ -153,12 +153,12 @@ function findShortGauge(gauges: readonly ResourceGauge[], id: string): ResourceG
 function measureLimits(
   {months, catalog}: GrowthForecast,
   template: Scenario,
-  known: KnownCeilings
+  known: KnownCapacities
 ): ResourceCapacity[] {
-  const management = getInitialManagementClusters((months[0] as GrowthMonth).plan, catalog);
+  const management = getInitialManagementClusters((months[0] as GrowthForecastMonth).plan, catalog);
   const gaugesAt = memoize((clusters: number) =>
-    measureScalingLimits(
-      planWithFixedClusterCount(management, scaleScenario(template, clusters), catalog),
+    measureScalingLimitUsage(
+      planWithFixedManagementClusters(management, scaleScenario(template, clusters), catalog),
       catalog,
       true
     )
@@ -174,7 +174,7 @@ function measureLimits(
 /** Finds the cluster count that one limit supports. Usage is nearly linear, so extrapolation gives a close guess. */
 function findLimitCapacity(gaugesAt: GaugeReader, id: string, currentClusters: number): number {
   const exceedsAt = (clusters: number) => findShortGauge(gaugesAt(clusters), id) !== undefined;
-  if (exceedsAt(currentClusters)) return findCapacityByGalloping(exceedsAt, {fits: 0, guess: 1, firstStep: 1});
+  if (exceedsAt(currentClusters)) return findCapacityByExponentialSearch(exceedsAt, {fits: 0, guess: 1, firstStep: 1});
 
   const pointAt = (clusters: number) => {
     const {used = 0, capacity = 1} = gaugesAt(clusters).find((gauge) => gauge.id === id) ?? {};
@@ -185,15 +185,17 @@ function findLimitCapacity(gaugesAt: GaugeReader, id: string, currentClusters: n
 
   // Estimate from a distant sample, which is a smaller fleet if a larger one cannot be planned. Then refine once.
   const largerSample = SLOPE_SAMPLE_FACTOR * currentClusters;
-  const estimate = extrapolateThrough(largerSample < MAX_CLUSTERS ? largerSample : Math.floor(currentClusters / 2));
-  const isFinal = estimate === currentClusters || (estimate === MAX_CLUSTERS && !exceedsAt(estimate));
+  const estimate = extrapolateThrough(
+    largerSample < MAX_WORKLOAD_CLUSTERS ? largerSample : Math.floor(currentClusters / 2)
+  );
+  const isFinal = estimate === currentClusters || (estimate === MAX_WORKLOAD_CLUSTERS && !exceedsAt(estimate));
   const guess = isFinal ? estimate : extrapolateThrough(estimate);
 
-  return findCapacityByGalloping(exceedsAt, {fits: currentClusters, guess, firstStep: 1});
+  return findCapacityByExponentialSearch(exceedsAt, {fits: currentClusters, guess, firstStep: 1});
 }
 
 /** Finds how many workload clusters each hardware resource or provider quota supports. */
-function measureHardware({gaugesAt, maxClusters: fits}: InitialCapacity, known: KnownCeilings): ResourceCapacity[] {
+function measureHardware({gaugesAt, maxClusters: fits}: InitialCapacity, known: KnownCapacities): ResourceCapacity[] {
   const {currentClusters, managementCapacity, byResource} = known;
   const runsOutBeforeManagement = fits < managementCapacity;
 
@@ -209,7 +211,11 @@ function measureHardware({gaugesAt, maxClusters: fits}: InitialCapacity, known: 
 
     const guess = runsOutBeforeManagement && exceedsAt(managementCapacity) ? managementCapacity : fits + 1;
     const firstStep = Math.ceil(HARDWARE_STEP_FRACTION * fits) + 1;
-    return {id, gaugesAt, maxClusters: knownCapacity ?? findCapacityByGalloping(exceedsAt, {fits, guess, firstStep})};
+    return {
+      id,
+      gaugesAt,
+      maxClusters: knownCapacity ?? findCapacityByExponentialSearch(exceedsAt, {fits, guess, firstStep})
+    };
   });
 }
 
@@ -221,7 +227,7 @@ function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: Growt
   const {months, catalog} = forecast;
   const {shortagesIn} = createHeadroomSearch(forecast);
   const hasForecast = months.length > 1;
-  const hasCeiling = maxClusters < MAX_CLUSTERS;
+  const hasCeiling = maxClusters < MAX_WORKLOAD_CLUSTERS;
 
   const shortScope = hasCeiling ? findShortGauge(gaugesAt(maxClusters + 1), id)?.scope : undefined;
   const gaugeAt = (clusters: number) => {
@@ -232,7 +238,7 @@ function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: Growt
   // A resource that the current fleet does not use yet is described by its gauge at the ceiling.
   const current = gaugeAt(months[0]?.fleet.clusters ?? 1) ?? {...(gaugeAt(maxClusters + 1) as ResourceGauge), used: 0};
   const {kind, params, unit, used, capacity} = current;
-  const isExceededIn = ({fleet}: GrowthMonth) =>
+  const isExceededIn = ({fleet}: GrowthForecastMonth) =>
     fleet.clusters > maxClusters || (fleet.month > 0 && shortagesIn(fleet.month).some(({reason}) => reason === id));
 
   return {
@@ -249,7 +255,7 @@ function buildRow({id, gaugesAt, maxClusters}: ResourceCapacity, forecast: Growt
 }
 
 /** The display text of each column in one row of the headroom table. */
-export interface HeadroomCells {
+export interface HeadroomRowText {
   /** The current usage and the capacity, such as "12 of 64 GiB". */
   readonly now: string;
   /** The usage at the planning horizon. It is empty if there is no forecast. */
@@ -261,7 +267,7 @@ export interface HeadroomCells {
 }
 
 /** Formats one row of the headroom table for display. */
-export function formatHeadroomCells({id, used, capacity, later, unit, clusters, runsOut}: HeadroomRow): HeadroomCells {
+export function formatHeadroomRow({id, used, capacity, later, unit, clusters, runsOut}: HeadroomRow): HeadroomRowText {
   const formatWithUnit = (value: number) => formatQuantity(value, unit, formatGaugeValue);
   const isHardware = /^(?:hosts|machines)\//.test(id);
   const runsOutText = runsOut === null ? "" : `${isHardware ? "full" : "reached"} in ${formatForecastDate(runsOut)}`;
@@ -272,7 +278,8 @@ export function formatHeadroomCells({id, used, capacity, later, unit, clusters, 
         ? `${formatWithUnit(used)} needed, ${formatWithUnit(capacity)} usable`
         : `${formatGaugeValue(used)} of ${formatWithUnit(capacity)}`,
     later: later === null ? "" : formatWithUnit(later),
-    enough: clusters === null ? `over ${formatCount(MAX_CLUSTERS, "clusters")}` : formatCount(clusters, "clusters"),
+    enough:
+      clusters === null ? `over ${formatCount(MAX_WORKLOAD_CLUSTERS, "clusters")}` : formatCount(clusters, "clusters"),
     until: used > capacity ? "over capacity now" : runsOutText
   };
 }

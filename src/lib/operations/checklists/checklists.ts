@@ -8,7 +8,7 @@ import {usesThanos} from "../../sizing/fleet/size-fleet.js";
 import {renderMessageParts} from "../../text/message-template.js";
 import {tryParseJson} from "../../text/parse.js";
 import {excludeForwardedSeries} from "../../text/promql.js";
-import {createStepValueResolver} from "./values.js";
+import {createChecklistValueResolver} from "./values.js";
 
 /** One task in a checklist. */
 interface ChecklistStep {
@@ -24,7 +24,7 @@ interface ChecklistStep {
 }
 
 /** The steps of one phase of a checklist. */
-export interface ChecklistGroup {
+export interface ChecklistPhase {
   title: string;
   when: string;
   steps: ChecklistStep[];
@@ -32,7 +32,7 @@ export interface ChecklistGroup {
 
 interface Checklist {
   title: string;
-  groups: ChecklistGroup[];
+  groups: ChecklistPhase[];
 }
 
 /**
@@ -40,7 +40,7 @@ interface Checklist {
  * Source: "Cluster API Scaling: Known Solutions, Fixes & Best Practices".
  */
 export function buildChecklists(plan: Plan, tables: OperationsTables, catalog: Catalog): Checklist[] {
-  const resolveValue = createStepValueResolver(plan, tables, catalog);
+  const resolveValue = createChecklistValueResolver(plan, tables, catalog);
   const findQuery = (id: ChecklistStepRow["query"]) => {
     const row = tables.queries.find((query) => query.id === id);
     return row && excludeForwardedSeries(row.expr, plan.scenario);
@@ -92,11 +92,11 @@ export function getChecklistStorageKey({scenario, tier}: Pick<Plan, "scenario" |
  * Parses the saved ids of the checklist steps that the user has completed. Returns an empty set if the text is not a
  * JSON array.
  */
-export function parseCheckedSteps(text: string | null): ReadonlySet<string> {
+export function parseCompletedStepIds(text: string | null): ReadonlySet<string> {
   const ids = tryParseJson(text ?? "");
   return new Set(Array.isArray(ids) ? ids.filter((id) => typeof id === "string") : []);
 }
 
-export function serializeCheckedSteps(checkedIds: ReadonlySet<string>): string {
+export function serializeCompletedStepIds(checkedIds: ReadonlySet<string>): string {
   return JSON.stringify([...checkedIds].sort());
 }

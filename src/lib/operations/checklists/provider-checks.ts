@@ -14,7 +14,7 @@ import {createPlanValueLookup, type PlanValueLookup} from "./values.js";
 const statusOrder = ["over", "tight", "ok", "look"] as const;
 
 /** The result of comparing a plan's demand with one limit of its infrastructure provider. */
-export interface ProviderCheck {
+export interface ProviderLimitCheck {
   readonly id: string;
   readonly limit: string;
   readonly capacity: string;
@@ -23,7 +23,10 @@ export interface ProviderCheck {
   readonly advice: string;
 }
 
-type LimitEvaluator = (path: string | undefined, capacity: number | null) => Pick<ProviderCheck, "demand" | "status">;
+type LimitEvaluator = (
+  path: string | undefined,
+  capacity: number | null
+) => Pick<ProviderLimitCheck, "demand" | "status">;
 
 /**
  * Checks a plan against the limits of its infrastructure provider, Nutanix Prism Central and the NKP edition. Exceeded
@@ -33,7 +36,7 @@ export function checkProviderLimits(
   plan: Plan,
   {prismSizes}: Pick<OperationsPageTables, "prismSizes">,
   catalog: Catalog
-): readonly ProviderCheck[] {
+): readonly ProviderLimitCheck[] {
   const {provider, edition} = plan.scenario;
   const valueAt = createPlanValueLookup(plan, catalog);
   const tight = getTightUtilizationThreshold(plan.scenario, catalog);
@@ -53,7 +56,7 @@ export function checkProviderLimits(
   return checks.sort((a, b) => statusOrder.indexOf(a.status) - statusOrder.indexOf(b.status));
 }
 
-function checkLimit(row: ProviderLimitRow, plan: Plan, evaluate: LimitEvaluator): ProviderCheck {
+function checkLimit(row: ProviderLimitRow, plan: Plan, evaluate: LimitEvaluator): ProviderLimitCheck {
   const {id, limit, against, unit, advice} = row;
   const {ipAddresses} = plan.scenario;
   const limitValue = against === "addresses" ? (typeof ipAddresses === "number" ? ipAddresses : null) : row.value;
@@ -87,7 +90,7 @@ function checkPrismSize(
   sizes: OperationsPageTables["prismSizes"],
   evaluate: LimitEvaluator,
   catalog: Catalog
-): ProviderCheck {
+): ProviderLimitCheck {
   const {demand} = evaluate(`${largestClusterPath(plan)}.prismVms.likely`, null);
   const row = sizes.find(({vmsTo}) => vmsTo === null || (demand?.value ?? 0) <= vmsTo);
   return {
@@ -100,7 +103,7 @@ function checkPrismSize(
   };
 }
 
-function checkEdition(row: NkpEditionRow, plan: Plan, evaluate: LimitEvaluator, catalog: Catalog): ProviderCheck {
+function checkEdition(row: NkpEditionRow, plan: Plan, evaluate: LimitEvaluator, catalog: Catalog): ProviderLimitCheck {
   const path = row.per === "fleet" ? "scenario.clusters" : `${largestClusterPath(plan)}.clusters`;
   const {demand, status} = evaluate(path, row.clustersHigh);
   return {

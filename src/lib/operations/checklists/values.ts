@@ -4,9 +4,9 @@ import type {Catalog, OperationsTables} from "../../catalog/tables.js";
 import type {BillRole} from "../../catalog/vocabulary.js";
 import {isCloudManagedRole} from "../../cost/cloud.js";
 import {memoize} from "../../engine/memoize.js";
-import {buildLineSelector, filterBillLines} from "../../model/bill.js";
+import {buildBomLineSelector, selectMatchingBomLines} from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
-import {resolvePlanPath} from "../../plan/explain.js";
+import {getPlanValueAtPath} from "../../plan/explain.js";
 import type {Plan} from "../../plan/plan.js";
 import {estimateRollout} from "../../rollout/rollout.js";
 import {findClusterctlRateLimit} from "../../sizing/placement/recovery-time.js";
@@ -25,7 +25,7 @@ interface StepValue {
  * A numeric name such as "500" is a milestone in clusters. It resolves to 500 if the fleet has more than 500 clusters,
  * and otherwise to `false`.
  */
-export function createStepValueResolver(
+export function createChecklistValueResolver(
   plan: Plan,
   {stepValues}: OperationsTables,
   catalog: Catalog
@@ -78,9 +78,12 @@ function expandPath(template: string, plan: Plan): string {
   const replacements = {
     "{mc}": clusterId,
     "{binding}": binding,
-    "{own}": buildLineSelector({managementCluster: clusterId, role: [...new Set(roles)].filter(isBought)}),
-    "{fleet}": buildLineSelector({role: (["fleet-control-plane", "fleet-workers"] as const).filter(isBought)}),
-    "{workers}": buildLineSelector({managementCluster: clusterId, role: ["observability", "controllers", "platform"]})
+    "{own}": buildBomLineSelector({managementCluster: clusterId, role: [...new Set(roles)].filter(isBought)}),
+    "{fleet}": buildBomLineSelector({role: (["fleet-control-plane", "fleet-workers"] as const).filter(isBought)}),
+    "{workers}": buildBomLineSelector({
+      managementCluster: clusterId,
+      role: ["observability", "controllers", "platform"]
+    })
   };
   return Object.entries(replacements).reduce(
     (path, [placeholder, value]) => path.replace(placeholder, value),
@@ -105,7 +108,7 @@ export function createPlanValueLookup(plan: Plan, catalog: Catalog): PlanValueLo
     const condition = keys[0] === "bill" && keys[1]?.includes("=") ? keys[1] : undefined;
     if (!condition) return readValue(keys[0] === "rollout" ? getRollout() : plan, keys);
 
-    const terms = filterBillLines(plan.bill, condition).map((line) => readValue(line, keys.slice(2)));
+    const terms = selectMatchingBomLines(plan.bill, condition).map((line) => readValue(line, keys.slice(2)));
     const numbers = terms.filter((term) => typeof term === "number");
     return numbers.length ? numbers.reduce((sum, term) => sum + term, 0) : undefined;
   };
@@ -113,7 +116,7 @@ export function createPlanValueLookup(plan: Plan, catalog: Catalog): PlanValueLo
 
 function readValue(root: unknown, keys: readonly string[]): string | number | undefined {
   try {
-    const node = resolvePlanPath(root, keys, "");
+    const node = getPlanValueAtPath(root, keys, "");
     const value = typeof node === "object" && node !== null && "metric" in node && "value" in node ? node.value : node;
     return typeof value === "number" || typeof value === "string" ? value : undefined;
   } catch {

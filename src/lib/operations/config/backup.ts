@@ -1,8 +1,8 @@
 // Generates the backup and restore scripts for a management cluster, and their README.
 
-import {getBundledFile, getConfigRuleRow} from "../../catalog/flags.js";
+import {getBundledFile, getConfigParameterRow} from "../../catalog/flags.js";
 import {compareVersions} from "../../catalog/versions.js";
-import {getRuleRow} from "../../model/catalog-lookup.js";
+import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import {listRequiredAddons} from "./clusters/addons.js";
 import {type ConfigFile, createConfigFile, createSettingWithoutDefault, formatBashArray} from "./config-file.js";
 import {
@@ -18,7 +18,8 @@ import {renderScriptFile, renderTextTemplate} from "./template-renderer.js";
 
 /** Returns whether the fleet is small enough to verify a restore manually, without the comparison script. */
 const isVerifiedManually = (context: FleetConfigContext) =>
-  isSmallFleet(context) && context.plan.scenario.clusters <= getRuleRow(context.catalog, "small-fleet-clusters").value;
+  isSmallFleet(context) &&
+  context.plan.scenario.clusters <= getModelParameterRow(context.catalog, "small-fleet-clusters").value;
 
 /** Generates the files in backup/. The script that verifies a restore is omitted by default for very small fleets. */
 export function generateBackupFiles(
@@ -44,7 +45,7 @@ const restoreProgram = ({versions}: FleetConfigContext) =>
  * members, and raises the etcd revision above any that a client has seen.
  */
 function generateEtcdBackup(context: FleetConfigContext): ConfigFile[] {
-  const {value, why, source} = getConfigRuleRow(context, "restore-revisions");
+  const {value, why, source} = getConfigParameterRow(context, "restore-revisions");
   return [
     ...(hasStackedEtcd(context) ? [] : [renderScriptFile("backup/snapshot.sh", context)]),
     renderScriptFile("backup/restore.sh", context, {

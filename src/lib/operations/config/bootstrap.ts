@@ -13,13 +13,13 @@ import {
   type FleetConfigContext,
   findPlatformInstaller,
   hasStackedEtcd,
-  listLargestClusterBillLines,
-  listManagementClusterSites
+  listLargestClusterBomLines,
+  listManagementClusterLocations
 } from "./context.js";
 import {buildKubeadmExtraArgs, computeStackedControlPlaneFlags} from "./control-plane.js";
 import {needsClusterTemplates} from "./providers.js";
-import {findVariableReferences, renderNamedObjects, renderScriptFile} from "./template-renderer.js";
-import {resolveClusterApiVersion} from "./versions.js";
+import {findVariableReferences, renderObjectTemplatesById, renderScriptFile} from "./template-renderer.js";
+import {resolveCapiObjectApiVersion} from "./versions.js";
 
 /** The template parameters for the node counts and node sizes of a management cluster. */
 type ManagementMachineParams = Record<
@@ -31,8 +31,8 @@ type ManagementMachineParams = Record<
  * Returns the node counts and node sizes of the largest management cluster as template parameters, for a control plane
  * and a single worker group. If the BOM has several node sizes for a group, the largest is used.
  */
-export function buildManagementMachineParams(context: FleetConfigContext): ManagementMachineParams {
-  const allLines = listLargestClusterBillLines(context);
+export function buildManagementNodeSizeParams(context: FleetConfigContext): ManagementMachineParams {
+  const allLines = listLargestClusterBomLines(context);
   const control = allLines.filter(({role}) => role === "control-plane");
   const workers = allLines.filter((line) => !control.includes(line));
   const largest = (lines: typeof allLines, resource: "vcpu" | "memoryGiB" | "storageGB") =>
@@ -61,7 +61,7 @@ export function buildManagementMachineParams(context: FleetConfigContext): Manag
  * external etcd.
  */
 export function findBootstrapClusterSize(context: FleetConfigContext): ClusterSize | undefined {
-  const {controlCount: controlPlaneMachines, workerCount} = buildManagementMachineParams(context);
+  const {controlCount: controlPlaneMachines, workerCount} = buildManagementNodeSizeParams(context);
   const size = {
     id: MANAGEMENT_CLUSTER_SIZE_ID,
     title: "a management cluster",
@@ -86,24 +86,24 @@ export function generateBootstrapFiles(context: FleetConfigContext): ConfigFile[
   const size = findBootstrapClusterSize(context);
   if (!size) return [];
   const {plan, tables} = context;
-  const machines = buildManagementMachineParams(context);
+  const machines = buildManagementNodeSizeParams(context);
   const values = computeStackedControlPlaneFlags(context);
   const {controllerManagerArgs: providerArgs, storage, manager} = resolveInfrastructureTemplate(context) ?? {};
-  const flags = [...new Set(["v1beta1", resolveClusterApiVersion(context).version])].flatMap((api) =>
-    renderNamedObjects(tables, "bootstrap", {
+  const flags = [...new Set(["v1beta1", resolveCapiObjectApiVersion(context).version])].flatMap((api) =>
+    renderObjectTemplatesById(tables, "bootstrap", {
       ...machines,
       ...buildKubeadmExtraArgs(values, api !== "v1beta1", providerArgs),
       api
     })
   );
-  const sizes = renderNamedObjects(tables, `bootstrap/${plan.scenario.provider}`, machines);
+  const sizes = renderObjectTemplatesById(tables, `bootstrap/${plan.scenario.provider}`, machines);
 
   const hasTypes = findVariableReferences(JSON.stringify(sizes)).length > 0;
   const params = {
     ...machines,
     hasTypes,
     size: size.id,
-    severalSites: listManagementClusterSites(plan).length > 1,
+    severalSites: listManagementClusterLocations(plan).length > 1,
     driver: storage?.driver,
     driverName: listRequiredAddons(context).find(({addon}) => addon === "csi")?.name,
     bringsDriver: storage?.comesWithCluster,

@@ -1,7 +1,7 @@
 // Defines the inputs for generating configuration, and derives the facts and names that several generators share.
 
 import {range} from "d3-array";
-import {getConfigRuleValue} from "../../catalog/flags.js";
+import {getConfigParameterValue} from "../../catalog/flags.js";
 import type {Catalog, ConfigTables, OperationsTables} from "../../catalog/tables.js";
 import type {CapiComponent} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
@@ -65,7 +65,7 @@ export const findPlatformInstaller = (context: Pick<ConfigContext, "plan" | "tab
   findPlatformSetup(context)?.installer;
 
 /** Returns the BOM lines of the largest management cluster that have at least one node. */
-export const listLargestClusterBillLines = ({plan}: Pick<ConfigContext, "plan">): Plan["bill"][number][] =>
+export const listLargestClusterBomLines = ({plan}: Pick<ConfigContext, "plan">): Plan["bill"][number][] =>
   plan.bill.filter((line) => line.managementCluster === plan.ladder.largestManagementCluster && line.nodes.plan > 0);
 
 /**
@@ -82,7 +82,7 @@ export function requireLargestClusterDemand({
 
 /** Returns whether the fleet is too small to need controller tuning or the alerts for large fleets. */
 export const isSmallFleet = (context: Pick<ConfigContext, "plan" | "tables">): boolean =>
-  context.plan.scenario.machines <= getConfigRuleValue(context, "small-fleet") &&
+  context.plan.scenario.machines <= getConfigParameterValue(context, "small-fleet") &&
   !context.plan.scenario.centraliseMetrics;
 
 const DEFAULT_NAMESPACE = "fleet-clusters";
@@ -129,7 +129,7 @@ export const formatShardControllerNamespace = (shard: number): string => `${form
 export const formatShardNameSuffix = (shard: number): string => `-shard-${shard}`;
 
 /** A management cluster with its region and its directory in the generated files. */
-export interface ManagementClusterSite {
+export interface ManagementClusterLocation {
   id: string;
   region: string;
   regionSlug: string;
@@ -140,7 +140,7 @@ export interface ManagementClusterSite {
 }
 
 /** Returns each management cluster with its region and output directory. */
-export function listManagementClusterSites(plan: Pick<Plan, "demand">): ManagementClusterSite[] {
+export function listManagementClusterLocations(plan: Pick<Plan, "demand">): ManagementClusterLocation[] {
   const regions = [...new Set(listAllClusterDemands(plan).map(({region}) => region))];
   const regionSlugs = new Map(toUniqueSlugs(regions).map((name, index) => [regions[index], name]));
   return listAllClusterDemands(plan).map(({id, region, clusters}) => {

@@ -2,10 +2,10 @@
 // and Fairness (APF).
 
 import {sum} from "d3-array";
-import {getConfigRuleRow, getConfigRuleValue} from "../../catalog/flags.js";
+import {getConfigParameterRow, getConfigParameterValue} from "../../catalog/flags.js";
 import type {TargetMetricId} from "../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
-import {getRuleValue} from "../../model/catalog-lookup.js";
+import {getModelParameterValue} from "../../model/catalog-lookup.js";
 import type {PerformanceTarget} from "../../sizing/demand/targets.js";
 import {formatQuantity} from "../../text/format.js";
 import {
@@ -22,11 +22,11 @@ import {
   formatShardNameSuffix,
   hasStackedEtcd,
   listEtcdPlaceholderHosts,
-  listLargestClusterBillLines,
+  listLargestClusterBomLines,
   listShardNumbers
 } from "./context.js";
 import {estimateControllerQps} from "./controllers/settings.js";
-import {createFlagSetting, filterNonDefaultSettings, findFlagDefault, formatFlagArgument} from "./flags.js";
+import {createFlagSetting, findFlagDefault, formatFlagArgument, omitDefaultSettings} from "./flags.js";
 import {type ControllerDeployment, countControllerInstances, listControllerDeployments} from "./providers.js";
 import {renderComponentSettings, renderManifestFile, renderScriptFile, toYaml} from "./template-renderer.js";
 import {ETCD_ENDPOINTS_VARIABLE} from "./user-values/address-names.js";
@@ -34,7 +34,7 @@ import {findNewestApiVersion} from "./versions.js";
 
 export function generateExternalEtcdScripts(context: ConfigContext): ConfigFile[] {
   const values = computeEtcdFlags(context);
-  const planned = {flags: formatBashArray(filterNonDefaultSettings(values).map(formatFlagArgument))};
+  const planned = {flags: formatBashArray(omitDefaultSettings(values).map(formatFlagArgument))};
   return [
     renderScriptFile("etcd/start-member.sh", context, {planned, values}),
     renderScriptFile("etcd/certificates.sh", context),
@@ -48,7 +48,7 @@ export function generateExternalEtcdScripts(context: ConfigContext): ConfigFile[
  * and recovers from a full quota. Source: etcd, maintenance.
  */
 export function generateEtcdMaintenanceScript(context: ConfigContext): ConfigFile {
-  const rule = (id: string) => getConfigRuleRow(context, id);
+  const rule = (id: string) => getConfigParameterRow(context, id);
   const share = rule("defrag-free-share");
   const free = rule("defrag-free-mb");
   const pause = rule("maintenance-pause");
@@ -158,7 +158,7 @@ export function buildKubeadmExtraArgs(
   controllerManagerArgs: object = {}
 ): KubeadmExtraArgs {
   const argsFor = (component: keyof typeof programs, others: object = {}) => {
-    const changed = filterNonDefaultSettings(values).filter((value) => value.component === component);
+    const changed = omitDefaultSettings(values).filter((value) => value.component === component);
     const pairs = [
       ...Object.entries(others),
       ...changed.map(({name, value}) => [name.replace(/^--/, ""), String(value)])
@@ -211,7 +211,7 @@ export function generateKubeadmPatches(context: ConfigContext): ConfigFile[] {
   const settings = computeStackedControlPlaneFlags(context).filter(({component}) => hasEtcd || component !== "etcd");
   return Object.entries(programs).flatMap(([component, displayName]): ConfigFile[] => {
     const values = settings.filter((value) => value.component === component);
-    const operations = filterNonDefaultSettings(values).map((value) => ({
+    const operations = omitDefaultSettings(values).map((value) => ({
       op: "add",
       path: "/spec/containers/0/command/-",
       value: formatFlagArgument(value)
@@ -231,9 +231,9 @@ export function generateKubeadmPatches(context: ConfigContext): ConfigFile[] {
 /** Generates the kube-scheduler configuration for a given node count. Below 1,000 nodes, it keeps the defaults. */
 export function generateSchedulerConfig(
   context: ConfigContext,
-  nodes = sum(listLargestClusterBillLines(context), (line) => line.nodes.plan)
+  nodes = sum(listLargestClusterBomLines(context), (line) => line.nodes.plan)
 ): ConfigFile {
-  const from = getConfigRuleValue(context, "scheduler-large-cluster");
+  const from = getConfigParameterValue(context, "scheduler-large-cluster");
   const guideValues = ["kube-api-qps", "kube-api-burst", "percentageOfNodesToScore"].map((metric) => {
     const row = context.catalog.settings.find(
       (candidate) => candidate.component === "kube-scheduler" && candidate.metric === metric
@@ -304,7 +304,7 @@ export function computeNominalApfSeats(total: number, shares: number, sumOfShare
  * Returns the fewest concurrency shares that a new API Priority and Fairness level needs to get more seats than an
  * existing level has now. `shares` is the existing level's concurrency shares.
  */
-export function findMinApfShares(total: number, shares: number, sumOfShares: number): number {
+export function findMinApfSharesForMoreSeats(total: number, shares: number, sumOfShares: number): number {
   const goal = computeNominalApfSeats(total, shares, sumOfShares);
   let newShares = shares;
   while (computeNominalApfSeats(total, newShares, sumOfShares + newShares) <= goal) newShares++;
@@ -349,7 +349,7 @@ export function allocateApfSeats(context: ConfigContext): ApfSeatAllocation {
 
   const seats = computeRequiredSeats(context);
   const wanted = Math.ceil((seats * defaultShares) / defaultInflight);
-  const minShares = findMinApfShares(defaultInflight, sharedLevelShares, defaultShares);
+  const minShares = findMinApfSharesForMoreSeats(defaultInflight, sharedLevelShares, defaultShares);
   const shares = Math.max(minShares, wanted);
   const total = Math.ceil((defaultInflight * (defaultShares + shares)) / defaultShares);
   return {
@@ -384,6 +384,6 @@ function computeRequiredSeats(context: ConfigContext): number {
     listControllerDeployments(context),
     (controller) => estimateControllerQps(controller, context) * countControllerInstances(controller, context)
   );
-  const share = evaluateAsNumbers(() => getRuleValue(context.catalog, "qps-used"));
+  const share = evaluateAsNumbers(() => getModelParameterValue(context.catalog, "qps-used"));
   return Math.ceil(calls / (share / 100));
 }

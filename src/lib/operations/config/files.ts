@@ -1,6 +1,6 @@
 // Selects and assembles the configuration files for a plan, adds their headers, and compares them with existing files.
 
-import {formatLink, withPageParameters} from "../../scenario/link.js";
+import {formatScenarioQuery, withPageParameters} from "../../scenario/link.js";
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
 import {formatCount} from "../../text/format.js";
 import {generateBackupFiles} from "./backup.js";
@@ -36,8 +36,8 @@ import {
 } from "./control-plane.js";
 import {
   generateControllerInstallFiles,
-  generateOperatorProviderManifest,
-  generatePatchScriptIfNeeded
+  generateControllerPatchScriptIfNeeded,
+  generateOperatorProviderManifest
 } from "./controllers/install.js";
 import {generateShardOverlays} from "./controllers/kustomize.js";
 import {generateMemoryLimitScript} from "./controllers/memory-limits.js";
@@ -45,9 +45,9 @@ import {tuneControllers} from "./controllers/settings.js";
 import {generateGitOpsSyncManifest, generateGitOpsTree} from "./gitops.js";
 import {
   generateManagementObjectsManifest,
+  generateMonitorAlertAndDashboardFiles,
   generateMonitoringKustomization,
-  generateMonitoringStackFiles,
-  generateSeparateMonitoringFiles
+  generateMonitoringStackFiles
 } from "./monitoring/objects.js";
 import {
   generateEtcdScrapeConfigs,
@@ -115,7 +115,7 @@ const generators: Readonly<Record<OptionalFileGroupName, FileGenerator>> = {
     ...generateThanosKustomizeTree(context)
   ],
   monitors: (context) => [
-    ...generateSeparateMonitoringFiles(context),
+    ...generateMonitorAlertAndDashboardFiles(context),
     ...(findPlatformInstaller(context) ? generateMonitoringStackFiles(context) : [])
   ]
 };
@@ -139,7 +139,7 @@ function generateRequiredFiles(context: FleetConfigContext): ConfigFile[] {
     generateManagementObjectsManifest(context),
     ...(isSharded(context)
       ? [...generateControllerInstallFiles(context), ...generators.shards(context)]
-      : generatePatchScriptIfNeeded(context)),
+      : generateControllerPatchScriptIfNeeded(context)),
     ...(hasExternalEtcd(context) ? generators["external-etcd"](context) : []),
     ...(hasStackedEtcd(context) ? generators.kubeadm(context) : []),
     ...generateMemoryLimitScript(context),
@@ -219,7 +219,7 @@ function withHeader(file: ConfigFile, {plan, catalog, tables, versions}: ConfigC
   const {scenario} = plan;
   const fleet = `${formatCount(scenario.clusters, "clusters")} with ${formatCount(scenario.machines, "machines")}`;
   const chosen = formatVersionQueryString(versions, tables, scenario.capiVersion);
-  const link = withPageParameters(formatLink(scenario, catalog), chosen);
+  const link = withPageParameters(formatScenarioQuery(scenario, catalog), chosen);
   const origin = `${ORIGIN}${fleet}: configuration${link}`;
 
   const header = [...wrapLines(file.about), origin].map((line) => `# ${line}\n`).join("");

@@ -23,7 +23,7 @@ export function findFlagAtVersion(
   name: string,
   version: string
 ): ComponentFlagRow | undefined {
-  return listFlagHistory(tables, component, name).find((flag) => existsInVersion(flag, version));
+  return listFlagHistory(tables, component, name).find((flag) => flagExistsInVersion(flag, version));
 }
 
 export function isFlagSupported(tables: Flags, component: ConfigComponent, name: string, version: string): boolean {
@@ -42,7 +42,7 @@ export function isFlagDeprecated({deprecated}: ComponentFlagRow, version: string
   return deprecated !== null && isVersionAtLeast(version, deprecated);
 }
 
-export function existsInVersion(
+export function flagExistsInVersion(
   {since, removed}: Pick<ComponentFlagRow, "since" | "removed">,
   version: string
 ): boolean {
@@ -50,16 +50,16 @@ export function existsInVersion(
 }
 
 /** The minimum and maximum, or the list of choices, that a flag accepts in a range of versions. */
-export type FlagRange = ConfigTables["flagRanges"][number];
+export type FlagValueConstraint = ConfigTables["flagRanges"][number];
 
 /** Returns the constraints on a flag's value in a version. Without a version, returns only those that always apply. */
-export const listFlagRanges = (
+export const listFlagValueConstraints = (
   {component, name, version}: {component: ConfigComponent; name: string; version?: string | undefined},
   {flagRanges}: Pick<ConfigTables, "flagRanges">
-): FlagRange[] =>
+): FlagValueConstraint[] =>
   flagRanges.filter((row) => row.name === name && row.components.includes(component) && appliesToVersion(row, version));
 
-function appliesToVersion({since, removed}: FlagRange, version: string | undefined): boolean {
+function appliesToVersion({since, removed}: FlagValueConstraint, version: string | undefined): boolean {
   if (version === undefined) return since === null && removed === null;
   return (
     (since === null || isVersionAtLeast(version, since)) && (removed === null || !isVersionAtLeast(version, removed))
@@ -150,7 +150,7 @@ export function createFlagSetting(
   return {...input, default: defaultValue, isDefault, ...(explain === undefined ? {} : {explain})};
 }
 
-export const filterNonDefaultSettings = (values: readonly ConfigSetting[]): ConfigSetting[] =>
+export const omitDefaultSettings = (values: readonly ConfigSetting[]): ConfigSetting[] =>
   values.filter(({isDefault}) => !isDefault);
 
 export const formatFlagArgument = ({name, value}: Pick<ConfigSetting, "name" | "value">): string => `${name}=${value}`;

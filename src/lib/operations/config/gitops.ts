@@ -6,10 +6,10 @@ import {
   ETCD_METRICS_FILE_NAME,
   type FleetConfigContext,
   hasExternalEtcd,
-  listManagementClusterSites,
+  listManagementClusterLocations,
   listWorkloadClusterNamespaces,
   MANAGEMENT_CLUSTER_LABEL,
-  type ManagementClusterSite
+  type ManagementClusterLocation
 } from "./context.js";
 import {createKustomizationFile, renderManifestFile} from "./template-renderer.js";
 import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
@@ -19,7 +19,7 @@ import {GIT_REPOSITORY_URL_VARIABLE} from "./user-values/address-names.js";
  * generated), Argo CD runs in a management cluster, so a lone management cluster is addressed as "in-cluster".
  */
 function argoFiles(context: FleetConfigContext, hasTree: boolean): ConfigFile[] {
-  const allSites = listManagementClusterSites(context.plan);
+  const allSites = listManagementClusterLocations(context.plan);
   const isInCluster = !hasTree && allSites.length === 1;
   const sites = allSites.map(({id, regionSlug, path}) => ({
     name: isInCluster ? "in-cluster" : id,
@@ -47,13 +47,13 @@ export function generateGitOpsTree(context: FleetConfigContext, includeObjectSto
       "API Priority and Fairness settings for Cluster API."
     ),
     createKustomizationFile("policies", {resources: shared}, "Resources that apply to every management cluster."),
-    ...listManagementClusterSites(context.plan).flatMap((site) => siteFiles(site, context))
+    ...listManagementClusterLocations(context.plan).flatMap((site) => siteFiles(site, context))
   ];
 }
 
 const SIDECARS = "thanos-sidecar.yaml";
 
-function siteFiles(site: ManagementClusterSite, context: FleetConfigContext): ConfigFile[] {
+function siteFiles(site: ManagementClusterLocation, context: FleetConfigContext): ConfigFile[] {
   const optionalFiles = [
     ...(hasExternalEtcd(context) ? [ETCD_METRICS_FILE_NAME] : []),
     ...(usesThanos(context.plan) ? [SIDECARS] : [])
@@ -78,7 +78,7 @@ export function generateGitOpsSyncManifest(
   path: "argo-cd.yaml" | "flux.yaml",
   context: FleetConfigContext
 ): ConfigFile {
-  const sites = listManagementClusterSites(context.plan).map(({id, path}) => ({name: id, path}));
+  const sites = listManagementClusterLocations(context.plan).map(({id, path}) => ({name: id, path}));
   if (path === "flux.yaml")
     return renderManifestFile(path, context, {params: {folders: [{name: "management", path: "management"}, ...sites]}});
 

@@ -8,14 +8,14 @@ import {formatLongDate} from "../../text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../text/format.js";
 import type {ConfigFile, ConfigSetting} from "./config-file.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
-import {findSyncPeriodCap} from "./controllers/settings.js";
+import {findExceededSyncPeriodMaximum} from "./controllers/settings.js";
 import {
   detectControlPlaneKinds,
   findHostedControlPlaneProvider,
   listControllerDeployments,
   needsClusterTemplates
 } from "./providers.js";
-import {type ManifestTemplateParams, renderNamedObjects} from "./template-renderer.js";
+import {type ManifestTemplateParams, renderObjectTemplatesById} from "./template-renderer.js";
 import {findKubernetesVersionRow, getClusterApiSupport, VERSION_SELECTABLE_COMPONENTS} from "./versions.js";
 
 /** A warning or note that is shown to the user together with the generated configuration. */
@@ -35,7 +35,7 @@ export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
   const controlPlaneProvider = findHostedControlPlaneProvider(context);
   const {name, isUnknown} = getProviderFacts(scenario.provider);
 
-  return renderNamedObjects(tables, "notices", {
+  return renderObjectTemplatesById(tables, "notices", {
     ...scenario,
     ...buildVersionParams(context),
     single: managers.flatMap(({row}) => (row.shardable ? [] : row)),
@@ -43,7 +43,7 @@ export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
     isUnknown,
     uncovered: !isUnknown && !managers.some(({manager}) => manager === "infrastructure") && name,
     syncLimits: managers.flatMap((controller) =>
-      [findSyncPeriodCap(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
+      [findExceededSyncPeriodMaximum(controller, context) ?? []].flat().map((limit) => ({...controller.row, ...limit}))
     ),
     several: listAllClusterDemands(plan).length > 1 && formatNumber(listAllClusterDemands(plan).length),
     largest: plan.ladder.largestManagementCluster,

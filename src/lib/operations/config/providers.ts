@@ -11,7 +11,7 @@ import {
   getProviderFacts
 } from "../../catalog/vocabulary.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {resolveComponentVersion, resolveManagerComponent} from "../../sizing/demand/controllers.js";
+import {getControllerManagerComponentId, resolveComponentVersion} from "../../sizing/demand/controllers.js";
 import type {ConfigContext} from "./context.js";
 import {getComponentVersion} from "./flags.js";
 
@@ -32,7 +32,7 @@ export function listControllerDeployments({
   const scenario = {provider: plan.scenario.provider, capiVersion: versions.capi};
   const standard = controllerManagerIds.map((manager) => ({
     manager,
-    component: resolveManagerComponent(manager, scenario)
+    component: getControllerManagerComponentId(manager, scenario)
   }));
   const all = getProviderFacts(scenario.provider).hostOperator ? [...standard, bareMetalOperator] : standard;
   return all.flatMap(({manager, component}) => {
@@ -62,7 +62,7 @@ export function countControllerInstances(
  * Returns whether the plan's tuning values apply unchanged to a controller, which requires that it is not sharded and
  * runs the version that the plan assumed.
  */
-export function matchesPlannedController(deployment: ControllerDeployment, context: ConfigContext): boolean {
+export function isPlannedTuningApplicable(deployment: ControllerDeployment, context: ConfigContext): boolean {
   const {component, version} = deployment;
   const isSame = component !== "bmo" && version === resolveComponentVersion(component, context.plan.scenario);
   return isSame && countControllerInstances(deployment, context) === 1;

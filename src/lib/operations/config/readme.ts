@@ -1,7 +1,7 @@
 // Generates the README that explains how to deploy the generated configuration.
 
 import {sum} from "d3-array";
-import {getBundledFile, getConfigRuleValue} from "../../catalog/flags.js";
+import {getBundledFile, getConfigParameterValue} from "../../catalog/flags.js";
 import {getProviderFacts} from "../../catalog/vocabulary.js";
 import {prependInfeasibilityReason} from "../../plan/headline.js";
 import {describeUpgradeStages} from "../../rollout/upgrade-order.js";
@@ -19,8 +19,8 @@ import {
   hasExternalEtcd,
   isSmallFleet,
   listEtcdPlaceholderHosts,
-  listLargestClusterBillLines,
-  listManagementClusterSites
+  listLargestClusterBomLines,
+  listManagementClusterLocations
 } from "./context.js";
 import {findControllerCredentials, resolveControllerRelease} from "./controllers/installed.js";
 import {listConfigNotices} from "./notices.js";
@@ -75,7 +75,7 @@ function buildPrerequisiteParams(paths: ReadonlySet<string>, context: FleetConfi
   const thanosTotal = (resource: "vcpu" | "memoryGiB") =>
     sum(thanos, (line) => (line.instances ?? 1) * line[resource].plan);
   const largest = (resource: "vcpu" | "memoryGiB") => Math.max(...thanos.map((line) => line[resource].plan));
-  const nodes = listLargestClusterBillLines(context).map(
+  const nodes = listLargestClusterBomLines(context).map(
     ({nodes, vcpu, memoryGiB}) =>
       `${formatCount(nodes.plan, "nodes")} (${vcpu.plan} vCPU and ${memoryGiB.plan} GiB per node)`
   );
@@ -89,7 +89,7 @@ function buildPrerequisiteParams(paths: ReadonlySet<string>, context: FleetConfi
       !isInstaller &&
       (paths.has("controllers/patch-controllers.sh") || plan.management.shards > 1 || provider?.afterInstall),
     isSmall: isSmallFleet(context),
-    smallFleet: getConfigRuleValue(context, "small-fleet"),
+    smallFleet: getConfigParameterValue(context, "small-fleet"),
     nodes: formatList(nodes),
     storageDriver: tables.addons.find(({id, by}) => id === `${hostingProvider}/csi` && by !== "nothing")?.name,
     tools: formatList(
@@ -166,7 +166,7 @@ function buildClusterParams(paths: ReadonlySet<string>, context: FleetConfigCont
 
 function buildSiteParams(context: FleetConfigContext): ManifestTemplateParams {
   const {plan} = context;
-  const sites = listManagementClusterSites(plan);
+  const sites = listManagementClusterLocations(plan);
   const firstSite = sites[0]?.id;
   const {environments, canary} = plan.management;
   const siteLabels = sites.map(({id, region}) => {

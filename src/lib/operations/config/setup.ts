@@ -3,12 +3,12 @@
 import {getBundledFile} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
 import {usesThanos} from "../../sizing/fleet/size-fleet.js";
-import {buildManagementMachineParams, findBootstrapClusterSize} from "./bootstrap.js";
+import {buildManagementNodeSizeParams, findBootstrapClusterSize} from "./bootstrap.js";
 import {computeClusterCreationTimeout} from "./clusters/creation.js";
 import {
   type ClusterSize,
   countClusterWorkers,
-  listTemplatedClusterSizes,
+  listClusterSizesNeedingTemplates,
   listWorkloadClusterSizes
 } from "./clusters/sizes.js";
 import {
@@ -22,13 +22,13 @@ import {
   findPlatformInstaller,
   findPlatformSetup,
   hasExternalEtcd,
-  listManagementClusterSites,
+  listManagementClusterLocations,
   listWorkloadClusterNamespaces
 } from "./context.js";
 import {listControllerServiceAccounts} from "./control-plane.js";
 import {
+  findCompanionOperatorManifestUrl,
   findControllerCredentials,
-  findResourceControllerManifestUrl,
   listProvidersToInstall,
   resolveControllerRelease
 } from "./controllers/installed.js";
@@ -43,7 +43,7 @@ import {
   renderTextTemplate
 } from "./template-renderer.js";
 import {formatShellExport} from "./user-values/assignments.js";
-import {getClusterApiSupport, resolveClusterApiVersion} from "./versions.js";
+import {getClusterApiSupport, resolveCapiObjectApiVersion} from "./versions.js";
 
 /** A variable that the user sets in values.sh or in the environment. */
 export interface ShellVariable {
@@ -77,7 +77,7 @@ export function listCreatableClusterSizes(context: FleetConfigContext): ClusterS
   if (!resolveInfrastructureTemplate(context)) return [];
   return findHostedControlPlaneProvider(context)?.flavor
     ? listWorkloadClusterSizes(context.plan)
-    : listTemplatedClusterSizes(context);
+    : listClusterSizesNeedingTemplates(context);
 }
 
 function upScript(context: FleetConfigContext): ConfigFile {
@@ -95,11 +95,11 @@ function upScript(context: FleetConfigContext): ConfigFile {
   const accounts = managers.flatMap((controller) =>
     controller.manager === "infrastructure" ? listControllerServiceAccounts(controller, context) : []
   );
-  const severalSites = listManagementClusterSites(plan).length > 1;
+  const severalSites = listManagementClusterLocations(plan).length > 1;
 
   const params = {
     checks,
-    findsImage: listTemplatedClusterSizes(context).length > 0 && findsImage,
+    findsImage: listClusterSizesNeedingTemplates(context).length > 0 && findsImage,
     signIn,
     afterInstall,
     namesAccounts: `${signIn}${afterInstall}`.includes("accounts[@]"),
@@ -111,7 +111,7 @@ function upScript(context: FleetConfigContext): ConfigFile {
     tools: tools.join(" "),
     accounts: accounts.map(({namespace, name}) => `${namespace}:${name}`).join(" "),
     hostOperator: bareMetalOperator && `${bareMetalOperator.namespace} wait deployment ${bareMetalOperator.deployment}`,
-    resourceController: findResourceControllerManifestUrl(managers, context),
+    resourceController: findCompanionOperatorManifestUrl(managers, context),
     isSharded: plan.management.shards > 1,
     severalSites,
     platform: renderObjectTemplate(findPlatformSetup(context)?.install, {severalSites}),
@@ -178,16 +178,16 @@ function variablesFile(
       formatShellExport(name, defaultValue)
     ]),
     gates: installer ? "" : listFeatureGates(groups, context).join(" "),
-    ofInstaller: renderObjectTemplate(installer?.variables, buildManagementMachineParams(context)),
+    ofInstaller: renderObjectTemplate(installer?.variables, buildManagementNodeSizeParams(context)),
     provider: plan.scenario.provider,
     providerVersion: providerController ? resolveControllerRelease(providerController, catalog) : "",
     providers: formatBashArray(plan.management.shards > 1 ? [] : providers),
-    sites: `(${listManagementClusterSites(plan)
+    sites: `(${listManagementClusterLocations(plan)
       .map(({path}) => path)
       .join(" ")})`,
     namespaces: `(${listWorkloadClusterNamespaces(context).join(" ")})`,
     sizes: `(${sizes.map((size) => `"${size.id} ${size.controlPlaneMachines} ${countClusterWorkers(size)}"`).join(" ")})`,
-    available: resolveClusterApiVersion(context).condition,
+    available: resolveCapiObjectApiVersion(context).condition,
     timeout: computeClusterCreationTimeout(context),
     needed: variables.flatMap(({name, isRequired}) => (isRequired ? name : [])).join(" ")
   };
@@ -217,7 +217,9 @@ export function findShellVariablesInFiles(
   context: FleetConfigContext
 ): ShellVariable[] {
   const {variables = [], others = []} = findControllerCredentials(context) ?? {};
-  const upstream = listTemplatedClusterSizes(context).flatMap((size) => findUpstreamTemplate(size, context) ?? []);
+  const upstream = listClusterSizesNeedingTemplates(context).flatMap(
+    (size) => findUpstreamTemplate(size, context) ?? []
+  );
   const providerVariables = [
     ...variables,
     ...others,

@@ -45,7 +45,7 @@
 // renders as `{paused: false, targets: [{name: "prometheus-a"}, {name: "prometheus-b"}]}`.
 
 import {Document, isCollection, isNode, isPair, isScalar, Scalar, visit, type YAMLSeq} from "yaml";
-import {type ConfigComponent, getBundledFile, getConfigRuleRow} from "../../catalog/flags.js";
+import {type ConfigComponent, getBundledFile, getConfigParameterRow} from "../../catalog/flags.js";
 import type {ConfigTables} from "../../catalog/tables.js";
 import {isVersionAtLeast} from "../../catalog/versions.js";
 import {
@@ -223,7 +223,7 @@ export function renderScriptFile(
 }
 
 /** Renders the objects of the entry with this id in data/flags/objects.yaml. Throws if there is no such entry. */
-export function renderNamedObjects(
+export function renderObjectTemplatesById(
   {objects}: Pick<ConfigTables, "objects">,
   id: string,
   params: ManifestTemplateParams
@@ -242,7 +242,7 @@ export const renderSettingsWithoutDefaults = (
   id: string,
   params: ManifestTemplateParams
 ): ConfigSetting[] =>
-  (renderNamedObjects(tables, `planned/${id}`, params) as ConfigSetting[]).map(createSettingWithoutDefault);
+  (renderObjectTemplatesById(tables, `planned/${id}`, params) as ConfigSetting[]).map(createSettingWithoutDefault);
 
 /**
  * Renders a component's settings from data/flags/settings.yaml, and compares each with the target version's default.
@@ -256,7 +256,7 @@ export function renderComponentSettings(
   return rows
     .filter(({when}) => !when || getParameter(when, params))
     .map(({id, when, rule, of: owner, value, why, ...row}) => {
-      const ruleRow = rule ? getConfigRuleRow(context, rule) : undefined;
+      const ruleRow = rule ? getConfigParameterRow(context, rule) : undefined;
       const rowParams = {...params, rule: ruleRow?.value, reason: ruleRow?.why};
       return createFlagSetting(context, {
         ...row,

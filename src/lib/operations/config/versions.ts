@@ -7,9 +7,9 @@ import {compareVersions, toMinorVersion} from "../../catalog/versions.js";
 import {getProviderFacts} from "../../catalog/vocabulary.js";
 import {capiVersions, type Scenario} from "../../scenario/fields.js";
 import {
+  getControllerManagerComponentId,
   isVersionedSeparatelyFromCapi,
-  resolveComponentVersion,
-  resolveManagerComponent
+  resolveComponentVersion
 } from "../../sizing/demand/controllers.js";
 import {findMatchingVersion} from "../../text/parse.js";
 import type {ConfigContext, ConfigVersions} from "./context.js";
@@ -81,7 +81,7 @@ export function resolveConfigVersions(
   selected: SelectedComponentVersions,
   tables: ConfigTables
 ): ConfigVersions {
-  const infrastructure = resolveManagerComponent("infrastructure", scenario);
+  const infrastructure = getControllerManagerComponentId("infrastructure", scenario);
   const provider =
     infrastructure && isVersionedSeparatelyFromCapi(infrastructure)
       ? resolveComponentVersion(infrastructure, scenario)
@@ -177,7 +177,7 @@ interface ClusterApiVersion {
  * Returns the `apiVersion` details of the target Cluster API release: v1beta1 or v1beta2, and the status condition of a
  * healthy Cluster.
  */
-export function resolveClusterApiVersion({
+export function resolveCapiObjectApiVersion({
   tables,
   versions
 }: Pick<ConfigContext, "tables" | "versions">): ClusterApiVersion {

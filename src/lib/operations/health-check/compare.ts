@@ -12,12 +12,12 @@ import {
   resolveMeasuredValues,
   type TargetCheck
 } from "./limits.js";
-import {estimateStorageByKind, type ObjectListSummary, objectCountsToQueryResults} from "./objects.js";
+import {convertObjectCountsToQueryResults, estimateStorageByKind, type ObjectListSummary} from "./objects.js";
 import type {PrometheusResultsByQuery} from "./prometheus.js";
 import type {HealthCheckData} from "./tables.js";
 
 /** The data tables, and the choice of management cluster, for comparing measurements with a plan. */
-export interface ComparisonContext extends Pick<HealthCheckData, "queries" | "sentences"> {
+export interface PlanComparisonOptions extends Pick<HealthCheckData, "queries" | "sentences"> {
   readonly catalog: Catalog;
   /**
    * The id of the management cluster that was measured, such as "mc1". It defaults to the largest one, for which the
@@ -76,7 +76,7 @@ export interface ObjectKindComparison {
 export function compareMeasurementsWithPlan(
   plan: Plan,
   answers: readonly PrometheusResultsByQuery[],
-  context: ComparisonContext,
+  context: PlanComparisonOptions,
   list?: ObjectListSummary
 ): PlanComparison {
   const {catalog, queries, managementCluster: requestedId} = context;
@@ -89,7 +89,7 @@ export function compareMeasurementsWithPlan(
   if (!demand)
     throw new Error(`management cluster ${JSON.stringify(requestedId)} is not in the plan. The plan has ${known}`);
 
-  const counted = list && objectCountsToQueryResults(list);
+  const counted = list && convertObjectCountsToQueryResults(list);
   const uncounted = answers.map((results) => new Map([...results].filter(([id]) => !counted?.has(id))));
   const values = resolveMeasuredValues(queries, counted ? [...uncounted, counted] : answers);
   const stored = list ? estimateStorageByKind(demand, plan.scenario.provider, catalog) : [];

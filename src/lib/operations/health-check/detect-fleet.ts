@@ -54,7 +54,7 @@ export function findProviderResourceTypes(objects: ObjectCounts, controllers: re
  *
  * The machine count is omitted if it is incomplete, because a MachinePool need not have a Machine for each worker.
  */
-export function addMachinePoolInputs(fleet: ScenarioInput, counts: SnapshotFleetCounts): ScenarioInput {
+export function adjustInputsForMachinePools(fleet: ScenarioInput, counts: SnapshotFleetCounts): ScenarioInput {
   const {objects, pools} = counts;
   const {clusters} = fleet;
   if (!clusters || !pools.count) return fleet;

@@ -22,9 +22,9 @@ import {
   type SizedNodeGroup
 } from "../../sizing/cluster/limit-usage.js";
 import type {ManagementClusterDemand} from "../../sizing/demand/demand.js";
-import {percentOfGiBInMBFormula} from "../../sizing/demand/demand.js";
+import {etcdQuotaAlertMBFormula} from "../../sizing/demand/demand.js";
 import {buildTargetExplanationPath, findNumericTarget} from "../../sizing/demand/targets.js";
-import {existingNodeGroupToBillLine, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
+import {convertExistingNodeGroupToBomLine, listExistingNodeGroups} from "../../sizing/nodes/existing-nodes.js";
 import {formatPercent} from "../../text/format.js";
 import type {PrometheusResult, PrometheusResultsByQuery, PrometheusSample} from "./prometheus.js";
 import type {HealthCheckMessages} from "./tables.js";
@@ -47,7 +47,7 @@ export function evaluateMeasuredLimits(
   texts: HealthCheckMessages
 ): PlanLimit[] {
   const {layout, shards} = plan.management;
-  const existingNodes = listExistingNodeGroups(plan.scenario).map(existingNodeGroupToBillLine);
+  const existingNodes = listExistingNodeGroups(plan.scenario).map(convertExistingNodeGroupToBomLine);
   const rows = existingNodes.length ? existingNodes : listPlannedNodes(plan, demand.id);
   const measuredDemand = withMeasured(demand, values);
   const known = new Set(values.flatMap(({query, value}) => (value !== null && query.limit ? [query.limit] : [])));
@@ -103,7 +103,7 @@ function resolveEtcdQuota(
 }
 
 function evaluateQuotaUsage({demand, row}: LimitUsage, {quota, by}: EtcdQuota, context: SizingContext): LimitUsage {
-  const alarm = figure("Quota alert threshold", "MB", percentOfGiBInMBFormula, context.rule("quota-alarm"), quota);
+  const alarm = figure("Quota alert threshold", "MB", etcdQuotaAlertMBFormula, context.rule("quota-alarm"), quota);
   return createLimitUsage(row.id, demand, alarm, "MB", context, {said: {by, sentence: `${row.sentence} (${by})`}});
 }
 
@@ -334,6 +334,6 @@ function computeMargin(measured: number, target: number, atLeast: boolean): numb
 }
 
 /** Returns the checks that missed their target, excluding informational ones. */
-export function filterFailedChecks(rows: readonly TargetCheck[]): TargetCheck[] {
+export function listFailedTargetChecks(rows: readonly TargetCheck[]): TargetCheck[] {
   return rows.filter(({decides, status}) => decides && status === "fail");
 }

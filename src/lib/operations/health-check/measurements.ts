@@ -5,7 +5,7 @@ import type {Plan} from "../../plan/plan.js";
 import type {ScenarioInput} from "../../scenario/fields.js";
 import {parseScenarioFile} from "../../scenario/file.js";
 import {getErrorMessage} from "../../text/parse.js";
-import {type ComparisonContext, compareMeasurementsWithPlan} from "./compare.js";
+import {compareMeasurementsWithPlan, type PlanComparisonOptions} from "./compare.js";
 import {checkFioAgainstTargets, type FioResult, parseFioResults} from "./fio.js";
 import {type ParsedObjectList, parseObjectLists, summarizeObjectLists} from "./objects.js";
 import {type PrometheusResultsByQuery, parsePrometheusResults} from "./prometheus.js";
@@ -29,7 +29,7 @@ export interface ClusterMeasurements {
 }
 
 /** The parsed contents of all files that were supplied for a health check. */
-export interface LoadedFiles extends Required<ClusterMeasurements> {
+export interface ParsedHealthCheckFiles extends Required<ClusterMeasurements> {
   /** The snapshots of the management cluster, oldest first. */
   readonly looks: SnapshotWithFileName[];
   /** The scenario that the cluster was deployed from, or `undefined` if no plan or scenario file was supplied. */
@@ -48,7 +48,7 @@ type MeasurementFileKind = "looks" | "plan" | "fio" | "lists" | "answers" | "for
 export function runHealthCheck(
   {own: snapshot, fio, answers, lists}: ClusterMeasurements,
   plan: Plan,
-  context: ComparisonContext
+  context: PlanComparisonOptions
 ): HealthCheckResults {
   const queryResults = snapshot || answers ? [...(snapshot ? [snapshot.answers] : []), ...(answers ?? [])] : undefined;
   const list = lists && summarizeObjectLists(lists);
@@ -68,7 +68,7 @@ export function runHealthCheck(
 export function parseMeasurementFiles(
   files: readonly NamedTextFile[],
   tables: Pick<HealthCheckData, "queries" | "sentences">
-): LoadedFiles {
+): ParsedHealthCheckFiles {
   const problems: string[] = [];
   const read = <T>(kind: MeasurementFileKind, parse: (file: NamedTextFile) => readonly T[]) => {
     const parsed = files.flatMap((file) => {

@@ -4,8 +4,12 @@ import {flatGroup, groups, sum} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
 import type {Provider} from "../../catalog/vocabulary.js";
 import {type Evaluated, evaluateAsNumbers} from "../../engine/value.js";
-import type {ClusterLoad} from "../../sizing/base/context.js";
-import {computeObjectKindBytes, countLoadUnits, listProviderObjectKinds} from "../../sizing/base/context.js";
+import type {ManagedMachineCounts} from "../../sizing/base/context.js";
+import {
+  computeObjectKindBytes,
+  countClustersAndMachinesByUnit,
+  listProviderObjectKinds
+} from "../../sizing/base/context.js";
 import {formatCount} from "../../text/format.js";
 import {isObject} from "../../text/parse.js";
 import {type PrometheusResultsByQuery, toPrometheusResults} from "./prometheus.js";
@@ -180,7 +184,10 @@ export function summarizeObjectLists(lists: readonly ParsedObjectList[]): Object
  * Converts object list totals to results of the equivalent Prometheus queries, so that both are checked in the same
  * way.
  */
-export function objectCountsToQueryResults({kinds, controlPlaneMachines}: ObjectListSummary): PrometheusResultsByQuery {
+export function convertObjectCountsToQueryResults({
+  kinds,
+  controlPlaneMachines
+}: ObjectListSummary): PrometheusResultsByQuery {
   const count = (name: string) => kinds.find(({kind, group}) => kind === name && group === GROUP)?.count;
   const toTypeCount = ({kind, group, count}: ListedKind) => [`${kind.toLowerCase()}s.${group}`, count] as const;
   // A list is complete only if it has objects from each of these API groups.
@@ -207,11 +214,11 @@ interface StoredKind {
 
 /** Estimates the count and size in MB of each kind in a management cluster's etcd, with the largest kind first. */
 export function estimateStorageByKind(
-  load: Evaluated<ClusterLoad>,
+  load: Evaluated<ManagedMachineCounts>,
   provider: Provider,
   catalog: Pick<Catalog, "objectKinds">
 ): StoredKind[] {
-  const units = evaluateAsNumbers(() => countLoadUnits(load));
+  const units = evaluateAsNumbers(() => countClustersAndMachinesByUnit(load));
   const stored = listProviderObjectKinds(catalog, provider).filter(({per}) => units[per] !== undefined);
   const countInstances = ({count, per}: (typeof stored)[number]) => count * (units[per] ?? 0);
   const kinds = groups(stored, ({type}) => type).map(([type, rows]) => ({

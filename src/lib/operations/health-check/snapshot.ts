@@ -4,13 +4,13 @@ import {greatest, least, sum} from "d3-array";
 import type {HealthCheckQuery} from "../../catalog/operations-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {toMinorVersion} from "../../catalog/versions.js";
-import {getProviderFacts, measurableFigures, type PlatformId} from "../../catalog/vocabulary.js";
-import {getRuleRow} from "../../model/catalog-lookup.js";
+import {directlyMeasurableMetricKeys, getProviderFacts, type PlatformId} from "../../catalog/vocabulary.js";
+import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import {findLargestClusterDemand, plan} from "../../plan/plan.js";
 import {capiVersions, fields, type Scenario, type ScenarioInput} from "../../scenario/fields.js";
 import {findScenarioProblem} from "../../scenario/scenario.js";
 import type {ExistingNodeGroup} from "../../sizing/nodes/existing-nodes.js";
-import {addMachinePoolInputs, findProviderResourceTypes, type MachinePoolCounts} from "./detect-fleet.js";
+import {adjustInputsForMachinePools, findProviderResourceTypes, type MachinePoolCounts} from "./detect-fleet.js";
 import {resolveMeasuredValues} from "./limits.js";
 import {type PrometheusResultsByQuery, toPrometheusResults} from "./prometheus.js";
 import {applyMeasuredInputs} from "./verdict.js";
@@ -287,8 +287,11 @@ export function inferFleetFromMetrics(
 }
 
 /** Returns the scenario inputs adjusted for the MachinePools in a snapshot, or unchanged if there is no snapshot. */
-export function addSnapshotMachinePools(fleet: ScenarioInput, snapshot: ClusterSnapshot | undefined): ScenarioInput {
-  return snapshot ? addMachinePoolInputs(fleet, snapshot) : fleet;
+export function adjustInputsForSnapshotPools(
+  fleet: ScenarioInput,
+  snapshot: ClusterSnapshot | undefined
+): ScenarioInput {
+  return snapshot ? adjustInputsForMachinePools(fleet, snapshot) : fleet;
 }
 
 /**
@@ -301,7 +304,7 @@ export function inferScenarioFromSnapshot(
   catalog: Catalog
 ): ScenarioInput {
   const values = resolveMeasuredValues(queries, [snapshot.answers]);
-  const input = addMachinePoolInputs(inferFleetFromMetrics([snapshot.answers], queries, catalog), snapshot);
+  const input = adjustInputsForMachinePools(inferFleetFromMetrics([snapshot.answers], queries, catalog), snapshot);
   const quota = getEtcdQuotaBytes(snapshot);
   const ownNodes = {
     ...summarizeExistingNodes(snapshot.nodes, catalog),
@@ -311,7 +314,7 @@ export function inferScenarioFromSnapshot(
   const found = {...input, ...detectSoftware(snapshot, input), ...(Object.keys(ownNodes).length && {ownNodes})};
 
   const modeled = findLargestClusterDemand(plan(found, catalog));
-  const measured = measurableFigures.flatMap((key): [string, number][] => {
+  const measured = directlyMeasurableMetricKeys.flatMap((key): [string, number][] => {
     const value = values.find(({query}) => query.figure === key)?.value;
     return value && modeled ? [[key, Number((value / modeled[key].likely).toPrecision(5))]] : [];
   });
@@ -329,7 +332,7 @@ export const getEtcdQuotaBytes = ({
  * Returns the count and average size of the control plane and worker nodes, with memory rounded up to its nominal size.
  */
 export function summarizeExistingNodes(nodes: readonly ExistingNodeGroup[], catalog: Catalog): Scenario["ownNodes"] {
-  const reservedShare = getRuleRow(catalog, "memory-kept").value / 100;
+  const reservedShare = getModelParameterRow(catalog, "memory-kept").value / 100;
   const names = {"control-plane": "controlPlane", worker: "worker"} as const;
   const figures = Object.entries(names).flatMap(([role, name]): [string, number][] => {
     const roleNodes = nodes.filter((size) => size.role === role);

@@ -1,6 +1,6 @@
 // Summarizes the results of a health check, and converts measured values to scenario inputs.
 
-import {providersByAlias, unknownProvider} from "../../catalog/vocabulary.js";
+import {genericProviderId, providersByAlias} from "../../catalog/vocabulary.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Plan} from "../../plan/plan.js";
 import {type FieldKey, fields, type ScenarioInput} from "../../scenario/fields.js";
@@ -11,7 +11,7 @@ import {findNumericTarget} from "../../sizing/demand/targets.js";
 import {formatQuantity, formatRoundedNumber} from "../../text/format.js";
 import type {PlanComparison} from "./compare.js";
 import type {FioCheckResult} from "./fio.js";
-import {filterFailedChecks, findMeasuredValue, type MeasuredValue, type TargetCheck} from "./limits.js";
+import {findMeasuredValue, listFailedTargetChecks, type MeasuredValue, type TargetCheck} from "./limits.js";
 import type {HealthCheckMessages} from "./tables.js";
 
 /** The results of a health check. A field is `undefined` if no file of that kind was supplied. */
@@ -41,7 +41,10 @@ export function describeFilesRead(read: InputCounts, texts: HealthCheckMessages)
 
 /** Returns a description of each missed target and each exceeded hard limit. The list is empty if the check passes. */
 export function listHealthCheckFailures({fio, measured}: HealthCheckResults, texts: HealthCheckMessages): string[] {
-  const targets = filterFailedChecks([...(fio?.rows ?? []), ...omitDuplicateEtcdChecks(measured?.targets, measured)]);
+  const targets = listFailedTargetChecks([
+    ...(fio?.rows ?? []),
+    ...omitDuplicateEtcdChecks(measured?.targets, measured)
+  ]);
   const over = hardLimits({measured}).filter(({status}) => status === "over");
   return [...targets.map((target) => describeMiss(target, texts)), ...over.map(formatLimitUsage)];
 }
@@ -77,7 +80,7 @@ export function formatHealthCheckVerdict(plan: Plan, results: HealthCheckResults
 /**
  * Returns whether nothing could be compared with the plan, for example because every query failed or returned no data.
  */
-export function hasNoCheckedResults(results: HealthCheckResults): boolean {
+export function hasNoComparableMeasurements(results: HealthCheckResults): boolean {
   const {limits = [], kinds = [], checks = []} = results.measured ?? {};
   return !countDecidingTargets(results)[0] && !limits.length && !kinds.length && !checks.some(isMeasured);
 }
@@ -85,7 +88,7 @@ export function hasNoCheckedResults(results: HealthCheckResults): boolean {
 /** Describes the exceeded soft limits, user-defined caps and rollout thresholds, which do not fail the health check. */
 function describeWarnings({measured}: HealthCheckResults, texts: HealthCheckMessages): string {
   const over = (measured?.limits ?? []).filter((limit) => limit.class !== "hard" && limit.status === "over");
-  const missed = new Set(filterFailedChecks(measured?.targets ?? []).map(({id}) => id));
+  const missed = new Set(listFailedTargetChecks(measured?.targets ?? []).map(({id}) => id));
   const alreadyReported = (measured?.values ?? []).filter(
     ({query}) => missed.has(query.target) || missed.has(query.id)
   );
@@ -202,5 +205,5 @@ function roundForField(key: FieldKey, value: number): unknown {
  */
 function detectProvider(type: string): unknown {
   const [, word] = /^(\w+?)(?:aso|virtual)?(?:managed)?(?:machinepool|baremetal)?machine(?:pool)?s\b/.exec(type) ?? [];
-  return word && (providersByAlias.get(word) ?? unknownProvider);
+  return word && (providersByAlias.get(word) ?? genericProviderId);
 }

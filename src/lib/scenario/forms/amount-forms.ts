@@ -9,11 +9,11 @@ import {getAmountBounds} from "../parse.js";
 import {amountLabels} from "./amount-labels.js";
 import {
   createValidatedChange,
-  type FormContext,
   type FormOption,
   formatNumberCell,
   parseNumberCell,
-  type SettingForm
+  type SettingForm,
+  type SettingFormData
 } from "./form.js";
 
 type FixedAmountsKey = keyof typeof amountLabels;
@@ -46,7 +46,7 @@ interface ListOptions {
   readonly valueLabel: string;
   readonly hint: string;
   /** Returns the options of the dropdown in which each row selects its name. */
-  readonly names: (context: FormContext) => readonly FormOption[];
+  readonly names: (context: SettingFormData) => readonly FormOption[];
   /** The initial text of a new row's value. Rows with an empty value are ignored. */
   readonly initial?: string;
 }
@@ -88,7 +88,7 @@ function createListForm(
 }
 
 /** Lists the provider's quotas. With `byRegion`, a regional quota is also listed once for each region. */
-function listQuotaOptions({scenario, catalog}: FormContext, byRegion: boolean): FormOption[] {
+function listQuotaOptions({scenario, catalog}: SettingFormData, byRegion: boolean): FormOption[] {
   const {provider, regions} = scenario;
   const quotas = catalog.providerLimits.filter((row) => row.provider === provider && row.remedy && row.against);
   return quotas.flatMap(({id, limit, against}): FormOption[] => {
@@ -100,10 +100,10 @@ function listQuotaOptions({scenario, catalog}: FormContext, byRegion: boolean): 
   });
 }
 
-export const hasQuotas = (context: FormContext): boolean => listQuotaOptions(context, false).length > 0;
+export const hasQuotas = (context: SettingFormData): boolean => listQuotaOptions(context, false).length > 0;
 
 /** Lists each pair of regions once, as "a/b". It uses "b/a" if the scenario's RTT setting already has that key. */
-function listRegionPairs({scenario: {regions, regionRtt}}: FormContext): FormOption[] {
+function listRegionPairs({scenario: {regions, regionRtt}}: SettingFormData): FormOption[] {
   const pairs = cross(regions, regions).filter(([a, b]) => regions.indexOf(a) < regions.indexOf(b));
   return pairs.map(([{name: a}, {name: b}]) => [`${b}/${a}` in regionRtt ? `${b}/${a}` : `${a}/${b}`, `${a} and ${b}`]);
 }

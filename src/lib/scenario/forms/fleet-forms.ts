@@ -3,18 +3,18 @@
 import {formatCount} from "../../text/format.js";
 import {
   createProfileDraft,
+  type FleetPercentDraft,
+  findFleetPercentDraftProblem,
   findProfileDraftProblem,
-  findShareDraftProblem,
   generateRowName,
   type ProfileDraft,
   parseProfileDrafts,
   parseRegionDrafts,
-  rebalanceShares,
-  type ShareDraft,
+  rescaleTo100Percent,
   toProfileDrafts,
   toRegionDrafts
 } from "../drafts.js";
-import {getHostSizeKey, type Milestone, type Region, splitAmountsByHostSize} from "../field-kinds.js";
+import {getHostTypePropertyKey, type Milestone, type Region, splitAmountsByHostType} from "../field-kinds.js";
 import {fields, type Scenario} from "../fields.js";
 import {parseMilestoneRows as readMilestoneRows} from "../milestones.js";
 import {parseMilestonesTable} from "../milestones-table.js";
@@ -34,11 +34,12 @@ import {
   toFormOptions
 } from "./form.js";
 
-const asShareDrafts = (rows: readonly FormRow[]): ShareDraft[] => rows.map((row) => ({name: "", percent: "", ...row}));
+const asShareDrafts = (rows: readonly FormRow[]): FleetPercentDraft[] =>
+  rows.map((row) => ({name: "", percent: "", ...row}));
 
 /** Rescales the rows' percentages to total 100%. A row without a percentage gets 100/n. */
 const rebalance = (rows: readonly FormRow[]): FormRow[] =>
-  rebalanceShares(asShareDrafts(rows)).map((draft) => ({...draft}));
+  rescaleTo100Percent(asShareDrafts(rows)).map((draft) => ({...draft}));
 
 const regionsForm: SettingForm = {
   label: fields.regions.label,
@@ -80,7 +81,7 @@ const regionsForm: SettingForm = {
       ...draft,
       ...(priceRegion?.trim() && {priceRegion: priceRegion.trim()})
     }));
-    const problem = findShareDraftProblem(drafts);
+    const problem = findFleetPercentDraftProblem(drafts);
     if (problem) throw new FormError(`${fields.regions.label}: ${problem}`);
 
     const regions = parseRegionDrafts(drafts);
@@ -299,7 +300,7 @@ const hostsForm: SettingForm = {
   list: {noun: "host type", maxRows: fields.ownHosts.sizes, add: (rows) => [...rows, {}]},
   columns: () => hostColumns.map(({name, label}) => ({name, label})),
   toRows: ({scenario}) =>
-    splitAmountsByHostSize(scenario.ownHosts).map((size) =>
+    splitAmountsByHostType(scenario.ownHosts).map((size) =>
       Object.fromEntries(hostColumns.map(({name}) => [name, formatNumberCell(size[name])]))
     ),
   toChanges(rows) {
@@ -309,7 +310,7 @@ const hostsForm: SettingForm = {
         const cell = {row, column: name};
         const subject = `${fields.ownHosts.label}, row ${row + 1}: ${label}`;
         const value = parseNumberCell(rows, cell, subject, options);
-        if (value !== undefined) return [[getHostSizeKey(name, size), value] as const];
+        if (value !== undefined) return [[getHostTypePropertyKey(name, size), value] as const];
 
         if (name === "hosts") throw new FormError(`${subject} is required, such as 4.`, cell);
         if (rows.some((other) => other[name]?.trim()))

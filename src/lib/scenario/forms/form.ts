@@ -12,7 +12,7 @@ import {validateFieldValue} from "../parse.js";
 export type ScenarioChanges = {readonly [Key in FieldKey]?: ScenarioInput[Key] | undefined};
 
 /** The scenario and data tables that a setting's form is rendered from. */
-export interface FormContext {
+export interface SettingFormData {
   readonly scenario: Scenario;
   /** The settings that the user has set. */
   readonly input: ScenarioInput;
@@ -43,7 +43,7 @@ export interface FormRowControls {
   readonly noun: string;
   readonly least?: number;
   readonly maxRows: number;
-  readonly add: (rows: readonly FormRow[], context: FormContext) => readonly FormRow[];
+  readonly add: (rows: readonly FormRow[], context: SettingFormData) => readonly FormRow[];
   /** Adjusts the remaining rows after one was removed. */
   readonly afterRemove?: (rows: readonly FormRow[]) => readonly FormRow[];
 }
@@ -52,11 +52,11 @@ export interface SettingForm {
   readonly label: string;
   /** "inline" is one line next to the label, "table" has one heading per column, and "cards" labels every input. */
   readonly layout: "inline" | "table" | "cards";
-  readonly hint?: (context: FormContext) => string;
+  readonly hint?: (context: SettingFormData) => string;
   /** The controls for adding and removing rows. If it is absent, the form has exactly one row. */
   readonly list?: FormRowControls;
-  readonly columns: (context: FormContext, rows: readonly FormRow[], index: number) => readonly FormColumn[];
-  readonly toRows: (context: FormContext) => readonly FormRow[];
+  readonly columns: (context: SettingFormData, rows: readonly FormRow[], index: number) => readonly FormColumn[];
+  readonly toRows: (context: SettingFormData) => readonly FormRow[];
   /** Adjusts the other rows after the row at `index` was edited. */
   readonly afterEdit?: (rows: readonly FormRow[], index: number) => readonly FormRow[];
   /**
@@ -70,7 +70,7 @@ export interface SettingForm {
    *
    * @throws FormError if the rows are invalid
    */
-  readonly toChanges: (rows: readonly FormRow[], context: FormContext) => ScenarioChanges;
+  readonly toChanges: (rows: readonly FormRow[], context: SettingFormData) => ScenarioChanges;
 }
 
 /** An error in a form's input. The message is a full sentence that names the setting and the cause. */

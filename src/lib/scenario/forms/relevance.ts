@@ -2,12 +2,12 @@
 
 import type {FieldKey, Scenario} from "../fields.js";
 import {hasQuotas} from "./amount-forms.js";
-import type {FormContext} from "./form.js";
+import type {SettingFormData} from "./form.js";
 import {type GrowthModel, getGrowthModel, growthModelNames} from "./growth-model.js";
 
 interface RelevanceRule {
   readonly keys: readonly FieldKey[];
-  readonly applies: (scenario: Scenario, context: FormContext) => boolean;
+  readonly applies: (scenario: Scenario, context: SettingFormData) => boolean;
   readonly reason: string;
 }
 
@@ -73,6 +73,6 @@ const rules: readonly RelevanceRule[] = [
 ];
 
 /** Returns why a setting has no effect on the plan, or "" if it can have one. */
-export function explainWhySettingHasNoEffect(key: FieldKey, context: FormContext): string {
+export function explainWhySettingHasNoEffect(key: FieldKey, context: SettingFormData): string {
   return rules.find(({keys, applies}) => keys.includes(key) && !applies(context.scenario, context))?.reason ?? "";
 }

@@ -144,7 +144,7 @@ const currencyForm: SettingForm = {
 const isUsd = (code = ""): boolean => ["", USD.code].includes(code.trim().toUpperCase());
 
 /** The forms for the settings that pair a value with a choice of unit, such as a growth rate per month or year. */
-export const unitForms = {
+export const valueWithUnitForms = {
   objectRetentionDays: createRetentionForm("objectRetentionDays"),
   prometheusRetentionDays: createRetentionForm("prometheusRetentionDays"),
   growthPercent: growthRateForm,

@@ -6,7 +6,7 @@ import type {Scenario} from "../../scenario/fields.js";
 /**
  * How a sizing method (`scenario.basis`) affects capacity limits and warnings. cluster/basis.ts defines its BOM lines.
  */
-interface Traits {
+interface SizingMethodTraits {
   /**
    * Whether the plan is sized from the NKP scaling guide's scale tiers, and so uses its performance targets and
    * warnings.
@@ -24,10 +24,10 @@ interface Traits {
   readonly hasPlatform: boolean;
 }
 
-const traits: Readonly<Record<Scenario["basis"], Traits>> = {
+const traits: Readonly<Record<Scenario["basis"], SizingMethodTraits>> = {
   guide: {usesScaleTiers: true, nodesGrow: false, hasPlatform: false},
   demand: {usesScaleTiers: false, nodesGrow: true, hasPlatform: true},
   larger: {usesScaleTiers: true, nodesGrow: false, hasPlatform: true}
 };
 
-export const getSizingBasisTraits = ({basis}: Pick<Scenario, "basis">): Traits => traits[basis];
+export const getSizingMethodTraits = ({basis}: Pick<Scenario, "basis">): SizingMethodTraits => traits[basis];

@@ -5,8 +5,8 @@ import type {ObjectKind, ScalingLimitRow, UncertainParameterRow} from "../../cat
 import type {Catalog} from "../../catalog/tables.js";
 import {isVersionAtLeast} from "../../catalog/versions.js";
 import {
-  type DemandFigure,
-  demandFigures,
+  type DemandMetricKey,
+  demandMetrics,
   getProviderFacts,
   objectCountUnitLabels,
   objectCountUnits,
@@ -28,7 +28,7 @@ import {
   type Value,
   withLocation
 } from "../../engine/value.js";
-import {getRowById, getRuleValue, lookUpEstimate} from "../../model/catalog-lookup.js";
+import {getModelParameterValue, getRowById, lookUpEstimate} from "../../model/catalog-lookup.js";
 import type {ClusterProfile, FieldDefinition} from "../../scenario/field-kinds.js";
 import {type FieldKey, fields, type Scenario} from "../../scenario/fields.js";
 import {sumProfileTotals} from "../../scenario/parse.js";
@@ -60,7 +60,7 @@ export interface SizingContext {
  */
 const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBeforeV15: boolean) => ({
   constant: memoize((id: string) => getDemandConstant(resolveConstantId(id, isBeforeV15, catalog), catalog)),
-  rule: memoize((id: string) => getRuleValue(catalog, id)),
+  rule: memoize((id: string) => getModelParameterValue(catalog, id)),
   limit: memoize((id: string) => fromTable(LIMITS_FILE, getLimitRow(id, catalog), "value")),
   getUnitCounts: memoize((provider: Provider) => computeUnitCounts(catalog, provider))
 }));
@@ -109,12 +109,12 @@ export function getDemandConstant(id: string, catalog: Catalog): Estimate<Value>
  * Evaluates a formula for one demand metric, such as `etcdDbMB`, and attaches the metric's label and unit. Without
  * `rule`, it returns a template tag that takes the formula inline.
  */
-export function demandFigure(
-  key: DemandFigure
+export function computeDemandMetric(
+  key: DemandMetricKey
 ): (template: TemplateStringsArray, ...terms: Operand[]) => Estimate<Value>;
-export function demandFigure(key: DemandFigure, rule: Formula, ...terms: Operand[]): Estimate<Value>;
-export function demandFigure(key: DemandFigure, rule?: Formula, ...terms: Operand[]): unknown {
-  const {label, unit} = demandFigures[key];
+export function computeDemandMetric(key: DemandMetricKey, rule: Formula, ...terms: Operand[]): Estimate<Value>;
+export function computeDemandMetric(key: DemandMetricKey, rule?: Formula, ...terms: Operand[]): unknown {
+  const {label, unit} = demandMetrics[key];
   if (rule) return toEstimate(figure(label, unit, rule, ...terms));
   return (template: TemplateStringsArray, ...operands: Operand[]) =>
     toEstimate(figure(label, unit)(template, ...operands));
@@ -153,7 +153,7 @@ export const getWorkloadWorkerVcpu = (context: SizingContext): Operand =>
  * The workload clusters that one management cluster manages, with their control plane machines, worker nodes and
  * MachineDeployments or machine pools.
  */
-export interface ClusterLoad extends FleetShare {
+export interface ManagedMachineCounts extends FleetPartition {
   readonly controlPlaneMachines: Value;
   readonly workers: Value;
   readonly machineDeployments: Value;
@@ -171,7 +171,7 @@ export interface ClusterLoad extends FleetShare {
  * manages. Counts can be fractional, because every management cluster is assumed to have the fleet's mix of cluster
  * profiles.
  */
-export function computeClusterLoad(fleetShare: FleetShare, context: SizingContext): ClusterLoad {
+export function countManagedMachines(fleetShare: FleetPartition, context: SizingContext): ManagedMachineCounts {
   const {id, region, clusters, machines} = fleetShare;
   const {scenario} = context;
   const {controlPlaneMachines, machineDeployments} = scenario.classes.length
@@ -183,7 +183,7 @@ export function computeClusterLoad(fleetShare: FleetShare, context: SizingContex
 }
 
 /** Counts control plane machines and MachineDeployments in a fleet without cluster profiles. */
-function countUniformClusters({clusters, machines}: FleetShare, {input}: SizingContext) {
+function countUniformClusters({clusters, machines}: FleetPartition, {input}: SizingContext) {
   // MachineDeployments are capped at the machines left after subtracting at most one control plane machine per cluster.
   // Subtracting all of them would make demand fall when the same machines are spread over more clusters.
   return {
@@ -197,7 +197,7 @@ function countUniformClusters({clusters, machines}: FleetShare, {input}: SizingC
   };
 }
 
-function countProfileShare({clusters, machines}: FleetShare, {scenario: {classes}}: SizingContext) {
+function countProfileShare({clusters, machines}: FleetPartition, {scenario: {classes}}: SizingContext) {
   const sums = sumProfileTotals(classes);
   const total = (quantity: string, unit: string, number: number) =>
     fromScenario("classes", `${quantity} in all cluster profiles`, unit, number);
@@ -235,8 +235,8 @@ export function countClustersInProfiles(
  * Returns the cluster, machine and MachineDeployment counts of the whole fleet, as if one management cluster managed
  * it.
  */
-export const computeFleetLoad = (context: SizingContext): ClusterLoad =>
-  computeClusterLoad(
+export const countFleetMachines = (context: SizingContext): ManagedMachineCounts =>
+  countManagedMachines(
     {id: "fleet", region: "", clusters: context.input("clusters"), machines: context.input("machines")},
     context
   );
@@ -247,7 +247,7 @@ const poolUnits = {"machine-pools": "machinePool", "managed-pools": "managedPool
  * Replaces each MachineDeployment with a machine pool if the scenario uses pools and the provider supports them.
  * Source: Cluster API v1.14.0, core/reconcilers/machinepool.
  */
-function withPools(load: ClusterLoad, {scenario, catalog}: SizingContext): ClusterLoad {
+function withPools(load: ManagedMachineCounts, {scenario, catalog}: SizingContext): ManagedMachineCounts {
   const {provider, workersIn} = scenario;
   if (workersIn === "machine-deployments") return load;
   const kind = workersIn === "pool-machines" ? "machine-pools" : workersIn;
@@ -272,7 +272,7 @@ function withPools(load: ClusterLoad, {scenario, catalog}: SizingContext): Clust
 /**
  * Returns a copy of `load` that counts only machines with a Machine object. Machines in a machine pool may have none.
  */
-export function restrictToMachineObjects(load: ClusterLoad): ClusterLoad {
+export function excludeMachinesWithoutObjects(load: ManagedMachineCounts): ManagedMachineCounts {
   const {id, region, clusters, controlPlaneMachines, workers, machineDeployments, pools} = load;
   if (!pools) return load;
   const machines = sumValues("Machine objects", "machines", [controlPlaneMachines, pools.machineObjects]);
@@ -286,7 +286,7 @@ export interface ClusterAndMachineCounts {
 }
 
 /** The workload clusters and machines that one management cluster manages. */
-export interface FleetShare extends ClusterAndMachineCounts {
+export interface FleetPartition extends ClusterAndMachineCounts {
   /** The ID of the management cluster, such as "mc1". */
   readonly id: string;
   readonly region: string;
@@ -297,22 +297,22 @@ type LoadUnit = (typeof objectCountUnits)[number];
 /**
  * A value for each thing that adds Kubernetes objects: per cluster, per MachineDeployment, per worker node and so on.
  */
-export type ValuePerLoadUnit = Readonly<Record<LoadUnit, Value>>;
+export type PerUnitValues = Readonly<Record<LoadUnit, Value>>;
 
 /** The objects, bytes and metric series that each cluster, machine or other unit adds to a management cluster. */
 interface UnitCounts {
-  readonly objects: ValuePerLoadUnit;
-  readonly customResources: ValuePerLoadUnit;
-  readonly secrets: ValuePerLoadUnit;
+  readonly objects: PerUnitValues;
+  readonly customResources: PerUnitValues;
+  readonly secrets: PerUnitValues;
   /** The stored size of custom resources, in kB. */
-  readonly customKB: ValuePerLoadUnit;
+  readonly customKB: PerUnitValues;
   /** The stored size of built-in Kubernetes objects, in kB. */
-  readonly nativeKB: ValuePerLoadUnit;
+  readonly nativeKB: PerUnitValues;
   /** The number of custom resources that belong to the infrastructure provider. */
-  readonly providerObjects: ValuePerLoadUnit;
+  readonly providerObjects: PerUnitValues;
   /** The size of the objects that the infrastructure provider caches, in kB. */
-  readonly cachedKB: ValuePerLoadUnit;
-  readonly series: ValuePerLoadUnit;
+  readonly cachedKB: PerUnitValues;
+  readonly series: PerUnitValues;
 }
 
 const OBJECT_KINDS_FILE = "demand/object-kinds.csv";
@@ -355,10 +355,10 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
     unit: string,
     rows: readonly R[],
     value: (row: R) => Value
-  ): ValuePerLoadUnit {
+  ): PerUnitValues {
     const terms = (per: LoadUnit) => rows.flatMap((row) => (row.per === per ? [withLocation(row.id, value(row))] : []));
     const sum = (per: LoadUnit) => sumValues(`${quantity} per ${objectCountUnitLabels[per]}`, unit, terms(per));
-    return Object.fromEntries(objectCountUnits.map((per) => [per, sum(per)])) as ValuePerLoadUnit;
+    return Object.fromEntries(objectCountUnits.map((per) => [per, sum(per)])) as PerUnitValues;
   }
 }
 
@@ -366,7 +366,7 @@ function computeUnitCounts(catalog: Catalog, provider: Provider): UnitCounts {
  * Returns the number of clusters, machines, and MachineDeployments or machine pools in `load`, keyed by unit. Units
  * that do not apply are omitted.
  */
-export function countLoadUnits(load: ClusterLoad): Partial<ValuePerLoadUnit> {
+export function countClustersAndMachinesByUnit(load: ManagedMachineCounts): Partial<PerUnitValues> {
   const {clusters: cluster, controlPlaneMachines: controlPlaneMachine, pools} = load;
   if (!pools) return {cluster, machineDeployment: load.machineDeployments, controlPlaneMachine, worker: load.workers};
   const {kind, count, machineObjects} = pools;
@@ -381,11 +381,11 @@ export function countLoadUnits(load: ClusterLoad): Partial<ValuePerLoadUnit> {
  */
 export function sumPerUnitCounts(
   {label, unit}: {label: string; unit: string},
-  counts: ValuePerLoadUnit,
-  load: ClusterLoad,
+  counts: PerUnitValues,
+  load: ManagedMachineCounts,
   rule = sumOfProductsFormula
 ): Value {
-  const units = countLoadUnits(load);
+  const units = countClustersAndMachinesByUnit(load);
   const terms: Value[] = [];
   for (const per of objectCountUnits) if (units[per] !== undefined) terms.push(counts[per], units[per]);
   return figure(label, unit, rule, ...terms);
@@ -421,7 +421,7 @@ function listCachedKinds(
  *
  * @param id the prefix of the `-per-cluster` and `-per-machine` constants
  */
-export function estimateCreationLoad(
+export function estimateClusterCreationWork(
   quantity: {readonly label: string; readonly unit: string},
   id: string,
   {clusters, machines}: ClusterAndMachineCounts,

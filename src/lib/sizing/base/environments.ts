@@ -2,9 +2,9 @@
 // the sizing context of the canary.
 
 import {groups, range, sum} from "d3-array";
-import {apportionByWeight, createWeightedShareFormula} from "../../engine/apportion.js";
+import {apportionByWeight, createWeightedSplitFormula} from "../../engine/apportion.js";
 import {memoize} from "../../engine/memoize.js";
-import {branchOn, figure, fromScenario, representativeNumber} from "../../engine/value.js";
+import {branchOn, figure, fromScenario, toRepresentativeNumber} from "../../engine/value.js";
 import type {ClusterProfile, Environment, Region} from "../../scenario/field-kinds.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {sumProfileTotals} from "../../scenario/parse.js";
@@ -147,7 +147,7 @@ function divideLoadByWeight(
     figure(
       `Workload clusters in ${name}`,
       "clusters",
-      createWeightedShareFormula(index, "environment"),
+      createWeightedSplitFormula(index, "environment"),
       input("clusters"),
       ...weights
     )
@@ -162,7 +162,7 @@ function divideLoadByWeight(
 
   return counts.map((clusters, index) => {
     if (!hasClusters[index]) return undefined;
-    const allocate = createWeightedShareFormula(hasClusters.slice(0, index).filter(Boolean).length, "environment");
+    const allocate = createWeightedSplitFormula(hasClusters.slice(0, index).filter(Boolean).length, "environment");
     const allocatedExtra = figure(
       "Additional machines in this environment",
       "machines",
@@ -205,7 +205,7 @@ function createSubfleetContext(
   fields: Partial<Scenario>,
   {scenario, catalog}: SizingContext
 ): SizingContext {
-  const size = {clusters: representativeNumber(load.clusters), machines: representativeNumber(load.machines)};
+  const size = {clusters: toRepresentativeNumber(load.clusters), machines: toRepresentativeNumber(load.machines)};
   const subfleetContext = createSizingContext(
     {...scenario, environments: [], customers: "none", ...size, ...fields},
     catalog

@@ -1,9 +1,14 @@
 // Reads sizes from the two guides: the scale tiers and BOM tables of the NKP scaling guide, and the control plane
 // sizing tables of the article "Cluster API Scaling: Known Solutions".
 
-import type {ControlPlaneSizePoint, GuideBillRow, GuideTierRow, NkpEditionRow} from "../../catalog/schemas.js";
+import type {
+  ControlPlaneReferenceSize,
+  NkpEditionRow,
+  ScalingGuideBomRow,
+  ScalingGuideTierRow
+} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
-import {type GuideTierId, guideTierIds} from "../../catalog/vocabulary.js";
+import {type ScalingGuideTierId, scalingGuideTierIds} from "../../catalog/vocabulary.js";
 import {ceilRatioFormula, productFormula} from "../../engine/common-formulas.js";
 import type {Range} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
@@ -13,11 +18,11 @@ import {
   figure,
   fromTable,
   type NumericColumnKey,
-  representativeNumber,
   toConcreteNumber,
+  toRepresentativeNumber,
   type Value
 } from "../../engine/value.js";
-import {type BillLineSpec, createLineSpecFromGuideRow, GUIDE_BILL_FILE} from "../../model/bill.js";
+import {type BomLineSpec, createBomLineSpecFromScalingGuide, SCALING_GUIDE_BOM_FILE} from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
 import type {ClusterAndMachineCounts, SizingContext} from "./context.js";
@@ -28,9 +33,9 @@ const TIERS_FILE = "guide/tiers.csv";
  * A fleet's scale tier (Small to Extreme) in the NKP scaling guide, and where the fleet falls within that tier's range.
  */
 export interface FleetScaleTier {
-  readonly id: GuideTierId;
-  readonly byClusters: GuideTierId;
-  readonly byMachines: GuideTierId;
+  readonly id: ScalingGuideTierId;
+  readonly byClusters: ScalingGuideTierId;
+  readonly byMachines: ScalingGuideTierId;
   /** Where the fleet falls in its scale tier's range, from 0 (smallest) to 1 (largest). It is always 1 for Extreme. */
   readonly position: Value;
   /** Whether the cluster count and the machine count fall into different scale tiers. If so, the larger one applies. */
@@ -49,14 +54,14 @@ export const classifyFleetScaleTier = memoize(({catalog, input}: SizingContext):
   const byClusters = branchOn((count) => tierByClusters(count, catalog), clusters);
   const byMachines = branchOn((count) => tierByMachines(count, catalog), machines);
   const tier = takeLargerTier(byClusters, byMachines);
-  const clusterCount = representativeNumber(clusters);
-  const machineCount = representativeNumber(machines);
+  const clusterCount = toRepresentativeNumber(clusters);
+  const machineCount = toRepresentativeNumber(machines);
 
   return {
     id: tier.id,
     byClusters: byClusters.id,
     byMachines: byMachines.id,
-    position: computePositionInScaleTier(tier, clusters, machines),
+    position: computeFractionOfScaleTierRange(tier, clusters, machines),
     conflict: byClusters !== byMachines,
     boundary: [
       selectTier(clusterCount + 1, machineCount, catalog),
@@ -71,11 +76,11 @@ export const classifyFleetScaleTier = memoize(({catalog, input}: SizingContext):
 export function findScaleTier(
   {clusters, machines}: Pick<Scenario, "clusters" | "machines">,
   catalog: Catalog
-): GuideTierId {
+): ScalingGuideTierId {
   return selectTier(clusters, machines, catalog).id;
 }
 
-function selectTier(clusters: number, machines: number, catalog: Catalog): GuideTierRow {
+function selectTier(clusters: number, machines: number, catalog: Catalog): ScalingGuideTierRow {
   return takeLargerTier(tierByClusters(clusters, catalog), tierByMachines(machines, catalog));
 }
 
@@ -85,40 +90,41 @@ const unboundedTierFormula = formula("1, because the scale tier has no upper bou
  * Returns where a fleet falls in a scale tier's range, from 0 (smallest) to 1 (largest). It uses the cluster count or
  * the machine count, whichever gives the higher result.
  */
-export function computePositionInScaleTier(tier: GuideTierRow, clusters: Value, machines: Value): Value {
+export function computeFractionOfScaleTierRange(tier: ScalingGuideTierRow, clusters: Value, machines: Value): Value {
   const share = (name: "clusters" | "machines", value: Value) => {
     const from = `${name}From` as const;
     const to = `${name}To` as const;
     const low = fromTable(TIERS_FILE, tier, from);
     const label = `Position in the scale tier, by ${name}`;
     if (tier[to] === null) return figure(label, "", unboundedTierFormula, value, low);
-    return figure(label, "", positionInRangeFormula, value, low, fromTable(TIERS_FILE, tier, to));
+    return figure(label, "", fractionOfRangeFormula, value, low, fromTable(TIERS_FILE, tier, to));
   };
   return figure(`Position in the ${tier.label} scale tier`, "")`
     max(${share("clusters", clusters)}, ${share("machines", machines)})`;
 }
 
-export const getScaleTierRow = (id: GuideTierId, {tiers}: Catalog): GuideTierRow => getRowById(tiers, id, TIERS_FILE);
+export const getScaleTierRow = (id: ScalingGuideTierId, {tiers}: Catalog): ScalingGuideTierRow =>
+  getRowById(tiers, id, TIERS_FILE);
 
-function tierByClusters(clusters: number, {tiers}: Catalog): GuideTierRow {
+function tierByClusters(clusters: number, {tiers}: Catalog): ScalingGuideTierRow {
   return firstOrLast(tiers, (tier) => tier.clustersTo !== null && clusters <= tier.clustersTo);
 }
 
-function tierByMachines(machines: number, {tiers}: Catalog): GuideTierRow {
+function tierByMachines(machines: number, {tiers}: Catalog): ScalingGuideTierRow {
   return firstOrLast(tiers, ({machinesBelow, machinesTo}) =>
     machinesBelow === null ? machinesTo !== null && machines <= machinesTo : machines < machinesBelow
   );
 }
 
-const firstOrLast = (tiers: readonly GuideTierRow[], fits: (tier: GuideTierRow) => boolean) =>
-  (tiers.find(fits) ?? tiers.at(-1)) as GuideTierRow;
+const firstOrLast = (tiers: readonly ScalingGuideTierRow[], fits: (tier: ScalingGuideTierRow) => boolean) =>
+  (tiers.find(fits) ?? tiers.at(-1)) as ScalingGuideTierRow;
 
-function takeLargerTier(a: GuideTierRow, b: GuideTierRow): GuideTierRow {
+function takeLargerTier(a: ScalingGuideTierRow, b: ScalingGuideTierRow): ScalingGuideTierRow {
   return a.rank >= b.rank ? a : b;
 }
 
 /** The layout and number of management clusters that the NKP scaling guide recommends for an XL or Extreme fleet. */
-export interface GuideLayoutAdvice {
+export interface ScalingGuideLayoutAdvice {
   readonly isHierarchical: boolean;
   /** The management clusters required by the fleet's cluster count and by its machine count, in that order. */
   readonly counts: readonly [Value, Value];
@@ -128,9 +134,9 @@ export interface GuideLayoutAdvice {
  * Returns the layout and management cluster counts that the NKP scaling guide recommends in its XL and Extreme
  * diagrams. Returns `undefined` for smaller fleets, for which it recommends one management cluster.
  */
-export function computeGuideLayoutAdvice(context: SizingContext): GuideLayoutAdvice | undefined {
+export function computeScalingGuideLayoutAdvice(context: SizingContext): ScalingGuideLayoutAdvice | undefined {
   const {id} = classifyFleetScaleTier(context);
-  if (!isAboveLargeTier(id)) return undefined;
+  if (!isXlOrExtremeScaleTier(id)) return undefined;
 
   const countBy = (load: "clusters" | "machines", maxRuleId: string) =>
     figure(
@@ -147,7 +153,8 @@ export function computeGuideLayoutAdvice(context: SizingContext): GuideLayoutAdv
   return {isHierarchical: id === "extreme", counts};
 }
 
-export const isAboveLargeTier = (tier: GuideTierId): tier is "xl" | "extreme" => tier === "xl" || tier === "extreme";
+export const isXlOrExtremeScaleTier = (tier: ScalingGuideTierId): tier is "xl" | "extreme" =>
+  tier === "xl" || tier === "extreme";
 
 const EDITIONS_FILE = "guide/editions.csv";
 
@@ -155,8 +162,8 @@ const EDITIONS_FILE = "guide/editions.csv";
  * The hardware table in the NKP scaling guide that applies to a management cluster. `position` interpolates each size
  * in the table between its minimum (0) and maximum (1).
  */
-export interface GuidePosition {
-  readonly tier: Exclude<GuideTierId, "extreme">;
+export interface ScalingGuideTableSelection {
+  readonly tier: Exclude<ScalingGuideTierId, "extreme">;
   readonly position: Value;
 }
 
@@ -165,11 +172,11 @@ export interface GuidePosition {
  * manages. In an XL or Extreme fleet, the XL regional table applies from 167 clusters or 3,333 machines. Both
  * thresholds come from the NKP scaling guide and are in rules.csv.
  */
-export function selectGuideTable(
+export function selectScalingGuideTable(
   {clusters, machines}: ClusterAndMachineCounts,
-  fleetTier: GuideTierId,
+  fleetTier: ScalingGuideTierId,
   {catalog, rule}: SizingContext
-): GuidePosition {
+): ScalingGuideTableSelection {
   const fromClusters = rule("xl-rows-from-clusters");
   const fromMachines = rule("xl-rows-from-machines");
   const tier = branchOn(
@@ -180,14 +187,14 @@ export function selectGuideTable(
   const isBelow = (clusterCount: number, minClusters: number, machineCount: number, minMachines: number) =>
     clusterCount < minClusters && machineCount < minMachines;
   const isBelowXlRange = branchOn(isBelow, clusters, fromClusters, machines, fromMachines);
-  if (!isAboveLargeTier(tier.id) && (isBelowXlRange || !isAboveLargeTier(fleetTier)))
-    return {tier: tier.id, position: computePositionInScaleTier(tier, clusters, machines)};
+  if (!isXlOrExtremeScaleTier(tier.id) && (isBelowXlRange || !isXlOrExtremeScaleTier(fleetTier)))
+    return {tier: tier.id, position: computeFractionOfScaleTierRange(tier, clusters, machines)};
 
   const positionBy = (name: "clusters" | "machines", load: Value, from: Value) =>
     figure(
       `Position in the guide's XL range, by ${name}`,
       "",
-      positionInRangeFormula,
+      fractionOfRangeFormula,
       load,
       from,
       rule(`xl-${name}-per-management-cluster`)
@@ -200,9 +207,11 @@ export function selectGuideTable(
 }
 
 /** Returns the scale tiers of the given NKP scaling guide tables, without duplicates and smallest first. */
-export function listUsedGuideTables(tables: readonly GuidePosition[]): GuidePosition["tier"][] {
-  const used = new Set<GuideTierId>(tables.map(({tier}) => tier));
-  return guideTierIds.filter((id): id is GuidePosition["tier"] => used.has(id));
+export function listDistinctScaleTiers(
+  tables: readonly ScalingGuideTableSelection[]
+): ScalingGuideTableSelection["tier"][] {
+  const used = new Set<ScalingGuideTierId>(tables.map(({tier}) => tier));
+  return scalingGuideTierIds.filter((id): id is ScalingGuideTableSelection["tier"] => used.has(id));
 }
 
 export const sizeDimensionLabels = {
@@ -228,12 +237,15 @@ export function mapSizeDimensions<T>(compute: (column: SizeDimension) => T): Rea
 /**
  * Builds one management cluster's BOM lines from a table in the NKP scaling guide, adding the NKP edition's overhead.
  */
-export function buildGuideBillLines({tier, position}: GuidePosition, context: SizingContext): BillLineSpec[] {
+export function buildScalingGuideBomLines(
+  {tier, position}: ScalingGuideTableSelection,
+  context: SizingContext
+): BomLineSpec[] {
   const overhead = computeEditionOverhead(context);
   const rows = context.catalog.bill.filter(({table}) => table === tier);
   return rows.map((row) => {
-    const sizes = mapSizeDimensions(createGuideRowSizer(row, position, row.hostsEtcd, overhead));
-    return createLineSpecFromGuideRow(row, sizes, sizes.nodes);
+    const sizes = mapSizeDimensions(createScalingGuideRowReader(row, position, row.hostsEtcd, overhead));
+    return createBomLineSpecFromScalingGuide(row, sizes, sizes.nodes);
   });
 }
 
@@ -249,8 +261,8 @@ const interpolatedWithOverhead = formula(
  * Returns a function that reads one dimension, such as vCPU, from a row of the NKP scaling guide. The result has the
  * row's low and high values, and a planned value interpolated between them at `share` (0 to 1).
  */
-export function createGuideRowSizer(
-  row: GuideBillRow,
+export function createScalingGuideRowReader(
+  row: ScalingGuideBomRow,
   share: Value,
   needsOddNodeCount = false,
   overhead?: Range<Value>
@@ -258,8 +270,8 @@ export function createGuideRowSizer(
   return (column: SizeDimension): Range<Value> => {
     const {name, unit} = sizeDimensionLabels[column];
     const label = `${row.component}: ${name}`;
-    const low = fromTable(GUIDE_BILL_FILE, row, `${column}Low`);
-    const high = fromTable(GUIDE_BILL_FILE, row, `${column}High`);
+    const low = fromTable(SCALING_GUIDE_BOM_FILE, row, `${column}Low`);
+    const high = fromTable(SCALING_GUIDE_BOM_FILE, row, `${column}High`);
 
     if (overhead && (column === "vcpu" || column === "memoryGiB"))
       return {
@@ -300,7 +312,7 @@ const LADDER_FILE = "ladder/control-plane.csv";
  * The replica count and resources of etcd or the API server, according to the article "Cluster API Scaling: Known
  * Solutions".
  */
-interface LadderReplicaSizing {
+interface ReferenceReplicaSizes {
   readonly count: Value;
   readonly vcpu: Value;
   readonly memoryGiB: Value;
@@ -312,18 +324,18 @@ interface LadderReplicaSizing {
  * The etcd, API server and controller sizes that the article "Cluster API Scaling: Known Solutions" gives for a fleet
  * size.
  */
-export interface ControlPlaneLadderSizing {
+export interface ReferenceControlPlaneSizes {
   /** Whether the fleet is smaller than the first table row, whose sizes are then used. */
   readonly clamped: boolean;
   /** Whether the fleet exceeds the last table row, beyond which the source gives no sizes and recommends sharding. */
   readonly sharded: boolean;
-  readonly etcd: LadderReplicaSizing;
-  readonly apiServer: LadderReplicaSizing;
+  readonly etcd: ReferenceReplicaSizes;
+  readonly apiServer: ReferenceReplicaSizes;
   readonly controller: {readonly vcpu: Value; readonly memoryGiB: Value};
   readonly source: string;
 }
 
-export const oddInterpolationFormula = formula(
+export const interpolateToOddNumberFormula = formula(
   "up to odd({low} + {position} × ({high} − {low}))",
   "position",
   "low",
@@ -335,13 +347,13 @@ export const oddInterpolationFormula = formula(
  * Tables in the article "Cluster API Scaling: Known Solutions". It uses the cluster count or the machine count,
  * whichever gives larger sizes. The etcd member count is rounded up to an odd number.
  */
-export function interpolateControlPlaneLadder(
+export function interpolateReferenceControlPlaneSizes(
   clusters: Value,
   machines: Value,
   catalog: Catalog
-): ControlPlaneLadderSizing {
-  const byClusters = locateOnLadder(clusters, "clusters", catalog);
-  const byMachines = locateOnLadder(machines, "machines", catalog);
+): ReferenceControlPlaneSizes {
+  const byClusters = locateInSizingTable(clusters, "clusters", catalog);
+  const byMachines = locateInSizingTable(machines, "machines", catalog);
   const depth = ({index, share}: typeof byClusters) => index + toConcreteNumber(share);
   const {index, share} = depth(byMachines) > depth(byClusters) ? byMachines : byClusters;
   const [low, high] = getAdjacentLadderRows(index, catalog);
@@ -349,7 +361,7 @@ export function interpolateControlPlaneLadder(
   const interpolate = (
     label: string,
     unit: string,
-    column: NumericColumnKey<ControlPlaneSizePoint>,
+    column: NumericColumnKey<ControlPlaneReferenceSize>,
     rule = roundedInterpolationFormula
   ) => figure(label, unit, rule, share, fromTable(LADDER_FILE, low, column), fromTable(LADDER_FILE, high, column));
   const sizeReplicas = (name: string, columnPrefix: "etcd" | "apiServer", replicaName: string, count: Value) => {
@@ -373,7 +385,7 @@ export function interpolateControlPlaneLadder(
       "etcd",
       "etcd",
       "etcd member",
-      interpolate("etcd members", "members", "etcdMembers", oddInterpolationFormula)
+      interpolate("etcd members", "members", "etcdMembers", interpolateToOddNumberFormula)
     ),
     apiServer: sizeReplicas(
       "API server",
@@ -389,7 +401,7 @@ export function interpolateControlPlaneLadder(
   };
 }
 
-export const positionInRangeFormula = formula(
+export const fractionOfRangeFormula = formula(
   "max(0, min(1, ({value} − {lower bound}) / ({upper bound} − {lower bound})))"
 );
 
@@ -406,7 +418,7 @@ const logPosition = formula("max(0, min(1, ln({value} / {lower bound}) / ln({upp
  * Finds the two sizing table rows that a cluster or machine count falls between. Returns the index of the lower row,
  * and how far the count is toward the upper row (0 to 1).
  */
-function locateOnLadder(value: Value, column: "clusters" | "machines", catalog: Catalog) {
+function locateInSizingTable(value: Value, column: "clusters" | "machines", catalog: Catalog) {
   const size = toConcreteNumber(value);
   const below = catalog.ladder.findLastIndex((rung) => rung[column] <= size);
   const index = Math.min(Math.max(0, below), catalog.ladder.length - 2);
@@ -415,7 +427,10 @@ function locateOnLadder(value: Value, column: "clusters" | "machines", catalog: 
   return {index, share: figure(`Position between sizing table rows, by ${column}`, "", logPosition, value, ...anchors)};
 }
 
-function getAdjacentLadderRows(index: number, {ladder}: Catalog): [ControlPlaneSizePoint, ControlPlaneSizePoint] {
+function getAdjacentLadderRows(
+  index: number,
+  {ladder}: Catalog
+): [ControlPlaneReferenceSize, ControlPlaneReferenceSize] {
   const low = ladder[index];
   const high = ladder[index + 1];
   if (!low || !high) throw new Error(`${LADDER_FILE}: at least two rows are required`);

@@ -12,16 +12,16 @@ import {
   type Evaluated,
   figure,
   fromScenario,
-  representativeNumber,
   toConcreteNumber,
+  toRepresentativeNumber,
   type Value,
   withLocation
 } from "../../engine/value.js";
-import {getRuleRow} from "../../model/catalog-lookup.js";
+import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import {formatMessage} from "../../model/messages.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {formatRoundedNumber} from "../../text/format.js";
-import {getSizingBasisTraits} from "./basis-traits.js";
+import {getSizingMethodTraits} from "./basis-traits.js";
 import {getLimitRow, type SizingContext} from "./context.js";
 
 interface ClusterLimitUsages {
@@ -38,14 +38,14 @@ export interface RequiredManagementClusters {
 }
 
 /** Computes the management clusters needed from their total utilization, rounded up. For example, 240% needs three. */
-export const requiredClustersFormula = formula("max(1, ceil({total share of usable capacity}))");
+export const requiredManagementClustersFormula = formula("max(1, ceil({total share of usable capacity}))");
 
 /**
  * Returns one entry per capacity limit, for the management cluster with the highest utilization of that limit. The
  * entries are sorted by descending utilization.
  */
 export function summarizeFleetLimits(clusters: readonly ClusterLimitUsages[], context: SizingContext): LimitValues[] {
-  const value = ({utilisation: utilization}: {utilisation: Value}) => representativeNumber(utilization);
+  const value = ({utilisation: utilization}: {utilisation: Value}) => toRepresentativeNumber(utilization);
   const usages = clusters.flatMap(({id, region, uses: usages}) => usages.map((usage) => ({id, region, use: usage})));
 
   return Array.from(
@@ -88,7 +88,7 @@ function describeUtilization(usage: LimitUsage, context: SizingContext): LimitUt
     attribution.sentence.replace("{of}", formatLimitSubject(subject)) + formatNodeSizeSuffix(wording, context.scenario);
   const utilization = computeUtilization("likely", usage);
   const status = classifyUtilization(
-    representativeNumber(utilization),
+    toRepresentativeNumber(utilization),
     getTightUtilizationThreshold(context.scenario, context.catalog)
   );
   return {demand: demand.likely, capacity, utilisation: utilization, status, sentence};
@@ -104,7 +104,7 @@ const nodeLimitIds: readonly string[] = ["api-memory", "api-cpu", "controller-me
 /** Returns the label suffix that names the node size a limit is measured against, or "" for other limits. */
 function formatNodeSizeSuffix({id}: ScalingLimitRow, scenario: Pick<Scenario, "basis" | "ownNodes">): string {
   if (!nodeLimitIds.includes(id)) return "";
-  if (getSizingBasisTraits(scenario).nodesGrow) return " on the largest available nodes";
+  if (getSizingMethodTraits(scenario).nodesGrow) return " on the largest available nodes";
   return scenario.ownNodes.controlPlanes ? " on your nodes" : " at the planned node size";
 }
 
@@ -116,7 +116,7 @@ function countRequiredClusters(label: string, items: readonly LocatedLimitUsage[
   const needs = Array.from(group(items, ({region}) => region).values(), (inRegion) => {
     const shares = inRegion.map(({id, use: usage}) => withLocation(id, usage.usableShare));
     const total = sumValues(`Share of usable capacity, summed over management clusters: ${label}`, "ratio", shares);
-    return figure(`Management clusters required: ${label}`, "clusters", requiredClustersFormula, total);
+    return figure(`Management clusters required: ${label}`, "clusters", requiredManagementClustersFormula, total);
   });
   return sumValues(`Management clusters required in all regions: ${label}`, "clusters", needs);
 }
@@ -293,7 +293,7 @@ export function getTightUtilizationThreshold(
   {headroomPercent}: Pick<Scenario, "headroomPercent">,
   catalog: Catalog
 ): number {
-  return headroomPercent ? 1 - headroomPercent / 100 : getRuleRow(catalog, "utilisation-tight").value;
+  return headroomPercent ? 1 - headroomPercent / 100 : getModelParameterRow(catalog, "utilisation-tight").value;
 }
 
 /** Classifies a utilization ratio as ok, tight or over. `tight` is the ratio at which the tight range starts. */
@@ -312,7 +312,7 @@ export function isFatalLimitBreach(limit: Pick<PlanLimit, "id" | "class" | "stat
  * node.
  */
 export function withFixedNodeSizes(scenario: Scenario): Scenario {
-  return getSizingBasisTraits(scenario).nodesGrow ? {...scenario, basis: "larger"} : scenario;
+  return getSizingMethodTraits(scenario).nodesGrow ? {...scenario, basis: "larger"} : scenario;
 }
 
 /** Formats the usage of a limit, such as "60 namespaces; Kubernetes is tested to 10,000". */
@@ -337,10 +337,10 @@ export const toNumericLimitUsage = ({sentence, demand, capacity}: LimitUsageText
 });
 
 /** Below this utilization ratio, a plan is described as far from its limits. */
-const FAR_UTILIZATION = 0.5;
+const LOW_UTILIZATION_THRESHOLD = 0.5;
 
 /** A plan's most utilized capacity limit, with its status and a sentence that describes it. */
-export interface ClosestLimitAssessment {
+export interface MostUtilizedLimitSummary {
   readonly status: UtilizationStatus;
   readonly nearest: PlanLimit | undefined;
   readonly message: string;
@@ -352,15 +352,15 @@ export interface ClosestLimitAssessment {
  *
  * @param limits the plan's capacity limits, sorted by descending utilization
  */
-export function assessClosestLimit(
+export function summarizeMostUtilizedLimit(
   limits: readonly PlanLimit[],
   catalog: Pick<Catalog, "sentences">
-): ClosestLimitAssessment {
+): MostUtilizedLimitSummary {
   const exceededEtcdQuota = limits.find(({id, withoutFlags}) => id === "etcd-db" && withoutFlags?.status === "over");
   const nearest = exceededEtcdQuota ? {...exceededEtcdQuota, ...exceededEtcdQuota.withoutFlags} : limits[0];
   if (!nearest) return {status: "ok", nearest, message: formatMessage(catalog, "verdict/none")};
 
-  const distance = nearest.utilisation < FAR_UTILIZATION ? "far" : "near";
+  const distance = nearest.utilisation < LOW_UTILIZATION_THRESHOLD ? "far" : "near";
   const message = formatMessage(catalog, `verdict/${nearest.status === "over" ? "over" : distance}`, {
     use: formatLimitUsage(nearest)
   });

@@ -22,7 +22,7 @@ export function mapResources<T>(compute: (key: ResourceKey) => T): Resources<T> 
  * Calls `build` once for CPU and once for memory. Each call gets a template tag that evaluates a formula and attaches
  * the resource's label and unit.
  */
-export function buildResourceFigures<T>(label: string, build: (tag: FormulaTag, key: ResourceKey) => T): Resources<T> {
+export function computeCpuAndMemory<T>(label: string, build: (tag: FormulaTag, key: ResourceKey) => T): Resources<T> {
   return mapResources((key) => build(figure(`${label}: ${resourceLabels[key]}`, resourceUnits[key]), key));
 }
 

@@ -1,28 +1,28 @@
 // Defines one sizing strategy for each basis: calculated sizing, the NKP scaling guide, and the larger of the two.
 
-import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
+import type {BomLineSpec, BomLineValues} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {globalBomTiers} from "../../tiers/registry.js";
 import type {SizingContext} from "../base/context.js";
 import {
-  buildGuideBillLines,
-  computeGuideLayoutAdvice,
-  type GuideLayoutAdvice,
-  type GuidePosition
+  buildScalingGuideBomLines,
+  computeScalingGuideLayoutAdvice,
+  type ScalingGuideLayoutAdvice,
+  type ScalingGuideTableSelection
 } from "../base/guide.js";
 import type {DemandValues} from "../demand/demand.js";
 import type {PerformanceTargetValues} from "../demand/targets.js";
-import {raiseGuideRowsToDemand, raiseIopsTargetToDemand} from "../nodes/node-groups.js";
+import {enlargeScalingGuideLinesToDemand, raiseIopsTargetToDemand} from "../nodes/node-groups.js";
 import {buildGlobalTierLines} from "./global-tiers.js";
-import {buildGuideGlobalTierLines, type GlobalTierInput} from "./shared-services.js";
+import {buildScalingGuideGlobalBomLines, type GlobalTierInput} from "./shared-services.js";
 
 /**
  * The inputs for sizing one management cluster. `demand` is a function, so strategies that ignore it never compute it.
  */
 interface Load {
-  readonly table: GuidePosition;
+  readonly table: ScalingGuideTableSelection;
   readonly demand: () => DemandValues;
-  readonly calculatedRows: () => readonly BillLineSpec[];
+  readonly calculatedRows: () => readonly BomLineSpec[];
 }
 
 /**
@@ -30,31 +30,31 @@ interface Load {
  */
 export interface SizingStrategy {
   /** Returns the layout and management cluster count to start from, or `undefined` to start from the minimum. */
-  readonly advice: (context: SizingContext) => GuideLayoutAdvice | undefined;
+  readonly advice: (context: SizingContext) => ScalingGuideLayoutAdvice | undefined;
   /**
    * The conditions that add management clusters: an exceeded capacity limit, or a management cluster above its maximum
    * size.
    */
   readonly scaleOutTriggers: readonly ("limits" | "size")[];
-  readonly rows: (load: Load, context: SizingContext) => readonly BillLineSpec[];
+  readonly rows: (load: Load, context: SizingContext) => readonly BomLineSpec[];
   readonly targets: (
     published: readonly PerformanceTargetValues[],
     load: Load,
     context: SizingContext
   ) => readonly PerformanceTargetValues[];
   /** Returns the BOM lines of the services that all management clusters share. */
-  readonly globalTierLines: (fleet: GlobalTierInput, context: SizingContext) => BillLineValues[];
+  readonly globalTierLines: (fleet: GlobalTierInput, context: SizingContext) => BomLineValues[];
 }
 
 const tiersOutsideGuide = globalBomTiers.filter(({isInGuide}) => !isInGuide);
 
 const guide: SizingStrategy = {
-  advice: computeGuideLayoutAdvice,
+  advice: computeScalingGuideLayoutAdvice,
   scaleOutTriggers: [],
-  rows: ({table}, context) => buildGuideBillLines(table, context),
+  rows: ({table}, context) => buildScalingGuideBomLines(table, context),
   targets: (published) => published,
   globalTierLines: (fleet, context) => [
-    ...buildGuideGlobalTierLines(fleet, context),
+    ...buildScalingGuideGlobalBomLines(fleet, context),
     ...buildGlobalTierLines(tiersOutsideGuide, fleet, context)
   ]
 };
@@ -70,9 +70,9 @@ const demand: SizingStrategy = {
 const larger: SizingStrategy = {
   ...guide,
   scaleOutTriggers: ["limits"],
-  rows: (load, context) => raiseGuideRowsToDemand(guide.rows(load, context), load.demand(), context),
+  rows: (load, context) => enlargeScalingGuideLinesToDemand(guide.rows(load, context), load.demand(), context),
   globalTierLines: (fleet, context) => {
-    const guideLines = buildGuideGlobalTierLines(fleet, context);
+    const guideLines = buildScalingGuideGlobalBomLines(fleet, context);
     const calculatedTiers = guideLines.length ? tiersOutsideGuide : globalBomTiers;
     return [...guideLines, ...buildGlobalTierLines(calculatedTiers, fleet, context)];
   }

@@ -2,12 +2,12 @@
 
 import {greatest, group} from "d3-array";
 import {minFormula, sumValues} from "../../engine/common-formulas.js";
-import {figure, fromTable, representativeNumber, type Value} from "../../engine/value.js";
-import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
+import {figure, fromTable, toRepresentativeNumber, type Value} from "../../engine/value.js";
+import type {BomLineSpec, BomLineValues} from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {SizingContext} from "../base/context.js";
 import type {DemandValues} from "../demand/demand.js";
-import {resolvePlatform} from "../demand/platform.js";
+import {getConfiguredPlatform} from "../demand/platform.js";
 import {findNumericTarget, type PerformanceTargetValues} from "../demand/targets.js";
 import {countPrometheusShards} from "../nodes/node-sizes.js";
 import {findControllerNodeGroup, findPrometheusNodeRole} from "./limit-usage.js";
@@ -15,7 +15,7 @@ import {findControllerNodeGroup, findPrometheusNodeRole} from "./limit-usage.js"
 const DISK_WRITES_FILE = "demand/disk-writes.csv";
 
 /** The peak IOPS, peak throughput (MB/s) and 99th percentile write latency (ms) that a disk must support. */
-export type DiskWriteRequirements = Pick<BillLineValues, "iops" | "writeMBps" | "latencyMs">;
+export type DiskWriteRequirements = Pick<BomLineValues, "iops" | "writeMBps" | "latencyMs">;
 
 export const noDiskWriteRequirements: DiskWriteRequirements = {iops: null, latencyMs: null};
 
@@ -77,12 +77,12 @@ function computeSamplesPerSecond(series: Value, {input}: SizingContext): Value {
  * etcd, Prometheus and the log store.
  */
 export function createDiskWriteEstimator(
-  rows: readonly BillLineSpec[],
+  rows: readonly BomLineSpec[],
   demand: DemandValues,
   targets: () => readonly PerformanceTargetValues[],
   context: SizingContext
-): (row: BillLineSpec) => DiskWriteRequirements {
-  const platform = resolvePlatform(context);
+): (row: BomLineSpec) => DiskWriteRequirements {
+  const platform = getConfiguredPlatform(context);
   const prometheusRole = findPrometheusNodeRole(rows);
   const workerRole = findControllerNodeGroup(rows)?.row.role ?? "control-plane";
   const hasLogs = platform.components.some(({row}) => row.topic === "logs");
@@ -112,7 +112,7 @@ export function createDiskWriteEstimator(
  * Returns the number of Prometheus series that one node writes. A shared node runs one shard, and a dedicated node can
  * run several.
  */
-function countSeriesPerNode({role, nodes}: BillLineSpec, demand: DemandValues, context: SizingContext): Value {
+function countSeriesPerNode({role, nodes}: BomLineSpec, demand: DemandValues, context: SizingContext): Value {
   const series = demand.series.likely;
   if (role !== "observability")
     return figure("Series per Prometheus shard", "series")`
@@ -131,10 +131,10 @@ const writeMetrics = [
  * Returns the disk IOPS, throughput and latency targets for each role, from the role's BOM line with the highest IOPS.
  * Lines that run etcd are skipped, because `selectPerformanceTargets()` covers them.
  */
-export function buildDiskWriteTargets(bill: readonly BillLineValues[]): PerformanceTargetValues[] {
+export function buildDiskWriteTargets(bill: readonly BomLineValues[]): PerformanceTargetValues[] {
   const lines = bill.filter(({hostsEtcd, iops}) => !hostsEtcd && iops !== null);
   return Array.from(group(lines, ({role}) => role)).flatMap(([role, roleLines]) => {
-    const line = greatest(roleLines, ({iops}) => representativeNumber(iops ?? 0)) as BillLineValues;
+    const line = greatest(roleLines, ({iops}) => toRepresentativeNumber(iops ?? 0)) as BomLineValues;
     return writeMetrics.flatMap(([metric, key, unit]): PerformanceTargetValues[] => {
       const value = line[key];
       if (value === null || value === undefined) return [];

@@ -1,21 +1,21 @@
 // Builds the BOM lines of the enabled global tiers under calculated sizing, from the sizes that their definitions give.
 
 import {fromScenario, type Operand, toValueRange, type Value} from "../../engine/value.js";
-import {type BillLineValues, createLineSpecWithTotals} from "../../model/bill.js";
+import {type BomLineValues, createBomLineSpecWithTotals} from "../../model/bill.js";
 import {GLOBAL_REGION} from "../../scenario/parse.js";
-import type {BucketSize, ComponentSize, TierSizingContext} from "../../tiers/definition.js";
-import {type BillRole, type GlobalBomTier, getControllingSwitch, getRoleDefinition} from "../../tiers/registry.js";
+import type {BucketSize, ComponentSize, GlobalTierSizingContext} from "../../tiers/definition.js";
+import {type BomRole, type GlobalBomTier, getGlobalTierSwitch, getRoleDefinition} from "../../tiers/registry.js";
 import type {SizingContext} from "../base/context.js";
 import {mapSizeDimensions, type SizeDimension, sizeDimensionLabels} from "../base/guide.js";
 import {getMinimumWorkerGroup} from "../nodes/node-sizes.js";
 import type {ManagementPlacement} from "../placement/placement.js";
 import {estimateComponentDiskWrites} from "./disk-writes.js";
 import {
-  buildLineAt,
-  countHubs,
-  describeInstanceCount,
-  distributeHubs,
+  buildBomLineAtLocation,
+  countObservabilityHubs,
+  distributeObservabilityHubs,
   type GlobalTierInput,
+  getSingleInstanceCount,
   hasOneManagementCluster
 } from "./shared-services.js";
 
@@ -27,21 +27,22 @@ export function buildGlobalTierLines(
   tiers: readonly GlobalBomTier[],
   {management, demand}: GlobalTierInput,
   context: SizingContext
-): BillLineValues[] {
+): BomLineValues[] {
   const isHierarchical = management.layout === "hierarchical";
   const hasSeveralManagementClusters = !hasOneManagementCluster(management);
-  const tierContext: TierSizingContext = {
-    input: context.input as TierSizingContext["input"],
+  const tierContext: GlobalTierSizingContext = {
+    input: context.input as GlobalTierSizingContext["input"],
     rule: context.rule,
     constant: context.constant,
     isHierarchical,
     demand,
     getMinimumWorkers: () => getMinimumWorkerGroup(context),
-    countHubs: () => (isHierarchical && hasSeveralManagementClusters ? countHubs(management, context) : undefined)
+    countHubs: () =>
+      isHierarchical && hasSeveralManagementClusters ? countObservabilityHubs(management, context) : undefined
   };
 
   return tiers.flatMap((tier) => {
-    const {setting, decide} = getControllingSwitch(tier);
+    const {setting, decide} = getGlobalTierSwitch(tier);
     const isRequested = context.scenario[setting] === true;
     if (!decide({isRequested, isHierarchical, hasSeveralManagementClusters}).isOn) return [];
 
@@ -51,10 +52,10 @@ export function buildGlobalTierLines(
   });
 }
 
-function buildBucketLine(bucket: BucketSize, setting: string, context: SizingContext): BillLineValues {
+function buildBucketLine(bucket: BucketSize, setting: string, context: SizingContext): BomLineValues {
   const instances = fromScenario(setting, "One shared instance", "instances", 1);
   return {
-    ...buildLine(bucket.role as BillRole, {id: bucket.role, region: GLOBAL_REGION}, {}, instances),
+    ...buildLine(bucket.role as BomRole, {id: bucket.role, region: GLOBAL_REGION}, {}, instances),
     storageClass: "object",
     objectTB: toValueRange(bucket.objectTB),
     ...estimateDiskWrites(bucket, context)
@@ -68,9 +69,10 @@ function buildComponentLines(
   size: ComponentSize,
   management: ManagementPlacement,
   context: SizingContext
-): BillLineValues[] {
-  const role = size.role as BillRole;
-  const places = size.hubs === undefined ? [{id: role, region: GLOBAL_REGION}] : distributeHubs(management, size.hubs);
+): BomLineValues[] {
+  const role = size.role as BomRole;
+  const places =
+    size.hubs === undefined ? [{id: role, region: GLOBAL_REGION}] : distributeObservabilityHubs(management, size.hubs);
   return places.map((place) => ({
     ...buildLine(role, place, size, countInstancesPerLine(role, size)),
     ...(size.instances !== undefined && {instanceRange: toValueRange(size.instances)}),
@@ -81,22 +83,24 @@ function buildComponentLines(
 /**
  * Returns the number of instances on each of a component's BOM lines, or `undefined` if the component is a node pool.
  */
-function countInstancesPerLine(role: BillRole, {nodes, instances, hubs}: ComponentSize): Operand | undefined {
+function countInstancesPerLine(role: BomRole, {nodes, instances, hubs}: ComponentSize): Operand | undefined {
   if (nodes !== undefined) return undefined;
   const singleInstance = fromScenario("layout", "Single instance", "instances", 1);
-  return instances ?? describeInstanceCount(getRoleDefinition(role).name, singleInstance, hubs);
+  return instances ?? getSingleInstanceCount(getRoleDefinition(role).name, singleInstance, hubs);
 }
 
 function buildLine(
-  role: BillRole,
-  place: Pick<BillLineValues, "id" | "region">,
+  role: BomRole,
+  place: Pick<BomLineValues, "id" | "region">,
   size: Partial<Record<SizeDimension, Operand>>,
   instances: Operand | undefined
-): BillLineValues {
+): BomLineValues {
   const {name: component, isControlPlane: hostsEtcd = false} = getRoleDefinition(role);
   const sizes = mapSizeDimensions((column) => toValueRange(size[column] ?? describeUnusedDimension(column)));
   const row = {role, component, hostsEtcd, storageClass: "SSD", basis: "demand", source: "headroom"} as const;
-  return buildLineAt(place, instances, (count = sizes.nodes) => createLineSpecWithTotals(row, sizes, count));
+  return buildBomLineAtLocation(place, instances, (count = sizes.nodes) =>
+    createBomLineSpecWithTotals(row, sizes, count)
+  );
 }
 
 function describeUnusedDimension(column: SizeDimension): Value {

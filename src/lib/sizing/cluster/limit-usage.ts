@@ -5,9 +5,9 @@ import type {Catalog} from "../../catalog/tables.js";
 import {
   type BillRole,
   controllerManagerNames,
-  type GuideTierId,
   getProviderFacts,
-  providers
+  providers,
+  type ScalingGuideTierId
 } from "../../catalog/vocabulary.js";
 import {
   applyPercentFormula,
@@ -27,36 +27,36 @@ import {
   toEstimate,
   type Value
 } from "../../engine/value.js";
-import type {BillLineSpec} from "../../model/bill.js";
+import type {BomLineSpec} from "../../model/bill.js";
 import type {FieldDefinition} from "../../scenario/field-kinds.js";
 import {type FieldKey, fields} from "../../scenario/fields.js";
-import {getSizingBasisTraits} from "../base/basis-traits.js";
+import {getSizingMethodTraits} from "../base/basis-traits.js";
 import {
-  type ClusterLoad,
   computeObjectKindBytes,
   computeObjectKindKB,
-  countLoadUnits,
+  countClustersAndMachinesByUnit,
   getLimitRow,
   listProviderObjectKinds,
-  type SizingContext,
-  type ValuePerLoadUnit
+  type ManagedMachineCounts,
+  type PerUnitValues,
+  type SizingContext
 } from "../base/context.js";
 import {createLimitUsage, type LimitUsage, selectByMaxValue} from "../base/limits.js";
 import type {Resources} from "../base/resources.js";
-import {type DemandValues, percentOfGiBInMBFormula} from "../demand/demand.js";
-import {listOtherOperatorLoads, PLATFORMS_FILE, resolvePlatform} from "../demand/platform.js";
+import {type DemandValues, etcdQuotaAlertMBFormula} from "../demand/demand.js";
+import {getConfiguredPlatform, listOtherOperatorLoads, PLATFORMS_FILE} from "../demand/platform.js";
 import {getMaxNodeSize} from "../nodes/node-groups.js";
 import {countPrometheusShards} from "../nodes/node-sizes.js";
 import type {ManagementLayout} from "../placement/placement.js";
 
 /** The role, node count and node size of a BOM line, which are the only fields that capacity limit checks read. */
-export type SizedNodeGroup = Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
+export type SizedNodeGroup = Pick<BomLineSpec, "role" | "hostsEtcd" | "nodes" | "vcpu" | "memoryGiB">;
 
 interface LimitCheckInput {
   readonly demand: DemandValues;
   readonly rows: readonly SizedNodeGroup[];
   readonly layout: ManagementLayout;
-  readonly fleetTier: GuideTierId;
+  readonly fleetTier: ScalingGuideTierId;
   readonly shards: Value;
   readonly context: SizingContext;
 }
@@ -130,7 +130,7 @@ function checkEtcdDatabase({demand, context}: LimitCheckInput): LimitUsage {
     const capacity = figure(
       `Alert threshold for ${which} etcd quota`,
       "MB",
-      percentOfGiBInMBFormula,
+      etcdQuotaAlertMBFormula,
       rule("quota-alarm"),
       quota
     );
@@ -168,7 +168,7 @@ const memoryGib = formula("{memory} GB in GiB[ + {colocated memory}]");
  * calculated sizing, and the planned node otherwise.
  */
 function getNodeSizeForLimits({vcpu, memoryGiB}: SizedNodeGroup, context: SizingContext): Resources {
-  if (getSizingBasisTraits(context.scenario).nodesGrow) return getMaxNodeSize(context);
+  if (getSizingMethodTraits(context.scenario).nodesGrow) return getMaxNodeSize(context);
   return {vcpu: vcpu.plan, memoryGiB: memoryGiB.plan};
 }
 
@@ -188,14 +188,21 @@ export function estimateControlPlaneMemoryGiB(demand: DemandValues, hostsEtcd = 
 }
 
 /** Computes the usable capacity of a node group with one node down. */
-const usableOfNodes = formula("{max. utilization}% × max(1, {nodes} − 1) × {node size}");
+const usableNodeGroupCapacityFormula = formula("{max. utilization}% × max(1, {nodes} − 1) × {node size}");
 
 function checkApiCpu({demand, rows, context}: LimitCheckInput): LimitUsage | undefined {
   const {limit} = context;
   const row = rows.find(({role}) => role === "control-plane");
   if (!row) return undefined;
   const size = getNodeSizeForLimits(row, context).vcpu;
-  const capacity = figure("Usable CPU (N+1)", "cores", usableOfNodes, limit("api-cpu"), row.nodes.plan, size);
+  const capacity = figure(
+    "Usable CPU (N+1)",
+    "cores",
+    usableNodeGroupCapacityFormula,
+    limit("api-cpu"),
+    row.nodes.plan,
+    size
+  );
   return createLimitUsage("api-cpu", demand.apiServerCores, capacity, "cores", context);
 }
 
@@ -215,11 +222,14 @@ function checkClientQps({demand, context}: LimitCheckInput): LimitUsage | undefi
       );
       return [createLimitUsage("client-qps", callsPerSecond, capacity, "calls/s", context, {of: id})];
     });
-  return withFlags(usesWith("tunedQps"), usesWith("defaultQps"));
+  return selectTunedAndDefaultUsage(usesWith("tunedQps"), usesWith("defaultQps"));
 }
 
 /** Returns the most utilized entry of `tuned`, with the most utilized entry of `untuned` as its `withoutFlags`. */
-function withFlags(tuned: readonly LimitUsage[], untuned: readonly LimitUsage[]): LimitUsage | undefined {
+function selectTunedAndDefaultUsage(
+  tuned: readonly LimitUsage[],
+  untuned: readonly LimitUsage[]
+): LimitUsage | undefined {
   if (!tuned.length) return undefined;
   const fullest = (uses: readonly LimitUsage[]) => selectByMaxValue(uses, ({usableShare}) => usableShare);
   return {...fullest(tuned), withoutFlags: fullest(untuned)};
@@ -238,7 +248,10 @@ function checkRestartTime({demand, context}: LimitCheckInput): LimitUsage | unde
     );
   };
   const longest = figure("Longest sync period", "min", maxFormula, input("syncPeriodMin"), rule("longest-sync-period"));
-  return withFlags(usesWith("tunedRestartMinutes", longest), usesWith("restartMinutes", input("syncPeriodMin")));
+  return selectTunedAndDefaultUsage(
+    usesWith("tunedRestartMinutes", longest),
+    usesWith("restartMinutes", input("syncPeriodMin"))
+  );
 }
 
 /** The node group that runs the Cluster API controllers. */
@@ -292,7 +305,7 @@ function createControllerCheck(
     const nodeSize = getNodeSizeForLimits(group.row, context)[size];
     const unit = size === "vcpu" ? "cores" : "GiB";
     const terms = [context.limit(id), group.row.nodes.plan, nodeSize];
-    const capacity = figure("Usable capacity (N+1)", unit, usableOfNodes, ...terms);
+    const capacity = figure("Usable capacity (N+1)", unit, usableNodeGroupCapacityFormula, ...terms);
     return createLimitUsage(id, group.shared ? withPrometheus(demand) : demand[demandKey], capacity, unit, context);
   };
 }
@@ -326,7 +339,7 @@ function checkNodesPerWorkloadCluster({demand, context}: LimitCheckInput): Limit
 function checkClusterCap({demand, fleetTier, context}: LimitCheckInput): LimitUsage | undefined {
   const {scenario, rule, limit, input} = context;
   const id = "clusters-per-management-cluster";
-  if (scenario.policyCap === "auto" && getSizingBasisTraits(scenario).hasPlatform) return undefined;
+  if (scenario.policyCap === "auto" && getSizingMethodTraits(scenario).hasPlatform) return undefined;
   const userCap = scenario.policyCap === "auto" ? undefined : input("policyCap");
   const cap = userCap ?? (fleetTier === "xl" ? rule("xl-policy-cap") : limit(id));
   return createLimitUsage(id, fixedEstimate(demand.clusters), cap, "clusters", context);
@@ -339,8 +352,8 @@ function createVendorSupportCheck(
   maxColumn: "clustersTo" | "machinesTo"
 ): Check {
   return ({demand, context}) => {
-    const {row} = resolvePlatform(context);
-    if (!getSizingBasisTraits(context.scenario).hasPlatform || row[maxColumn] === null) return undefined;
+    const {row} = getConfiguredPlatform(context);
+    if (!getSizingMethodTraits(context.scenario).hasPlatform || row[maxColumn] === null) return undefined;
     const capacity = figure(
       `Supported ${load}`,
       load,
@@ -407,11 +420,11 @@ export interface ResourceTypeUsage {
 
 /** Finds the custom resource type that is closest to its limit on object count or total size. */
 export function findResourceTypeClosestToLimit(
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   maximums: PerTypeLimits,
   objectKinds: readonly ObjectKind[]
 ): ResourceTypeUsage {
-  const units = countLoadUnits(load);
+  const units = countClustersAndMachinesByUnit(load);
   const types = listResourceTypes(objectKinds);
   const encodedType = branchOnFields(units, (counts) => encodeClosestType(types, counts, maximums));
   const {
@@ -450,7 +463,7 @@ export function findResourceTypeClosestToLimit(
  */
 function encodeClosestType(
   types: readonly ResourceType[],
-  counts: Evaluated<Partial<ValuePerLoadUnit>>,
+  counts: Evaluated<Partial<PerUnitValues>>,
   maximums: PerTypeLimits
 ): number {
   let encodedType = 0;

@@ -4,11 +4,11 @@ import {groups} from "d3-array";
 import type {PlatformComponentRow} from "../../catalog/platform-schemas.js";
 import {
   type BillRole,
-  type componentTopics,
   controllerManagerNames,
   operatorNames,
   type PlatformId,
-  type platformGroups
+  type platformComponentCategories,
+  type resourceBreakdownGroups
 } from "../../catalog/vocabulary.js";
 import {clampedDifferenceFormula, maxFormula, productFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Estimate, Range} from "../../engine/estimates.js";
@@ -24,7 +24,7 @@ import {
   type Value,
   withLocation
 } from "../../engine/value.js";
-import type {BillLineSpec} from "../../model/bill.js";
+import type {BomLineSpec} from "../../model/bill.js";
 import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import type {SizingContext} from "../base/context.js";
 import {
@@ -37,13 +37,13 @@ import {
 } from "../base/resources.js";
 import type {DemandValues} from "../demand/demand.js";
 import {
+  type ConfiguredPlatform,
   estimateComponentRequestRange,
   estimateComponentRequests,
   getComponentObjectsPerCluster,
+  getConfiguredPlatform,
   PLATFORMS_FILE,
-  type PlatformComponent,
-  type ResolvedPlatform,
-  resolvePlatform
+  type PlatformComponent
 } from "../demand/platform.js";
 import {
   estimateVendorPlatformUsage,
@@ -59,9 +59,9 @@ import type {SizedManagementCluster} from "./size-cluster.js";
 interface PlatformPart extends Readonly<Record<ResourceKey, Range<Value>>> {
   readonly id: string;
   readonly name: string;
-  readonly group: (typeof platformGroups)[number];
+  readonly group: (typeof resourceBreakdownGroups)[number];
   /** The purpose of a platform component, such as logs. It is null for entries that are not platform components. */
-  readonly topic: (typeof componentTopics)[number] | null;
+  readonly topic: (typeof platformComponentCategories)[number] | null;
   /** The role of the nodes that run the component, or null if it runs on every node. */
   readonly role: BillRole | null;
   readonly source: string;
@@ -86,7 +86,7 @@ export interface PlatformBreakdown {
 interface ClusterNodes {
   readonly fleetShare: {readonly id: string};
   readonly demand: DemandValues;
-  readonly rows: readonly Pick<BillLineSpec, "role" | "hostsEtcd" | "nodes">[];
+  readonly rows: readonly Pick<BomLineSpec, "role" | "hostsEtcd" | "nodes">[];
 }
 
 export function buildPlatformBreakdown(
@@ -99,7 +99,7 @@ export function buildPlatformBreakdown(
     rows: rows(),
     context
   }));
-  const platform = resolvePlatform(context);
+  const platform = getConfiguredPlatform(context);
   const known = {id: platform.row.id, name: platform.row.label};
   return defineLazyProperties(known, {
     minimum: () => getVendorMinimum(platform, clusterNodes, context),
@@ -116,7 +116,7 @@ export function buildPlatformBreakdown(
 
 /** Estimates Argo CD's sync time on the management cluster with the most applications. */
 function estimateArgoSyncMinutes(
-  {components}: ResolvedPlatform,
+  {components}: ConfiguredPlatform,
   clusterNodes: readonly ClusterNodes[],
   context: SizingContext
 ): PlatformBreakdown["syncMinutes"] {
@@ -137,7 +137,7 @@ function estimateArgoSyncMinutes(
  * Returns the platform vendor's minimum CPU and memory. If they depend on load, it uses the largest management cluster.
  */
 function getVendorMinimum(
-  {row}: ResolvedPlatform,
+  {row}: ConfiguredPlatform,
   clusterNodes: readonly ClusterNodes[],
   context: SizingContext
 ): PlatformBreakdown["minimum"] {
@@ -175,7 +175,7 @@ function sumAcrossClusters(byCluster: readonly {readonly id: string; readonly pa
 }
 
 interface ClusterWithPlatform extends ClusterNodes {
-  readonly platform: ResolvedPlatform;
+  readonly platform: ConfiguredPlatform;
   readonly context: SizingContext;
 }
 
@@ -190,7 +190,7 @@ const listComponentsCached = memoize(listComponents, ({rows, demand}, platform, 
   demand.machines
 ]);
 
-function listComponents(cluster: ClusterNodes, platform: ResolvedPlatform, context: SizingContext): PlatformPart[] {
+function listComponents(cluster: ClusterNodes, platform: ConfiguredPlatform, context: SizingContext): PlatformPart[] {
   const details = {...cluster, platform, context};
   const coreComponents = [...listControlPlaneComponents(details), ...listClusterApiComponents(details)];
   const {demand, rows} = cluster;

@@ -15,16 +15,21 @@ import {
   toValueRange,
   type Value
 } from "../../engine/value.js";
-import {type BillLineSpec, type BillLineValues, createLineSpecFromGuideRow, GUIDE_BILL_FILE} from "../../model/bill.js";
+import {
+  type BomLineSpec,
+  type BomLineValues,
+  createBomLineSpecFromScalingGuide,
+  SCALING_GUIDE_BOM_FILE
+} from "../../model/bill.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import {GLOBAL_REGION} from "../../scenario/parse.js";
-import type {FleetShare, SizingContext} from "../base/context.js";
+import type {FleetPartition, SizingContext} from "../base/context.js";
 import {
   classifyFleetScaleTier,
-  computePositionInScaleTier,
-  createGuideRowSizer,
+  computeFractionOfScaleTierRange,
+  createScalingGuideRowReader,
   getScaleTierRow,
-  isAboveLargeTier,
+  isXlOrExtremeScaleTier,
   mapSizeDimensions,
   roundedInterpolationFormula
 } from "../base/guide.js";
@@ -35,7 +40,7 @@ import {noDiskWriteRequirements} from "./disk-writes.js";
 /** The inputs for sizing the services that all management clusters share: the clusters' placement and total demand. */
 export interface GlobalTierInput {
   readonly management: ManagementPlacement;
-  readonly parts: readonly FleetShare[];
+  readonly parts: readonly FleetPartition[];
   readonly demand: () => FleetDemand;
 }
 
@@ -43,7 +48,7 @@ export interface GlobalTierInput {
  * Returns which central controller a BOM contains: a federation controller ("hierarchical"), a fleet controller
  * ("fleet") or "none".
  */
-export function classifyGlobalTier({
+export function getFleetControllerKind({
   bill
 }: {
   readonly bill: readonly {readonly role: BillRole}[];
@@ -60,22 +65,28 @@ export const hasOneManagementCluster = ({clusters}: ManagementPlacement): boolea
  * fleet controller and, above the Large scale tier, federated observability. Source: its Fleet Controller, Federated
  * Observability and Extreme tables.
  */
-export function buildGuideGlobalTierLines(
+export function buildScalingGuideGlobalBomLines(
   {management, parts: fleetShares}: GlobalTierInput,
   context: SizingContext
-): BillLineValues[] {
+): BomLineValues[] {
   if (hasOneManagementCluster(management)) return [];
   const {catalog, input} = context;
-  const isFederated = isAboveLargeTier(classifyFleetScaleTier(context).id);
-  const position = computePositionInScaleTier(getScaleTierRow("xl", catalog), input("clusters"), input("machines"));
+  const isFederated = isXlOrExtremeScaleTier(classifyFleetScaleTier(context).id);
+  const position = computeFractionOfScaleTierRange(
+    getScaleTierRow("xl", catalog),
+    input("clusters"),
+    input("machines")
+  );
   const line = createGuideLineBuilder(position, context);
 
   if (isFederated && management.layout === "hierarchical") {
-    const hubs = countHubs(management, context);
+    const hubs = countObservabilityHubs(management, context);
     return [
       line("extreme/federation-controller", {id: "federation-controller", region: GLOBAL_REGION}),
       line("extreme/central-observability", {id: "central-observability", region: GLOBAL_REGION}),
-      ...distributeHubs(management, hubs).map((place) => line("extreme/regional-observability", place, hubs)),
+      ...distributeObservabilityHubs(management, hubs).map((place) =>
+        line("extreme/regional-observability", place, hubs)
+      ),
       buildGuideObjectStorageLine(position, context, input("clusters"))
     ];
   }
@@ -98,20 +109,22 @@ export function buildGuideGlobalTierLines(
 }
 
 /** The ID of a BOM line, and the region and management cluster that it runs in. */
-export interface LineLocation {
+export interface BomLineLocation {
   readonly id: string;
   readonly region: string;
   readonly managementCluster?: string | null;
 }
 
 function createGuideLineBuilder(position: Value, context: SizingContext) {
-  return (rowId: string, place: LineLocation, instanceCount?: Value): BillLineValues => {
-    const row = getRowById(context.catalog.bill, rowId, GUIDE_BILL_FILE);
-    const sizes = mapSizeDimensions(createGuideRowSizer(row, position));
+  return (rowId: string, place: BomLineLocation, instanceCount?: Value): BomLineValues => {
+    const row = getRowById(context.catalog.bill, rowId, SCALING_GUIDE_BOM_FILE);
+    const sizes = mapSizeDimensions(createScalingGuideRowReader(row, position));
     const countInstances = () =>
-      describeInstanceCount(row.component, fromTable(GUIDE_BILL_FILE, row, "instancesLow"), instanceCount);
+      getSingleInstanceCount(row.component, fromTable(SCALING_GUIDE_BOM_FILE, row, "instancesLow"), instanceCount);
     const instances = row.instancesLow === null ? undefined : countInstances();
-    return buildLineAt(place, instances, (count = sizes.nodes) => createLineSpecFromGuideRow(row, sizes, count));
+    return buildBomLineAtLocation(place, instances, (count = sizes.nodes) =>
+      createBomLineSpecFromScalingGuide(row, sizes, count)
+    );
   };
 }
 
@@ -119,11 +132,11 @@ function createGuideLineBuilder(position: Value, context: SizingContext) {
  * Builds a BOM line in the given region and management cluster. Its totals are multiplied by `instances` if that is
  * given, and otherwise by its node count.
  */
-export function buildLineAt(
-  place: LineLocation,
+export function buildBomLineAtLocation(
+  place: BomLineLocation,
   instances: Operand | undefined,
-  row: (count?: Range<Value>) => BillLineSpec
-): BillLineValues {
+  row: (count?: Range<Value>) => BomLineSpec
+): BomLineValues {
   const {id, region, managementCluster = null} = place;
   const count = instances === undefined ? undefined : toValueRange(instances);
   const counted = {...(count && {instances: count.plan}), ...row(count)};
@@ -136,14 +149,14 @@ const onePerLineFormula = formula("1, listed on one BOM line per instance", "cou
  * Returns the instance count of a single-instance BOM line, which is always 1. If a component has one such line per
  * instance, pass their total as `instanceCount` so that the explanation shows it.
  */
-export function describeInstanceCount(component: string, singleInstance: Value, instanceCount?: Value): Value {
+export function getSingleInstanceCount(component: string, singleInstance: Value, instanceCount?: Value): Value {
   return instanceCount === undefined
     ? singleInstance
     : figure(`${component}: instances`, "instances", onePerLineFormula, instanceCount);
 }
 
 /** Assigns regional observability hubs to regions, in proportion to each region's management clusters. */
-export function distributeHubs({regions}: ManagementPlacement, hubs: Value): LineLocation[] {
+export function distributeObservabilityHubs({regions}: ManagementPlacement, hubs: Value): BomLineLocation[] {
   const shares = regions.map(({managementClusters}) => toConcreteNumber(managementClusters) || Number.MIN_VALUE);
   const hubsByRegion = apportionByWeight(toConcreteNumber(hubs), shares);
   let hub = 0;
@@ -156,7 +169,7 @@ export function distributeHubs({regions}: ManagementPlacement, hubs: Value): Lin
  * Counts the regional observability hubs: one per region and at least three, but no more than there are management
  * clusters. Source: the NKP scaling guide, Extreme scale tier.
  */
-export function countHubs({regions, clusters}: ManagementPlacement, context: SizingContext): Value {
+export function countObservabilityHubs({regions, clusters}: ManagementPlacement, context: SizingContext): Value {
   const {rule} = context;
   const count = fromScenario("regions", "Number of regions", "regions", regions.length);
   const wanted = figure("Recommended hubs", "hubs")`max(${rule("hubs-at-least")}, ${count})`;
@@ -173,11 +186,11 @@ const interpolatedScaled = formula(
  * Builds the object storage BOM line from the NKP scaling guide. If `clusters` exceeds the cluster count that the
  * published size covers, the storage is scaled up in proportion.
  */
-function buildGuideObjectStorageLine(position: Value, context: SizingContext, clusters?: Value): BillLineValues {
+function buildGuideObjectStorageLine(position: Value, context: SizingContext, clusters?: Value): BomLineValues {
   const {catalog, rule} = context;
-  const row = getRowById(catalog.bill, "federated/object-storage", GUIDE_BILL_FILE);
-  const low = fromTable(GUIDE_BILL_FILE, row, "objectTBLow");
-  const high = fromTable(GUIDE_BILL_FILE, row, "objectTBHigh");
+  const row = getRowById(catalog.bill, "federated/object-storage", SCALING_GUIDE_BOM_FILE);
+  const low = fromTable(SCALING_GUIDE_BOM_FILE, row, "objectTBLow");
+  const high = fromTable(SCALING_GUIDE_BOM_FILE, row, "objectTBHigh");
   const size = (sizeFormula: Formula, ...terms: Value[]) => figure(row.component, "TB", sizeFormula, ...terms);
   const line = createGuideLineBuilder(position, context)(row.id, {id: "object-storage", region: GLOBAL_REGION});
   if (clusters === undefined)

@@ -16,16 +16,16 @@ import {
   type Value,
   withLocation
 } from "../../engine/value.js";
-import type {BillLineSpec} from "../../model/bill.js";
-import type {ClusterAndMachineCounts, FleetShare, SizingContext} from "../base/context.js";
-import {classifyFleetScaleTier, type GuidePosition, selectGuideTable} from "../base/guide.js";
+import type {BomLineSpec} from "../../model/bill.js";
+import type {ClusterAndMachineCounts, FleetPartition, SizingContext} from "../base/context.js";
+import {classifyFleetScaleTier, type ScalingGuideTableSelection, selectScalingGuideTable} from "../base/guide.js";
 import {type LimitUsage, selectByMaxValue, utilizationFormula} from "../base/limits.js";
-import {type DemandValues, estimateClusterDemand, reassignDemandToCluster} from "../demand/demand.js";
-import {buildHostedControlPlaneLine} from "../demand/hosted-control-planes.js";
-import {resolvePlatform, sumPlatformRequests} from "../demand/platform.js";
+import {type DemandValues, estimateClusterDemand, relabelDemandForCluster} from "../demand/demand.js";
+import {buildHostedControlPlaneBomLine} from "../demand/hosted-control-planes.js";
+import {getConfiguredPlatform, sumPlatformRequests} from "../demand/platform.js";
 import {type PerformanceTargetValues, selectPerformanceTargets} from "../demand/targets.js";
 import {selectDedicatedTiers} from "../nodes/dedicated-nodes.js";
-import {managementNodeCount, sizeNodeGroupsByDemand, takeLargerBillLine} from "../nodes/node-groups.js";
+import {getAssumedManagementNodeCount, mergeBomLinesByMax, sizeNodeGroupsByDemand} from "../nodes/node-groups.js";
 import {estimateMonitoringRequests} from "../nodes/node-sizes.js";
 import type {ManagementPlacement} from "../placement/placement.js";
 import {getSizingStrategy} from "./basis.js";
@@ -37,20 +37,20 @@ import {computeLimitUsage, computeScaleOutLimitUsage, estimateControlPlaneMemory
  * use.
  */
 export interface SizedManagementCluster {
-  readonly fleetShare: FleetShare;
+  readonly fleetShare: FleetPartition;
   /** The sizing context of the environment or fleet that this management cluster belongs to. */
   readonly context: SizingContext;
-  readonly table: GuidePosition;
+  readonly table: ScalingGuideTableSelection;
   readonly demand: () => DemandValues;
   /**
    * A faster `demand` that skips copying. Identical management clusters share the result, so ignore its ID and region.
    */
   readonly sharedDemand: () => DemandValues;
   /** Returns the BOM lines under calculated sizing, whichever sizing method the scenario selects. */
-  readonly calculatedRows: () => readonly BillLineSpec[];
+  readonly calculatedRows: () => readonly BomLineSpec[];
   /** Returns the BOM lines under the sizing method that the scenario selects. */
-  readonly rows: () => readonly BillLineSpec[];
-  readonly rowsWithDisks: () => readonly (BillLineSpec & DiskWriteRequirements)[];
+  readonly rows: () => readonly BomLineSpec[];
+  readonly rowsWithDisks: () => readonly (BomLineSpec & DiskWriteRequirements)[];
   readonly targets: () => readonly PerformanceTargetValues[];
   readonly limitUsages: () => readonly LimitUsage[];
   /** Returns the usage of only those capacity limits that adding management clusters relieves. */
@@ -71,19 +71,20 @@ type LayoutSetting = Pick<ManagementPlacement, "layout" | "shards">;
 
 /** Sizes one management cluster. Pass already computed results in `known` to skip computing them again. */
 function sizeOneCluster(
-  fleetShare: FleetShare,
+  fleetShare: FleetPartition,
   setting: LayoutSetting,
   context: SizingContext,
   known: Partial<Pick<SizedManagementCluster, "demand" | "calculatedRows">> = {}
 ): SizedManagementCluster {
   const basis = getSizingStrategy(context);
   const fleetTier = classifyFleetScaleTier(context).id;
-  const table = selectGuideTable(fleetShare, fleetTier, context);
-  const {demand = lazy(() => estimateClusterDemand(fleetShare, managementNodeCount(context), context))} = known;
+  const table = selectScalingGuideTable(fleetShare, fleetTier, context);
+  const {demand = lazy(() => estimateClusterDemand(fleetShare, getAssumedManagementNodeCount(context), context))} =
+    known;
   const {calculatedRows = lazy(() => sizeNodeGroupsByDemand(demand(), context))} = known;
   const load = {table, demand, calculatedRows};
 
-  const rows = lazy(() => basis.rows(load, context).concat(buildHostedControlPlaneLine(fleetShare, context) ?? []));
+  const rows = lazy(() => basis.rows(load, context).concat(buildHostedControlPlaneBomLine(fleetShare, context) ?? []));
   const targets = lazy(() =>
     basis.targets(selectPerformanceTargets(table.tier, fleetShare.clusters, context), load, context)
   );
@@ -123,7 +124,7 @@ const MIN_STANDARDIZED_CLUSTERS = 3;
 /**
  * A fully loaded management cluster to use as a template, and whether the plan's management clusters should match it.
  */
-export interface StandardClusterSizing {
+export interface FullLoadClusterTemplate {
   readonly getCluster: () => SizedManagementCluster;
   /**
    * Whether to match the template. It is false if the plan has more management clusters than capacity limits require.
@@ -133,10 +134,10 @@ export interface StandardClusterSizing {
 
 /** Sizes one management cluster for each entry of `fleetShares`. Entries with the same load are sized only once. */
 export function sizeManagementClusters(
-  fleetShares: readonly FleetShare[],
+  fleetShares: readonly FleetPartition[],
   {layout, shards}: LayoutSetting,
   context: SizingContext,
-  standard?: StandardClusterSizing
+  standard?: FullLoadClusterTemplate
 ): SizedManagementCluster[] {
   const setting = {layout, shards};
   if (fleetShares.length === 1) return fleetShares.map((fleetShare) => sizeOneCluster(fleetShare, setting, context)); // This is the common case.
@@ -149,19 +150,23 @@ export function sizeManagementClusters(
     ({machines}) => getValueCacheKey(machines)
   );
 
-  const sizedByShare = new Map<FleetShare, SizedManagementCluster>();
+  const sizedByShare = new Map<FleetPartition, SizedManagementCluster>();
   for (const [count, , , equalShares] of groups) {
-    let sized = sizeShare(pickRepresentative(equalShares as [FleetShare, ...FleetShare[]]), setting, context);
-    if (standard && count > 1) sized = measureAgainstStandard(sized, standard.getCluster());
+    let sized = sizeOneClusterCached(
+      pickRepresentative(equalShares as [FleetPartition, ...FleetPartition[]]),
+      setting,
+      context
+    );
+    if (standard && count > 1) sized = withSizeRatioToFullLoad(sized, standard.getCluster());
     if (standard?.applies && count === MIN_STANDARDIZED_CLUSTERS)
-      sized = raiseToStandardSizeCached(sized, standard.getCluster(), setting, context);
+      sized = enlargeToFullLoadSizeCached(sized, standard.getCluster(), setting, context);
     const {demand} = sized;
     for (const fleetShare of equalShares)
       sizedByShare.set(fleetShare, {
         ...sized,
         fleetShare,
         context,
-        demand: lazy(() => reassignDemandToCluster(demand(), fleetShare))
+        demand: lazy(() => relabelDemandForCluster(demand(), fleetShare))
       });
   }
   return fleetShares.map((fleetShare) => sizedByShare.get(fleetShare) as SizedManagementCluster);
@@ -176,7 +181,11 @@ const MAX_CACHED_SHARES = 500;
  * Sizes one management cluster, reusing the result of an earlier plan with the same load and settings. The caller must
  * overwrite `fleetShare` and `context` in the result, because they may belong to that earlier plan.
  */
-function sizeShare(fleetShare: FleetShare, setting: LayoutSetting, context: SizingContext): SizedManagementCluster {
+function sizeOneClusterCached(
+  fleetShare: FleetPartition,
+  setting: LayoutSetting,
+  context: SizingContext
+): SizedManagementCluster {
   // Forecasts, capacity searches and layout comparisons plan many fleets that split into the same loads. Only plain
   // numbers are reused, because explanations and samples belong to one plan.
   const isPlainNumbers = getActiveEvaluator() === (numberEvaluator as unknown);
@@ -215,10 +224,10 @@ function serializeClusterSettings(context: SizingContext): string {
  * Returns a copy of `sized` whose `sizeRatio` is its load relative to the fully loaded cluster `standard`. The same
  * arguments return the same object, so later caches can use it as a key.
  */
-const measureAgainstStandard = memoize(
+const withSizeRatioToFullLoad = memoize(
   (sized: SizedManagementCluster, standard: SizedManagementCluster): SizedManagementCluster => ({
     ...sized,
-    sizeRatio: compareWithStandard(sized.demand(), standard.demand())
+    sizeRatio: computeRatioToFullLoad(sized.demand(), standard.demand())
   })
 );
 
@@ -226,25 +235,25 @@ const measureAgainstStandard = memoize(
  * Enlarges a management cluster to match a fully loaded one, caching the result by those two clusters. The other
  * arguments are not cache keys, because `actual` was already sized with equivalent ones.
  */
-const raiseToStandardSizeCached = memoize(raiseToStandardSize, (actual, standard) => [actual, standard]);
+const enlargeToFullLoadSizeCached = memoize(enlargeToFullLoadSize, (actual, standard) => [actual, standard]);
 
 /**
  * Returns the first of several identical loads, labeled in explanations as "one of N identical management clusters".
  */
-function pickRepresentative([first, ...others]: readonly [FleetShare, ...FleetShare[]]): FleetShare {
+function pickRepresentative([first, ...others]: readonly [FleetPartition, ...FleetPartition[]]): FleetPartition {
   if (!others.length) return first;
   const place = `one of ${others.length + 1} identical management clusters`;
   return {...first, clusters: withLocation(place, first.clusters), machines: withLocation(place, first.machines)};
 }
 
-function raiseToStandardSize(
+function enlargeToFullLoadSize(
   actual: SizedManagementCluster,
   standard: SizedManagementCluster,
   setting: LayoutSetting,
   context: SizingContext
 ): SizedManagementCluster {
   const {fleetShare, demand, sizeRatio} = actual;
-  const fits = fitsStandard(demand(), standard.demand(), sizeRatio, context);
+  const fits = fitsOnFullLoadWorkers(demand(), standard.demand(), sizeRatio, context);
   const listRoles = ({calculatedRows}: SizedManagementCluster) =>
     calculatedRows()
       .map(({role}) => role)
@@ -257,7 +266,7 @@ function raiseToStandardSize(
   const rows = demandRows.map((row, index) => {
     // Workload cluster metrics grow with the machine count, which is low in the standard cluster.
     const keepsCalculatedSize = row.role === "observability" && context.scenario.centraliseMetrics;
-    return keepsCalculatedSize ? row : mergeWithStandardLine(standard.calculatedRows()[index] ?? row, row, fits);
+    return keepsCalculatedSize ? row : mergeWithFullLoadLine(standard.calculatedRows()[index] ?? row, row, fits);
   });
   return {
     ...sizeOneCluster(fleetShare, setting, context, {demand, calculatedRows: () => rows}),
@@ -271,7 +280,7 @@ function raiseToStandardSize(
  * regions with many management clusters. Its size does not depend on the fleet size, so a growing fleet adds identical
  * clusters and never needs less hardware.
  */
-export const sizeStandardManagementCluster = memoize(
+export const sizeFullyLoadedManagementCluster = memoize(
   (context: SizingContext): SizedManagementCluster => {
     const setting = {layout: "multi", shards: fromScenario("layout", "Not sharded", "shards", 1)} as const;
     const size = (load: ClusterAndMachineCounts) =>
@@ -319,7 +328,7 @@ function scaleToLimit(
 }
 
 /** Returns the ratio of a management cluster's API server load to that of the fully loaded cluster `standard`. */
-function compareWithStandard(actual: DemandValues, standard: DemandValues): Value {
+function computeRatioToFullLoad(actual: DemandValues, standard: DemandValues): Value {
   const likely = sizeDrivers.map((load) => [load(actual).likely, load(standard).likely]);
   const shares = likely.map((both) =>
     figure("Load relative to a standard management cluster", "ratio", utilizationFormula, ...both)
@@ -331,8 +340,13 @@ function compareWithStandard(actual: DemandValues, standard: DemandValues): Valu
  * Returns whether the controllers, monitoring and platform of `actual` fit on the worker nodes of the fully loaded
  * cluster `standard`.
  */
-function fitsStandard(actual: DemandValues, standard: DemandValues, used: Value, context: SizingContext): boolean {
-  const platform = resolvePlatform(context);
+function fitsOnFullLoadWorkers(
+  actual: DemandValues,
+  standard: DemandValues,
+  used: Value,
+  context: SizingContext
+): boolean {
+  const platform = getConfiguredPlatform(context);
   const listRequests = (demand: DemandValues) => {
     const metrics = estimateMonitoringRequests(platform, demand, context);
     const {controllerCores, controllerMemoryGiB} = demand;
@@ -353,9 +367,9 @@ function fitsStandard(actual: DemandValues, standard: DemandValues, used: Value,
  * Merges a BOM line with the fully loaded cluster's line, taking the larger value in each dimension. If `fits` is true,
  * platform workers keep the fully loaded cluster's node count, CPU and memory.
  */
-function mergeWithStandardLine(standard: BillLineSpec, actual: BillLineSpec, fits: boolean): BillLineSpec {
+function mergeWithFullLoadLine(standard: BomLineSpec, actual: BomLineSpec, fits: boolean): BomLineSpec {
   const {nodes, vcpu, memoryGiB} = standard;
-  return takeLargerBillLine(
+  return mergeBomLinesByMax(
     standard,
     fits && actual.role === "platform" ? {...actual, nodes, vcpu, memoryGiB} : actual
   );

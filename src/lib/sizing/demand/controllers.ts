@@ -8,7 +8,7 @@ import {
   type ControllerManagerId,
   controllerManagerIds,
   controllerManagerNames,
-  demandFigures,
+  demandMetrics,
   getProviderFacts,
   getProviderManager,
   type OperatorId,
@@ -29,10 +29,10 @@ import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import {capiVersions, type Scenario} from "../../scenario/fields.js";
 import {findLatestCompatibleProviderVersion} from "../../scenario/scenario.js";
 import {
-  type ClusterLoad,
+  computeDemandMetric,
   countClustersInProfiles,
-  demandFigure,
-  estimateCreationLoad,
+  estimateClusterCreationWork,
+  type ManagedMachineCounts,
   type SizingContext,
   sumPerUnitCounts
 } from "../base/context.js";
@@ -42,7 +42,7 @@ import {countHostedControlPlanes} from "./hosted-control-planes.js";
 type TotalKey = "reconcilesPerSecond" | "controllerQps" | "controllerMemoryGiB" | "controllerCores";
 
 function sumDemand(key: TotalKey, parts: readonly Estimate<Value>[]): Estimate<Value> {
-  const {label, unit} = demandFigures[key];
+  const {label, unit} = demandMetrics[key];
   return sumValues(label, unit, parts);
 }
 
@@ -118,7 +118,10 @@ export interface ControllerActivity {
  * Estimates the CPU and memory of Cluster API's controller managers and related operators. Sources: Metal3's "Scaling
  * to 1000 clusters" and the README of Metal3's scaling experiments.
  */
-export function estimateControllerPods(load: ClusterLoad, context: SizingContext): ControllerPodDemand {
+export function estimateControllerPodResources(
+  load: ManagedMachineCounts,
+  context: SizingContext
+): ControllerPodDemand {
   const reconciles = computeProviderReconcileRate(load, context);
   const pods = controllerManagerIds.map((id) => estimateManagerPod(id, reconciles, load, context));
   const operators = estimateOperators(load, context);
@@ -141,7 +144,7 @@ export function estimateControllerPods(load: ClusterLoad, context: SizingContext
  */
 export function estimateControllerActivity(
   pods: readonly PodDemand<ControllerManagerId>[],
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   context: SizingContext
 ): ControllerActivity {
   const {constant} = context;
@@ -158,10 +161,10 @@ export function estimateControllerActivity(
       "controllerQps",
       controllers.map(({callsPerSecond}) => callsPerSecond)
     ),
-    restartDrainMinutes: demandFigure("restartDrainMinutes", maxFormula, ...restarts),
-    probesPerSecond: demandFigure("probesPerSecond")`
+    restartDrainMinutes: computeDemandMetric("restartDrainMinutes", maxFormula, ...restarts),
+    probesPerSecond: computeDemandMetric("probesPerSecond")`
       {probes per cluster every 10 s}${constant("probes-per-cluster")} × {clusters}${load.clusters} / 10`,
-    workloadConnections: demandFigure("workloadConnections")`
+    workloadConnections: computeDemandMetric("workloadConnections")`
       ${constant("connections-per-cluster")} × ${load.clusters}`,
     controllers,
     reconcilers
@@ -177,7 +180,7 @@ export const reconcilerConcurrencyFormula = formula(
   "max({default}, ceil({reconciles/s} × {seconds per reconcile} / {target utilization}%))"
 );
 
-function estimateReconciler(row: ReconcilerRow, load: ClusterLoad, context: SizingContext): ReconcilerDemand {
+function estimateReconciler(row: ReconcilerRow, load: ManagedMachineCounts, context: SizingContext): ReconcilerDemand {
   const {constant, rule} = context;
   const objects = countReconciledObjects(row, getWatchedLoad(row.manager, load, context));
   const perSecond = computeResyncRate(`Reconcile rate (${row.id})`, objects, row.manager, context);
@@ -200,7 +203,7 @@ function estimateReconciler(row: ReconcilerRow, load: ClusterLoad, context: Sizi
   };
 }
 
-function countReconciledObjects({counts, id}: ReconcilerRow, load: ClusterLoad): Value {
+function countReconciledObjects({counts, id}: ReconcilerRow, load: ManagedMachineCounts): Value {
   if (counts === "cluster") return load.clusters;
   if (counts === "machine") return load.machines;
   if (counts === "machineDeployment") return load.machineDeployments;
@@ -213,7 +216,7 @@ const steadyCpuUnits = {core: "cluster", kcp: "cluster", cabpk: "machine", infra
 function estimateManagerPod(
   id: ControllerManagerId,
   reconcile: Value,
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   context: SizingContext
 ): PodDemand<ControllerManagerId> {
   const {constant, input} = context;
@@ -226,7 +229,7 @@ function estimateManagerPod(
     cores: figure(`${controllerManagerNames[id]} CPU`, "cores")`
       {steady-state millicores per unit}${constant(`${id}-cpu-per-${steadyCpuUnits[id]}`)} × {units}${counts[steadyCpuUnits[id]]}
       / 1000
-      + {CPU seconds to create all machines}${estimateCreationLoad(creation, `${id}-seconds`, watched, context)}
+      + {CPU seconds to create all machines}${estimateClusterCreationWork(creation, `${id}-seconds`, watched, context)}
       / ({upgrade window in hours}${input("upgradeWindowHours")} × 3600)`
   };
 }
@@ -234,7 +237,7 @@ function estimateManagerPod(
 function estimateManager(
   {id, memoryGiB, cores}: PodDemand<ControllerManagerId>,
   reconcilers: readonly ReconcilerDemand[],
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   context: SizingContext
 ): ManagerDemand {
   const {constant} = context;
@@ -253,7 +256,7 @@ function estimateManager(
   };
 }
 
-export function estimateManagerMemoryGiB(load: ClusterLoad, context: SizingContext): Estimate<Value>[] {
+export function estimateManagerMemoryGiB(load: ManagedMachineCounts, context: SizingContext): Estimate<Value>[] {
   return controllerManagerIds.map((id) => estimatePeakMemory(id, load, context));
 }
 
@@ -271,7 +274,11 @@ const peakMemory = formula(
  * Estimates a controller manager's peak memory in GiB, which it reaches while creating clusters or just after starting.
  * The container's memory limit must cover this peak.
  */
-function estimatePeakMemory(id: ControllerManagerId, load: ClusterLoad, context: SizingContext): Estimate<Value> {
+function estimatePeakMemory(
+  id: ControllerManagerId,
+  load: ManagedMachineCounts,
+  context: SizingContext
+): Estimate<Value> {
   const {constant} = context;
   const work = reconcilesClusters(id)
     ? [constant("memory-per-busy-cluster"), load.clusters, constant("busy-clusters")]
@@ -286,7 +293,7 @@ function estimatePeakMemory(id: ControllerManagerId, load: ClusterLoad, context:
  */
 function estimateCacheMemory(
   id: ControllerManagerId,
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   {constant, counts}: SizingContext
 ): Estimate<Value> {
   const memoryPer = (unit: string) => constant(`${id}-memory-per-${unit}`);
@@ -314,7 +321,7 @@ export const restartMinutesFormula = variadicFormula(
 function estimateRestartMinutes(
   id: ControllerManagerId,
   qps: Value | null,
-  {clusters, machines}: ClusterLoad,
+  {clusters, machines}: ManagedMachineCounts,
   context: SizingContext
 ) {
   if (!reconcilesClusters(id)) return null;
@@ -351,7 +358,7 @@ export const tunedClientQpsFormula = formula(
 function estimateApiCalls(
   id: ControllerManagerId,
   reconcilers: readonly ReconcilerDemand[],
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   context: SizingContext
 ) {
   const {constant, rule} = context;
@@ -391,7 +398,7 @@ const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiCom
  * default came from scale tests. The list is empty for separately versioned providers and for the Small scale tier.
  */
 function listNewerQpsDefaults(id: ControllerManagerId, context: SizingContext): Value[] {
-  const component = resolveManagerComponent(id, context.scenario);
+  const component = getControllerManagerComponentId(id, context.scenario);
   if (!component || isVersionedSeparatelyFromCapi(component) || classifyFleetScaleTier(context).id === "small")
     return [];
   const row = newestQps(context.catalog, component);
@@ -402,14 +409,14 @@ function listNewerQpsDefaults(id: ControllerManagerId, context: SizingContext): 
  * Returns the infrastructure provider's reconciles per second that call the API server. Only reconciles of clusters,
  * machines and machine pools do.
  */
-function computeProviderApiReconcileRate(load: ClusterLoad, context: SizingContext): Value {
+function computeProviderApiReconcileRate(load: ManagedMachineCounts, context: SizingContext): Value {
   const pools = load.pools ? [load.pools.count] : [];
   const objects = [load.clusters, load.machines, ...pools];
   const combined = sumValues("Provider clusters, machines and pools", "objects", objects);
   return computeResyncRate("Provider cluster and machine reconcile rate", combined, "infrastructure", context);
 }
 
-function computeProviderReconcileRate(load: ClusterLoad, context: SizingContext): Value {
+function computeProviderReconcileRate(load: ManagedMachineCounts, context: SizingContext): Value {
   const {counts} = context;
   const objects = sumPerUnitCounts({label: "Provider objects", unit: "objects"}, counts.providerObjects, load);
   return computeResyncRate("Provider reconcile rate", objects, "infrastructure", context);
@@ -423,7 +430,7 @@ function computeResyncRate(label: string, objects: Value, manager: ControllerMan
  * Returns the name under which capi/flag-defaults.csv lists a controller manager, such as "core" or "capd". Returns
  * `undefined` for an unknown provider. The in-memory provider has been part of CAPD since Cluster API v1.10.
  */
-export function resolveManagerComponent(
+export function getControllerManagerComponentId(
   manager: ControllerManagerId,
   {provider, capiVersion}: {provider: Provider; capiVersion: string}
 ): CapiComponent | undefined {
@@ -451,7 +458,7 @@ function syncPeriod(manager: ControllerManagerId, context: SizingContext): Value
 
 const findFlagDefaultRow = memoize(
   ({scenario, catalog}: SizingContext, manager: ControllerManagerId, setting: CapiSetting, reconciler: string) => {
-    const component = resolveManagerComponent(manager, scenario);
+    const component = getControllerManagerComponentId(manager, scenario);
     return (
       component &&
       findControllerDefaultRow(catalog, component, setting, resolveComponentVersion(component, scenario), reconciler)
@@ -493,7 +500,11 @@ export function resolveComponentVersion(
  * Returns the clusters and machines that a controller manager watches. The kubeadm control plane manager watches only
  * clusters that have control plane machines.
  */
-function getWatchedLoad(manager: ControllerManagerId, load: ClusterLoad, {scenario}: SizingContext): ClusterLoad {
+function getWatchedLoad(
+  manager: ControllerManagerId,
+  load: ManagedMachineCounts,
+  {scenario}: SizingContext
+): ManagedMachineCounts {
   const {classes, controlPlaneMachines} = scenario;
   if (manager !== "kcp") return load;
 
@@ -516,7 +527,7 @@ function getWatchedLoad(manager: ControllerManagerId, load: ClusterLoad, {scenar
 }
 
 /** The time and IP addresses that the infrastructure provider needs to create a management cluster's machines. */
-export interface InfrastructureDemand {
+export interface ProvisioningDemand {
   /** The provisioning time of one machine. */
   readonly createSeconds: Estimate<Value>;
   /** The number of machines that the provider creates concurrently. */
@@ -525,15 +536,15 @@ export interface InfrastructureDemand {
   readonly ipAddresses: Estimate<Value>;
 }
 
-export function estimateInfrastructureDemand(load: ClusterLoad, context: SizingContext): InfrastructureDemand {
+export function estimateProvisioningDemand(load: ManagedMachineCounts, context: SizingContext): ProvisioningDemand {
   const machines = fixedEstimate(load.machines);
   const {seconds, atOnce} = getProvisioningPace(context);
   return {
     createSeconds: seconds,
     createdAtOnce: fixedEstimate(atOnce),
-    provisioningHours: demandFigure("provisioningHours")`
+    provisioningHours: computeDemandMetric("provisioningHours")`
       {machines}${machines} × {seconds per machine}${seconds} / ({concurrency}${atOnce} × 3600)`,
-    ipAddresses: demandFigure("ipAddresses")`${context.constant("addresses-per-machine")} × ${machines}`
+    ipAddresses: computeDemandMetric("ipAddresses")`${context.constant("addresses-per-machine")} × ${machines}`
   };
 }
 
@@ -587,7 +598,7 @@ const cappedOperatorCoresFormula = formula("min({base usage} + {usage per unit} 
  * Estimates the CPU and memory of operators that run alongside Cluster API. Metal3's operators scale with bare-metal
  * hosts, and Kamaji scales with hosted control planes.
  */
-function estimateOperators(load: ClusterLoad, context: SizingContext): PodDemand<OperatorId>[] {
+function estimateOperators(load: ManagedMachineCounts, context: SizingContext): PodDemand<OperatorId>[] {
   const {constant, scenario} = context;
   const operator = (
     id: OperatorId,

@@ -4,10 +4,10 @@
 import type {UncertainParameterRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
-  demandFigures,
-  type FleetWideFigureKey,
-  fleetFigureKeys,
-  measurableFigures,
+  demandMetrics,
+  directlyMeasurableMetricKeys,
+  type FleetWideMetricKey,
+  fleetWideMetricKeys,
   operatorIds
 } from "../../catalog/vocabulary.js";
 import {maxFormula, sumFormula, sumOfProductsInThousandsFormula, sumValues} from "../../engine/common-formulas.js";
@@ -31,17 +31,17 @@ import {
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {
-  type ClusterLoad,
-  computeClusterLoad,
-  computeFleetLoad,
+  computeDemandMetric,
+  countFleetMachines,
+  countManagedMachines,
   createSizingContext,
-  demandFigure,
-  estimateCreationLoad,
-  type FleetShare,
+  estimateClusterCreationWork,
+  excludeMachinesWithoutObjects,
+  type FleetPartition,
   getWorkloadWorkerVcpu,
   isBeforeCapiV15,
+  type ManagedMachineCounts,
   resolveConstantId,
-  restrictToMachineObjects,
   type SizingContext,
   sumPerUnitCounts
 } from "../base/context.js";
@@ -49,13 +49,13 @@ import {
   type ControllerActivity,
   type ControllerResourceDemand,
   estimateControllerActivity,
-  estimateControllerPods,
-  estimateInfrastructureDemand,
-  type InfrastructureDemand
+  estimateControllerPodResources,
+  estimateProvisioningDemand,
+  type ProvisioningDemand
 } from "./controllers.js";
 import {estimateOtherOperatorDemand, type OtherOperatorDemand} from "./platform.js";
 
-type MeasurableFigure = (typeof measurableFigures)[number];
+type MeasurableFigure = (typeof directlyMeasurableMetricKeys)[number];
 
 /** The memory and CPU that the API servers need. */
 interface ApiServerDemand {
@@ -107,12 +107,12 @@ interface LongTermMetricsDemand {
 
 /** The estimated load on one management cluster. Most fields have a low, a likely and a high estimate. */
 export interface DemandValues
-  extends ClusterLoad,
+  extends ManagedMachineCounts,
     ControlPlaneDemand,
     ControllerResourceDemand,
     ControllerActivity,
     MonitoringDemand,
-    InfrastructureDemand,
+    ProvisioningDemand,
     LongTermMetricsDemand {
   /** The number of machines that count toward the provider's limit, such as that of Prism Central or vCenter. */
   readonly prismVms: Estimate<Value>;
@@ -124,20 +124,20 @@ export interface DemandValues
 export type ManagementClusterDemand = Evaluated<DemandValues>;
 
 /** The estimated load on all management clusters combined. */
-export type FleetDemand = Readonly<Record<FleetWideFigureKey, Estimate<Value>>>;
+export type FleetDemand = Readonly<Record<FleetWideMetricKey, Estimate<Value>>>;
 
 /** The demand fields that are computed on first access, because node sizing does not need them. */
-type LazyDemandKey = keyof ControllerActivity | keyof InfrastructureDemand | keyof LongTermMetricsDemand | "shards";
+type LazyDemandKey = keyof ControllerActivity | keyof ProvisioningDemand | keyof LongTermMetricsDemand | "shards";
 
 /**
  * Estimates the load on one management cluster from the workload clusters and machines that it manages.
  *
  * @param nodes the number of nodes in the management cluster itself
  */
-export function estimateClusterDemand(fleetShare: FleetShare, nodes: Value, context: SizingContext): DemandValues {
-  const load = computeClusterLoad(fleetShare, context);
-  const objectLoad = restrictToMachineObjects(load);
-  const {pods, sizes} = estimateControllerPods(objectLoad, context);
+export function estimateClusterDemand(fleetShare: FleetPartition, nodes: Value, context: SizingContext): DemandValues {
+  const load = countManagedMachines(fleetShare, context);
+  const objectLoad = excludeMachinesWithoutObjects(load);
+  const {pods, sizes} = estimateControllerPodResources(objectLoad, context);
   const {pools, ...counts} = load;
   const machines = {prismVms: fixedEstimate(load.machines), ...(pools && {pools})};
   const metrics = estimateMonitoringDemand(objectLoad, nodes, context);
@@ -152,7 +152,7 @@ export function estimateClusterDemand(fleetShare: FleetShare, nodes: Value, cont
   );
 
   const activity = lazy(() => estimateControllerActivity(pods, objectLoad, context));
-  const infrastructure = lazy(() => estimateInfrastructureDemand(load, context));
+  const infrastructure = lazy(() => estimateProvisioningDemand(load, context));
   const longTermMetrics = lazy(() => estimateLongTermMetrics(metrics.series, context));
 
   return defineLazyProperties(applyCalibration(sized, context), {
@@ -178,17 +178,17 @@ function applyCalibration<Sized extends Pick<DemandValues, MeasurableFigure>>(
   demand: Sized,
   {scenario}: SizingContext
 ): Sized {
-  const measured = measurableFigures.flatMap((key) => {
+  const measured = directlyMeasurableMetricKeys.flatMap((key) => {
     const times = scenario.measured[key];
     if (times === undefined) return [];
     const factor = fromScenario("measured", "Calibration factor (measured / modeled)", "times", times);
-    return [[key, demandFigure(key)`{modeled value}${demand[key]} × {calibration factor}${factor}`]];
+    return [[key, computeDemandMetric(key)`{modeled value}${demand[key]} × {calibration factor}${factor}`]];
   });
   return measured.length ? {...demand, ...Object.fromEntries(measured)} : demand;
 }
 
 /** Relabels an estimated load with the ID and region of another management cluster that has the same load. */
-export function reassignDemandToCluster(demand: DemandValues, fleetShare: FleetShare): DemandValues {
+export function relabelDemandForCluster(demand: DemandValues, fleetShare: FleetPartition): DemandValues {
   const {id, region, clusters} = fleetShare;
   const isAssigned = demand.id === id && demand.region === region && demand.clusters === clusters;
   return isAssigned ? demand : {...resolveLazyDemand(demand), ...fleetShare};
@@ -209,10 +209,16 @@ const shardCountFormula = variadicFormula(
  * Estimates the number of namespace shards from the workload cluster count. The high estimate adds shards if a resource
  * type would exceed the per-namespace object limit.
  */
-function estimateShards({clusters, machines}: ClusterLoad, {rule, limit}: SizingContext): Estimate<Value> {
+function estimateShards({clusters, machines}: ManagedMachineCounts, {rule, limit}: SizingContext): Estimate<Value> {
   const byClusters = [clusters, rule("clusters-per-shard")];
-  const strict = demandFigure("shards", shardCountFormula, ...byClusters, machines, limit("objects-per-namespace"));
-  return {...demandFigure("shards", shardCountFormula, ...byClusters), high: strict.high};
+  const strict = computeDemandMetric(
+    "shards",
+    shardCountFormula,
+    ...byClusters,
+    machines,
+    limit("objects-per-namespace")
+  );
+  return {...computeDemandMetric("shards", shardCountFormula, ...byClusters), high: strict.high};
 }
 
 /**
@@ -224,13 +230,13 @@ export function aggregateFleetDemand(
   parts: readonly {readonly id: string; readonly demand: DemandValues}[]
 ): FleetDemand {
   const [only] = parts;
-  const total = (key: FleetWideFigureKey) => {
+  const total = (key: FleetWideMetricKey) => {
     if (only && parts.length === 1) return only.demand[key];
-    const {label, unit, fleet: aggregation} = demandFigures[key];
+    const {label, unit, fleet: aggregation} = demandMetrics[key];
     const values = parts.map(({id, demand}) => withLocation(id, demand[key]));
     return figure(`${label}, fleet-wide`, unit, aggregation === "largest" ? maxFormula : sumFormula, ...values);
   };
-  const initializers = Object.fromEntries(fleetFigureKeys.map((key) => [key, () => total(key)]));
+  const initializers = Object.fromEntries(fleetWideMetricKeys.map((key) => [key, () => total(key)]));
   return defineLazyProperties({}, initializers) as FleetDemand;
 }
 
@@ -293,11 +299,15 @@ export function compareWithMeasuredRanges(
 /** Computes an etcd member's memory in GiB. It grows with the database, because etcd maps the database into memory. */
 export const etcdMemoryFormula = formula("({base memory} + {memory per database byte} × {database size}) MB in GiB");
 
-function estimateControlPlaneDemand(load: ClusterLoad, nodes: Value, context: SizingContext): ControlPlaneDemand {
+function estimateControlPlaneDemand(
+  load: ManagedMachineCounts,
+  nodes: Value,
+  context: SizingContext
+): ControlPlaneDemand {
   const {constant, rule, input} = context;
   const otherOperators = estimateOtherOperatorDemand(load, context);
   const counted = (key: "objects" | "customResources", ...additional: Value[]) => {
-    const {label, unit} = demandFigures[key];
+    const {label, unit} = demandMetrics[key];
     return fixedEstimate(
       sumValues(label, unit, [sumPerUnitCounts({label, unit}, context.counts[key], load), ...additional])
     );
@@ -308,7 +318,7 @@ function estimateControlPlaneDemand(load: ClusterLoad, nodes: Value, context: Si
     ...(otherOperators ? [otherOperators.customResources, otherOperators.nativeObjects] : [])
   );
   const sizes = estimateStoredSizes(load, otherOperators, context);
-  const writes = estimateCreationLoad(
+  const writes = estimateClusterCreationWork(
     {label: "Writes to create all machines", unit: "writes"},
     "writes",
     load,
@@ -325,10 +335,10 @@ function estimateControlPlaneDemand(load: ClusterLoad, nodes: Value, context: Si
     logicalMB: sizes.logicalMB,
     ...database,
     etcdQuotaGiB,
-    etcdAlarmMB: demandFigure("etcdAlarmMB", percentOfGiBInMBFormula, rule("quota-alarm"), etcdQuotaGiB),
-    etcdMemoryGiB: demandFigure("etcdMemoryGiB", etcdMemoryFormula, ...memory),
+    etcdAlarmMB: computeDemandMetric("etcdAlarmMB", etcdQuotaAlertMBFormula, rule("quota-alarm"), etcdQuotaGiB),
+    etcdMemoryGiB: computeDemandMetric("etcdMemoryGiB", etcdMemoryFormula, ...memory),
     steadyWritesPerSecond,
-    peakWritesPerSecond: demandFigure("peakWritesPerSecond")`
+    peakWritesPerSecond: computeDemandMetric("peakWritesPerSecond")`
       {steady-state writes/s}${steadyWritesPerSecond} + {writes to replace all machines}${writes}
       / ({upgrade window in hours}${input("upgradeWindowHours")} × 3600)`,
     ...estimateApiServerDemand(load, writes, objects, sizes, otherOperators, context)
@@ -346,7 +356,7 @@ interface StoredSizes {
 }
 
 function estimateStoredSizes(
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   otherOperators: OtherOperatorDemand | null,
   context: SizingContext
 ): StoredSizes {
@@ -371,10 +381,10 @@ function estimateStoredSizes(
   const nativeMB = otherOperators
     ? addSize("Total built-in object size (Secrets, pods and others)", withSets, otherOperators.nativeMB)
     : withSets;
-  return {clusterApiMB, nativeMB, logicalMB: demandFigure("logicalMB")`${customMB} + ${nativeMB}`};
+  return {clusterApiMB, nativeMB, logicalMB: computeDemandMetric("logicalMB")`${customMB} + ${nativeMB}`};
 }
 
-export const percentOfGiBInMBFormula = formula("{threshold}% × {quota} GiB in MB");
+export const etcdQuotaAlertMBFormula = formula("{threshold}% × {quota} GiB in MB");
 
 /**
  * Estimates the size of the etcd database. Provisioning bursts and other operators add revisions that are not yet
@@ -394,7 +404,7 @@ function estimateDatabaseSize(
   const retainedWrites = figure(
     "Uncompacted revisions after a provisioning burst",
     "writes",
-    storedWrites,
+    retainedWritesFormula,
     writes,
     constant("burst-writes"),
     seconds
@@ -410,9 +420,9 @@ function estimateDatabaseSize(
   );
 
   return {
-    etcdDbMB: demandFigure("etcdDbMB")`{empty database size}${base} + {storage overhead factor}${bolt}
+    etcdDbMB: computeDemandMetric("etcdDbMB")`{empty database size}${base} + {storage overhead factor}${bolt}
       × ({object data}${logicalMB} + {uncompacted revisions}${revisionsMB})`,
-    etcdCleanMB: demandFigure(
+    etcdCleanMB: computeDemandMetric(
       "etcdCleanMB"
     )`{empty database size}${base} + {storage overhead factor}${bolt} × {object data}${logicalMB}`
   };
@@ -423,20 +433,20 @@ const oldRevisions = formula(
 );
 
 function estimateSteadyWrites(
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   nodes: Value,
   otherOperators: OtherOperatorDemand | null,
   context: SizingContext
 ): Estimate<Value> {
   const {constant} = context;
   // Outside upgrades, the writes are node leases, leader leases, events and machine status patches.
-  const clusterApiWrites = demandFigure("steadyWritesPerSecond")`
+  const clusterApiWrites = computeDemandMetric("steadyWritesPerSecond")`
     {lease writes/s per node}${constant("node-lease-writes")} × {nodes}${nodes}
     + {lease writes/s per leader}${constant("leader-lease-writes")} × {leaders}${constant("leaders")}
     + ({hourly events per machine}${constant("events-per-machine-hour")}
     + {hourly patches per machine}${constant("patches-per-machine-hour")}) × {machines}${load.machines} / 3600`;
   return otherOperators
-    ? demandFigure("steadyWritesPerSecond")`${clusterApiWrites} + ${otherOperators.writesPerSecond}`
+    ? computeDemandMetric("steadyWritesPerSecond")`${clusterApiWrites} + ${otherOperators.writesPerSecond}`
     : clusterApiWrites;
 }
 
@@ -450,7 +460,7 @@ const liveHeap = formula("{base heap} + {CRDs} × {heap per CRD} + {decoded obje
  * Source: heap profiles of kube-apiserver v1.36.3, and apiserver's watch_cache.go.
  */
 function estimateApiServerDemand(
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   writes: Estimate<Value>,
   objects: Estimate<Value>,
   sizes: StoredSizes,
@@ -467,7 +477,7 @@ function estimateApiServerDemand(
     const definitions = [constant("api-base-heap"), crds, constant("heap-per-crd")];
     const live = figure("API server live heap", "MB", liveHeap, ...definitions, ...heap);
     // The terms are the binary (MB), the live heap with garbage collection overhead (MB) and in-flight LISTs (kB).
-    return demandFigure(key)`
+    return computeDemandMetric(key)`
       ({base memory}${constant("api-program")} + {RSS-to-heap ratio}${constant("heap-factor")} × {live heap}${live}
       + {LIST memory per machine}${constant("list-memory-per-machine")} × {machines}${load.machines} / 1000) / 1000`;
   };
@@ -476,10 +486,10 @@ function estimateApiServerDemand(
   return {
     apiServerMemoryGB: memory("apiServerMemoryGB", cachedMB, estimateWatchHistoryHeap(writes, context)),
     apiServerRestartMemoryGB: memory("apiServerRestartMemoryGB", cachedMB),
-    apiServerCores: demandFigure("apiServerCores")`
+    apiServerCores: computeDemandMetric("apiServerCores")`
       {idle cores}${constant("api-base-cores")}
       + {cores per 1,000 objects}${constant("api-cores-per-1000-objects")} × {objects}${objects} / 1000
-      + {CPU seconds to create all machines}${estimateCreationLoad(quantity, "api-seconds", load, context)}
+      + {CPU seconds to create all machines}${estimateClusterCreationWork(quantity, "api-seconds", load, context)}
       / ({upgrade window in hours}${input("upgradeWindowHours")} × 3600)`
   };
 }
@@ -521,7 +531,7 @@ function estimateCachedObjectHeap(
  * Counts the writes from a provisioning burst that are still retained. At most the writes of one retention period
  * count.
  */
-const storedWrites = formula(
+const retainedWritesFormula = formula(
   "min([{retained share} × ]{writes}, {writes/s} × {retention in seconds})",
   "writes",
   "writes/s",
@@ -532,7 +542,7 @@ const storedWrites = formula(
 function estimateWatchHistoryHeap(writes: Estimate<Value>, context: SizingContext): Estimate<Value> {
   const {constant} = context;
   const terms = [writes, constant("burst-writes"), constant("history-seconds"), constant("history-share")];
-  const retainedWrites = figure("Writes in the watch cache history", "writes", storedWrites, ...terms);
+  const retainedWrites = figure("Writes in the watch cache history", "writes", retainedWritesFormula, ...terms);
   return figure("Decoded watch cache history", "MB")`
     {retained writes}${retainedWrites} × {kB per write}${constant("written-object")} × {served versions}${servedVersions(context)}
     × {heap per custom resource byte}${constant("heap-per-custom-byte")} / 1000`;
@@ -575,9 +585,9 @@ export const seriesMemoryGBFormula = formula(
   "{base memory in MB} / 1000 + {kB per series} × {series}[ × {churn factor}] / 10^6"
 );
 
-function estimateMonitoringDemand(load: ClusterLoad, nodes: Value, context: SizingContext): MonitoringDemand {
+function estimateMonitoringDemand(load: ManagedMachineCounts, nodes: Value, context: SizingContext): MonitoringDemand {
   const {constant, input} = context;
-  const capiSeries = fixedEstimate(sumPerUnitCounts(demandFigures.capiSeries, context.counts.series, load));
+  const capiSeries = fixedEstimate(sumPerUnitCounts(demandMetrics.capiSeries, context.counts.series, load));
   const series = estimateTotalSeries(load, nodes, capiSeries, context);
   const stateMetrics = [constant("state-metrics-memory"), constant("state-metrics-memory-per-series"), capiSeries];
   const prometheus = [constant("prometheus-memory"), constant("prometheus-memory-per-series"), series];
@@ -586,11 +596,16 @@ function estimateMonitoringDemand(load: ClusterLoad, nodes: Value, context: Sizi
   return {
     capiSeries,
     series,
-    stateMetricsMemoryGB: demandFigure("stateMetricsMemoryGB", seriesMemoryGBFormula, ...stateMetrics),
-    prometheusMemoryGB: demandFigure("prometheusMemoryGB", seriesMemoryGBFormula, ...prometheus, input("seriesChurn")),
-    prometheusCores: demandFigure("prometheusCores")`
+    stateMetricsMemoryGB: computeDemandMetric("stateMetricsMemoryGB", seriesMemoryGBFormula, ...stateMetrics),
+    prometheusMemoryGB: computeDemandMetric(
+      "prometheusMemoryGB",
+      seriesMemoryGBFormula,
+      ...prometheus,
+      input("seriesChurn")
+    ),
+    prometheusCores: computeDemandMetric("prometheusCores")`
       {cores per million series}${constant("prometheus-cores-per-million-series")} × {series}${series} / 1,000,000`,
-    prometheusDiskGB: demandFigure("prometheusDiskGB", prometheusDiskGBFormula, ...diskOperands)
+    prometheusDiskGB: computeDemandMetric("prometheusDiskGB", prometheusDiskGBFormula, ...diskOperands)
   };
 }
 
@@ -612,9 +627,9 @@ function estimateLongTermMetrics(
   const stored = [series, scrape, days, bytes, resolutions, rule("prometheus-replicas")];
 
   return {
-    objectStorageTB: demandFigure("objectStorageTB", objectStorageTBFormula, ...stored),
+    objectStorageTB: computeDemandMetric("objectStorageTB", objectStorageTBFormula, ...stored),
     // The compactor needs disk for two blocks of its longest time span.
-    compactorDiskGB: demandFigure("compactorDiskGB")`
+    compactorDiskGB: computeDemandMetric("compactorDiskGB")`
       max({minimum}${rule("compactor-disk-floor")}, 2 × {series}${series} / {scrape interval in seconds}${scrape}
       × {days}${rule("compactor-days")} × 86,400 × {bytes per sample}${bytes} / 10^9)`
   };
@@ -635,18 +650,18 @@ export function listScrapedSeriesCounts(
 }
 
 function estimateTotalSeries(
-  load: ClusterLoad,
+  load: ManagedMachineCounts,
   nodes: Value,
   capiSeries: Estimate<Value>,
   context: SizingContext
 ): Estimate<Value> {
   const terms = listScrapedSeriesCounts(capiSeries, nodes, context);
   if (context.scenario.centraliseMetrics) terms.push(estimateWorkloadClusterSeries(load, context));
-  return demandFigure("series", sumFormula, ...terms);
+  return computeDemandMetric("series", sumFormula, ...terms);
 }
 
 /** Estimates the total series that a management cluster's workload clusters send when metrics are centralized. */
-export function estimateWorkloadClusterSeries(load: ClusterLoad, context: SizingContext): Operand {
+export function estimateWorkloadClusterSeries(load: ManagedMachineCounts, context: SizingContext): Operand {
   if (context.scenario.seriesPerCluster === "auto") return estimateSeriesFromClusterSize(load, context);
   return figure("Series from workload clusters", "series")`${context.input("seriesPerCluster")} × ${load.clusters}`;
 }
@@ -657,7 +672,7 @@ const ACM_OBSERVABILITY_FILE = "upstream/acm-observability.csv";
  * Estimates the workload clusters' metric series by interpolating between Red Hat's published counts of filtered series
  * for a one-node and a six-node cluster.
  */
-function estimateSeriesFromClusterSize(load: ClusterLoad, context: SizingContext): Operand {
+function estimateSeriesFromClusterSize(load: ManagedMachineCounts, context: SizingContext): Operand {
   // Each control plane counts as one machine without pods, so that spreading the same machines over more clusters never
   // lowers the result.
   const {scenario, catalog, constant} = context;
@@ -693,7 +708,7 @@ function estimateSeriesFromClusterSize(load: ClusterLoad, context: SizingContext
 export function estimateSeriesPerWorkloadCluster(scenario: Scenario, catalog: Catalog): number {
   const {likely} = evaluateAsNumbers(() => {
     const context = createSizingContext(scenario, catalog);
-    return toEstimate(estimateWorkloadClusterSeries(computeFleetLoad(context), context));
+    return toEstimate(estimateWorkloadClusterSeries(countFleetMachines(context), context));
   });
   return Math.round(likely / scenario.clusters);
 }

@@ -4,10 +4,10 @@
 import type {HostedControlPlaneRow} from "../../catalog/demand-schemas.js";
 import {getProviderFacts} from "../../catalog/vocabulary.js";
 import {maxFormula, minFormula, sumOfProductsFormula, variadicProductFormula} from "../../engine/common-formulas.js";
-import {buildRange, fixedRange, type RangeBound} from "../../engine/estimates.js";
+import {buildRange, fixedRange, type RangeKey} from "../../engine/estimates.js";
 import {formatOperandGroups, formula, variadicFormula} from "../../engine/formula.js";
 import {figure, fromScenario, fromTable, toConcreteNumber, type Value} from "../../engine/value.js";
-import {type BillLineSpec, createLineSpecWithTotals} from "../../model/bill.js";
+import {type BomLineSpec, createBomLineSpecWithTotals} from "../../model/bill.js";
 import {type ClusterAndMachineCounts, countClustersInProfiles, type SizingContext} from "../base/context.js";
 
 const HOSTED_CONTROL_PLANES_FILE = "demand/hosted-control-planes.csv";
@@ -44,7 +44,7 @@ const labels = {
  * Returns the pods, cores or other resource that one hosted control plane needs. The scenario's value overrides the
  * vendor's published value.
  */
-export function getPerHostedControlPlaneValue(
+export function getResourcePerHostedControlPlane(
   figure: Exclude<keyof typeof labels, "nodeVolumes">,
   context: SizingContext
 ): Value {
@@ -100,7 +100,7 @@ type Request = keyof typeof hostedColumns;
 
 function sumRequests(
   requestKey: Request,
-  bound: RangeBound,
+  bound: RangeKey,
   hosted: Value,
   {clusters, machines}: ClusterAndMachineCounts,
   context: SizingContext
@@ -161,7 +161,7 @@ function findSizeForWorkers(
  * Detects when hosted control planes may be undersized, because the plan assumes a mix of two vendor sizes although the
  * average cluster needs the larger one. Returns that larger size, or `undefined` if the shortfall is small.
  */
-export function findUnderestimatedHostedSize(
+export function detectUndersizedHostedControlPlanes(
   context: Pick<SizingContext, "scenario" | "catalog">
 ): HostedControlPlaneRow | undefined {
   const {clusters, machines, classes, hostedFigures} = context.scenario;
@@ -182,11 +182,11 @@ function sizeHostedNode(context: SizingContext) {
   const {rule, catalog, scenario} = context;
   const row = catalog.rolloutConstants.find(({id}) => id === `node-volumes-${scenario.provider}`);
   const volumes = getEnteredValue("nodeVolumes", context) ?? (row && fromTable("rollout/constants.csv", row, "likely"));
-  const volumesPerControlPlane = getPerHostedControlPlaneValue("volumes", context);
+  const volumesPerControlPlane = getResourcePerHostedControlPlane("volumes", context);
   const node = {vcpu: rule("hosted-node-vcpu"), memoryGiB: rule("hosted-node-memory"), pods: rule("hosted-node-pods")};
 
   const byPods = figure("Control planes per node, limited by pods", "")`
-    ${node.pods} / max(1, ${getPerHostedControlPlaneValue("pods", context)})`;
+    ${node.pods} / max(1, ${getResourcePerHostedControlPlane("pods", context)})`;
   if (volumes === undefined || !toConcreteNumber(volumesPerControlPlane))
     return {...node, volumes, controlPlanes: byPods};
 
@@ -199,7 +199,7 @@ function sizeHostedNode(context: SizingContext) {
     labels[requestKey][1]
   )`
     min({standard size}${standardSize}, max({minimum size}${rule(minRuleId)}, ceil({control planes}${byVolumes}
-    × {request per control plane}${getPerHostedControlPlaneValue(requestKey, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
+    × {request per control plane}${getResourcePerHostedControlPlane(requestKey, context)} / ({target utilization}${rule("hosted-node-use")}%))))`;
   const controlPlanes = figure("Control planes per node", "", minFormula, byPods, byVolumes);
   if (row && row.low < row.likely) return {...node, volumes, controlPlanes}; // Smaller nodes would attach fewer volumes.
 
@@ -227,11 +227,11 @@ export const countHostedControlPlanePods = (clusters: Value, context: SizingCont
     "pods",
     variadicProductFormula,
     clusters,
-    getPerHostedControlPlaneValue("pods", context)
+    getResourcePerHostedControlPlane("pods", context)
   );
 
 /** The hosted control planes' total usage of one node resource, and the number of nodes that it requires. */
-export interface HostedResourceLoad {
+export interface HostedControlPlaneUsage {
   readonly resource: "pods" | "vcpu" | "memoryGiB" | "volumes" | "routers";
   readonly name: string;
   readonly used: Value;
@@ -240,12 +240,12 @@ export interface HostedResourceLoad {
 }
 
 /** Returns the hosted control planes' usage of each node resource, pods first. The list is empty if none are hosted. */
-export function computeHostedResourceLoads(
+export function computeHostedControlPlaneUsage(
   load: ClusterAndMachineCounts,
   context: SizingContext,
-  bound: RangeBound = "plan",
+  bound: RangeKey = "plan",
   areAllUpgraded = false
-): HostedResourceLoad[] {
+): HostedControlPlaneUsage[] {
   const clusters = countHostedControlPlanes(load, context);
   if (clusters === null) return [];
 
@@ -260,7 +260,7 @@ export function computeHostedResourceLoads(
   const volumes = figure(
     "Hosted control plane volumes",
     "volumes"
-  )`${clusters} × ${getPerHostedControlPlaneValue("volumes", context)}`;
+  )`${clusters} × ${getResourcePerHostedControlPlane("volumes", context)}`;
   const routers = figure("Hosted control plane routers", "pods", variadicProductFormula, clusters, cell("routers"));
   const targetUtilization = rule("hosted-node-use");
   const podUtilization = fromScenario("hostedControlPlanes", "Usable share of the pod limit", "%", 100);
@@ -287,7 +287,7 @@ const component = "Hosted control plane workers";
  * Counts the worker nodes for hosted control planes: enough for the scarcest resource, plus one spare. Source: OKD
  * documentation, hosted control planes.
  */
-export function countHostedControlPlaneNodes(loads: readonly HostedResourceLoad[]): Value {
+export function countHostedControlPlaneNodes(loads: readonly HostedControlPlaneUsage[]): Value {
   const fractionalNodes = figure(
     "Nodes required for hosted control planes",
     "nodes",
@@ -298,19 +298,21 @@ export function countHostedControlPlaneNodes(loads: readonly HostedResourceLoad[
 }
 
 /** Returns the BOM line for the workers that run hosted control planes, or null if none are hosted. */
-export function buildHostedControlPlaneLine(
+export function buildHostedControlPlaneBomLine(
   load: ClusterAndMachineCounts,
   context: SizingContext
-): BillLineSpec | null {
+): BomLineSpec | null {
   if (countHostedControlPlanes(load, context) === null) return null;
-  const nodes = buildRange((bound) => countHostedControlPlaneNodes(computeHostedResourceLoads(load, context, bound)));
+  const nodes = buildRange((bound) =>
+    countHostedControlPlaneNodes(computeHostedControlPlaneUsage(load, context, bound))
+  );
   const {vcpu, memoryGiB, controlPlanes} = sizeHostedNode(context);
   const disk = figure(`${component}: disk per node`, "GB")`{minimum disk}${context.rule("node-storage-floor")}
-    + ceil({control planes}${controlPlanes} × {disk per control plane}${getPerHostedControlPlaneValue("storageGB", context)})`;
+    + ceil({control planes}${controlPlanes} × {disk per control plane}${getResourcePerHostedControlPlane("storageGB", context)})`;
 
   const sizes = {nodes, vcpu: fixedRange(vcpu), memoryGiB: fixedRange(memoryGiB), storageGB: fixedRange(disk)};
   const identity = {role: "hosted-control-planes", component, hostsEtcd: false, storageClass: "SSD"} as const;
-  return createLineSpecWithTotals(
+  return createBomLineSpecWithTotals(
     {...identity, basis: "demand", source: getHostedControlPlaneRow(context).source},
     sizes,
     nodes

@@ -2,7 +2,7 @@
 // objects that other operators store.
 
 import type {OperatorApiLoadRow} from "../../catalog/demand-schemas.js";
-import type {PlatformComponentRow, PlatformRow, WatcherPodRow} from "../../catalog/platform-schemas.js";
+import type {CachingPodRow, PlatformComponentRow, PlatformRow} from "../../catalog/platform-schemas.js";
 import {componentIds, getProviderFacts, type PlatformId, platformIds, tenantIds} from "../../catalog/vocabulary.js";
 import {
   productFormula,
@@ -17,7 +17,7 @@ import {memoize} from "../../engine/memoize.js";
 import {figure, fromScenario, fromTable, getActiveEvaluator, type Operand, type Value} from "../../engine/value.js";
 import {getRowById} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {type ClusterLoad, type SizingContext, sumPerUnitCounts} from "../base/context.js";
+import {type ManagedMachineCounts, type SizingContext, sumPerUnitCounts} from "../base/context.js";
 import {
   applyFormulaToResources,
   mapResources,
@@ -34,7 +34,7 @@ import {
 export const PLATFORMS_FILE = "platform/platforms.csv";
 const COMPONENTS_FILE = "platform/components.csv";
 
-export const defaultWorkerSize = ({rule}: SizingContext): Resources => ({
+export const getDefaultWorkerNodeSize = ({rule}: SizingContext): Resources => ({
   vcpu: rule("worker-vcpu"),
   memoryGiB: rule("worker-memory")
 });
@@ -45,11 +45,11 @@ export interface PlatformComponent {
   /** The number of instances, or `undefined` for a single one. */
   readonly count: Value | undefined;
   /** The component's pods whose memory grows with the objects that they watch. */
-  readonly watchers: readonly WatcherPodRow[];
+  readonly watchers: readonly CachingPodRow[];
 }
 
 /** A platform with its enabled components, and the resource requests that do not depend on the fleet size. */
-export interface ResolvedPlatform {
+export interface ConfiguredPlatform {
   readonly row: PlatformRow;
   /** The components that run once per management cluster, except Prometheus. */
   readonly components: readonly PlatformComponent[];
@@ -77,7 +77,7 @@ export function resolvePlatformId({platform, provider, edition}: Scenario): Plat
   return platformIds.find((id) => id === `${entered}-${edition}`) ?? (entered as PlatformId);
 }
 
-export const resolvePlatform = memoize(buildPlatform, ({scenario, catalog}) => [
+export const getConfiguredPlatform = memoize(buildPlatform, ({scenario, catalog}) => [
   getActiveEvaluator(),
   catalog,
   resolvePlatformId(scenario),
@@ -99,7 +99,7 @@ function listEnabledComponentIds({components, tenants}: Scenario, {sizedBy, comp
   });
 }
 
-function buildPlatform({scenario, catalog}: SizingContext): ResolvedPlatform {
+function buildPlatform({scenario, catalog}: SizingContext): ConfiguredPlatform {
   const row = getRowById(catalog.platforms, resolvePlatformId(scenario), PLATFORMS_FILE);
   const enabled = listEnabledComponentIds(scenario, row).map((componentId) => ({
     row: getRowById(catalog.components, componentId, COMPONENTS_FILE),
@@ -158,7 +158,7 @@ export function getComponentBaseRequests({row, count}: PlatformComponent): Resou
   );
 }
 
-type HubLoad = ClusterLoad & {readonly objects: Estimate<Value>};
+type HubLoad = ManagedMachineCounts & {readonly objects: Estimate<Value>};
 
 const growingRequestFormula = formula(
   "{base request} + {request per cluster} × {clusters}[ + {request per object} × {objects}]"
@@ -224,7 +224,7 @@ function scaleMemoryPerObject(id: string, measured: Value, context: SizingContex
  * Counts the objects that a platform pod watches, which are either all objects or only Secrets. The Secrets include
  * about one per hosted control plane pod.
  */
-export function countWatchedObjects({watches}: WatcherPodRow, load: HubLoad, context: SizingContext): Value {
+export function countWatchedObjects({watches}: CachingPodRow, load: HubLoad, context: SizingContext): Value {
   if (watches === "objects") return load.objects.likely;
   const secrets = sumPerUnitCounts({label: "Secrets", unit: "objects"}, context.counts.secrets, load);
   const hosted = countHostedControlPlanes(load, context);
@@ -287,7 +287,7 @@ export function getComponentObjectsPerCluster(id: string, context: SizingContext
   const entered = scenario.tenants[id];
   if (entered !== undefined)
     return entered > 0 ? fromScenario("tenants", `Objects per cluster (${id})`, "objects", entered) : null;
-  const isInstalled = isGitops(id) && resolvePlatform(context).components.some(({row}) => row.id === id);
+  const isInstalled = isGitops(id) && getConfiguredPlatform(context).components.some(({row}) => row.id === id);
   return isInstalled && scenario.applicationsPerCluster > 0 ? input("applicationsPerCluster") : null;
 }
 
@@ -301,7 +301,7 @@ export function countComponentObjects(
 }
 
 /** Returns the total requests of the platform's components on one management cluster, excluding Prometheus. */
-export function sumPlatformRequests(platform: ResolvedPlatform, load: HubLoad, context: SizingContext): Resources {
+export function sumPlatformRequests(platform: ConfiguredPlatform, load: HubLoad, context: SizingContext): Resources {
   const growing = platform.components
     .filter(growsWithFleet)
     .map((component) => estimateComponentRequests(component, load, context));
@@ -315,12 +315,12 @@ export function sumPlatformRequests(platform: ResolvedPlatform, load: HubLoad, c
  * components.
  */
 export function computePlatformReservation(load: HubLoad, context: SizingContext): Resources | undefined {
-  const platform = resolvePlatform(context);
+  const platform = getConfiguredPlatform(context);
   const {row} = platform;
   if (!platform.components.length) return undefined;
 
   const requests = sumPlatformRequests(platform, load, context);
-  const standardSize = defaultWorkerSize(context);
+  const standardSize = getDefaultWorkerNodeSize(context);
   return mapResources((key) => {
     const size = (suffix: string) => figure(`${row.label}: ${resourceLabels[key]}${suffix}`, resourceUnits[key]);
     const withHeadroom = size(" including headroom")`
@@ -352,7 +352,10 @@ export interface OtherOperatorDemand {
  * Sums the etcd and API server load from hosted control planes and from operators other than Cluster API. Returns null
  * if the plan has neither.
  */
-export function estimateOtherOperatorDemand(load: ClusterLoad, context: SizingContext): OtherOperatorDemand | null {
+export function estimateOtherOperatorDemand(
+  load: ManagedMachineCounts,
+  context: SizingContext
+): OtherOperatorDemand | null {
   const operators = listOtherOperatorLoads(load, context);
   const hosted = countHostedControlPlanes(load, context);
   if (!operators.length && hosted === null) return null;
@@ -380,7 +383,7 @@ const zero = (label: string, unit: string) => fromScenario("tenants", label, uni
 
 /** Returns the load of each operator, other than Cluster API, that stores objects on a management cluster. */
 export function listOtherOperatorLoads(
-  {clusters}: Pick<ClusterLoad, "clusters">,
+  {clusters}: Pick<ManagedMachineCounts, "clusters">,
   context: SizingContext
 ): OperatorLoad[] {
   return tenantIds.flatMap((id) => {

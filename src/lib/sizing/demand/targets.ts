@@ -7,7 +7,7 @@ import {
   type BillRole,
   type EvidenceKind,
   evidenceKinds,
-  type GuideTierId,
+  type ScalingGuideTierId,
   type TargetMetricId,
   targetMetricLabels
 } from "../../catalog/vocabulary.js";
@@ -25,11 +25,11 @@ import {
   toConcreteNumber,
   type Value
 } from "../../engine/value.js";
-import {getRuleRow} from "../../model/catalog-lookup.js";
+import {getModelParameterRow} from "../../model/catalog-lookup.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {getSizingBasisTraits} from "../base/basis-traits.js";
+import {getSizingMethodTraits} from "../base/basis-traits.js";
 import type {SizingContext} from "../base/context.js";
-import type {GuidePosition} from "../base/guide.js";
+import type {ScalingGuideTableSelection} from "../base/guide.js";
 
 /** A performance target or setting for one role, such as etcd's fsync latency, with its source. */
 export interface PerformanceTargetValues {
@@ -97,11 +97,11 @@ interface TargetCandidate {
  * because none are published for XL.
  */
 function buildTargets(
-  tier: GuideTierId,
+  tier: ScalingGuideTierId,
   row: StorageRow | undefined,
   context: SizingContext
 ): PerformanceTargetValues[] {
-  const prefersUpstream = !getSizingBasisTraits(context.scenario).usesScaleTiers;
+  const prefersUpstream = !getSizingMethodTraits(context.scenario).usesScaleTiers;
   const host: BillRole = prefersUpstream || tier === "small" || tier === "medium" ? "control-plane" : "etcd";
   const choose = (role: BillRole) => (metric: MetricSpec) =>
     chooseTarget(role, metric, listCandidates(metric[0], tier, row, context), context);
@@ -118,7 +118,7 @@ function chooseTarget(
   const decisive = candidates.find(({decides}) => decides);
   const alternatives = candidates.map(({alternative}) => alternative);
   const published = alternatives.filter(({kind}) => kind !== "guide");
-  const eligible = getSizingBasisTraits(scenario).usesScaleTiers || !published.length ? alternatives : published;
+  const eligible = getSizingMethodTraits(scenario).usesScaleTiers || !published.length ? alternatives : published;
 
   const values = eligible.map(({value}) => value);
   const value = decisive?.alternative.value ?? figure(targetMetricLabels[metric], unit, strictest, ...values);
@@ -139,11 +139,11 @@ function chooseTarget(
 
 function listCandidates(
   metric: TargetMetricId,
-  tier: GuideTierId,
+  tier: ScalingGuideTierId,
   row: StorageRow | undefined,
   {catalog}: SizingContext
 ): TargetCandidate[] {
-  const settings = (file: string, rows: readonly PublishedSettingRow[], scope: GuideTierId) =>
+  const settings = (file: string, rows: readonly PublishedSettingRow[], scope: ScalingGuideTierId) =>
     rows
       .filter((row) => row.metric === metric && (row.scope.includes("all") || row.scope.includes(scope)))
       .map((row) => readCandidate(file, row, "value"));
@@ -205,7 +205,7 @@ function adjustForRtt(target: PerformanceTargetValues, {rule, input}: SizingCont
 
 function addQuotaAlarm(target: PerformanceTargetValues, {catalog, rule}: SizingContext): PerformanceTargetValues[] {
   if (target.metric !== "quota" || typeof target.value === "string") return [target];
-  const row = getRuleRow(catalog, "quota-alarm");
+  const row = getModelParameterRow(catalog, "quota-alarm");
   const value = figure(targetMetricLabels["quota-alarm"], "GiB", applyPercentFormula, rule(row.id), target.value);
   const {source, section, kind} = row;
   const alternative = {source, section, value, printed: `${row.value}% of the quota`, kind, correction: ""};
@@ -236,7 +236,7 @@ export function widenPromqlRangeWindows(
   {scrapeSeconds}: Pick<Scenario, "scrapeSeconds">,
   catalog: Catalog
 ): string {
-  const minSeconds = getRuleRow(catalog, "window-samples").value * scrapeSeconds;
+  const minSeconds = getModelParameterRow(catalog, "window-samples").value * scrapeSeconds;
   return expr.replace(/\[(\d+)([smhd])\]/g, (window, count: string, unit: string) =>
     Number(count) * (SECONDS_PER_UNIT[unit] ?? 1) < minSeconds ? `[${Math.ceil(minSeconds / 60)}m]` : window
   );
@@ -250,7 +250,7 @@ const getCachedTargets = memoize(
 
 /** Returns the etcd and API server performance targets for a scale tier and a workload cluster count. */
 export function selectPerformanceTargets(
-  tier: GuidePosition["tier"],
+  tier: ScalingGuideTableSelection["tier"],
   clusters: Value,
   context: SizingContext
 ): readonly PerformanceTargetValues[] {

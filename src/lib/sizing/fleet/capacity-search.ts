@@ -10,10 +10,10 @@ import {isWithinUsableCapacity} from "./cluster-count.js";
 /**
  * The largest number of workload clusters that Headroom can plan. A capacity search returns it if no limit is reached.
  */
-export const MAX_CLUSTERS = fields.clusters.max;
+export const MAX_WORKLOAD_CLUSTERS = fields.clusters.max;
 
 /** The factor by which an exponential search grows its step. It reaches any fleet size in fewer than ten steps. */
-const GALLOP_FACTOR = 4;
+const STEP_GROWTH_FACTOR = 4;
 
 /**
  * The number of interpolation steps after which a search switches to bisection. Demand is nearly linear, so a few steps
@@ -25,7 +25,7 @@ const MAX_INTERPOLATIONS = 8;
 const ROUNDING_MARGIN = 1e-9;
 
 /** Returns whether a fleet with the given number of workload clusters exceeds capacity. */
-export type CapacityTest = (clusters: number) => boolean;
+export type ExceedsCapacityPredicate = (clusters: number) => boolean;
 
 /** The state of a capacity search: the two cluster counts between which the capacity is known to lie. */
 export interface CapacityBounds {
@@ -37,7 +37,7 @@ export interface CapacityBounds {
 
 /** Returns the largest cluster count that the search has not yet ruled out. */
 function highestCandidate({exceeds}: CapacityBounds): number {
-  return exceeds === undefined ? MAX_CLUSTERS : exceeds - 1;
+  return exceeds === undefined ? MAX_WORKLOAD_CLUSTERS : exceeds - 1;
 }
 
 function isResolved(bounds: CapacityBounds): boolean {
@@ -61,7 +61,7 @@ function narrowBounds(bounds: CapacityBounds, clusters: number, isExceeded: bool
 }
 
 /** Finds the largest cluster count that fits by halving the interval between known bounds. */
-export function findCapacityByBisection(exceedsAt: CapacityTest, knownBounds: CapacityBounds): number {
+export function findCapacityByBisection(exceedsAt: ExceedsCapacityPredicate, knownBounds: CapacityBounds): number {
   let bounds = knownBounds;
   while (!isResolved(bounds)) {
     const clusters = middleCandidate(bounds);
@@ -71,7 +71,7 @@ export function findCapacityByBisection(exceedsAt: CapacityTest, knownBounds: Ca
 }
 
 /** The starting point of an exponential search. All values are numbers of workload clusters. */
-interface GallopStart {
+interface ExponentialSearchStart {
   /** A count that is known to fit. */
   readonly fits: number;
   /** The first count to test. */
@@ -84,14 +84,17 @@ interface GallopStart {
  * Finds the largest cluster count that fits by exponential search, for use when no upper bound is known. It moves away
  * from a guess in growing steps until it passes the capacity, and then bisects.
  */
-export function findCapacityByGalloping(exceedsAt: CapacityTest, {fits, guess, firstStep}: GallopStart): number {
+export function findCapacityByExponentialSearch(
+  exceedsAt: ExceedsCapacityPredicate,
+  {fits, guess, firstStep}: ExponentialSearchStart
+): number {
   let bounds: CapacityBounds = {fits, exceeds: undefined};
   let clusters = nearestCandidate(guess, bounds);
 
-  for (let step = firstStep; isCandidate(clusters, bounds); step *= GALLOP_FACTOR) {
+  for (let step = firstStep; isCandidate(clusters, bounds); step *= STEP_GROWTH_FACTOR) {
     const isExceeded = exceedsAt(clusters);
     bounds = narrowBounds(bounds, clusters, isExceeded);
-    clusters = isExceeded ? clusters - step : Math.min(MAX_CLUSTERS, clusters + step);
+    clusters = isExceeded ? clusters - step : Math.min(MAX_WORKLOAD_CLUSTERS, clusters + step);
   }
   return findCapacityByBisection(exceedsAt, bounds);
 }
@@ -152,7 +155,7 @@ export function findCapacityByInterpolation(
 function estimateCapacity(smaller: UtilizationSample, larger: UtilizationSample): number | undefined {
   if (!larger.utilization) return undefined;
 
-  let capacity = MAX_CLUSTERS;
+  let capacity = MAX_WORKLOAD_CLUSTERS;
   for (const [id, ratio] of larger.utilization) {
     if (ratio === Number.POSITIVE_INFINITY) return undefined;
     const from = {clusters: smaller.clusters, ratio: smaller.utilization?.get(id) ?? 0};
@@ -169,9 +172,9 @@ interface UtilizationPoint {
 
 /**
  * Returns the unrounded cluster count at which the line through two points reaches 100% utilization. The result is at
- * most `MAX_CLUSTERS`, which is also the result if utilization does not rise.
+ * most `MAX_WORKLOAD_CLUSTERS`, which is also the result if utilization does not rise.
  */
 export function extrapolateToFullUtilization(from: UtilizationPoint, to: UtilizationPoint): number {
   const slope = (to.ratio - from.ratio) / (to.clusters - from.clusters);
-  return slope > 0 ? Math.min(MAX_CLUSTERS, to.clusters + (1 - to.ratio) / slope) : MAX_CLUSTERS;
+  return slope > 0 ? Math.min(MAX_WORKLOAD_CLUSTERS, to.clusters + (1 - to.ratio) / slope) : MAX_WORKLOAD_CLUSTERS;
 }

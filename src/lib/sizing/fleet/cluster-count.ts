@@ -4,21 +4,21 @@
 import {group, sum} from "d3-array";
 import {branchOn, branchOnFields, holdsForAllSamples, lazy, toConcreteNumber} from "../../engine/value.js";
 import {fields, type Scenario} from "../../scenario/fields.js";
-import type {FleetShare, SizingContext} from "../base/context.js";
-import {listUsedGuideTables} from "../base/guide.js";
-import {requiredClustersFormula} from "../base/limits.js";
+import type {FleetPartition, SizingContext} from "../base/context.js";
+import {listDistinctScaleTiers} from "../base/guide.js";
+import {requiredManagementClustersFormula} from "../base/limits.js";
 import {getSizingStrategy} from "../cluster/basis.js";
 import {compareObjectCountWithBenchmark} from "../cluster/limit-usage.js";
 import {
   type SizedManagementCluster,
-  sizeManagementClusters,
-  sizeStandardManagementCluster
+  sizeFullyLoadedManagementCluster,
+  sizeManagementClusters
 } from "../cluster/size-cluster.js";
 import {
   type ManagementPlacement,
   type ManagementTopology,
   placeManagementClusters,
-  splitFleet
+  splitFleetAmongManagementClusters
 } from "../placement/placement.js";
 
 /**
@@ -31,9 +31,9 @@ export const withScenarioOverrides = (context: SizingContext, overrides: Partial
 });
 
 /** Sizes a fleet or one of its environments with the fewest management clusters that satisfy the capacity limits. */
-export function solveClusterCount(context: SizingContext): SizedSubfleet {
-  const standard = lazy(() => sizeStandardManagementCluster(context));
-  return addClustersUntilWithinLimits(sizeAtClusterCount(standard, context), standard);
+export function sizeWithFewestManagementClusters(context: SizingContext): SizedSubfleet {
+  const standard = lazy(() => sizeFullyLoadedManagementCluster(context));
+  return addClustersUntilWithinLimits(sizeWithManagementClusterCount(standard, context), standard);
 }
 
 /**
@@ -46,7 +46,7 @@ export function addClustersUntilWithinLimits(
   const nextCount = nextClusterCount(planned);
   return nextCount === undefined
     ? planned
-    : addClustersUntilWithinLimits(sizeAtClusterCount(standard, planned.context, nextCount), standard);
+    : addClustersUntilWithinLimits(sizeWithManagementClusterCount(standard, planned.context, nextCount), standard);
 }
 
 /**
@@ -55,7 +55,7 @@ export function addClustersUntilWithinLimits(
 export interface SizedSubfleet {
   readonly management: ManagementTopology;
   /** The workload clusters and machines that each management cluster manages, in the same order as `sized`. */
-  readonly parts: FleetShare[];
+  readonly parts: FleetPartition[];
   readonly sized: SizedManagementCluster[];
   readonly context: SizingContext;
 }
@@ -64,20 +64,21 @@ export interface SizedSubfleet {
  * Distributes `solvedCount` management clusters over the regions and sizes them. Without `solvedCount`, it uses the
  * count that the scenario and the sizing method call for before capacity limits are checked.
  */
-export function sizeAtClusterCount(
+export function sizeWithManagementClusterCount(
   getStandard: () => SizedManagementCluster,
   context: SizingContext,
   solvedCount?: number
 ): SizedSubfleet {
   const basis = getSizingStrategy(context);
   const placement = placeManagementClusters(context, basis.advice(context), solvedCount);
-  const parts = splitFleet(placement);
+  const parts = splitFleetAmongManagementClusters(placement);
 
   const applies = basis.scaleOutTriggers.includes("size") && isCountRequiredByLimits(placement, context);
-  const standard = applies || canScaleOutFor("size", context) ? {getCluster: getStandard, applies} : undefined;
+  const standard =
+    applies || canAddManagementClusters("size", context) ? {getCluster: getStandard, applies} : undefined;
   const sized = sizeManagementClusters(parts, placement, context, standard);
 
-  const management = {...placement, sizedAs: listUsedGuideTables(sized.map(({table}) => table))};
+  const management = {...placement, sizedAs: listDistinctScaleTiers(sized.map(({table}) => table))};
   return {management, parts, sized, context};
 }
 
@@ -88,7 +89,9 @@ export function sizeAtClusterCount(
 function isCountRequiredByLimits({raised, clusters}: ManagementPlacement, context: SizingContext): boolean {
   if (context.scenario.managementClusters === "auto") return raised;
   if (holdsForAllSamples((count) => count === 1, clusters)) return false;
-  const solved = solveClusterCount(withScenarioOverrides(context, {managementClusters: "auto"})).management;
+  const solved = sizeWithFewestManagementClusters(
+    withScenarioOverrides(context, {managementClusters: "auto"})
+  ).management;
   return (
     solved.raised && branchOn((fixedCount, requiredCount) => fixedCount <= requiredCount, clusters, solved.clusters)
   );
@@ -98,7 +101,7 @@ function isCountRequiredByLimits({raised, clusters}: ManagementPlacement, contex
  * Returns whether the planner may add management clusters when a capacity limit ("limits") or the maximum management
  * cluster size ("size") is exceeded. It is always false if the scenario or its layout fixes the count.
  */
-export function canScaleOutFor(reason: "limits" | "size", context: SizingContext): boolean {
+export function canAddManagementClusters(reason: "limits" | "size", context: SizingContext): boolean {
   const {managementClusters, layout} = context.scenario;
   const isFixed = managementClusters !== "auto" || layout === "single" || layout === "sharded";
   return !isFixed && getSizingStrategy(context).scaleOutTriggers.includes(reason);
@@ -119,9 +122,9 @@ function nextClusterCount({management, sized, context}: SizedSubfleet): number |
   const {scenario} = context;
   const count = toConcreteNumber(management.clusters);
   const maxCount = Math.min(fields.managementClusters.max, scenario.clusters);
-  if (!canScaleOutFor("limits", context) || count >= maxCount) return undefined;
+  if (!canAddManagementClusters("limits", context) || count >= maxCount) return undefined;
 
-  const hasMaxSize = canScaleOutFor("size", context);
+  const hasMaxSize = canAddManagementClusters("size", context);
   const regions = scenario.regions.length;
   const lacksClusterPerRegion = scenario.layout !== "multi" && regions <= maxCount && count < regions;
   const isTooLarge = ({sizeRatio}: SizedManagementCluster) =>
@@ -156,7 +159,7 @@ function computeRequiredCount(parts: readonly UsesInRegion[]): number {
     for (const {uses} of inRegion)
       for (const use of uses) totalByLimit.set(use.id, (totalByLimit.get(use.id) ?? 0) + use.usableShare);
     for (const [id, sum] of totalByLimit)
-      requiredByLimit.set(id, (requiredByLimit.get(id) ?? 0) + requiredClustersFormula.apply(sum));
+      requiredByLimit.set(id, (requiredByLimit.get(id) ?? 0) + requiredManagementClustersFormula.apply(sum));
   }
   return Math.max(...requiredByLimit.values());
 }

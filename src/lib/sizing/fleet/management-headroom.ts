@@ -8,19 +8,19 @@ import {
   evaluateAsNumbers,
   figure,
   lazy,
-  representativeNumber,
+  toRepresentativeNumber,
   type Value
 } from "../../engine/value.js";
 import {createSizingContext} from "../base/context.js";
 import {splitIntoSubfleets} from "../base/environments.js";
-import {sizeStandardManagementCluster} from "../cluster/size-cluster.js";
-import {createSolvedCountFormula, scaleScenario} from "../placement/placement.js";
-import {findCapacityByInterpolation, MAX_CLUSTERS, type UtilizationById} from "./capacity-search.js";
+import {sizeFullyLoadedManagementCluster} from "../cluster/size-cluster.js";
+import {createManagementClusterCountFormula, scaleScenario} from "../placement/placement.js";
+import {findCapacityByInterpolation, MAX_WORKLOAD_CLUSTERS, type UtilizationById} from "./capacity-search.js";
 import {
   addClustersUntilWithinLimits,
-  canScaleOutFor,
+  canAddManagementClusters,
   type SizedSubfleet,
-  sizeAtClusterCount,
+  sizeWithManagementClusterCount,
   withScenarioOverrides
 } from "./cluster-count.js";
 import type {SizedFleet} from "./subfleets.js";
@@ -28,7 +28,7 @@ import type {SizedFleet} from "./subfleets.js";
 /**
  * How many workload clusters a plan's management clusters can support, at the current machines per workload cluster.
  */
-export interface ManagementHeadroom {
+export interface ManagementPlaneCapacity {
   /** The headroom: the percentage of every capacity limit that is kept unused. */
   readonly freePercent: Value;
   /**
@@ -64,7 +64,7 @@ const NO_LIMIT_ID = "";
 /**
  * Creates a formula that returns `count`, a capacity in workload clusters found by a search, and describes that search.
  */
-export function createCapacityFormula(count: number): Formula {
+export function createCapacitySearchFormula(count: number): Formula {
   return {
     prose: "searched",
     names: ["clusters", "machines", "headroom"],
@@ -78,7 +78,7 @@ export function createCapacityFormula(count: number): Formula {
  * Returns how many workload clusters a plan's management clusters can support. The result is computed on first access,
  * because the search sizes several fleets.
  */
-export function computeManagementHeadroom(planned: SizedFleet): ManagementHeadroom {
+export function computeManagementPlaneCapacity(planned: SizedFleet): ManagementPlaneCapacity {
   const {context, management} = planned;
   const {input} = context;
   const search = lazy(() => {
@@ -92,14 +92,14 @@ export function computeManagementHeadroom(planned: SizedFleet): ManagementHeadro
     {
       freePercent: () => input("headroomPercent"),
       clusters: () => {
-        const formula = createCapacityFormula(search().clusters);
+        const formula = createCapacitySearchFormula(search().clusters);
         const fleet = [input("clusters"), input("machines"), input("headroomPercent")];
         return figure("Capacity in workload clusters", "clusters", formula, ...fleet);
       },
       next: () => {
         const nextStep = search().next();
         if (!nextStep) return null;
-        const formula = createSolvedCountFormula(nextStep.managementClusters);
+        const formula = createManagementClusterCountFormula(nextStep.managementClusters);
         const required = figure(
           "Management clusters required once capacity is exceeded",
           "clusters",
@@ -112,7 +112,7 @@ export function computeManagementHeadroom(planned: SizedFleet): ManagementHeadro
   );
 }
 
-const countManagementClusters = ({management}: SizedSubfleet) => representativeNumber(management.clusters);
+const countManagementClusters = ({management}: SizedSubfleet) => toRepresentativeNumber(management.clusters);
 
 interface CapacitySearchResult {
   readonly clusters: number;
@@ -136,14 +136,14 @@ function searchCapacity(
     splitIntoSubfleets(createSizingContext(scaleScenario(scenario, clusters), catalog)).map(({name, context}) => {
       const index = currentSubfleets.findIndex((subfleet) => subfleet.name === name);
       const current = subfleets[index];
-      const standard = lazy(() => sizeStandardManagementCluster(currentSubfleets[index]?.context ?? context));
-      if (!current) return {standard, installedCount: 0, sized: sizeAtClusterCount(standard, context)};
+      const standard = lazy(() => sizeFullyLoadedManagementCluster(currentSubfleets[index]?.context ?? context));
+      if (!current) return {standard, installedCount: 0, sized: sizeWithManagementClusterCount(standard, context)};
 
       const {layout, managementClusters} = current.context.scenario;
       const installedCount = countManagementClusters(current);
       const raisedCount = current.management.raised ? Math.min(installedCount, context.scenario.clusters) : undefined;
       const fixedContext = name ? withScenarioOverrides(context, {layout, managementClusters}) : context;
-      return {standard, installedCount, sized: sizeAtClusterCount(standard, fixedContext, raisedCount)};
+      return {standard, installedCount, sized: sizeWithManagementClusterCount(standard, fixedContext, raisedCount)};
     })
   );
 
@@ -151,7 +151,7 @@ function searchCapacity(
   const clusters = findCapacityByInterpolation(utilizationAt, {clusters: scenario.clusters, utilization});
 
   const next = lazy(() => {
-    if (clusters >= MAX_CLUSTERS) return undefined;
+    if (clusters >= MAX_WORKLOAD_CLUSTERS) return undefined;
     const managementClusters = sum(sizeSubfleetsAt(clusters + 1), ({sized, standard}) =>
       countManagementClusters(addClustersUntilWithinLimits(sized, standard))
     );
@@ -174,7 +174,7 @@ interface InstalledSubfleet {
 function measureUtilization(subfleets: readonly InstalledSubfleet[]): UtilizationById | undefined {
   const utilization = new Map<string, number>();
   const record = (id: string, ratio: Value) =>
-    utilization.set(id, Math.max(utilization.get(id) ?? 0, representativeNumber(ratio)));
+    utilization.set(id, Math.max(utilization.get(id) ?? 0, toRepresentativeNumber(ratio)));
 
   for (const {sized: subfleet, installedCount} of subfleets) {
     const count = countManagementClusters(subfleet);
@@ -182,7 +182,7 @@ function measureUtilization(subfleets: readonly InstalledSubfleet[]): Utilizatio
 
     // Every management cluster must manage at least one workload cluster.
     const canScaleOut = count < subfleet.context.scenario.clusters;
-    const isLimitedBySize = canScaleOut && canScaleOutFor("size", subfleet.context);
+    const isLimitedBySize = canScaleOut && canAddManagementClusters("size", subfleet.context);
     for (const cluster of subfleet.sized) {
       if (isLimitedBySize) record(NO_LIMIT_ID, cluster.sizeRatio);
       for (const {row, usableShare} of cluster.limitUsages()) if (row.mend !== "flags") record(row.id, usableShare);

@@ -13,10 +13,10 @@ import {
   figure,
   fromScenario,
   fromTable,
-  representativeNumber,
+  toRepresentativeNumber,
   type Value
 } from "../../engine/value.js";
-import type {BillLineValues} from "../../model/bill.js";
+import type {BomLineValues} from "../../model/bill.js";
 import {lookUpEstimate} from "../../model/catalog-lookup.js";
 import {formatMessage} from "../../model/messages.js";
 import {fields, type Scenario} from "../../scenario/fields.js";
@@ -24,10 +24,10 @@ import {GLOBAL_REGION} from "../../scenario/parse.js";
 import {formatList} from "../../text/format.js";
 import type {MessageParams} from "../../text/message-template.js";
 import {
-  computeClusterLoad,
+  countManagedMachines,
   createSizingContext,
+  excludeMachinesWithoutObjects,
   getWorkloadMachineSize,
-  restrictToMachineObjects,
   type SizingContext
 } from "../base/context.js";
 import {
@@ -38,14 +38,14 @@ import {
   utilizationFormula
 } from "../base/limits.js";
 import {getProvisioningPace} from "../demand/controllers.js";
-import {countHostedControlPlanes, getPerHostedControlPlaneValue} from "../demand/hosted-control-planes.js";
+import {countHostedControlPlanes, getResourcePerHostedControlPlane} from "../demand/hosted-control-planes.js";
 import {countCloudManagedClusters, distributeCloudManagedClusters, type RegionLoad} from "../placement/placement.js";
-import type {FleetFigureValues} from "./size-fleet.js";
+import type {FleetSizingResultValues} from "./size-fleet.js";
 
 const QUOTAS_FILE = "providers/*/quotas.csv";
 
 /** The fleet's usage of a quota in one region, or in the whole account. */
-interface QuotaPlace {
+interface RegionalQuotaUsage {
   /** The region name, or "" if the quota covers all regions of the account. */
   readonly id: string;
   readonly demand: Value;
@@ -64,14 +64,14 @@ interface QuotaPlace {
  * A provider quota for an account, subscription or project, reported for the region with the highest utilization.
  * Quotas never add management clusters or make a plan infeasible.
  */
-export interface QuotaValues extends QuotaPlace {
+export interface QuotaValues extends RegionalQuotaUsage {
   readonly label: string;
   /** The noun phrase that follows the count, such as "Elastic IPs". */
   readonly noun: string;
   readonly region: string;
   /** The way to resolve a shortfall: request an increase, use more accounts, or lengthen the sync period. */
   readonly remedy: "ask" | "account" | "resync";
-  readonly places: readonly QuotaPlace[];
+  readonly places: readonly RegionalQuotaUsage[];
   readonly source: string;
 }
 
@@ -96,15 +96,15 @@ type RegionalManagementUsage = {readonly region: string} & Readonly<
   Record<Exclude<QuotaConsumer, "calls" | "balancers">, Value>
 >;
 
-type SizedPlan = Pick<FleetFigureValues, "scenario" | "management" | "bill">;
+type SizedPlan = Pick<FleetSizingResultValues, "scenario" | "management" | "bill">;
 
 /**
  * Sums the management plane's clusters, machines, vCPU and memory by region, for checking provider quotas. Returns an
  * empty list if the management plane does not run on the fleet's infrastructure provider.
  */
-export function sumManagementPlaneByRegion({scenario, management, bill}: SizedPlan): RegionalManagementUsage[] {
+export function sumManagementResourcesByRegion({scenario, management, bill}: SizedPlan): RegionalManagementUsage[] {
   if (getProviderPriceBookId(scenario.provider) !== scenario.priceBook) return [];
-  const runsOnMachines = ({role}: BillLineValues) =>
+  const runsOnMachines = ({role}: BomLineValues) =>
     !scenario.managedControlPlane || (role !== "control-plane" && role !== "etcd");
 
   return management.regions.flatMap(({name: region, managementClusters: planned}, index) => {
@@ -117,7 +117,7 @@ export function sumManagementPlaneByRegion({scenario, management, bill}: SizedPl
     );
     if (!lines.length) return [];
 
-    const total = (unit: string, getValue: (line: BillLineValues) => Value) =>
+    const total = (unit: string, getValue: (line: BomLineValues) => Value) =>
       sumValues(`BOM total in ${region}: ${unit}`, unit, lines.map(getValue));
     const vcpu = total("vCPU", (line) => line.total.vcpu.plan);
     const memoryGiB = total("GiB", (line) => line.total.memoryGiB.plan);
@@ -218,11 +218,11 @@ function countConsumingUnits(row: ProviderLimitRow, place: QuotaConsumers, conte
     if (hosted === null) return clusterCount;
     return figure("API server load balancers", "load balancers")`
       max(0, {clusters}${clusterCount} − {hosted control planes}${hosted})
-      + {hosted control planes} × {load balancers per hosted control plane}${getPerHostedControlPlaneValue("balancers", context)}`;
+      + {hosted control planes} × {load balancers per hosted control plane}${getResourcePerHostedControlPlane("balancers", context)}`;
   }
 
-  const load = computeClusterLoad({id, region: id, clusters, machines}, context);
-  if (consumerKind === "calls") return restrictToMachineObjects(load).machines;
+  const load = countManagedMachines({id, region: id, clusters, machines}, context);
+  if (consumerKind === "calls") return excludeMachinesWithoutObjects(load).machines;
   const sizeKey = consumerKind === "vcpu" ? "Vcpu" : "GiB";
   return figure(`Workload cluster total: ${row.unit}`, row.unit)`
     {workers}${load.workers} × {worker size}${getWorkloadMachineSize(`worker${sizeKey}`, context)}
@@ -248,7 +248,7 @@ function computeUsage(row: ProviderLimitRow, consumerName: string, count: Value,
       : fromScenario("quotaEach", "Quota usage per unit", row.unit, entered);
   const usageFigure = figure(`${row.limit}: used by ${consumerName}`, row.unit);
   return getConsumerKind(row) === "calls"
-    ? usageFigure`{calls per machine}${usagePerUnit} × {machines}${count} / (60 × {minutes between resyncs}${resyncMinutes(context)})`
+    ? usageFigure`{calls per machine}${usagePerUnit} × {machines}${count} / (60 × {minutes between resyncs}${getProviderSyncPeriodMinutes(context)})`
     : usageFigure`{usage per unit}${usagePerUnit} × {units}${count}`;
 }
 
@@ -265,7 +265,7 @@ function computeOtherUsage(row: ProviderLimitRow, place: QuotaConsumers, context
   const isShared =
     consumerKind === "balancers" &&
     countHostedControlPlanes(place, context) !== null &&
-    !branchOn(isPositive, getPerHostedControlPlaneValue("balancers", context));
+    !branchOn(isPositive, getResourcePerHostedControlPlane("balancers", context));
   // The management plane's API calls are ignored: it has few machines, and Cluster API may not manage them.
   const managementUnits =
     appliesToManagement && consumerKind !== "calls"
@@ -337,7 +337,7 @@ function compareWithQuota(
   const name = `${row.limit}${id && ` in ${id}`}`;
   const utilization = figure(`Utilization: ${name}`, "ratio", utilizationFormula, demand, capacity);
   const status = classifyUtilization(
-    representativeNumber(utilization),
+    toRepresentativeNumber(utilization),
     getTightUtilizationThreshold(scenario, catalog)
   );
 
@@ -347,11 +347,11 @@ function compareWithQuota(
       / {workload cluster usage}${workloadUsage})) + 1`
     : fromScenario("quotaEach", "Never reached: clusters do not use this quota", "", fields.clusters.max + 1);
 
-  const remaining = representativeNumber(capacity) - representativeNumber(otherUsage);
+  const remaining = toRepresentativeNumber(capacity) - toRepresentativeNumber(otherUsage);
   return {
     place: {id, demand, capacity, isEntered, utilisation: utilization, status, endsAt},
     /** The workload clusters' usage, as a fraction of the quota that is left after all other usage. */
-    filled: remaining > 0 ? representativeNumber(workloadUsage) / remaining : Number.MAX_VALUE
+    filled: remaining > 0 ? toRepresentativeNumber(workloadUsage) / remaining : Number.MAX_VALUE
   };
 }
 
@@ -359,14 +359,14 @@ function compareWithQuota(
  * Returns the sync period of the infrastructure provider's controller in minutes: the scenario's value, capped at the
  * provider's maximum if it has one.
  */
-function resyncMinutes({scenario, input, rule}: SizingContext): Value {
+function getProviderSyncPeriodMinutes({scenario, input, rule}: SizingContext): Value {
   const {syncPeriodRule, manager} = getProviderFacts(scenario.provider);
   if (!syncPeriodRule) return input("syncPeriodMin");
   return figure(`${manager?.toUpperCase()} sync period`, "min")`
     min(${rule(syncPeriodRule)}, ${input("syncPeriodMin")})`;
 }
 
-export const filterExceededQuotas = <Q extends {readonly status: UtilizationStatus}>(quotas: readonly Q[]): Q[] =>
+export const selectExceededQuotas = <Q extends {readonly status: UtilizationStatus}>(quotas: readonly Q[]): Q[] =>
   quotas.filter(({status}) => status === "over");
 
 /** A quota that needs action. The remedy "look" means that its size is unknown and the user should look it up. */

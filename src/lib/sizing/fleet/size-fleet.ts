@@ -3,7 +3,7 @@
 
 import {greatest} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import {guideTierIds, type LimitClass} from "../../catalog/vocabulary.js";
+import {type LimitClass, scalingGuideTierIds} from "../../catalog/vocabulary.js";
 import {sumValues} from "../../engine/common-formulas.js";
 import {fixedRange, type Range} from "../../engine/estimates.js";
 import {
@@ -11,13 +11,13 @@ import {
   type Evaluated,
   fromScenario,
   lazy,
-  representativeNumber,
+  toRepresentativeNumber,
   type Value,
   withLocation
 } from "../../engine/value.js";
-import type {BillLineSpec, BillLineValues} from "../../model/bill.js";
+import type {BomLineSpec, BomLineValues} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
-import {getSizingBasisTraits} from "../base/basis-traits.js";
+import {getSizingMethodTraits} from "../base/basis-traits.js";
 import {createSizingContext, type SizingContext} from "../base/context.js";
 import {classifyFleetScaleTier, type FleetScaleTier} from "../base/guide.js";
 import {
@@ -38,28 +38,28 @@ import type {SizedManagementCluster} from "../cluster/size-cluster.js";
 import {aggregateFleetDemand, type DemandValues, type FleetDemand} from "../demand/demand.js";
 import {type PerformanceTargetValues, selectPerformanceTargets} from "../demand/targets.js";
 import type {ManagementTopology} from "../placement/placement.js";
-import {computeManagementHeadroom, type ManagementHeadroom} from "./management-headroom.js";
+import {computeManagementPlaneCapacity, type ManagementPlaneCapacity} from "./management-headroom.js";
 import {type SizedFleet, sizeAllSubfleets} from "./subfleets.js";
 
 /** The sizing results of a plan, before prices, quotas and warnings are added. */
-export interface FleetFigureValues {
+export interface FleetSizingResultValues {
   readonly schema: "headroom.plan/2";
   readonly dataVersion: string;
   readonly scenario: Scenario;
   readonly tier: FleetScaleTier;
   readonly management: ManagementTopology;
-  readonly bill: readonly BillLineValues[];
+  readonly bill: readonly BomLineValues[];
   /**
    * The components that run on the management clusters. It is absent if the plan is sized only from the NKP scaling
    * guide.
    */
   readonly platform?: PlatformBreakdown;
-  readonly totals: BillTotals;
+  readonly totals: BomHardwareTotals;
   /**
    * The hardware totals under both sizing methods, the NKP scaling guide and calculated sizing, whichever the plan
    * uses.
    */
-  readonly bases: Readonly<Record<SizingBasis, BillTotals>>;
+  readonly bases: Readonly<Record<SizingBasis, BomHardwareTotals>>;
   readonly demand: {
     readonly fleet: FleetDemand;
     readonly managementClusters: readonly DemandValues[];
@@ -71,24 +71,24 @@ export interface FleetFigureValues {
   readonly binding: string;
   /** The number of management clusters needed to satisfy each class of capacity limits: hard, soft and policy. */
   readonly needed: Readonly<Record<LimitClass, RequiredManagementClusters>>;
-  readonly room: ManagementHeadroom;
+  readonly room: ManagementPlaneCapacity;
   /** The performance targets, such as etcd fsync latency, for the largest management cluster. */
   readonly targets: readonly PerformanceTargetValues[];
 }
 
 /** The sizing results of a plan, with plain numbers. */
-export type FleetFigures = Evaluated<FleetFigureValues>;
+export type FleetSizingResults = Evaluated<FleetSizingResultValues>;
 
 type SizingBasis = "guide" | "demand";
 
 /** The sizing results of a fleet, with the intermediate results that are needed to build its warnings. */
 export interface FleetSizing {
-  readonly figures: FleetFigureValues;
+  readonly figures: FleetSizingResultValues;
   /**
    * Functions that return the BOM under each sizing method. They compute it on demand, because simulations never need
    * it.
    */
-  readonly bills: Readonly<Record<SizingBasis, () => readonly BillLineValues[]>>;
+  readonly bills: Readonly<Record<SizingBasis, () => readonly BomLineValues[]>>;
   readonly sized: readonly SizedManagementCluster[];
   readonly subfleets: SizedFleet["subfleets"];
   readonly context: SizingContext;
@@ -122,9 +122,9 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
     tier: classifyFleetScaleTier(context),
     management
   } as const;
-  const figures: FleetFigureValues = defineLazyProperties(eager, {
+  const figures: FleetSizingResultValues = defineLazyProperties(eager, {
     bill,
-    ...(getSizingBasisTraits(scenario).hasPlatform && {
+    ...(getSizingMethodTraits(scenario).hasPlatform && {
       platform: () => buildPlatformBreakdown(sized.concat(managed.canary ?? []), context)
     }),
     totals: () => sumBill(bill()),
@@ -133,13 +133,13 @@ export function sizeFleet(scenario: Scenario, catalog: Catalog): FleetSizing {
     limits,
     binding: () => limits()[0]?.id ?? "",
     needed: () => findRequiredClustersByLimitClass(limits(), context),
-    room: () => computeManagementHeadroom(managed),
+    room: () => computeManagementPlaneCapacity(managed),
     targets: () => [...(findLargestManagementCluster(sized)?.targets() ?? []), ...buildDiskWriteTargets(bill())]
   });
   return {figures, sized, subfleets: managed.subfleets, bills, context};
 }
 
-function collectDemand({sized, canary}: SizedFleet): FleetFigureValues["demand"] {
+function collectDemand({sized, canary}: SizedFleet): FleetSizingResultValues["demand"] {
   const managementClusters = lazy(() => sized.map((cluster) => cluster.demand()));
   return defineLazyProperties(
     {},
@@ -154,9 +154,9 @@ function collectDemand({sized, canary}: SizedFleet): FleetFigureValues["demand"]
 
 function buildBill(
   {management, parts: fleetShares, sized, context, canary}: SizedFleet,
-  demand: FleetFigureValues["demand"],
-  getRows: (cluster: SizedManagementCluster) => readonly (BillLineSpec & DiskWriteRequirements)[]
-): BillLineValues[] {
+  demand: FleetSizingResultValues["demand"],
+  getRows: (cluster: SizedManagementCluster) => readonly (BomLineSpec & DiskWriteRequirements)[]
+): BomLineValues[] {
   const clusterLines = sized.concat(canary ?? []).flatMap((cluster) => {
     const {id, region} = cluster.fleetShare;
     return getRows(cluster).map((row) => ({id: `${id}-${row.role}`, region, managementCluster: id, ...row}));
@@ -173,7 +173,7 @@ function buildBill(
  * Builds a scenario's BOM without IOPS or latency requirements. Omitting them lets sizing from the NKP scaling guide
  * skip the demand estimate.
  */
-function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): BillLineValues[] {
+function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): BomLineValues[] {
   const managed = sizeAllSubfleets(createSizingContext(scenario, catalog));
   return buildBill(managed, collectDemand(managed), (cluster) =>
     cluster.rows().map((row) => ({...row, ...noDiskWriteRequirements}))
@@ -184,8 +184,8 @@ function buildBillWithoutDiskWrites(scenario: Scenario, catalog: Catalog): BillL
 export function findLargestManagementCluster(
   sized: readonly SizedManagementCluster[]
 ): SizedManagementCluster | undefined {
-  const rank = ({table}: SizedManagementCluster) => guideTierIds.indexOf(table.tier);
-  const compare = (a: Value, b: Value) => representativeNumber(a) - representativeNumber(b);
+  const rank = ({table}: SizedManagementCluster) => scalingGuideTierIds.indexOf(table.tier);
+  const compare = (a: Value, b: Value) => toRepresentativeNumber(a) - toRepresentativeNumber(b);
   return greatest(
     sized,
     (a, b) =>
@@ -196,7 +196,7 @@ export function findLargestManagementCluster(
 }
 
 /** The hardware totals of a BOM. */
-export interface BillTotals {
+export interface BomHardwareTotals {
   readonly nodes: Range<Value>;
   readonly vcpu: Range<Value>;
   readonly memoryGiB: Range<Value>;
@@ -204,11 +204,11 @@ export interface BillTotals {
   readonly objectTB: Range<Value>;
 }
 
-function sumBill(bill: readonly BillLineValues[]): BillTotals {
+function sumBill(bill: readonly BomLineValues[]): BomHardwareTotals {
   const total = (
     label: string,
     unit: string,
-    getRange: (line: BillLineValues) => Range<Value> | undefined
+    getRange: (line: BomLineValues) => Range<Value> | undefined
   ): Range<Value> => {
     const ranges = bill.flatMap((line) => {
       const range = getRange(line);
@@ -231,7 +231,7 @@ function sumBill(bill: readonly BillLineValues[]): BillTotals {
  * Adds etcd disk targets to a global BOM line that runs etcd. That etcd tracks only the management clusters, so the
  * targets of the Small scale tier apply.
  */
-function withEtcdTargets(line: BillLineValues, managementClusters: Value, context: SizingContext): BillLineValues {
+function withEtcdTargets(line: BomLineValues, managementClusters: Value, context: SizingContext): BomLineValues {
   if (!line.hostsEtcd) return line;
   return {...line, ...estimateEtcdDiskWrites(selectPerformanceTargets("small", managementClusters, context), context)};
 }
@@ -240,7 +240,8 @@ function withEtcdTargets(line: BillLineValues, managementClusters: Value, contex
  * Returns whether a plan includes Thanos. Plans sized from the NKP scaling guide include it from the Large scale tier
  * up, even if their BOM has no Thanos line.
  */
-export function usesThanos({scenario, tier, bill}: Pick<FleetFigures, "scenario" | "tier" | "bill">): boolean {
-  const isImpliedByGuide = getSizingBasisTraits(scenario).usesScaleTiers && tier.id !== "small" && tier.id !== "medium";
+export function usesThanos({scenario, tier, bill}: Pick<FleetSizingResults, "scenario" | "tier" | "bill">): boolean {
+  const isImpliedByGuide =
+    getSizingMethodTraits(scenario).usesScaleTiers && tier.id !== "small" && tier.id !== "medium";
   return isImpliedByGuide || bill.some(({role}) => role === "thanos-query" || role === "central-observability");
 }

@@ -12,16 +12,16 @@ import {
   type Subfleet,
   splitIntoSubfleets
 } from "../base/environments.js";
-import {listUsedGuideTables} from "../base/guide.js";
+import {listDistinctScaleTiers} from "../base/guide.js";
 import {type SizedManagementCluster, sizeManagementClusters} from "../cluster/size-cluster.js";
-import {reassignDemandToCluster} from "../demand/demand.js";
+import {relabelDemandForCluster} from "../demand/demand.js";
 import {
   type ManagedRegion,
   type ManagementTopology,
   placeManagementClusters,
-  splitFleet
+  splitFleetAmongManagementClusters
 } from "../placement/placement.js";
-import {type SizedSubfleet, solveClusterCount, withScenarioOverrides} from "./cluster-count.js";
+import {type SizedSubfleet, sizeWithFewestManagementClusters, withScenarioOverrides} from "./cluster-count.js";
 
 /** All sized management clusters of a fleet, numbered consecutively across its environments. */
 export interface SizedFleet extends Omit<SizedSubfleet, "management"> {
@@ -43,7 +43,7 @@ export function sizeAllSubfleets(context: SizingContext): SizedFleet {
   const definitions = splitIntoSubfleets(context);
   const subfleets = hasEnvironmentsOrCustomers(scenario)
     ? solveEachSubfleet(definitions, scenario)
-    : [solveClusterCount(context)];
+    : [sizeWithFewestManagementClusters(context)];
   const {management, parts, sized} = hasEnvironmentsOrCustomers(scenario)
     ? mergeSubfleets(subfleets, definitions, scenario)
     : (subfleets[0] as SizedSubfleet);
@@ -75,7 +75,7 @@ function solveEachSubfleet(
 ): SizedSubfleet[] {
   // Start from the count that each subfleet requires. Until the total matches, add a management cluster to the most
   // loaded subfleet, or remove one where that leaves the lowest load.
-  const required = subfleets.map(({context}) => solveClusterCount(context));
+  const required = subfleets.map(({context}) => sizeWithFewestManagementClusters(context));
   if (fixedCount === "auto" || layout === "single" || layout === "sharded") return required;
 
   const getCounts = (solved: readonly SizedSubfleet[]) =>
@@ -83,7 +83,7 @@ function solveEachSubfleet(
   const isTooMany = layout !== "auto" && sum(getCounts(required)) > fixedCount;
   const counts = getCounts(
     isTooMany
-      ? subfleets.map(({context}) => solveClusterCount(withScenarioOverrides(context, {layout: "auto"})))
+      ? subfleets.map(({context}) => sizeWithFewestManagementClusters(withScenarioOverrides(context, {layout: "auto"})))
       : required
   );
 
@@ -96,7 +96,7 @@ function solveEachSubfleet(
 
   return subfleets.map(({context}, index) => {
     const managementClusters = counts[index] ?? 1;
-    return solveClusterCount(
+    return sizeWithFewestManagementClusters(
       withScenarioOverrides(context, {
         managementClusters,
         ...(managementClusters === 1 && isTooMany && {layout: "auto"})
@@ -146,12 +146,12 @@ function mergeSubfleets(
     };
   });
 
-  const parts = splitFleet({regions, environments});
+  const parts = splitFleetAmongManagementClusters({regions, environments});
   const sized = solved
     .flatMap((entry) => entry.sized)
     .map((entry, index) => {
       const fleetShare = parts[index] ?? entry.fleetShare;
-      return {...entry, fleetShare, demand: lazy(() => reassignDemandToCluster(entry.demand(), fleetShare))};
+      return {...entry, fleetShare, demand: lazy(() => relabelDemandForCluster(entry.demand(), fleetShare))};
     });
 
   const placements = solved.map(({management}) => management);
@@ -159,7 +159,7 @@ function mergeSubfleets(
     placements.find((entry) => entry.layout !== "single") ?? (placements[0] as ManagementTopology);
   const counts = placements.map(({clusters}, index) => withLocation(definitions[index]?.name ?? "", clusters));
   const clusters = sumValues("Management clusters in all environments", "clusters", counts);
-  const sizedAs = listUsedGuideTables(sized.map(({table}) => table));
+  const sizedAs = listDistinctScaleTiers(sized.map(({table}) => table));
   const raised = placements.some((entry) => entry.raised);
   return {management: {layout, clusters, regions, raised, shards, sizedAs, environments}, parts, sized};
 }

@@ -2,15 +2,15 @@
 // that explanations do not repeat the rules.
 
 import {branchOn} from "../../engine/value.js";
-import type {DedicatedNodesSwitch, ThresholdCheck, TierDecision} from "../../tiers/definition.js";
-import {type DedicatedTierId, getTier, type TierSettingKey} from "../../tiers/registry.js";
+import type {BomTierDecision, DedicatedNodesSwitch, ThresholdCheck} from "../../tiers/definition.js";
+import {type BomTierScenarioFieldKey, type DedicatedNodesTierId, getBomTier} from "../../tiers/registry.js";
 import type {SizingContext} from "../base/context.js";
 import type {DemandValues} from "../demand/demand.js";
-import {resolvePlatform} from "../demand/platform.js";
-import {type DedicatedTierSelection, workerFillRatio} from "./node-sizes.js";
+import {getConfiguredPlatform} from "../demand/platform.js";
+import {computeWorkerNodeUtilization, type DedicatedTierSelection} from "./node-sizes.js";
 
 /** Whether a BOM tier, such as etcd, gets dedicated nodes, and why. */
-export interface DedicatedNodesDecision extends TierDecision {
+export interface DedicatedNodesDecision extends BomTierDecision {
   /** Returns the load and threshold of each rule for dedicated nodes. The list is empty if the user made the choice. */
   readonly listChecks: () => readonly ThresholdCheck[];
 }
@@ -20,11 +20,11 @@ export interface DedicatedNodesDecision extends TierDecision {
  * reaches the threshold of any of its rules.
  */
 export function decideDedicatedNodes(
-  tier: DedicatedTierId,
+  tier: DedicatedNodesTierId,
   demand: DemandValues,
   context: SizingContext
 ): DedicatedNodesDecision {
-  const {setting, rules, isInMeasuredUsage} = getTier(tier).switch as DedicatedNodesSwitch<TierSettingKey>;
+  const {setting, rules, isInMeasuredUsage} = getBomTier(tier).switch as DedicatedNodesSwitch<BomTierScenarioFieldKey>;
   const choice = context.scenario[setting];
   if (choice !== "auto") return {isOn: choice === "own", reason: "chosen", listChecks: () => []};
 
@@ -33,11 +33,11 @@ export function decideDedicatedNodes(
     clusters,
     machines,
     rule: context.rule,
-    estimateWorkerFill: () => workerFillRatio(tier, demand, context)
+    estimateWorkerFill: () => computeWorkerNodeUtilization(tier, demand, context)
   };
   const listChecks = () => rules.map((check) => check(load));
 
-  const isExempt = isInMeasuredUsage && resolvePlatform(context).row.sizedBy === "use";
+  const isExempt = isInMeasuredUsage && getConfiguredPlatform(context).row.sizedBy === "use";
   const reached = isExempt ? undefined : listChecks().find(hasReachedThreshold);
   return {isOn: reached !== undefined, reason: reached?.reason ?? "shared", listChecks};
 }
@@ -51,7 +51,7 @@ function hasReachedThreshold({load, threshold, isPercent}: ThresholdCheck): bool
 
 /** Decides whether each of etcd, observability and the controllers gets dedicated nodes in a management cluster. */
 export function selectDedicatedTiers(demand: DemandValues, context: SizingContext): DedicatedTierSelection {
-  const isDedicated = (tier: DedicatedTierId) => decideDedicatedNodes(tier, demand, context).isOn;
+  const isDedicated = (tier: DedicatedNodesTierId) => decideDedicatedNodes(tier, demand, context).isOn;
   return {
     etcd: isDedicated("etcd"),
     observability: isDedicated("observability"),

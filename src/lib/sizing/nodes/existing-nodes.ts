@@ -3,8 +3,8 @@
 import {fixedRange} from "../../engine/estimates.js";
 import type {Evaluated} from "../../engine/value.js";
 import {evaluateAsNumbers} from "../../engine/value.js";
-import type {BillLineSpec} from "../../model/bill.js";
-import {createLineSpecWithTotals} from "../../model/bill.js";
+import type {BomLineSpec} from "../../model/bill.js";
+import {createBomLineSpecWithTotals} from "../../model/bill.js";
 import type {Scenario} from "../../scenario/fields.js";
 import {mapSizeDimensions} from "../base/guide.js";
 
@@ -27,13 +27,13 @@ export function listExistingNodeGroups({ownNodes: existing}: Pick<Scenario, "own
   ];
 }
 
-export function existingNodeGroupToBillLine(existing: ExistingNodeGroup): Evaluated<BillLineSpec> {
+export function convertExistingNodeGroupToBomLine(existing: ExistingNodeGroup): Evaluated<BomLineSpec> {
   const isControlPlane = existing.role === "control-plane";
   const row = {role: isControlPlane ? "control-plane" : "platform", hostsEtcd: isControlPlane} as const;
   const provenance = {storageClass: "", basis: "demand", source: "headroom"} as const;
   const sizes = mapSizeDimensions((column) => fixedRange(existing[column]));
   return evaluateAsNumbers(() =>
-    createLineSpecWithTotals(
+    createBomLineSpecWithTotals(
       {...row, component: isControlPlane ? "Control plane" : "Workers", ...provenance},
       sizes,
       sizes.nodes

@@ -5,7 +5,7 @@ import type {MeasuredPlatformUsageRow, VendorNodeSizeRow} from "../../catalog/pl
 import {getPriceTablePath} from "../../catalog/price-books.js";
 import type {BillRole, PlatformId} from "../../catalog/vocabulary.js";
 import {maxFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
-import {type Range, rangeBounds} from "../../engine/estimates.js";
+import {type Range, rangeKeys} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {
   branchOn,
@@ -13,17 +13,17 @@ import {
   fromTable,
   holdsForAllSamples,
   type Operand,
-  representativeNumber,
+  toRepresentativeNumber,
   toValueRange,
   type Value
 } from "../../engine/value.js";
-import {type BillLineSpec, createLineSpecWithTotals} from "../../model/bill.js";
+import {type BomLineSpec, createBomLineSpecWithTotals} from "../../model/bill.js";
 import {formatList} from "../../text/format.js";
 import type {ClusterAndMachineCounts, SizingContext} from "../base/context.js";
 import {mapSizeDimensions, type SizeDimension, sizeDimensionLabels, sizeDimensions} from "../base/guide.js";
 import {
   applyFormulaToResources,
-  buildResourceFigures,
+  computeCpuAndMemory,
   mapResources,
   type ResourceKey,
   type Resources,
@@ -32,9 +32,9 @@ import {
 } from "../base/resources.js";
 import type {DemandValues} from "../demand/demand.js";
 import {
+  type ConfiguredPlatform,
   computePlatformReservation,
-  type ResolvedPlatform,
-  resolvePlatform,
+  getConfiguredPlatform,
   sumPlatformRequests
 } from "../demand/platform.js";
 import type {PerformanceTargetValues} from "../demand/targets.js";
@@ -42,7 +42,7 @@ import {selectDedicatedTiers} from "./dedicated-nodes.js";
 import {
   type DedicatedTierSelection,
   getEtcdMemberCount,
-  listSharedNodeRequests,
+  listRequestsOnSharedNodes,
   type NodeGroupSize,
   type NodeSizingInput,
   sizeAllInOneNodes,
@@ -58,7 +58,7 @@ import {
 
 const isAtMost = (lower: number, upper: number) => lower <= upper;
 
-type NodeGroupIdentity = Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
+type NodeGroupIdentity = Pick<BomLineSpec, "role" | "component" | "hostsEtcd">;
 
 /**
  * Builds a management cluster's BOM lines from its estimated load. Unless they have dedicated nodes, etcd runs on the
@@ -69,10 +69,10 @@ export function sizeNodeGroupsByDemand(
   demand: DemandValues,
   context: SizingContext,
   dedicated: DedicatedTierSelection = selectDedicatedTiers(demand, context)
-): BillLineSpec[] {
+): BomLineSpec[] {
   const maxNodeSize = getMaxNodeSize(context);
   const members = getEtcdMemberCount(context);
-  const platform = resolvePlatform(context);
+  const platform = getConfiguredPlatform(context);
   const {label, source} = platform.row;
   const buildLine = (row: NodeGroupIdentity, sizes: (group: NodeSizingInput) => NodeGroupSize) =>
     buildCalculatedLine({...row, storageClass: "SSD"}, sizes({row, demand, context, maxNodeSize, dedicated}));
@@ -129,31 +129,31 @@ export function sizeNodeGroupsByDemand(
  * Enlarges BOM lines from the NKP scaling guide wherever the estimated load needs more. The load is spread over each
  * line's minimum node count.
  */
-export function raiseGuideRowsToDemand(
-  rows: readonly BillLineSpec[],
+export function enlargeScalingGuideLinesToDemand(
+  rows: readonly BomLineSpec[],
   demand: DemandValues,
   context: SizingContext
-): BillLineSpec[] {
+): BomLineSpec[] {
   // A node group that hosts another tier carries both loads. The control plane hosts etcd up to the Medium scale tier.
   // The controllers run on the observability nodes in Small, and on the platform nodes in XL.
   const {rule} = context;
   const maxNodeSize = {vcpu: rule("node-vcpu-cap"), memoryGiB: rule("node-memory-cap")};
   const dedicated = rows.some(({role}) => role === "controllers");
 
-  const platform = resolvePlatform(context);
+  const platform = getConfiguredPlatform(context);
   const runsOnControlPlane = isPlatformOnControlPlane(platform, context);
   const hasVendorWorkers = hasVendorSizing(platform, "platform", context);
   const platformReservation = hasVendorWorkers ? undefined : computePlatformReservation(demand, context);
-  const runsControllers = ({role}: BillLineSpec) =>
+  const runsControllers = ({role}: BomLineSpec) =>
     role === "controllers" || (!dedicated && role !== "control-plane" && role !== "etcd");
 
-  const sizeByDemand = (row: BillLineSpec) => {
+  const sizeByDemand = (row: BomLineSpec) => {
     const group = {row, demand, context, platformReservation, maxNodeSize, guideMinNodes: row.nodes.low};
     const calculated = sizeGroupByRole(group, row.nodes, !dedicated);
     if (runsOnControlPlane && row.role === "control-plane") return applyVendorSizing(calculated, group, platform, null);
     return hasVendorWorkers && runsControllers(row) ? sizeVendorWorkers(calculated, group, platform) : calculated;
   };
-  return rows.map((row) => takeLargerBillLine(row, buildCalculatedLine(row, sizeByDemand(row))));
+  return rows.map((row) => mergeBomLinesByMax(row, buildCalculatedLine(row, sizeByDemand(row))));
 }
 
 function sizeGroupByRole(
@@ -169,9 +169,9 @@ function sizeGroupByRole(
 }
 
 function buildCalculatedLine(
-  row: NodeSizingInput["row"] & Pick<BillLineSpec, "storageClass">,
+  row: NodeSizingInput["row"] & Pick<BomLineSpec, "storageClass">,
   sizes: NodeGroupSize
-): BillLineSpec {
+): BomLineSpec {
   const ranges = mapSizeDimensions((column): Range<Value> => {
     const {low, plan, high} = toValueRange(sizes[column]);
     // A higher estimate can yield more but smaller nodes. Keep each bound at least as large as the previous one.
@@ -190,19 +190,19 @@ function buildCalculatedLine(
     const likely = isDivided ? plan : atLeast(low, plan);
     return {low: isDivided ? plan : low, plan: likely, high: atLeast(likely, high)};
   });
-  return createLineSpecWithTotals({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
+  return createBomLineSpecWithTotals({...row, basis: "demand", source: "headroom"}, ranges, ranges.nodes);
 }
 
 /**
  * Merges two BOM lines by taking the larger node count, vCPU, memory and disk. Each range stays ordered from low to
  * high.
  */
-export function takeLargerBillLine(guide: BillLineSpec, demand: BillLineSpec): BillLineSpec {
+export function mergeBomLinesByMax(guide: BomLineSpec, demand: BomLineSpec): BomLineSpec {
   const isEnough = (column: SizeDimension, bound: keyof Range) =>
     holdsForAllSamples(isAtMost, demand[column][bound], guide[column][bound]);
-  if (sizeDimensions.every((column) => rangeBounds.every((bound) => isEnough(column, bound)))) return guide;
+  if (sizeDimensions.every((column) => rangeKeys.every((bound) => isEnough(column, bound)))) return guide;
   const byDemand = sizeDimensions.some(
-    (column) => representativeNumber(demand[column].plan) > representativeNumber(guide[column].plan)
+    (column) => toRepresentativeNumber(demand[column].plan) > toRepresentativeNumber(guide[column].plan)
   );
 
   const ranges = mapSizeDimensions((column): Range<Value> => {
@@ -222,13 +222,13 @@ export function takeLargerBillLine(guide: BillLineSpec, demand: BillLineSpec): B
   });
 
   const {basis, source} = byDemand ? demand : guide;
-  return {...createLineSpecWithTotals(guide, ranges, ranges.nodes), basis, source};
+  return {...createBomLineSpecWithTotals(guide, ranges, ranges.nodes), basis, source};
 }
 
 /**
  * Returns the assumed number of nodes in a management cluster, used to estimate its lease renewals and node metrics.
  */
-export function managementNodeCount(context: SizingContext): Value {
+export function getAssumedManagementNodeCount(context: SizingContext): Value {
   const {rule} = context;
   return sumValues("Management nodes", "nodes", [getEtcdMemberCount(context), rule("controller-nodes")]);
 }
@@ -266,7 +266,7 @@ const VENDOR_SIZES_FILE = "platform/sizes.csv";
 const PLATFORM_USAGE_FILE = "platform/use.csv";
 
 /** Returns whether the platform vendor publishes node sizes for a role. */
-export function hasVendorSizing({row}: ResolvedPlatform, role: BillRole, {catalog}: SizingContext): boolean {
+export function hasVendorSizing({row}: ConfiguredPlatform, role: BillRole, {catalog}: SizingContext): boolean {
   return row.sizedBy === "sizes" && catalog.makerSizes.some((size) => size.platform === row.id && size.role === role);
 }
 
@@ -341,7 +341,7 @@ export function interpolateMeasuredPlatformUsage(
   const [from, to] = points.slice(end < 0 ? -2 : end - 1);
   if (!from || !to) throw new Error(`${PLATFORM_USAGE_FILE}: at least two rows are required`);
 
-  return buildResourceFigures("Platform usage", (tag, key) => {
+  return computeCpuAndMemory("Platform usage", (tag, key) => {
     const use = (row: MeasuredPlatformUsageRow) =>
       fromTable(PLATFORM_USAGE_FILE, row, key === "vcpu" ? "cores" : "memoryGiB");
     return tag`{lower benchmark usage}${use(from)}
@@ -352,7 +352,7 @@ export function interpolateMeasuredPlatformUsage(
 }
 
 /** Returns whether the platform runs on the control plane nodes, so that the cluster has no workers. */
-function isPlatformOnControlPlane(platform: ResolvedPlatform, context: SizingContext): boolean {
+function isPlatformOnControlPlane(platform: ConfiguredPlatform, context: SizingContext): boolean {
   return platform.row.sizedBy === "use" || hasVendorSizing(platform, "control-plane", context);
 }
 
@@ -363,7 +363,7 @@ function isPlatformOnControlPlane(platform: ResolvedPlatform, context: SizingCon
 function applyVendorSizing(
   calculated: NodeGroupSize,
   group: NodeSizingInput,
-  {row}: ResolvedPlatform,
+  {row}: ConfiguredPlatform,
   otherRequests: Resources<Operand> | null
 ): NodeGroupSize {
   const {demand, context, maxNodeSize} = group;
@@ -404,11 +404,11 @@ function applyVendorSizing(
 function sizeControlPlaneWithPlatform(
   calculated: NodeGroupSize,
   group: NodeSizingInput,
-  platform: ResolvedPlatform
+  platform: ConfiguredPlatform
 ): NodeGroupSize {
   const {demand, context} = group;
   const {component} = group.row;
-  const requests = [sumPlatformRequests(platform, demand, context), ...listSharedNodeRequests(group, platform)];
+  const requests = [sumPlatformRequests(platform, demand, context), ...listRequestsOnSharedNodes(group, platform)];
   const sizes = applyVendorSizing(
     calculated,
     group,
@@ -422,7 +422,7 @@ function sizeControlPlaneWithPlatform(
 function sizeVendorWorkers(
   calculated: NodeGroupSize,
   group: NodeSizingInput,
-  platform: ResolvedPlatform
+  platform: ConfiguredPlatform
 ): NodeGroupSize {
   const hasComponents = platform.components.length > 0;
   return applyVendorSizing(

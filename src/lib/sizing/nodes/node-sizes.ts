@@ -1,7 +1,7 @@
 // Sizes each kind of node group in a management cluster from its demand.
 
 import type {Catalog} from "../../catalog/tables.js";
-import {getRoleDisplayName} from "../../catalog/vocabulary.js";
+import {getBomRoleDisplayName} from "../../catalog/vocabulary.js";
 import {
   fractionalNodeCountFormula,
   maxFormula,
@@ -25,13 +25,13 @@ import {
   toEstimate,
   type Value
 } from "../../engine/value.js";
-import type {BillLineSpec} from "../../model/bill.js";
-import type {DedicatedTierId} from "../../tiers/registry.js";
-import {restrictToMachineObjects, type SizingContext} from "../base/context.js";
+import type {BomLineSpec} from "../../model/bill.js";
+import type {DedicatedNodesTierId} from "../../tiers/registry.js";
+import {excludeMachinesWithoutObjects, type SizingContext} from "../base/context.js";
 import {type SizeDimension, sizeDimensionLabels} from "../base/guide.js";
 import {
   applyFormulaToResources,
-  buildResourceFigures,
+  computeCpuAndMemory,
   mapResources,
   type ResourceKey,
   type Resources
@@ -39,11 +39,11 @@ import {
 import {estimateManagerMemoryGiB} from "../demand/controllers.js";
 import type {DemandValues} from "../demand/demand.js";
 import {
-  defaultWorkerSize,
+  type ConfiguredPlatform,
   getComponentBaseRequests,
+  getConfiguredPlatform,
+  getDefaultWorkerNodeSize,
   PLATFORMS_FILE,
-  type ResolvedPlatform,
-  resolvePlatform,
   sumPlatformRequests
 } from "../demand/platform.js";
 
@@ -52,7 +52,7 @@ export type NodeGroupSize<T = Operand> = Readonly<Record<SizeDimension, T>>;
 
 /** The inputs for sizing one node group of a management cluster. */
 export interface NodeSizingInput {
-  readonly row: Pick<BillLineSpec, "role" | "component" | "hostsEtcd">;
+  readonly row: Pick<BomLineSpec, "role" | "component" | "hostsEtcd">;
   /**
    * The NKP scaling guide's minimum node count for this group. If set, the load is divided by this count to size each
    * node.
@@ -71,7 +71,7 @@ export interface NodeSizingInput {
 }
 
 /** Records whether each of etcd, observability and the controllers runs on dedicated nodes. */
-export type DedicatedTierSelection = Readonly<Record<DedicatedTierId, boolean>>;
+export type DedicatedTierSelection = Readonly<Record<DedicatedNodesTierId, boolean>>;
 
 /** Returns the number of etcd members: the scenario's value, or by default three, which tolerates one failure. */
 export function getEtcdMemberCount({scenario, rule, input}: SizingContext): Value {
@@ -79,8 +79,8 @@ export function getEtcdMemberCount({scenario, rule, input}: SizingContext): Valu
 }
 
 /** Returns the CPU and memory that pods may use on a default-size worker node, after per-node overhead and headroom. */
-function allocatableOnWorker({eachNode}: ResolvedPlatform, context: SizingContext): Resources {
-  const standardSize = defaultWorkerSize(context);
+function computeWorkerAllocatable({eachNode}: ConfiguredPlatform, context: SizingContext): Resources {
+  const standardSize = getDefaultWorkerNodeSize(context);
   const headroomPercent = context.input("headroomPercent");
   return applyFormulaToResources<Value>(
     "Usable capacity of a standard worker",
@@ -99,7 +99,7 @@ interface TierLoad extends Resources {
 }
 
 /** Returns the likely estimate of the CPU and memory that a BOM tier requests in one management cluster. */
-function estimateTierLoad(tier: DedicatedTierId, demand: DemandValues, context: SizingContext): TierLoad {
+function estimateTierLoad(tier: DedicatedNodesTierId, demand: DemandValues, context: SizingContext): TierLoad {
   switch (tier) {
     case "controllers":
       return {
@@ -115,7 +115,7 @@ function estimateTierLoad(tier: DedicatedTierId, demand: DemandValues, context: 
       };
     }
     case "observability": {
-      const requests = estimateMonitoringRequests(resolvePlatform(context), demand, context);
+      const requests = estimateMonitoringRequests(getConfiguredPlatform(context), demand, context);
       return {
         vcpu: toEstimate(requests.vcpu).likely,
         memoryGiB: toEstimate(requests.memoryGiB).likely,
@@ -127,26 +127,30 @@ function estimateTierLoad(tier: DedicatedTierId, demand: DemandValues, context: 
 
 /**
  * Returns the fraction of a worker node's CPU or memory, whichever is higher, that a BOM tier would use. Above a
- * threshold, `checkWorkerFill()` moves the tier to dedicated nodes.
+ * threshold, `checkWorkerNodeUtilization()` moves the tier to dedicated nodes.
  */
-export function workerFillRatio(tier: DedicatedTierId, demand: DemandValues, context: SizingContext): Value {
+export function computeWorkerNodeUtilization(
+  tier: DedicatedNodesTierId,
+  demand: DemandValues,
+  context: SizingContext
+): Value {
   // The load of the controllers and of Prometheus is divided by their node count, so that their dedicated nodes free
   // about as many workers as they add. etcd's load is deliberately not divided: the result is the total of all members,
   // despite the label's "per node". Three members therefore move out when each fills about a third of the
   // `own-nodes-from` threshold. No reason is recorded, but the argument for dividing does not apply to etcd, which
   // leaves the control plane and frees no workers.
-  const platform = resolvePlatform(context);
+  const platform = getConfiguredPlatform(context);
 
   // Without a platform, Prometheus is almost alone on its workers and they grow with it,
   // so it is compared with the largest metrics node instead of the standard worker.
   const growsWithWorkers = tier === "observability" && platform.row.sizedBy === "demand";
-  const capacity = growsWithWorkers ? allocatableOnMetricsNode(context) : allocatableOnWorker(platform, context);
+  const capacity = growsWithWorkers ? allocatableOnMetricsNode(context) : computeWorkerAllocatable(platform, context);
   const load = estimateTierLoad(tier, demand, context);
 
   const terms = [load.vcpu, capacity.vcpu, load.memoryGiB, capacity.memoryGiB];
   if (load.nodes !== undefined) terms.push(load.nodes);
   return figure(
-    `${getRoleDisplayName(tier)}: load per node relative to a standard worker`,
+    `${getBomRoleDisplayName(tier)}: load per node relative to a standard worker`,
     "ratio",
     fillRatioFormula,
     ...terms
@@ -163,7 +167,7 @@ function allocatableOnMetricsNode(context: SizingContext): Resources {
     "Capacity of the largest Prometheus node",
     formula("{node size} − {per-node overhead}"),
     maxSize,
-    resolvePlatform(context).eachNode
+    getConfiguredPlatform(context).eachNode
   );
 }
 
@@ -199,7 +203,7 @@ export function countPrometheusShards(
     const memory = figure("Prometheus memory", "GiB")`{memory}${demand.prometheusMemoryGB.likely} GB in GiB`;
     return figure("Prometheus shards", "")`
       max(1, ceil({series}${series} / {max. series per shard}${maxSeries}),
-      ceil({memory}${memory} / {usable worker memory}${allocatableOnWorker(resolvePlatform(context), context).memoryGiB}))`;
+      ceil({memory}${memory} / {usable worker memory}${computeWorkerAllocatable(getConfiguredPlatform(context), context).memoryGiB}))`;
   }
 
   const nodes = countPrometheusNodes(demand, context).likely;
@@ -214,14 +218,19 @@ export function countPrometheusShards(
  * Evaluates a formula for a node group's node count, vCPU, memory or disk, and labels the result with the group's name.
  * Without `rule`, it returns a template tag that takes the formula inline.
  */
-function dimensionFigure(group: NodeSizingInput, column: SizeDimension): FormulaTag;
-function dimensionFigure<T extends readonly Operand[]>(
+function computeNodeGroupDimension(group: NodeSizingInput, column: SizeDimension): FormulaTag;
+function computeNodeGroupDimension<T extends readonly Operand[]>(
   group: NodeSizingInput,
   column: SizeDimension,
   rule: Formula,
   ...terms: T
 ): FormulaResult<T>;
-function dimensionFigure({row}: NodeSizingInput, column: SizeDimension, rule?: Formula, ...terms: Operand[]): unknown {
+function computeNodeGroupDimension(
+  {row}: NodeSizingInput,
+  column: SizeDimension,
+  rule?: Formula,
+  ...terms: Operand[]
+): unknown {
   const {name, unit} = sizeDimensionLabels[column];
   const label = `${row.component}: ${name} (calculated)`;
   return rule ? figure(label, unit, rule, ...terms) : figure(label, unit);
@@ -230,7 +239,7 @@ function dimensionFigure({row}: NodeSizingInput, column: SizeDimension, rule?: F
 function clampNodeSize(group: NodeSizingInput, column: ResourceKey, size: Operand): Operand {
   const kind = column === "vcpu" ? "vcpu" : "memory";
   const {rule} = group.context;
-  return dimensionFigure(group, column)`
+  return computeNodeGroupDimension(group, column)`
     min(max({minimum}${rule(`node-${kind}-floor`)}, {required size}${size}), {maximum}${group.maxNodeSize[column]})`;
 }
 
@@ -243,7 +252,7 @@ export function sizeDedicatedEtcdNodes(group: NodeSizingInput, members: Operand)
   return {
     nodes: members,
     vcpu: selectEtcdVcpu(group),
-    memoryGiB: dimensionFigure(group, "memoryGiB", roundUpSizeFormula, memory),
+    memoryGiB: computeNodeGroupDimension(group, "memoryGiB", roundUpSizeFormula, memory),
     storageGB: sizeEtcdDisk(group)
   };
 }
@@ -251,7 +260,7 @@ export function sizeDedicatedEtcdNodes(group: NodeSizingInput, members: Operand)
 function sizeEtcdDisk(group: NodeSizingInput): Operand {
   const {rule} = group.context;
   const quota = group.demand.etcdQuotaGiB;
-  return dimensionFigure(group, "storageGB")`
+  return computeNodeGroupDimension(group, "storageGB")`
     max({minimum}${rule("etcd-storage-floor")},
     ceil({disk-to-quota ratio}${rule("etcd-storage-quotas")} × {quota}${quota} GiB in GB))`;
 }
@@ -308,10 +317,15 @@ export function sizeControlPlaneNodes(group: NodeSizingInput, members?: Value): 
   const vcpuFormula = row.hostsEtcd ? perNodeLoadWithEtcdFormula : perNodeLoadFormula;
 
   return {
-    nodes: members ?? dimensionFigure(group, "nodes", countFormula, nodes, cores, group.maxNodeSize.vcpu, ...etcd),
-    vcpu: clampNodeSize(group, "vcpu", dimensionFigure(group, "vcpu", vcpuFormula, cores, nodes, ...etcd)),
-    memoryGiB: clampNodeSize(group, "memoryGiB", dimensionFigure(group, "memoryGiB", roundUpSizeFormula, gib)),
-    storageGB: dimensionFigure(group, "storageGB", maxFormula, rule("node-storage-floor"), ...storage)
+    nodes:
+      members ?? computeNodeGroupDimension(group, "nodes", countFormula, nodes, cores, group.maxNodeSize.vcpu, ...etcd),
+    vcpu: clampNodeSize(group, "vcpu", computeNodeGroupDimension(group, "vcpu", vcpuFormula, cores, nodes, ...etcd)),
+    memoryGiB: clampNodeSize(
+      group,
+      "memoryGiB",
+      computeNodeGroupDimension(group, "memoryGiB", roundUpSizeFormula, gib)
+    ),
+    storageGB: computeNodeGroupDimension(group, "storageGB", maxFormula, rule("node-storage-floor"), ...storage)
   };
 }
 
@@ -342,12 +356,12 @@ export function sizeControllerNodes(group: NodeSizingInput): NodeGroupSize {
   const capacity = computeControllerCapacity(group);
   const nodes = group.guideMinNodes ?? rule("controller-nodes");
   const nodesByResource = mapResources((key) =>
-    dimensionFigure(group, "nodes", nodeCountAtMaxSizeFormula, nodes, capacity[key], group.maxNodeSize[key])
+    computeNodeGroupDimension(group, "nodes", nodeCountAtMaxSizeFormula, nodes, capacity[key], group.maxNodeSize[key])
   );
   return {
-    nodes: dimensionFigure(group, "nodes", maxFormula, nodesByResource.vcpu, nodesByResource.memoryGiB),
+    nodes: computeNodeGroupDimension(group, "nodes", maxFormula, nodesByResource.vcpu, nodesByResource.memoryGiB),
     ...mapResources((key) =>
-      clampNodeSize(group, key, dimensionFigure(group, key, perNodeLoadFormula, capacity[key], nodes))
+      clampNodeSize(group, key, computeNodeGroupDimension(group, key, perNodeLoadFormula, capacity[key], nodes))
     ),
     storageGB: rule("node-storage-floor")
   };
@@ -384,8 +398,8 @@ export function sizeMetricsNodeDisk(group: NodeSizingInput): Operand {
 
 function sizeDiskWithVolumes(group: NodeSizingInput, volumes: Operand): Operand {
   const {rule} = group.context;
-  const both = dimensionFigure(group, "storageGB", sumFormula, volumes, rule("node-system-storage"));
-  return dimensionFigure(group, "storageGB", maxFormula, rule("node-storage-floor"), both);
+  const both = computeNodeGroupDimension(group, "storageGB", sumFormula, volumes, rule("node-system-storage"));
+  return computeNodeGroupDimension(group, "storageGB", maxFormula, rule("node-storage-floor"), both);
 }
 
 /**
@@ -394,11 +408,11 @@ function sizeDiskWithVolumes(group: NodeSizingInput, volumes: Operand): Operand 
  */
 function countReplicaNodes(group: NodeSizingInput, need: Resources<Operand>): Operand {
   const nodes = mapResources(
-    (key) => dimensionFigure(group, "nodes")`
+    (key) => computeNodeGroupDimension(group, "nodes")`
       {replicas}${group.context.rule("prometheus-replicas")}
       × max(1, ceil({replica size}${need[key]} / {largest node size}${group.maxNodeSize[key]}))`
   );
-  return dimensionFigure(group, "nodes", maxFormula, nodes.vcpu, nodes.memoryGiB);
+  return computeNodeGroupDimension(group, "nodes", maxFormula, nodes.vcpu, nodes.memoryGiB);
 }
 
 /** Sizes nodes that each run one Prometheus replica. If `withControllers` is true, they also run the controllers. */
@@ -408,8 +422,8 @@ export function sizeSharedMetricsNodes(group: NodeSizingInput, withControllers: 
   const nodes = group.guideMinNodes ?? group.context.rule("controller-nodes");
   const size = (key: ResourceKey) =>
     withControllers
-      ? dimensionFigure(group, key, perNodeLoadFormula, capacity[key], nodes, metrics[key])
-      : dimensionFigure(group, key, roundUpSizeFormula, metrics[key]);
+      ? computeNodeGroupDimension(group, key, perNodeLoadFormula, capacity[key], nodes, metrics[key])
+      : computeNodeGroupDimension(group, key, roundUpSizeFormula, metrics[key]);
 
   // With one of two nodes down, the other runs a Prometheus replica and all controllers.
   const peakNodeLoad = withControllers
@@ -425,12 +439,12 @@ export function sizeSharedMetricsNodes(group: NodeSizingInput, withControllers: 
 export function sizeDedicatedPrometheusNodes(group: NodeSizingInput): NodeGroupSize {
   const {demand, context} = group;
   const metrics = computePrometheusReplicaCapacity(group);
-  const {eachNode} = resolvePlatform(context);
+  const {eachNode} = getConfiguredPlatform(context);
   const replicas = context.rule("prometheus-replicas");
   const nodes = countPrometheusNodes(demand, context);
   const shards = countPrometheusShards(demand, true, context);
   const fractionalNodes = countPrometheusNodes(demand, context, fractionalNodeCountFormula);
-  const size = (key: ResourceKey) => dimensionFigure(group, key)`
+  const size = (key: ResourceKey) => computeNodeGroupDimension(group, key)`
     ceil({replicas}${replicas} × {replica size}${metrics[key]} / {nodes before rounding}${fractionalNodes}
     + {per-node overhead}${eachNode[key]})`;
 
@@ -470,9 +484,9 @@ export function getMinimumWorkerGroup({rule}: SizingContext): NodeGroupSize<Valu
  * Returns the CPU and memory requests of the controllers and of Prometheus, omitting either if it has dedicated nodes.
  * Prometheus is also omitted if the platform's benchmarked usage already includes it.
  */
-export function listSharedNodeRequests(
+export function listRequestsOnSharedNodes(
   {demand, context, dedicated}: NodeSizingInput,
-  platform: ResolvedPlatform
+  platform: ConfiguredPlatform
 ): Resources<Operand>[] {
   const controllers = {vcpu: demand.controllerCores, memoryGiB: demand.controllerMemoryGiB};
   const isMonitoringCounted = dedicated?.observability || platform.row.sizedBy === "use";
@@ -495,17 +509,17 @@ const enlargedDiskFormula = formula("({base disk} + ceil({platform volumes} / {w
 /**
  * Sizes the platform's worker pool: enough default-size nodes for all requests and per-node overhead, plus one spare.
  */
-export function sizePlatformWorkers(group: NodeSizingInput, platform: ResolvedPlatform): NodeGroupSize {
+export function sizePlatformWorkers(group: NodeSizingInput, platform: ConfiguredPlatform): NodeGroupSize {
   const {demand, context} = group;
   const {rule} = context;
-  const standardSize = defaultWorkerSize(context);
-  const capacity = allocatableOnWorker(platform, context);
-  const requests = [sumPlatformRequests(platform, demand, context), ...listSharedNodeRequests(group, platform)];
+  const standardSize = getDefaultWorkerNodeSize(context);
+  const capacity = computeWorkerAllocatable(platform, context);
+  const requests = [sumPlatformRequests(platform, demand, context), ...listRequestsOnSharedNodes(group, platform)];
   const totalRequests = mapResources((key) =>
-    dimensionFigure(group, key, sumFormula, ...requests.map((amount) => amount[key]))
+    computeNodeGroupDimension(group, key, sumFormula, ...requests.map((amount) => amount[key]))
   );
 
-  const multiplier = workerSizeMultiplier(group, standardSize.memoryGiB, capacity.memoryGiB);
+  const multiplier = computeWorkerSizeMultiplier(group, standardSize.memoryGiB, capacity.memoryGiB);
   const isStandardSize = holdsForAllSamples((factor) => factor === 1, multiplier);
   const minimum =
     platform.row.workers === null ? rule("controller-nodes") : fromTable(PLATFORMS_FILE, platform.row, "workers");
@@ -515,11 +529,13 @@ export function sizePlatformWorkers(group: NodeSizingInput, platform: ResolvedPl
   const loads = [totalRequests.vcpu, capacity.vcpu, totalRequests.memoryGiB, capacity.memoryGiB];
 
   return {
-    nodes: dimensionFigure(group, "nodes", count, minimum, ...multiplierOperand, ...loads),
+    nodes: computeNodeGroupDimension(group, "nodes", count, minimum, ...multiplierOperand, ...loads),
     ...mapResources((key) =>
-      isStandardSize ? standardSize[key] : dimensionFigure(group, key, productFormula, multiplier, standardSize[key])
+      isStandardSize
+        ? standardSize[key]
+        : computeNodeGroupDimension(group, key, productFormula, multiplier, standardSize[key])
     ),
-    storageGB: dimensionFigure(
+    storageGB: computeNodeGroupDimension(
       group,
       "storageGB",
       disk,
@@ -538,7 +554,7 @@ export function sizePlatformWorkers(group: NodeSizingInput, platform: ResolvedPl
  *
  * @returns `undefined` if the fleet or platform requires a separate control plane and worker pool
  */
-export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlatform): NodeGroupSize | undefined {
+export function sizeAllInOneNodes(group: NodeSizingInput, platform: ConfiguredPlatform): NodeGroupSize | undefined {
   const {demand, context} = group;
   const {scenario, rule, input} = context;
   const {sizedBy, workers} = platform.row;
@@ -549,17 +565,17 @@ export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlat
   const to = rule("usual-fleet-clusters");
   if (!branchOn((clusters, end) => clusters < end, demand.clusters, to)) return undefined;
 
-  const requests = [sumPlatformRequests(platform, demand, context), ...listSharedNodeRequests(group, platform)];
+  const requests = [sumPlatformRequests(platform, demand, context), ...listRequestsOnSharedNodes(group, platform)];
   const nodes = getEtcdMemberCount(context);
   const headroomPercent = input("headroomPercent");
   const controlPlaneUsage = {
-    vcpu: dimensionFigure(
+    vcpu: computeNodeGroupDimension(
       group,
       "vcpu",
       sumFormula,
       ...["api-server", "control-plane", "etcd"].map((id) => rule(`${id}-request`))
     ),
-    memoryGiB: dimensionFigure(
+    memoryGiB: computeNodeGroupDimension(
       group,
       "memoryGiB"
     )`{API server memory}${demand.apiServerMemoryGB} GB in GiB + {etcd memory}${demand.etcdMemoryGiB}`
@@ -569,18 +585,18 @@ export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlat
   const futureWorkers = figure("Workers required once the fleet grows", "nodes")`
     min({standard count}${rule("control-plane-nodes")},
     {calculated count}${toEstimate(sizePlatformWorkers(group, platform).nodes).likely})`;
-  const standardSize = buildResourceFigures(
+  const standardSize = computeCpuAndMemory(
     "Standard worker capacity per node",
     (tag, key) => tag`
-      floor({workers}${futureWorkers} × {worker size}${defaultWorkerSize(context)[key]} / {nodes}${nodes})`
+      floor({workers}${futureWorkers} × {worker size}${getDefaultWorkerNodeSize(context)[key]} / {nodes}${nodes})`
   );
 
   const sizes = mapResources((key) => {
-    const totalRequests = dimensionFigure(group, key, sumFormula, ...requests.map((amount) => amount[key]));
-    const needed = dimensionFigure(group, key)`
+    const totalRequests = computeNodeGroupDimension(group, key, sumFormula, ...requests.map((amount) => amount[key]));
+    const needed = computeNodeGroupDimension(group, key)`
       ceil(max({total requests}${totalRequests} / ({nodes}${nodes} × (1 − {headroom}${headroomPercent}%)), {total requests} / ({nodes} − 1))
       + {per-node overhead}${platform.eachNode[key]} + {control plane usage}${controlPlaneUsage[key]})`;
-    return dimensionFigure(group, key)`
+    return computeNodeGroupDimension(group, key)`
       max({required size}${needed}, {smallest node size}${floor[key]} + ceil({worker capacity per node}${standardSize[key]}
       × max(0, {clusters}${demand.clusters} − {small fleet threshold}${from})
       / ({standard fleet threshold}${to} − {small fleet threshold})))`;
@@ -598,7 +614,7 @@ export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlat
   return {
     nodes,
     ...sizes,
-    storageGB: dimensionFigure(
+    storageGB: computeNodeGroupDimension(
       group,
       "storageGB",
       diskWithVolumes,
@@ -612,7 +628,7 @@ export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlat
 /**
  * Returns the factor (1, 2, 4 and so on) by which the default worker node must grow to hold the largest controller pod.
  */
-function workerSizeMultiplier(
+function computeWorkerSizeMultiplier(
   {demand, context, maxNodeSize, dedicated}: NodeSizingInput,
   standardSize: Value,
   capacity: Value
@@ -621,7 +637,7 @@ function workerSizeMultiplier(
   // nodes. Prometheus is ignored, because it is sharded or moved to dedicated nodes instead.
   if (dedicated?.controllers) return fromScenario("controllerNodes", "Worker size multiplier", "", 1);
   const managers = [
-    ...estimateManagerMemoryGiB(restrictToMachineObjects(demand), context),
+    ...estimateManagerMemoryGiB(excludeMachinesWithoutObjects(demand), context),
     ...demand.operators.map(({memoryGiB}) => memoryGiB)
   ];
   const pod = figure("Largest pod memory", "GiB", maxFormula, ...managers.map(({likely}) => likely));
@@ -698,7 +714,7 @@ export function sizePrometheusVolumeGB(retainedGB: Operand, {rule}: Pick<SizingC
  * requests of the platform's bundled Prometheus if those are higher.
  */
 export function estimateMonitoringRequests(
-  {prometheus}: ResolvedPlatform,
+  {prometheus}: ConfiguredPlatform,
   demand: DemandValues,
   {rule}: SizingContext
 ): Resources<Operand> {

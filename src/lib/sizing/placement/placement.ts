@@ -1,11 +1,11 @@
 // Chooses the layout, distributes management clusters over regions, and gives each one its share of the fleet.
 
-import type {GuideTierId} from "../../catalog/vocabulary.js";
+import type {ScalingGuideTierId} from "../../catalog/vocabulary.js";
 import {
   apportionByWeight,
   apportionByWeightCached,
-  createEvenShareFormula,
-  createWeightedShareFormula
+  createEvenSplitFormula,
+  createWeightedSplitFormula
 } from "../../engine/apportion.js";
 import {ceilRatioFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
 import type {Formula} from "../../engine/formula.js";
@@ -15,8 +15,8 @@ import type {ClusterProfile} from "../../scenario/field-kinds.js";
 import {fields, type layoutIds, type Scenario} from "../../scenario/fields.js";
 import {sumProfileTotals} from "../../scenario/parse.js";
 import {upperFirst} from "../../text/format.js";
-import type {ClusterAndMachineCounts, FleetShare, SizingContext} from "../base/context.js";
-import type {GuideLayoutAdvice} from "../base/guide.js";
+import type {ClusterAndMachineCounts, FleetPartition, SizingContext} from "../base/context.js";
+import type {ScalingGuideLayoutAdvice} from "../base/guide.js";
 import {restoreExceedsOutageBudget} from "./recovery-time.js";
 
 /** The arrangement of the management clusters, after "auto" has been resolved. */
@@ -50,7 +50,7 @@ export interface ManagementTopology extends ManagementPlacement {
    * The scale tiers of the NKP scaling guide that the management clusters fall into, without duplicates and smallest
    * first.
    */
-  readonly sizedAs: readonly Exclude<GuideTierId, "extreme">[];
+  readonly sizedAs: readonly Exclude<ScalingGuideTierId, "extreme">[];
   /** The region of the canary management cluster, if any. The canary is in the BOM but is not counted in `clusters`. */
   readonly canary?: string;
 }
@@ -75,7 +75,7 @@ export interface ManagedRegion extends RegionLoad {
 function resolveLayout(
   context: SizingContext,
   count: Scenario["managementClusters"],
-  advice: GuideLayoutAdvice | undefined
+  advice: ScalingGuideLayoutAdvice | undefined
 ): ManagementLayout {
   const {scenario} = context;
   if (scenario.layout !== "auto") return scenario.layout;
@@ -95,7 +95,7 @@ export function hasResidencyOutsideFirstRegion({residency, regions}: Pick<Scenar
 }
 
 /** Returns whether any workload control planes run as pods on the management clusters. */
-export function hostsControlPlanes(scenario: Scenario): boolean {
+export function usesHostedControlPlanes(scenario: Scenario): boolean {
   const {hostedControlPlanes, classes} = scenario;
   return (
     hostedControlPlanes !== "managed" &&
@@ -104,7 +104,7 @@ export function hostsControlPlanes(scenario: Scenario): boolean {
 }
 
 const needsClusterPerRegion = (scenario: Scenario) =>
-  scenario.regions.length > 1 && (!scenario.remoteManagement || hostsControlPlanes(scenario));
+  scenario.regions.length > 1 && (!scenario.remoteManagement || usesHostedControlPlanes(scenario));
 
 /**
  * Returns whether at least two management clusters are needed, for staged upgrades or to recover within the maximum
@@ -119,7 +119,7 @@ export function isSingleRegionLayout(layout: ManagementLayout): boolean {
 }
 
 /** Creates a formula that returns the management cluster count found by the solver and explains how it was chosen. */
-export function createSolvedCountFormula(count: number): Formula {
+export function createManagementClusterCountFormula(count: number): Formula {
   return {
     prose: "searched",
     names: ["initial count"],
@@ -136,7 +136,7 @@ export function createSolvedCountFormula(count: number): Formula {
  */
 export function placeManagementClusters(
   context: SizingContext,
-  advice?: GuideLayoutAdvice,
+  advice?: ScalingGuideLayoutAdvice,
   solvedCount?: number
 ): ManagementPlacement {
   const {scenario} = context;
@@ -148,7 +148,7 @@ export function placeManagementClusters(
       : figure(
           "Management clusters required to stay within limits",
           "clusters",
-          createSolvedCountFormula(solvedCount),
+          createManagementClusterCountFormula(solvedCount),
           initialCount
         );
 
@@ -163,7 +163,7 @@ export function placeManagementClusters(
 
 function countManagementClusters(
   layout: ManagementLayout,
-  advice: GuideLayoutAdvice | undefined,
+  advice: ScalingGuideLayoutAdvice | undefined,
   context: SizingContext
 ): Value {
   const {input} = context;
@@ -175,7 +175,7 @@ function countManagementClusters(
     min(${initialCount}, ${input("clusters")})`;
 }
 
-function computeInitialCount(advice: GuideLayoutAdvice | undefined, context: SizingContext): Value {
+function computeInitialCount(advice: ScalingGuideLayoutAdvice | undefined, context: SizingContext): Value {
   const {managementClusters, regions, upgradeFirst} = context.scenario;
   if (managementClusters !== "auto")
     return fromScenario("managementClusters", "Management clusters (your setting)", "clusters", managementClusters);
@@ -223,7 +223,7 @@ function distributeManagementClusters(
   const shares = getRegionShares(regions);
   const none = fromScenario("layout", "No management clusters outside the first region", "clusters", 0);
   const allocation = (name: string, index: number) =>
-    figure(`Management clusters in ${name}`, "clusters", createWeightedShareFormula(index), clusters, ...shares);
+    figure(`Management clusters in ${name}`, "clusters", createWeightedSplitFormula(index), clusters, ...shares);
 
   return getRegionLoads(context).map(({name, ...load}, index) => ({
     name,
@@ -248,7 +248,7 @@ export function distributeFleetAcrossRegions(
 
   return regions.map(({name}, index) => {
     const allocation = (quantity: string, unit: string, total: Value, weights: readonly Value[], at: number) =>
-      figure(`${quantity} in ${name}`, unit, createWeightedShareFormula(at), total, ...weights);
+      figure(`${quantity} in ${name}`, unit, createWeightedSplitFormula(at), total, ...weights);
     return {
       name,
       workloadClusters: allocation("Workload clusters", "clusters", fleet.clusters, shares, index),
@@ -294,10 +294,10 @@ function countShards(layout: ManagementLayout, {scenario: {shards}, rule, input}
  * Divides the fleet's workload clusters and machines among the management clusters. Within a region, the split is as
  * even as possible, with the largest part first.
  */
-export function splitFleet({
+export function splitFleetAmongManagementClusters({
   regions,
   environments
-}: Pick<ManagementPlacement, "regions" | "environments">): FleetShare[] {
+}: Pick<ManagementPlacement, "regions" | "environments">): FleetPartition[] {
   let numbered = 0;
   const splitRegion = (region: ManagedRegion, _: number, regions: readonly ManagedRegion[]) => {
     const managed = regions.filter(({managedFrom}) => managedFrom === region.name);
@@ -309,7 +309,7 @@ export function splitFleet({
     const count = toConcreteNumber(region.managementClusters);
     return Array.from({length: count}, (_, index) => {
       const divideEvenly = (label: string, unit: string, whole: Value) =>
-        count === 1 ? whole : figure(label, unit, createEvenShareFormula(index), whole, region.managementClusters);
+        count === 1 ? whole : figure(label, unit, createEvenSplitFormula(index), whole, region.managementClusters);
       const id = `mc${++numbered}`;
       return {
         id,
@@ -386,7 +386,7 @@ export function distributeCloudManagedClusters(clusters: Value, regions: Scenari
     figure(
       `Clusters with a managed control plane in ${name}`,
       "clusters",
-      createWeightedShareFormula(index),
+      createWeightedSplitFormula(index),
       clusters,
       ...shares
     )

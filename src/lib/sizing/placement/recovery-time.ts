@@ -8,10 +8,10 @@ import type {Estimate} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
 import {branchOn, figure, fromScenario, fromTable, type Operand, toEstimate, type Value} from "../../engine/value.js";
 import {getLayoutConstant} from "../../model/catalog-lookup.js";
-import {estimateCreationLoad, type SizingContext} from "../base/context.js";
+import {estimateClusterCreationWork, type SizingContext} from "../base/context.js";
 import {type DemandValues, estimateClusterDemand} from "../demand/demand.js";
 import {resolvePlatformId} from "../demand/platform.js";
-import {managementNodeCount} from "../nodes/node-groups.js";
+import {getAssumedManagementNodeCount} from "../nodes/node-groups.js";
 
 /**
  * Estimates the minutes to detect a failure and restore the failed management clusters onto the surviving ones. Each
@@ -56,7 +56,7 @@ export const initialReconcileSecondsFormula = formula(
 );
 
 function estimateInitialReconcileSeconds(load: DemandValues, context: SizingContext): Estimate<Value> {
-  const work = estimateCreationLoad(
+  const work = estimateClusterCreationWork(
     {label: "Time to reconcile all restored objects", unit: "s"},
     "takeover-seconds",
     load,
@@ -113,7 +113,7 @@ export function findClusterctlRateLimit(version: string, {clusterctl}: Catalog):
 export function estimateSingleClusterRecoveryMinutes(context: SizingContext): Estimate<Value> {
   const wholeFleet = {id: "mc1", region: "", clusters: context.input("clusters"), machines: context.input("machines")};
   return estimateRecoveryMinutes(
-    estimateClusterDemand(wholeFleet, managementNodeCount(context), context),
+    estimateClusterDemand(wholeFleet, getAssumedManagementNodeCount(context), context),
     1,
     0,
     context

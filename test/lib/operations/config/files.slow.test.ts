@@ -9,7 +9,7 @@ import {resolveConfigVersions} from "../../../../src/lib/operations/config/versi
 import {explain} from "../../../../src/lib/plan/explain.js";
 import {plan} from "../../../../src/lib/plan/plan.js";
 import {providers, type ScenarioInput} from "../../../../src/lib/scenario/fields.js";
-import {parseLink} from "../../../../src/lib/scenario/link.js";
+import {parseScenarioQuery} from "../../../../src/lib/scenario/link.js";
 import {tables} from "../../../config-context.js";
 import {everyCase, everyFile, fleetContextFor} from "../../../fleet-context.js";
 import {catalog} from "../../../library.js";
@@ -99,7 +99,7 @@ describe("generated configuration files", () => {
       const context = fleetContextFor(scenario, chosen);
       const text = everyFile(context).find(({path}) => path === "etcd/start-member.sh")?.text;
       const query = /: configuration(\?\S+)$/m.exec(text ?? "")?.[1] ?? "";
-      const opened = plan(parseLink(query, catalog).input, catalog);
+      const opened = plan(parseScenarioQuery(query, catalog).input, catalog);
       expect(opened.scenario).toEqual(context.plan.scenario);
       const linked = Object.fromEntries(
         [...new URLSearchParams(query)]

@@ -1,7 +1,10 @@
 import {describe, expect, test} from "vitest";
 import {parse, parseAllDocuments} from "yaml";
 import type {ConfigFile} from "../../../../src/lib/operations/config/config-file.js";
-import {type FleetConfigContext, listManagementClusterSites} from "../../../../src/lib/operations/config/context.js";
+import {
+  type FleetConfigContext,
+  listManagementClusterLocations
+} from "../../../../src/lib/operations/config/context.js";
 import {everyFile, fleetContextFor} from "../../../fleet-context.js";
 
 interface Requests {
@@ -62,7 +65,7 @@ const sumRequests = (workloads: readonly Workload[]) => ({
 function listWorkerWorkloads(files: readonly ConfigFile[], context: FleetConfigContext): Workload[] {
   const {plan} = context;
   const id = plan.ladder.largestManagementCluster;
-  const sitePath = listManagementClusterSites(plan).find((site) => site.id === id)?.path;
+  const sitePath = listManagementClusterLocations(plan).find((site) => site.id === id)?.path;
   const values = parse(files.find(({path}) => path === "monitoring/stack-values.yaml")?.text ?? "");
   const {requests} = values["kube-state-metrics"].resources;
   return [

@@ -6,8 +6,8 @@ import {labFleetToScenario} from "../../../../lab/capi-tables.js";
 import {compareMeasurementsWithPlan} from "../../../../src/lib/operations/health-check/compare.js";
 import {runHealthCheck} from "../../../../src/lib/operations/health-check/measurements.js";
 import {
+  convertObjectCountsToQueryResults,
   estimateStorageByKind,
-  objectCountsToQueryResults,
   parseObjectLists,
   summarizeObjectLists
 } from "../../../../src/lib/operations/health-check/objects.js";
@@ -171,7 +171,7 @@ describe("headroom-objects.sh output", () => {
 
 describe("object lists in a health check", () => {
   test("supply the results of the object count queries", () => {
-    const byQuery = objectCountsToQueryResults(readList(toKubectlList(sampleObjects)));
+    const byQuery = convertObjectCountsToQueryResults(readList(toKubectlList(sampleObjects)));
     const values = [...byQuery].map(([id, answer]) => [id, "samples" in answer && answer.samples[0]?.value]);
     expect(Object.fromEntries(values)).toEqual({
       clusters: 3,
@@ -182,7 +182,7 @@ describe("object lists in a health check", () => {
       "largest-type": 24,
       provider: 24
     });
-    const machinesAlone = objectCountsToQueryResults(readList(toKubectlList(sampleObjects.slice(3, 27))));
+    const machinesAlone = convertObjectCountsToQueryResults(readList(toKubectlList(sampleObjects.slice(3, 27))));
     expect([...machinesAlone.keys()]).toEqual(["machines", "control-plane-machines", "largest-type"]);
   });
 

@@ -9,7 +9,7 @@ import {isVersionAtLeast, toMinorVersion} from "../../../catalog/versions.js";
 import {formatCount, formatList} from "../../../text/format.js";
 import type {ConfigVersions} from "../context.js";
 import {
-  existsInVersion,
+  flagExistsInVersion,
   getComponentVersion,
   getComponentVersionKey,
   isFlagDeprecated,
@@ -17,7 +17,7 @@ import {
 } from "../flags.js";
 import {findKubernetesVersionRow} from "../versions.js";
 import {
-  type FlagUse,
+  type FlagOccurrence,
   findFlagsInText,
   findKnownFlagMistake,
   isFlagInCatalog,
@@ -45,7 +45,7 @@ const WARNING_PROBLEMS = ["deprecated", "ignored", "not-listed"] as const;
 const isWarning = ({problem}: Pick<FlagFinding, "problem">) => WARNING_PROBLEMS.some((warning) => warning === problem);
 
 /** An error or warning about one flag or service account in a configuration text. */
-export interface FlagFinding extends Pick<FlagUse, "component" | "name" | "value" | "line" | "isGuess"> {
+export interface FlagFinding extends Pick<FlagOccurrence, "component" | "name" | "value" | "line" | "isGuess"> {
   /**
    * The kind of problem. "deprecated", "ignored" and "not-listed" are warnings. All others are errors, which stop the
    * component from working as intended.
@@ -80,7 +80,7 @@ interface CheckedComponent {
 }
 
 /** The result of checking one occurrence of a flag. */
-interface FlagResult extends Pick<FlagUse, "component" | "name" | "version"> {
+interface FlagResult extends Pick<FlagOccurrence, "component" | "name" | "version"> {
   readonly finding: FlagFinding | undefined;
   readonly isTooOld: boolean;
   readonly isValueOpen: boolean;
@@ -137,20 +137,20 @@ export function checkConfigText(
 }
 
 /** Returns the errors and warnings for flags that have already been parsed. */
-export const validateFlagUses = (
-  uses: readonly FlagUse[],
+export const validateFlagOccurrences = (
+  uses: readonly FlagOccurrence[],
   versions: ConfigCheckVersions,
   tables: ConfigTables
 ): FlagFinding[] => uses.flatMap((use) => checkFlagUse(use, versions, tables).finding ?? []);
 
-function checkFlagUse(original: FlagUse, versions: ConfigCheckVersions, tables: ConfigTables): FlagResult {
+function checkFlagUse(original: FlagOccurrence, versions: ConfigCheckVersions, tables: ConfigTables): FlagResult {
   const use = {...original, version: resolveVersion(original, versions, tables)};
   const {component, name, value, line, isGuess, version} = use;
   const oldest = tables.oldestVersions.find(({components}) => components.includes(component))?.version;
   const isTooOld = version !== undefined && oldest !== undefined && !isVersionAtLeast(version, oldest);
 
   const spans = listFlagHistory(tables, component, name);
-  const flag = spans.find((span) => version !== undefined && existsInVersion(span, version)) ?? spans.at(-1);
+  const flag = spans.find((span) => version !== undefined && flagExistsInVersion(span, version)) ?? spans.at(-1);
   const nameFinding = checkName(use, isTooOld, spans, tables);
   const valueFinding =
     (nameFinding && !isWarning(nameFinding)) || isTooOld || !flag ? undefined : validateFlagValue(use, flag, tables);
@@ -162,7 +162,7 @@ function checkFlagUse(original: FlagUse, versions: ConfigCheckVersions, tables: 
 
 type NameProblem = Pick<FlagFinding, "problem" | "message"> & Partial<Pick<FlagFinding, "replacement" | "source">>;
 
-function checkName(use: FlagUse, isTooOld: boolean, spans: readonly ComponentFlagRow[], tables: ConfigTables) {
+function checkName(use: FlagOccurrence, isTooOld: boolean, spans: readonly ComponentFlagRow[], tables: ConfigTables) {
   const problem = isTooOld ? undefined : findNameProblem(use, spans);
   const wrong = findKnownFlagMistake(use, tables);
   const source = wrong?.source ?? spans[0]?.source ?? "";
@@ -173,14 +173,14 @@ function checkName(use: FlagUse, isTooOld: boolean, spans: readonly ComponentFla
   const instead = replacement === "nothing" ? "Remove the flag" : `Use ${replacement} instead`;
   const message = `${use.name} in ${formatComponent(use)}: ${why}. ${instead}`;
   const isAccepted = spans.some((span) =>
-    use.version && !isTooOld ? existsInVersion(span, use.version) : isTooOld || !span.removed
+    use.version && !isTooOld ? flagExistsInVersion(span, use.version) : isTooOld || !span.removed
   );
   return {problem: isAccepted ? (problem?.problem ?? "ignored") : "wrong", replacement, message, source} as const;
 }
 
-const formatComponent = ({component, version}: FlagUse) => `${component}${version ? ` ${version}` : ""}`;
+const formatComponent = ({component, version}: FlagOccurrence) => `${component}${version ? ` ${version}` : ""}`;
 
-function findNameProblem(use: FlagUse, spans: readonly ComponentFlagRow[]): NameProblem | undefined {
+function findNameProblem(use: FlagOccurrence, spans: readonly ComponentFlagRow[]): NameProblem | undefined {
   const {component, name, version} = use;
   const label = formatComponent(use);
   if (!spans.length && isComplete(component))
@@ -189,7 +189,7 @@ function findNameProblem(use: FlagUse, spans: readonly ComponentFlagRow[]): Name
   if (!spans.length) return {problem: "not-listed", message: unlisted};
 
   if (!version) return undefined;
-  const flag = spans.find((span) => existsInVersion(span, version));
+  const flag = spans.find((span) => flagExistsInVersion(span, version));
   if (flag)
     return isFlagDeprecated(flag, version)
       ? {problem: "deprecated", message: `${name} is deprecated in ${label}`}
@@ -206,7 +206,10 @@ function findNameProblem(use: FlagUse, spans: readonly ComponentFlagRow[]): Name
 const isComplete = (component: ConfigComponent) => fullyCatalogedComponents.some((complete) => complete === component);
 
 /** Returns the component that accepts the most flags in a list, or `undefined` if none accepts more than half. */
-function guessComponent(flags: readonly Pick<FlagUse, "name">[], tables: ConfigTables): ConfigComponent | undefined {
+function guessComponent(
+  flags: readonly Pick<FlagOccurrence, "name">[],
+  tables: ConfigTables
+): ConfigComponent | undefined {
   const countListed = (component: ConfigComponent) =>
     flags.filter(({name}) => isFlagInCatalog({component, name}, tables)).length;
   const best = greatest(configComponents, countListed);
@@ -220,7 +223,7 @@ function guessComponent(flags: readonly Pick<FlagUse, "name">[], tables: ConfigT
  * Returns `undefined` if the version is unknown, as for etcd under a Kubernetes version that the catalog lacks.
  */
 function resolveVersion(
-  {component, version, kubernetes}: FlagUse,
+  {component, version, kubernetes}: FlagOccurrence,
   versions: ConfigCheckVersions,
   tables: ConfigTables
 ) {

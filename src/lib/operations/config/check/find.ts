@@ -6,10 +6,10 @@ import type {ConfigTables} from "../../../catalog/tables.js";
 import {getProviderFacts, getProviderManager, providersWithManager} from "../../../catalog/vocabulary.js";
 import {listFlagHistory} from "../flags.js";
 import {type ConfigLine, scanConfigDocuments, stripNamePunctuation} from "./lines.js";
-import {getOperatorProviderLabel, operatorFieldToFlag} from "./operator.js";
+import {convertOperatorFieldToFlag, getOperatorProviderLabel} from "./operator.js";
 
 /** One occurrence of a command-line flag in a configuration text. */
-export interface FlagUse {
+export interface FlagOccurrence {
   readonly component: ConfigComponent;
   /** The name of the flag, with two leading dashes. */
   readonly name: string;
@@ -29,7 +29,7 @@ export interface FlagUse {
   readonly kubernetes?: string | undefined;
 }
 
-type LooseFlag = Omit<FlagUse, "component">;
+type LooseFlag = Omit<FlagOccurrence, "component">;
 
 /** A container or program that has flags but is not in the flag catalog, such as a sidecar. */
 export interface UnknownContainer {
@@ -76,7 +76,7 @@ function indexComponentNames(text: string, {componentNames, managers}: ConfigTab
   ]);
 }
 
-type ComponentFlag = Pick<FlagUse, "component" | "name">;
+type ComponentFlag = Pick<FlagOccurrence, "component" | "name">;
 
 /** Returns whether the catalog lists a flag for its component, either in some version or as a known mistake. */
 export const isFlagInCatalog = ({component, name}: ComponentFlag, tables: ConfigTables): boolean =>
@@ -90,7 +90,7 @@ export const findKnownFlagMistake = (
   wrongFlags.find((row) => row.component === component && row.name === name);
 
 interface FoundFlags {
-  flags: FlagUse[];
+  flags: FlagOccurrence[];
   /** The flags that have no identifiable component, grouped by the list that they appear in. */
   loose: LooseFlag[][];
   unknown: UnknownContainer[];
@@ -104,7 +104,7 @@ interface FoundFlags {
  */
 export function findFlagsInText(text: string, tables: ConfigTables): FoundFlags {
   const names = indexComponentNames(text, tables);
-  const flags: FlagUse[] = [];
+  const flags: FlagOccurrence[] = [];
   const unknown = new Map<string, UnknownContainer>();
   const loose = new Map<string, LooseFlag[]>();
   const accounts: ServiceAccountReference[] = [];
@@ -156,7 +156,7 @@ const FLAG = new RegExp(
  * only if the flag catalog lists them.
  */
 function parseFlags(line: ConfigLine) {
-  const text = operatorFieldToFlag(line) ?? normalizeFlags(line);
+  const text = convertOperatorFieldToFlag(line) ?? normalizeFlags(line);
   if (!text.includes("-")) return [];
   const first = text.search(/(?<![\w./$-])--[A-Za-z]/);
   const before = first < 0 ? text : text.slice(0, first);

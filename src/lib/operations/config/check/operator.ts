@@ -35,7 +35,7 @@ const FLAGS_BY_FIELD = new Map([
 ]);
 
 /** Converts a field under `spec.manager` to a flag such as "--sync-period=10m". Returns `undefined` for other lines. */
-export function operatorFieldToFlag({key, value, above, children: below}: ConfigLine): string | undefined {
+export function convertOperatorFieldToFlag({key, value, above, children: below}: ConfigLine): string | undefined {
   let path = key;
   let ancestor = above;
   for (let steps = 0; steps < 2 && ancestor && ancestor.key !== "manager"; steps++) {

@@ -4,8 +4,8 @@ import type {ComponentFlagRow} from "../../../catalog/flag-schemas.js";
 import type {ConfigTables} from "../../../catalog/tables.js";
 import {isVersionAtLeast} from "../../../catalog/versions.js";
 import {findProviderFacts} from "../../../catalog/vocabulary.js";
-import {existsInVersion, type FlagRange, listFlagRanges} from "../flags.js";
-import type {FlagUse} from "./find.js";
+import {type FlagValueConstraint, flagExistsInVersion, listFlagValueConstraints} from "../flags.js";
+import type {FlagOccurrence} from "./find.js";
 
 /** The reason that a flag value is invalid: it cannot be parsed, is out of range, or names an unknown feature gate. */
 export interface FlagValueProblem {
@@ -42,7 +42,7 @@ const CUSTOM_FORMATS = new Map([
  * Returns whether a flag's value takes effect although the component ignores most values of that flag. For example,
  * --watch-cache-sizes honors only a size of 0.
  */
-export const isEffectiveFlagValue = ({name, value}: FlagUse): boolean =>
+export const isEffectiveFlagValue = ({name, value}: FlagOccurrence): boolean =>
   CUSTOM_FORMATS.get(name)?.heeded.test(value) ?? false;
 
 /** Replaces each `${NAME:=value}` or `${NAME:-value}` in a text with its default value. */
@@ -57,7 +57,7 @@ const hasPlaceholder = (value: string) => /\$|\{\{|<[^<>]*>/.test(value);
  * validated, such as a file path.
  */
 export function validateFlagValue(
-  use: FlagUse,
+  use: FlagOccurrence,
   flag: ComponentFlagRow,
   tables: ConfigTables
 ): FlagValueProblem | "open" | undefined {
@@ -75,7 +75,7 @@ export function validateFlagValue(
     return {problem: "bad-value", message, source: flag.source};
   }
 
-  const ranges = listFlagRanges(use, tables);
+  const ranges = listFlagValueConstraints(use, tables);
   for (const row of ranges) {
     const expected = row.among.length ? checkChoices(row.among, value) : checkBounds(row, flag.type, value);
     const message = `${name} in ${component} must be ${expected}, got ${JSON.stringify(value)}. ${row.why}`;
@@ -87,7 +87,11 @@ export function validateFlagValue(
 const checkChoices = (among: readonly string[], value: string) =>
   value.split(",").every((entry) => !entry || among.includes(entry)) ? undefined : `one of ${among.join(", ")}`;
 
-function checkBounds({min, max}: FlagRange, type: ComponentFlagRow["type"], value: string): string | undefined {
+function checkBounds(
+  {min, max}: FlagValueConstraint,
+  type: ComponentFlagRow["type"],
+  value: string
+): string | undefined {
   const amount = type === "duration" ? parseDurationSeconds(value) : Number(value.replaceAll("_", ""));
   const unit = type === "duration" ? " s" : "";
   if (min !== null && amount < min) return `at least ${min}${unit}`;
@@ -111,7 +115,7 @@ type AcceptedName = Pick<ComponentFlagRow, "name" | "since" | "removed" | "sourc
  * and for versions older than the catalog.
  */
 function listAcceptedNames(
-  {component, name, version}: FlagUse,
+  {component, name, version}: FlagOccurrence,
   {featureGates, admissionPlugins}: ConfigTables
 ): AcceptedName[] {
   // All Kubernetes components share one package of feature gates.
@@ -132,7 +136,7 @@ function listAcceptedNames(
   return [...accepted, ...coreGates.map((row) => ({...row, since: "v0.0", removed: null}))];
 }
 
-function checkNames(use: FlagUse, known: readonly AcceptedName[]): FlagValueProblem | undefined {
+function checkNames(use: FlagOccurrence, known: readonly AcceptedName[]): FlagValueProblem | undefined {
   const {component, name, version, value} = use;
   const label = `${name} in ${component}${version ? ` ${version}` : ""}`;
   const isGates = name === "--feature-gates";
@@ -141,7 +145,7 @@ function checkNames(use: FlagUse, known: readonly AcceptedName[]): FlagValueProb
     const row = known.find((entry) => entry.name === itemName.replace(/^kube:/, ""));
     const source = row?.source ?? known[0]?.source ?? "";
     const isAll = isGates && /^All(?:Alpha|Beta)$/.test(itemName);
-    if (!isAll && !(row && (version === undefined || existsInVersion(row, version)))) {
+    if (!isAll && !(row && (version === undefined || flagExistsInVersion(row, version)))) {
       const span = row ? ` (added in ${row.since}${row.removed ? `, removed in ${row.removed}` : ""})` : "";
       const message = `${label} does not accept the ${isGates ? "feature gate" : "plugin"} ${JSON.stringify(itemName)}${span}. The component would fail to start`;
       return {problem: isGates ? "unknown-gate" : "out-of-range", message, source};

@@ -8,7 +8,7 @@ import {needsClusterTemplates} from "../providers.js";
 import {
   type ManifestTemplateParams,
   renderComponentSettings,
-  renderNamedObjects,
+  renderObjectTemplatesById,
   toClusterctlTemplateYaml
 } from "../template-renderer.js";
 
@@ -63,12 +63,15 @@ function buildChartProxies(row: ClusterAddonRow, context: ConfigContext) {
   const values = id === "aws/ccm" ? renderComponentSettings("aws-ccm", context) : [];
   const {mtu, isRouted} = tables.providerTemplates.find((template) => template.provider === provider) ?? {};
   const params = {isRouted, mtu, arguments: values.map(formatFlagArgument)};
-  const text = toClusterctlTemplateYaml(renderNamedObjects(tables, `values/${addon === "cni" ? addon : id}`, params), {
-    once: true
-  });
+  const text = toClusterctlTemplateYaml(
+    renderObjectTemplatesById(tables, `values/${addon === "cni" ? addon : id}`, params),
+    {
+      once: true
+    }
+  );
 
   const proxy = (overrides: ManifestTemplateParams) =>
-    renderNamedObjects(tables, "chart-proxy", {...row, labels: buildAddonSelectorLabels([row]), ...overrides});
+    renderObjectTemplatesById(tables, "chart-proxy", {...row, labels: buildAddonSelectorLabels([row]), ...overrides});
   const definitions = crdChart ? proxy({chart: crdChart, release: `${release}-definitions`, values: undefined}) : [];
   return {objects: [...definitions, ...proxy({values: text})], values};
 }

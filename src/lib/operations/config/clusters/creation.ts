@@ -1,6 +1,6 @@
 // Derives the timeouts for creating machines and clusters from the rollout plan, and generates the scale test script.
 
-import {getConfigRuleRow} from "../../../catalog/flags.js";
+import {getConfigParameterRow} from "../../../catalog/flags.js";
 import {getProviderFacts} from "../../../catalog/vocabulary.js";
 import {estimateRollout} from "../../../rollout/rollout.js";
 import {fields, type Scenario} from "../../../scenario/fields.js";
@@ -13,7 +13,7 @@ import {
   listWorkloadClusterNamespaces
 } from "../context.js";
 import {renderScriptFile, renderSettingsWithoutDefaults} from "../template-renderer.js";
-import {resolveClusterApiVersion} from "../versions.js";
+import {resolveCapiObjectApiVersion} from "../versions.js";
 import {listWorkloadClusterSizes} from "./sizes.js";
 
 const STEP_MINUTES = 5;
@@ -51,7 +51,7 @@ interface BatchTimes {
 }
 
 /** Returns the minutes needed to start one machine, and to create the rollout's slowest batch of workload clusters. */
-export function estimateBatchTimes(context: ConfigContext): BatchTimes {
+export function estimateStartupAndBatchMinutes(context: ConfigContext): BatchTimes {
   const {value, source} = findStartupRule(context);
   return {start: value, batch: batchMinutes(context, "longer"), source};
 }
@@ -60,11 +60,11 @@ export function estimateBatchTimes(context: ConfigContext): BatchTimes {
 export function computeClusterCreationTimeout(context: ConfigContext): string {
   // Control plane machines start one at a time, and the workers start together with the second control plane machine.
   const machines = Math.max(2, ...listWorkloadClusterSizes(context.plan).map((size) => size.controlPlaneMachines));
-  return `${getConfigRuleRow(context, "batch-timeout-times").value * machines * findStartupRule(context).value}m`;
+  return `${getConfigParameterRow(context, "batch-timeout-times").value * machines * findStartupRule(context).value}m`;
 }
 
 function findStartupRule(context: ConfigContext) {
-  return getConfigRuleRow(
+  return getConfigParameterRow(
     context,
     getProviderFacts(context.plan.scenario.provider).machinesOn === "bare-metal" ? "host-startup" : "vm-startup"
   );
@@ -96,8 +96,8 @@ const PROVISIONING_FIELDS = ["prismConcurrency", "prismCreateSeconds"] as const;
 /** Generates the scale test script, which creates the planned workload clusters batch by batch. */
 export function generateScaleTestScript(context: FleetConfigContext): ConfigFile {
   const phases = estimateRollout(context.plan, context.catalog).batches.phases.filter(({batches}) => batches > 0);
-  const {start, batch} = estimateBatchTimes(context);
-  const times = getConfigRuleRow(context, "batch-timeout-times");
+  const {start, batch} = estimateStartupAndBatchMinutes(context);
+  const times = getConfigParameterRow(context, "batch-timeout-times");
   const timeout = `${Math.ceil((times.value * (start + batch)) / STEP_MINUTES) * STEP_MINUTES}m`;
 
   const phaseParams = phases.map((phase) => ({
@@ -110,7 +110,7 @@ export function generateScaleTestScript(context: FleetConfigContext): ConfigFile
   return renderScriptFile("scale-test/create-clusters.sh", context, {
     planned: {
       timeout: `\${TIMEOUT:-${timeout}}`,
-      condition: resolveClusterApiVersion(context).condition,
+      condition: resolveCapiObjectApiVersion(context).condition,
       namespaces: `(${listWorkloadClusterNamespaces(context).join(" ")})`,
       phases: formatBashArray(phases.map(({clusters, size, pauseSeconds}) => `"${clusters} ${size} ${pauseSeconds}"`))
     },

@@ -57,7 +57,7 @@ export const countClusterWorkers = ({workers}: Pick<ClusterSize, "workers">): nu
  * Returns the workload cluster sizes that need a cluster template. Clusters that a hosted control plane provider
  * creates need none.
  */
-export function listTemplatedClusterSizes(context: ConfigContext): ClusterSize[] {
+export function listClusterSizesNeedingTemplates(context: ConfigContext): ClusterSize[] {
   const controlPlaneProvider = findHostedControlPlaneProvider(context);
   return listWorkloadClusterSizes(context.plan).filter(
     ({controlPlaneMachines}) => controlPlaneMachines > 0 || !controlPlaneProvider

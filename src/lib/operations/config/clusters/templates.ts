@@ -3,11 +3,11 @@
 
 import {group} from "d3-array";
 import type {InfrastructureKindsRow} from "../../../catalog/flag-schemas.js";
-import {getConfigRuleValue} from "../../../catalog/flags.js";
+import {getConfigParameterValue} from "../../../catalog/flags.js";
 import type {Catalog, ConfigTables} from "../../../catalog/tables.js";
 import {isActiveInVersion, isVersionAtLeast} from "../../../catalog/versions.js";
 import {getProviderManager} from "../../../catalog/vocabulary.js";
-import {getRuleRow} from "../../../model/catalog-lookup.js";
+import {getModelParameterRow} from "../../../model/catalog-lookup.js";
 import {formatCount, formatNumber} from "../../../text/format.js";
 import {type ConfigFile, type ConfigSetting, createConfigFile} from "../config-file.js";
 import {type ConfigContext, type FleetConfigContext, formatVariableReference} from "../context.js";
@@ -16,15 +16,15 @@ import {usesClusterApiForWorkloads} from "../providers.js";
 import {
   createKustomizationFile,
   type ManifestTemplateParams,
-  renderNamedObjects,
   renderObjectTemplate,
+  renderObjectTemplatesById,
   renderScriptFile,
   toClusterctlTemplateYaml
 } from "../template-renderer.js";
-import {resolveClusterApiVersion} from "../versions.js";
+import {resolveCapiObjectApiVersion} from "../versions.js";
 import {buildAddonSelectorLabels, formatAddonComments, listRequiredAddons} from "./addons.js";
 import {computeNodeStartupTimeout} from "./creation.js";
-import {type ClusterSize, listTemplatedClusterSizes} from "./sizes.js";
+import {type ClusterSize, listClusterSizesNeedingTemplates} from "./sizes.js";
 
 /**
  * The templates for an infrastructure provider's objects, from its template.yaml, with the plan's values filled in.
@@ -51,13 +51,13 @@ export function resolveInfrastructureTemplate(context: ConfigContext): Infrastru
   if (!row) return undefined;
   if (!template) throw new Error(`providers/${provider}/template.yaml: no entry ${row.clusterKind}`);
 
-  const api = resolveClusterApiVersion(context);
+  const api = resolveCapiObjectApiVersion(context);
   const params = {
     version: providerVersion(row),
     api: api.version,
     apiVersion: row.apiVersion,
     machines: formatNumber(plan.scenario.machines),
-    diskGB: getSystemDiskRule(catalog).value,
+    diskGB: getSystemDiskSizeParameter(catalog).value,
     clusterNameArgument: api.isV1beta2 ? "2/value" : "cluster-name"
   };
   return {row, ...(renderObjectTemplate(template, params) as typeof template)};
@@ -68,8 +68,8 @@ const appliesToVersion = (row: InfrastructureKindsRow, version: string) =>
   version === "" ? row.until === null : isActiveInVersion(row, version);
 
 /** Returns the model parameter for the size of a node's system disk, in GB. */
-export const getSystemDiskRule = (catalog: Catalog): Catalog["rules"][number] =>
-  getRuleRow(catalog, "node-system-storage");
+export const getSystemDiskSizeParameter = (catalog: Catalog): Catalog["rules"][number] =>
+  getModelParameterRow(catalog, "node-system-storage");
 
 const UPSTREAM = "clusters/upstream";
 
@@ -92,11 +92,11 @@ export function findUpstreamTemplate(
  * template. Published templates are preferred because providers test them.
  */
 export const listSizesWithoutUpstreamTemplate = (context: ConfigContext): ClusterSize[] =>
-  listTemplatedClusterSizes(context).filter((size) => !findUpstreamTemplate(size, context));
+  listClusterSizesNeedingTemplates(context).filter((size) => !findUpstreamTemplate(size, context));
 
 export function generateClusterTemplates(
   context: FleetConfigContext,
-  sizes = listTemplatedClusterSizes(context)
+  sizes = listClusterSizesNeedingTemplates(context)
 ): ConfigFile[] {
   const builder = createClusterObjectBuilder(context);
   if (!builder) return [];
@@ -198,7 +198,7 @@ export function createClusterObjectBuilder(context: FleetConfigContext): Cluster
   const infrastructure = resolveInfrastructureTemplate(context);
   if (!infrastructure) return undefined;
   const {machines, row} = infrastructure;
-  const api = resolveClusterApiVersion(context);
+  const api = resolveCapiObjectApiVersion(context);
 
   const startup = computeNodeStartupTimeout(context);
   const common: ManifestTemplateParams = {
@@ -222,7 +222,7 @@ export function createClusterObjectBuilder(context: FleetConfigContext): Cluster
   };
 
   const render = (id: string, params: ManifestTemplateParams = {}) =>
-    renderNamedObjects(context.tables, id, {...common, ...params});
+    renderObjectTemplatesById(context.tables, id, {...common, ...params});
   return {
     api: api.version,
     infrastructure,
@@ -238,8 +238,8 @@ const omitIfEmpty = (fields: object) => (Object.keys(fields).length ? fields : u
 /** Returns the node drain and node deletion timeouts, in seconds. */
 function deletionSeconds(context: Pick<FleetConfigContext, "tables">) {
   return {
-    drainSeconds: getConfigRuleValue(context, "drain-timeout") * 60,
-    deletionSeconds: getConfigRuleValue(context, "node-deletion-timeout") * 60
+    drainSeconds: getConfigParameterValue(context, "drain-timeout") * 60,
+    deletionSeconds: getConfigParameterValue(context, "node-deletion-timeout") * 60
   };
 }
 
@@ -264,7 +264,7 @@ function kubeadmValues(
 
 function diskValue({disk}: InfrastructureTemplate, {catalog}: FleetConfigContext): ConfigSetting[] {
   if (!disk) return [];
-  const {value, why, source} = getSystemDiskRule(catalog);
+  const {value, why, source} = getSystemDiskSizeParameter(catalog);
   const isDefault = value === disk.default;
   return [{name: `${disk.field} (GB)`, component: "cluster", value, default: disk.default, isDefault, why, source}];
 }
@@ -277,7 +277,7 @@ const formatExports = (variables: Readonly<Record<string, string>>) =>
  */
 export function generateUpstreamTemplatePatches(
   context: FleetConfigContext,
-  sizes = listTemplatedClusterSizes(context),
+  sizes = listClusterSizesNeedingTemplates(context),
   changes: object[] = []
 ): ConfigFile[] {
   const builder = createClusterObjectBuilder(context);
@@ -305,7 +305,9 @@ export function generateUpstreamTemplatePatches(
 }
 
 export function generateUpstreamVariablesFile(context: FleetConfigContext): ConfigFile[] {
-  const upstream = listTemplatedClusterSizes(context).flatMap((size) => findUpstreamTemplate(size, context) ?? [])[0];
+  const upstream = listClusterSizesNeedingTemplates(context).flatMap(
+    (size) => findUpstreamTemplate(size, context) ?? []
+  )[0];
   if (!upstream) return [];
   const text = ["# shellcheck shell=bash disable=SC2016", ...formatExports(upstream.variables), ""].join("\n");
   const about =
@@ -328,7 +330,7 @@ function plannedChanges(
   return [
     ...builder.render("upstream-changes", {controlPlaneMachines, workers: workers[0]}),
     ...versions.flatMap(([api, version]) =>
-      renderNamedObjects(context.tables, "upstream-deletion", {...deletionSeconds(context), api, version})
+      renderObjectTemplatesById(context.tables, "upstream-deletion", {...deletionSeconds(context), api, version})
     )
   ];
 }

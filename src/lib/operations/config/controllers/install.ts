@@ -11,26 +11,26 @@ import {
   isSmallFleet,
   listShardNumbers
 } from "../context.js";
-import {filterNonDefaultSettings, formatFlagArgument} from "../flags.js";
+import {formatFlagArgument, omitDefaultSettings} from "../flags.js";
 import {
   type ManifestTemplateParams,
   renderManifestFile,
-  renderNamedObjects,
+  renderObjectTemplatesById,
   renderScriptFile,
   renderTextTemplate,
   toClusterctlTemplateYaml
 } from "../template-renderer.js";
 import {
+  findCompanionOperatorManifestUrl,
   findControllerCredentials,
   findControllerNeedingCredentials,
-  findResourceControllerManifestUrl,
-  getProviderControllerExtras,
+  getProviderControllerDependencies,
   getVersionVariableName,
-  type InstalledProvider,
+  type InstallVersionArgument,
   listAuxiliaryProviders,
-  listProductVersions,
+  listInstallVersionArguments,
   listProvidersToInstall,
-  type ProductVersion
+  type ProviderToInstall
 } from "./installed.js";
 import {generateControllerPatches, generateControllersKustomization, getProviderManifestPath} from "./kustomize.js";
 import {
@@ -71,7 +71,7 @@ export function generateControllerInstallFiles(context: ConfigContext): ConfigFi
 function buildInstallParams(managers: readonly TunedController[], context: ConfigContext): ManifestTemplateParams {
   const {plan, versions} = context;
   const {shards} = plan.management;
-  const products = listProductVersions(managers, context);
+  const products = listInstallVersionArguments(managers, context);
   const clusterctlProducts = products.filter(({variable}) => variable !== "operator");
   const bareMetalOperator = managers.find(({component}) => component === "bmo");
   const infrastructureManagers = managers.filter(({manager}) => manager === "infrastructure");
@@ -91,7 +91,7 @@ function buildInstallParams(managers: readonly TunedController[], context: Confi
     hostOperator: bareMetalOperator?.version,
     hostNamespace: bareMetalOperator?.row.namespace,
     hostDeployment: bareMetalOperator?.row.deployment,
-    resourceController: findResourceControllerManifestUrl(managers, context),
+    resourceController: findCompanionOperatorManifestUrl(managers, context),
     wanted: installedProviders.map((provider) => `want ${provider.kind} ${provider.flag} ${quotedName(provider)}`),
     fetched: [
       ...installedProviders.filter(({manager}) => manager).map(fetchLine),
@@ -127,18 +127,18 @@ function buildInstallParams(managers: readonly TunedController[], context: Confi
 /** The URL of the Kustomize directory in the Bare Metal Operator's repository, from which its manifests are built. */
 const HOST_OPERATOR = "https://github.com/metal3-io/baremetal-operator/config";
 
-const argumentLine = ({variable: name, displayName, version}: ProductVersion, index: number) =>
+const argumentLine = ({variable: name, displayName, version}: InstallVersionArgument, index: number) =>
   `${name}=\${${index + 1}:?"pass the version of ${displayName}: ${version} or a later patch release"}`;
 
-const quotedName = ({manager, name}: InstalledProvider) =>
+const quotedName = ({manager, name}: ProviderToInstall) =>
   manager ? `"${name}:$${getVersionVariableName(manager)}"` : name;
 
-const fetchLine = (provider: InstalledProvider) =>
+const fetchLine = (provider: ProviderToInstall) =>
   `clusterctl generate provider ${provider.flag} ${quotedName(provider)} --write-to ${getProviderManifestPath(provider)}`;
 
 function describeManager({row, settings: flags, environment}: TunedController): string {
   const settings = [...flags, ...environment];
-  const changed = filterNonDefaultSettings(settings).map(({name, value}) => `\`${name}=${value}\``);
+  const changed = omitDefaultSettings(settings).map(({name, value}) => `\`${name}=${value}\``);
   const unchanged = settings.filter(({isDefault}) => isDefault).map(({name, value}) => `\`${name}\` (${value})`);
   const set = changed.length ? `Sets ${changed.join(", ")}.` : "No flags are changed.";
   return `- ${row.deployment}: ${set}${unchanged.length ? ` Left at the default: ${unchanged.join(", ")}.` : ""}`;
@@ -165,7 +165,7 @@ function withoutCredentials(context: ConfigContext): string | undefined {
   const assignments = findControllerCredentials(context)?.variables.map((name) => `${name}=none`);
   return assignments
     ? assignments.join(" ")
-    : getProviderControllerExtras(context)
+    : getProviderControllerDependencies(context)
         .emptyVariables?.map((name) => `${name}=`)
         .join(" ");
 }
@@ -183,9 +183,9 @@ function credentialCommand(managers: readonly TunedController[], context: Config
  * Generates the script that patches the installed controllers. Returns no file if the fleet is small and all
  * load-related flags keep their defaults.
  */
-export function generatePatchScriptIfNeeded(context: ConfigContext): ConfigFile[] {
+export function generateControllerPatchScriptIfNeeded(context: ConfigContext): ConfigFile[] {
   const changed = tuneControllers(context).flatMap((manager) =>
-    filterNonDefaultSettings([...manager.settings, ...manager.environment])
+    omitDefaultSettings([...manager.settings, ...manager.environment])
   );
   // These flags do not indicate load: the burst follows the QPS limit, and up.sh enables leader election.
   const isTuned = changed.some(({name}) => !["--kube-api-burst", "--leader-elect"].includes(name));
@@ -213,7 +213,7 @@ function formatPatchCommand(manager: TunedController, context: ConfigContext): s
     `patch_manager ${namespace} ${deployment} ${container}`,
     `'${JSON.stringify(toContainerResources(resources))}'`,
     `${chooseControllerReplicas(manager)} '${JSON.stringify(buildControllerAffinity(manager, context))}'`,
-    ...filterNonDefaultSettings(settings).map(formatFlagArgument),
+    ...omitDefaultSettings(settings).map(formatFlagArgument),
     ...(defaults.length ? [["--", ...defaults].join(" ")] : [])
   ].join(" \\\n  ");
 
@@ -247,7 +247,7 @@ export function generateOperatorProviderManifest(context: ConfigContext): Config
     labels: undefined
   }));
   const providers = installedProviders.flatMap(({manager, ...provider}) =>
-    renderNamedObjects(context.tables, "operator-provider", {
+    renderObjectTemplatesById(context.tables, "operator-provider", {
       ...provider,
       version: manager && formatVersion(manager),
       configSecret: manager && manager === authenticatedManager ? secret : undefined,
@@ -258,8 +258,11 @@ export function generateOperatorProviderManifest(context: ConfigContext): Config
 
   return createConfigFile({
     path: "operator/providers.yaml",
-    text: toClusterctlTemplateYaml([...renderNamedObjects(context.tables, "namespaces", {namespaces}), ...providers]),
-    about: `Installs the controllers with the Cluster API Operator, as an alternative to controllers/. First install the operator and cert-manager from their Helm charts, and fill in the latest patch versions.${variables}${findResourceControllerManifestUrl(managers, context) ? " CAPO does not start without the OpenStack Resource Controller. To install it, see controllers/README.md." : ""}`,
+    text: toClusterctlTemplateYaml([
+      ...renderObjectTemplatesById(context.tables, "namespaces", {namespaces}),
+      ...providers
+    ]),
+    about: `Installs the controllers with the Cluster API Operator, as an alternative to controllers/. First install the operator and cert-manager from their Helm charts, and fill in the latest patch versions.${variables}${findCompanionOperatorManifestUrl(managers, context) ? " CAPO does not start without the OpenStack Resource Controller. To install it, see controllers/README.md." : ""}`,
     values: installedProviders.flatMap(({manager}) => (manager ? [...manager.settings, ...manager.resources] : []))
   });
 }
@@ -270,9 +273,7 @@ const formatVersion = (manager: TunedController) =>
     : manager.version;
 
 function buildDeploymentSpec(manager: TunedController, context: ConfigContext): object {
-  const args = Object.fromEntries(
-    filterNonDefaultSettings(manager.settings).map(({name, value}) => [name, String(value)])
-  );
+  const args = Object.fromEntries(omitDefaultSettings(manager.settings).map(({name, value}) => [name, String(value)]));
   const container = {
     name: manager.row.container,
     ...(Object.keys(args).length ? {args} : {}),

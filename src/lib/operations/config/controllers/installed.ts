@@ -11,7 +11,7 @@ import type {TunedController} from "./settings.js";
 type ProviderTemplate = ConfigTables["providerTemplates"][number];
 
 /** A Cluster API provider to install, with its Cluster API Operator kind, its clusterctl flag and its name. */
-export interface InstalledProvider {
+export interface ProviderToInstall {
   readonly kind: string;
   readonly flag: string;
   readonly name: string;
@@ -24,7 +24,7 @@ export interface InstalledProvider {
   readonly release?: string | undefined;
 }
 
-type ProviderIdentity = Pick<InstalledProvider, "kind" | "flag" | "name">;
+type ProviderIdentity = Pick<ProviderToInstall, "kind" | "flag" | "name">;
 
 const infrastructure = (name: string): ProviderIdentity => ({
   kind: "InfrastructureProvider",
@@ -48,7 +48,7 @@ const clusterctlNames: Readonly<Partial<Record<TunedController["component"], Pro
 export function listProvidersToInstall(
   managers: readonly TunedController[],
   context: ConfigContext
-): InstalledProvider[] {
+): ProviderToInstall[] {
   const tuned = managers.flatMap((manager) => {
     const identity = clusterctlNames[manager.component];
     return identity ? [{...identity, namespace: manager.row.namespace, manager}] : [];
@@ -57,7 +57,7 @@ export function listProvidersToInstall(
 }
 
 /** Returns the infrastructure controller's requirements other than credentials, such as an IPAM provider. */
-export const getProviderControllerExtras = ({
+export const getProviderControllerDependencies = ({
   plan,
   tables
 }: Pick<ConfigContext, "plan" | "tables">): NonNullable<ProviderTemplate["extras"]> =>
@@ -70,14 +70,14 @@ const findProviderManager = (managers: readonly TunedController[]) =>
 export function listAuxiliaryProviders(
   managers: readonly TunedController[],
   {plan, tables, versions}: ConfigContext
-): InstalledProvider[] {
+): ProviderToInstall[] {
   // This release implements the v1beta2 contract, according to its metadata.yaml.
   const release = isVersionAtLeast(versions.capi, "v1.11") ? "v0.6.4" : undefined;
   const hasCharts = tables.addons.some(
     ({provider, by}) => provider === plan.scenario.provider && by === "HelmChartProxy"
   );
   const providerManager = findProviderManager(managers);
-  const {ipam} = getProviderControllerExtras({plan, tables});
+  const {ipam} = getProviderControllerDependencies({plan, tables});
 
   return [
     ...(hasCharts ? [{kind: "AddonProvider", flag: "--addon", name: "helm", namespace: "caaph-system", release}] : []),
@@ -109,7 +109,7 @@ export const getVersionVariableName = ({
 /**
  * The version of Cluster API, the infrastructure provider or the Bare Metal Operator, as an install script argument.
  */
-export interface ProductVersion {
+export interface InstallVersionArgument {
   /** The shell variable that holds the version. */
   variable: string;
   /** The product's name, for use in a sentence. */
@@ -118,10 +118,10 @@ export interface ProductVersion {
 }
 
 /** Returns the versions that the install scripts take as arguments, in argument order. */
-export function listProductVersions(
+export function listInstallVersionArguments(
   managers: readonly TunedController[],
   {catalog}: Pick<ConfigContext, "catalog">
-): ProductVersion[] {
+): InstallVersionArgument[] {
   const products = {capi: "Cluster API", provider: "the provider", operator: "the Bare Metal Operator"};
   return Object.entries(products).flatMap(([variable, displayName]) => {
     const manager = managers.find((candidate) => getVersionVariableName(candidate) === variable);
@@ -148,12 +148,12 @@ export const findControllerNeedingCredentials = (
  * Returns the manifest URL of an additional operator that the infrastructure provider depends on, such as the OpenStack
  * Resource Controller. Returns `undefined` if the provider needs none.
  */
-export function findResourceControllerManifestUrl(
+export function findCompanionOperatorManifestUrl(
   managers: readonly TunedController[],
   context: Pick<ConfigContext, "plan" | "tables">
 ): string | undefined {
   const providerManager = findProviderManager(managers);
-  const releases = getProviderControllerExtras(context).operatorReleases;
+  const releases = getProviderControllerDependencies(context).operatorReleases;
   const version =
     providerManager &&
     releases &&

@@ -10,13 +10,13 @@ import {
   formatShardWatchNamespace,
   listShardNumbers
 } from "../context.js";
-import {createFlagSetting, filterNonDefaultSettings, formatFlagArgument, isFlagSupported} from "../flags.js";
-import {createKustomizationFile, renderManifestFile, renderNamedObjects, toYaml} from "../template-renderer.js";
+import {createFlagSetting, formatFlagArgument, isFlagSupported, omitDefaultSettings} from "../flags.js";
+import {createKustomizationFile, renderManifestFile, renderObjectTemplatesById, toYaml} from "../template-renderer.js";
 import {
   findControllerCredentials,
   findControllerNeedingCredentials,
-  type InstalledProvider,
-  listAuxiliaryProviders
+  listAuxiliaryProviders,
+  type ProviderToInstall
 } from "./installed.js";
 import {
   buildControllerAffinity,
@@ -33,7 +33,7 @@ const getDirectory = ({row}: Pick<TunedController, "row">) => (row.shardable ? "
 const AUXILIARY_DIRECTORY = "beside";
 
 /** Returns the path, relative to controllers/, where fetch-components.sh saves a provider's manifests. */
-export const getProviderManifestPath = ({manager, name}: Pick<InstalledProvider, "manager" | "name">): string =>
+export const getProviderManifestPath = ({manager, name}: Pick<ProviderToInstall, "manager" | "name">): string =>
   `${manager ? `${getDirectory(manager)}/${manager.component}` : `${AUXILIARY_DIRECTORY}/${name}`}-components.yaml`;
 
 const baseName = (path: string) => path.slice(path.lastIndexOf("/") + 1);
@@ -65,7 +65,7 @@ function formatMergePatch(
   resources: readonly ConfigSetting[],
   context: ConfigContext
 ): string {
-  const env = filterNonDefaultSettings(manager.environment).map(({name, value}) => ({name, value: String(value)}));
+  const env = omitDefaultSettings(manager.environment).map(({name, value}) => ({name, value: String(value)}));
   const {requests, limits} = toContainerResources(resources);
   const params = {
     ...manager.row,
@@ -74,7 +74,7 @@ function formatMergePatch(
     env: env.length ? env : undefined,
     resources: {requests, limits: findProviderFacts(manager.component)?.limitsCpu ? {...limits, cpu: null} : limits}
   };
-  return toYaml(...renderNamedObjects(context.tables, "manager", params));
+  return toYaml(...renderObjectTemplatesById(context.tables, "manager", params));
 }
 
 /**
@@ -112,7 +112,7 @@ export function generateControllersKustomization(
 function generatePatches(manager: TunedController, context: ConfigContext): ConfigFile[] {
   const {settings, environment, resources, row, component} = manager;
   const path = `controllers/${getDirectory(manager)}/${component}`;
-  const changed = filterNonDefaultSettings(settings);
+  const changed = omitDefaultSettings(settings);
 
   const argumentsFile = createConfigFile({
     path: `${path}-arguments.yaml`,
@@ -150,7 +150,7 @@ function folderKustomization(folder: string, allTuned: readonly TunedController[
  * because Kustomize rejects duplicates.
  */
 function auxiliaryKustomization(
-  auxiliary: readonly InstalledProvider[],
+  auxiliary: readonly ProviderToInstall[],
   managers: readonly TunedController[]
 ): ConfigFile {
   const inSharedNamespace = auxiliary.filter(({namespace}) => managers.some(({row}) => row.namespace === namespace));

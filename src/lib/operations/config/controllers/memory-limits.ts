@@ -1,10 +1,14 @@
 // Generates the script that sets memory requests and limits for platform pods whose caches grow with the fleet.
 
-import {getConfigRuleValue} from "../../../catalog/flags.js";
+import {getConfigParameterValue} from "../../../catalog/flags.js";
 import {evaluateAsNumbers, toEstimate} from "../../../engine/value.js";
 import {createSizingContext} from "../../../sizing/base/context.js";
 import {findManagementClusterContext} from "../../../sizing/base/environments.js";
-import {countWatchedObjects, estimateComponentRequestRange, resolvePlatform} from "../../../sizing/demand/platform.js";
+import {
+  countWatchedObjects,
+  estimateComponentRequestRange,
+  getConfiguredPlatform
+} from "../../../sizing/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
 import {type ConfigContext, isSmallFleet, requireLargestClusterDemand} from "../context.js";
 import {renderScriptFile} from "../template-renderer.js";
@@ -19,9 +23,9 @@ export function generateMemoryLimitScript(config: ConfigContext): ConfigFile[] {
   const {plan, catalog} = config;
   const demand = requireLargestClusterDemand(config);
   const context = findManagementClusterContext(demand.id, plan.management, createSizingContext(plan.scenario, catalog));
-  const {components} = resolvePlatform(context);
-  const floor = getConfigRuleValue(config, "manager-memory-floor");
-  const step = getConfigRuleValue(config, "manager-memory-step");
+  const {components} = getConfiguredPlatform(context);
+  const floor = getConfigParameterValue(config, "manager-memory-floor");
+  const step = getConfigParameterValue(config, "manager-memory-step");
   const formatRounded = (...mib: number[]) => mib.map((amount) => step * Math.ceil(amount / step)).join(" ");
 
   const rows = catalog.components.filter(

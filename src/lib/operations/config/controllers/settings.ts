@@ -1,13 +1,13 @@
 // Computes the flags, environment variables, resources and replica count of each Cluster API controller from the plan's
 // demand.
 
-import {getConfigRuleValue} from "../../../catalog/flags.js";
+import {getConfigParameterValue} from "../../../catalog/flags.js";
 import type {CapiDefault} from "../../../catalog/reference-schemas.js";
 import {getControllerDefault as capiDefault} from "../../../catalog/versions.js";
 import {type CapiComponent, type ControllerManagerId, findProviderFacts} from "../../../catalog/vocabulary.js";
 import {evaluateAsNumbers} from "../../../engine/value.js";
-import type {BillLine} from "../../../model/bill.js";
-import {getRuleValue} from "../../../model/catalog-lookup.js";
+import type {PlanBomLine} from "../../../model/bill.js";
+import {getModelParameterValue} from "../../../model/catalog-lookup.js";
 import {getDemandConstantRow, getLimitRow} from "../../../sizing/base/context.js";
 import {findControllerNodeGroup} from "../../../sizing/cluster/limit-usage.js";
 import {
@@ -26,15 +26,15 @@ import {
   findScaleTestedDefault,
   isFlagDeprecated,
   isFlagSupported,
-  listFlagRanges
+  listFlagValueConstraints
 } from "../flags.js";
 import {
   type ControllerDeployment,
   countControllerInstances,
-  listControllerDeployments,
-  matchesPlannedController
+  isPlannedTuningApplicable,
+  listControllerDeployments
 } from "../providers.js";
-import {renderNamedObjects} from "../template-renderer.js";
+import {renderObjectTemplatesById} from "../template-renderer.js";
 
 /**
  * Returns the flag that enables leader election, if the upstream manifest omits it. Without leader election, two CAPM3
@@ -74,7 +74,7 @@ function syncSettings(deployment: ControllerDeployment, context: ConfigContext):
   if (!isFlagSupported(context.tables, component, name, version)) return [];
 
   const {syncPeriodMin} = context.plan.scenario;
-  const limit = findSyncPeriodCap(deployment, context);
+  const limit = findExceededSyncPeriodMaximum(deployment, context);
   if (limit) {
     const why = `Capped at ${limit.minutes} minutes instead of the planned ${syncPeriodMin}. ${limit.reason}`;
     return [createFlagSetting(context, {component, name, value: `${limit.minutes}m`, why, source: limit.source})];
@@ -84,9 +84,9 @@ function syncSettings(deployment: ControllerDeployment, context: ConfigContext):
     ({id}) => id === deployment.manager
   )?.tunedRestartMinutes;
   const catchUp = Math.ceil(restart?.likely ?? 0);
-  const longest = evaluateAsNumbers(() => getRuleValue(context.catalog, "longest-sync-period"));
+  const longest = evaluateAsNumbers(() => getModelParameterValue(context.catalog, "longest-sync-period"));
   if (catchUp > syncPeriodMin && longest > syncPeriodMin) {
-    const multiplier = getConfigRuleValue(context, "sync-period-restarts");
+    const multiplier = getConfigParameterValue(context, "sync-period-restarts");
     const why = `The controller needs ${catchUp} minutes to catch up after a restart, and must finish before the next resync. The period is ${multiplier} times that long, up to ${longest} minutes. Formula: min(${longest}, ${multiplier} × ${catchUp})`;
     const value = `${Math.min(longest, multiplier * catchUp)}m`;
     return [createFlagSetting(context, {component, name, value, why, source: "headroom"})];
@@ -107,12 +107,14 @@ interface SyncPeriodCap {
  * Returns the longest --sync-period that a controller accepts if the planned period is longer, and otherwise
  * `undefined`.
  */
-export function findSyncPeriodCap(
+export function findExceededSyncPeriodMaximum(
   {component, version}: ControllerDeployment,
   {plan, tables}: ConfigContext
 ): SyncPeriodCap | undefined {
   const {syncPeriodMin} = plan.scenario;
-  const row = listFlagRanges({component, name: "--sync-period", version}, tables).find(({max}) => max !== null);
+  const row = listFlagValueConstraints({component, name: "--sync-period", version}, tables).find(
+    ({max}) => max !== null
+  );
   if (!row?.max || syncPeriodMin * 60 <= row.max) return undefined;
   return {minutes: row.max / 60, reason: row.why, source: row.source};
 }
@@ -199,7 +201,7 @@ function computeWorkers(
     context
   );
   const matchesPlan =
-    reconciler && matchesPlannedController(deployment, context) && value === reconciler.concurrency.likely;
+    reconciler && isPlannedTuningApplicable(deployment, context) && value === reconciler.concurrency.likely;
   const path = `demand.managementClusters.${cluster}.reconcilers.${id}.concurrency.likely`;
   const why = `Enough workers for ${load}, and at least the default of ${defaultValue}. Formula: ${formula}`;
   return {value, why, explain: matchesPlan ? path : undefined};
@@ -252,7 +254,7 @@ function computeQpsLimit(deployment: ControllerDeployment, context: ConfigContex
   const {id: cluster, controllers} = requireLargestClusterDemand(context);
   const controller = controllers.find(({id}) => id === deployment.manager);
   const calls = estimateControllerQps(deployment, context);
-  const share = evaluateAsNumbers(() => getRuleValue(context.catalog, "qps-used"));
+  const share = evaluateAsNumbers(() => getModelParameterValue(context.catalog, "qps-used"));
 
   const defaultValue = defaultNumber(QPS, deployment, context);
   const needed = tunedClientQpsFormula.apply(defaultValue, calls, share);
@@ -261,7 +263,7 @@ function computeQpsLimit(deployment: ControllerDeployment, context: ConfigContex
 
   const formula = tunedClientQpsFormula.format(String(defaultValue), formatSixSignificantDigits(calls), String(share));
   const why = `Enough for ${formatRoundedNumber(calls)} requests/s at ${share}% utilization, and at least the default of ${defaultValue}. Formula: ${formula}`;
-  const matchesPlan = matchesPlannedController(deployment, context) && value === controller?.tunedQps;
+  const matchesPlan = isPlannedTuningApplicable(deployment, context) && value === controller?.tunedQps;
   return {
     value,
     why: scaled !== undefined && scaled > needed ? explainScaledDefault(scaled) : why,
@@ -275,7 +277,7 @@ const explainScaledDefault = (scaled: number) =>
 
 function computeWorkersForRate(rate: number, defaultValue: number, context: ConfigContext) {
   const seconds = getDemandConstantRow("seconds-per-reconcile", context.catalog).likely;
-  const busy = evaluateAsNumbers(() => getRuleValue(context.catalog, "workers-busy"));
+  const busy = evaluateAsNumbers(() => getModelParameterValue(context.catalog, "workers-busy"));
   return {
     value: reconcilerConcurrencyFormula.apply(defaultValue, rate, seconds, busy),
     formula: reconcilerConcurrencyFormula.format(
@@ -305,10 +307,11 @@ const countedBy = (component: CapiComponent, id: string, {tables}: ConfigContext
  */
 function computeBareMetalWorkers(deployment: ControllerDeployment, context: ConfigContext) {
   // The operator polls one host per machine, regardless of the sync period.
-  const perSecond = requireLargestClusterDemand(context).machines / getConfigRuleValue(context, "bmo-poll-seconds");
+  const perSecond =
+    requireLargestClusterDemand(context).machines / getConfigParameterValue(context, "bmo-poll-seconds");
   const {value, load} = computeWorkersForRate(perSecond / countControllerInstances(deployment, context), 0, context);
-  const minDefaultWorkers = getConfigRuleValue(context, "bmo-fewest-workers");
-  const maxDefaultWorkers = getConfigRuleValue(context, "bmo-default-workers");
+  const minDefaultWorkers = getConfigParameterValue(context, "bmo-fewest-workers");
+  const maxDefaultWorkers = getConfigParameterValue(context, "bmo-default-workers");
   if (value <= minDefaultWorkers) {
     const why = `0 selects the default of at least ${minDefaultWorkers} workers. The plan requires only ${value}`;
     return {value: 0, why};
@@ -326,7 +329,7 @@ export function estimateControllerQps(deployment: ControllerDeployment, context:
   const controller = requireLargestClusterDemand(context).controllers.find(({id}) => id === deployment.manager);
   const calls =
     deployment.component === "bmo"
-      ? (countConcurrentHosts(context) / getConfigRuleValue(context, "bmo-busy-seconds")) *
+      ? (countConcurrentHosts(context) / getConfigParameterValue(context, "bmo-busy-seconds")) *
         getDemandConstantRow("calls-per-reconcile", context.catalog).likely
       : (controller?.callsPerSecond.likely ?? 0);
   return calls / countControllerInstances(deployment, context);
@@ -400,7 +403,8 @@ function describeFixedRateLimit({component, version}: ControllerDeployment, {cat
 }
 
 function describeFixedSyncPeriod({component, version}: ControllerDeployment, context: ConfigContext): string {
-  if (component === "bmo") return `it polls each host every ${getConfigRuleValue(context, "bmo-poll-seconds")} seconds`;
+  if (component === "bmo")
+    return `it polls each host every ${getConfigParameterValue(context, "bmo-poll-seconds")} seconds`;
   const minutes = capiDefault(context.catalog, component, "sync-period-min", version);
   return minutes == null ? "the controller-runtime default applies" : `the period is fixed at ${minutes} minutes`;
 }
@@ -481,7 +485,7 @@ function computeResourceSettings(
       of: row.deployment,
       name: `spec.template.spec.containers.resources.${end}.${key}`,
       value: `${amount}${unit}`,
-      why: `${basis}${share}${capNote}${explainBorrowedEstimate(from?.id, component)}. Formula: ${why}, rounded up to a multiple of ${getConfigRuleValue(context, kind.step)}${unit}`,
+      why: `${basis}${share}${capNote}${explainBorrowedEstimate(from?.id, component)}. Formula: ${why}, rounded up to a multiple of ${getConfigParameterValue(context, kind.step)}${unit}`,
       source: "headroom",
       explain: `${path}.${from?.id}.${figure}.${level}`
     });
@@ -534,7 +538,7 @@ function computeRequestAndLimit(
 ) {
   const demandAt = (level: Level) =>
     ((selectDemand(manager, kind.figure, level, context)?.[kind.figure][level] ?? 0) * kind.times) / instances;
-  const rule = (id: string) => getConfigRuleValue(context, id);
+  const rule = (id: string) => getConfigParameterValue(context, id);
   const floor = rule(kind.floor);
   const step = rule(kind.step);
   const multiplier = rule("manager-limit-times");
@@ -558,7 +562,7 @@ function computeRequestAndLimit(
  * Returns the BOM line for the nodes that run the controllers in the largest management cluster. These can be the
  * control plane nodes.
  */
-function managerNode({plan}: Pick<ConfigContext, "plan">): BillLine {
+function managerNode({plan}: Pick<ConfigContext, "plan">): PlanBomLine {
   const {largestManagementCluster: id} = plan.ladder;
   const lines = plan.bill.filter(({managementCluster}) => managementCluster === id);
   const line = findControllerNodeGroup(lines)?.row ?? lines[0];
@@ -580,4 +584,4 @@ export function chooseControllerReplicas({row, component, settings}: Tuned): num
 export const buildControllerAffinity = (
   {row}: Pick<ControllerDeployment, "row">,
   {tables}: Pick<ConfigContext, "tables">
-): object | undefined => renderNamedObjects(tables, "manager-affinity", {podLabel: row.podLabel})[0];
+): object | undefined => renderObjectTemplatesById(tables, "manager-affinity", {podLabel: row.podLabel})[0];

@@ -1,7 +1,7 @@
 // Generates the Prometheus alerting rules, with thresholds derived from the plan.
 
 import {group} from "d3-array";
-import {ALERT_THRESHOLD_PATTERN, getConfigRuleValue, parseAlertThreshold} from "../../../catalog/flags.js";
+import {ALERT_THRESHOLD_PATTERN, getConfigParameterValue, parseAlertThreshold} from "../../../catalog/flags.js";
 import type {AlertRow} from "../../../catalog/operations-schemas.js";
 import type {TargetMetricId} from "../../../catalog/vocabulary.js";
 import {isMetricAvailable} from "../../../plan/plan.js";
@@ -9,7 +9,7 @@ import {estimateRollout} from "../../../rollout/rollout.js";
 import {widenPromqlRangeWindows} from "../../../sizing/demand/targets.js";
 import {formatCount, formatRoundedNumber, lowerFirst} from "../../../text/format.js";
 import {excludeForwardedSeries} from "../../../text/promql.js";
-import {estimateBatchTimes} from "../clusters/creation.js";
+import {estimateStartupAndBatchMinutes} from "../clusters/creation.js";
 import {type ConfigFile, type ConfigSetting, createSettingWithoutDefault} from "../config-file.js";
 import {type FleetConfigContext, formatSixSignificantDigits, requireLargestClusterDemand} from "../context.js";
 import {renderManifestFile} from "../template-renderer.js";
@@ -130,7 +130,7 @@ function quotaShare(context: FleetConfigContext): Threshold | undefined {
 /** Returns the etcd peer latency threshold in seconds, which allows for the planned round-trip time between members. */
 function peerLatency(context: FleetConfigContext, defaultThreshold: number): Threshold {
   const {rttMs} = context.plan.scenario;
-  const times = getConfigRuleValue(context, "peer-rtt-times");
+  const times = getConfigParameterValue(context, "peer-rtt-times");
   const why = `${defaultThreshold} s or ${times}× the RTT between etcd members (${rttMs} ms), whichever is higher`;
   return {value: Math.max(defaultThreshold, (times * rttMs) / 1_000), why, source: "S000", explain: "scenario.rttMs"};
 }
@@ -166,7 +166,7 @@ function clusterAge(context: FleetConfigContext): Threshold {
 
 /** Returns the seconds needed to create one batch of machines and then start `starts` machines in sequence. */
 function ageAfter(starts: number, startupOrder: string, context: FleetConfigContext): Threshold {
-  const {start, batch, source} = estimateBatchTimes(context);
+  const {start, batch, source} = estimateStartupAndBatchMinutes(context);
   const minutes = Math.ceil(batch + starts * start);
   const why = `Equals ${formatCount(minutes, "minutes")}. Allows ${formatRoundedNumber(batch)} min to create a batch of machines, plus ${starts} consecutive startups of ${start} min each (${startupOrder})`;
   return {value: minutes * 60, why, source};
@@ -189,7 +189,7 @@ function objectsPerType(context: FleetConfigContext): Threshold | undefined {
   if (limit?.unit !== "objects" || isTenantResource) return undefined;
   const {capacity, demand, source} = limit;
 
-  const growth = getConfigRuleValue(context, "alert-growth");
+  const growth = getConfigParameterValue(context, "alert-growth");
   const isOver = demand >= capacity;
   const value = isOver ? scaleUp(demand, growth) : capacity;
   const why = isOver
@@ -203,7 +203,7 @@ const scaleUp = (count: number, growth: number) => Math.ceil(count * growth - 1e
 
 function seriesThreshold(context: FleetConfigContext): Threshold {
   const {id, series: demand} = requireLargestClusterDemand(context);
-  const growth = getConfigRuleValue(context, "alert-growth");
+  const growth = getConfigParameterValue(context, "alert-growth");
   const why = `Slightly above the plan's high estimate of the series count. Formula: ceil(${growth} × ${formatSixSignificantDigits(demand.high)})`;
   return {
     value: scaleUp(demand.high, growth),

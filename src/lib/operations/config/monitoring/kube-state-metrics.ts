@@ -2,7 +2,7 @@
 // load it.
 
 import {group} from "d3-array";
-import type {StateMetricRow} from "../../../catalog/flag-schemas.js";
+import type {KubeStateMetricRow} from "../../../catalog/flag-schemas.js";
 import {isActiveInVersion} from "../../../catalog/versions.js";
 import {resolvePlatformId} from "../../../sizing/demand/platform.js";
 import type {ConfigFile} from "../config-file.js";
@@ -12,11 +12,11 @@ import {
   type ManifestTemplateParams,
   renderComponentSettings,
   renderManifestFile,
-  renderNamedObjects,
+  renderObjectTemplatesById,
   renderSettingsWithoutDefaults,
   toYaml
 } from "../template-renderer.js";
-import {resolveClusterApiVersion} from "../versions.js";
+import {resolveCapiObjectApiVersion} from "../versions.js";
 import {computeScrapeTiming, formatMemoryRequestAndLimit} from "./prometheus.js";
 
 /**
@@ -42,7 +42,7 @@ export function generateMonitoringHelmValues(context: FleetConfigContext): Confi
 
 export function generateKubeStateMetricsFiles(context: FleetConfigContext): ConfigFile[] {
   const metrics = listClusterApiStateMetrics(context);
-  const version = resolveClusterApiVersion(context).version;
+  const version = resolveCapiObjectApiVersion(context).version;
   const resources = [...group(metrics, ({object}) => object).values()].map((definitions) =>
     buildResourceParams(definitions, context)
   );
@@ -56,7 +56,7 @@ export function generateKubeStateMetricsFiles(context: FleetConfigContext): Conf
     renderManifestFile("monitoring/kube-state-metrics-config.yaml", context, {
       params: {
         count: metrics.length,
-        definitions: toYaml(...renderNamedObjects(context.tables, "state-definitions", {resources, version}))
+        definitions: toYaml(...renderObjectTemplatesById(context.tables, "state-definitions", {resources, version}))
       },
       values: renderSettingsWithoutDefaults(context, "state-definitions", {...context.versions, version})
     }),
@@ -69,17 +69,17 @@ export function generateKubeStateMetricsFiles(context: FleetConfigContext): Conf
 export const listClusterApiStateMetrics = ({
   tables,
   versions
-}: Pick<ConfigContext, "tables" | "versions">): StateMetricRow[] =>
+}: Pick<ConfigContext, "tables" | "versions">): KubeStateMetricRow[] =>
   tables.stateMetrics.filter((row) => isActiveInVersion(row, versions.capi));
 
 function buildResourceParams(
-  definitions: readonly StateMetricRow[],
+  definitions: readonly KubeStateMetricRow[],
   {tables}: FleetConfigContext
 ): ManifestTemplateParams {
   const prefix = `capi_${definitions[0]?.object.toLowerCase()}`;
   const metrics = definitions.flatMap(({metric, help, type, path, labels, states}) => {
     const paths = labels.map((label) => label.split("=")).map(([name, path = ""]) => [name, path.split(".")]);
-    return renderNamedObjects(tables, `state-metric/${type}`, {
+    return renderObjectTemplatesById(tables, `state-metric/${type}`, {
       name: metric.slice(prefix.length + 1),
       help,
       states,

@@ -8,7 +8,7 @@ import {
   findPlatformInstaller,
   hasExternalEtcd,
   isSmallFleet,
-  listManagementClusterSites
+  listManagementClusterLocations
 } from "../context.js";
 import {generateApfManifest} from "../control-plane.js";
 import {renderManifestFile} from "../template-renderer.js";
@@ -84,7 +84,7 @@ export function generateManagementObjectsManifest(context: FleetConfigContext): 
  */
 export function generateMonitoringStackFiles(context: FleetConfigContext): ConfigFile[] {
   const sidecars = usesThanos(context.plan)
-    ? listManagementClusterSites(context.plan).map((site) => generateThanosSidecarServices(site, context))
+    ? listManagementClusterLocations(context.plan).map((site) => generateThanosSidecarServices(site, context))
     : [];
   return [
     generateMonitoringHelmValues(context),
@@ -97,7 +97,7 @@ export function generateMonitoringStackFiles(context: FleetConfigContext): Confi
 
 const objectFiles = (context: FleetConfigContext) => [...forAnyPrometheus(context), ...forBundledPrometheus(context)];
 
-export const generateSeparateMonitoringFiles = (context: FleetConfigContext): ConfigFile[] => [
+export const generateMonitorAlertAndDashboardFiles = (context: FleetConfigContext): ConfigFile[] => [
   ...objectFiles(context),
   generateGrafanaDashboard(context)
 ];

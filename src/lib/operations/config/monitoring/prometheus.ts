@@ -4,7 +4,7 @@
 import {range} from "d3-array";
 import type {Estimate} from "../../../engine/estimates.js";
 import {evaluateAsNumbers} from "../../../engine/value.js";
-import {getRuleRow} from "../../../model/catalog-lookup.js";
+import {getModelParameterRow} from "../../../model/catalog-lookup.js";
 import {listAllClusterDemands} from "../../../plan/plan.js";
 import {createSizingContext} from "../../../sizing/base/context.js";
 import type {ManagementClusterDemand} from "../../../sizing/demand/demand.js";
@@ -19,10 +19,10 @@ import {
   formatVariableReference,
   hasExternalEtcd,
   listEtcdPlaceholderHosts,
-  listManagementClusterSites,
+  listManagementClusterLocations,
   listShardNumbers,
   listWorkloadClusterNamespaces,
-  type ManagementClusterSite,
+  type ManagementClusterLocation,
   requireLargestClusterDemand
 } from "../context.js";
 import {type ControllerDeployment, listControllerDeployments} from "../providers.js";
@@ -50,7 +50,7 @@ export function countPlannedPrometheusShards(context: Pick<FleetConfigContext, "
  * prometheusNameByShard.
  */
 export function listPrometheusPodSuffixes(context: Pick<FleetConfigContext, "plan" | "catalog">): string[] {
-  const replicas = range(getRuleRow(context.catalog, "prometheus-replicas").value);
+  const replicas = range(getModelParameterRow(context.catalog, "prometheus-replicas").value);
   return range(countPlannedPrometheusShards(context)).flatMap((shard) =>
     replicas.map((replica) => (shard ? `shard-${shard}-${replica}` : String(replica)))
   );
@@ -141,7 +141,7 @@ export function generateControlPlaneMonitors(context: FleetConfigContext): Confi
 export function generateEtcdScrapeConfigs(context: FleetConfigContext): ConfigFile[] {
   if (!hasExternalEtcd(context)) return [];
   const {params, values} = computeScrapeTiming(context);
-  return listManagementClusterSites(context.plan).map(({id, path}) => {
+  return listManagementClusterLocations(context.plan).map(({id, path}) => {
     const targetsVariable = formatEtcdTargetsVariableName(id);
     const placeholders = listEtcdPlaceholderHosts(context, id).map((host) => `${host}:${ETCD_METRICS_PORT}`);
     const members = context.addresses?.get(targetsVariable) ?? placeholders;
@@ -160,7 +160,7 @@ export function generateEtcdScrapeConfigs(context: FleetConfigContext): ConfigFi
 const LOOKBACK_SECONDS = 300;
 
 export function generatePrometheusManifests(context: FleetConfigContext): ConfigFile[] {
-  return listManagementClusterSites(context.plan).flatMap((site, index) => {
+  return listManagementClusterLocations(context.plan).flatMap((site, index) => {
     const totalDemand = listAllClusterDemands(context.plan)[index];
     if (!totalDemand) return [];
     const demand = computeShardDemand(totalDemand, countPlannedPrometheusShards(context));
@@ -175,7 +175,7 @@ export function generatePrometheusManifests(context: FleetConfigContext): Config
 }
 
 function buildPrometheusParams(
-  {id, regionSlug: region}: ManagementClusterSite,
+  {id, regionSlug: region}: ManagementClusterLocation,
   demand: ManagementClusterDemand,
   context: FleetConfigContext
 ) {
@@ -185,7 +185,7 @@ function buildPrometheusParams(
   return {
     id,
     region,
-    replicas: getRuleRow(context.catalog, "prometheus-replicas").value,
+    replicas: getModelParameterRow(context.catalog, "prometheus-replicas").value,
     parts: shardCount > 1 ? shardCount : undefined,
     ownNodes: context.plan.bill.some(({role}) => role === "observability"),
     interval: formatInterval(context),
@@ -195,7 +195,7 @@ function buildPrometheusParams(
     ownEtcd: hasExternalEtcd(context),
     cpu: `${millicores(demand.prometheusCores.likely)}m`,
     ...computeMemory(demand, context),
-    diskShare: getRuleRow(context.catalog, "prometheus-disk-share").value,
+    diskShare: getModelParameterRow(context.catalog, "prometheus-disk-share").value,
     storage: formatVolumeSize(demand, context),
     thanos: usesThanos(context.plan)
   };
@@ -272,7 +272,9 @@ const MIN_REQUESTS_PER_SECOND = 5;
 export function generateRemoteWriteFiles(context: FleetConfigContext): ConfigFile[] {
   if (!context.plan.scenario.centraliseMetrics) return [];
   const rate = computeRateLimit(context);
-  const replicas = range(getRuleRow(context.catalog, "prometheus-replicas").value).map((replica) => ({replica}));
+  const replicas = range(getModelParameterRow(context.catalog, "prometheus-replicas").value).map((replica) => ({
+    replica
+  }));
   const several = listWorkloadClusterNamespaces(context).length > 1;
   return [
     renderManifestFile("monitoring/remote-write.yaml", context, {

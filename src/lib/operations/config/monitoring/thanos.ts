@@ -4,13 +4,13 @@ import {range} from "d3-array";
 import {getProviderFacts} from "../../../catalog/vocabulary.js";
 import {usesThanos} from "../../../sizing/fleet/size-fleet.js";
 import {type ConfigFile, type ConfigSetting, joinYamlFiles} from "../config-file.js";
-import {type FleetConfigContext, listManagementClusterSites, type ManagementClusterSite} from "../context.js";
+import {type FleetConfigContext, listManagementClusterLocations, type ManagementClusterLocation} from "../context.js";
 import {
-  filterNonDefaultSettings,
   formatFlagArgument,
   getComponentVersion,
   isFlagSupported,
-  LATEST_THANOS_VERSION
+  LATEST_THANOS_VERSION,
+  omitDefaultSettings
 } from "../flags.js";
 import {
   renderComponentSettings,
@@ -20,7 +20,7 @@ import {
   toYaml
 } from "../template-renderer.js";
 import {formatThanosSidecarsVariableName} from "../user-values/address-names.js";
-import {resolveClusterApiVersion} from "../versions.js";
+import {resolveCapiObjectApiVersion} from "../versions.js";
 import {listPrometheusPodSuffixes} from "./prometheus.js";
 
 /** Generates one manifest for the fleet-wide Thanos components, plus the setup script and the object store Secret. */
@@ -30,7 +30,7 @@ export function generateThanosFiles(context: FleetConfigContext): ConfigFile[] {
     "Thanos Query, Store Gateway and Compactor for the whole fleet. Set the sidecar addresses with THANOS_SIDECARS_* in values.sh. Apply this file only to the management cluster that hosts the centralized metrics: kubectl apply --server-side -f thanos.yaml.";
   return [
     joinYamlFiles("thanos.yaml", about, generateFleetComponents(context)),
-    renderScriptFile("metrics.sh", context, {params: {api: resolveClusterApiVersion(context).version}}),
+    renderScriptFile("metrics.sh", context, {params: {api: resolveCapiObjectApiVersion(context).version}}),
     objectStoreSecret(context)
   ];
 }
@@ -39,7 +39,7 @@ export function generateThanosFiles(context: FleetConfigContext): ConfigFile[] {
 export function generateThanosKustomizeTree(context: FleetConfigContext): ConfigFile[] {
   if (!usesThanos(context.plan)) return [];
   return [
-    ...listManagementClusterSites(context.plan).map((site) => generateThanosSidecarServices(site, context)),
+    ...listManagementClusterLocations(context.plan).map((site) => generateThanosSidecarServices(site, context)),
     renderManifestFile("object-store/kustomization.yaml", context),
     renderScriptFile("thanos/start-sidecar.sh", context, {values: computeThanosFlags("thanos-sidecar", context)}),
     ...generateFleetComponents(context),
@@ -48,7 +48,7 @@ export function generateThanosKustomizeTree(context: FleetConfigContext): Config
 }
 
 export function generateThanosSidecarServices(
-  {id, path}: ManagementClusterSite,
+  {id, path}: ManagementClusterLocation,
   context: FleetConfigContext
 ): ConfigFile {
   const params = {id, pods: listPrometheusPodSuffixes(context).map((pod) => ({pod}))};
@@ -59,7 +59,7 @@ export function generateThanosSidecarServices(
 }
 
 function generateFleetComponents(context: FleetConfigContext): ConfigFile[] {
-  const sidecars = listManagementClusterSites(context.plan).flatMap(({id}) => {
+  const sidecars = listManagementClusterLocations(context.plan).flatMap(({id}) => {
     const placeholders = listPrometheusPodSuffixes(context).map(
       (pod) => `thanos-sidecar-${pod}.${id}.example.com:10901`
     );
@@ -143,7 +143,7 @@ function generateComponent({name, role}: (typeof thanosComponents)[number], cont
       unpriced: !line,
       replicas: line?.instances ?? 1,
       shares: buildStoreSharding(context),
-      flags: filterNonDefaultSettings(values).map(formatFlag),
+      flags: omitDefaultSettings(values).map(formatFlag),
       cpu: line && String(line.vcpu.plan),
       memory: line && `${line.memoryGiB.plan}Gi`,
       disk: name === "compact" ? Math.ceil(plan.demand.fleet.compactorDiskGB.likely) : (line?.storageGB.plan ?? 100)

@@ -6,8 +6,8 @@ import {
   ETCD_METRICS_FILE_NAME,
   type FleetConfigContext,
   hasExternalEtcd,
-  listManagementClusterSites,
-  type ManagementClusterSite
+  listManagementClusterLocations,
+  type ManagementClusterLocation
 } from "../context.js";
 import {listPrometheusPodSuffixes} from "../monitoring/prometheus.js";
 import {
@@ -21,7 +21,7 @@ import {
  * A variable in values.sh in which the user lists endpoints or URLs, such as the etcd endpoints. Headroom copies them
  * into the generated manifests.
  */
-export interface AddressSetting {
+export interface AddressVariable {
   /** The variable in values.sh. Its value is a list separated by spaces. */
   readonly name: string;
   readonly description: string;
@@ -45,8 +45,8 @@ const PLACEHOLDER =
 export const isPlaceholderAddress = (address: string): boolean => PLACEHOLDER.test(address);
 
 /** Returns the endpoint and URL variables in values.sh that the generated files at `paths` use. */
-export function listAddressSettings(paths: readonly string[], context: FleetConfigContext): AddressSetting[] {
-  const sites = listManagementClusterSites(context.plan);
+export function listAddressVariables(paths: readonly string[], context: FleetConfigContext): AddressVariable[] {
+  const sites = listManagementClusterLocations(context.plan);
   const settings = [
     gitRepository,
     etcdEndpoints(context),
@@ -56,7 +56,7 @@ export function listAddressSettings(paths: readonly string[], context: FleetConf
   return settings.filter((setting) => setting.paths.some((path) => paths.includes(path)));
 }
 
-const gitRepository: AddressSetting = {
+const gitRepository: AddressVariable = {
   name: GIT_REPOSITORY_URL_VARIABLE,
   description: "URL of the Git repository that Argo CD syncs this directory from",
   example: "https://github.com/acme/fleet.git",
@@ -70,7 +70,7 @@ const gitRepository: AddressSetting = {
   }
 };
 
-function etcdEndpoints(context: FleetConfigContext): AddressSetting {
+function etcdEndpoints(context: FleetConfigContext): AddressVariable {
   return {
     name: ETCD_ENDPOINTS_VARIABLE,
     description: "External etcd client URLs for kubeadm",
@@ -82,7 +82,7 @@ function etcdEndpoints(context: FleetConfigContext): AddressSetting {
   };
 }
 
-function etcdTargets({id, path}: ManagementClusterSite, context: FleetConfigContext): AddressSetting {
+function etcdTargets({id, path}: ManagementClusterLocation, context: FleetConfigContext): AddressVariable {
   return {
     name: formatEtcdTargetsVariableName(id),
     description: `Metrics addresses of the etcd members in ${id}`,
@@ -94,7 +94,7 @@ function etcdTargets({id, path}: ManagementClusterSite, context: FleetConfigCont
   };
 }
 
-function thanosSidecars({id}: ManagementClusterSite, context: FleetConfigContext): AddressSetting {
+function thanosSidecars({id}: ManagementClusterLocation, context: FleetConfigContext): AddressVariable {
   return {
     name: formatThanosSidecarsVariableName(id),
     description: `Load balancer addresses of the thanos-sidecar-* Services in ${id}`,

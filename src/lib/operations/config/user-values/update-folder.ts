@@ -7,15 +7,15 @@ import type {FleetConfigContext} from "../context.js";
 import {detectOptionalFileGroups, generateConfigFiles, hasGeneratedHeader, listShellVariables} from "../files.js";
 import type {ConfigNotice} from "../notices.js";
 import {findVariableReferences} from "../template-renderer.js";
-import {type AddressSetting, isPlaceholderAddress, listAddressSettings} from "./addresses.js";
+import {type AddressVariable, isPlaceholderAddress, listAddressVariables} from "./addresses.js";
 import {findLastNonEmptyAssignment, parseShellAssignments, type ShellAssignment} from "./assignments.js";
 import {
-  reportAddressCountMismatches,
-  reportFileNotOverwritten,
-  reportMigratedValues,
-  reportMissingAddresses,
-  reportMissingVariables,
-  reportPreservedEdits
+  describeAddressCountMismatches,
+  describeFileNotOverwritten,
+  describeMigratedValues,
+  describeMissingAddresses,
+  describeMissingVariables,
+  describePreservedEdits
 } from "./value-notices.js";
 import {
   findUserEditedAssignments,
@@ -47,7 +47,7 @@ export function planConfigFolderUpdate(
   const groups = [...requestedGroups, ...findExistingGroups(context, read)];
   const defaultFiles = generateConfigFiles(context, groups);
   const variables = listShellVariables(context);
-  const settings = listAddressSettings(
+  const settings = listAddressVariables(
     defaultFiles.map(({path}) => path),
     context
   );
@@ -69,10 +69,10 @@ export function planConfigFolderUpdate(
   const isNewFolder = valuesText === undefined && previous === "";
   const entries = valuesText === undefined ? parseShellAssignments(previous) : [...values, ...edits];
   const notices = [
-    ...(isNewFolder ? [] : reportMissingVariables(variables, entries)),
-    ...(isNewFolder ? [] : reportMissingAddresses(settings, addresses, values)),
-    ...reportAddressCountMismatches(settings, addresses),
-    ...keptPaths.map(reportFileNotOverwritten)
+    ...(isNewFolder ? [] : describeMissingVariables(variables, entries)),
+    ...(isNewFolder ? [] : describeMissingAddresses(settings, addresses, values)),
+    ...describeAddressCountMismatches(settings, addresses),
+    ...keptPaths.map(describeFileNotOverwritten)
   ];
 
   if (valuesText === undefined) {
@@ -80,13 +80,13 @@ export function planConfigFolderUpdate(
     return {
       files: [...files.slice(0, 1), valuesFile, ...files.slice(1)], // after the README
       keptPaths,
-      notices: [...reportMigratedValues(edits, [...addresses.keys()], variables), ...notices]
+      notices: [...describeMigratedValues(edits, [...addresses.keys()], variables), ...notices]
     };
   }
   return {
     files: files.map((file) => (file.path === "variables.sh" ? restoreEdits(file, edits) : file)),
     keptPaths,
-    notices: [...reportPreservedEdits(edits), ...notices]
+    notices: [...describePreservedEdits(edits), ...notices]
   };
 }
 
@@ -103,7 +103,7 @@ function findExistingGroups(context: FleetConfigContext, read: OutputFileReader)
 
 /** Returns the addresses by variable name: from values.sh, or else from a manifest that the user has edited. */
 function resolveAddresses(
-  settings: readonly AddressSetting[],
+  settings: readonly AddressVariable[],
   values: readonly ShellAssignment[],
   read: OutputFileReader
 ): Map<string, readonly string[]> {
@@ -118,7 +118,7 @@ function resolveAddresses(
 
 function parseAddresses(
   {name, value, isLiteral}: ShellAssignment,
-  setting: AddressSetting,
+  setting: AddressVariable,
   read: OutputFileReader
 ): string[] {
   const {format, example} = setting;
@@ -133,7 +133,7 @@ function parseAddresses(
   throw new Error(`${name} in ${USER_VALUES_FILE_NAME} ${problem}. Example: ${name}='${example}'`);
 }
 
-function findEditedAddresses({paths, extract}: AddressSetting, read: OutputFileReader): string[] | undefined {
+function findEditedAddresses({paths, extract}: AddressVariable, read: OutputFileReader): string[] | undefined {
   const lists = paths.map((path) => {
     const text = read(path) ?? "";
     try {

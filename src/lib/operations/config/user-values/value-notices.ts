@@ -3,14 +3,14 @@
 import {formatList} from "../../../text/format.js";
 import type {ConfigNotice} from "../notices.js";
 import type {ShellVariable} from "../setup.js";
-import type {AddressSetting} from "./addresses.js";
+import type {AddressVariable} from "./addresses.js";
 import type {ShellAssignment} from "./assignments.js";
 import {USER_VALUES_FILE_NAME} from "./values-file.js";
 
 const uniqueNames = (items: readonly {readonly name: string}[]): string[] => [...new Set(items.map(({name}) => name))];
 
 /** Returns a note that lists the values copied to a new values.sh, and a warning if any of them is a secret. */
-export function reportMigratedValues(
+export function describeMigratedValues(
   edits: readonly ShellAssignment[],
   addressNames: readonly string[],
   variables: readonly ShellVariable[]
@@ -36,7 +36,7 @@ export function reportMigratedValues(
 }
 
 /** Returns a note that asks the user to move their edits from variables.sh to values.sh, if there are any. */
-export function reportPreservedEdits(edits: readonly ShellAssignment[]): ConfigNotice[] {
+export function describePreservedEdits(edits: readonly ShellAssignment[]): ConfigNotice[] {
   if (!edits.length) return [];
   const message = `Your values for ${formatList(uniqueNames(edits))} were preserved in variables.sh. Move them to ${USER_VALUES_FILE_NAME}.`;
   return [{level: "note", code: "values-misplaced", message}];
@@ -46,7 +46,7 @@ export function reportPreservedEdits(edits: readonly ShellAssignment[]): ConfigN
  * Returns a warning about the required variables that values.sh does not mention. An empty assignment is accepted,
  * because the value can come from the environment.
  */
-export function reportMissingVariables(
+export function describeMissingVariables(
   variables: readonly ShellVariable[],
   values: readonly ShellAssignment[]
 ): ConfigNotice[] {
@@ -64,8 +64,8 @@ export function reportMissingVariables(
  * Returns a warning for each endpoint or URL variable that values.sh does not mention. An empty assignment is accepted,
  * because some addresses exist only after setup.
  */
-export function reportMissingAddresses(
-  settings: readonly AddressSetting[],
+export function describeMissingAddresses(
+  settings: readonly AddressVariable[],
   addresses: ReadonlyMap<string, readonly string[]>,
   values: readonly ShellAssignment[]
 ): ConfigNotice[] {
@@ -78,8 +78,8 @@ export function reportMissingAddresses(
 }
 
 /** Returns a warning for each variable that lists more or fewer addresses than the plan needs. */
-export function reportAddressCountMismatches(
-  settings: readonly AddressSetting[],
+export function describeAddressCountMismatches(
+  settings: readonly AddressVariable[],
   addresses: ReadonlyMap<string, readonly string[]>
 ): ConfigNotice[] {
   return settings.flatMap(({name, count}): ConfigNotice[] => {
@@ -91,7 +91,7 @@ export function reportAddressCountMismatches(
   });
 }
 
-export function reportFileNotOverwritten(path: string): ConfigNotice {
+export function describeFileNotOverwritten(path: string): ConfigNotice {
   const message = `${path} was not overwritten because you edited it. To regenerate it, delete it and rerun with --force.`;
   return {level: "note", code: "file-kept", message};
 }

@@ -1,7 +1,7 @@
 import {readdirSync, readFileSync} from "node:fs";
 import {describe, expect, test} from "vitest";
 import {parseAllDocuments, stringify, visit} from "yaml";
-import {checkConfigText, validateFlagUses} from "../../../../../src/lib/operations/config/check/check.js";
+import {checkConfigText, validateFlagOccurrences} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
 import {newest, tables} from "../../../../config-context.js";
 import {everyFile, fleetContextFor} from "../../../../fleet-context.js";
@@ -329,7 +329,11 @@ describe("flag check: findings", () => {
     for (const {component, name, replacement, what} of tables.wrongFlags) {
       const [finding] =
         what === "flag"
-          ? validateFlagUses([{component, name, value: "", hasValue: false, line: 0, isGuess: false}], newest, tables)
+          ? validateFlagOccurrences(
+              [{component, name, value: "", hasValue: false, line: 0, isGuess: false}],
+              newest,
+              tables
+            )
           : check(`system:serviceaccount:${name.replace("/", ":")}`).findings;
       expect(finding, `${component} ${name}`).toMatchObject({replacement});
       expect(finding?.message).toContain(replacement === "nothing" ? "Remove the flag" : replacement);

@@ -1,13 +1,13 @@
 import {describe, expect, test} from "vitest";
 import type {ConfigComponent} from "../../../../../src/lib/catalog/flags.js";
 import {compareVersions} from "../../../../../src/lib/catalog/versions.js";
-import {checkConfigText, validateFlagUses} from "../../../../../src/lib/operations/config/check/check.js";
+import {checkConfigText, validateFlagOccurrences} from "../../../../../src/lib/operations/config/check/check.js";
 import {formatVariableReference} from "../../../../../src/lib/operations/config/context.js";
 import {listFlagHistory} from "../../../../../src/lib/operations/config/flags.js";
 import {newest, tables} from "../../../../config-context.js";
 
 const problems = (component: ConfigComponent, name: string, value: string, versions = {}) =>
-  validateFlagUses(
+  validateFlagOccurrences(
     [{component, name, value, line: 1, isGuess: false, hasValue: true}],
     {...newest, ...versions},
     tables
@@ -52,7 +52,7 @@ describe("flag value validation", () => {
       isGuess: false,
       hasValue: false
     } as const;
-    expect(validateFlagUses([flag], newest, tables)).toEqual([]);
+    expect(validateFlagOccurrences([flag], newest, tables)).toEqual([]);
   });
 
   test("accepts values within each documented range and rejects values outside it", () => {
@@ -78,7 +78,7 @@ describe("flag value validation", () => {
             .at(-1) ?? "";
         const findProblems = (value: string) => {
           const use = {component, name, value: value + unit, line: 1, isGuess: false, hasValue: true, version} as const;
-          return validateFlagUses([use], newest, tables).map(({problem}) => problem);
+          return validateFlagOccurrences([use], newest, tables).map(({problem}) => problem);
         };
         expect([component, rows.length > 0]).toEqual([component, true]);
         for (const value of inside)

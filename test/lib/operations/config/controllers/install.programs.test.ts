@@ -8,7 +8,7 @@ import {parse, parseAllDocuments} from "yaml";
 import {getProviderFacts, providerManagers} from "../../../../../src/lib/catalog/vocabulary.js";
 import type {ConfigFile} from "../../../../../src/lib/operations/config/config-file.js";
 import {tuneControllers} from "../../../../../src/lib/operations/config/controllers/settings.js";
-import {filterNonDefaultSettings} from "../../../../../src/lib/operations/config/flags.js";
+import {omitDefaultSettings} from "../../../../../src/lib/operations/config/flags.js";
 import {explain} from "../../../../../src/lib/plan/explain.js";
 import {providers} from "../../../../../src/lib/scenario/fields.js";
 import {allVersions, contextFor, controllerFiles, flagFiles} from "../../../../config-context.js";
@@ -250,7 +250,7 @@ describe("controller manifests", () => {
         new Deployment(deployment as never).validate();
         const manager = containers.find(({name}) => name === "manager");
         expect(manager?.args.slice(0, 2)).toEqual(["--leader-elect", "--sync-period=5m"]);
-        expect(manager?.args).toHaveLength(2 + filterNonDefaultSettings(settings).length);
+        expect(manager?.args).toHaveLength(2 + omitDefaultSettings(settings).length);
         expect(manager?.resources).toBeDefined();
         expect(containers.find(({name}) => name === "kube-rbac-proxy")?.args ?? ["--v=10"]).toEqual(["--v=10"]);
       }
