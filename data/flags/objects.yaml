@@ -427,6 +427,22 @@
         level: note
         code: managed-control-plane
         message: "The cloud provider runs the management clusters' control planes. No files are generated for kubeadm, etcd, the scheduler or API server flags, and no alerts are generated for their metrics."
+    - ((if isCompactBuilt)):
+        level: note
+        code: compact-topology
+        message: "Only management.sh (--with bootstrap) builds the compact topology. If you create the management cluster another way, omit the workers. Before you run ./up.sh, allow pods on its nodes with: kubectl taint nodes --all node-role.kubernetes.io/control-plane-"
+    - ((if isCompactManual)):
+        level: warning
+        code: compact-topology-manual
+        message: "These files do not build the compact topology. Create the management cluster without workers. Before you run ./up.sh, allow pods on its nodes with: kubectl taint nodes --all node-role.kubernetes.io/control-plane-"
+    - ((if isCompact)):
+        level: note
+        code: compact-load-balancers
+        message: "kubeadm excludes control plane nodes from external load balancers. If the management cluster has LoadBalancer Services, remove the node.kubernetes.io/exclude-from-external-load-balancers label from each node, including replacement nodes."
+    - ((if isCompactUnavailable)):
+        level: warning
+        code: compact-unavailable
+        message: "These files use the standard topology, because the plan's largest management cluster cannot be compact. The plan's notices give the reason."
     - ((each otherEtcd)):
         level: note
         code: other-etcd

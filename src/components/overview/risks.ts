@@ -17,7 +17,7 @@ const noticeCodesCoveredByHeadline: readonly string[] = ["raised-by-limit", "gui
 
 /** Renders the plan's warnings, followed by its assumptions and notices. Each entry's first sentence is its title. */
 export function renderRiskList({plan, currency, value}: BackgroundResult<OverviewDetails>): HTMLElement {
-  const {platform, resilience, managed} = value;
+  const {platform, resilience, managed, compact} = value;
   const renderEntry = (message: string, level = "info", code?: string, action?: ElementChild) => {
     const [title = "", ...details] = splitSentences(convertDollarAmountsInText(message, currency));
     return el(
@@ -40,11 +40,15 @@ export function renderRiskList({plan, currency, value}: BackgroundResult<Overvie
     managed &&
     createScenarioChangeButton(`Use ${managed.name}`, managed.input, `The management cluster runs on ${managed.name}.`);
   useManaged?.classList.add("text-link");
+  const useCompact =
+    compact && createScenarioChangeButton("Use the compact topology", compact.input, "The topology is now compact.");
+  useCompact?.classList.add("text-link");
 
   const items = [
     ...warnings,
     renderEntry(resilience),
     ...(platform ? [renderEntry(platform, "info", "platform-assumed", choosePlatform)] : []),
+    ...(compact ? [renderEntry(`${compact.text}.`, "info", "compact-offer", useCompact)] : []),
     ...(managed
       ? [
           renderEntry(

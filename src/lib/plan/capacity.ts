@@ -87,8 +87,12 @@ function createRequirementEstimator(
   const workerSize = rows.find(({role}) => role === "platform")?.[resource.resource].plan;
   const catalog = withExistingWorkerSize(resource.resource, workerSize, baseCatalog);
 
+  // A cluster that already has workers keeps using them.
+  const managementTopology = workerSize ? "standard" : scenario.managementTopology;
+  const overrides = {basis: "demand", managementClusters, managementTopology} as const;
+
   return (clusters) => {
-    const {bill, ladder} = plan({...scaleScenario(scenario, clusters), basis: "demand", managementClusters}, catalog);
+    const {bill, ladder} = plan({...scaleScenario(scenario, clusters), ...overrides}, catalog);
     const lines = bill.filter(
       ({managementCluster, instances}) =>
         managementCluster === ladder.largestManagementCluster && instances === undefined

@@ -17,6 +17,7 @@ import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
 import {formatScaleTierName} from "../text/format.js";
 import {buildDemandNotices, buildExceededLimitNotices} from "./demand-notices.js";
 import {buildLayoutNotices} from "./layout-notices.js";
+import {buildTopologyNotices} from "./topology-notices.js";
 import type {PlanValues} from "./values.js";
 
 /** The codes of the notices whose content also appears in the growth forecast's list of actions. */
@@ -39,6 +40,7 @@ export function buildPlanNotices(plan: NoticeInput["plan"], sizing: FleetSizing,
   return sortWarningsFirst([
     ...applicableChecks.flatMap((check) => check(facts) || []),
     ...buildLayoutNotices(plan, sizing),
+    ...buildTopologyNotices(sizing),
     ...buildDemandNotices(plan, sizing, skipComparison)
   ]);
 }

@@ -11,6 +11,7 @@ import {type BomTier, bomTiers, getControllingSwitch, getTierForRole, type TierI
 import {getPlannedHardware, type Plan, plan} from "./plan.js";
 import {type BillRollUp, rollUpTier} from "./roll-up.js";
 import {explainTierStatus, type TierStatus} from "./tier-status.js";
+import {COMPACT_UNAVAILABLE_NOTICE_CODE} from "./topology-notices.js";
 
 /** The change in hardware and cost from one plan to another. Negative numbers are savings. */
 export interface PlanDifference {
@@ -119,6 +120,32 @@ export function quoteManagedControlPlane(planned: Plan, catalog: Catalog): Manag
   const input = {managedControlPlane: true} satisfies ScenarioInput;
   const {month, price} = diffPlans(planned, plan({...scenario, ...input}, catalog), catalog);
   return month === undefined ? undefined : {name, input, month, price};
+}
+
+/** The saving from running the management clusters without workers. */
+export interface CompactTopologyQuote extends Pick<PlanDifference, "price"> {
+  readonly input: {readonly managementTopology: "compact"};
+  /** The change in amortized monthly cost in USD, which is always negative. */
+  readonly month: number;
+  /** Two sentences that describe the offer and give its price. */
+  readonly text: string;
+}
+
+/**
+ * Quotes the compact topology. Returns `undefined` if the scenario already requests it, a management cluster cannot use
+ * it, it saves nothing, or the plan has no prices.
+ */
+export function quoteCompactTopology(planned: Plan, catalog: Catalog): CompactTopologyQuote | undefined {
+  const {scenario, cost} = planned;
+  if (!cost || scenario.managementTopology === "compact") return undefined;
+
+  const input = {managementTopology: "compact"} as const satisfies ScenarioInput;
+  const compact = plan({...scenario, ...input}, catalog);
+  const {month = 0, price} = diffPlans(planned, compact, catalog);
+  if (month >= 0 || compact.notices.some(({code}) => code === COMPACT_UNAVAILABLE_NOTICE_CODE)) return undefined;
+
+  const nodes = compact.bill.find(({role}) => role === "control-plane")?.nodes.plan;
+  return {input, month, price, text: formatMessage(catalog, "compact-offer", {nodes, price})};
 }
 
 /** The scenario change that adds a canary management cluster, and a sentence that gives its price. */

@@ -14,9 +14,11 @@ import {describeInitialReservation, findReservedPlan, type InitialReservation} f
 import {
   buildTierRows,
   type CanaryQuote,
+  type CompactTopologyQuote,
   describeAssumedPlatformCost,
   type ManagedControlPlaneQuote,
   quoteCanaryCluster,
+  quoteCompactTopology,
   quoteManagedControlPlane
 } from "../plan/tiers.js";
 import type {Scenario} from "../scenario/fields.js";
@@ -61,6 +63,7 @@ export interface OverviewDetails {
   /** What switching a tier on would add, in words, by the id of each tier that is off. */
   readonly tierPrices: Readonly<Record<string, string>>;
   readonly managed: ManagedControlPlaneQuote | undefined;
+  readonly compact: CompactTopologyQuote | undefined;
   readonly canary: CanaryQuote | undefined;
   /** Which platform is assumed; `undefined` if the user chose one. */
   readonly platform: string | undefined;
@@ -77,6 +80,7 @@ export function computeOverviewDetails(forecast: GrowthForecast): OverviewDetail
     utilization: forecastHeadroom(forecast).rows,
     tierPrices: Object.fromEntries(prices),
     managed: quoteManagedControlPlane(plan, catalog),
+    compact: quoteCompactTopology(plan, catalog),
     canary: quoteCanaryCluster(plan, catalog),
     platform: describeAssumedPlatformCost(plan, catalog),
     resilience: describeFailureTolerance(analyzeFailures(plan, catalog), catalog)

@@ -68,6 +68,7 @@ const replacedFields: readonly string[] = [
   "regions",
   "layout",
   "managementClusters",
+  "managementTopology",
   "etcdNodes",
   "observabilityNodes",
   "controllerNodes",

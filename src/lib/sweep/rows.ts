@@ -183,8 +183,11 @@ export function createSweepPlanner(
     const catalog = priced.get(scenario.priceBook);
     if (!catalog) throw new Error(`price book ${scenario.priceBook} is not loaded`);
 
-    const key = JSON.stringify(sizingInput);
-    if (sized?.key !== key) sized = {key, plan: plan(sizingInput, unpricedCatalog)};
+    // A managed control plane rules out the compact topology, so in that case it also affects the sizing.
+    const affectsSizing = scenario.managementTopology === "compact" && managedControlPlane !== undefined;
+    const unpricedInput = affectsSizing ? {...sizingInput, managedControlPlane} : sizingInput;
+    const key = JSON.stringify(unpricedInput);
+    if (sized?.key !== key) sized = {key, plan: plan(unpricedInput, unpricedCatalog)};
     const {plan: unpriced} = sized;
     return evaluateAsNumbers(() => addPricesToPlan(unpriced, scenario, catalog));
   };

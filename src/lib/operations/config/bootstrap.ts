@@ -10,6 +10,7 @@ import {
 } from "./clusters/templates.js";
 import type {ConfigFile} from "./config-file.js";
 import {
+  type ConfigContext,
   type FleetConfigContext,
   findPlatformInstaller,
   hasStackedEtcd,
@@ -31,7 +32,7 @@ type ManagementMachineParams = Record<
  * Describes the largest management cluster as a control plane and one worker group. Every node in a group gets the size
  * of that group's largest node.
  */
-export function buildManagementMachineParams(context: FleetConfigContext): ManagementMachineParams {
+export function buildManagementMachineParams(context: ConfigContext): ManagementMachineParams {
   const allLines = listLargestClusterBillLines(context);
   const control = allLines.filter(({role}) => role === "control-plane");
   const workers = allLines.filter((line) => !control.includes(line));
@@ -59,7 +60,7 @@ export function buildManagementMachineParams(context: FleetConfigContext): Manag
  * Returns the size of the management cluster to bootstrap, or `undefined` if Cluster API cannot create it. For example,
  * clusterctl cannot move objects to shards, and provider templates do not support external etcd.
  */
-export function findBootstrapClusterSize(context: FleetConfigContext): ClusterSize | undefined {
+export function findBootstrapClusterSize(context: ConfigContext): ClusterSize | undefined {
   const {controlCount: controlPlaneMachines, workerCount} = buildManagementMachineParams(context);
   const size = {
     id: MANAGEMENT_CLUSTER_SIZE_ID,

@@ -4,10 +4,12 @@ import {compareVersions} from "../../catalog/versions.js";
 import {getProviderFacts, getProviderManager} from "../../catalog/vocabulary.js";
 import {prependInfeasibilityReason} from "../../plan/headline.js";
 import {listAllClusterDemands, type Plan} from "../../plan/plan.js";
+import {COMPACT_NOTICE_CODE} from "../../plan/topology-notices.js";
 import {formatLongDate} from "../../text/dates.js";
 import {formatCount, formatList, formatNumber} from "../../text/format.js";
+import {findBootstrapClusterSize} from "./bootstrap.js";
 import type {ConfigFile, ConfigSetting} from "./config-file.js";
-import type {ConfigContext, ConfigVersions} from "./context.js";
+import {type ConfigContext, type ConfigVersions, listLargestClusterBillLines} from "./context.js";
 import {findSyncPeriodCap} from "./controllers/settings.js";
 import {
   detectControlPlaneKinds,
@@ -37,6 +39,7 @@ export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
   return renderNamedObjects(tables, "notices", {
     ...scenario,
     ...buildVersionParams(context),
+    ...buildTopologyParams(context),
     single: managers.flatMap(({row}) => (row.shardable ? [] : row)),
     shards: management.shards > 1 && formatNumber(management.shards),
     isUnknown,
@@ -51,6 +54,23 @@ export function listConfigNotices(context: ConfigContext): ConfigNotice[] {
     hasNoMaker: hasHosted && !controlPlaneProvider,
     makers: controlPlaneProvider ? [controlPlaneProvider] : []
   }) as ConfigNotice[];
+}
+
+/** Returns whether the files build a requested compact topology, leave it to the user, or use the standard one. */
+function buildTopologyParams(context: ConfigContext): ManifestTemplateParams {
+  const {scenario, notices} = context.plan;
+  const isRequested = scenario.managementTopology === "compact";
+  const isCompact =
+    isRequested &&
+    notices.some(({code}) => code === COMPACT_NOTICE_CODE) &&
+    listLargestClusterBillLines(context).length === 1;
+  const isBuilt = isCompact && findBootstrapClusterSize(context) !== undefined;
+  return {
+    isCompact,
+    isCompactBuilt: isBuilt,
+    isCompactManual: isCompact && !isBuilt,
+    isCompactUnavailable: isRequested && !isCompact
+  };
 }
 
 function buildVersionParams({plan, tables, versions}: ConfigContext): ManifestTemplateParams {

@@ -84,11 +84,11 @@ export function sizeNodeGroupsByDemand(
   const controlPlane = {role: "control-plane", component, hostsEtcd} as const;
 
   const hasDedicatedNodes = dedicated.etcd || dedicated.observability || dedicated.controllers;
-  const allInOne = {...controlPlane, component: `Control plane, etcd and ${label}`};
+  const workloads = platform.components.length ? label : "Cluster API";
+  const allInOne = {...controlPlane, component: `Control plane, etcd and ${workloads}`};
   const allInOneSize =
     !hasDedicatedNodes && sizeAllInOneNodes({row: allInOne, demand, context, maxNodeSize, dedicated}, platform);
-  if (allInOneSize)
-    return [{...buildLine(allInOne, () => allInOneSize), unsharedVcpu: context.rule("node-vcpu-floor")}];
+  if (allInOneSize) return [{...buildLine(allInOne, () => allInOneSize), unsharedVcpu: allInOneSize.unsharedVcpu}];
 
   const sizeControlPlane = (group: NodeSizingInput) => sizeControlPlaneNodes(group, hostsEtcd ? members : undefined);
   const rows = [

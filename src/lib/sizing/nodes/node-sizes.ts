@@ -46,6 +46,7 @@ import {
   resolvePlatform,
   sumPlatformRequests
 } from "../demand/platform.js";
+import {findCompactObstacle} from "./topology.js";
 
 /** The node count of a node group, with the vCPU, memory (GiB) and disk (GB) of each node. */
 export type NodeGroupSize<T = Operand> = Readonly<Record<SizeDimension, T>>;
@@ -510,15 +511,74 @@ export function sizePlatformWorkers(group: NodeSizingInput, platform: ResolvedPl
 }
 
 /**
- * Sizes a compact cluster for a small fleet on existing hosts: one node per etcd member, each running everything.
- * The load fits with one node down, and also with headroom when all nodes are up. The nodes grow with the fleet
- * toward the total size of a separate control plane and workers.
+ * Sizes a compact cluster: one node per etcd member, each running everything. The load fits with one node down, and
+ * also with headroom when all nodes are up. A cluster is compact if the scenario requests it, or by default for a small
+ * fleet on existing hosts.
  *
  * @returns `undefined` if the fleet or platform requires a separate control plane and workers
  */
-export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlatform): NodeGroupSize | undefined {
+export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlatform): AllInOneSize | undefined {
   const {demand, context} = group;
-  const {scenario, rule, input} = context;
+  const isRequested = context.scenario.managementTopology === "compact" && !findCompactObstacle(demand, context);
+  const sizes = (isRequested && sizeRequestedCompactNode(group, platform)) || sizeDefaultCompactNode(group, platform);
+  if (!sizes) return undefined;
+
+  const nodes = getEtcdMemberCount(context);
+  const baseDisk = sizeMetricsNodeDisk(group);
+  const storageGB = dimensionFigure(group, "storageGB", diskWithVolumes, baseDisk, platform.storageGB, nodes);
+  return {nodes, ...sizes, storageGB};
+}
+
+interface CompactNodeSize extends Resources<Operand> {
+  /** The vCPU of each node that etcd and the control plane use, which a host must not overcommit. */
+  readonly unsharedVcpu: Value;
+}
+
+/** The nodes of a compact cluster. */
+export type AllInOneSize = NodeGroupSize & CompactNodeSize;
+
+/** Sizes a node of the compact topology for its load. Returns `undefined` if the load is too large. */
+function sizeRequestedCompactNode(group: NodeSizingInput, platform: ResolvedPlatform): CompactNodeSize | undefined {
+  const {demand, context} = group;
+  const {rule, limit} = context;
+  const nodes = getEtcdMemberCount(context);
+  const floor = {vcpu: rule("compact-vcpu-floor"), memoryGiB: rule("compact-memory-floor")};
+
+  // The API server gets the same margins as on a separate control plane.
+  const controlPlane = {
+    vcpu: figure("CPU required for the control plane on each node", "cores")`
+      max({API server request}${rule("api-server-request")},
+      {API server CPU}${demand.apiServerCores} / {target utilization}${limit("api-cpu")}% / ({nodes}${nodes} − 1))
+      + {scheduler and controller manager requests}${rule("control-plane-request")} + {etcd request}${rule("etcd-request")}`,
+    memoryGiB: figure(
+      "Memory required per API server",
+      "GiB",
+      requiredMemoryFormula,
+      limit("api-memory"),
+      demand.apiServerMemoryGB,
+      demand.etcdMemoryGiB
+    )
+  };
+  const required = computeCompactNodeLoad(group, platform, controlPlane);
+  const forLargestPod = figure("Node memory required for the largest pod", "GiB")`
+    ceil({largest pod memory}${estimateLargestPodMemoryGiB(demand, context)}
+    + {per-node overhead}${platform.eachNode.memoryGiB} + {control plane usage}${controlPlane.memoryGiB})`;
+  const sizes = {
+    vcpu: dimensionFigure(group, "vcpu", maxFormula, floor.vcpu, required.vcpu),
+    memoryGiB: dimensionFigure(group, "memoryGiB", maxFormula, floor.memoryGiB, required.memoryGiB, forLargestPod)
+  };
+
+  if (exceedsSeparateLayout(sizes, defaultWorkerSize(context), context)) return undefined;
+  return {...sizes, unsharedVcpu: floor.vcpu};
+}
+
+/**
+ * Sizes a compact node for a small fleet on existing hosts. The nodes grow with the fleet toward the total size of a
+ * separate control plane and workers. Returns `undefined` for any other fleet.
+ */
+function sizeDefaultCompactNode(group: NodeSizingInput, platform: ResolvedPlatform): CompactNodeSize | undefined {
+  const {demand, context} = group;
+  const {scenario, rule} = context;
   const {sizedBy, workers} = platform.row;
   const isOnExistingHosts = scenario.priceBook === "onprem" && scenario.hosts === "existing";
   if (!isOnExistingHosts || sizedBy !== "requests" || workers !== null || !platform.components.length) return undefined;
@@ -527,9 +587,7 @@ export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlat
   const to = rule("usual-fleet-clusters");
   if (!branchOn((clusters, end) => clusters < end, demand.clusters, to)) return undefined;
 
-  const requests = [sumPlatformRequests(platform, demand, context), ...listSharedNodeRequests(group, platform)];
   const nodes = getEtcdMemberCount(context);
-  const headroomPercent = input("headroomPercent");
   const controlPlaneUsage = {
     vcpu: dimensionFigure(
       group,
@@ -553,38 +611,57 @@ export function sizeAllInOneNodes(group: NodeSizingInput, platform: ResolvedPlat
       floor({workers}${futureWorkers} × {worker size}${defaultWorkerSize(context)[key]} / {nodes}${nodes})`
   );
 
-  const sizes = mapResources((key) => {
+  const required = computeCompactNodeLoad(group, platform, controlPlaneUsage);
+  const sizes = mapResources(
+    (key) => dimensionFigure(group, key)`
+      max({required size}${required[key]}, {smallest node size}${floor[key]} + ceil({worker capacity per node}${standardSize[key]}
+      × max(0, {clusters}${demand.clusters} − {small fleet threshold}${from})
+      / ({standard fleet threshold}${to} − {small fleet threshold})))`
+  );
+
+  if (exceedsSeparateLayout(sizes, standardSize, context)) return undefined;
+  return {...sizes, unsharedVcpu: floor.vcpu};
+}
+
+/** Returns the whole vCPU and GiB that a compact node needs for its share of the pods and its own control plane. */
+function computeCompactNodeLoad(
+  group: NodeSizingInput,
+  platform: ResolvedPlatform,
+  controlPlaneUsage: Resources<Operand>
+): Resources<Operand> {
+  const {demand, context} = group;
+  const requests = [sumPlatformRequests(platform, demand, context), ...listSharedNodeRequests(group, platform)];
+  const nodes = getEtcdMemberCount(context);
+  const headroomPercent = context.input("headroomPercent");
+
+  return mapResources((key) => {
     const totalRequests = dimensionFigure(group, key, sumFormula, ...requests.map((amount) => amount[key]));
-    const needed = dimensionFigure(group, key)`
+    return dimensionFigure(group, key)`
       ceil(max({total requests}${totalRequests} / ({nodes}${nodes} × (1 − {headroom}${headroomPercent}%)), {total requests} / ({nodes} − 1))
       + {per-node overhead}${platform.eachNode[key]} + {control plane usage}${controlPlaneUsage[key]})`;
-    return dimensionFigure(group, key)`
-      max({required size}${needed}, {smallest node size}${floor[key]} + ceil({worker capacity per node}${standardSize[key]}
-      × max(0, {clusters}${demand.clusters} − {small fleet threshold}${from})
-      / ({standard fleet threshold}${to} − {small fleet threshold})))`;
   });
+}
 
-  const exceedsSeparateLayout = (key: ResourceKey) =>
+/** Returns whether a compact node is larger than the smallest control plane node and a worker combined. */
+function exceedsSeparateLayout(sizes: Resources<Operand>, workerSize: Resources, context: SizingContext): boolean {
+  const floor = getMinimumWorkerGroup(context);
+  const exceeds = (key: ResourceKey) =>
     branchOn(
       (size, minimum, worker) => size > minimum + worker,
       toEstimate(sizes[key]).likely,
       floor[key],
-      standardSize[key]
+      workerSize[key]
     );
-  if (exceedsSeparateLayout("vcpu") || exceedsSeparateLayout("memoryGiB")) return undefined;
+  return exceeds("vcpu") || exceeds("memoryGiB");
+}
 
-  return {
-    nodes,
-    ...sizes,
-    storageGB: dimensionFigure(
-      group,
-      "storageGB",
-      diskWithVolumes,
-      sizeMetricsNodeDisk(group),
-      platform.storageGB,
-      nodes
-    )
-  };
+/** Returns the likely memory (GiB) of the largest controller pod. */
+function estimateLargestPodMemoryGiB(demand: DemandValues, context: SizingContext): Value {
+  const managers = [
+    ...estimateManagerMemoryGiB(restrictToMachineObjects(demand), context),
+    ...demand.operators.map(({memoryGiB}) => memoryGiB)
+  ];
+  return figure("Largest pod memory", "GiB", maxFormula, ...managers.map(({likely}) => likely));
 }
 
 /**
@@ -598,11 +675,7 @@ function workerSizeMultiplier(
   capacity: Value
 ): Value {
   if (dedicated?.controllers) return fromScenario("controllerNodes", "Worker size multiplier", "", 1);
-  const managers = [
-    ...estimateManagerMemoryGiB(restrictToMachineObjects(demand), context),
-    ...demand.operators.map(({memoryGiB}) => memoryGiB)
-  ];
-  const pod = figure("Largest pod memory", "GiB", maxFormula, ...managers.map(({likely}) => likely));
+  const pod = estimateLargestPodMemoryGiB(demand, context);
   return figure("Worker size multiplier", "")`
     2^max(0, min(floor(log2({largest node size}${maxNodeSize.memoryGiB} / {standard worker size}${standardSize})),
     ceil(log2({largest pod memory}${pod} / {usable worker memory}${capacity}))))`;

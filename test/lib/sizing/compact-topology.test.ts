@@ -1,0 +1,151 @@
+import {sum} from "d3-array";
+import {describe, expect, test} from "vitest";
+import {analyzeFailures} from "../../../src/lib/failure/failure.js";
+import {buildManagementMachineParams} from "../../../src/lib/operations/config/bootstrap.js";
+import {generateConfigFiles} from "../../../src/lib/operations/config/files.js";
+import {listConfigNotices} from "../../../src/lib/operations/config/notices.js";
+import {explain} from "../../../src/lib/plan/explain.js";
+import {type Plan, plan} from "../../../src/lib/plan/plan.js";
+import {quoteCompactTopology} from "../../../src/lib/plan/tiers.js";
+import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
+import {formatLink, parseLink} from "../../../src/lib/scenario/link.js";
+import {createSweepPlanner} from "../../../src/lib/sweep/rows.js";
+import {fleetContextFor} from "../../fleet-context.js";
+import {catalog, priceBook, pricedCatalog} from "../../library.js";
+
+const hetzner = await pricedCatalog("hetzner");
+const compact = {managementTopology: "compact"} as const;
+const startup = {clusters: 15, provider: "hetzner", platform: "flux"} as const;
+
+const listNodes = ({bill}: Plan) =>
+  bill.map(({role, nodes, vcpu, memoryGiB}) => [role, nodes.plan, vcpu.plan, memoryGiB.plan]);
+const listTopologyNotices = ({notices}: Plan) => notices.filter(({code}) => code.startsWith("compact-"));
+
+describe("compact topology sizing", () => {
+  test("sizes three nodes for the load with one node down", () => {
+    // CPU: 3.88 shared / 2 + 0.835 per node + 0.65 for the control plane = 3.43.
+    // Memory: 7.51 shared / 2 + 2.82 per node + (2.04 API server + 0.33 etcd) / 60% = 10.5.
+    expect(listNodes(plan({...startup, ...compact}, catalog))).toEqual([["control-plane", 3, 4, 11]]);
+  });
+
+  test("uses the smallest nodes for Cluster API only", () => {
+    // CPU: 0.21 / 2 + 0.65 = 0.76. Memory: 2.68 / 2 + (1.96 + 0.32) / 60% = 5.1. Both are below the minimum.
+    const planned = plan({...startup, ...compact, platform: "cluster-api"}, catalog);
+    expect(listNodes(planned)).toEqual([["control-plane", 3, 2, 8]]);
+  });
+
+  test.each<ScenarioInput>([
+    {provider: "aws", platform: "argo-cd", clusters: 40},
+    {provider: "vsphere", platform: "flux", clusters: 100, hosts: "new"},
+    {provider: "vsphere", platform: "cluster-api", clusters: 300, hosts: "existing"}
+  ])("fits all pods on two of the three nodes: %j", (input) => {
+    const {bill, platform} = plan({...input, ...compact}, catalog);
+    expect(bill.map(({nodes}) => nodes.plan)).toEqual([3]);
+
+    for (const key of ["vcpu", "memoryGiB"] as const) {
+      // A failed node takes its own control plane and per-node pods with it. All other pods move.
+      const load = sum(platform?.parts ?? [], (part) =>
+        part.group === "control-plane" || part.group === "node" ? (2 / 3) * part[key].plan : part[key].plan
+      );
+      expect(2 * (bill[0]?.[key].plan ?? 0)).toBeGreaterThanOrEqual(load);
+    }
+  });
+
+  test("has one node per etcd member", () => {
+    expect(plan({...startup, ...compact, etcdMembers: 5}, catalog).totals.nodes.plan).toBe(5);
+  });
+
+  test("makes the canary compact, even if the main cluster has dedicated nodes", () => {
+    const {bill} = plan({...startup, ...compact, etcdNodes: "own", upgradeFirst: "canary"}, catalog);
+    const canary = bill.filter(({managementCluster}) => managementCluster === "canary");
+    expect(canary.map(({role, nodes}) => [role, nodes.plan])).toEqual([["control-plane", 3]]);
+  });
+
+  test("is not the default", () => {
+    const planned = plan(startup, catalog);
+    expect(listNodes(planned)).toEqual([
+      ["control-plane", 3, 4, 16],
+      ["platform", 2, 8, 32]
+    ]);
+    expect(listTopologyNotices(planned)).toEqual([]);
+  });
+
+  test("explains the node size and analyzes failures", () => {
+    const planned = plan({...startup, ...compact}, hetzner);
+    expect(explain(planned, hetzner, "bill.mc1-control-plane.memoryGiB.plan").value).toBe(11);
+    JSON.stringify(analyzeFailures(planned, hetzner), (_, value) => {
+      expect(value).not.toBeNaN();
+      return value;
+    });
+  });
+
+  test("survives a link", () => {
+    expect(parseLink(formatLink({...startup, ...compact}, catalog), catalog).input).toMatchObject(compact);
+  });
+});
+
+describe("compact topology fallback", () => {
+  test.each<[ScenarioInput, string]>([
+    [{basis: "guide"}, "basis"],
+    [{basis: "larger"}, "basis"],
+    [{provider: "aws", managedControlPlane: true}, "managedControlPlane"],
+    [{platform: "rancher"}, "platform"],
+    [{platform: "acm"}, "platform"],
+    [{platform: "nkp"}, "platform"],
+    [{platform: "nkp-starter"}, "platform"],
+    [{hostedControlPlanes: "kamaji"}, "hostedControlPlanes"],
+    [{controllerNodes: "own"}, "managementTopology"],
+    [{provider: "aws", platform: "argo-cd", clusters: 700}, "managementTopology"]
+  ])("keeps the standard BOM and says why: %j", (input, field) => {
+    const planned = plan({...startup, ...input, ...compact}, catalog);
+    expect(planned.bill).toEqual(plan({...startup, ...input}, catalog).bill);
+    expect(listTopologyNotices(planned)).toMatchObject([{code: "compact-unavailable", field}]);
+  });
+
+  test("resizes a sweep when the control plane becomes managed", async () => {
+    const planSweep = createSweepPlanner(catalog, new Map([["aws", await priceBook("aws")]]));
+    const countLines = (managedControlPlane: boolean) =>
+      planSweep({...startup, ...compact, provider: "aws", managedControlPlane}).bill.length;
+    expect([countLines(false), countLines(true)]).toEqual([1, 2]);
+  });
+});
+
+describe("quoteCompactTopology", () => {
+  test("saves the price of the workers if the control plane keeps its instance type", () => {
+    const standard = plan(startup, hetzner);
+    const workers = sum(
+      standard.cost?.lines.filter(({lineId}) => lineId === "mc1-platform") ?? [],
+      ({month}) => month.plan
+    );
+    expect(workers).toBeGreaterThan(0);
+    expect(quoteCompactTopology(standard, hetzner)?.month).toBeCloseTo(-workers, 1);
+  });
+
+  test.each<ScenarioInput>([compact, {platform: "rancher"}, {etcdNodes: "own", upgradeFirst: "canary"}])(
+    "makes no offer for %j",
+    (input) => expect(quoteCompactTopology(plan({...startup, ...input}, hetzner), hetzner)).toBeUndefined()
+  );
+
+  test("makes no offer without prices", () => {
+    expect(quoteCompactTopology(plan(startup, catalog), catalog)).toBeUndefined();
+  });
+});
+
+describe("compact topology configuration", () => {
+  test("bootstraps three untainted control plane nodes and no workers", () => {
+    const context = fleetContextFor({...startup, ...compact});
+    expect(buildManagementMachineParams(context)).toMatchObject({controlCount: 3, workerCount: 0});
+    const files = generateConfigFiles(context, ["bootstrap"]).filter(({path}) => path.includes("management"));
+    expect(files.map(({text}) => text).join("\n")).toContain("taints: []");
+  });
+
+  test.each<[ScenarioInput, string[]]>([
+    [{}, []],
+    [compact, ["compact-topology", "compact-load-balancers"]],
+    [{...compact, provider: "metal3"}, ["compact-topology-manual", "compact-load-balancers"]],
+    [{...compact, etcdNodes: "own"}, ["compact-unavailable"]]
+  ])("states what the files build: %j", (input, expected) => {
+    const codes = listConfigNotices(fleetContextFor({...startup, ...input})).map(({code}) => code);
+    expect(codes.filter((code) => code.startsWith("compact-"))).toEqual(expected);
+  });
+});
