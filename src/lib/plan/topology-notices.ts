@@ -29,7 +29,7 @@ export function buildTopologyNotices({sized, context}: FleetSizing): Notice[] {
   return [...new Set(outcomes)].map((outcome) => {
     const count = outcomes.filter((other) => other === outcome).length;
     const share = count < outcomes.length && `${count} of ${outcomes.length}`;
-    const id = outcome === "compact" ? COMPACT_NOTICE_CODE : `${COMPACT_UNAVAILABLE_NOTICE_CODE}/${outcome}`;
+    const id = outcome === "compact" ? COMPACT_NOTICE_CODE : `compact-unavailable/${outcome}`;
     return createNotice(catalog, id, {nodes, platform, share});
   });
 }
