@@ -333,7 +333,7 @@ function checkSmallFleet({scenario, bill}: PlanWithoutNotices, catalog: Catalog)
   const [only, ...others] = bill;
   const isAllInOne = only?.role === "control-plane" && !others.length && scenario.hosts === "existing";
   const isSmall = isAllInOne && scenario.clusters <= getRuleRow(catalog, "small-fleet-clusters").value;
-  return isSmall && createNotice(catalog, "small-fleet");
+  return isSmall && scenario.managementTopology === "standard" && createNotice(catalog, "small-fleet");
 }
 
 /**

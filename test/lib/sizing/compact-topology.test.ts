@@ -79,6 +79,13 @@ describe("compact topology sizing", () => {
     });
   });
 
+  test("omits the small fleet advice, which assumes that the nodes grow from 11 clusters", () => {
+    const fleet = {clusters: 5, provider: "vsphere", platform: "flux", hosts: "existing"} as const;
+    const hasAdvice = (input: ScenarioInput) =>
+      plan({...fleet, ...input}, catalog).notices.some(({code}) => code === "small-fleet");
+    expect([hasAdvice({}), hasAdvice(compact)]).toEqual([true, false]);
+  });
+
   test("survives a link", () => {
     expect(parseLink(formatLink({...startup, ...compact}, catalog), catalog).input).toMatchObject(compact);
   });
