@@ -79,7 +79,7 @@ describe("extending the model", () => {
     const catalog = {...unpriced, prices: await model.loadPriceBook("onprem", withNimbus)};
     const tables = model.loadConfigTables(withNimbus, listDataTemplates, {catalog, reference});
     const planFor = (name: string) =>
-      model.plan(model.parseLink(`?clusters=300&provider=${name}`, catalog).input, catalog);
+      model.plan(model.parseScenarioQuery(`?clusters=300&provider=${name}`, catalog).input, catalog);
     const vsphere = planFor("vsphere");
     const plan = planFor("Nimbus");
     expect(plan.scenario).toMatchObject({
@@ -141,7 +141,7 @@ describe("extending the model", () => {
       .replace("ipAddresses", "seats");
     const {catalog} = await model.loadCatalog((path) => readDataFile(path) + (path === "limits.csv" ? row : ""));
     const seats = (query: string) =>
-      model.plan(model.parseLink(query, catalog).input, catalog).limits.find(({id}) => id === "seats");
+      model.plan(model.parseScenarioQuery(query, catalog).input, catalog).limits.find(({id}) => id === "seats");
     expect(seats("?clusters=60&seats=50")).toMatchObject({capacity: 50, demand: 60, status: "over"});
     expect(seats("?clusters=60")).toBeUndefined();
   });

@@ -144,7 +144,7 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
       const name = file.name.replace(/\p{Cc}/gu, "").slice(0, fields.ownBook.most);
       const [
         {loadCustomPriceBook, findSuspiciousPrices},
-        {priceBookImportSpec: priceBookTableFormat},
+        {priceBookImportSpec},
         {decodeTableFile},
         {parseVendorQuote},
         builtInBook
@@ -157,7 +157,7 @@ export function createPriceBookControls({ownBook, prices}: ScenarioInput, book: 
       ]);
 
       // The file is either a vendor's server quote or a price book.
-      const {text, notes} = await decodeTableFile(await readUploadedBytes(file), priceBookTableFormat);
+      const {text, notes} = await decodeTableFile(await readUploadedBytes(file), priceBookImportSpec);
       const quote = parseVendorQuote(text, builtInBook, await loadInventoryImportTables());
       if (quote) return offerQuote(name, quote);
 

@@ -13,13 +13,13 @@ import {createInputBar} from "./scenario/bar.js";
 import {createBaselineChangesBar} from "./scenario/baseline-strip.js";
 import {createSettingsDrawer} from "./scenario/drawer.js";
 import {createFileMenu, createShareButton} from "./scenario/file-menu.js";
-import {type Changes, ScenarioStore} from "./scenario/store.js";
+import {type ScenarioChanges, ScenarioStore} from "./scenario/store.js";
 import {formatShareUrl, readScenarioFromUrl, writeScenarioToUrl} from "./scenario/url.js";
 import {writeBrowserStorage} from "./storage.js";
 import {getTodayIsoDate} from "./today.js";
 import {onBeforeUrlChange} from "./url-parameters.js";
 
-export type {Changes};
+export type {ScenarioChanges};
 
 interface Page {
   readonly store: ScenarioStore;
@@ -94,18 +94,18 @@ export function createScenarioInput(
 }
 
 /** Applies changes to the page's scenario. If there is a message, it is shown with an Undo button. */
-export function changeScenario(changes: Changes, message = ""): void {
+export function changeScenario(changes: ScenarioChanges, message = ""): void {
   page?.store.set(changes, message);
 }
 
 /** Replaces the whole scenario, and makes it the baseline. */
-export function openScenario(input: Changes, message: string): void {
+export function openScenario(input: ScenarioChanges, message: string): void {
   page?.store.replace(input, message);
   page?.store.setBaseline(page.store.value);
 }
 
 /** Creates a button that applies changes to the page's scenario. */
-export function createScenarioChangeButton(text: string, changes: Changes, message = ""): HTMLButtonElement {
+export function createScenarioChangeButton(text: string, changes: ScenarioChanges, message = ""): HTMLButtonElement {
   return createButton(text, () => changeScenario(changes, message));
 }
 

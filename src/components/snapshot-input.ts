@@ -20,7 +20,7 @@ import {formatCount, formatList} from "../lib/text/format.js";
 import {formatTruncatedList} from "../lib/text/message-template.js";
 import {getErrorMessage} from "../lib/text/parse.js";
 import {readUploadedText} from "./files.js";
-import {type Changes, changeScenario, openScenario} from "./scenario.js";
+import {changeScenario, openScenario, type ScenarioChanges} from "./scenario.js";
 import {readBrowserStorage, writeBrowserStorage} from "./storage.js";
 
 const STORAGE_KEY = "measured";
@@ -181,7 +181,7 @@ function readLinkedPlan(catalog: Catalog): ScenarioInput | undefined {
 }
 
 /** Returns the changes that reduce a plan to its first region, because a snapshot covers one management cluster. */
-function reduceToFirstRegion({regions = []}: ScenarioInput): Changes {
+function reduceToFirstRegion({regions = []}: ScenarioInput): ScenarioChanges {
   const [first] = regions;
   if (!first || regions.length === 1) return {};
   return {regions: [{...first, share: 1}], layout: undefined, managementClusters: undefined, residency: undefined};

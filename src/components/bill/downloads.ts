@@ -46,8 +46,8 @@ export function createBomDownloadMenu(): HTMLElement {
       "order",
       "xlsx",
       async (plan, catalog, link) => {
-        const {buildPurchaseOrderWorkbook: buildOrderWorkbook} = await import("../../lib/export/workbooks.js");
-        return buildOrderWorkbook(
+        const {buildPurchaseOrderWorkbook} = await import("../../lib/export/workbooks.js");
+        return buildPurchaseOrderWorkbook(
           link,
           buildDetailedBomColumns(plan),
           ...(await loadPurchaseOrderExportArgs(plan, catalog, await requestP90Budget(plan.scenario)))
@@ -55,8 +55,8 @@ export function createBomDownloadMenu(): HTMLElement {
       }
     ),
     createPlanDownloadButton("Order list (CSV): the same list as one table", "order", "csv", async (plan, catalog) => {
-      const {formatPurchaseOrderCsv: formatOrderListCsv} = await import("../../lib/export/order.js");
-      return formatOrderListCsv(
+      const {formatPurchaseOrderCsv} = await import("../../lib/export/order.js");
+      return formatPurchaseOrderCsv(
         ...(await loadPurchaseOrderExportArgs(plan, catalog, await requestP90Budget(plan.scenario)))
       );
     }),
@@ -106,6 +106,6 @@ export async function loadPurchaseOrderExportArgs(
  */
 async function simulateCost(plan: Plan, catalog: Catalog): Promise<PercentileRange | undefined> {
   const {simulateCostPercentiles} = await import("../../lib/risk/risk.js");
-  const {parseSimulationUrlQuery: parseUncertainty} = await import("../../lib/risk/link.js");
-  return simulateCostPercentiles(plan, catalog, parseUncertainty(location.search).uncertainty);
+  const {parseSimulationUrlQuery} = await import("../../lib/risk/link.js");
+  return simulateCostPercentiles(plan, catalog, parseSimulationUrlQuery(location.search).uncertainty);
 }

@@ -10,8 +10,8 @@ export async function renderServerPurchaseTable({plan, catalog, currency}: LiveP
   const regionCount = plan.cost?.hosts.length;
   if (!regionCount) return el("div", "");
 
-  const {buildPurchaseOrderRows: buildOrderListRows} = await import("../../lib/export/order.js");
-  const orderItems = buildOrderListRows(...(await loadPurchaseOrderExportArgs(plan, catalog))).filter(
+  const {buildPurchaseOrderRows} = await import("../../lib/export/order.js");
+  const orderItems = buildPurchaseOrderRows(...(await loadPurchaseOrderExportArgs(plan, catalog))).filter(
     ({list}) => list === "order"
   );
   const rows = orderItems.map(({item, specification, place, quantity, upfront}) => ({

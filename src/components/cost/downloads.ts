@@ -13,12 +13,12 @@ export function createCostDownloadMenu(input: ScenarioInput): HTMLElement {
       return formatCostCsv(plan, catalog, link);
     }),
     createPlanDownloadButton("Cost workbook in USD (Excel)", "cost", "xlsx", async (plan, catalog, link) => {
-      const [{buildCostWorkbook}, {forecastGrowthWithP90Budget: forecastWithBudget}, budget] = await Promise.all([
+      const [{buildCostWorkbook}, {forecastGrowthWithP90Budget}, budget] = await Promise.all([
         import("../../lib/export/workbooks.js"),
         import("../../lib/risk/budget.js"),
         requestP90Budget(input)
       ]);
-      const forecast = forecastWithBudget(plan.scenario, catalog, getTodayIsoDate(), location.search, budget);
+      const forecast = forecastGrowthWithP90Budget(plan.scenario, catalog, getTodayIsoDate(), location.search, budget);
       return buildCostWorkbook(plan, catalog, link, forecast);
     })
   );

@@ -1,7 +1,7 @@
 // Creates the Health check page's controls: the scenario bar, the sample toggle and the script download buttons.
 
 import type {Catalog} from "../../lib/catalog/tables.js";
-import type {LoadedFiles} from "../../lib/operations/detected-scenario.js";
+import type {ParsedHealthCheckFiles} from "../../lib/operations/detected-scenario.js";
 import {buildPromqlScript} from "../../lib/operations/health-check/prometheus.js";
 import type {HealthCheckData} from "../../lib/operations/health-check/tables.js";
 import {createButton, el} from "../dom.js";
@@ -27,7 +27,7 @@ export function updateScenarioBarVisibility(scenarioBar: HTMLElement, check: Com
  * Creates the button that shows or closes the sample health check. Any change to `fileInput` also closes the sample.
  */
 export function createSampleHealthCheckToggle(
-  fileInput: HTMLElement & {value: LoadedFiles}
+  fileInput: HTMLElement & {value: ParsedHealthCheckFiles}
 ): HTMLElement & {value: boolean} {
   const note = el("span", "");
   const toggle = createButton("", () => update(!root.value));

@@ -1,7 +1,7 @@
 // Runs a health check on the user's files or on the sample. The snapshot review code loads with the first snapshot.
 
 import type {Catalog, ConfigTables} from "../../lib/catalog/tables.js";
-import {detectScenarioFromFiles, type LoadedFiles} from "../../lib/operations/detected-scenario.js";
+import {detectScenarioFromFiles, type ParsedHealthCheckFiles} from "../../lib/operations/detected-scenario.js";
 import {describeAssumedInputs} from "../../lib/operations/health-check/assumptions.js";
 import {parseMeasurementFiles, runHealthCheck} from "../../lib/operations/health-check/measurements.js";
 import {createSampleSnapshots} from "../../lib/operations/health-check/sample.js";
@@ -21,7 +21,7 @@ export interface HealthCheckPageTables {
 
 export interface CompletedHealthCheck extends LivePlan {
   readonly isSample: boolean;
-  readonly files: LoadedFiles;
+  readonly files: ParsedHealthCheckFiles;
   readonly results: HealthCheckResults;
   /** A sentence or two on whether the measurements meet their performance targets and capacity limits. */
   readonly verdict: string;
@@ -38,7 +38,7 @@ export interface CompletedHealthCheck extends LivePlan {
  */
 export function runHealthCheckOnFilesOrSample(
   showsSample: boolean,
-  files: LoadedFiles,
+  files: ParsedHealthCheckFiles,
   input: ScenarioInput,
   tables: HealthCheckPageTables
 ): Promise<CompletedHealthCheck | undefined> {
@@ -47,7 +47,7 @@ export function runHealthCheckOnFilesOrSample(
 
 /** Compares the measurements in the loaded files with a scenario's plan. Returns `undefined` if there are none. */
 async function checkFiles(
-  files: LoadedFiles,
+  files: ParsedHealthCheckFiles,
   input: ScenarioInput,
   tables: HealthCheckPageTables
 ): Promise<CompletedHealthCheck | undefined> {
@@ -86,7 +86,7 @@ async function checkSample(tables: HealthCheckPageTables): Promise<CompletedHeal
 }
 
 async function reviewSnapshots(
-  files: LoadedFiles,
+  files: ParsedHealthCheckFiles,
   {plan, catalog}: LivePlan,
   results: HealthCheckResults,
   tables: HealthCheckPageTables

@@ -9,7 +9,7 @@ import {
   type ManagementClusterCard,
   type RegionBlastRadius
 } from "../../lib/bom/architecture.js";
-import {type Bom, type BomLine, getBomTierName, type TierId} from "../../lib/bom/bom.js";
+import {type Bom, type BomLine, type BomTierId, getBomTierName} from "../../lib/bom/bom.js";
 import {describeBomLineSizes, sumBomLines} from "../../lib/bom/groups.js";
 import {getBomTierSwitch, switchableBomTierIds} from "../../lib/bom/switches.js";
 import type {OverviewDetails} from "../../lib/queries/overview.js";
@@ -121,9 +121,9 @@ function renderHeading({plan}: LivePlan, architecture: ArchitectureDiagram): HTM
 
 function renderGlobalTier({global, globalRegion}: ArchitectureDiagram, diagram: Diagram): HTMLElement {
   const {before, live, blastRadius} = diagram;
-  const listTierLines = (tier: TierId) => diagram.bom.lines.filter((line) => line.tier === tier);
+  const listTierLines = (tier: BomTierId) => diagram.bom.lines.filter((line) => line.tier === tier);
 
-  const card = (tier: TierId, contents: (lines: readonly BomLine[]) => ElementChild) => {
+  const card = (tier: BomTierId, contents: (lines: readonly BomLine[]) => ElementChild) => {
     const lines = listTierLines(tier);
     const title = el("p", "", el("b", "", getBomTierName(tier)), isOptional(tier) && createTierSwitch(tier, diagram));
     return el(
@@ -237,7 +237,7 @@ function renderTotals(lines: readonly BomLine[], linesBefore: readonly BomLine[]
   ];
 }
 
-function renderPoolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefined {
+function renderPoolLegend(tier: BomTierId, diagram: Diagram): HTMLElement | undefined {
   const lines = diagram.bom.lines.filter((line) => line.tier === tier);
   const [first] = lines;
   if (!first && !isOptional(tier)) return undefined;
@@ -254,9 +254,9 @@ function renderPoolLegend(tier: TierId, diagram: Diagram): HTMLElement | undefin
   return el("div", first ? "" : "off", title, size && el("small", "", size), renderPriceNote(tier, diagram));
 }
 
-const isOptional = (tier: TierId) => switchableBomTierIds.includes(tier);
+const isOptional = (tier: BomTierId) => switchableBomTierIds.includes(tier);
 
-function createTierSwitch(tier: TierId, {live, bom}: Diagram): HTMLElement {
+function createTierSwitch(tier: BomTierId, {live, bom}: Diagram): HTMLElement {
   const {isOn, changes, lockedBecause} = getBomTierSwitch(tier, live.plan, bom);
   const element = createButton("", () => changeScenario(changes), "switch");
   return Object.assign(element, {
@@ -269,7 +269,7 @@ function createTierSwitch(tier: TierId, {live, bom}: Diagram): HTMLElement {
 }
 
 /** Renders a BOM tier's cost if the plan includes the tier, and otherwise the cost of adding it. */
-function renderPriceNote(tier: TierId, {live, bom, details}: Diagram): HTMLElement {
+function renderPriceNote(tier: BomTierId, {live, bom, details}: Diagram): HTMLElement {
   const lines = bom.lines.filter((line) => line.tier === tier);
   if (lines.length) {
     const {monthly, upfront, vms} = sumBomLines(lines);

@@ -7,7 +7,7 @@ import {formatScenarioQuery} from "../../lib/scenario/link.js";
 import {initialExampleScenario} from "../../lib/scenario/scale-tiers.js";
 import {findScenarioProblem, withoutUnusedFields} from "../../lib/scenario/scenario.js";
 
-export type {ScenarioChanges as Changes};
+export type {ScenarioChanges};
 
 interface StoreEvents {
   /** Fires on every scenario change, including each step of a slider drag. */

@@ -13,7 +13,7 @@ import {type Currency, getDisplayCurrency} from "../text/currency.js";
 import {formatCount, formatNumber} from "../text/format.js";
 import {type BomRole, type BomTierId, getBomTier, getBomTierContainingRole} from "../tiers/registry.js";
 
-export type {BomTierId as TierId};
+export type {BomTierId};
 
 /** The cost columns of the BOM. */
 export const bomCostKeys = ["upfront", "monthly", "amortized"] as const;

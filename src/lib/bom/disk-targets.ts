@@ -8,7 +8,7 @@ import type {ScalingGuideTierId as ScaleTierId} from "../catalog/vocabulary.js";
 import {roundUpToOrderableDiskGiB} from "../cost/disk-size.js";
 import type {PlanBomLine} from "../model/bill.js";
 import type {Plan} from "../plan/plan.js";
-import {buildBom, type TierId} from "./bom.js";
+import {type BomTierId, buildBom} from "./bom.js";
 import {getBomLineName} from "./groups.js";
 
 /** A set of identical disks in the BOM, with their count, size and performance targets. */
@@ -16,7 +16,7 @@ export interface DiskRequirement {
   /** The first BOM line that has this disk. It provides the disk type, IOPS and latency. */
   readonly line: PlanBomLine;
   readonly name: string;
-  readonly tier: TierId | undefined;
+  readonly tier: BomTierId | undefined;
   readonly count: number;
   readonly sizeGiB: number;
 }

@@ -5,7 +5,7 @@ import {bomTiersWithRoles} from "../catalog/vocabulary.js";
 import {buildBomLineSelector} from "../model/bill.js";
 import {GLOBAL_REGION} from "../scenario/parse.js";
 import {formatNumber} from "../text/format.js";
-import {type Bom, type BomCosts, type BomLine, getBomTierName, type TierId} from "./bom.js";
+import {type Bom, type BomCosts, type BomLine, type BomTierId, getBomTierName} from "./bom.js";
 
 /** How the BOM table groups its rows: by BOM tier, by region, or one row per BOM line. */
 export type BomGrouping = "tier" | "region" | "line";
@@ -24,7 +24,7 @@ export interface BomGroup extends BomTotals {
   /** A key that stays the same from plan to plan, so that the row can be matched with the baseline plan's row. */
   readonly key: string;
   readonly name: string;
-  readonly tier: TierId | undefined;
+  readonly tier: BomTierId | undefined;
   readonly lines: readonly BomLine[];
   /** The filter, such as `role=etcd`, that selects these lines for `explain()`. It is "" for a non-hardware cost. */
   readonly condition: string;
@@ -88,7 +88,13 @@ export function getBomLineName({tier, component, managementCluster}: BomLine): s
   return tier && managementCluster ? getBomTierName(tier) : component;
 }
 
-function createGroup(key: string, name: string, lines: readonly BomLine[], selector: string, tier?: TierId): BomGroup {
+function createGroup(
+  key: string,
+  name: string,
+  lines: readonly BomLine[],
+  selector: string,
+  tier?: BomTierId
+): BomGroup {
   return {
     key,
     name,

@@ -90,7 +90,7 @@ export const sitePageIds = ["home", "bill", "targets", "workload", "operations",
 
 export type EvidenceKind = (typeof evidenceKinds)[number];
 export type ScalingGuideTierId = (typeof scalingGuideTierIds)[number];
-export type {BomRole as BillRole};
+export type {BomRole};
 export type TargetMetricId = (typeof targetMetricIds)[number];
 
 /** Returns the path of the data file that contains a row. A provider's rows are in that provider's folder. */

@@ -13,7 +13,7 @@ import {failureScopes} from "../failure/losses.js";
 import {type FailureRow, findWorstFailure, getRecoveryMinutes} from "../failure/messages.js";
 import type {GrowthSummary} from "../growth/actions.js";
 import {type InventoryResource, inventoryResources} from "../growth/inventory.js";
-import {type CostSummary, roundDepreciation, tcoLabel} from "../growth/money.js";
+import {type CostSummary, formatTcoLabel, roundDepreciation} from "../growth/money.js";
 import {describeLayoutRejection, isLayoutDominatedBy, type LayoutOption, planAllLayouts} from "../layout/layouts.js";
 import type {Notice} from "../model/bill.js";
 import {createNotice} from "../model/messages.js";
@@ -235,7 +235,7 @@ export function compareTotalsForDisplay(compared: readonly ComparedPlan[]): Plan
 export function formatComparisonTcoLabel(compared: readonly Pick<ComparedPlan, "money">[]): string {
   const horizons = compared.flatMap(({money}) => money?.months ?? []);
   const [first = 0] = horizons;
-  return horizons.every((months) => months === first) ? tcoLabel(first) : `TCO (${horizons.join(" / ")} months)`;
+  return horizons.every((months) => months === first) ? formatTcoLabel(first) : `TCO (${horizons.join(" / ")} months)`;
 }
 
 /**

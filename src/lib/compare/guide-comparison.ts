@@ -1,7 +1,7 @@
 // Compares the NKP scaling guide's design for a fleet with Headroom's calculated design, one BOM tier at a time.
 
 import {greatest, sum} from "d3-array";
-import type {TierId} from "../bom/bom.js";
+import type {BomTierId} from "../bom/bom.js";
 import {getBomTierSwitch, switchableBomTierIds} from "../bom/switches.js";
 import type {Catalog} from "../catalog/tables.js";
 import {getPlannedHardware} from "../plan/plan.js";
@@ -133,7 +133,7 @@ function findMismatches(
       (row) => row[method] && !(row.guide && row.calculated) && row.tier && isFeatureBomTier(row.tier)
     );
     if (!only.length) continue;
-    const names = formatList(only.map(({tier}) => describeBomTierFeature(tier as TierId)));
+    const names = formatList(only.map(({tier}) => describeBomTierFeature(tier as BomTierId)));
     const monthly = sum(only, (row) => row[method]?.monthly);
     const cost = monthly ? ` (${formatCurrencyAmount(monthly, guide.bom.currency)}/month)` : "";
     mismatches.push({kind: "components", text: `Only ${subject} includes ${names}${cost}.`});

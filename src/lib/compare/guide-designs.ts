@@ -1,6 +1,6 @@
 // Sizes one scenario by the NKP scaling guide and by calculated load, and pairs the tiers of the two BOMs.
 
-import {type Bom, buildBom, type TierId} from "../bom/bom.js";
+import {type Bom, type BomTierId, buildBom} from "../bom/bom.js";
 import {type BomGroup, type BomTotals, groupBom, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {bomTiersWithRoles} from "../catalog/vocabulary.js";
@@ -26,7 +26,7 @@ export interface SizingMethodResult {
  */
 export interface BomTierPair extends BySizingMethod<BomGroup | undefined> {
   readonly name: string;
-  readonly tier: TierId | undefined;
+  readonly tier: BomTierId | undefined;
 }
 
 /** Plans a scenario twice: sized by the NKP scaling guide, and sized by calculated load. */

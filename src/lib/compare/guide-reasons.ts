@@ -1,7 +1,7 @@
 // Explains why the NKP scaling guide's design and the calculated design differ, using only data from the two plans.
 
 import {greatest, max, sum} from "d3-array";
-import type {TierId} from "../bom/bom.js";
+import type {BomTierId} from "../bom/bom.js";
 import {type BomGroup, sumBomLines} from "../bom/groups.js";
 import type {Catalog} from "../catalog/tables.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
@@ -27,7 +27,7 @@ type PlatformPart = NonNullable<Plan["platform"]>["parts"][number];
  * The BOM tiers that add a feature, each with the feature's name. Other BOM tiers only give existing pods dedicated
  * nodes.
  */
-const capabilities: Readonly<Partial<Record<TierId, string>>> = {
+const capabilities: Readonly<Partial<Record<BomTierId, string>>> = {
   "hosted-control-planes": "nodes for hosted control planes",
   fleet: "fleet controller",
   thanos: "fleet-wide metrics",
@@ -35,10 +35,10 @@ const capabilities: Readonly<Partial<Record<TierId, string>>> = {
 };
 
 /** Returns whether a BOM tier adds a feature, as Thanos does, rather than giving existing pods dedicated nodes. */
-export const isFeatureBomTier = (tier: TierId): boolean => tier in capabilities;
+export const isFeatureBomTier = (tier: BomTierId): boolean => tier in capabilities;
 
 /** Names the feature that a BOM tier adds, such as "fleet-wide metrics", for use in a sentence. */
-export function describeBomTierFeature(tier: TierId): string {
+export function describeBomTierFeature(tier: BomTierId): string {
   return tier === "fleet" ? "a fleet controller" : (capabilities[tier] ?? tier);
 }
 
@@ -99,7 +99,7 @@ export function explainBomTierDifference(
   return reasons.filter((reason) => reason !== undefined);
 }
 
-function explainAbsence(tier: TierId, isMissingFromGuide: boolean, designs: Designs): SizingDifferenceReason {
+function explainAbsence(tier: BomTierId, isMissingFromGuide: boolean, designs: Designs): SizingDifferenceReason {
   const subject = isMissingFromGuide ? "The guide's design" : "The calculated sizing";
   const capability = capabilities[tier];
   if (capability) return {kind: "scope", text: `${subject} has no ${capability}.`};
@@ -168,7 +168,7 @@ function namePart({id, group}: PlatformPart, platformName: string): string {
 }
 
 function explainGlobalTier(
-  tier: TierId,
+  tier: BomTierId,
   guide: BomGroup | undefined,
   {calculated}: Designs
 ): SizingDifferenceReason | undefined {
@@ -193,7 +193,7 @@ function explainGlobalTier(
 }
 
 /** The most relevant benchmark for each BOM tier: the measured component, and a pattern for its measurement IDs. */
-const benchmarks: Readonly<Partial<Record<TierId, {readonly subject: string; readonly ids: RegExp}>>> = {
+const benchmarks: Readonly<Partial<Record<BomTierId, {readonly subject: string; readonly ids: RegExp}>>> = {
   "control-plane": {subject: "one API server", ids: /^capi-.*-api-server-memory$/},
   etcd: {subject: "one etcd member", ids: /^capi-.*-etcd-memory$/},
   controllers: {subject: "the core controller", ids: /^capi-rest-.*-core-peak-memory$/},
@@ -202,7 +202,7 @@ const benchmarks: Readonly<Partial<Record<TierId, {readonly subject: string; rea
 
 /** Cites the highest memory use that was measured for a BOM tier, or says that its usage is only estimated. */
 function citeEvidence(
-  tier: TierId,
+  tier: BomTierId,
   {platform}: Plan,
   evidence: readonly MeasurementWithPrediction[]
 ): SizingDifferenceReason | undefined {

@@ -1,7 +1,7 @@
 // Converts BOM lines to VMs and bin-packs them onto on-premises hosts, respecting CPU overcommit and anti-affinity.
 
 import {max, sum} from "d3-array";
-import type {BillRole} from "../catalog/vocabulary.js";
+import type {BomRole} from "../catalog/vocabulary.js";
 import {productFormula} from "../engine/common-formulas.js";
 import {fixedRange, type Range, type RangeKey} from "../engine/estimates.js";
 import {type Formula, formula} from "../engine/formula.js";
@@ -34,7 +34,7 @@ import type {HostSpec} from "./servers.js";
 const MAX_PARTS = 100;
 
 /** Returns whether a role runs a control plane or etcd, and so needs dedicated cores and host anti-affinity. */
-export function isControlPlaneOrEtcdRole(role: BillRole): boolean {
+export function isControlPlaneOrEtcdRole(role: BomRole): boolean {
   return getRoleDefinition(role).isControlPlane === true;
 }
 
@@ -42,7 +42,7 @@ export function isControlPlaneOrEtcdRole(role: BillRole): boolean {
  * Returns whether a role's VM can be split into smaller VMs. That is true of roles for which the NKP scaling guide
  * gives one size for a whole cluster.
  */
-export function canSplitRoleAcrossVms(role: BillRole): boolean {
+export function canSplitRoleAcrossVms(role: BomRole): boolean {
   return getRoleDefinition(role).isDivisible === true;
 }
 
@@ -79,7 +79,7 @@ export function getCpuOvercommitRatios(pricing: PricingContext): CpuOvercommitRa
  * all others use the `other` ratio.
  */
 export function convertVcpuToCores(
-  {role, unsharedVcpu}: {readonly role: BillRole; readonly unsharedVcpu?: number | undefined},
+  {role, unsharedVcpu}: {readonly role: BomRole; readonly unsharedVcpu?: number | undefined},
   vcpu: number,
   {critical, other}: Evaluated<HostPackingSettings>["overcommit"]
 ): number {

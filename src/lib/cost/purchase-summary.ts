@@ -5,7 +5,7 @@ import {groups, rollup, sum} from "d3-array";
 import {getPriceTablePath, type PriceBook} from "../catalog/price-books.js";
 import type {VolumeTypeRow} from "../catalog/price-schemas.js";
 import type {Catalog} from "../catalog/tables.js";
-import type {BillRole} from "../catalog/vocabulary.js";
+import type {BomRole} from "../catalog/vocabulary.js";
 import {sumOfProductsFormula, sumValues} from "../engine/common-formulas.js";
 import {buildRange, fixedRange, type Range, type RangeKey} from "../engine/estimates.js";
 import {type Formula, formula, variadicFormula} from "../engine/formula.js";
@@ -327,7 +327,7 @@ interface SystemDisk {
 
 interface ProvisionedLineValues {
   readonly lineId: string;
-  readonly role: BillRole;
+  readonly role: BomRole;
   readonly region: string;
   readonly managementCluster: string | null;
   /** The cloud instance type, or `virtual machine` on premises. */

@@ -2,14 +2,14 @@
 
 import {groups, max, sum} from "d3-array";
 import {type ArchitectureDiagram, type DiagramRegion, formatClusterCardTitle} from "../bom/architecture.js";
-import {type BomLine, getBomTierName, type TierId} from "../bom/bom.js";
+import {type BomLine, type BomTierId, getBomTierName} from "../bom/bom.js";
 import {describeBomLineSizes, sumBomLines} from "../bom/groups.js";
 import type {Plan} from "../plan/plan.js";
 import {describeManagementClusterCount} from "../plan/summary.js";
 import {formatCount, formatNumber} from "../text/format.js";
 import {getBomTier} from "../tiers/registry.js";
 
-const getTierColor = (tier: TierId) => getBomTier(tier).color;
+const getTierColor = (tier: BomTierId) => getBomTier(tier).color;
 const colors = {ink: "#1b1e23", soft: "#5d6470", line: "#d5d4cf", zone: "#f7f7f5", paper: "#ffffff"};
 
 const WIDTH = 900;

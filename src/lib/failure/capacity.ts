@@ -2,7 +2,7 @@
 
 import {group} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import type {BillRole, LimitClass} from "../catalog/vocabulary.js";
+import type {BomRole, LimitClass} from "../catalog/vocabulary.js";
 import {type InstanceCountChange, sumInstanceChangesByType} from "../cost/purchase-summary.js";
 import {
   exactCostSumFormula,
@@ -29,7 +29,7 @@ export interface HardwareAmounts {
 
 /** The hardware that one role lacks after a failure. */
 export interface RoleShortfall extends HardwareAmounts {
-  readonly role: BillRole;
+  readonly role: BomRole;
 }
 
 /** The hardware that the management plane lacks after a failure. A surplus in one role does not offset another role. */

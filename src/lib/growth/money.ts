@@ -14,7 +14,7 @@ import {type CommittedAsset, type GrowthForecastMonth, roundUsdToCents} from "./
 import {buildPaymentRows, type PeriodPayments} from "./purchases.js";
 
 // The label is defined one layer down because the plan's cost headline uses it too.
-export {formatTcoLabel as tcoLabel};
+export {formatTcoLabel};
 
 /**
  * The payments for a growing fleet from its start to the planning horizon, in USD. `atStart + allMonths + later` equals

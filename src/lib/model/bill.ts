@@ -1,7 +1,7 @@
 // Defines the lines of the bill of materials (BOM), the selectors that filter them, and the notices of a plan.
 
 import type {ScalingGuideBomRow} from "../catalog/schemas.js";
-import type {BillRole} from "../catalog/vocabulary.js";
+import type {BomRole} from "../catalog/vocabulary.js";
 import {productFormula} from "../engine/common-formulas.js";
 import {fixedRange, type Range} from "../engine/estimates.js";
 import {type Evaluated, figure, type Value} from "../engine/value.js";
@@ -9,7 +9,7 @@ import type {FieldKey} from "../scenario/fields.js";
 
 /** The hardware of a BOM line, regardless of its region or cluster. Sizes are per node or per instance. */
 export interface BomLineSpec {
-  readonly role: BillRole;
+  readonly role: BomRole;
   readonly component: string;
   readonly hostsEtcd: boolean;
   readonly nodes: Range<Value>;
@@ -61,7 +61,7 @@ export function createBomLineSpecFromScalingGuide(
   count: Range<Value>
 ): BomLineSpec {
   const {component, hostsEtcd, storageClass, source} = row;
-  const role = row.role as BillRole;
+  const role = row.role as BomRole;
   return createBomLineSpecWithTotals({role, component, hostsEtcd, storageClass, basis: "guide", source}, sizes, count);
 }
 

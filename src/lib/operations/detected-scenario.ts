@@ -7,7 +7,7 @@ import {inferFleetFromMetrics, inferScenarioFromSnapshot} from "./health-check/s
 import type {HealthCheckData} from "./health-check/tables.js";
 import {estimateObservedGrowth, toLinearGrowthSettings} from "./observed-growth.js";
 
-export type {ParsedHealthCheckFiles as LoadedFiles};
+export type {ParsedHealthCheckFiles};
 
 /**
  * Infers scenario settings from health check files: the fleet size, nodes and versions, and also the growth rate if

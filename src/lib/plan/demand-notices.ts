@@ -2,7 +2,7 @@
 
 import {extent, greatest, groups, sum} from "d3-array";
 import type {Catalog} from "../catalog/tables.js";
-import {type BillRole, formatLimitSubject, getProviderFacts} from "../catalog/vocabulary.js";
+import {type BomRole, formatLimitSubject, getProviderFacts} from "../catalog/vocabulary.js";
 import {toConcreteNumber} from "../engine/value.js";
 import type {BomLineValues, Notice} from "../model/bill.js";
 import {getModelParameterRow} from "../model/catalog-lookup.js";
@@ -242,7 +242,7 @@ function countManagementClusters(bill: readonly BomLineValues[]): number {
  * The node groups that are compared with the NKP scaling guide. The global tier and hosted control plane workers are
  * excluded.
  */
-const comparedNodeGroups: readonly {readonly name: string; readonly roles: readonly BillRole[]}[] = [
+const comparedNodeGroups: readonly {readonly name: string; readonly roles: readonly BomRole[]}[] = [
   {name: "the control plane and etcd", roles: ["control-plane", "etcd"]},
   {name: "the workers", roles: ["observability", "controllers", "platform"]}
 ];
@@ -353,7 +353,7 @@ function checkSmallFleet({scenario, bill}: PlanWithoutNotices, catalog: Catalog)
   const [only, ...others] = bill;
   const isAllInOne = only?.role === "control-plane" && !others.length && scenario.hosts === "existing";
   const isSmall = isAllInOne && scenario.clusters <= getModelParameterRow(catalog, "small-fleet-clusters").value;
-  return isSmall && createNotice(catalog, "small-fleet");
+  return isSmall && scenario.managementTopology === "standard" && createNotice(catalog, "small-fleet");
 }
 
 /**

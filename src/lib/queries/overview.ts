@@ -14,8 +14,10 @@ import {describeInitialReservation, findLargestPlanInReservation, type InitialRe
 import {
   buildBomTierRows,
   type CanaryClusterCostEstimate,
+  type CompactTopologyCostEstimate,
   describeAssumedPlatformCost,
   estimateCanaryClusterCost,
+  estimateCompactTopologyCost,
   estimateManagedControlPlaneCost,
   type ManagedControlPlaneCostEstimate
 } from "../plan/tiers.js";
@@ -64,11 +66,9 @@ export interface OverviewDetails {
   /** The added cost of enabling each disabled BOM tier, as display text, by BOM tier ID. */
   readonly tierPrices: Readonly<Record<string, string>>;
   readonly managed: ManagedControlPlaneCostEstimate | undefined;
+  readonly compact: CompactTopologyCostEstimate | undefined;
   readonly canary: CanaryClusterCostEstimate | undefined;
-  /**
-   * Text that names the platform assumed by default and its part of the cost, or `undefined` if the user chose a
-   * platform.
-   */
+  /** Which platform is assumed; `undefined` if the user chose one. */
   readonly platform: string | undefined;
   /** Which failures the management plane tolerates. */
   readonly resilience: string;
@@ -83,6 +83,7 @@ export function computeOverviewDetails(forecast: GrowthForecast): OverviewDetail
     utilization: forecastHeadroom(forecast).rows,
     tierPrices: Object.fromEntries(prices),
     managed: estimateManagedControlPlaneCost(plan, catalog),
+    compact: estimateCompactTopologyCost(plan, catalog),
     canary: estimateCanaryClusterCost(plan, catalog),
     platform: describeAssumedPlatformCost(plan, catalog),
     resilience: describeFailureTolerance(analyzeFailures(plan, catalog), catalog)

@@ -8,7 +8,7 @@ import {
 import {buildDecisionMemo, summarizeSelectedOption} from "../../../src/lib/compare/memo.js";
 import {formatPurchaseOrderCsv} from "../../../src/lib/export/order.js";
 import {forecastGrowth, type GrowthForecast} from "../../../src/lib/growth/forecast.js";
-import {buildCashFlow, buildCostSummaryRows, type CostSummary, tcoLabel} from "../../../src/lib/growth/money.js";
+import {buildCashFlow, buildCostSummaryRows, type CostSummary, formatTcoLabel} from "../../../src/lib/growth/money.js";
 import {describeInitialReservation} from "../../../src/lib/growth/reserve.js";
 import {plan} from "../../../src/lib/plan/plan.js";
 import type {ScenarioInput} from "../../../src/lib/scenario/fields.js";
@@ -102,7 +102,7 @@ describe("TCO label", () => {
     [36, "3-year TCO"],
     [60, "5-year TCO"]
   ])("states the length of a %i-month forecast", (months, label) => {
-    expect(tcoLabel(months)).toBe(label);
+    expect(formatTcoLabel(months)).toBe(label);
   });
 });
 

@@ -94,10 +94,10 @@ const aws = await loadPricedCatalog(model, "aws");
 const LOGS = logStorageTier.id as BomTierId;
 
 const planFleet = (query: string, catalog: Catalog) =>
-  model.plan(model.parseLink(`?clusters=300&${query}`, catalog).input, catalog);
+  model.plan(model.parseScenarioQuery(`?clusters=300&${query}`, catalog).input, catalog);
 
 const findTierRow = (id: BomTierId, planned: Plan, catalog: Catalog): BomTierRow | undefined =>
-  model.buildTierRows(planned, catalog).find((row) => row.id === id);
+  model.buildBomTierRows(planned, catalog).find((row) => row.id === id);
 
 // The expected prices use the likely values in data/prices/onprem.csv and data/prices/aws.
 // 300 clusters × 20 GB per day × 30 days = 180 TB.
@@ -167,7 +167,7 @@ describe.each([
   });
 
   test("has a card in the architecture diagram", () => {
-    const svg = model.renderArchitectureSvg(model.buildArchitecture(planned, bom), planned);
+    const svg = model.renderArchitectureSvg(model.buildArchitectureDiagram(planned, bom), planned);
     expect(svg).toContain(">Log storage</text>");
     expect(svg).toContain(">180 TB</text>");
     expect(svg).toContain(`fill="${logStorageTier.color}"`);
@@ -177,8 +177,8 @@ describe.each([
 describe("an example BOM tier for log storage", () => {
   test("has an on/off switch in the UI", () => {
     const planned = planFleet("", onprem);
-    expect(model.optionalTierIds).toContain(LOGS);
-    expect(model.describeTierSwitch(LOGS, planned, model.buildBom(planned))).toEqual({
+    expect(model.switchableBomTierIds).toContain(LOGS);
+    expect(model.getBomTierSwitch(LOGS, planned, model.buildBom(planned))).toEqual({
       isOn: false,
       changes: {logStorage: true},
       lockedBecause: ""
@@ -235,7 +235,7 @@ describe("an example rule that requires dedicated etcd from 5,000 machines", asy
   const withRule = await buildModel("etcd.ts", (source) => source.replace("[checkWorkerFill", `$&, ${rule}`));
   const catalog = await loadPricedCatalog(withRule, "onprem");
   const findEtcdRow = (clusters: number) =>
-    withRule.buildTierRows(withRule.plan({clusters}, catalog), catalog).find(({id}) => id === "etcd");
+    withRule.buildBomTierRows(withRule.plan({clusters}, catalog), catalog).find(({id}) => id === "etcd");
 
   test("sets the cluster count at which the plan says etcd will need dedicated nodes", () => {
     expect(findEtcdRow(249)).toMatchObject({isOn: false, thresholdClusters: expect.closeTo(250, 6)});

@@ -2,7 +2,7 @@
 
 import {greatest, sort, sum} from "d3-array";
 import type {Catalog} from "../../catalog/tables.js";
-import type {BillRole} from "../../catalog/vocabulary.js";
+import type {BomRole} from "../../catalog/vocabulary.js";
 import {
   checkExistingHostFitByRegion,
   computeHostResourceUsage,
@@ -146,10 +146,10 @@ export function measurePurchasedServerUsage(
 }
 
 /** Returns the BOM tier that a node role belongs to. */
-export const getBomTierIdForRole = (role: BillRole): BomTierId => getBomTierContainingRole(role).id;
+export const getBomTierIdForRole = (role: BomRole): BomTierId => getBomTierContainingRole(role).id;
 
 /** Returns the BOM tier whose nodes run a role's pods: the role's own tier if it is installed, or else a shared one. */
-function findHostingTier(role: BillRole, installedTiers: ReadonlySet<BomTierId>): BomTierId | undefined {
+function findHostingTier(role: BomRole, installedTiers: ReadonlySet<BomTierId>): BomTierId | undefined {
   const shared = ["platform", "controllers", "control-plane"] as const;
   return [getBomTierIdForRole(role), ...(role === "etcd" ? shared.toReversed() : shared)].find((id) =>
     installedTiers.has(id)
@@ -166,7 +166,7 @@ function sumRequests(
   {platform, bill}: Plan,
   installedTiers: ReadonlySet<BomTierId>
 ): number {
-  const runsOnTier = ({role}: {readonly role: BillRole | null}) =>
+  const runsOnTier = ({role}: {readonly role: BomRole | null}) =>
     role !== null && findHostingTier(role, installedTiers) === tier;
   if (resource === "objectTB" || resource === "nodes")
     return sum(bill.filter(runsOnTier), (line) => line[resource]?.plan);

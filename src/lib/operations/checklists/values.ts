@@ -1,7 +1,7 @@
 // Resolves the placeholders in checklist steps to values from a plan.
 
 import type {Catalog, OperationsTables} from "../../catalog/tables.js";
-import type {BillRole} from "../../catalog/vocabulary.js";
+import type {BomRole} from "../../catalog/vocabulary.js";
 import {isCloudManagedRole} from "../../cost/cloud.js";
 import {memoize} from "../../engine/memoize.js";
 import {buildBomLineSelector, selectMatchingBomLines} from "../../model/bill.js";
@@ -73,7 +73,7 @@ function buildNamedValues(
 function expandPath(template: string, plan: Plan): string {
   const {ladder, binding, bill, scenario} = plan;
   const clusterId = ladder.largestManagementCluster;
-  const isBought = (role: BillRole) => !scenario.managedControlPlane || !isCloudManagedRole({role});
+  const isBought = (role: BomRole) => !scenario.managedControlPlane || !isCloudManagedRole({role});
   const roles = bill.filter(({managementCluster}) => managementCluster === clusterId).map(({role}) => role);
   const replacements = {
     "{mc}": clusterId,

@@ -10,6 +10,7 @@ import {
 } from "./clusters/templates.js";
 import type {ConfigFile} from "./config-file.js";
 import {
+  type ConfigContext,
   type FleetConfigContext,
   findPlatformInstaller,
   hasStackedEtcd,
@@ -31,7 +32,7 @@ type ManagementMachineParams = Record<
  * Returns the node counts and node sizes of the largest management cluster as template parameters, for a control plane
  * and a single worker group. If the BOM has several node sizes for a group, the largest is used.
  */
-export function buildManagementNodeSizeParams(context: FleetConfigContext): ManagementMachineParams {
+export function buildManagementNodeSizeParams(context: ConfigContext): ManagementMachineParams {
   const allLines = listLargestClusterBomLines(context);
   const control = allLines.filter(({role}) => role === "control-plane");
   const workers = allLines.filter((line) => !control.includes(line));
@@ -60,7 +61,7 @@ export function buildManagementNodeSizeParams(context: FleetConfigContext): Mana
  * cluster. For example, clusterctl cannot move objects to sharded controllers, and provider templates do not support
  * external etcd.
  */
-export function findBootstrapClusterSize(context: FleetConfigContext): ClusterSize | undefined {
+export function findBootstrapClusterSize(context: ConfigContext): ClusterSize | undefined {
   const {controlCount: controlPlaneMachines, workerCount} = buildManagementNodeSizeParams(context);
   const size = {
     id: MANAGEMENT_CLUSTER_SIZE_ID,

@@ -3,7 +3,7 @@
 import type {ObjectKind, ScalingLimitRow} from "../../catalog/demand-schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
-  type BillRole,
+  type BomRole,
   controllerManagerNames,
   getProviderFacts,
   providers,
@@ -274,7 +274,7 @@ export function findControllerNodeGroup<R extends {readonly role: string}>(
 }
 
 /** Returns the role of the nodes that run Prometheus. */
-export function findPrometheusNodeRole(rows: readonly {readonly role: BillRole}[]): BillRole {
+export function findPrometheusNodeRole(rows: readonly {readonly role: BomRole}[]): BomRole {
   const dedicated = rows.find(({role}) => role === "observability");
   return dedicated?.role ?? findControllerNodeGroup(rows)?.row.role ?? "control-plane";
 }

@@ -3,7 +3,7 @@
 import {groups} from "d3-array";
 import type {PlatformComponentRow} from "../../catalog/platform-schemas.js";
 import {
-  type BillRole,
+  type BomRole,
   controllerManagerNames,
   operatorNames,
   type PlatformId,
@@ -63,7 +63,7 @@ interface PlatformPart extends Readonly<Record<ResourceKey, Range<Value>>> {
   /** The purpose of a platform component, such as logs. It is null for entries that are not platform components. */
   readonly topic: (typeof platformComponentCategories)[number] | null;
   /** The role of the nodes that run the component, or null if it runs on every node. */
-  readonly role: BillRole | null;
+  readonly role: BomRole | null;
   readonly source: string;
 }
 

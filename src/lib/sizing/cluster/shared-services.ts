@@ -1,7 +1,7 @@
 // Builds the NKP scaling guide's BOM lines for the global tier, which serves all management clusters, and places
 // regional hubs.
 
-import type {BillRole} from "../../catalog/vocabulary.js";
+import type {BomRole} from "../../catalog/vocabulary.js";
 import {apportionByWeight} from "../../engine/apportion.js";
 import type {Range} from "../../engine/estimates.js";
 import {type Formula, formula} from "../../engine/formula.js";
@@ -51,9 +51,9 @@ export interface GlobalTierInput {
 export function getFleetControllerKind({
   bill
 }: {
-  readonly bill: readonly {readonly role: BillRole}[];
+  readonly bill: readonly {readonly role: BomRole}[];
 }): "none" | "fleet" | "hierarchical" {
-  const has = (wanted: BillRole) => bill.some(({role}) => role === wanted);
+  const has = (wanted: BomRole) => bill.some(({role}) => role === wanted);
   return has("federation-controller") ? "hierarchical" : has("fleet-control-plane") ? "fleet" : "none";
 }
 

@@ -4,7 +4,7 @@ import {least} from "d3-array";
 import type {PublishedSettingRow} from "../../catalog/schemas.js";
 import type {Catalog} from "../../catalog/tables.js";
 import {
-  type BillRole,
+  type BomRole,
   type EvidenceKind,
   evidenceKinds,
   type ScalingGuideTierId,
@@ -33,7 +33,7 @@ import type {ScalingGuideTableSelection} from "../base/guide.js";
 
 /** A performance target or setting for one role, such as etcd's fsync latency, with its source. */
 export interface PerformanceTargetValues {
-  readonly role: BillRole;
+  readonly role: BomRole;
   readonly metric: TargetMetricId;
   readonly value: Value | string;
   readonly unit: string;
@@ -102,15 +102,15 @@ function buildTargets(
   context: SizingContext
 ): PerformanceTargetValues[] {
   const prefersUpstream = !getSizingMethodTraits(context.scenario).usesScaleTiers;
-  const host: BillRole = prefersUpstream || tier === "small" || tier === "medium" ? "control-plane" : "etcd";
-  const choose = (role: BillRole) => (metric: MetricSpec) =>
+  const host: BomRole = prefersUpstream || tier === "small" || tier === "medium" ? "control-plane" : "etcd";
+  const choose = (role: BomRole) => (metric: MetricSpec) =>
     chooseTarget(role, metric, listCandidates(metric[0], tier, row, context), context);
   const etcd = etcdMetrics.map(choose(host)).map((target) => adjustForRtt(target, context));
   return [...etcd.flatMap((target) => addQuotaAlarm(target, context)), ...apiMetrics.map(choose("control-plane"))];
 }
 
 function chooseTarget(
-  role: BillRole,
+  role: BomRole,
   [metric, unit, strictest]: MetricSpec,
   candidates: readonly TargetCandidate[],
   {scenario}: SizingContext

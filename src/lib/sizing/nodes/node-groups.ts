@@ -3,7 +3,7 @@
 
 import type {MeasuredPlatformUsageRow, VendorNodeSizeRow} from "../../catalog/platform-schemas.js";
 import {getPriceTablePath} from "../../catalog/price-books.js";
-import type {BillRole, PlatformId} from "../../catalog/vocabulary.js";
+import type {BomRole, PlatformId} from "../../catalog/vocabulary.js";
 import {maxFormula, sumFormula, sumValues} from "../../engine/common-formulas.js";
 import {type Range, rangeKeys} from "../../engine/estimates.js";
 import {formula} from "../../engine/formula.js";
@@ -84,11 +84,11 @@ export function sizeNodeGroupsByDemand(
   const controlPlane = {role: "control-plane", component, hostsEtcd} as const;
 
   const hasDedicatedNodes = dedicated.etcd || dedicated.observability || dedicated.controllers;
-  const allInOne = {...controlPlane, component: `Control plane, etcd and ${label}`};
+  const workloads = platform.components.length ? label : "Cluster API";
+  const allInOne = {...controlPlane, component: `Control plane, etcd and ${workloads}`};
   const allInOneSize =
     !hasDedicatedNodes && sizeAllInOneNodes({row: allInOne, demand, context, maxNodeSize, dedicated}, platform);
-  if (allInOneSize)
-    return [{...buildLine(allInOne, () => allInOneSize), unsharedVcpu: context.rule("node-vcpu-floor")}];
+  if (allInOneSize) return [{...buildLine(allInOne, () => allInOneSize), unsharedVcpu: allInOneSize.unsharedVcpu}];
 
   const sizeControlPlane = (group: NodeSizingInput) => sizeControlPlaneNodes(group, hostsEtcd ? members : undefined);
   const rows = [
@@ -266,7 +266,7 @@ const VENDOR_SIZES_FILE = "platform/sizes.csv";
 const PLATFORM_USAGE_FILE = "platform/use.csv";
 
 /** Returns whether the platform vendor publishes node sizes for a role. */
-export function hasVendorSizing({row}: ConfiguredPlatform, role: BillRole, {catalog}: SizingContext): boolean {
+export function hasVendorSizing({row}: ConfiguredPlatform, role: BomRole, {catalog}: SizingContext): boolean {
   return row.sizedBy === "sizes" && catalog.makerSizes.some((size) => size.platform === row.id && size.role === role);
 }
 
