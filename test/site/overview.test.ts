@@ -77,7 +77,7 @@ describe("the Overview page", () => {
     expect(await focusedName(page)).toBe("NKP guide");
     expect(await thanos.isDisabled()).toBe(true);
     await page.getByRole("button", {name: "Show the calculated design"}).press("Enter");
-    await expect.poll(() => focusedName(page)).toBe("Show the guide's design");
+    await expect.poll(() => focusedName(page)).toBe("Show the NKP guide's design");
     expect(problems).toEqual([]);
   });
 

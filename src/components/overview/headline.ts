@@ -14,7 +14,7 @@ export function renderOverviewLead({plan, catalog}: LivePlan): HTMLElement {
   const isGuide = plan.scenario.basis === "guide";
   const problem = describePlanProblem(plan, catalog);
   const showOther = createButton(
-    isGuide ? "Show the calculated design" : "Show the guide's design",
+    isGuide ? "Show the calculated design" : "Show the NKP guide's design",
     () => changeScenario({basis: isGuide ? "demand" : "guide"}),
     "text-link"
   );
