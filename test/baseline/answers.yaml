@@ -178,6 +178,9 @@
             isDefault: true
       - name: Management nodes
         assumptions:
+          - label: Management cluster topology
+            value: Standard
+            isDefault: true
           - label: RTT between etcd members
             value: 1 ms
             isDefault: true
@@ -548,6 +551,9 @@
             isDefault: true
       - name: Management nodes
         assumptions:
+          - label: Management cluster topology
+            value: Standard
+            isDefault: true
           - label: RTT between etcd members
             value: 1 ms
             isDefault: true
@@ -930,6 +936,9 @@
             isDefault: true
       - name: Management nodes
         assumptions:
+          - label: Management cluster topology
+            value: Standard
+            isDefault: true
           - label: RTT between etcd members
             value: 1 ms
             isDefault: true
