@@ -81,8 +81,8 @@ const findManagementClusters = (name: string, {demand}: CostablePlan) =>
 function listGlobalTierTraffic(site: RegionContext): Traffic[] {
   const {plan, region, first, managers, catalog} = site;
   const traffic: Traffic[] = [];
-  const hasThanos = includesBomTier(plan.bill, "thanos");
-  if (hasThanos) {
+  const hasMetricsStorage = includesBomTier(plan.bill, "object-storage");
+  if (hasMetricsStorage) {
     const stored = sumValuesBy("Metrics stored", "GB", managers, ({prometheusDiskGB}) => prometheusDiskGB);
     const queries = figure("Metrics queried per month", "GiB")`
       {share queried}${getTrafficParameter("queried-share", site)} × {GB stored}${stored} / 1.073741824`;
@@ -96,7 +96,7 @@ function listGlobalTierTraffic(site: RegionContext): Traffic[] {
     traffic.push(["upload", blocks, first], ["queries", queries, first]);
   }
 
-  if (region === first || !(hasThanos || includesBomTier(plan.bill, "fleet"))) return traffic;
+  if (region === first || !(hasMetricsStorage || includesBomTier(plan.bill, "fleet"))) return traffic;
   const clusters = plan.management.regions.find(({name}) => name === region)?.managementClusters ?? 0;
   const pulls = figure("Repositories and images pulled", "GiB")`
     {management clusters}${clusters} × {GB per cluster}${getTrafficParameter("sync-gb-per-management-cluster", site)} / 1.073741824`;

@@ -232,7 +232,7 @@ describe("an incomplete BOM tier definition", () => {
 describe("an example rule that requires dedicated etcd from 5,000 machines", async () => {
   const rule =
     '({machines, rule}) => ({reason: "many-machines", load: machines, threshold: rule("etcd-from-machines")})';
-  const withRule = await buildModel("etcd.ts", (source) => source.replace("[checkWorkerFill", `$&, ${rule}`));
+  const withRule = await buildModel("etcd.ts", (source) => source.replace(/rules: \[\w+/, `$&, ${rule}`));
   const catalog = await loadPricedCatalog(withRule, "onprem");
   const findEtcdRow = (clusters: number) =>
     withRule.buildBomTierRows(withRule.plan({clusters}, catalog), catalog).find(({id}) => id === "etcd");
