@@ -37,11 +37,11 @@ export const objectKindSchema = createSourcedRowSchema({
 });
 
 /**
- * A table row for the disk write load of a component such as Prometheus. `bytes` is the amount written per metric
- * sample, per write, or per second for each node that sends logs.
+ * A table row for the disk write load of a component such as Prometheus.
  *
- * The peak load is the mean load multiplied by `times`. Each write is `kBPerWrite` in size and must have a p99 latency
- * of at most `writeMs`.
+ * `bytes` is the amount written for each `per` unit: a metric sample, a write, or one second of one node's logs.
+ * `times` is the ratio of peak load to mean load. `kBPerWrite` is the size of one disk write, and `writeMs` is the
+ * highest acceptable p99 write latency.
  */
 export const diskWriteLoadSchema = createSourcedRowSchema({
   label: textCellSchema,
@@ -142,10 +142,10 @@ export const operatorApiLoadSchema = createSourcedRowSchema({
 });
 
 /**
- * A table row for the most objects of one type that a published test ran in a single cluster.
+ * A table row for the largest number of objects of one resource type that a published test ran in a single cluster.
  *
- * `whole` means that the test used a complete management cluster or that the vendor supports the count, so a plan may
- * reach the full count. Otherwise only an API server was tested, and a plan keeps a safety margin.
+ * If `whole` is true, the count was tested on a complete management cluster or is vendor-supported, and a plan may use
+ * all of it. If `whole` is false, only an API server was tested, and a plan keeps a safety margin below the count.
  */
 export const maxTestedObjectCountSchema = createSourcedRowSchema({
   id: enumCellSchema(["machine", ...tenantIds]),
@@ -162,13 +162,13 @@ export const maxTestedObjectCountSchema = createSourcedRowSchema({
 });
 
 /**
- * A table row for a capacity limit, such as the etcd database size. `mend` says how to fix a plan that exceeds the
- * limit: add management clusters, change flags, or nothing.
+ * A table row for a capacity limit, such as the etcd database size. `mend` is the remedy for exceeding the limit:
+ * "clusters" (add management clusters), "flags" (change component flags) or "nothing" (there is no remedy).
  */
 export const scalingLimitSchema = createSourcedRowSchema({
   provider: providerCellSchema,
   label: textCellSchema,
-  /** The text after the limit's value in messages, such as "{of} objects". {of} is a resource type or controller. */
+  /** What the limit counts, as message text. "{of} objects" yields "10,000 Machine objects" for the Machine type. */
   noun: textCellSchema,
   /** The origin of the limit as messages state it, such as "recommended by Kubernetes". */
   by: textCellSchema,
@@ -186,6 +186,7 @@ export const scalingLimitSchema = createSourcedRowSchema({
   why: textCellSchema
 });
 
+/** A table row for a Cluster API reconciler: its controller manager, object type and concurrency flag. */
 export const reconcilerSchema = createSourcedRowSchema({
   manager: enumCellSchema(controllerManagerIds),
   counts: enumCellSchema(["cluster", "machineDeployment", "machine", "machineHealthCheck"]),
@@ -202,8 +203,8 @@ export const workloadFormulaSchema = z.strictObject({
 });
 
 /**
- * A table row for a capacity limit of a workload cluster. `demand` and `capacity` refer to the two values to compare,
- * in the syntax that data/workload/figures.yaml documents.
+ * A table row for a capacity limit of a workload cluster. `demand` names the quantity in use, and `capacity` names its
+ * maximum. data/workload/figures.yaml documents the syntax of both names.
  */
 export const workloadLimitSchema = z.strictObject({
   id: textCellSchema,

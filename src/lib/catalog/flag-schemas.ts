@@ -43,8 +43,8 @@ export const changedFlagDefaultSchema = createSourcedRowSchema({
 });
 
 /**
- * A table row for a flag or service account name that a published guide gets wrong, with its replacement. Unless
- * `always` is set, the name is wrong only in versions that lack or deprecate it.
+ * A table row for an incorrect flag or service account name in a published guide, with the correct name. If `always` is
+ * true, the name is incorrect in every component version. Otherwise it is incorrect only where missing or deprecated.
  */
 export const incorrectFlagSchema = createSourcedRowSchema({
   component: enumCellSchema(configComponents),
@@ -79,8 +79,9 @@ export const oldestCatalogedVersionSchema = createSourcedRowSchema({
 /**
  * A table row for the allowed values of a flag, as a list or as a minimum and maximum (in seconds for durations).
  *
- * `above` names another flag that this flag must exceed: `--other`, `1.2*--other`, or `=--other` if they may be equal.
- * `unless` names a feature gate setting, such as `EKS=false`, under which the minimum and maximum do not apply.
+ * `above` compares the flag with a second flag: `--x` means greater than --x, `1.2*--x` means greater than 1.2 times
+ * --x, and `=--x` means at least --x. `unless` is a feature gate setting, such as `EKS=false`, that disables the
+ * minimum and maximum.
  */
 export const flagAllowedValuesSchema = createSourcedRowSchema({
   components: enumListCellSchema(configComponents),
@@ -231,12 +232,12 @@ const classPatchSchema = z.strictObject({
   )
 });
 
-/** The edits to a provider's upstream clusterctl template. A `null` in `fields` removes that field. */
+/** The edits that Headroom makes to the clusterctl cluster template that an infrastructure provider publishes. */
 const upstreamTemplateSchema = z.strictObject({
-  /** The first version whose template uses an external cloud provider instead of the in-tree one. */
+  /** The first provider version whose cluster template uses an external cloud controller manager, not in-tree code. */
   since: versionCellSchema.optional(),
   later: textCellSchema.optional(),
-  /** The Cluster API `apiVersion` that the edits require. If it is absent, they work with either `apiVersion`. */
+  /** Restricts the template edits to one Cluster API `apiVersion`. If absent, they apply to every `apiVersion`. */
   only: z.strictObject({api: textCellSchema, since: versionCellSchema.optional()}).optional(),
   /** The variables that the user must set only if this upstream template is used. */
   asks: z.array(textCellSchema),
@@ -254,7 +255,7 @@ const upstreamTemplateSchema = z.strictObject({
       })
     )
     .default([]),
-  /** Whether the template installs the cloud controller manager, so that clusters/addons.yaml does not have to. */
+  /** Whether the provider's cluster template installs the cloud controller manager, which then needs no add-on. */
   bringsCloudProvider: z.boolean().default(false),
   /** Whether the template refers to the `credentials` Secret without defining it. */
   lacksCredentials: z.boolean().default(false),
@@ -265,7 +266,7 @@ const upstreamTemplateSchema = z.strictObject({
 /** The credentials of a provider's controller manager, which clusterctl writes into its manifests. */
 const managerCredentialsSchema = z.strictObject({
   variables: z.array(textCellSchema),
-  /** The nonsecret variables that the manifests also require. */
+  /** The nonsecret environment variables that clusterctl requires to install the provider's controller manager. */
   others: z.array(textCellSchema).default([]),
   tools: z.array(textCellSchema).default([]),
   commands: z.array(textCellSchema),
@@ -315,7 +316,7 @@ export const providerTemplateSchema = z.strictObject({
   signIn: textCellSchema.optional(),
   /** The commands that configure the controller manager after installation and after each upgrade. */
   afterInstall: textCellSchema.optional(),
-  /** A shell test of whether a namespace has capacity for a cluster's machines, and the error if no namespace does. */
+  /** A shell `test` of whether a namespace can fit a new cluster's machines, and the error to print if none can. */
   room: z.strictObject({test: textCellSchema, otherwise: textCellSchema}).optional(),
   beforeCluster: textCellSchema.optional(),
   /** The CSI driver for a management cluster that Cluster API creates. */
@@ -332,7 +333,7 @@ export const providerTemplateSchema = z.strictObject({
       emptyVariables: z.array(textCellSchema).optional(),
       /** The IPAM provider that must be installed separately, starting with the provider version `since`. */
       ipam: z.strictObject({name: textCellSchema, namespace: textCellSchema, since: versionCellSchema}).optional(),
-      /** Where to download the operator that operators.csv lists. Each of its releases has an install.yaml. */
+      /** The download location of the releases of an operator that the provider requires. Each has an install.yaml. */
       operatorReleases: textCellSchema.optional()
     })
     .optional()
@@ -392,7 +393,10 @@ export const kubeStateMetricSchema = createRowWithNoteSchema({
   object: textCellSchema,
   resource: textCellSchema,
   metric: textCellSchema,
-  /** The metric exposes labels (Info), a number (Gauge), a series per state, or a series per condition and status. */
+  /**
+   * What the metric reports: "Info" has only labels, "Gauge" is a number, "StateSet" has one series per state, and
+   * "Conditions" has one series per condition type and status.
+   */
   type: enumCellSchema(["Info", "Gauge", "StateSet", "Conditions"]),
   path: optionalTextCellSchema,
   labels: idListCellSchema,

@@ -27,8 +27,8 @@ const quotaCounts = quotaConsumers.flatMap((consumer) => [consumer, `${consumer}
 const counts = [...providerLimitQuantities, ...quotaCounts] as const;
 
 /**
- * The plans that a provider limit can be restricted to: those with managed control planes for the workload clusters,
- * for the management cluster, or for neither.
+ * The conditions under which a provider limit applies: the cloud manages the control planes of the workload clusters
+ * ("clusters"), of the management cluster ("management"), or of neither ("none").
  */
 const managedScopes = ["clusters", "management", "none"] as const;
 
@@ -93,7 +93,7 @@ export const diagnosticQuerySchema = createCorrectedRowSchema({
   look: textCellSchema
 });
 
-/** A YAML entry for a symptom, its cause and its fix. `look` lists the queries that help to identify the cause. */
+/** A YAML entry for a troubleshooting symptom with its cause and fix. `look` lists the IDs of diagnostic queries. */
 export const troubleshootingEntrySchema = createCorrectedRowSchema({
   symptom: textCellSchema,
   cause: textCellSchema,
@@ -109,7 +109,10 @@ export const knownFixSchema = createCorrectedRowSchema({
   note: optionalTextCellSchema
 });
 
-/** A table row for a limit of an infrastructure provider. If `remedy` is set, the limit is an account quota. */
+/**
+ * A table row for a limit that an infrastructure provider imposes, such as VPCs per region. A row with a `remedy` is an
+ * account quota, for which users can enter their own value.
+ */
 export const providerLimitSchema = createCorrectedRowSchema({
   provider: enumCellSchema(providers),
   limit: textCellSchema,

@@ -55,17 +55,18 @@ export const platformComponentSchema = createVersionedRowSchema({
   coresPerObject: quantityCellSchema,
   memoryGiBPerObject: quantityCellSchema,
   /**
-   * The object count at which the component reaches the three replicas that this row's CPU and memory assume. If it is
-   * empty, the component always runs all of its replicas.
+   * The object count at which an autoscaled component reaches three replicas, starting from one. The row's base CPU and
+   * memory are for three replicas. The cell is empty for a component that does not autoscale.
    */
   replicasFrom: nullableCellSchema(integerCellSchema),
-  /** The lowest reported usage, as a multiple of this row's CPU and memory. `timesHigh` is the highest. */
+  /** The component's lowest reported usage, as a multiple of the CPU and memory in its row: 0.5 means half. */
   timesLow: quantityCellSchema,
   timesHigh: quantityCellSchema,
-  /** The plan reports this component if its high memory estimate exceeds the likely estimate by more GiB than this. */
+  /** The gap in GiB between the component's high and likely memory estimates above which a plan shows a notice. */
   warnsFromGiB: nullableCellSchema(quantityCellSchema),
   /**
-   * Set if Headroom also sizes this component from the fleet's load. The plan then uses the larger of the two sizes.
+   * "prometheus" if the row is the platform's Prometheus, and otherwise empty. Prometheus gets the larger of the row's
+   * size and the size that Headroom calculates from the fleet's load.
    */
   standsFor: nullableCellSchema(enumCellSchema(["prometheus"])),
   measuredUnit: nullableCellSchema(enumCellSchema(["clusters", "objects"])),

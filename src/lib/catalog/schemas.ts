@@ -42,7 +42,8 @@ export const citedSourceSchema = z.strictObject({
 });
 
 /**
- * A table row for a scale tier's range of clusters and machines. Upper bounds are inclusive, except `machinesBelow`.
+ * A table row for a size class of the NKP scaling guide, such as Medium, with its ranges of clusters and machines.
+ * `clustersTo` and `machinesTo` are inclusive upper bounds, and `machinesBelow` is exclusive.
  */
 export const scaleTierSchema = createSourcedRowSchema({
   id: enumCellSchema(scalingGuideTierIds),
@@ -166,8 +167,8 @@ export const prismCentralSizeSchema = createSourcedRowSchema({
 });
 
 /**
- * A table row for measurements that the model does not predict, with the reason. `rows` lists their row IDs in `table`,
- * with * as a wildcard. `rows` is empty if the model predicts other aspects of the same measurements.
+ * A table row that explains why the model does not predict certain measurements. `table` names the measurement table,
+ * and `rows` lists the affected row IDs, with * as a wildcard. `rows` is empty if only some columns are not predicted.
  */
 export const unpredictedMeasurementSchema = z.strictObject({
   id: textCellSchema,
@@ -273,6 +274,6 @@ export const noticeTemplateSchema = messageTemplateSchema.extend({
   /** The scenario field to change in response to the message. It is empty if the field depends on the plan. */
   field: optionalTextCellSchema,
   source: optionalTextCellSchema,
-  /** The reason why the plan cannot be built, and what it requires instead. It is empty if the plan can be built. */
+  /** The template for a notice that makes a plan infeasible: the cause and the fix. It is empty for other notices. */
   obstacle: optionalTextCellSchema
 });

@@ -19,7 +19,7 @@ export interface DataTableDefinition<Row extends z.ZodType<{id: string}> = z.Zod
   /** The file path, relative to data/. It starts with `providers/*` if all rows come from provider folders. */
   readonly file: string;
   readonly row: Row;
-  /** Which providers must add rows in a file of the same name. If it is absent, provider folders are not read. */
+  /** Which providers must supply rows for this table in their data folders. If absent, those folders are not read. */
   readonly ofProviders?: RequiredProviders | undefined;
   /** The CSV files that make up the table, without their extension, if `file` is a directory. */
   readonly parts?: readonly string[];

@@ -44,7 +44,7 @@ export const evidenceKinds = ["measured", "published", "guide", "estimate"] as c
 
 export const scalingGuideTierIds = ["small", "medium", "large", "xl", "extreme"] as const;
 
-/** The BOM tiers, such as Control plane or Thanos. `roles` lists the kinds of BOM line that belong to each one. */
+/** The parts of the BOM, such as Control plane or Thanos, each with its types of BOM line (`roles`). */
 export const bomTiersWithRoles: readonly {
   readonly id: BomTierId;
   readonly name: string;
@@ -111,7 +111,7 @@ export const platformComponentCategories = [
   "kubernetes",
   "extra"
 ] as const;
-/** The groups in the breakdown of a management cluster's resources by component. */
+/** The categories into which a management cluster's resource usage is broken down, such as "monitoring". */
 export const resourceBreakdownGroups = ["control-plane", "cluster-api", "monitoring", "platform", "node"] as const;
 
 /** The resource types that can manage workers: MachineDeployments, MachinePools or a cloud's managed node pools. */
@@ -205,7 +205,7 @@ export type CapiSetting = (typeof capiSettings)[number];
 interface DemandMetricInfo {
   readonly label: string;
   readonly unit: string;
-  /** How to combine the management clusters' values into one for the fleet, or `null` if they cannot be combined. */
+  /** How to aggregate the metric across management clusters, or `null` if it has no fleet-wide value. */
   readonly fleet: "sum" | "largest" | null;
   readonly group: "etcd" | "API server" | "Controllers" | "Metrics" | "Infrastructure";
 }
@@ -276,7 +276,7 @@ export const directlyMeasurableMetricKeys = [
   "controllerCores"
 ] as const satisfies readonly DemandMetricKey[];
 
-/** The keys of the object counts of a management cluster. They are scenario inputs, but can also be measured. */
+/** The scenario fields that count Cluster API objects, which can also be measured on a running management cluster. */
 export const managedObjectCountKeys = ["clusters", "machines", "machineDeployments", "controlPlaneMachines"] as const;
 
 export const commitmentTerms = ["on-demand", "1yr", "3yr"] as const;

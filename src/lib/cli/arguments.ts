@@ -127,7 +127,7 @@ function rejectUsage(problem: string | undefined, name: string): void {
 
 /** One flag as it appears on the command line, before validation. */
 interface GivenFlag {
-  /** The flag's original name, which identifies it internally even if the flag was later renamed. */
+  /** The name that the parser uses for the flag. For a renamed flag, this is the legacy name, such as "own-hosts". */
   readonly flag: string;
   /** The name that the user typed, which can be an alias of `flag`. */
   readonly typed: string;
@@ -211,7 +211,7 @@ function isIgnored(flag: string, name: string): boolean {
   return name === "cluster" && ["format", "book", "fail-on"].includes(flag);
 }
 
-/** Returns why a flag cannot be used, or undefined if it can. `name` is "" if the command is missing. */
+/** Returns an error message if a flag is invalid for the command `name` ("" for no command), or else undefined. */
 function checkFlag({flag, typed, text}: GivenFlag, name: string): string | undefined {
   const owners = findCommandsForFlag(flag);
   if (!owners) return describeUnknownFlag(typed, name);

@@ -18,7 +18,7 @@ import type {ExitCode} from "./exit-codes.js";
 export interface CommandResult {
   /** The text for standard output. */
   readonly output: string;
-  /** The message for standard error that names the failed check, or "" if the command succeeded. */
+  /** The failure message for standard error, such as an exceeded --fail-on limit, or "" if the command succeeded. */
   readonly over: string;
   /** The exit code to use if a check failed. The default is 3. */
   readonly exitCode?: ExitCode;
@@ -76,7 +76,7 @@ export type SweepRunner = (sweep: SweepJob, format: SweepFormat) => SweepOutput;
 /** Command output that is written line by line as it is calculated. */
 export interface StreamedOutput {
   readonly lines: Iterable<string> | AsyncIterable<string>;
-  /** The flags that select the destination: the file named by `out`, or else standard output. */
+  /** The --out, --force and --parquet flags, which say where and how to write. Without --out, output goes to stdout. */
   readonly to: Pick<ParsedCommand, "out" | "force" | "parquet">;
   /** Returns the messages to print to standard error after the last line. */
   readonly notes: () => readonly string[];

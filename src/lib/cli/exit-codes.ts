@@ -40,7 +40,10 @@ export function describeCostLimitFailure(
   return `cannot check the limit of ${formatUsd(maxUsdPerMonth)}/month because ${itemCount} ${unpriced.length === 1 ? "has" : "have"} no price: ${first.message.replace(/\.$/, "")}`;
 }
 
-/** A plan that --fail-on checks. For a forecast month, `fleet` gives the date and `cost` includes earlier purchases. */
+/**
+ * A plan to test against the --fail-on conditions. If it is one month of a growth forecast, `fleet.date` is that month
+ * and `cost` is the monthly cost including hardware bought in earlier months.
+ */
 interface CheckedPlan {
   readonly plan: Plan;
   readonly fleet?: {readonly date: string};

@@ -264,7 +264,7 @@ function readUncertainRanges(given: string): DistributionOverrides {
 
 /** The parsed conditions of --fail-on. The command exits with status 3 if the plan meets any of them. */
 export interface FailOnConditions {
-  /** The least strict class of limit that fails the check when exceeded. From strictest: hard, soft, policy. */
+  /** Which exceeded limits fail the command: hard limits ("hard"), soft limits too ("advice"), or all ("policy"). */
   readonly limit?: LimitClass;
   readonly quota?: true;
   readonly usdPerMonth?: number;

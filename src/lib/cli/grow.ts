@@ -47,7 +47,7 @@ export async function runGrowCommand(call: CommandContext): Promise<PartialComma
   };
 }
 
-/** Formats the forecast. It includes a simulation if --uncertain, --draws or --seed is set. */
+/** Formats the output of `headroom grow`, with Monte Carlo results if --uncertain, --draws or --seed is set. */
 function formatGrowOutput(command: ParsedCommand, forecast: GrowthForecast, link: string): string {
   const {format, rows, uncertain, draws, seed} = command;
   const {growth, months, catalog} = forecast;
@@ -95,7 +95,10 @@ function describeUnusedFlags(
   ];
 }
 
-/** Prints whether the scenario's existing nodes are sufficient, and until when. Prints nothing if it lists none. */
+/**
+ * Prints whether the management nodes that the user already has can run the fleet, and until which date. Prints nothing
+ * if the scenario lists no existing nodes.
+ */
 export async function reportExistingNodeCapacity(
   currentPlan: Plan,
   catalog: Catalog,

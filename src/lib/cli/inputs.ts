@@ -157,8 +157,8 @@ async function readGrowthFile(file: string | undefined, files: CliEnvironment): 
 }
 
 /**
- * Returns `saved` overridden by the scenario flags, reading any that name a file, such as --classes. Giving milestones
- * implies `--mode milestones`.
+ * Applies the command-line flags over the `saved` scenario and returns the result. It reads the files that flags such
+ * as --classes name. Passing milestones also sets the growth mode to "milestones".
  */
 async function readFlagInput(
   command: ParsedCommand,

@@ -64,7 +64,7 @@ export function createWeightedSplitFormula(index: number, noun = "region"): Form
   };
 }
 
-/** Splits a total in proportion to weights. The result is cached because each region's formula needs the same split. */
+/** Splits an integer total into integer parts in proportion to weights, and caches the result for repeated calls. */
 export const apportionByWeightCached = memoize(
   (total: number, ...weights: number[]): readonly number[] => apportionByWeight(total, weights),
   (total, ...weights) => [weights.length, ...weights, total]

@@ -8,7 +8,7 @@ import {memoize} from "./memoize.js";
  * and checks that it matches the calculation.
  */
 export interface Formula {
-  /** The kind of calculation, such as "looked-up". It is set only if the text is in words instead of arithmetic. */
+  /** The kind of procedure, such as "looked-up", for a formula described in words. It is absent for arithmetic. */
   readonly prose?: ProcedureKind;
   /** Returns the formula text with the given operand names or values filled in. */
   readonly format: (...terms: string[]) => string;

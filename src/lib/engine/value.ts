@@ -131,8 +131,9 @@ function applyFormula(formula: Formula, terms: readonly Operand[], label: string
   return middleKey === "plan" ? {low, plan: value, high} : {low, likely: value, high};
 }
 
-/** Returns each operand's low, likely or high value. It overwrites a copy, because `push()` would over-allocate. */
+/** Returns the value of each formula operand at one estimate level: low, likely or high. */
 function selectValuesAtLevel(terms: readonly Operand[], level: EstimateLevel): Value[] {
+  // Overwrite a copy, because push() would over-allocate.
   const values = terms.slice();
   for (let index = 0; index < terms.length; index++) values[index] = selectValueAtLevel(terms[index] as Operand, level);
   return values as Value[];
@@ -253,7 +254,7 @@ export function toRepresentativeNumbers<Structure extends object>(structure: Str
 interface ExtractedValues<Structure> {
   /** The explanations and Monte Carlo sample arrays that are nested in the object. */
   readonly terms: Value[];
-  /** Returns the object with `numbers` in place of `terms`. Every call overwrites and returns the same copy. */
+  /** Returns a copy of the source object with each extracted value replaced by a number. All calls reuse one copy. */
   readonly substitute: (numbers: readonly number[]) => Evaluated<Structure>;
 }
 
@@ -301,8 +302,8 @@ export function holdsForAllSamples(test: (...numbers: number[]) => boolean, ...t
 }
 
 /**
- * Returns a model value as a plain number. A Monte Carlo simulation returns the value of just one sample, so use it
- * only for messages and for results that need not vary between samples.
+ * Returns a model value as a plain number. During a Monte Carlo simulation, the number comes from a single sample, so
+ * use this function only for messages and for results that need not vary between samples.
  */
 export function toRepresentativeNumber(value: Value): number {
   const key = getValueCacheKey(value);

@@ -21,8 +21,8 @@ export interface BomLineSpec {
    */
   readonly total: {readonly vcpu: Range<Value>; readonly memoryGiB: Range<Value>; readonly storageGB: Range<Value>};
   /**
-   * The vCPUs per node that must not be overcommitted, on a node that runs other pods next to etcd. If it is absent, no
-   * vCPU of a control plane node may be overcommitted.
+   * The vCPUs that etcd and the control plane need without hypervisor overcommit, on each node that also runs other
+   * pods. If this property is absent, all vCPUs of a control plane or etcd node are exempt from overcommit.
    */
   readonly unsharedVcpu?: Value;
   readonly storageClass: string;
@@ -31,7 +31,10 @@ export interface BomLineSpec {
   readonly source: string;
 }
 
-/** A BOM line with its region, management cluster and disk requirements. Its quantities are `Value`s, not numbers. */
+/**
+ * A BOM line with its region, management cluster and disk requirements. Its quantities are model values, which can be
+ * numbers, explanation trees or Monte Carlo samples.
+ */
 export interface BomLineValues extends BomLineSpec {
   readonly id: string;
   readonly region: string;

@@ -91,9 +91,7 @@ const UNVERSIONED_GROWTH_FILE = 4;
 export interface GrowthFile {
   /** The settings in the file. */
   readonly input: ScenarioInput;
-  /**
-   * The growth defaults of the file's version that differ from the current ones. A scenario and flags override them.
-   */
+  /** The legacy growth defaults that applied when the file was written. Scenario fields and flags override them. */
   readonly defaults: ScenarioInput;
 }
 

@@ -37,7 +37,10 @@ const LEGACY_DEFAULTS: readonly ScenarioInput[] = [
   {controlPlaneMachines: 3} // 7, also for hosted control planes
 ];
 
-/** The latest provider releases up to defaults version 5, in which they defaulted to Cluster API v1.14. */
+/**
+ * The AWS and Google Cloud provider releases that were the latest in version 5 of the scenario defaults. At that time,
+ * both releases defaulted to Cluster API v1.14.
+ */
 const latestProvidersInVersion5: Readonly<Record<string, string>> = {aws: "v2.11", gcp: "v1.12"};
 
 function getVersion5CapiDefault({

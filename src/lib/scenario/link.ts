@@ -136,8 +136,8 @@ export function parseScenarioQuery(query: string, catalog: Catalog): ParsedScena
 }
 
 /**
- * Parses a query's scenario fields, except the `g.` growth parameters. Those are the same in every release, so they
- * must not affect which defaults version is inferred.
+ * Parses the scenario fields in a share link's query string. It skips the `g.` growth parameters, which mean the same
+ * in every Headroom release and so say nothing about which release wrote the link.
  */
 function parseFields(query: string, catalog: Catalog): ParsedScenarioQuery {
   const parameters = listQueryParameters(query).filter(([name]) => !isPageParameter(name) && name !== "v");

@@ -11,7 +11,7 @@ export interface InfrastructureOption {
   readonly input: ScenarioInput;
 }
 
-/** The settings with which the cloud manages the node pools and every control plane, even the management cluster's. */
+/** The scenario settings for fully managed Kubernetes, such as EKS: managed node pools and managed control planes. */
 const allManaged = {workersIn: "managed-pools", controlPlaneMachines: 0, managedControlPlane: true} as const;
 
 export const infrastructureOptions: readonly InfrastructureOption[] = providers.flatMap((provider) => {

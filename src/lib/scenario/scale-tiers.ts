@@ -77,8 +77,8 @@ const replacedFields: readonly string[] = [
 ] satisfies (keyof ScenarioInput)[];
 
 /**
- * Applies a preset to a scenario, keeping regions that the user named. A single-region preset keeps the first of them.
- * A multi-region preset keeps the current regions if the user named at least two.
+ * Replaces a scenario's fleet size and architecture with a preset's. A single-region preset keeps the user's first
+ * custom region, if any. A multi-region preset keeps all current regions if at least two have custom names.
  */
 export function applyScenarioPreset(current: ScenarioInput, preset: ScenarioInput): ScenarioInput {
   const retained = Object.fromEntries(Object.entries(current).filter(([key]) => !replacedFields.includes(key)));

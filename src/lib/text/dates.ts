@@ -78,15 +78,15 @@ export function shortenIsoDate(date: string): string {
   return date.endsWith("-01") ? date.slice(0, 7) : date;
 }
 
-/** The ISO dates that a text could mean. Both are equal if the order of day and month makes no difference. */
+/** The ISO dates that an ambiguous date such as 1/2/2027 could mean, read with the day first or the month first. */
 interface DateInterpretations {
   readonly dayFirst?: string | undefined;
   readonly monthFirst?: string | undefined;
   /** The order to assume unless another cell in the column contradicts it. */
   readonly defaultOrder?: "dayFirst";
   /**
-   * How to read a month name followed by one or two digits. "Jan 27" is "either": January 2027 or January 27. "Okt 27"
-   * is a "month", as German Excel writes it, which implies that the rest of the column holds months too.
+   * The meaning of a month name followed by one or two digits. "either" is ambiguous: "Jan 27" could be January 2027 or
+   * January 27. "month" is a month and year, such as German Excel's "Okt 27", and implies a whole column of months.
    */
   readonly short?: "month" | "either";
 }

@@ -17,11 +17,9 @@ export interface NumberParseOptions {
   readonly unit?: string;
   /** Whether the number is a fraction that may be written as a percentage, so that "10%" means 0.1. */
   readonly percent?: boolean;
-  /** Whether the number is a percentage that is usually well above 1. If so, "0.2" could mean 0.2% or 20%. */
+  /** Whether the number is in percent. If so, a bare value below 1 is ambiguous: "0.2" could mean 0.2% or 20%. */
   readonly percents?: boolean;
-  /**
-   * The requirement to state in error messages, such as "must be auto or a number". By default, they state the range.
-   */
+  /** The error text for an invalid number, such as "must be auto or a number". The default gives the allowed range. */
   readonly takes?: string;
 }
 

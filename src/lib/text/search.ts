@@ -31,8 +31,8 @@ const splitIntoStems = (text: string) => (text.toLowerCase().match(/[\p{L}\d]+/g
 
 const FIELD_WEIGHTS = {title: 1.5, note: 1.5, text: 1};
 /**
- * The BM25 ranking parameters. `b` is low so that page sections are not penalized for being much longer than table
- * rows. `d` gives no minimum score to a passing mention of a search term.
+ * The BM25 ranking parameters. Length normalization (`b`) is weak, so that long page sections can compete with short
+ * table rows. The minimum score per matched term (`d`) is 0, so that a passing mention ranks low.
  */
 const BM25_PARAMETERS = {k: 1.2, b: 0.3, d: 0};
 /** The extra score for matching the exact word in the query, on top of the score for matching any of its synonyms. */

@@ -39,7 +39,7 @@ export function sizeWorkloadCluster(plan: Plan, input: WorkloadInput, tables: Wo
   return evaluateAsNumbers(() => evaluateWorkloadCluster(plan, input, tables));
 }
 
-/** Sizes one workload cluster like `sizeWorkloadCluster()`, but returns the active evaluator's `Value`s. */
+/** Sizes one workload cluster. The results are model values, which can be explanation trees instead of numbers. */
 export function evaluateWorkloadCluster(
   plan: Plan,
   input: WorkloadInput,

@@ -102,7 +102,7 @@ function listQuotaOptions({scenario, catalog}: SettingFormData, byRegion: boolea
 
 export const hasQuotas = (context: SettingFormData): boolean => listQuotaOptions(context, false).length > 0;
 
-/** Lists each pair of regions once, as "a/b". It uses "b/a" if the scenario's RTT setting already has that key. */
+/** Lists each pair of regions once as a dropdown option, such as "us/eu". A pair with a saved RTT keeps its order. */
 function listRegionPairs({scenario: {regions, regionRtt}}: SettingFormData): FormOption[] {
   const pairs = cross(regions, regions).filter(([a, b]) => regions.indexOf(a) < regions.indexOf(b));
   return pairs.map(([{name: a}, {name: b}]) => [`${b}/${a}` in regionRtt ? `${b}/${a}` : `${a}/${b}`, `${a} and ${b}`]);
