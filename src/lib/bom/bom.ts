@@ -39,7 +39,7 @@ export interface BomLine extends BomCosts {
   readonly item: string;
   /** The number of VMs, which is 0 for object storage and services. */
   readonly quantity: number;
-  /** The vCPU of each VM. Memory and disk are also per VM. */
+  /** The vCPU of one VM. `memoryGiB` and `diskGiB` are also per VM. */
   readonly vcpu: number;
   readonly memoryGiB: number;
   readonly diskGiB: number;
@@ -195,8 +195,8 @@ function roundCosts(lines: readonly BomLine[], rate: number): BomLine[] {
 }
 
 /**
- * Rounds one cost column so that the lines add up to their BOM tier's subtotal, and the subtotals to `total`. A BOM
- * tier therefore costs the same in every table.
+ * Rounds one cost column so that the lines add up to their BOM tier's subtotal, and the subtotals add up to `total`.
+ * Rounding the subtotals first gives each BOM tier the same cost however a table groups the lines.
  */
 function roundColumn(lines: readonly MutableLine[], key: BomCostKey, rate: number, total: number): void {
   const tiers = [...group(lines, ({tier, id}) => tier ?? id).values()];

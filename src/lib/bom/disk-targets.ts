@@ -13,7 +13,7 @@ import {getBomLineName} from "./groups.js";
 
 /** A set of identical disks in the BOM, with their count, size and performance targets. */
 export interface DiskRequirement {
-  /** The first BOM line that has this disk. It provides the disk type, IOPS and latency. */
+  /** The first BOM line that uses these disks, from which the disk type, IOPS and latency are read. */
   readonly line: PlanBomLine;
   readonly name: string;
   readonly tier: BomTierId | undefined;

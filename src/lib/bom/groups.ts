@@ -21,7 +21,7 @@ export interface BomTotals extends BomCosts {
 
 /** A row of the BOM table: the sum of the lines in one BOM tier or region, or a single line. */
 export interface BomGroup extends BomTotals {
-  /** A key that stays the same from plan to plan, so that the row can be matched with the baseline plan's row. */
+  /** A row ID that is stable across plans, used to compare a row with its counterpart in an earlier (baseline) plan. */
   readonly key: string;
   readonly name: string;
   readonly tier: BomTierId | undefined;

@@ -77,9 +77,7 @@ export function evaluateLimitsOnHardware(
   });
 }
 
-/**
- * Links the CPU or memory of a node pool to the ID of the capacity limit that is exceeded when the pool runs out of it.
- */
+/** Identifies the capacity limit on one resource of one node pool, such as the memory of the control plane nodes. */
 interface NodePoolCapacityLimit {
   readonly nodes: "control plane" | "others";
   readonly resource: "vcpu" | "memoryGiB";
@@ -281,7 +279,7 @@ export function findSmallestFleetOverCapacity({
   return {clusters, machines: scaleScenario(scenario, clusters).machines, ...(limit && {by: limit}), takes: required};
 }
 
-/** How far a fleet can grow on its planned hardware, and how far before it needs another management cluster. */
+/** The number of workload clusters that a plan supports on its planned hardware, and with more or larger nodes. */
 export interface PlanGrowthCapacity {
   /** The largest number of workload clusters that the planned hardware supports as it is. */
   readonly bought: number;
@@ -289,11 +287,14 @@ export interface PlanGrowthCapacity {
    * The largest number of workload clusters that the planned management clusters support if their nodes are scaled up.
    */
   readonly layout: number;
-  /** The hardware to add to the plan in order to support the number of workload clusters in `layout`. */
+  /** The extra nodes, vCPU and memory needed to support `layout` workload clusters. */
   readonly more: {readonly nodes: number; readonly vcpu: number; readonly memoryGiB: number};
 }
 
-/** Finds how far a fleet can grow on its planned hardware, and how far before it needs another management cluster. */
+/**
+ * Finds how many workload clusters a plan supports on its planned hardware, and how many it supports with more or
+ * larger nodes but no additional management cluster.
+ */
 export function findPlanGrowthCapacity(
   {scenario, room: headroom, ...currentPlan}: Plan,
   catalog: Catalog

@@ -130,8 +130,8 @@ function getLimitField(limit: string, catalog: Catalog): FieldKey {
 }
 
 /**
- * Explains why the planner added management clusters, naming the capacity limit that required them. If each region has
- * exactly one, it names the limit that a single management cluster for the whole fleet would exceed.
+ * Builds a message that explains why the planner added management clusters, naming the capacity limit responsible. With
+ * one management cluster per region, that is the limit that a single cluster for the whole fleet would exceed.
  */
 function explainAddedClusters(
   {management, limits, scenario}: PlanWithoutNotices,
@@ -289,8 +289,8 @@ function listControlPlaneSizes({classes, controlPlaneMachines}: Scenario): reado
 }
 
 /**
- * Reports the assumption that a cloud runs the control plane of clusters without control plane machines. Also reports
- * if hosted control planes are enabled but every cluster has its own control plane machines.
+ * Reports that workload clusters without control plane machines are assumed to use a service such as EKS, or that
+ * hosted control planes are enabled although every workload cluster has control plane machines.
  */
 function checkExternalControlPlanes({scenario}: PlanWithoutNotices, catalog: Catalog) {
   const isManaged = scenario.hostedControlPlanes === "managed";

@@ -21,7 +21,10 @@ import {
 type PlanLayout = Pick<FleetSizingResultValues, "scenario" | "management" | "tier">;
 type Check = (plan: PlanLayout, sizing: FleetSizing) => Notice | false | undefined;
 
-/** Builds the messages that explain a plan's layout and warn about requirements that the layout violates. */
+/**
+ * Builds the messages that explain how many management clusters run in which regions, and warn if that placement
+ * violates a requirement such as data residency.
+ */
 export const buildLayoutNotices = (plan: PlanLayout, sizing: FleetSizing): Notice[] =>
   checks.flatMap((check) => check(plan, sizing) || []);
 
@@ -128,7 +131,7 @@ function checkSecondCluster(_: PlanLayout, {subfleets, context: {catalog}}: Flee
   });
 }
 
-/** Reports that the planned cluster counts of the environments differ from the ones that the user entered. */
+/** Reports when an environment's planned workload cluster count differs from the count that the user entered. */
 function checkEnvironmentSizes(
   {scenario, management: {environments = []}}: PlanLayout,
   {context: {catalog}}: FleetSizing

@@ -35,9 +35,8 @@ const toLookupShortfall = ({noun, region, demand}: UncheckedQuotaValues): QuotaS
     : [{noun, region, demand: toConcreteNumber(demand), capacity: 0, isEntered: false, remedy: "look"}];
 
 /**
- * Builds one message that lists the provider quotas to raise or look up, or returns `undefined` if there are none.
- * `start` is the plan for today's fleet. Default quotas that its running clusters already exceed are assumed to have
- * been raised.
+ * Builds one message that lists the provider quotas to raise or look up, or returns `undefined` if there are none. A
+ * default quota is left out if the running clusters in `start`, the plan for today's fleet, already exceed it.
  */
 export function buildQuotaNotice(plan: Quotas, catalog: Catalog, start = plan): Notice | undefined {
   const isOpen = (id: string) =>

@@ -34,8 +34,8 @@ export function plan(scenario: ScenarioInput, catalog: Catalog): Plan {
 }
 
 /**
- * Builds a plan like `plan()`, but leaves the choice of evaluator to the caller. Depending on the active evaluator,
- * each value is a plain number, an explanation tree or a set of Monte Carlo samples.
+ * Builds a plan like `plan()`, but in the evaluation mode that the caller has activated. Depending on that mode, each
+ * value is a plain number, a tree of the formulas behind it, or a set of Monte Carlo samples.
  */
 export function buildPlanValues(input: ScenarioInput, catalog: Catalog): PlanValues {
   const scenario = completeScenario(input, catalog);
@@ -122,17 +122,15 @@ function addCost(plan: PlanValues, notices: () => PlanValues["notices"], catalog
   });
 }
 
-/**
- * Returns a copy of the catalog in which the largest benchmarked machine count no longer limits a management cluster.
- */
+/** Returns a copy of the catalog that lets a management cluster manage more machines than any benchmark has tested. */
 const liftMachineBenchmarkLimit = memoize((catalog: Catalog): Catalog => {
   const largestRuns = catalog.largestRuns.map((row) => (row.id === "machine" ? {...row, objects: 1e9} : row));
   return {...catalog, largestRuns};
 });
 
 /**
- * Returns `notices` with an added message if the plan has extra management clusters only because larger ones were never
- * benchmarked. The message gives the cost of the extra clusters.
+ * Returns `notices`, plus a message if some management clusters are needed only to keep each one within the largest
+ * benchmarked machine count. The message gives the cost of those management clusters.
  */
 function addBenchmarkLimitNotices(notices: readonly Notice[], current: PlanValues, catalog: Catalog): Notice[] {
   return notices.flatMap((notice) => {

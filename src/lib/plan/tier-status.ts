@@ -30,8 +30,8 @@ export interface BomTierStatus {
   readonly input: ScenarioInput | null;
   /**
    * The number of workload clusters per management cluster at which the BOM tier turns on automatically, assuming
-   * today's machines per cluster. It is null if load does not decide, as when the user, the NKP scaling guide or the
-   * cloud provider does.
+   * today's machines per cluster. It is null if the tier is controlled by the user, the NKP scaling guide or the cloud
+   * provider instead of by load.
    */
   readonly thresholdClusters: number | null;
 }

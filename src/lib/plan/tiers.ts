@@ -138,18 +138,18 @@ export function estimateManagedControlPlaneCost(
   return month === undefined ? undefined : {name, input, month, price};
 }
 
-/** The saving from running the management clusters without workers. */
+/** The cost saved by making the management clusters compact, with all pods on control plane nodes and no workers. */
 export interface CompactTopologyCostEstimate extends Pick<PlanDifference, "price"> {
   readonly input: {readonly managementTopology: "compact"};
   /** The change in amortized monthly cost in USD, which is always negative. */
   readonly month: number;
-  /** Two sentences that describe the offer and give its price. */
+  /** Text for the user that suggests removing the worker nodes and gives the change in cost. */
   readonly text: string;
 }
 
 /**
- * Quotes the compact topology. Returns `undefined` if the scenario already requests it, a management cluster cannot use
- * it, it saves nothing, or the plan has no prices.
+ * Estimates the cost saved by making the management clusters compact (no worker nodes). Returns `undefined` if the
+ * scenario already requests that, any management cluster needs workers, nothing is saved, or the plan has no prices.
  */
 export function estimateCompactTopologyCost(planned: Plan, catalog: Catalog): CompactTopologyCostEstimate | undefined {
   const {scenario, cost} = planned;

@@ -8,13 +8,16 @@ import type {FleetSizing} from "../sizing/fleet/size-fleet.js";
 import {getEtcdMemberCount} from "../sizing/nodes/node-sizes.js";
 import {findCompactObstacle} from "../sizing/nodes/topology.js";
 
-/** The code of the notice that a plan has if at least one management cluster, besides the canary, is compact. */
+/** The code of the message that reports a compact (no worker nodes) management cluster other than the canary. */
 export const COMPACT_NOTICE_CODE = "compact-topology";
 
-/** The code of the notice that a plan has if at least one management cluster cannot be compact. */
+/** The code of the message that explains why a management cluster needs workers although the user requested none. */
 export const COMPACT_UNAVAILABLE_NOTICE_CODE = "compact-unavailable";
 
-/** Returns the notices for a scenario that requests the compact topology, and none for any other scenario. */
+/**
+ * Builds the messages that say which management clusters are compact (no worker nodes) and why the rest cannot be.
+ * Returns an empty list unless the scenario requests compact management clusters.
+ */
 export function buildTopologyNotices({sized, context}: FleetSizing): Notice[] {
   const {scenario, catalog} = context;
   if (scenario.managementTopology !== "compact") return [];

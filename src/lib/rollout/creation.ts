@@ -176,9 +176,14 @@ interface CreationBottleneck {
 }
 
 /**
- * The ID of a possible bottleneck in creating clusters. "clients" is the client QPS limits, and "controllers" is the
- * controller throughput in Metal3's benchmark. "cluster" is the wait for machines that a cluster must create one after
- * another.
+ * The ID of a possible bottleneck in creating workload clusters:
+ *
+ * - "clients": the controllers' client QPS limits
+ * - "cpu": the CPU of the management cluster's control plane
+ * - "controllers": the controller throughput in Metal3's benchmark
+ * - "provider": the rate at which the infrastructure provider creates machines
+ * - "cluster": the machines that one cluster must create in sequence
+ * - "control-planes": hosted control planes that are created in sequence
  */
 export type CreationBottleneckId = "clients" | "cpu" | "controllers" | "provider" | "cluster" | "control-planes";
 
@@ -191,8 +196,8 @@ export interface CreationTime {
 }
 
 /**
- * Finds the bottleneck with the longest time. All work overlaps, so that time is also the total creation time. In a
- * tie, the first bottleneck in the list is reported.
+ * Returns the total time to create all clusters and the bottleneck responsible. The delays in `waits` overlap, so the
+ * total is the longest delay. In a tie, the first one in the list is the bottleneck.
  */
 export function findCreationBottleneck(waits: readonly CreationBottleneck[]): CreationTime {
   const minutes = waits.map((wait) => wait.minutes);

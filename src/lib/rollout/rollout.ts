@@ -78,8 +78,8 @@ export function estimateRollout(plan: Evaluated<RolloutInput>, catalog: Catalog)
 }
 
 /**
- * Estimates the time to create and upgrade a plan's workload clusters, like `estimateRollout()`. Each value is a plain
- * number or an explanation tree, depending on the evaluator that the caller has activated.
+ * Estimates the time to create and upgrade a plan's workload clusters, like `estimateRollout()`, but in the evaluation
+ * mode that the caller has activated. Each value is a plain number or a tree of the formulas behind it.
  */
 export function buildRolloutValues(plan: RolloutInput, catalog: Catalog): RolloutValues {
   const {scenario, management, bill, ladder} = plan;

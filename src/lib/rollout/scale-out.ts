@@ -119,9 +119,9 @@ export function getTunedMetal3BenchmarkSteps({metal3ScaleOut}: Catalog): [ScaleO
 
 /** The controllers' time to create n clusters, modeled as a × n + b × n² and fitted to Metal3's benchmark. */
 export interface ClusterCreationTimeCurve {
-  /** The linear coefficient, in minutes per cluster. */
+  /** The coefficient a in the creation time a × n + b × n² for n clusters, in minutes per cluster. */
   readonly a: Value;
-  /** The quadratic coefficient, in minutes per cluster squared. */
+  /** The coefficient b in the creation time a × n + b × n² for n clusters, in minutes per cluster squared. */
   readonly b: Value;
   /** The time to create the requested number of clusters. */
   readonly minutes: Value;

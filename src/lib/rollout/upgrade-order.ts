@@ -11,7 +11,7 @@ type UpgradeOrderInput = Pick<FleetSizingResults, "management" | "demand">;
 
 /** One stage of a Cluster API upgrade, in which a group of management clusters is upgraded. */
 export interface ManagementUpgradeStage {
-  /** The description of the group, such as "the canary". */
+  /** A name for the management clusters that this stage upgrades, such as "the canary". */
   readonly who: string;
   readonly managementClusters: readonly string[];
   readonly days: number;

@@ -132,8 +132,8 @@ export interface BooleanTierSwitch<Setting extends string = string> {
 }
 
 /**
- * A switch that enables a bucket whenever `tier`, the BOM tier that writes to it, is enabled. In the registry, `tier`
- * must come before the bucket.
+ * The rule that enables an object storage bucket whenever the BOM tier that writes to it (`tier`) is enabled.
+ * `bomTiers` must list the writing tier before the bucket.
  */
 export interface DependentTierSwitch<Setting extends string = string> {
   readonly kind: "follows";
@@ -154,7 +154,7 @@ export interface BomTierDecision {
   readonly reason: string;
 }
 
-/** The state of a global BOM tier in a finished plan, which decides whether its switch is locked. */
+/** The facts about a plan that decide whether the user can turn a shared service, such as Thanos, on or off. */
 export interface GlobalTierSwitchState extends GlobalTierDecisionInput {
   /**
    * Whether the BOM contains the tier. Sizing from the NKP scaling guide can add or omit it regardless of the user's

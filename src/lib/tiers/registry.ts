@@ -34,9 +34,7 @@ export type BomTierId = Definition["id"];
 /** The kind of a BOM line, such as "control-plane" or "thanos-query". Each role belongs to one BOM tier. */
 export type BomRole = KeysOfEach<Definition["roles"]>;
 
-/**
- * The ID of a BOM tier that can run on either shared or dedicated nodes. Such a tier has one role, with the same ID.
- */
+/** The ID of a BOM tier that can run on either shared or dedicated nodes, such as "etcd". It is also a `BomRole`. */
 export type DedicatedNodesTierId = Extract<Definition, {switch: {kind: "dedicated-nodes"}}>["id"];
 
 /**

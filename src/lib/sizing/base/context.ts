@@ -37,8 +37,8 @@ const CONSTANTS_FILE = "demand/constants.csv";
 const LIMITS_FILE = "limits.csv";
 
 /**
- * The inputs of every sizing formula: a plan's scenario and data catalog, with accessors that record each number's
- * source.
+ * The data that every sizing formula reads: the user's inputs (`scenario`) and Headroom's data tables (`catalog`). The
+ * accessors return a number together with its source, for use in explanations.
  */
 export interface SizingContext {
   readonly scenario: Scenario;
@@ -65,9 +65,7 @@ const getCatalogLookups = memoize((catalog: Catalog, _evaluator: Evaluator, isBe
   getUnitCounts: memoize((provider: Provider) => computeUnitCounts(catalog, provider))
 }));
 
-/**
- * Returns the sizing context of a scenario. The same arguments return the same object, so it can be a memoization key.
- */
+/** Bundles a scenario and a catalog for the sizing formulas. The result is cached, so it can be a memoization key. */
 export const createSizingContext = memoize(
   (scenario: Scenario, catalog: Catalog): SizingContext => {
     const isBeforeV15 = isBeforeCapiV15(scenario.capiVersion);
@@ -106,8 +104,8 @@ export function getDemandConstant(id: string, catalog: Catalog): Estimate<Value>
 }
 
 /**
- * Evaluates a formula for one demand metric, such as `etcdDbMB`, and attaches the metric's label and unit. Without
- * `rule`, it returns a template tag that takes the formula inline.
+ * Evaluates the formula `rule` for one load metric, such as `etcdDbMB`, and attaches the metric's label and unit. If
+ * `rule` is omitted, it returns a template literal tag, so that the caller can write the formula inline.
  */
 export function computeDemandMetric(
   key: DemandMetricKey
@@ -161,7 +159,7 @@ export interface ManagedMachineCounts extends FleetPartition {
   readonly pools?: {
     readonly kind: keyof typeof poolUnits;
     readonly count: Value;
-    /** The number of pool machines that have a Machine object. */
+    /** The number of machines in machine pools that are represented by a Cluster API Machine object. */
     readonly machineObjects: Value;
   };
 }
@@ -295,7 +293,7 @@ export interface FleetPartition extends ClusterAndMachineCounts {
 type LoadUnit = (typeof objectCountUnits)[number];
 
 /**
- * A value for each thing that adds Kubernetes objects: per cluster, per MachineDeployment, per worker node and so on.
+ * A quantity, such as an object count, given per workload cluster, per MachineDeployment, per worker node and so on.
  */
 export type PerUnitValues = Readonly<Record<LoadUnit, Value>>;
 

@@ -22,7 +22,7 @@ export interface Subfleet {
 
 /** An environment, or the part of the production environment that belongs to one customer. */
 interface SubfleetMember extends Pick<Environment, "regions" | "classes"> {
-  /** The environment or customer whose management clusters this member uses. */
+  /** The name of the environment or customer that owns the management clusters serving this part of the fleet. */
   readonly owner: string;
   readonly name: string;
   readonly weight: number;
@@ -97,8 +97,8 @@ function listMembers({environments, customers}: Scenario): SubfleetMember[] {
 }
 
 /**
- * Divides each cluster profile's workload clusters among the environments and customers (`members`) that list the
- * profile. An unlisted profile goes to the members that list no profiles or, failing that, to all members.
+ * Divides each cluster profile's workload clusters among the environments and customers (`members`) that name the
+ * profile. If none names it, its clusters go to the members that name no profile or, failing that, to all members.
  */
 function allocateProfiles(
   members: readonly SubfleetMember[],
@@ -135,8 +135,8 @@ function sumProfileLoad({
 }
 
 /**
- * Divides the fleet's workload clusters among `owners` by weight. Each cluster gets one machine, and the remaining
- * machines are divided in proportion to the cluster counts.
+ * Divides the fleet's workload clusters among environments or customers (`owners`) in proportion to their weights.
+ * Machines follow the cluster counts, with at least one machine per cluster.
  */
 function divideLoadByWeight(
   owners: readonly {name: string; weight: number}[],
@@ -217,8 +217,8 @@ function createSubfleetContext(
 }
 
 /**
- * Creates the sizing context of the canary management cluster, which runs the fleet's platform with one workload
- * cluster and no headroom. Settings and measurements meant for the other management clusters are reset.
+ * Creates the inputs for sizing the canary, a small management cluster that is upgraded first. The canary runs the
+ * fleet's platform with one workload cluster and no headroom, and ignores the user's measurements and existing nodes.
  */
 export function createCanaryContext(context: SizingContext): SizingContext {
   const clusters = fromScenario("upgradeFirst", "Workload clusters managed by the canary", "clusters", 1);

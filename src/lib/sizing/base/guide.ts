@@ -159,8 +159,8 @@ export const isXlOrExtremeScaleTier = (tier: ScalingGuideTierId): tier is "xl" |
 const EDITIONS_FILE = "guide/editions.csv";
 
 /**
- * The hardware table in the NKP scaling guide that applies to a management cluster. `position` interpolates each size
- * in the table between its minimum (0) and maximum (1).
+ * Identifies the NKP scaling guide's hardware table for a management cluster. The table gives each size as a range, and
+ * `position` selects a point in that range, from 0 (minimum) to 1 (maximum).
  */
 export interface ScalingGuideTableSelection {
   readonly tier: Exclude<ScalingGuideTierId, "extreme">;

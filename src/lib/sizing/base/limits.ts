@@ -202,8 +202,8 @@ export interface LimitUsage extends LimitCapacity {
   readonly demand: Estimate<Value>;
   readonly row: ScalingLimitRow;
   /**
-   * The row of limits.csv whose text describes this usage. If both object count and total bytes are limited, it is the
-   * row of the more utilized limit.
+   * The row of limits.csv that supplies the text shown to the user. Where a resource type has limits on both object
+   * count and total bytes, it is the row of whichever limit is more utilized.
    */
   readonly wordingRow: ScalingLimitRow;
   /** Who set the limit, and the sentence template that describes the usage. */
@@ -223,8 +223,8 @@ export const utilizationFormula: Formula = {
 };
 
 /**
- * Returns a limit's capacity minus headroom. No headroom is subtracted from a policy cap, or from a limit that adding
- * management clusters does not relieve.
+ * Returns a limit's capacity minus headroom. It returns the full capacity if the limit is a policy, such as a cap on
+ * clusters, or if adding management clusters would not lower the limit's utilization.
  */
 function computeUsableCapacity(
   {label, mend: remedy, class: limitClass}: ScalingLimitRow,
@@ -239,8 +239,8 @@ function computeUsableCapacity(
 }
 
 /**
- * Compares demand with the capacity of the limit `id`. Unless `usable` is given, usable capacity is capacity minus
- * headroom.
+ * Returns a record of `demand` against the capacity of the limit `id`, with the ratio of demand to usable capacity.
+ * Usable capacity is the option `usable`, or by default the capacity minus headroom.
  */
 export function createLimitUsage(
   id: string,

@@ -19,8 +19,8 @@ export function mapResources<T>(compute: (key: ResourceKey) => T): Resources<T> 
 }
 
 /**
- * Calls `build` once for CPU and once for memory. Each call gets a template tag that evaluates a formula and attaches
- * the resource's label and unit.
+ * Returns a CPU and memory pair by calling `build` once for each. `build` receives a template literal tag that
+ * evaluates a formula and labels the result, for example "<label>: CPU" in cores.
  */
 export function computeCpuAndMemory<T>(label: string, build: (tag: FormulaTag, key: ResourceKey) => T): Resources<T> {
   return mapResources((key) => build(figure(`${label}: ${resourceLabels[key]}`, resourceUnits[key]), key));

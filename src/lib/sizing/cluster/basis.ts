@@ -16,9 +16,7 @@ import {enlargeScalingGuideLinesToDemand, raiseIopsTargetToDemand} from "../node
 import {buildGlobalTierLines} from "./global-tiers.js";
 import {buildScalingGuideGlobalBomLines, type GlobalTierInput} from "./shared-services.js";
 
-/**
- * The inputs for sizing one management cluster. `demand` is a function, so strategies that ignore it never compute it.
- */
+/** The inputs for sizing one management cluster. The slow ones are functions, so they are computed only if needed. */
 interface Load {
   readonly table: ScalingGuideTableSelection;
   readonly demand: () => DemandValues;

@@ -19,10 +19,7 @@ import {
   hasOneManagementCluster
 } from "./shared-services.js";
 
-/**
- * Builds the BOM lines of global tiers, such as Thanos, under calculated sizing. Disabled entries of `tiers` are
- * skipped.
- */
+/** Builds the BOM lines of each enabled service in `tiers`, such as Thanos, sized from the fleet's estimated load. */
 export function buildGlobalTierLines(
   tiers: readonly GlobalBomTier[],
   {management, demand}: GlobalTierInput,

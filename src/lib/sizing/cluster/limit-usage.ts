@@ -225,7 +225,10 @@ function checkClientQps({demand, context}: LimitCheckInput): LimitUsage | undefi
   return selectTunedAndDefaultUsage(usesWith("tunedQps"), usesWith("defaultQps"));
 }
 
-/** Returns the most utilized entry of `tuned`, with the most utilized entry of `untuned` as its `withoutFlags`. */
+/**
+ * Returns the highest usage of a limit with tuned command-line flags, and attaches the highest usage with default flags
+ * as `withoutFlags`. Returns `undefined` if `tuned` is empty.
+ */
 function selectTunedAndDefaultUsage(
   tuned: readonly LimitUsage[],
   untuned: readonly LimitUsage[]
@@ -393,7 +396,8 @@ const LARGEST_RUNS_FILE = "demand/largest-runs.csv";
 interface PerTypeLimits {
   readonly count: number;
   /**
-   * The largest benchmarked object count. For types with one object per machine, it replaces `count` and `megabytes`.
+   * The largest machine count that has been benchmarked. If set, it is the only limit on resource types that have one
+   * object per machine.
    */
   readonly ofMachines?: number;
   readonly megabytes: number;
@@ -504,7 +508,8 @@ const listResourceTypes = memoize((objectKinds: readonly ObjectKind[]): Resource
 });
 
 /**
- * Finds the largest benchmark for `kind`, which is an operator ID, a resource name, or "machine" for per-machine types.
+ * Finds the benchmark that ran the most objects of `kind`, or returns `undefined` if there is none. `kind` is an
+ * operator ID, a Kubernetes resource name, or "machine" for resource types with one object per machine.
  */
 const findLargestBenchmark = (kind: string, {catalog}: SizingContext) =>
   catalog.largestRuns.find(({id, resource}) => id === kind || resource === kind);

@@ -179,9 +179,7 @@ interface ClusterWithPlatform extends ClusterNodes {
   readonly context: SizingContext;
 }
 
-/**
- * A memoized `listComponents()`. Management clusters with the same load share their `rows`, and therefore one result.
- */
+/** Lists one management cluster's components with their CPU and memory, caching the result for identical clusters. */
 const listComponentsCached = memoize(listComponents, ({rows, demand}, platform, context) => [
   rows,
   platform,
@@ -312,8 +310,8 @@ function sumPerNodeRequests(
 }
 
 /**
- * Returns the platform's CPU and memory that are not itemized elsewhere: its published or benchmarked total, minus the
- * `others` that this total includes.
+ * Returns one entry with the platform's published or benchmarked CPU and memory total, minus the components in `others`
+ * that the total already covers. The list is empty if the platform has no such total.
  */
 function computePlatformRemainder(
   others: readonly PlatformPart[],

@@ -146,8 +146,8 @@ export function buildBomLineAtLocation(
 const onePerLineFormula = formula("1, listed on one BOM line per instance", "count");
 
 /**
- * Returns the instance count of a single-instance BOM line, which is always 1. If a component has one such line per
- * instance, pass their total as `instanceCount` so that the explanation shows it.
+ * Returns 1, the instance count of a BOM line that holds a single instance. If a component has several such lines, such
+ * as one per regional hub, pass their number as `instanceCount` to show it in the value's explanation.
  */
 export function getSingleInstanceCount(component: string, singleInstance: Value, instanceCount?: Value): Value {
   return instanceCount === undefined

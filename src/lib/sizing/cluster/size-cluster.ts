@@ -43,7 +43,8 @@ export interface SizedManagementCluster {
   readonly table: ScalingGuideTableSelection;
   readonly demand: () => DemandValues;
   /**
-   * A faster `demand` that skips copying. Identical management clusters share the result, so ignore its ID and region.
+   * Returns the estimated load, like `demand()` but faster. Identical management clusters share one result, so its ID
+   * and region may be those of another cluster.
    */
   readonly sharedDemand: () => DemandValues;
   /** Returns the BOM lines under calculated sizing, whichever sizing method the scenario selects. */
@@ -121,13 +122,12 @@ function sizeOneCluster(
  */
 const MIN_STANDARDIZED_CLUSTERS = 3;
 
-/**
- * A fully loaded management cluster to use as a template, and whether the plan's management clusters should match it.
- */
+/** A management cluster sized for the maximum load, which serves as the template for making all of them identical. */
 export interface FullLoadClusterTemplate {
   readonly getCluster: () => SizedManagementCluster;
   /**
-   * Whether to match the template. It is false if the plan has more management clusters than capacity limits require.
+   * Whether management clusters may be enlarged to the fully loaded size. It is false if the plan has more management
+   * clusters than capacity limits require.
    */
   readonly applies: boolean;
 }
@@ -221,8 +221,8 @@ function serializeClusterSettings(context: SizingContext): string {
 }
 
 /**
- * Returns a copy of `sized` whose `sizeRatio` is its load relative to the fully loaded cluster `standard`. The same
- * arguments return the same object, so later caches can use it as a key.
+ * Returns a cached copy of a management cluster, with `sizeRatio` set to its load as a fraction of the load on the
+ * fully loaded management cluster `standard`.
  */
 const withSizeRatioToFullLoad = memoize(
   (sized: SizedManagementCluster, standard: SizedManagementCluster): SizedManagementCluster => ({
@@ -232,13 +232,14 @@ const withSizeRatioToFullLoad = memoize(
 );
 
 /**
- * Enlarges a management cluster to match a fully loaded one, caching the result by those two clusters. The other
- * arguments are not cache keys, because `actual` was already sized with equivalent ones.
+ * Enlarges the management cluster `actual` to match the fully loaded one, `standard`. These two arguments suffice as
+ * the cache key, because `actual` already reflects the layout and scenario.
  */
 const enlargeToFullLoadSizeCached = memoize(enlargeToFullLoadSize, (actual, standard) => [actual, standard]);
 
 /**
- * Returns the first of several identical loads, labeled in explanations as "one of N identical management clusters".
+ * Returns the first of several equal parts of the fleet, to be sized on behalf of all. Explanations label its counts as
+ * "one of N identical management clusters".
  */
 function pickRepresentative([first, ...others]: readonly [FleetPartition, ...FleetPartition[]]): FleetPartition {
   if (!others.length) return first;

@@ -394,8 +394,8 @@ const newestQps = memoize((catalog: SizingContext["catalog"], component: CapiCom
 );
 
 /**
- * Returns the newest Cluster API release's default client QPS, to use as a minimum when tuning older releases. That
- * default came from scale tests. The list is empty for separately versioned providers and for the Small scale tier.
+ * Returns a list with the default client QPS of the newest Cluster API release, which came from scale tests and is the
+ * minimum when tuning older releases. The list is empty for separately versioned providers and the Small scale tier.
  */
 function listNewerQpsDefaults(id: ControllerManagerId, context: SizingContext): Value[] {
   const component = getControllerManagerComponentId(id, context.scenario);

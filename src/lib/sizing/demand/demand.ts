@@ -527,10 +527,7 @@ function estimateCachedObjectHeap(
   return figure("Decoded objects and watches", "MB")`${decoded} + ${watches}`;
 }
 
-/**
- * Counts the writes from a provisioning burst that are still retained. At most the writes of one retention period
- * count.
- */
+/** Counts the writes that are still stored after a burst of provisioning, capped at write rate × retention period. */
 const retainedWritesFormula = formula(
   "min([{retained share} × ]{writes}, {writes/s} × {retention in seconds})",
   "writes",

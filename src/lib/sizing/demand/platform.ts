@@ -44,7 +44,7 @@ export interface PlatformComponent {
   readonly row: PlatformComponentRow;
   /** The number of instances, or `undefined` for a single one. */
   readonly count: Value | undefined;
-  /** The component's pods whose memory grows with the objects that they watch. */
+  /** The pods of this component whose memory grows with the number of Kubernetes objects that they watch. */
   readonly watchers: readonly CachingPodRow[];
 }
 

@@ -38,7 +38,7 @@ export interface PerformanceTargetValues {
   readonly value: Value | string;
   readonly unit: string;
   readonly source: string;
-  /** The reason for choosing this value, or "" if it is simply the strictest one. */
+  /** Why this target was chosen over the values from other sources, or "" if it is simply the strictest. */
   readonly reason: string;
   /** The values from all sources, including the chosen one. */
   readonly alternatives: readonly Alternative[];
@@ -82,10 +82,10 @@ const apiMetrics = (["mutating", "read", "list"] as const).map(
   (call): MetricSpec => [`api-${call}-p99`, "ms", minFormula]
 );
 
-/** One source's value for a target. */
+/** The value that one source, such as etcd's documentation, recommends for a performance target. */
 interface TargetCandidate {
   readonly alternative: Alternative;
-  /** Whether this value overrides the others, even if it is not the strictest. */
+  /** Whether this recommendation becomes the target even if another source's is stricter. */
   readonly decides: boolean;
   readonly reason: string;
 }

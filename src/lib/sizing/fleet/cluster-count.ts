@@ -22,8 +22,8 @@ import {
 } from "../placement/placement.js";
 
 /**
- * Returns a copy of a sizing context with some fields of `scenario` replaced. The copy's `input()` accessor ignores the
- * overrides.
+ * Returns a copy of `context` with `overrides` applied to its `scenario` property. The copy's `input()` function still
+ * reads from the original scenario.
  */
 export const withScenarioOverrides = (context: SizingContext, overrides: Partial<Scenario>): SizingContext => ({
   ...context,
@@ -61,8 +61,8 @@ export interface SizedSubfleet {
 }
 
 /**
- * Distributes `solvedCount` management clusters over the regions and sizes them. Without `solvedCount`, it uses the
- * count that the scenario and the sizing method call for before capacity limits are checked.
+ * Distributes `solvedCount` management clusters over the regions and sizes them. `solvedCount` defaults to the initial
+ * count from the scenario and the sizing method, which may exceed capacity limits.
  */
 export function sizeWithManagementClusterCount(
   getStandard: () => SizedManagementCluster,

@@ -369,7 +369,7 @@ function getProviderSyncPeriodMinutes({scenario, input, rule}: SizingContext): V
 export const selectExceededQuotas = <Q extends {readonly status: UtilizationStatus}>(quotas: readonly Q[]): Q[] =>
   quotas.filter(({status}) => status === "over");
 
-/** A quota that needs action. The remedy "look" means that its size is unknown and the user should look it up. */
+/** A provider quota that the fleet exceeds, or whose size is unknown and must be looked up (`remedy` is "look"). */
 export interface QuotaShortfall extends Pick<ProviderQuota, "noun" | "capacity" | "isEntered" | "region" | "demand"> {
   readonly remedy: ProviderQuota["remedy"] | "look";
 }

@@ -216,8 +216,8 @@ export function countPrometheusShards(
 }
 
 /**
- * Evaluates a formula for a node group's node count, vCPU, memory or disk, and labels the result with the group's name.
- * Without `rule`, it returns a template tag that takes the formula inline.
+ * Evaluates the formula `rule` for a node group's node count, vCPU, memory or disk, and labels the result with the
+ * group's name. If `rule` is omitted, it returns a template literal tag for writing the formula inline.
  */
 function computeNodeGroupDimension(group: NodeSizingInput, column: SizeDimension): FormulaTag;
 function computeNodeGroupDimension<T extends readonly Operand[]>(
@@ -278,7 +278,7 @@ const perNodeLoadFormula = formula("ceil({total} / ({nodes} − 1)[ + {per-node 
 
 /**
  * Computes the vCPU per control plane node with stacked etcd and one node down (N+1). It rounds to the nearest vCPU
- * instead of up, because etcd's part is already the size of a whole example machine.
+ * instead of up, because the vCPU for etcd is already that of a whole machine in etcd's hardware guide.
  */
 const perNodeLoadWithEtcdFormula = formula("round({total} / ({nodes} − 1) + {etcd vCPU}), sized for N+1");
 
@@ -572,10 +572,13 @@ interface CompactNodeSize extends Resources<Operand> {
   readonly unsharedVcpu: Value;
 }
 
-/** The nodes of a compact cluster. */
+/** The node count and node size of a compact management cluster, which runs all pods on its control plane nodes. */
 export type AllInOneSize = NodeGroupSize & CompactNodeSize;
 
-/** Sizes a node of the compact topology for its load. Returns `undefined` if the load is too large. */
+/**
+ * Sizes one node of a management cluster that the user requested without workers. Returns `undefined` if the node would
+ * be larger than the smallest control plane node and a default worker combined.
+ */
 function sizeRequestedCompactNode(group: NodeSizingInput, platform: ConfiguredPlatform): CompactNodeSize | undefined {
   const {demand, context} = group;
   const {rule, limit} = context;
@@ -668,7 +671,10 @@ function sizeDefaultCompactNode(group: NodeSizingInput, platform: ConfiguredPlat
   return {...sizes, unsharedVcpu: floor.vcpu};
 }
 
-/** Returns the whole vCPU and GiB that a compact node needs for its share of the pods and its own control plane. */
+/**
+ * Returns the vCPU and GiB, rounded up, that each node needs in a management cluster without workers: an equal part of
+ * all pod requests, plus per-node overhead and the node's control plane usage.
+ */
 function computeCompactNodeLoad(
   group: NodeSizingInput,
   platform: ConfiguredPlatform,
@@ -687,7 +693,7 @@ function computeCompactNodeLoad(
   });
 }
 
-/** Returns whether a compact node is larger than the smallest control plane node and a worker combined. */
+/** Returns whether a node has more vCPU or memory than the smallest control plane node and a worker combined. */
 function exceedsSeparateLayout(sizes: Resources<Operand>, workerSize: Resources, context: SizingContext): boolean {
   const floor = getMinimumWorkerGroup(context);
   const exceeds = (key: ResourceKey) =>

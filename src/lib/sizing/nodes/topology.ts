@@ -6,10 +6,16 @@ import type {DemandValues} from "../demand/demand.js";
 import {countHostedControlPlanes} from "../demand/hosted-control-planes.js";
 import {getConfiguredPlatform} from "../demand/platform.js";
 
-/** A setting that rules out the compact topology. Each has a `compact-unavailable` notice. */
+/**
+ * The reason why a management cluster cannot be compact (run without worker nodes): sizing from the NKP scaling guide,
+ * a managed control plane, the platform's requirements, hosted control planes or dedicated nodes.
+ */
 export type CompactObstacle = "guide" | "managed" | "platform" | "hosted" | "dedicated";
 
-/** Returns the setting that rules out the compact topology, or `undefined` if only the load can rule it out. */
+/**
+ * Returns the setting that prevents a management cluster from running without worker nodes, or `undefined` if none
+ * does. The load is not checked, and may still require workers.
+ */
 export function findCompactObstacle(demand: DemandValues, context: SizingContext): CompactObstacle | undefined {
   const {scenario} = context;
   if (getSizingMethodTraits(scenario).usesScaleTiers) return "guide";

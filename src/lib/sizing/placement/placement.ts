@@ -19,7 +19,7 @@ import type {ClusterAndMachineCounts, FleetPartition, SizingContext} from "../ba
 import type {ScalingGuideLayoutAdvice} from "../base/guide.js";
 import {restoreExceedsOutageBudget} from "./recovery-time.js";
 
-/** The arrangement of the management clusters, after "auto" has been resolved. */
+/** How the management clusters are arranged, such as "single", "sharded" or "regional". It is never "auto". */
 export type ManagementLayout = Exclude<(typeof layoutIds)[number], "auto">;
 
 /** The number of management clusters, their layout and their distribution over regions. */
@@ -44,7 +44,9 @@ interface ManagedEnvironment extends Pick<ManagementPlacement, "layout" | "regio
   readonly ids: readonly string[];
 }
 
-/** The final layout and regions of a plan's management clusters, including the canary management cluster. */
+/**
+ * The count and regions of a plan's management clusters after sizing, with their scale tiers and the canary's region.
+ */
 export interface ManagementTopology extends ManagementPlacement {
   /**
    * The scale tiers of the NKP scaling guide that the management clusters fall into, without duplicates and smallest
