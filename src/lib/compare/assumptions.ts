@@ -10,7 +10,7 @@ import {pickNonDefaultFields} from "../scenario/scenario.js";
 import {resolvePlatformId} from "../sizing/demand/platform.js";
 import {formatCount, formatNumber, formatPercent, formatRoundedNumber, upperFirst} from "../text/format.js";
 
-/** One scenario setting, formatted for a printout. */
+/** A scenario setting as a label and a formatted value, for the list of assumptions in a printed report. */
 export interface Assumption {
   readonly label: string;
   readonly value: string;

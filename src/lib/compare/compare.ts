@@ -108,7 +108,7 @@ function amountFigures<Source>(
 /** One metric across all compared plans, with each plan's value and its difference from the first plan. */
 export interface PlanComparisonRow {
   readonly level: "total" | "role" | "line" | "failure";
-  /** What the row is about: the ID of a node role, BOM line, fleet-wide cost or failure scope. It is "" for totals. */
+  /** The ID of the BOM role, BOM line, fleet-wide cost or failure scope that the row compares, or "" for a total. */
   readonly id: string;
   readonly figure: ComparisonMetric;
   readonly values: readonly (Range | undefined)[];
@@ -185,7 +185,7 @@ function buildRows<Source>(
   });
 }
 
-/** Adds each value's difference from the first, rounded to remove floating-point noise. */
+/** Adds `deltas` to a comparison row: each plan's value minus the first plan's, without floating-point noise. */
 function withDeltas(row: Omit<PlanComparisonRow, "deltas">): PlanComparisonRow {
   const base = row.values[0]?.plan ?? 0;
   return {...row, deltas: row.values.map((value) => Math.round(((value?.plan ?? 0) - base) * 1e6) / 1e6)};
@@ -291,13 +291,14 @@ export function describePriceSource(cost: Cost): string {
 }
 
 /**
- * The most layouts that a decision memo initially compares, including the current one. More would make choosing harder.
+ * The maximum length of the layout shortlist, including the scenario's own layout. A short list is easier to choose
+ * from.
  */
 const MAX_LAYOUT_OPTIONS = 3;
 
 /**
- * Returns the given scenario, followed by up to two copies with the best alternative layouts. A layout is skipped if
- * another is at least as good in both cost and blast radius.
+ * Returns the given scenario, followed by up to two copies that use the best alternative management cluster layouts. A
+ * layout is skipped if another is at least as good in both cost and blast radius.
  */
 export function shortlistLayouts(input: ScenarioInput, catalog: Catalog): ScenarioInput[] {
   const options = planAllLayouts(input, catalog);

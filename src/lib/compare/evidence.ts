@@ -34,8 +34,8 @@ export function formatPredictionError(percent: number): string {
 }
 
 /**
- * Returns a sentence that counts the measurements that fall within their predicted range, those that calibrated the
- * model, and those listed only for reference.
+ * Summarizes the model's accuracy in a sentence: how many real measurements fall within their predicted range, how many
+ * calibrated the model, and how many are listed only for reference.
  */
 export function summarizePredictionAccuracy(
   rows: readonly Pick<MeasurementWithPrediction, "checks" | "within">[],

@@ -36,7 +36,7 @@ export interface ParsedComparison {
   readonly comparison: ScenarioComparison;
   /** A message for each part of the query that was ignored or changed. */
   readonly problems: readonly string[];
-  /** For each scenario, the other ways in which its ambiguous values could have been interpreted. */
+  /** For each scenario, the alternative interpretations of any ambiguous values in its URL query. */
   readonly readings: readonly (readonly ScenarioInterpretation[])[];
 }
 

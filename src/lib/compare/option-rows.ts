@@ -22,7 +22,7 @@ import {findDifferingSettings} from "./options.js";
 /** One row of the table that compares the options of a decision memo. */
 export interface MemoOptionRow {
   readonly name: string;
-  /** One value per option, the baseline first. */
+  /** One value for each compared plan, starting with the baseline plan. */
   readonly values: readonly (number | string)[];
   /** Whether the values are whole amounts in the display currency. */
   readonly isMoney?: boolean;
@@ -71,8 +71,8 @@ function buildOptionBom({plan, money}: MemoOption, currency: Currency): Bom {
 const hasValue = ({values}: MemoOptionRow) => values.some(Boolean);
 
 /**
- * Builds a row for each setting that differs between the options. The layout and management cluster count are skipped,
- * because `hardwareRows` shows their resolved values.
+ * Builds a table row for each setting that differs between the compared plans. The layout and management cluster count
+ * are skipped, because `hardwareRows` shows them.
  */
 function settingRows(options: readonly MemoOption[], catalog: Catalog): MemoOptionRow[] {
   const plans = options.map(({plan}) => plan);
@@ -169,8 +169,8 @@ function capacityRows(options: readonly MemoOption[]): MemoOptionRow[] {
 }
 
 /**
- * Builds the row that shows the fleet size at which each option is outgrown, with a heading such as
- * "Next management cluster".
+ * Builds the decision memo's table row that shows the fleet size at which each plan must scale out. The row's heading
+ * names what is needed then, such as "Next management cluster".
  */
 export function buildScaleOutThresholdRow(options: readonly MemoOption[]): MemoOptionRow {
   const [name = "", ...others] = new Set(options.map(({next}) => next));

@@ -25,7 +25,7 @@ export interface MemoCandidates {
 /** The scenarios that a decision memo compares, in display order. */
 export interface OrderedMemoOptions {
   readonly inputs: readonly ScenarioInput[];
-  /** The index of the current scenario. */
+  /** The index in `inputs` of the scenario that the user is editing. */
   readonly selected: number;
   /** The number of alternatives that were left out to stay within `MAX_COMPARED_SCENARIOS`. */
   readonly omitted: number;
@@ -64,8 +64,8 @@ export function arrangeMemoOptions(
 }
 
 /**
- * Fills in an alternative's missing growth settings from the current scenario if the alternative has no start date.
- * Only alternatives from older share links lack a start date.
+ * Copies the growth settings that `alternative` lacks from `current`, but only if `alternative` has no start date. Such
+ * scenarios come from older share links.
  */
 function inheritGrowthSettings(current: ScenarioInput, alternative: ScenarioInput): ScenarioInput {
   if (alternative.start) return alternative;
@@ -74,8 +74,8 @@ function inheritGrowthSettings(current: ScenarioInput, alternative: ScenarioInpu
 }
 
 /**
- * Returns the settings in which any plan differs from the first. An automatic start date is not treated as differing
- * from an explicit one, unless nothing else differs.
+ * Returns the keys of the settings in which any plan differs from the first plan, ignoring name and currency. A start
+ * date of "auto" versus an explicit date counts as a difference only if no other setting differs.
  */
 export function findDifferingSettings(plans: readonly Plan[], catalog: Catalog): FieldKey[] {
   const [baseline = {}, ...others] = plans.map(({scenario}) => scenario);
@@ -114,7 +114,7 @@ export function nameMemoOptions(plans: readonly Plan[], catalog: Catalog): strin
   });
 }
 
-/** Returns a short phrase for each plan's value of a setting. */
+/** Describes one setting of each plan in a short phrase, such as "350 clusters" or "Regional layout". */
 function describeSetting(key: FieldKey, plans: readonly Plan[], catalog: Catalog): string[] {
   const regionCounts = new Set(plans.map(({scenario}) => scenario.regions.length));
   return plans.map((plan) => {

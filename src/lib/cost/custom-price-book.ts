@@ -139,7 +139,10 @@ function overrideParameter(row: CustomPriceRow, input: CostInputRow): CostInputR
   return {...input, low, likely, high, date, why, ...origin};
 }
 
-/** Reads a CSV row's date, confidence, source and note. Missing values come from `known` if the price is unchanged. */
+/**
+ * Reads the date, confidence, source and note from a row of a custom price CSV. If the row leaves the price unchanged
+ * (`isSame`), missing values come from the existing price book entry (`known`).
+ */
 function readProvenance(
   row: CustomPriceRow,
   known: Pick<PriceRow, "asOf" | "confidence" | "source" | "note">,
@@ -158,8 +161,8 @@ function readProvenance(
 }
 
 /**
- * Converts a draft to a price book. If a price was derived from another that has changed, it keeps its amount but is no
- * longer marked as derived.
+ * Converts a mutable price book draft to a price book. A price that was derived as a ratio of another price keeps its
+ * amount, but loses the ratio, if that other price has changed.
  */
 function buildPriceBook({base, prices, inputs, shapes, regions}: PriceBookDraft): PriceBook {
   const before = new Map([...base.instances, ...base.services].map(({id, usd}) => [id, usd]));

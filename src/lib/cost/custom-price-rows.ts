@@ -173,7 +173,7 @@ export class CustomPriceRow {
     return this.report(column, `must be one of ${values.join(", ")}, got ${JSON.stringify(text)}`);
   }
 
-  /** Reports a problem for every non-empty cell that differs from the value in `known`. */
+  /** Reports a problem for each non-empty CSV cell that differs from its column's expected value in `known`. */
   agree(known: Partial<Record<CustomPriceColumn, string | number | null>>): void {
     for (const [column, value] of Object.entries(known) as [CustomPriceColumn, string | number | null][]) {
       const text = this.text(column);

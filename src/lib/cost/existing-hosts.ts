@@ -40,8 +40,8 @@ export interface HostResourceUsage {
 export const computeHostUtilization = ({used, capacity}: HostResourceUsage): number => used / (capacity || 1e-9);
 
 /**
- * Whether a plan's VMs fit on the user's existing hosts. For a whole plan, fields that are not totals describe the
- * region that lacks the most hosts.
+ * The result of checking whether VMs fit on the user's existing hosts. In a result for several regions, fields such as
+ * `hosts` describe the region that needs the most additional hosts.
  */
 export interface ExistingHostFit {
   readonly region: string;
@@ -64,9 +64,7 @@ export interface ExistingHostFit {
   readonly more: number;
   /** The name of the resource that falls short, such as "memory", or "" if the VMs fit with one host down. */
   readonly lack: string;
-  /**
-   * Whether the hosts' disks also have space for the object storage in every region. Disks of unknown size have none.
-   */
+  /** Whether the hosts in every region also have disk space for object storage. Disks of unknown size count as full. */
   readonly objectsFit: boolean;
   /** The price of one additional host in USD. */
   readonly usd: number;
@@ -159,7 +157,10 @@ export interface RegionVmLoad {
   readonly members: number;
 }
 
-/** Collects and totals the VMs that run on a region's hosts. The global tier runs in the first region. */
+/**
+ * Lists the VMs on a region's hosts and totals their resources. Fleet-wide services such as Thanos count toward the
+ * scenario's first region.
+ */
 export function computeRegionVmLoad(region: string, plan: HostedPlan, pricing: PricingContext): RegionVmLoad {
   const places = region === plan.scenario.regions[0]?.name ? [region, GLOBAL_REGION] : [region];
   const lines = plan.bought?.lines.filter((line) => places.includes(line.region)) ?? [];

@@ -39,8 +39,8 @@ export function isControlPlaneOrEtcdRole(role: BomRole): boolean {
 }
 
 /**
- * Returns whether a role's VM can be split into smaller VMs. That is true of roles for which the NKP scaling guide
- * gives one size for a whole cluster.
+ * Returns whether a VM with this BOM role may be split into several smaller VMs. Splitting is allowed where the NKP
+ * scaling guide gives one total size for a whole cluster.
  */
 export function canSplitRoleAcrossVms(role: BomRole): boolean {
   return getRoleDefinition(role).isDivisible === true;
@@ -62,7 +62,7 @@ export function isObjectStorageExternal(pricing: PricingContext): boolean {
 export interface CpuOvercommitRatios {
   /** The ratio for etcd and control plane VMs. */
   readonly critical: Value;
-  /** The ratio for all other VMs. */
+  /** The vCPU per physical core for VMs that run neither etcd nor a control plane. */
   readonly other: Value;
 }
 
@@ -75,8 +75,8 @@ export function getCpuOvercommitRatios(pricing: PricingContext): CpuOvercommitRa
 }
 
 /**
- * Converts a VM's vCPU to physical cores. The vCPU of etcd and control planes use the `critical` overcommit ratio, and
- * all others use the `other` ratio.
+ * Converts a VM's vCPU to physical cores by dividing by a CPU overcommit ratio: `critical` for the vCPU that run etcd
+ * or a control plane, and `other` for the remaining vCPU.
  */
 export function convertVcpuToCores(
   {role, unsharedVcpu}: {readonly role: BomRole; readonly unsharedVcpu?: number | undefined},
@@ -88,8 +88,8 @@ export function convertVcpuToCores(
 }
 
 /**
- * Builds the VMs for a BOM line's low, planned or high estimate. A VM that is too large for a host is split into equal
- * VMs if its role allows that.
+ * Builds the group of identical VMs for a BOM line's low, planned or high estimate. A VM that is too large for a host
+ * is split into equal VMs if `canSplitRoleAcrossVms()` allows it.
  */
 export function buildVmGroup(
   line: BomLineSizing,
@@ -185,7 +185,10 @@ const findOversizedLineResource = memoizeByBomLineSize(
   }
 );
 
-/** Returns the BOM lines that run on a region's hosts. The global tier runs in the first region. */
+/**
+ * Returns the BOM lines that run on a region's hosts. The scenario's first region also hosts fleet-wide services such
+ * as Thanos.
+ */
 export function listBomLinesHostedInRegion(
   bill: readonly BomLineValues[],
   region: string,
@@ -345,8 +348,8 @@ function placeWithFallback(vms: readonly VmGroup[], largest: HostResources, size
 }
 
 /**
- * Returns message parameters for the resource that makes a VM too large for an empty host: the VM's amount and the
- * host's capacity (`most`). Returns `undefined` if the VM fits.
+ * Finds a resource that makes a VM too large for an empty host, or returns `undefined` if the VM fits. The result holds
+ * message parameters, such as `{memoryGiB: 512, most: 384}`, where `most` is the host's capacity.
  */
 export function findOversizedVmResource(
   {cores, memoryGiB, diskGB, iops}: VmGroup,

@@ -44,7 +44,7 @@ export interface BillableInstanceItem {
   readonly each: number;
   /** The formula for the total quantity. Its first operand is the node count. */
   readonly rule: Formula;
-  /** The names of the operands that `rule` takes after the node count. */
+  /** The operands that the quantity formula (`rule`) takes after its first operand, the node count. */
   readonly terms: readonly ("storageGB" | "systemGB" | "iops")[];
 }
 
@@ -53,7 +53,7 @@ export const listBillableInstanceItems = memoize(findPurchases, (candidate) => [
 
 type Tier = Pick<PriceRow, "above" | "upTo">;
 
-/** Returns the formula text for the part of a quantity that falls within a price tier. */
+/** Returns formula text for the part of a quantity within a price tier, such as "max(0, min(x, 500) − 100)". */
 const formatTierOperand = (quantity: string, {above, upTo}: Tier) => {
   const capped = upTo === null ? quantity : `min(${quantity}, ${upTo})`;
   return above === 0 ? capped : `max(0, ${capped} − ${above})`;
@@ -63,7 +63,7 @@ const formatTierOperand = (quantity: string, {above, upTo}: Tier) => {
 const perMachineFormula = (parts: number, ...quantity: string[]) =>
   formula(["{instances}", ...(parts === 1 ? [] : [`${parts} parts`]), ...quantity].join(" × "));
 
-/** Returns the formula text for an operand divided into equal parts, such as "{IOPS} / 2". */
+/** Returns formula text that divides a named operand by `parts`, such as "{IOPS} / 2", or "{IOPS}" for one part. */
 export const formatDividedOperand = (name: string, parts: number): string =>
   parts === 1 ? `{${name}}` : `{${name}} / ${parts}`;
 
@@ -129,7 +129,7 @@ function listDataDiskPurchases(
   return [...capacity, ...iops];
 }
 
-/** Builds one billable item for each price tier in use. Names after the first get a suffix, as in "iops-tier-1". */
+/** Builds one billable item for each price tier in use, with names such as "iops", "iops-tier-1" and "iops-tier-2". */
 function buildTierPurchases(
   itemName: string,
   rows: readonly PriceRow[],
@@ -219,8 +219,8 @@ function computeUnitPrice({row, offer}: BillableInstanceItem, pricing: PricingCo
 }
 
 /**
- * Returns the USD due at the start of the commitment term, or `null` if the planned instance is paid monthly. If only
- * the low or high estimate is paid monthly, that estimate repeats the planned amount.
+ * Returns the low, planned and high prepayment for a cloud commitment in USD, or `null` if the planned instance is paid
+ * monthly. A low or high estimate whose instance is paid monthly uses the planned prepayment.
  */
 function computeUpfront(
   bought: Range<BillableInstanceItem>,

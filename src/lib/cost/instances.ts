@@ -183,7 +183,7 @@ function isSimilar({shape, row}: InstanceOffer, {vcpu, memoryGiB, allUpfront}: I
   return shape.vcpu >= vcpu && shape.memoryGiB >= memoryGiB && row.allUpfront === allUpfront;
 }
 
-/** Returns "fixed" for any volume type that is sold in fixed sizes, and otherwise the volume type's own name. */
+/** Returns a key for grouping similar volume types: "fixed" if sold in fixed sizes, or else the type's name. */
 function getVolumeFamily(name: string, {volumes}: RegionOfferings): string {
   return volumes.some((priced) => priced.name === name && priced.disk.length) ? "fixed" : name;
 }
@@ -379,7 +379,7 @@ function localDiskFits({storageGB, iops}: InstanceRequirements, shape: InstanceT
 
 type Disks = Pick<InstanceCandidate, "disk" | "system" | "usdPerMonth">;
 
-/** The data disks and boot disks to choose from, and whether local disks are allowed. */
+/** The candidate data disks and boot disks for an instance, and whether it may use its local NVMe instead. */
 interface DiskOptions {
   readonly data: readonly DiskChoice[];
   readonly system: readonly DiskChoice[];

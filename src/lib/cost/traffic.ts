@@ -27,8 +27,8 @@ import {
 /** The GiB per month that one region sends to another. If `from` equals `to`, the traffic is between zones. */
 interface Flow {
   /**
-   * An ID such as region2/upload. It uses the region's number, because a region's name may not be valid in a dotted
-   * path to a value in the plan.
+   * The traffic flow's ID, such as region2/upload. Regions are identified by number, because the ID appears in dotted
+   * paths, where some region names would be invalid.
    */
   readonly id: string;
   readonly from: string;
@@ -46,7 +46,7 @@ interface RegionContext extends PricingContext {
   readonly first: string;
 }
 
-/** One kind of traffic and its GiB per month. `to` and `from` default to the current region. */
+/** A kind of traffic and its GiB per month. `to` and `from` default to the region whose traffic is being listed. */
 type Traffic = readonly [kind: string, gib: Operand, to?: string, from?: string];
 
 /** Lists all billable traffic flows of the plan's layout. */

@@ -19,7 +19,8 @@ import {formatNumber, joinParagraphs, upperFirst} from "../text/format.js";
 import {formatTerminalTable, formatTitledSection, type TerminalTableRow, wrapText} from "../text/terminal.js";
 
 /**
- * The most scenarios whose values and differences fit a terminal in one table. With more, differences get their own.
+ * The most scenarios that a terminal report compares in one table. With more scenarios, the differences between them
+ * move to a second table.
  */
 const MAX_SCENARIOS_IN_ONE_TABLE = 3;
 

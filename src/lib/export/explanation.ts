@@ -5,7 +5,7 @@ import type {Explanation} from "../model/explanation.js";
 import {formatExplanationValue} from "../text/format.js";
 import {preventLineBreaks, wrapText} from "../text/terminal.js";
 
-/** The deepest level of indentation in an explanation tree. Deeper levels stay at it, to leave space for their text. */
+/** The maximum indentation when printing how a number is calculated, so that deeply nested lines have room for text. */
 const MAX_INDENT_LEVELS = 30;
 
 /**
@@ -44,7 +44,7 @@ export function formatExplanationJson(explanation: Explanation): string {
   return JSON.stringify(expandOnce(explanation), null, 2);
 }
 
-/** Returns the serializable fields of one node of an explanation tree, using its `toJSON()` to hide internal state. */
+/** Converts one step in the calculation of a number to a plain object without internal state, for JSON output. */
 const toPlainTerm = (term: Explanation & {toJSON?(): Explanation}): Explanation => term.toJSON?.() ?? term;
 
 /** Returns the source of a parameter or the name of an input, or "" for a calculated value. */

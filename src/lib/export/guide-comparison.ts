@@ -5,7 +5,10 @@ import type {ScalingGuideComparison, ScalingGuideComparisonRow} from "../compare
 import type {SizingMethod} from "../compare/guide-designs.js";
 import {type ColumnDefinitions, renderCsv} from "../text/columns.js";
 
-/** Formats one row per BOM tier or other cost, with both designs side by side and the reasons why they differ. */
+/**
+ * Formats a CSV that compares the NKP scaling guide's design with Headroom's calculated design. Each BOM tier or other
+ * cost has a row, which includes the reasons for any difference.
+ */
 export function formatGuideComparisonCsv(comparison: ScalingGuideComparison): string {
   const {code} = comparison.guide.bom.currency;
   const defineColumns = (method: SizingMethod, name: string): ColumnDefinitions<ScalingGuideComparisonRow> => ({

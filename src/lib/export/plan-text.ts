@@ -76,7 +76,7 @@ export interface PlanReportOptions {
   readonly details?: boolean | undefined;
 }
 
-/** The code of the note that says that the plan stays within its limits only with the generated controller flags. */
+/** The code of the note that a plan needs Headroom's generated controller flags to stay within its capacity limits. */
 const FLAGS_NEEDED = "flags-needed";
 
 /**
@@ -157,7 +157,7 @@ function bomSection(plan: Plan, bom: Bom, catalog: Catalog, forecast: ForecastWi
   );
 }
 
-/** Formats a whole number, and leaves zero blank. */
+/** Rounds an amount to an integer and formats it. Returns "" for 0. */
 function formatWhole(amount: number): string {
   return amount ? formatNumber(Math.round(amount)) : "";
 }

@@ -122,7 +122,8 @@ function areRemainingServersEnough(before: PlanValues, after: PlanValues, lostRe
 }
 
 /**
- * Computes the hardware that is missing after a zone failure: the nodes that each BOM line loses beyond its one spare.
+ * Computes the hardware shortfall after a zone failure. Each BOM line tolerates the loss of one node (N+1), so only its
+ * further lost nodes count.
  */
 export function computeZoneFailureShortfall(region: string, plan: PlanValues, catalog: Catalog): HardwareShortfall {
   const machines: InstanceCountChange[] = [];
@@ -167,8 +168,8 @@ function getLineAmount(amount: Amount, line: BomLineValues, plan: PlanValues): V
 }
 
 /**
- * Returns a one-item list that adds `added` instances of a BOM line's cloud instance type. The list is empty on
- * premises or without prices.
+ * Returns `[{item, added}]`, where `item` is a BOM line's cloud instance type. Returns an empty list on premises,
+ * without prices, or if a managed service provides the BOM line.
  */
 function toInstanceChanges(line: BomLineValues, plan: PlanValues, added: number): InstanceCountChange[] {
   const machines = plan.bought?.lines.find(({lineId}) => lineId === line.id);

@@ -17,7 +17,7 @@ import {countHostedControlPlanes} from "../sizing/demand/hosted-control-planes.j
 export const failureScopes = ["site", "management-cluster", "region"] as const;
 export type FailureScope = (typeof failureScopes)[number];
 
-/** The blast radius of one failure. */
+/** The workload clusters and machines that one failure affects, as traceable model values. */
 export interface FailureBlastRadiusValues {
   readonly scope: FailureScope;
   /** The management cluster or region that fails. For a zone failure, it is the zone's region. */
@@ -164,7 +164,7 @@ function sumLoads(
   };
 }
 
-/** Returns a count of zero workload clusters and zero machines. */
+/** Returns workload cluster and machine counts that are both 0, for a failure that affects nothing. */
 export const createZeroClusterCounts = (): ClusterAndMachineCounts => sumLoads("affected", []);
 
 /** Finds the management cluster with the most workload clusters. Ties go to the most machines, then to the first. */

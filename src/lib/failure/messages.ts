@@ -37,7 +37,7 @@ export interface FailureConsequence {
   readonly stranded: Value;
 }
 
-/** The analysis of one failure: its blast radius, outcome and recovery time. */
+/** The analysis of one failure: its blast radius, outcome and recovery time, as traceable model values. */
 export interface FailureRowValues extends FailureBlastRadiusValues {
   readonly outcome: FailureOutcome;
   /** Whether all running clusters stay managed on the existing hardware, within hard limits and without a restore. */
@@ -313,8 +313,9 @@ function findWorstInScope<L extends FailureBlastRadius>(
 }
 
 /**
- * Returns the outcome of a failure for the workload clusters that keep running, which is the outcome shown to users. It
- * differs from the row's `outcome` if no cluster needs to fail over, or if hosted control planes must be restored.
+ * Returns the failure outcome that users see, which considers only workload clusters that are still running. It is the
+ * row's `outcome`, except "goes-on" if no cluster needs to fail over, and "restored" if hosted control planes must be
+ * restored from backup.
  */
 export function getEffectiveFailureOutcome({survived, outcome, unmanaged}: FailureRow): FailureOutcome {
   if (survived) return unmanaged.clusters ? outcome : "goes-on";

@@ -118,7 +118,7 @@ const questions: Readonly<Record<string, (scenario: Scenario, catalog: Catalog) 
   }
 };
 
-/** The settings that let the answers determine the layout and the number of management clusters. */
+/** The scenario settings that let Headroom choose the management cluster layout and count. */
 const automaticLayout = {layout: "auto", managementClusters: "auto"} as const;
 
 /** How the plan would change if the user gave a different answer to one of the questions that determine the layout. */
@@ -142,7 +142,7 @@ export interface LayoutQuestion {
   readonly answers: readonly {
     readonly id: string;
     readonly answer: string;
-    /** The effect of switching to this answer, or `null` if it is the current answer. */
+    /** How the plan would change if the user chose this answer, or `null` if it is already chosen. */
     readonly instead: AlternativeAnswerEffect | null;
   }[];
 }

@@ -81,7 +81,7 @@ export interface CrossRegionConnection {
   readonly from: string;
   readonly to: string;
   readonly rtt: RegionRttValues;
-  /** Whether the RTT exceeds the recommended maximum. It is always false from the global tier, which has no maximum. */
+  /** Whether the RTT exceeds the recommended maximum. Connections from fleet-wide services have no maximum. */
   readonly tooLong: boolean;
 }
 

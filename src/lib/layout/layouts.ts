@@ -18,7 +18,7 @@ import {
   type RegionRttValues
 } from "./latency.js";
 
-/** One layout in the comparison, with its plan, blast radius and latency. */
+/** One management cluster layout, such as Regional, with the plan, blast radii and latencies used to compare it. */
 export interface LayoutOption extends LayoutInput, Evaluated<LayoutMetrics> {
   readonly id: ManagementLayout;
   readonly isCurrent: boolean;
@@ -37,7 +37,7 @@ export function planAllLayouts(input: ScenarioInput, catalog: Catalog): LayoutOp
   });
 }
 
-/** The fewest management clusters with which the centralized layout differs from the single layout. */
+/** The minimum management cluster count of the Centralized layout. With one, it would equal the Single layout. */
 const MIN_CENTRALIZED_CLUSTERS = 2;
 
 interface LayoutInput {
@@ -48,7 +48,7 @@ interface LayoutInput {
 }
 
 /**
- * Adapts a scenario to a layout and plans it.
+ * Adapts a scenario to a management cluster layout, such as Regional, and plans it.
  *
  * - The current layout keeps all of its settings.
  * - The layout that "auto" would choose stays automatic, so that it can add management clusters as the fleet grows.

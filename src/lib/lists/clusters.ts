@@ -24,7 +24,7 @@ import {
  * Parses a table with one row per cluster, or per group of same-size clusters, into cluster profiles. It also returns
  * notes on any adjustments.
  *
- * @throws Error whose message is meant to follow the file name
+ * @throws Error if the text is invalid. The caller should prefix the message with the file name.
  */
 export function parseClusterList(text: string, tables: InventoryImportLookups): ImportedList<ClusterProfile[]> {
   const {rows, notes, has} = parseInventoryTable(text, "classes", tables);

@@ -17,7 +17,7 @@ const MAX_HOST_MEMORY_GIB = 30_000;
 /**
  * Parses a table with one row per host or host size. Returns the hosts grouped by size, and notes for the user.
  *
- * @throws Error whose message is meant to follow the file name
+ * @throws Error if the text is invalid. The caller should prefix the message with the file name.
  */
 export function parseHostList(text: string, tables: InventoryImportLookups): ImportedList<NamedAmounts> {
   const {rows, notes, has} = parseInventoryTable(text, "ownHosts", tables);

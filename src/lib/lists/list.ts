@@ -98,10 +98,10 @@ export function buildInventoryImportSpec(list: ListKind, tables: InventoryImport
 }
 
 /**
- * Parses an imported cluster list, host list or vendor quote into rows. It skips total rows and rows with a value that
- * data/lists/headings.csv excludes, and lists them in `notes`.
+ * Parses an imported cluster list, host list or vendor quote into rows. Total rows, and rows with a value that
+ * data/lists/headings.csv excludes, are skipped and reported in `notes`.
  *
- * @throws Error whose message is meant to follow the file name
+ * @throws Error if the table is invalid. The caller should prefix the message with the file name.
  */
 export function parseInventoryTable(text: string, list: ListKind, tables: InventoryImportLookups): InventoryTable {
   const form = buildInventoryImportSpec(list, tables);

@@ -24,7 +24,7 @@ export interface ImportedScenarioField {
 /**
  * Imports a scenario's cluster profiles, existing hosts or growth milestones from a file, and validates them.
  *
- * @throws Error whose message is meant to follow the file name
+ * @throws Error if the text is invalid. The caller should prefix the message with the file name.
  */
 export async function importScenarioField(
   key: ImportableFieldKey,

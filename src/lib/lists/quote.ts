@@ -22,7 +22,7 @@ const MAX_LINES = 20;
 export interface VendorQuoteSuggestions {
   /** Messages that tell the user which price IDs each row matches. */
   readonly lines: string[];
-  /** The suggested overrides for one server, by price ID. */
+  /** The suggested per-server values that would override the price book, by price ID. */
   readonly prices: Record<string, number>;
 }
 

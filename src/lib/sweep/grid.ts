@@ -78,7 +78,7 @@ export function isSweepAxisText({type}: FieldDefinition, text: string): boolean 
 /**
  * Parses a flag's list or range of values into a sweep axis.
  *
- * @throws Error whose message is meant to follow the flag name
+ * @throws Error if the text is invalid. The caller should prefix the message with the flag name.
  */
 export function parseSweepAxis(key: FieldKey, text: string, field: FieldDefinition = fields[key]): SweepAxis {
   const range = field.type === "number" && text.includes("..") ? parseRange(field, text) : undefined;

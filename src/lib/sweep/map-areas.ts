@@ -9,7 +9,7 @@ export type ScaleMapColorMode = "count" | "limit" | "cost";
 
 /** A labeled, colored area of the scale map, in which all fleet sizes have a similar result. */
 export interface ScaleMapArea {
-  /** The text on the map. Plans with the same label form one area. */
+  /** The text shown on this area of the scale map. Plans with equal labels belong to one area. */
   readonly label: string;
   /** A shorter text for areas in which the label does not fit. */
   readonly shortLabel?: string;

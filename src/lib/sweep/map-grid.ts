@@ -13,8 +13,8 @@ export interface ScaleMapCellPosition {
 
 export interface SampledMapCell extends ScaleMapCellPosition {
   /**
-   * The plan summary that determines the map cell's color. Its numbers may be for a nearby fleet size, because a block
-   * of cells with the same color shares the plan at one corner.
+   * The plan summary that determines the map cell's color. It may describe a nearby fleet size, because a block of
+   * equally colored cells reuses the plan computed for one of the block's corners.
    */
   readonly sample: FleetSummary;
 }

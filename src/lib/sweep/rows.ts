@@ -19,7 +19,7 @@ import {
   type SweepGrid
 } from "./grid.js";
 
-/** The inputs for running one shard of a parameter sweep. */
+/** The scenario grid, shard, data catalog and price books needed to run one slice of a parameter sweep. */
 export interface SweepJob {
   readonly grid: SweepGrid;
   readonly shard: SweepShard;
